@@ -16,23 +16,6 @@ use tokio::sync::{Semaphore, watch::Receiver};
 use utoipa::openapi::{InfoBuilder, OpenApi, OpenApiBuilder, RefOr};
 use utoipa_axum::{router::OpenApiRouter, routes};
 
-pub mod alike;
-pub mod asks;
-pub mod backup;
-pub mod errors;
-pub mod grants;
-pub mod import;
-pub mod input;
-pub mod log;
-pub mod pairing;
-pub mod peers;
-pub mod records;
-pub mod reply;
-pub mod search;
-pub mod server;
-pub mod status;
-pub mod watch;
-
 use crate::{
     daemon::{
         Node,
@@ -40,7 +23,13 @@ use crate::{
         limits::{BACKUPS_MAX, WATCHERS_MAX},
     },
     index::Index,
+    nouns::{self, events::routes::Ring, pairing::routes::Shown, records::search},
 };
+
+pub mod errors;
+pub mod input;
+pub mod reply;
+pub mod server;
 
 /// What handlers share.
 #[derive(Clone)]
@@ -48,7 +37,7 @@ pub struct Api(Arc<Shared>);
 
 struct Shared {
     node: Arc<Node>,
-    shown: pairing::Shown,
+    shown: Shown,
     watchers: Arc<Semaphore>,
     backups: Arc<Semaphore>,
     index: tokio::sync::Mutex<Option<Index>>,
@@ -56,43 +45,54 @@ struct Shared {
 }
 
 impl Api {
-    async fn ask(&self, command: Command) -> Result<Answer, Failure> {
+    pub(crate) fn new(node: Arc<Node>, document: String) -> Self {
+        Self(Arc::new(Shared {
+            node,
+            shown: Shown::default(),
+            watchers: Arc::new(Semaphore::new(WATCHERS_MAX)),
+            backups: Arc::new(Semaphore::new(BACKUPS_MAX)),
+            index: tokio::sync::Mutex::default(),
+            document,
+        }))
+    }
+
+    pub(crate) async fn ask(&self, command: Command) -> Result<Answer, Failure> {
         self.0.node.door().ask(command).await
     }
 
-    fn node(&self) -> &Arc<Node> {
+    pub(crate) fn node(&self) -> &Arc<Node> {
         &self.0.node
     }
 
-    fn shown(&self) -> &pairing::Shown {
+    pub(crate) fn shown(&self) -> &Shown {
         &self.0.shown
     }
 
-    fn watchers(&self) -> Arc<Semaphore> {
+    pub(crate) fn watchers(&self) -> Arc<Semaphore> {
         Arc::clone(&self.0.watchers)
     }
 
-    fn backups(&self) -> Arc<Semaphore> {
+    pub(crate) fn backups(&self) -> Arc<Semaphore> {
         Arc::clone(&self.0.backups)
     }
 
     /// What is found by its words; none while the node is locked.
-    fn index(&self) -> &tokio::sync::Mutex<Option<Index>> {
+    pub(crate) fn index(&self) -> &tokio::sync::Mutex<Option<Index>> {
         &self.0.index
     }
 
     /// A record was written or removed: the index looks at it again before it answers.
-    async fn changed(&self, records: impl IntoIterator<Item = String>) {
+    pub(crate) async fn changed(&self, records: impl IntoIterator<Item = String>) {
         if let Some(index) = self.index().lock().await.as_mut() {
             records.into_iter().for_each(|record| index.look_again(record));
         }
     }
 
-    fn ring(&self) -> Arc<self::watch::Ring> {
+    pub(crate) fn ring(&self) -> Arc<Ring> {
         self.0.node.ring()
     }
 
-    fn stopping(&self) -> Receiver<bool> {
+    pub(crate) fn stopping(&self) -> Receiver<bool> {
         self.0.node.stopping()
     }
 }
@@ -104,17 +104,7 @@ fn with_routes() -> OpenApiRouter<Api> {
         .description(Some("HTTP/1.1 over the Unix socket `control.sock` in the node's home. Times are RFC 3339, UTC."))
         .build();
     OpenApiRouter::with_openapi(OpenApiBuilder::new().info(info).build())
-        .merge(status::routes())
-        .merge(records::routes())
-        .merge(search::routes())
-        .merge(import::routes())
-        .merge(backup::routes())
-        .merge(pairing::routes())
-        .merge(peers::routes())
-        .merge(asks::routes())
-        .merge(grants::routes())
-        .merge(log::routes())
-        .merge(self::watch::routes())
+        .merge(nouns::routes())
         .routes(routes!(document))
 }
 
@@ -146,16 +136,7 @@ fn described(mut openapi: OpenApi) -> OpenApi {
 pub fn router(node: Arc<Node>) -> Router {
     let (router, openapi) = with_routes().split_for_parts();
     let document = described(openapi).to_json().expect("the document has string keys only");
-    let watchers = Arc::new(Semaphore::new(WATCHERS_MAX));
-    let backups = Arc::new(Semaphore::new(BACKUPS_MAX));
-    let api = Api(Arc::new(Shared {
-        node,
-        shown: pairing::Shown::default(),
-        watchers,
-        backups,
-        index: tokio::sync::Mutex::default(),
-        document,
-    }));
+    let api = Api::new(node, document);
     tokio::spawn(search::prepare(api.clone()));
     router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api)
 }

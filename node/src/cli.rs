@@ -4,37 +4,18 @@
 //! through `Client`, the person through `Screen`. Whatever ends a command early, wrong usage and faults included, goes through one
 //! printer. All but `init`, `restore`, `run`, `demo` and the offline half of `passphrase` and `doctor` talk to the running node.
 
-mod access;
-mod arguments;
-mod asking;
-mod asks;
-mod backup;
-mod ending;
-mod export;
-mod forms;
-mod get;
-mod grants;
+pub(crate) mod arguments;
+pub(crate) mod asking;
+pub(crate) mod ending;
+pub(crate) mod forms;
 mod help;
-mod import;
-mod invite;
-mod listing;
-mod log;
-mod me;
-mod new_file;
-mod node;
-mod open;
-mod passphrase;
-mod peers;
-mod progress;
-mod remove;
-mod restore;
-mod revoke;
-mod screen;
-mod service;
-mod set;
-mod table_map;
+pub(crate) mod listing;
+pub(crate) mod new_file;
+pub(crate) mod open;
+pub(crate) mod progress;
+pub(crate) mod screen;
+pub(crate) mod service;
 mod usage;
-mod watch;
 
 use std::{cell::RefCell, ffi::OsString, io::Write, path::PathBuf, process::ExitCode, time::Duration};
 
@@ -55,40 +36,47 @@ use crate::{
     },
     demo,
     messages::{Facts, Lang, Messages},
+    nouns::{self, asks, backup, node},
 };
 
 /// How long a cancelled command may take to tell the node so.
 const CLEANUP_DEADLINE: Duration = Duration::from_secs(1);
 
+/// The verbs that end with a reminder if an ask waits for an answer.
+const REMINDING: [&str; 15] = [
+    "status", "unlock", "set", "get", "list", "remove", "import", "peers", "sync", "grant", "grants", "used", "revoke",
+    "access", "backup",
+];
+
 /// What a verb works with.
 pub(crate) struct Session {
-    home: PathBuf,
-    screen: Screen,
-    client: Client,
+    pub home: PathBuf,
+    pub screen: Screen,
+    pub client: Client,
     /// What the node is told when the person gives up waiting.
-    on_interrupt: RefCell<Option<(Url, Value)>>,
+    pub on_interrupt: RefCell<Option<(Url, Value)>>,
 }
 
 impl Session {
-    async fn get(&self, url: &Url) -> Done<Value> {
+    pub async fn get(&self, url: &Url) -> Done<Value> {
         self.client.get(url).await.map_err(|error| self.explain(error))
     }
 
-    async fn post(&self, url: &Url, body: Value) -> Done<Value> {
+    pub async fn post(&self, url: &Url, body: Value) -> Done<Value> {
         self.client.post(url, body).await.map_err(|error| self.explain(error))
     }
 
-    async fn call(&self, method: hyper::Method, url: &Url, body: Body, deadline: Duration) -> Done<Value> {
+    pub async fn call(&self, method: hyper::Method, url: &Url, body: Body, deadline: Duration) -> Done<Value> {
         self.client.call(method, url, body, deadline).await.map_err(|error| self.explain(error))
     }
 
     /// Whether something of a node is there, damaged or not: `init` is no advice for it.
-    fn has_home(&self) -> bool {
+    pub fn has_home(&self) -> bool {
         ["vault", "config.toml", "store"].iter().any(|part| self.home.join(part).exists())
     }
 
     /// The two lines for a request without an answer.
-    fn explain(&self, error: ClientError) -> Ending {
+    pub fn explain(&self, error: ClientError) -> Ending {
         let home = Facts::none().text("home", self.home.display().to_string());
         match error {
             ClientError::Answered(error) => Failure::from_json(&error).into(),
@@ -125,7 +113,7 @@ pub fn main() -> ExitCode {
         Err(Ending::failed(Code::Failed, "cli-fault", Facts::none().text("why", words(&fault))))
     });
     match outcome {
-        Ok(exit) => ExitCode::from(exit),
+        Ok(()) => ExitCode::SUCCESS,
         Err(ending) => {
             print_ending(&ending, form, lang);
             ExitCode::from(ending.exit())
@@ -143,7 +131,7 @@ fn print_ending(ending: &Ending, form: Form, lang: Lang) {
     let mut err = std::io::stderr().lock();
     // Nothing is left to tell anyone if stderr is closed.
     let _ = match (ending, form) {
-        (Ending::PipeClosed, _) => Ok(()),
+        (Ending::PipeClosed | Ending::Reported(_), _) => Ok(()),
         (Ending::Interrupted | Ending::Terminated(_), Form::Json) => Ok(()),
         (Ending::Interrupted | Ending::Terminated(_), Form::Text) => {
             writeln!(err, "\n{}", crate::messages::Messages::of(lang).word("interrupted"))
@@ -156,12 +144,14 @@ fn print_ending(ending: &Ending, form: Form, lang: Lang) {
     };
 }
 
-/// Reads what was typed, and does it. The number is the exit code of what went well.
-fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done<u8> {
+/// Reads what was typed, and does it.
+fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
     let mut command = help::command(lang);
-    let parsed = command.try_get_matches_from_mut(&typed).and_then(|matches| Arguments::from_arg_matches(&matches));
-    let arguments = match parsed {
-        Ok(arguments) => arguments,
+    let parsed = command
+        .try_get_matches_from_mut(&typed)
+        .and_then(|matches| Ok((Arguments::from_arg_matches(&matches)?, matches)));
+    let (arguments, matches) = match parsed {
+        Ok(parsed) => parsed,
         Err(error) => return usage::refuse(&error, &typed, &command, form, lang),
     };
     let home = home(&arguments.global)?;
@@ -171,28 +161,43 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done<u8> {
         screen: Screen::of_environment(form, lang),
         on_interrupt: RefCell::new(None),
     };
-    match arguments.verb {
+    let verb = match arguments.verb {
+        Verb::Of(verb) => *verb,
+        Verb::Completions(args) => return help::completions(&session, args),
+        Verb::Man(args) => return help::man(&session, args),
+    };
+    if matches!(
+        verb,
+        nouns::Verb::node(node::Verb::Init(_) | node::Verb::Unlock(_))
+            | nouns::Verb::backup(backup::Verb::Restore(_) | backup::Verb::Passphrase(_))
+    ) {
+        // What opens the vault passes through this process.
+        daemon::hygiene::keep_out_others().map_err(Ending::internal)?;
+    }
+    match verb {
         // The daemon watches for signals itself.
-        Verb::Run(args) => match threads()?.block_on(daemon::run(node::run_options(&session, args)))? {
-            Farewell::Interrupted => Err(Ending::Interrupted),
-            Farewell::Asked | Farewell::Terminated => Ok(0),
-        },
-        Verb::Demo(args) => {
+        nouns::Verb::node(node::Verb::Run(args)) => {
+            match threads()?.block_on(daemon::run(node::verbs::run_options(&session, args)))? {
+                Farewell::Interrupted => Err(Ending::Interrupted),
+                Farewell::Asked | Farewell::Terminated => Ok(()),
+            }
+        }
+        nouns::Verb::node(node::Verb::Demo(args)) => {
             let afterwards = if args.keep { demo::Afterwards::Keep } else { demo::Afterwards::Stop };
             let shown = demo::run(afterwards, Messages::of(lang), &mut std::io::stdout());
-            shown.map(|()| 0).map_err(|failed| {
+            shown.map_err(|failed| {
                 let facts = Facts::none().text("step", failed.step).text("why", failed.why);
                 Ending::failed(Code::Failed, "demo-failed", facts)
             })
         }
         verb => {
             let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(no_runtime)?;
-            let tells_of_asks = tells_of_asks(&verb);
+            let tells_of_asks = matches.subcommand_name().is_some_and(|name| REMINDING.contains(&name));
             let outcome = runtime.block_on(async {
                 let work = async {
-                    let outcome = act(&session, verb).await;
+                    let outcome = verb.run(&session).await;
                     if outcome.is_ok() && tells_of_asks {
-                        asks::say_waiting(&session).await;
+                        asks::verbs::say_waiting(&session).await;
                     }
                     outcome
                 };
@@ -212,28 +217,6 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done<u8> {
     }
 }
 
-/// Whether a person who did this is told below it that somebody waits for an answer. Not by what is about asks itself, or ends the node.
-fn tells_of_asks(verb: &Verb) -> bool {
-    matches!(
-        verb,
-        Verb::Status
-            | Verb::Unlock(_)
-            | Verb::Set(_)
-            | Verb::Get(_)
-            | Verb::List(_)
-            | Verb::Remove(_)
-            | Verb::Import(_)
-            | Verb::Peers(_)
-            | Verb::Sync(_)
-            | Verb::Grant(_)
-            | Verb::Grants(_)
-            | Verb::Used(_)
-            | Verb::Revoke(_)
-            | Verb::Access(_)
-            | Verb::Backup(_)
-    )
-}
-
 /// Returns when a signal ends the command.
 async fn told_to_end() -> Ending {
     let Ok(mut signals) = Signals::listen() else { return std::future::pending().await };
@@ -245,7 +228,7 @@ async fn told_to_end() -> Ending {
 }
 
 /// Tells the node what is not wanted any more.
-async fn give_up(session: &Session) {
+pub(crate) async fn give_up(session: &Session) {
     let told = session.on_interrupt.take();
     if let Some((url, body)) = told {
         // The command ends whatever the node says.
@@ -275,57 +258,6 @@ fn home(global: &Global) -> Done<PathBuf> {
     etcetera::choose_base_strategy()
         .map(|strategy| strategy.data_dir().join("allod"))
         .map_err(|_| Ending::usage("cli-no-home-directory", Facts::none()))
-}
-
-async fn act(session: &Session, verb: Verb) -> Done<u8> {
-    if matches!(verb, Verb::Init(_) | Verb::Restore(_) | Verb::Passphrase(_) | Verb::Unlock(_)) {
-        // What opens the vault passes through this process.
-        daemon::hygiene::keep_out_others().map_err(Ending::internal)?;
-    }
-    match verb {
-        Verb::Run(_) | Verb::Demo(_) => unreachable!("both are started on threads of their own"),
-        Verb::Init(args) => node::init(session, args).await,
-        Verb::Open(args) => open::open(session, args).await,
-        Verb::Status => node::status(session).await,
-        Verb::Stop => node::stop(session).await,
-        Verb::Lock => node::lock(session).await,
-        Verb::Unlock(args) => node::unlock(session, args).await,
-        Verb::Service(args) => service::service(session, args).await,
-        Verb::Doctor(args) => return node::doctor(session, args).await,
-        Verb::Me(args) => me::me(session, args).await,
-        Verb::Set(args) => set::set(session, args).await,
-        Verb::Get(args) => get::get(session, args).await,
-        Verb::List(args) => get::list(session, args).await,
-        Verb::History(args) => get::history(session, args).await,
-        Verb::Remove(args) => remove::remove(session, args).await,
-        Verb::Import(args) => return table_map::import(session, args).await,
-        Verb::Imports(args) => import::imports(session, args).await,
-        Verb::Export(args) => export::export(session, args).await,
-        Verb::Invite(args) => invite::invite(session, args).await,
-        Verb::Accept(args) => invite::accept(session, args).await,
-        Verb::Invitations(args) => invite::invitations(session, args).await,
-        Verb::Peers(args) => peers::peers(session, args).await,
-        Verb::Sync(args) => peers::sync(session, args).await,
-        Verb::Forget(args) => peers::forget(session, args).await,
-        Verb::Resume(args) => peers::resume(session, args).await,
-        Verb::Ask(args) => asks::ask(session, args).await,
-        Verb::Asks(args) => asks::asks(session, args).await,
-        Verb::Answer(args) => asks::answer(session, args).await,
-        Verb::Decline(args) => asks::decline(session, args).await,
-        Verb::Grant(args) => grants::grant(session, args).await,
-        Verb::Grants(args) => grants::grants(session, args).await,
-        Verb::Used(args) => grants::used(session, args).await,
-        Verb::Revoke(args) => revoke::revoke(session, args).await,
-        Verb::Access(args) => access::access(session, args).await,
-        Verb::Log(args) => return log::log(session, args).await,
-        Verb::Watch(args) => watch::watch(session, args).await,
-        Verb::Backup(args) => backup::backup(session, args).await,
-        Verb::Restore(args) => restore::restore(session, args).await,
-        Verb::Passphrase(args) => passphrase::passphrase(session, args).await,
-        Verb::Completions(args) => help::completions(session, args),
-        Verb::Man(args) => help::man(session, args),
-    }
-    .map(|()| 0)
 }
 
 impl From<Language> for Lang {

@@ -65,22 +65,15 @@ use self::{
     signals::Signals,
     vault_file::{Key, VaultFile},
 };
-pub use self::{
-    failure::{Failure, NodeRefusal},
-    init::{InitOptions, Initialised, init},
-    node::{MakeOpener, Node},
-    passphrase::{Prompt, set_by_phrase},
-    restore::{RestoreOptions, Restored, restore},
-};
 use crate::{
     api::{
         self,
         server::{Pace, Socket},
-        watch::Ring,
     },
     config::{Ports, Settings},
     messages::{Lang, Messages},
     network::{self, NetworkCommand, NetworkConfig, StartError},
+    nouns::events::routes::Ring,
     page::{FirstVisit, Page},
     store::{
         self,
@@ -88,6 +81,13 @@ use crate::{
     },
 };
 
+pub use self::{
+    failure::{Failure, NodeRefusal},
+    init::{InitOptions, Initialised, init},
+    node::{MakeOpener, Node},
+    passphrase::{Prompt, set_by_phrase},
+    restore::{RestoreOptions, Restored, restore},
+};
 /// The control socket's name in the home.
 pub const SOCKET: &str = "control.sock";
 

@@ -13,6 +13,7 @@ pub mod index;
 pub mod json;
 pub mod messages;
 pub mod network;
+mod nouns;
 pub mod page;
 pub mod qr;
 pub mod store;

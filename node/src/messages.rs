@@ -12,7 +12,7 @@ use fluent::{FluentArgs, FluentResource, FluentValue, concurrent::FluentBundle};
 use jiff::tz::TimeZone;
 use serde_json::Value;
 
-use crate::time_text;
+use crate::{nouns, time_text};
 
 /// A language of sentences and tables.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -130,10 +130,14 @@ static ENGLISH: LazyLock<Messages> = LazyLock::new(|| Messages::load(Lang::Engli
 static FRENCH: LazyLock<Messages> = LazyLock::new(|| Messages::load(Lang::French));
 
 /// The catalogue's own text.
-const fn source(lang: Lang) -> &'static str {
+fn source(lang: Lang) -> String {
     match lang {
-        Lang::English => concat!(include_str!("../messages/en.ftl"), include_str!("../messages/page.en.ftl")),
-        Lang::French => concat!(include_str!("../messages/fr.ftl"), include_str!("../messages/page.fr.ftl")),
+        Lang::English => {
+            [include_str!("../messages/en.ftl"), include_str!("../messages/page.en.ftl"), nouns::ENGLISH].concat()
+        }
+        Lang::French => {
+            [include_str!("../messages/fr.ftl"), include_str!("../messages/page.fr.ftl"), nouns::FRENCH].concat()
+        }
     }
 }
 
@@ -152,7 +156,7 @@ impl Messages {
             Lang::English => "en",
             Lang::French => "fr",
         };
-        let resource = FluentResource::try_new(source(lang).to_owned())
+        let resource = FluentResource::try_new(source(lang))
             .map_err(|(_, errors)| errors)
             .expect("the catalogue is built in, and a test reads all of it");
         let mut bundle = FluentBundle::new_concurrent(vec![tag.parse().expect("a language tag")]);
@@ -570,8 +574,8 @@ mod tests {
         let (what, attempt) = Messages::of(Lang::French).two_lines("no-peer", &Facts::none().text("name", "a : b"));
         assert_eq!(what, "Aucune relation ne s’appelle «\u{a0}a : b\u{a0}».");
         assert_eq!(attempt, "allod peers");
-        let straight: Vec<_> =
-            source(Lang::French).lines().filter(|line| !line.starts_with('#') && line.contains('\'')).collect();
+        let french = source(Lang::French);
+        let straight: Vec<_> = french.lines().filter(|line| !line.starts_with('#') && line.contains('\'')).collect();
         assert!(straight.is_empty(), "{straight:#?}");
     }
 

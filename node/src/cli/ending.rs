@@ -25,6 +25,8 @@ pub type Done<T = ()> = Result<T, Ending>;
 pub enum Ending {
     /// Something is wrong, and there are two lines about it.
     Failed(Box<Failure>),
+    /// The verb has printed its failures itself; this is the exit code.
+    Reported(u8),
     /// Ctrl-C.
     Interrupted,
     /// The system ended the command, with this exit code.
@@ -144,7 +146,7 @@ impl Ending {
         match self {
             Self::Failed(failure) => failure.code().exit(),
             Self::Interrupted => 130,
-            Self::Terminated(code) => *code,
+            Self::Terminated(code) | Self::Reported(code) => *code,
             Self::PipeClosed => 0,
         }
     }

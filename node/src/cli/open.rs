@@ -29,7 +29,7 @@ pub fn has_desktop() -> bool {
             .any(|name| std::env::var_os(name).is_some_and(|value| !value.is_empty()))
 }
 
-pub(super) async fn open(session: &Session, args: arguments::Open) -> Done {
+pub async fn open(session: &Session, args: arguments::Open) -> Done {
     let url = match session.client.post(&Url::new("/v1/open"), json!({})).await {
         Ok(answer) => forms::text(&answer["url"]),
         Err(ClientError::NotRunning) => start(session).await?,

@@ -21,7 +21,7 @@ enum Progress {
 }
 
 /// Waits for `call` and shows meanwhile how much of the file it has read.
-pub(super) async fn with_progress<T>(
+pub async fn with_progress<T>(
     screen: &Screen,
     call: impl Future<Output = Done<T>>,
     read: &AtomicU64,

@@ -26,7 +26,7 @@ use crate::{client::Url, config::Settings, daemon::vault_file::VaultFile, messag
 const START_DEADLINE: Duration = Duration::from_secs(20);
 const PAUSE: Duration = Duration::from_millis(100);
 
-pub(super) async fn service(session: &Session, args: arguments::Service) -> Done {
+pub async fn service(session: &Session, args: arguments::Service) -> Done {
     let unit = Unit::of(session)?;
     match args.action {
         Some(ServiceAction::Install { passphrase_file }) => unit.install(session, passphrase_file.as_deref()).await?,

@@ -51,14 +51,14 @@ pub fn names_lang(typed: &[OsString]) -> Option<Lang> {
 }
 
 /// Prints help, or turns what clap found into an ending.
-pub fn refuse(error: &clap::Error, typed: &[OsString], command: &Command, form: Form, lang: Lang) -> Done<u8> {
+pub fn refuse(error: &clap::Error, typed: &[OsString], command: &Command, form: Form, lang: Lang) -> Done {
     match error.kind() {
         ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => {
             let screen = Screen::of_environment(form, lang);
             let text = error.render();
             let text = if screen.has_colour() { text.ansi().to_string() } else { text.to_string() };
             screen.write(text.as_bytes())?;
-            Ok(0)
+            Ok(())
         }
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand if form == Form::Text => {
             let screen = Screen::of_environment(form, lang);

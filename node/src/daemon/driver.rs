@@ -55,7 +55,7 @@ use super::{
     room::Room,
     vault_file::{self, VaultFile},
 };
-use crate::{api::watch::Ring, config::Settings, network::NetworkEvent};
+use crate::{config::Settings, network::NetworkEvent, nouns::events::routes::Ring};
 
 /// The longest sleep: a wall clock that was set, or a machine that slept, is noticed after this at the latest.
 const SLEEP_MAX: Duration = Duration::from_secs(30);

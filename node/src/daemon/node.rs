@@ -24,9 +24,9 @@ use super::{
     vault_file::{self, Key, VaultFile},
 };
 use crate::{
-    api::watch::Ring,
     config::Settings,
     network::{NetworkCommand, only_here, ports},
+    nouns::events::routes::Ring,
     page::Page,
 };
 

@@ -9,8 +9,8 @@ use std::{
 };
 
 use crate::{
-    api::watch::Ring,
     messages::{Facts, Messages, plain},
+    nouns::events::routes::Ring,
 };
 
 /// Where such a line is seen.

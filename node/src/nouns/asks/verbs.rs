@@ -1,0 +1,467 @@
+//! `ask`, `asks`, `answer`, `decline`: a request for fields, and what a person makes of it.
+//!
+//! An answer names every selector that it lends, so that what leaves is what stood on the screen and nothing that came in between.
+//! Optional selectors are off until chosen: by `--only`, by a yes to each, or by `--yes` to all.
+
+use allod_protocol::refusal::{Code, Refusal};
+use clap::{Args, Subcommand};
+use serde_json::{Value, json};
+
+use crate::{
+    cli::{
+        Session,
+        arguments::{ModeWord, Page},
+        asking::{self, Consent},
+        ending::{Done, Ending},
+        forms,
+        listing::{self, Listing, Paging},
+        screen::{Screen, Table},
+    },
+    client::Url,
+    messages::{Facts, for_shell},
+    nouns::{grants, peers},
+};
+
+#[derive(Args, Debug)]
+#[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
+pub struct AskArgs {
+    #[command(subcommand)]
+    pub action: Option<AskAction>,
+    #[command(flatten)]
+    pub request: Option<NewAskArgs>,
+}
+
+#[derive(Subcommand, Debug)]
+pub enum AskAction {
+    Withdraw {
+        #[arg(value_name = "ASK")]
+        ask: String,
+    },
+}
+
+#[derive(Args, Debug)]
+pub struct NewAskArgs {
+    #[arg(value_name = "PEER", required = true)]
+    pub peer: String,
+    #[arg(value_name = "PATH")]
+    pub paths: Vec<String>,
+    #[arg(long, value_name = "PATH")]
+    pub optional: Vec<String>,
+    #[arg(long, value_name = "PURPOSE", required = true)]
+    pub purpose: String,
+    #[arg(long, value_name = "TEXT")]
+    pub reason: Option<String>,
+    #[arg(long, value_name = "TEXT")]
+    pub benefit: Option<String>,
+    #[arg(long, value_name = "TIME")]
+    pub until: Option<String>,
+    #[arg(long, value_name = "MODE")]
+    pub mode: Option<ModeWord>,
+    #[arg(long, value_name = "REF")]
+    pub terms: Option<String>,
+}
+
+pub async fn ask(session: &Session, args: AskArgs) -> Done {
+    let screen = &session.screen;
+    if let Some(AskAction::Withdraw { ask }) = args.action {
+        let answer = session.post(&Url::new("/v1/asks").part(&ask).word("withdraw"), json!({})).await?;
+        return if screen.is_json() {
+            screen.json(&answer)
+        } else {
+            screen.say("ask-withdrawn", &Facts::none().text("ask", ask))
+        };
+    }
+    let Some(args) = args.request else { return Err(Ending::usage("cli-no-verb", Facts::none())) };
+    if args.paths.is_empty() && args.optional.is_empty() {
+        return Err(Ending::usage("cli-nothing-asked", Facts::none()));
+    }
+    let mut request = json!({
+        "peer": args.peer,
+        "selectors": args.paths,
+        "optional": args.optional,
+        "purpose": forms::purpose(&args.purpose)?,
+    });
+    forms::terms(args.terms.as_deref())?;
+    let until = forms::end(session, args.until.as_deref())?;
+    let options = [
+        ("reason", args.reason),
+        ("benefit", args.benefit),
+        ("until", until),
+        ("mode", args.mode.map(|mode| forms::mode(mode).to_owned())),
+    ];
+    for (name, value) in options {
+        if let Some(value) = value {
+            request[name] = value.into();
+        }
+    }
+    let answer = session.post(&Url::new("/v1/asks"), request).await?;
+    if screen.is_json() {
+        return screen.json(&answer);
+    }
+    let facts = Facts::none().text("ask", forms::text(&answer["ask"])).text("peer", args.peer);
+    screen.say(if answer["state"] == "queued" { "ask-queued" } else { "ask-sent" }, &facts)
+}
+
+/// The selectors of an ask, optional ones marked by a word.
+fn selectors(screen: &Screen, ask: &Value) -> String {
+    let each = ask["selectors"].as_array().into_iter().flatten().map(|item| {
+        let selector = forms::text(&item["selector"]);
+        if item["required"] == true {
+            selector
+        } else {
+            screen.text("optional", &Facts::none().text("selector", selector))
+        }
+    });
+    each.collect::<Vec<_>>().join(", ")
+}
+
+#[derive(Args, Debug)]
+pub struct AsksArgs {
+    #[command(subcommand)]
+    pub action: Option<AsksAction>,
+    #[arg(long = "in", conflicts_with = "outgoing")]
+    pub incoming: bool,
+    #[arg(long = "out")]
+    pub outgoing: bool,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+pub enum AsksAction {
+    Show {
+        #[arg(value_name = "ASK")]
+        ask: String,
+    },
+}
+
+pub async fn asks(session: &Session, args: AsksArgs) -> Done {
+    if let Some(AsksAction::Show { ask }) = args.action {
+        return show(session, &ask).await;
+    }
+    let direction = match (args.incoming, args.outgoing) {
+        (true, _) => Some("in"),
+        (_, true) => Some("out"),
+        _ => None,
+    };
+    let row = |screen: &Screen, ask: &Value| {
+        [
+            forms::text(&ask["ask"]),
+            forms::text(&ask["peer"]),
+            screen.term("ask-direction", &forms::text(&ask["direction"])),
+            selectors(screen, ask),
+            screen.purpose(&forms::text(&ask["purpose"])),
+            forms::text(&ask["reason"]),
+            forms::until(screen, &ask["until"]),
+            screen.term("ask-state", &forms::text(&ask["state"])),
+        ]
+    };
+    Listing {
+        url: Url::new("/v1/asks").with_some("direction", direction),
+        paging: Paging::ByNode,
+        columns: [
+            "column-ask",
+            "column-peer",
+            "column-direction",
+            "column-selectors",
+            "column-purpose",
+            "column-reason",
+            "column-until",
+            "column-state",
+        ],
+        row: &row,
+        empty: "no-asks",
+    }
+    .show(session, &args.page)
+    .await
+}
+
+async fn show(session: &Session, id: &str) -> Done {
+    let screen = &session.screen;
+    let ask = session.get(&Url::new("/v1/asks").part(id)).await?;
+    if screen.is_json() {
+        return screen.json(&ask);
+    }
+    screen.properties(&[
+        ("column-ask", forms::text(&ask["ask"])),
+        ("column-peer", forms::text(&ask["peer"])),
+        ("column-direction", screen.term("ask-direction", &forms::text(&ask["direction"]))),
+        ("column-selectors", selectors(screen, &ask)),
+        ("column-purpose", screen.purpose(&forms::text(&ask["purpose"]))),
+        ("column-reason", forms::text(&ask["reason"])),
+        ("column-benefit", forms::text(&ask["benefit"])),
+        ("column-mode", screen.term("mode", &forms::text(&ask["mode"]))),
+        ("column-until", forms::until(screen, &ask["until"])),
+        ("column-at", screen.time(&ask["at"])),
+        ("column-state", screen.term("ask-state", &forms::text(&ask["state"]))),
+        ("column-declined-because", forms::text(&ask["declined_because"])),
+        ("column-grant", forms::text(&ask["grant"])),
+    ])?;
+    let ask = with_alike(session, ask, asking::has_terminal()).await?;
+    let mut values = ask["values"].as_array().cloned().unwrap_or_default();
+    let unset = unset(&ask);
+    values.extend(unset.iter().map(|selector| no_value_yet(screen, selector)));
+    if !values.is_empty() {
+        screen.print("")?;
+        let peer = forms::text(&ask["peer"]);
+        let leaving = screen.text("would-leave", &Facts::none().text("peer", &*peer));
+        screen.print(&format!("{leaving} {}", forms::unproven_of(session, &peer).await))?;
+        screen.table(values_table(screen, &values))?;
+    }
+    if is_ours_to_answer(&ask) {
+        // What is optional is lent by a yes of its own: it stands in no line to copy.
+        let mut lent = lendable(&ask, &unset);
+        lent.retain(|selector| is_required(&ask, selector));
+        let lent = only(&lent);
+        let part = unset.iter().any(|selector| is_field(selector)) && !lent.is_empty();
+        let facts = Facts::none().text("ask", forms::text(&ask["ask"])).text("lent", lent);
+        screen.print("")?;
+        screen.say(if part { "asks-next-part" } else { "asks-next" }, &facts)?;
+    }
+    Ok(())
+}
+
+/// Says where something like a missing value is, and copies it to where it is asked for if the person wants that; the ask as it is then.
+async fn with_alike(session: &Session, ask: Value, may_ask: bool) -> Done<Value> {
+    let screen = &session.screen;
+    let mut items = Vec::new();
+    for alike in ask["alike"].as_array().into_iter().flatten().filter(|_| !screen.is_json()) {
+        let (selector, value) = (forms::text(&alike["selector"]), forms::value(&alike["value"]));
+        let facts = Facts::none()
+            .text("peer", forms::text(&ask["peer"]))
+            .text("selector", &selector)
+            .text("there", forms::text(&alike["path"]))
+            .text("value", &value);
+        if !may_ask {
+            let escaped = if value.starts_with('@') { format!("@{value}") } else { value };
+            let line = format!("{selector}={}", for_shell(&escaped));
+            screen.note(&screen.text("ask-alike", &facts.text("line", line)));
+        } else if asking::confirm(session, "ask-alike-copy", &facts).await? {
+            items.push(json!({ "path": selector, "text": value }));
+        }
+    }
+    if items.is_empty() {
+        return Ok(ask);
+    }
+    session.post(&Url::new("/v1/set"), json!({ "items": items })).await?;
+    session.get(&Url::new("/v1/asks").part(ask["ask"].as_str().unwrap_or_default())).await
+}
+
+fn is_ours_to_answer(ask: &Value) -> bool {
+    ask["state"] == "open" && ask["direction"] != "out" && ask["direction"] != "held"
+}
+
+/// One field, which can be lent only if it is there; a column can be lent before it has a value.
+fn is_field(selector: &str) -> bool {
+    !selector.contains("/*/")
+}
+
+/// Under which selector a value would leave.
+fn leaves_as(value: &Value) -> &str {
+    value["selector"].as_str().or_else(|| value["path"].as_str()).unwrap_or_default()
+}
+
+fn asked(ask: &Value) -> impl Iterator<Item = &str> {
+    ask["selectors"].as_array().into_iter().flatten().filter_map(|item| item["selector"].as_str())
+}
+
+fn is_required(ask: &Value, selector: &str) -> bool {
+    let mut items = ask["selectors"].as_array().into_iter().flatten();
+    items.any(|item| item["selector"] == selector && item["required"] == true)
+}
+
+/// The selectors of an ask that is ours to answer for which there is no value here.
+fn unset(ask: &Value) -> Vec<&str> {
+    if !is_ours_to_answer(ask) {
+        return Vec::new();
+    }
+    let values = ask["values"].as_array().map_or(&[][..], Vec::as_slice);
+    asked(ask).filter(|selector| values.iter().all(|value| leaves_as(value) != *selector)).collect()
+}
+
+/// What of an ask can be lent as things are.
+fn lendable<'a>(ask: &'a Value, unset: &[&str]) -> Vec<&'a str> {
+    asked(ask).filter(|selector| !is_field(selector) || !unset.contains(selector)).collect()
+}
+
+/// Selectors as they are typed behind `answer ASK`.
+fn only(selectors: &[&str]) -> String {
+    selectors.iter().map(|selector| format!("--only {}", for_shell(selector))).collect::<Vec<_>>().join(" ")
+}
+
+/// Stands among the values for a selector that has none.
+fn no_value_yet(screen: &Screen, selector: &str) -> Value {
+    json!({ "path": selector, "selector": selector, "value": screen.word("no-value-yet") })
+}
+
+fn values_table(screen: &Screen, values: &[Value]) -> Table {
+    let row = |_: &Screen, item: &Value| [forms::text(&item["path"]), forms::value(&item["value"])];
+    listing::table(screen, &["column-path", "column-value"], &row, values)
+}
+
+#[derive(Args, Debug)]
+pub struct AnswerArgs {
+    #[arg(value_name = "ASK")]
+    pub ask: String,
+    #[arg(long, value_name = "PATH")]
+    pub only: Vec<String>,
+    #[arg(long, value_name = "TIME")]
+    pub until: Option<String>,
+    #[arg(long, value_name = "MODE")]
+    pub mode: Option<ModeWord>,
+    #[arg(long, short)]
+    pub yes: bool,
+}
+
+pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
+    let consent = asking::consent(args.yes);
+    let until = forms::end(session, args.until.as_deref())?;
+    let screen = &session.screen;
+    let ask = session.get(&Url::new("/v1/asks").part(&args.ask)).await?;
+    // Before anyone is asked about values that cannot leave any more.
+    if let Some(state) = ask["state"].as_str().filter(|state| *state != "open") {
+        return Err(Refusal::AskIsOver { id: forms::text(&ask["ask"]), state: state.to_owned() }.into());
+    }
+    let ask = with_alike(session, ask, consent == Consent::Asked).await?;
+    let peer = forms::text(&ask["peer"]);
+    let mut unproven = None;
+    if consent != Consent::Given {
+        let known = session.get(&Url::new("/v1/peers").part(&peer)).await?;
+        peers::verbs::can_be_lent_to(&known)?;
+        consent.required()?;
+        unproven = Some(forms::unproven(screen, &known));
+        say_who_asks(screen, &ask);
+    }
+    let unset = unset(&ask);
+    let chosen = choose(session, &ask, &unset, args.only, consent).await?;
+    if chosen.is_empty() {
+        return Err(Ending::usage("cli-nothing-chosen", Facts::none().text("ask", args.ask)));
+    }
+    let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
+    let missing: Vec<&str> =
+        unset.iter().copied().filter(|selector| is_field(selector) && is_chosen(selector)).collect();
+    if let Some(first) = missing.first() {
+        let mut lent = lendable(&ask, &unset);
+        lent.retain(|selector| is_chosen(selector));
+        let facts = Facts::none()
+            .text("ask", forms::text(&ask["ask"]))
+            .text("missing", missing.join(", "))
+            .text("path", *first)
+            .text("lent", only(&lent));
+        return Err(Ending::failed(Code::NotFound, "cli-ask-no-value", facts));
+    }
+    if consent == Consent::Asked || !screen.is_json() {
+        let values = ask["values"].as_array().into_iter().flatten();
+        let mut values: Vec<Value> = values.filter(|value| is_chosen(leaves_as(value))).cloned().collect();
+        if !values.is_empty() {
+            let unset = unset.iter().filter(|selector| is_chosen(selector));
+            values.extend(unset.map(|selector| no_value_yet(screen, selector)));
+        }
+        let end = until.clone().map_or_else(|| ask["until"].clone(), Value::from);
+        let mode = args.mode.map(forms::mode).or(ask["mode"].as_str());
+        let unproven = match unproven {
+            Some(known) => known,
+            None => forms::unproven_of(session, &peer).await,
+        };
+        let whom = grants::verbs::Whom { name: &peer, unproven: &unproven };
+        grants::verbs::show_leaving(screen, whom, &values, &ask["purpose"], &end, mode, consent)?;
+    }
+    asking::confirm_or_end(session, consent, "grant-ask", &Facts::none().text("peer", peer)).await?;
+    let mut request = json!({ "only": chosen });
+    if let Some(until) = until {
+        request["until"] = until.into();
+    }
+    if let Some(mode) = args.mode {
+        request["mode"] = forms::mode(mode).into();
+    }
+    let answer = session.post(&Url::new("/v1/asks").part(&args.ask).word("answer"), request).await?;
+    grants::verbs::say_granted(session, &answer)
+}
+
+/// A line at a terminal if somebody waits for an answer. The command that it stands below is done, whatever becomes of this.
+pub async fn say_waiting(session: &Session) {
+    if session.screen.is_json() || !asking::has_terminal() {
+        return;
+    }
+    let url = Url::new("/v1/asks").with("direction", "in").with("limit", "500");
+    let Ok(answer) = session.client.get(&url).await else { return };
+    let open: Vec<&Value> = listing::items(&answer).iter().filter(|ask| ask["state"] == "open").collect();
+    let line = match open[..] {
+        [] => return,
+        [ask] => {
+            let facts =
+                Facts::none().text("peer", forms::text(&ask["peer"])).number("count", asked(ask).count() as u64);
+            session.screen.text("asked-of-you", &facts)
+        }
+        _ => session.screen.text("asks-wait", &Facts::none().number("count", open.len() as u64)),
+    };
+    session.screen.note(&line);
+}
+
+/// Who asks, for what and why: before the first question about any of it.
+fn say_who_asks(screen: &Screen, ask: &Value) {
+    let quoted = |id: &str, fact: &'static str| {
+        let text = forms::text(&ask[fact]);
+        (!text.is_empty()).then(|| screen.text(id, &Facts::none().text(fact, text)))
+    };
+    let who = Facts::none().text("peer", forms::text(&ask["peer"])).text("selectors", selectors(screen, ask));
+    let purpose = Facts::none().text("purpose", screen.purpose(&forms::text(&ask["purpose"])));
+    let lines = [
+        Some(screen.text("answer-who", &who)),
+        Some(screen.text("leaving-purpose", &purpose)),
+        quoted("answer-reason", "reason"),
+        quoted("answer-benefit", "benefit"),
+    ];
+    screen.note(&format!("{}\n", lines.into_iter().flatten().collect::<Vec<_>>().join("\n")));
+}
+
+/// What is lent: what `--only` names, else what is required and each optional selector that the person says yes to.
+///
+/// An optional field without a value is not asked about: it is said that it stays out.
+async fn choose(
+    session: &Session,
+    ask: &Value,
+    unset: &[&str],
+    only: Vec<String>,
+    consent: Consent,
+) -> Done<Vec<String>> {
+    if !only.is_empty() {
+        return Ok(only);
+    }
+    let mut chosen = Vec::new();
+    for item in ask["selectors"].as_array().into_iter().flatten() {
+        let selector = item["selector"].as_str().unwrap_or_default().to_owned();
+        let asking = item["required"] != true && consent == Consent::Asked;
+        if asking && is_field(&selector) && unset.contains(&&*selector) {
+            session.screen.note(&session.screen.text("answer-left-out", &Facts::none().text("selector", selector)));
+            continue;
+        }
+        let lent = item["required"] == true || consent == Consent::Given || {
+            let facts = Facts::none().text("selector", selector.clone());
+            asking::confirm(session, "answer-optional-ask", &facts).await?
+        };
+        if lent {
+            chosen.push(selector);
+        }
+    }
+    Ok(chosen)
+}
+
+#[derive(Args, Debug)]
+pub struct DeclineArgs {
+    #[arg(value_name = "ASK")]
+    pub ask: String,
+    #[arg(long, value_name = "TEXT")]
+    pub reason: Option<String>,
+}
+
+pub async fn decline(session: &Session, args: DeclineArgs) -> Done {
+    let request = args.reason.map_or_else(|| json!({}), |reason| json!({ "reason": reason }));
+    let answer = session.post(&Url::new("/v1/asks").part(&args.ask).word("decline"), request).await?;
+    let screen = &session.screen;
+    if screen.is_json() {
+        return screen.json(&answer);
+    }
+    screen.say("decline-done", &Facts::none().text("ask", args.ask))?;
+    forms::say_told(screen, &answer["told"])
+}

@@ -1,0 +1,343 @@
+//! `grant`, `grants`, `used`: lending without being asked, and what is lent and used.
+//!
+//! Before anything leaves, the exact values stand on the screen: path, value, and under which selector. The purpose, the end and what
+//! enforces each rule stand beside them.
+
+use allod_protocol::limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES};
+use clap::{Args, Subcommand};
+use serde_json::{Value, json};
+
+use crate::{
+    cli::{
+        Session,
+        arguments::{ModeWord, Page},
+        asking::{self, Consent},
+        ending::{Done, Ending},
+        forms,
+        listing::{self, Listing, Pages, Paging},
+        screen::{Screen, Table},
+    },
+    client::Url,
+    messages::Facts,
+    nouns::{log, peers},
+};
+
+/// Values shown before they leave; of a longer column the count is said.
+const VALUES_SHOWN: usize = 50;
+
+#[derive(Args, Debug)]
+pub struct GrantArgs {
+    #[arg(value_name = "PEER")]
+    pub peer: String,
+    #[arg(required = true, value_name = "SELECTOR")]
+    pub selectors: Vec<String>,
+    #[arg(long, value_name = "PURPOSE")]
+    pub purpose: String,
+    #[arg(long, value_name = "TIME")]
+    pub until: Option<String>,
+    #[arg(long, value_name = "MODE")]
+    pub mode: Option<ModeWord>,
+    #[arg(long, value_name = "DURATION")]
+    pub lease: Option<String>,
+    #[arg(long, value_name = "REF")]
+    pub terms: Option<String>,
+    #[arg(long, short)]
+    pub yes: bool,
+}
+
+pub async fn grant(session: &Session, args: GrantArgs) -> Done {
+    forms::terms(args.terms.as_deref())?;
+    let consent = asking::consent(args.yes);
+    let mode = args.mode.map(forms::mode);
+    let mut request = json!({
+        "peer": args.peer,
+        "selectors": args.selectors,
+        "purpose": forms::purpose(&args.purpose)?,
+    });
+    let until = forms::end(session, args.until.as_deref())?;
+    if let Some(until) = &until {
+        request["until"] = until.as_str().into();
+    }
+    if let Some(mode) = mode {
+        request["mode"] = mode.into();
+    }
+    if let Some(lease) = forms::duration("--lease", args.lease.as_deref())? {
+        if !(LEASE_MIN..=LEASE_MAX).contains(&lease) {
+            let facts = Facts::none().number("least_s", LEASE_MIN.as_secs()).number("most_s", LEASE_MAX.as_secs());
+            return Err(Ending::usage("bad-lease", facts));
+        }
+        request["lease_s"] = lease.as_secs().into();
+    }
+    let screen = &session.screen;
+    if consent != Consent::Given || !screen.is_json() {
+        // Nobody reads through a list of values for a peer who is not there.
+        let peer = session.get(&Url::new("/v1/peers").part(&args.peer)).await?;
+        peers::verbs::can_be_lent_to(&peer)?;
+        let whom = Whom { name: &args.peer, unproven: &forms::unproven(screen, &peer) };
+        let shown = json!({ "peer": args.peer, "selectors": args.selectors });
+        let preview = session.post(&Url::new("/v1/preview"), shown).await?;
+        consent.required()?;
+        let until = until.map_or(Value::Null, Value::from);
+        show_leaving(screen, whom, listing::items(&preview), &request["purpose"], &until, mode, consent)?;
+    }
+    asking::confirm_or_end(session, consent, "grant-ask", &Facts::none().text("peer", args.peer.clone())).await?;
+    let answer = session.post(&Url::new("/v1/grants"), request).await?;
+    say_granted(session, &answer)
+}
+
+/// To whom something leaves: its name here, and what that is worth.
+#[derive(Clone, Copy)]
+pub struct Whom<'a> {
+    pub name: &'a str,
+    pub unproven: &'a str,
+}
+
+/// What would leave, to whom, for what, until when: on stderr while a person is asked, so that stdout stays the answer.
+pub fn show_leaving(
+    screen: &Screen,
+    whom: Whom<'_>,
+    values: &[Value],
+    purpose: &Value,
+    until: &Value,
+    mode: Option<&str>,
+    consent: Consent,
+) -> Done {
+    let mut table = Table::new(screen, &["column-path", "column-value", "column-selector", "column-about"]);
+    for item in values.iter().take(VALUES_SHOWN) {
+        let selector = forms::text(&item["selector"]);
+        let path = forms::text(&item["path"]);
+        let selector = if selector == path { String::new() } else { selector };
+        table.row([path, forms::value(&item["value"]), selector, forms::about(screen, item)]);
+    }
+    let leaving = screen.text("leaving", &Facts::none().text("peer", whom.name));
+    let mut lines = vec![format!("{leaving} {}", whom.unproven)];
+    lines.push(if table.is_empty() { screen.word("leaving-nothing-yet") } else { screen.draw(table) });
+    if values.len() > VALUES_SHOWN {
+        // The node shows no more of a column, so that there may be others.
+        let id = if values.len() < PREVIEW_MAX_VALUES { "leaving-more" } else { "leaving-more-at-least" };
+        lines.push(screen.text(id, &Facts::none().number("count", (values.len() - VALUES_SHOWN) as u64)));
+    }
+    lines.push(screen.text("leaving-purpose", &Facts::none().text("purpose", screen.purpose(&forms::text(purpose)))));
+    lines.push(match until {
+        Value::Null => screen.word("leaving-no-end"),
+        until => screen.text("leaving-until", &Facts::none().text("until", screen.time(until))),
+    });
+    lines.push(
+        screen.text(&format!("leaving-mode-{}", mode.unwrap_or("follow")), &Facts::none().text("peer", whom.name)),
+    );
+    let text = lines.join("\n");
+    if consent == Consent::Asked || screen.is_json() {
+        screen.note(&text)
+    } else {
+        screen.print(&text)?
+    }
+    Ok(())
+}
+
+/// That it is lent, until when, and who was told.
+pub fn say_granted(session: &Session, answer: &Value) -> Done {
+    let screen = &session.screen;
+    if screen.is_json() {
+        return screen.json(answer);
+    }
+    let facts = Facts::none()
+        .text("peer", forms::text(&answer["peer"]))
+        .text("grant", forms::text(&answer["grant"]))
+        .text("selectors", forms::texts(&answer["selectors"]));
+    match &answer["until"] {
+        Value::Null => screen.say("grant-done", &facts)?,
+        until => screen.say("grant-done-until", &facts.clone().text("until", screen.time(until)))?,
+    }
+    forms::say_told(screen, &answer["told"])?;
+    screen.say("grant-take-back", &facts)
+}
+
+pub const COLUMNS: [&str; 9] = [
+    "column-grant",
+    "column-peer",
+    "column-direction",
+    "column-selectors",
+    "column-purpose",
+    "column-until",
+    "column-state",
+    "column-purge",
+    "column-last-use",
+];
+
+pub fn row(screen: &Screen, grant: &Value) -> [String; 9] {
+    [
+        forms::text(&grant["grant"]),
+        forms::text(&grant["peer"]),
+        screen.term("direction", &forms::text(&grant["direction"])),
+        forms::texts(&grant["selectors"]),
+        screen.purpose(&forms::text(&grant["purpose"])),
+        forms::until(screen, &grant["until"]),
+        screen.term("grant-state", &forms::text(&grant["state"])),
+        copy(screen, grant),
+        screen.time(&grant["last_use"]),
+    ]
+}
+
+/// Whether the holder said that it dropped what it held: never more than that.
+pub fn copy(screen: &Screen, grant: &Value) -> String {
+    // Of a grant that goes on it is about what was taken back alone.
+    if grant["state"] == "active" { String::new() } else { screen.term("purge", &forms::text(&grant["purge"])) }
+}
+
+/// The same in a sentence.
+fn purge(screen: &Screen, grant: &Value) -> String {
+    let facts = Facts::none()
+        .text("peer", forms::text(&grant["peer"]))
+        .text("at", screen.time(&grant["purged_at"]))
+        .text("until", screen.time(&grant["lease_until"]));
+    match (grant["purge"].as_str(), grant["direction"].as_str()) {
+        (_, Some("held")) => copy(screen, grant),
+        (Some("confirmed"), _) => screen.text("purge-said", &facts),
+        (Some("awaited"), _) => screen.text("purge-not-said", &facts),
+        _ => String::new(),
+    }
+}
+
+pub fn table(screen: &Screen, grants: &[Value]) -> Table {
+    listing::table(screen, &COLUMNS, &row, grants)
+}
+
+#[derive(Args, Debug)]
+#[command(args_conflicts_with_subcommands = true)]
+pub struct GrantsArgs {
+    #[command(subcommand)]
+    pub action: Option<GrantsAction>,
+    #[arg(value_name = "PEER")]
+    pub peer: Option<String>,
+    #[arg(long, conflicts_with = "held")]
+    pub given: bool,
+    #[arg(long)]
+    pub held: bool,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+pub enum GrantsAction {
+    Show {
+        #[arg(value_name = "GRANT")]
+        grant: String,
+    },
+}
+
+pub async fn grants(session: &Session, args: GrantsArgs) -> Done {
+    if let Some(GrantsAction::Show { grant }) = args.action {
+        return show(session, &grant).await;
+    }
+    let direction = match (args.given, args.held) {
+        (true, _) => Some("given"),
+        (_, true) => Some("held"),
+        _ => None,
+    };
+    Listing {
+        url: Url::new("/v1/grants").with_some("direction", direction).with_some("peer", args.peer.as_deref()),
+        paging: Paging::ByNode,
+        columns: COLUMNS,
+        row: &row,
+        empty: "no-grants",
+    }
+    .show(session, &args.page)
+    .await
+}
+
+async fn show(session: &Session, id: &str) -> Done {
+    let screen = &session.screen;
+    let grant = session.get(&Url::new("/v1/grants").part(id)).await?;
+    if screen.is_json() {
+        return screen.json(&grant);
+    }
+    screen.properties(&[
+        ("column-grant", forms::text(&grant["grant"])),
+        ("column-peer", forms::text(&grant["peer"])),
+        ("column-direction", screen.term("direction", &forms::text(&grant["direction"]))),
+        ("column-selectors", forms::texts(&grant["selectors"])),
+        ("column-taken-back", forms::texts(&grant["taken_back"])),
+        ("column-purpose", screen.purpose(&forms::text(&grant["purpose"]))),
+        ("column-mode", screen.term("mode", &forms::text(&grant["mode"]))),
+        ("column-from", screen.time(&grant["from"])),
+        ("column-until", forms::until(screen, &grant["until"])),
+        (
+            if grant["direction"] == "held" { "column-readable" } else { "column-lease" },
+            screen.time(&grant["lease_until"]),
+        ),
+        ("column-state", screen.term("grant-state", &forms::text(&grant["state"]))),
+        ("column-ended", screen.time(&grant["ended_at"])),
+        ("column-purge", purge(screen, &grant)),
+        ("column-last-delivery", screen.time(&grant["last_delivery"])),
+        ("column-last-use", screen.time(&grant["last_use"])),
+        ("column-uses", grant["uses"].as_u64().map(|uses| times(screen, &grant, uses)).unwrap_or_default()),
+        ("column-agreement", forms::text(&grant["agreement"])),
+    ])?;
+    let entries = grant["entries"].as_array().map_or(&[][..], Vec::as_slice);
+    if !entries.is_empty() {
+        screen.print("")?;
+        screen.table(log::verbs::table(screen, entries))?;
+    }
+    let used = grant["used"].as_array().map_or(&[][..], Vec::as_slice);
+    if !used.is_empty() {
+        screen.print("")?;
+        screen.table(used_table(screen, used))?;
+    }
+    Ok(())
+}
+
+/// How often each field was read, and when last: who reads much reports often, and nobody adds up.
+fn used_table(screen: &Screen, reports: &[Value]) -> Table {
+    let mut read: Vec<(&Value, u64)> = Vec::new();
+    for report in reports {
+        let same = |other: &Value| ["peer", "direction", "path"].iter().all(|key| other[*key] == report[*key]);
+        let count = forms::number(&report["count"]);
+        match read.iter_mut().find(|(other, _)| same(other)) {
+            // The newest come last.
+            Some((last, sum)) => (*last, *sum) = (report, sum.saturating_add(count)),
+            None => read.push((report, count)),
+        }
+    }
+    let mut table = Table::new(screen, &["column-peer", "column-path", "column-uses", "column-last-use"]);
+    for (last, count) in read {
+        let times = times(screen, last, count);
+        table.row([forms::text(&last["peer"]), forms::text(&last["path"]), times, screen.time(&last["to"])]);
+    }
+    table
+}
+
+/// Who read how often.
+fn times(screen: &Screen, lent: &Value, count: u64) -> String {
+    let id = if lent["direction"] == "held" { "used-by-us" } else { "used-by-them" };
+    screen.text(id, &Facts::none().number("count", count))
+}
+
+#[derive(Args, Debug)]
+pub struct UsedArgs {
+    #[arg(value_name = "PEER")]
+    pub peer: Option<String>,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn used(session: &Session, args: UsedArgs) -> Done {
+    let screen = &session.screen;
+    let url = Url::new("/v1/used").with_some("peer", args.peer.as_deref());
+    if screen.is_json() {
+        let listing = Listing { url, paging: Paging::ByNode, columns: [], row: &|_, _| [], empty: "no-use" };
+        return listing.show(session, &args.page).await;
+    }
+    let mut pages = Pages::new(session, url, Paging::ByNode, &args.page);
+    let mut reports = Vec::new();
+    while let Some(items) = pages.next().await? {
+        reports.extend(items);
+    }
+    if reports.is_empty() {
+        return screen.say("no-use", &Facts::none());
+    }
+    screen.table(used_table(screen, &reports))?;
+    if let Some(next) = pages.rest() {
+        screen.note(&screen.text("more-follow", &Facts::none().text("cursor", next)));
+    }
+    Ok(())
+}

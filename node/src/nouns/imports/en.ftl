@@ -1,0 +1,344 @@
+## Errors.
+
+no-such-import = No import has the id { $id }.
+    .try = allod imports
+import-is-undone = This import was undone on { $at }.
+    .try = allod imports
+node-no-own-card = { $cards ->
+    [0] There is no contact in this file.
+   *[other] None of the { $cards } contacts in this file has your name, e-mail address or phone number.
+ }
+    .try = allod import FILE --me, with a file that holds your own card alone
+node-several-own-cards = Several contacts in this file could be you: { $fits }.
+    .try = allod import FILE --me, with a file that holds your own card alone
+node-import-too-large = The file has { $bytes } bytes, and { $most } are the most.
+    .try = split the file, and import the parts one by one
+node-import-too-many-records = The file holds more than { $most } records.
+    .try = split the file, and import the parts one by one
+node-import-item-too-large = Item { $item } of the file is larger than { $most } bytes, which is no record.
+    .try = put the objects of the file into one array, or one on a line
+node-import-too-many-columns = The table has { $columns } columns, and { $most } are the most.
+    .try = leave columns out, and import the rest
+node-import-unknown = This is { import-looks-like }, which cannot be imported.
+    .try = allod import FILE --format vcard|csv|json, if it is one of these
+node-import-needs-kind = What are the rows of this { $format } file?
+    .try = allod import FILE --kind contact, if they are people; else transaction, consumption, document…
+node-import-no-header = Line { $line } should name the columns, but "{ $cell }" is no name.
+    .try = add a first line that names the columns, as date;amount;description
+node-import-which-day = "{ $cell }" in the column "{ $column }" may be in either of two months: no line of the file tells whether the day or the month comes first.
+    .try = echo days = \"day-first\" > map.toml; allod import FILE --map map.toml # or month-first
+node-import-which-point = "{ $cell }" in the column "{ $column }" may be thousands or a fraction: no line of the file tells what stands before the cents.
+    .try = echo decimal = \",\" > map.toml; allod import FILE --map map.toml # or .
+node-import-which-column = { $field ->
+    [date] It is not clear which column holds the day of each payment.
+   *[amount] It is not clear which column holds the amounts.
+ }
+    .try = echo columns.{ $field } = \"TITLE OF THE COLUMN\" > map.toml; allod import FILE --map map.toml
+node-import-no-column = The table has no column "{ $column }".
+    .try = look at the line of the file that names its columns, and write the name as it stands there
+node-import-bad-map = The file given with --map cannot be read: { $why }.
+    .try = echo columns.amount = \"TITLE OF THE COLUMN\" > map.toml; allod import FILE --map map.toml
+node-import-broken = The JSON breaks at line { $line }, column { $column }: { $fault ->
+    [cut] it ends in the middle
+    [value] a value should stand there
+    [separator] a comma, a colon or a closing bracket should stand there
+    [trailing-comma] a comma stands there with nothing behind it
+    [name] a name in quotation marks should stand there
+    [number] a number stands there that is none
+    [text] a text stands there that is not written as JSON writes texts
+    [more] something stands behind its end
+    [too-deep] it is nested too deep
+    [records] an array of records should stand there
+   *[other] something else should stand there
+ }.
+    .try = export the file again where it came from; this one is damaged or cut off
+node-import-newer = This export has version { $version }, and this node reads version 1.
+    .try = update this node, then import again
+node-import-nothing = { $has-skip ->
+    [yes] No record of this file can be imported; { import-where }: { $skip }
+   *[no] No record was found in { import-looks-like }
+ }.
+    .try = open the file to see what it holds, or name its format with --format
+cli-file-too-large = { $path } is larger than the { $mebibytes } MiB that an import may have.
+    .try = a smaller file, in several imports
+cli-import-held-back = What others have was left as it was.
+    .try = the same with --yes
+cli-import-skipped = { $count } { $count ->
+    [one] part was
+   *[other] parts were
+ } skipped, and --strict was given.
+    .try = without --strict, to go on without them
+
+## Output.
+
+ask-day-order = Does the day come first, or the month? [day/month]
+import-things = { $count } { $kind ->
+    [contact] { $count ->
+        [one] contact
+       *[other] contacts
+     }
+    [transaction] { $count ->
+        [one] transaction
+       *[other] transactions
+     }
+    [consumption] { $count ->
+        [one] reading
+       *[other] readings
+     }
+    [document] { $count ->
+        [one] document
+       *[other] documents
+     }
+   *[other] { $count ->
+        [one] record
+       *[other] records
+     }
+ }
+import-added = { $count } { $kind ->
+    [contact] { $count ->
+        [one] contact added
+       *[other] contacts added
+     }
+    [transaction] { $count ->
+        [one] transaction added
+       *[other] transactions added
+     }
+    [consumption] { $count ->
+        [one] reading added
+       *[other] readings added
+     }
+    [document] { $count ->
+        [one] document added
+       *[other] documents added
+     }
+   *[other] { $count ->
+        [one] record added
+       *[other] records added
+     }
+ }{ $has-names ->
+    [yes] : { $names }
+   *[no] {""}
+ }.
+import-changed = { $count } { $kind ->
+    [contact] { $count ->
+        [one] contact changed
+       *[other] contacts changed
+     }
+    [transaction] { $count ->
+        [one] transaction changed
+       *[other] transactions changed
+     }
+    [consumption] { $count ->
+        [one] reading changed
+       *[other] readings changed
+     }
+    [document] { $count ->
+        [one] document changed
+       *[other] documents changed
+     }
+   *[other] { $count ->
+        [one] record changed
+       *[other] records changed
+     }
+ }{ $has-names ->
+    [yes] : { $names }
+   *[no] {""}
+ }.
+import-would-add = To be added: { import-things }{ $has-names ->
+    [yes] {" "}({ $names })
+   *[no] {""}
+ }.
+import-would-change = To be changed: { import-things }{ $has-names ->
+    [yes] {" "}({ $names })
+   *[no] {""}
+ }.
+import-names-more = { $names } and { $count } { $count ->
+    [one] other
+   *[other] others
+ }
+import-unchanged = { $is_all ->
+    [1] Nothing new: { $count ->
+        [one] the one record of this file was here already.
+       *[other] all { $count } records of this file were here already.
+     }
+   *[0] { $count ->
+        [one] 1 more was here already.
+       *[other] { $count } more were here already.
+     }
+ }
+import-stay-removed = { $count } { $count ->
+    [one] record that you removed stays
+   *[other] records that you removed stay
+ } removed.
+import-dry = Nothing was written.
+import-look = To look at it: allod get { $record }
+import-look-at-kind = To look at them: allod list { $kind }
+import-look-at-all = To look at them: allod list
+import-left-out = { $count } { $count ->
+    [one] part of the file was
+   *[other] parts of the file were
+ } left out:
+import-would-reach = This would change what { $peers } { $count ->
+    [one] has
+   *[other] have
+ }:
+import-undo-would-reach = Undoing this would change what { $peers } { $count ->
+    [one] has
+   *[other] have
+ }:
+import-reach-ask = { $peers } { $count ->
+    [one] gets
+   *[other] get
+ } the new values if you say yes. Change them?
+import-held-back = These stay as they were, because { $peers } { $count ->
+    [one] has
+   *[other] have
+ } them. To change them too: { $again } --yes
+import-undo-held-back = These stay as they are, because { $peers } { $count ->
+    [one] has
+   *[other] have
+ } them. To undo them too: { $again } --yes
+import-and-more = And { $count } more.
+import-not-released = They stay as they were.
+import-released = Changed.
+import-undone = { $count } { $count ->
+    [one] record that this import had added is gone.
+   *[other] records that this import had added are gone.
+ }
+import-restored = { $count } { $count ->
+    [one] record is as it was before.
+   *[other] records are as they were before.
+ }
+import-kept = { $count } { $count ->
+    [one] record stays, because it was changed since.
+   *[other] records stay, because they were changed since.
+ }
+import-nothing-to-undo = This import had changed nothing, so there is nothing to undo.
+import-progress = { $percent } % read
+import-more-skipped = And { $count } more: allod import { $file } { $is_told ->
+    [0] {""}
+   *[other] --kind { $kind }{" "}
+ }--dry-run --json
+import-where = { $place ->
+    [line] line { $line }
+    [item] item { $item }
+    [record] record { $item }
+    [record-field] record { $item }, { $field }
+    [about] about { $field }
+    [list] the list "{ $field }"
+   *[further-on] further on
+ }
+import-looks-like = { $looks_like ->
+    [pdf] a PDF
+    [zip] a ZIP archive or an office document
+    [gzip] a gzip archive
+    [picture] a picture
+    [sqlite] an SQLite database
+    [old-office] an old office document
+    [empty] an empty file
+    [binary] binary data
+    [calendar] a calendar
+    [ofx] an OFX bank file
+    [qif] a QIF bank file
+    [invitation] an invitation
+    [markup] XML or HTML
+    [plain-text] plain text
+    [cut-cards] a vCard file without one whole card
+    [no-cards] a file without BEGIN:VCARD
+    [no-rows] a table without one whole row below its header
+    [no-objects] JSON without an object that holds a value
+    [no-records] an export without records
+   *[other] something else
+ }
+import-skip-above-header = stands above the line that names the columns
+import-skip-header-again = names the columns again
+import-skip-other-table = another table begins here; skipped up to line { $last_line }. Put it into a file of its own to import it
+import-skip-units = tells the units of the columns
+import-skip-total = is a total
+import-skip-balance = tells a balance, and no payment
+import-skip-no-amount = has no amount
+import-skip-undone = was declined or cancelled
+import-skip-no-day = has no date, so it is no row of the table
+import-skip-remark = is a remark
+import-skip-short-row = has { $cells } { $cells ->
+    [one] cell
+   *[other] cells
+ } where the header has { $columns }; the missing ones were taken as empty
+import-skip-stays-text = "{ $column }" cannot be read as a number or a date, and was kept as text
+import-skip-broken-letter = a letter is damaged in the file
+import-skip-balance-gap = the balance does not follow from the line before; a payment may be missing
+import-skip-balances-unrelated = the balances do not follow from the amounts; payments may be missing
+import-skip-open-quote = a quotation mark that opens here never closes
+import-skip-open-quotes = a quotation mark that opens here never closes; skipped up to line { $last_line }
+import-skip-other-width = has { $cells } { $cells ->
+    [one] cell
+   *[other] cells
+ } where the header has { $columns }
+import-skip-too-many-fields = has { $fields } fields; { $most } are the most
+import-skip-no-value = holds no value
+import-skip-same-row = is the same as a row above
+import-skip-same-item = is the same as an item above
+import-skip-same-card = the card that begins here is the same as one above
+import-skip-value-too-large = "{ $what }" is larger than a value can be (256 KiB, 1,024 items)
+import-skip-no-object = is { $noun ->
+    [null] null
+    [boolean] true or false
+    [number] a number
+    [text] a text
+    [array] an array
+   *[other] something else
+ }, not an object
+import-skip-other-list = { $count ->
+    [one] holds 1 thing of another sort
+   *[other] holds { $count } things of another sort
+ } than "{ $taken }", whose items were read
+import-skip-no-record = has no "record" of the form kind/id, or no "fields"
+import-skip-other-kind = is of the kind { $kind }, and only { $wanted } was asked for
+import-skip-no-name = "{ $text }" is not a name: a to z, then a to z, 0 to 9, _ . -, 64 at most
+import-skip-own-id = the field "id" is the record's own
+import-skip-no-type = "{ $word }" is no type
+import-skip-not-of-type = "{ $text }" is no value of the type { $expected }
+import-skip-bad-shape = lists and maps hold up to { $most } single values, a map in order of name
+import-skip-card-cut-off = the card that begins here is cut off: it has no END:VCARD
+import-skip-card-too-long = the card that begins here has more than { $most } properties
+import-skip-empty-card = the card that begins here is empty
+import-skip-outside-cards = { $lines ->
+    [one] stands outside of any card
+   *[other] { $lines } lines from here stand outside of any card
+ }
+import-skip-property-too-large = the property has { $bytes } bytes; { $most } are the most
+import-skip-no-colon = has no colon, so it is no property
+import-skip-unreadable = the value of { $property } cannot be read
+import-skip-record-full = { $property }: a record has { $most } fields at most
+import-skip-no-peer = { $records } { $records ->
+    [one] record
+   *[other] records
+ } left out: nobody here is called that; pair with them, then import the file again
+import-skip-more = { $count } more { $count ->
+    [one] was
+   *[other] were
+ } left out for reasons like these
+export-done = { $count } { $count ->
+    [one] record
+   *[other] records
+ } written to { $file }.
+export-nothing = You have no records of your own. What others lend you is theirs, and is not exported.
+no-imports = Nothing was imported yet.
+
+## Help.
+
+help-import = Brings in files; doing it again changes nothing
+help-import-file = vCard, CSV, JSON, or what allod export wrote
+help-import-me = One card is your own: it goes to contact/me
+help-import-dry-run = Say what would happen, and write nothing
+help-import-strict = Exit code 1 if something was left out or held back
+help-import-undo = Takes an import back, except what was changed since; allod imports shows their ids
+help-import-yes = Also change what others have
+help-import-more = What others have of you changes only after a yes. Without a terminal it stays as it was and stands in held_back; the same command with --yes changes it.
+help-imports = What each import brought, newest first
+help-import-format = Read it as vcard, csv, json or allod [else it is recognised]
+help-import-kind = Make records of this kind
+help-import-map = Take the columns of a table from this file, now and for others like it
+help-import-about = Each record is about the peer whose name stands in this column
+help-export = Your own records, as one JSON document; not what others lend you
+help-export-to = Into this new file, readable by you alone [else stdout]

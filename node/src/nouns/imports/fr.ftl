@@ -1,0 +1,344 @@
+## Erreurs.
+
+no-such-import = Aucun import ne s’appelle { $id }.
+    .try = allod imports
+import-is-undone = Cet import a déjà été annulé, le { $at }.
+    .try = allod imports
+node-no-own-card = { $cards ->
+    [0] Il n’y a aucun contact dans ce fichier.
+   *[other] Aucun des { $cards } contacts de ce fichier n’a votre nom, votre adresse e-mail ou votre téléphone.
+ }
+    .try = allod import FICHIER --me, avec un fichier qui ne contient que votre carte
+node-several-own-cards = Plusieurs contacts de ce fichier pourraient être vous : { $fits }.
+    .try = allod import FICHIER --me, avec un fichier qui ne contient que votre carte
+node-import-too-large = Le fichier a { $bytes } octets, et le maximum est de { $most }.
+    .try = couper le fichier, et importer les parties une à une
+node-import-too-many-records = Le fichier contient plus de { $most } fiches.
+    .try = couper le fichier, et importer les parties une à une
+node-import-item-too-large = L’élément { $item } du fichier dépasse { $most } octets ; ce n’est pas une fiche.
+    .try = mettre les objets du fichier dans une seule liste, ou un par ligne
+node-import-too-many-columns = Le tableau a { $columns } colonnes, et le maximum est de { $most }.
+    .try = enlever des colonnes, et importer le reste
+node-import-unknown = Le fichier semble être { import-looks-like }, ce qui ne s’importe pas.
+    .try = allod import FICHIER --format vcard|csv|json, si c’en est un
+node-import-needs-kind = Que sont les lignes de ce fichier { $format } ?
+    .try = allod import FICHIER --kind contact, si ce sont des personnes ; sinon transaction, consumption, document…
+node-import-no-header = La ligne { $line } devrait nommer les colonnes, mais « { $cell } » n’est pas un nom.
+    .try = ajouter une première ligne qui nomme les colonnes, comme date;montant;description
+node-import-which-day = « { $cell } », dans la colonne « { $column } », peut tomber dans deux mois différents : rien dans le fichier ne dit si le jour ou le mois vient en premier.
+    .try = echo days = \"day-first\" > map.toml; allod import FICHIER --map map.toml # ou month-first
+node-import-which-point = « { $cell } », dans la colonne « { $column } », peut se compter en milliers ou en unités : rien dans le fichier ne dit ce qui précède les centimes.
+    .try = echo decimal = \",\" > map.toml; allod import FICHIER --map map.toml # ou .
+node-import-which-column = { $field ->
+    [date] On ne voit pas quelle colonne donne le jour de chaque opération.
+   *[amount] On ne voit pas quelle colonne donne les montants.
+ }
+    .try = echo columns.{ $field } = \"TITRE DE LA COLONNE\" > map.toml; allod import FICHIER --map map.toml
+node-import-no-column = Le tableau n’a pas de colonne « { $column } ».
+    .try = regardez la ligne du fichier qui nomme ses colonnes, et recopiez le nom tel quel
+node-import-bad-map = Le fichier donné avec --map ne se lit pas : { $why }.
+    .try = echo columns.amount = \"TITRE DE LA COLONNE\" > map.toml; allod import FICHIER --map map.toml
+node-import-broken = Le JSON est abîmé à la ligne { $line }, colonne { $column } : { $fault ->
+    [cut] il s’arrête au milieu
+    [value] il y faudrait une valeur
+    [separator] il y faudrait une virgule, deux points ou une parenthèse fermante
+    [trailing-comma] il y a une virgule, et rien derrière
+    [name] il y faudrait un nom entre guillemets
+    [number] il y a un nombre qui n’en est pas un
+    [text] il y a un texte qui n’est pas écrit comme le veut JSON
+    [more] il y a encore quelque chose après sa fin
+    [too-deep] il est imbriqué trop profondément
+    [records] il y faudrait une liste de fiches
+   *[other] il y faudrait autre chose
+ }.
+    .try = l’exporter de nouveau de là où il vient ; ce fichier est abîmé ou coupé
+node-import-newer = Cet export est de la version { $version }, et ce nœud lit la version 1.
+    .try = un Allod plus récent, puis importer de nouveau
+node-import-nothing = { $has-skip ->
+    [yes] Aucune fiche de ce fichier ne peut être importée{"\u202F"}; { import-where } : { $skip }
+   *[no] Aucune fiche n’a été trouvée dans { import-looks-like }
+ }.
+    .try = ouvrir le fichier pour voir ce qu’il contient, ou nommer son format avec --format
+cli-file-too-large = { $path } dépasse les { $mebibytes } Mio permis pour un import.
+    .try = un fichier plus petit, en plusieurs imports
+cli-import-held-back = Ce que d’autres ont est resté comme avant.
+    .try = la même commande avec --yes
+cli-import-skipped = { $count } { $count ->
+    [one] partie a été sautée
+   *[other] parties ont été sautées
+ }, et --strict était donné.
+    .try = sans --strict, pour continuer sans elles
+
+## Affichage.
+
+ask-day-order = Le jour vient-il en premier, ou le mois ? [jour/mois]
+import-things = { $count } { $kind ->
+    [contact] { $count ->
+        [one] contact
+       *[other] contacts
+     }
+    [transaction] { $count ->
+        [one] opération
+       *[other] opérations
+     }
+    [consumption] { $count ->
+        [one] relevé
+       *[other] relevés
+     }
+    [document] { $count ->
+        [one] document
+       *[other] documents
+     }
+   *[other] { $count ->
+        [one] fiche
+       *[other] fiches
+     }
+ }
+import-added = { $count } { $kind ->
+    [contact] { $count ->
+        [one] contact ajouté
+       *[other] contacts ajoutés
+     }
+    [transaction] { $count ->
+        [one] opération ajoutée
+       *[other] opérations ajoutées
+     }
+    [consumption] { $count ->
+        [one] relevé ajouté
+       *[other] relevés ajoutés
+     }
+    [document] { $count ->
+        [one] document ajouté
+       *[other] documents ajoutés
+     }
+   *[other] { $count ->
+        [one] fiche ajoutée
+       *[other] fiches ajoutées
+     }
+ }{ $has-names ->
+    [yes] {" "}: { $names }
+   *[no] {""}
+ }.
+import-changed = { $count } { $kind ->
+    [contact] { $count ->
+        [one] contact modifié
+       *[other] contacts modifiés
+     }
+    [transaction] { $count ->
+        [one] opération modifiée
+       *[other] opérations modifiées
+     }
+    [consumption] { $count ->
+        [one] relevé modifié
+       *[other] relevés modifiés
+     }
+    [document] { $count ->
+        [one] document modifié
+       *[other] documents modifiés
+     }
+   *[other] { $count ->
+        [one] fiche modifiée
+       *[other] fiches modifiées
+     }
+ }{ $has-names ->
+    [yes] {" "}: { $names }
+   *[no] {""}
+ }.
+import-would-add = À ajouter : { import-things }{ $has-names ->
+    [yes] {" "}({ $names })
+   *[no] {""}
+ }.
+import-would-change = À modifier : { import-things }{ $has-names ->
+    [yes] {" "}({ $names })
+   *[no] {""}
+ }.
+import-names-more = { $names } et { $count } { $count ->
+    [one] autre
+   *[other] autres
+ }
+import-unchanged = { $is_all ->
+    [1] Rien de nouveau : { $count ->
+        [one] la seule fiche de ce fichier était déjà là.
+       *[other] les { $count } fiches de ce fichier étaient déjà là.
+     }
+   *[0] { $count ->
+        [one] 1 autre était déjà là.
+       *[other] { $count } autres étaient déjà là.
+     }
+ }
+import-stay-removed = { $count } { $count ->
+    [one] fiche que vous avez retirée reste absente.
+   *[other] fiches que vous avez retirées restent absentes.
+ }
+import-dry = Rien n’a été écrit.
+import-look = Pour voir la fiche : allod get { $record }
+import-look-at-kind = Pour voir les fiches : allod list { $kind }
+import-look-at-all = Pour voir les fiches : allod list
+import-left-out = { $count } { $count ->
+    [one] partie du fichier a été laissée de côté :
+   *[other] parties du fichier ont été laissées de côté :
+ }
+import-would-reach = Cela changerait ce que { $peers } { $count ->
+    [one] a
+   *[other] ont
+ } de vous :
+import-undo-would-reach = Annuler cet import changerait ce que { $peers } { $count ->
+    [one] a
+   *[other] ont
+ } de vous :
+import-reach-ask = Si vous dites oui, { $peers } { $count ->
+    [one] reçoit
+   *[other] reçoivent
+ } les nouvelles valeurs. Les changer ?
+import-held-back = Ces valeurs restent comme avant, parce que { $peers } les { $count ->
+    [one] a
+   *[other] ont
+ }. Pour les changer aussi : { $again } --yes
+import-undo-held-back = Ces valeurs restent, parce que { $peers } les { $count ->
+    [one] a
+   *[other] ont
+ }. Pour les annuler aussi : { $again } --yes
+import-and-more = Et { $count } de plus.
+import-not-released = Elles restent comme avant.
+import-released = C’est changé.
+import-undone = { $count } { $count ->
+    [one] fiche ajoutée par cet import est partie.
+   *[other] fiches ajoutées par cet import sont parties.
+ }
+import-restored = { $count } { $count ->
+    [one] fiche est de nouveau comme avant.
+   *[other] fiches sont de nouveau comme avant.
+ }
+import-kept = { $count } { $count ->
+    [one] fiche reste, parce qu’elle a changé depuis.
+   *[other] fiches restent, parce qu’elles ont changé depuis.
+ }
+import-nothing-to-undo = Cet import n’avait rien changé ; il n’y a rien à annuler.
+import-progress = { $percent } % lus
+import-more-skipped = Et { $count } de plus : allod import { $file } { $is_told ->
+    [0] {""}
+   *[other] --kind { $kind }{" "}
+ }--dry-run --json
+import-where = { $place ->
+    [line] ligne { $line }
+    [item] élément { $item }
+    [record] fiche { $item }
+    [record-field] fiche { $item }, { $field }
+    [about] à propos de { $field }
+    [list] la liste « { $field } »
+   *[further-on] plus loin
+ }
+import-looks-like = { $looks_like ->
+    [pdf] un PDF
+    [zip] une archive ZIP ou un document de bureautique
+    [gzip] une archive gzip
+    [picture] une image
+    [sqlite] une base SQLite
+    [old-office] un ancien document de bureautique
+    [empty] un fichier vide
+    [binary] des données binaires
+    [calendar] un calendrier
+    [ofx] un fichier bancaire OFX
+    [qif] un fichier bancaire QIF
+    [invitation] une invitation
+    [markup] du XML ou du HTML
+    [plain-text] du texte simple
+    [cut-cards] un fichier vCard sans une seule carte entière
+    [no-cards] un fichier sans BEGIN:VCARD
+    [no-rows] un tableau sans une seule ligne entière sous son en-tête
+    [no-objects] du JSON sans un seul objet qui contienne une valeur
+    [no-records] un export sans fiches
+   *[other] autre chose
+ }
+import-skip-above-header = est au-dessus de la ligne qui nomme les colonnes
+import-skip-header-again = nomme de nouveau les colonnes
+import-skip-other-table = un autre tableau commence ici ; tout est sauté jusqu’à la ligne { $last_line }. Pour l’importer, mettez-le dans un fichier à part
+import-skip-units = donne les unités des colonnes
+import-skip-total = est un total
+import-skip-balance = donne un solde, et non une opération
+import-skip-no-amount = n’a pas de montant
+import-skip-undone = a été refusée ou annulée
+import-skip-no-day = n’a pas de date ; ce n’est pas une ligne du tableau
+import-skip-remark = est une remarque
+import-skip-short-row = a { $cells } { $cells ->
+    [one] cellule
+   *[other] cellules
+ } là où l’en-tête en a { $columns } ; celles qui manquent comptent comme vides
+import-skip-stays-text = « { $column } » ne se lit ni comme un nombre ni comme une date, et reste du texte
+import-skip-broken-letter = une lettre est abîmée dans le fichier
+import-skip-balance-gap = le solde ne suit pas de la ligne précédente ; il manque peut-être une opération
+import-skip-balances-unrelated = les soldes ne suivent pas des montants ; il manque peut-être des opérations
+import-skip-open-quote = un guillemet s’ouvre ici et ne se ferme jamais
+import-skip-open-quotes = un guillemet s’ouvre ici et ne se ferme jamais ; sauté jusqu’à la ligne { $last_line }
+import-skip-other-width = a { $cells } { $cells ->
+    [one] cellule
+   *[other] cellules
+ } là où l’en-tête en a { $columns }
+import-skip-too-many-fields = a { $fields } champs ; le maximum est de { $most }
+import-skip-no-value = ne contient aucune valeur
+import-skip-same-row = est la même qu’une ligne plus haut
+import-skip-same-item = est le même qu’un élément plus haut
+import-skip-same-card = la carte qui commence ici est la même qu’une autre plus haut
+import-skip-value-too-large = « { $what } » dépasse ce que peut être une valeur (256 Kio, 1 024 éléments)
+import-skip-no-object = est { $noun ->
+    [null] null
+    [boolean] true ou false
+    [number] un nombre
+    [text] un texte
+    [array] une liste
+   *[other] autre chose
+ }, et non un objet
+import-skip-other-list = { $count ->
+    [one] contient 1 chose d’une autre sorte
+   *[other] contient { $count } choses d’une autre sorte
+ } que « { $taken } », dont les éléments ont été lus
+import-skip-no-record = n’a pas de « record » de la forme genre/id, ou pas de « fields »
+import-skip-other-kind = est du genre { $kind }, et seul { $wanted } était demandé
+import-skip-no-name = « { $text } » n’est pas un nom : a à z, puis a à z, 0 à 9, _ . -, 64 au plus
+import-skip-own-id = le champ « id » est celui de la fiche elle-même
+import-skip-no-type = « { $word } » n’est pas un type
+import-skip-not-of-type = « { $text } » n’est pas une valeur du type { $expected }
+import-skip-bad-shape = les listes et les tables ont jusqu’à { $most } valeurs simples, et les noms d’une table sont dans l’ordre
+import-skip-card-cut-off = la carte qui commence ici est coupée : elle n’a pas de END:VCARD
+import-skip-card-too-long = la carte qui commence ici a plus de { $most } propriétés
+import-skip-empty-card = la carte qui commence ici est vide
+import-skip-outside-cards = { $lines ->
+    [one] est en dehors de toute carte
+   *[other] { $lines } lignes à partir d’ici sont en dehors de toute carte
+ }
+import-skip-property-too-large = la propriété a { $bytes } octets ; le maximum est de { $most }
+import-skip-no-colon = n’a pas de deux-points ; ce n’est pas une propriété
+import-skip-unreadable = la valeur de { $property } ne se lit pas
+import-skip-record-full = { $property } : une fiche a { $most } champs au plus
+import-skip-no-peer = { $records } { $records ->
+    [one] fiche laissée
+   *[other] fiches laissées
+ } de côté : aucun contact ne porte ce nom ; faites l’appairage, puis importez de nouveau le fichier
+import-skip-more = { $count } de plus { $count ->
+    [one] a été laissée
+   *[other] ont été laissées
+ } de côté pour des raisons semblables
+export-done = { $count } { $count ->
+    [one] fiche écrite
+   *[other] fiches écrites
+ } dans { $file }.
+export-nothing = Vous n’avez pas de fiches à vous. Ce que d’autres vous prêtent est à eux, et n’est pas exporté.
+no-imports = Rien n’a encore été importé.
+
+## Aide.
+
+help-import = Ajoute des fichiers ; le refaire ne change rien
+help-import-file = vCard, CSV, JSON, ou ce que allod export a écrit
+help-import-me = Une carte est la vôtre : elle va dans contact/me
+help-import-dry-run = Dire ce qui se passerait, et ne rien écrire
+help-import-strict = Code de sortie 1 si quelque chose a été laissé de côté ou retenu
+help-import-undo = Annule un import, sauf ce qui a changé depuis ; allod imports montre leurs identifiants
+help-import-yes = Changer aussi ce que d’autres ont
+help-import-more = Ce que d’autres ont de vous ne change qu’après un oui. Sans terminal, cela reste comme avant et figure dans held_back ; la même commande avec --yes le change.
+help-imports = Ce que chaque import a apporté, le plus récent d’abord
+help-import-format = Le lire comme vcard, csv, json ou allod [sinon il est reconnu]
+help-import-kind = Faire des fiches de ce genre
+help-import-map = Prendre les colonnes d’un tableau dans ce fichier, pour lui et pour ceux de la même forme
+help-import-about = Chaque fiche concerne le pair dont le nom est dans cette colonne
+help-export = Vos propres fiches, en un seul document JSON ; pas ce que d’autres vous prêtent
+help-export-to = Dans ce nouveau fichier, lisible par vous seul [sinon la sortie standard]

@@ -1,0 +1,427 @@
+//! `/v1/import`: a file of the real world, read on a thread that may take its time, and written in pages that each are one step.
+//! `/v1/imports`: what each import brought, and taking it back.
+//!
+//! Repeating an import changes nothing, so one that was cut off between two pages is simply run again.
+
+mod me;
+mod unknown;
+
+use std::collections::HashMap;
+
+use allod_protocol::{
+    codec::Coded,
+    command::{
+        Answer, BroughtView, Command, Consent, HeldBackView, ImportCounts, ImportItem, ImportPage, ImportSoFar,
+        ImportView, ImportedView,
+    },
+    id::ImportId,
+    refusal::Refusal,
+    value::Value as Kept,
+};
+use axum::{Json, extract::State};
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+use utoipa::ToSchema;
+use utoipa_axum::{router::OpenApiRouter, routes};
+
+use crate::{
+    api::{
+        Api,
+        errors::{ErrorJson, fact, unexpected},
+        input::{Body, Parameters, PathPart, Whole, bad_parameter, path},
+        reply::{Items, Reply, known_time, time},
+    },
+    daemon::{
+        failure::{Failure, NodeRefusal},
+        hygiene,
+        limits::{IMPORT_CHUNK_MAX_BYTES, IMPORT_WRITES_MAX},
+    },
+    import::{self, Format, Hints, Imported, Skipped, TableMap, TableMaps},
+    json,
+    messages::Lang,
+    nouns::records::routes::read_kind,
+};
+
+/// Where an import's file stands in the history of a field, before its name.
+const SOURCE: &str = "import";
+/// Records that an answer names: more than anybody reads. The others are counted. Count.
+const BROUGHT_MAX: usize = 100;
+/// Fields that an answer names as held back. Count.
+const HELD_BACK_MAX: usize = 1_000;
+
+pub fn routes() -> OpenApiRouter<Api> {
+    OpenApiRouter::new().routes(routes!(import_file)).routes(routes!(imports)).routes(routes!(undo))
+}
+
+/// What an import did, or would do.
+#[derive(Serialize, ToSchema)]
+pub struct ImportedJson {
+    /// Its id: `allod import --undo` takes it. None where nothing was to be written.
+    import: Option<String>,
+    #[schema(value_type = String)]
+    format: &'static str,
+    records: u64,
+    new: u64,
+    changed: u64,
+    unchanged: u64,
+    /// How many of those unchanged a person had removed: they stay removed.
+    stay_removed: u64,
+    /// The new and the changed ones, a hundred at most.
+    brought: Vec<BroughtJson>,
+    skipped: Vec<SkippedJson>,
+    /// What stays as it was, since others have it: the same request with `yes` changes it.
+    held_back: Vec<HeldBackJson>,
+    /// How much more is held back than listed.
+    held_back_more: u64,
+}
+
+/// A record that an import made or changed.
+#[derive(Serialize, ToSchema)]
+pub struct BroughtJson {
+    record: String,
+    /// What a person would call it.
+    name: Option<String>,
+    /// `new` or `changed`.
+    #[schema(value_type = String)]
+    state: &'static str,
+}
+
+impl From<BroughtView> for BroughtJson {
+    fn from(brought: BroughtView) -> Self {
+        let state = if brought.is_new { "new" } else { "changed" };
+        Self { record: brought.record.to_string(), name: brought.name, state }
+    }
+}
+
+/// A field that would change for a peer who has it.
+#[derive(Serialize, ToSchema)]
+pub struct HeldBackJson {
+    path: String,
+    peer: String,
+    /// Its value, `null` if it has none.
+    now: Value,
+    /// What it would be, `null` if it would be gone.
+    then: Value,
+}
+
+impl From<HeldBackView> for HeldBackJson {
+    fn from(held: HeldBackView) -> Self {
+        let value = |value: Option<Kept>| value.as_ref().map_or(Value::Null, json::to_json);
+        Self { path: held.path.to_string(), peer: held.peer, now: value(held.now), then: value(held.then) }
+    }
+}
+
+/// What an import brought.
+#[derive(Serialize, ToSchema)]
+pub struct ImportJson {
+    import: String,
+    at: String,
+    /// The names of its files.
+    files: Vec<String>,
+    new: u64,
+    changed: u64,
+    /// When it was taken back.
+    undone: Option<String>,
+}
+
+impl From<ImportView> for ImportJson {
+    fn from(import: ImportView) -> Self {
+        let name = |source: &String| source.strip_prefix("import:").unwrap_or_default().to_owned();
+        Self {
+            import: import.import.long(),
+            at: known_time(import.at),
+            files: import.sources.iter().map(name).filter(|name| !name.is_empty()).collect(),
+            new: import.new,
+            changed: import.changed,
+            undone: import.undone.and_then(time),
+        }
+    }
+}
+
+/// What `POST /v1/imports/{id}/undo` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct UndoRequest {
+    /// Also what others have.
+    #[serde(default)]
+    yes: bool,
+}
+
+/// What undoing an import did.
+#[derive(Serialize, ToSchema)]
+pub struct UndoneJson {
+    #[serde(flatten)]
+    import: ImportJson,
+    /// Records that it had made.
+    removed: u64,
+    /// Records that are again what they were.
+    restored: u64,
+    /// Records that were changed since, and stay.
+    kept: u64,
+    held_back: Vec<HeldBackJson>,
+    held_back_more: u64,
+}
+
+/// Something that was left out.
+#[derive(Serialize, ToSchema)]
+pub struct SkippedJson {
+    /// In English.
+    r#where: String,
+    /// In English.
+    why: String,
+    /// The key of this reason in the message catalogues.
+    #[schema(value_type = String)]
+    id: &'static str,
+    /// The facts of both: texts and numbers.
+    #[schema(value_type = Object)]
+    facts: Map<String, Value>,
+}
+
+impl From<Skipped> for SkippedJson {
+    fn from(skipped: Skipped) -> Self {
+        let (place, why) = skipped.said(Lang::English);
+        let facts = skipped.facts().iter().map(|(name, value)| ((*name).to_owned(), fact(value))).collect();
+        Self { r#where: place, why, id: skipped.id(), facts }
+    }
+}
+
+/// Reads a file into records. The body is the file as it is.
+#[utoipa::path(post, path = "/v1/import", tag = "records",
+    request_body(content = Vec<u8>, content_type = "application/octet-stream"),
+    params(
+        ("name" = Option<String>, Query, description = "The file's name: helps to tell what it is, and is kept as the source"),
+        ("format" = Option<String>, Query, description = "`vcard`, `csv`, `json` or `allod`; found out unless given"),
+        ("kind" = Option<String>, Query, description = "What the records are, where the format does not say"),
+        ("map" = Option<String>, Query, description = "TOML that says what the columns of a table are; kept for others of its shape"),
+        ("about" = Option<String>, Query, description = "The column that says whom each record is about"),
+        ("me" = Option<bool>, Query, description = "One card is the person's own: it goes to `contact/me`, where no other one goes"),
+        ("yes" = Option<bool>, Query, description = "Also changes what others have, which else is held back"),
+        ("import" = Option<String>, Query, description = "The whole id of an import that this file belongs to"),
+        ("dry_run" = Option<bool>, Query, description = "Says what would happen, and writes nothing")),
+    responses((status = 200, body = ImportedJson), (status = "default", body = ErrorJson)))]
+async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(file): Whole) -> Reply<ImportedJson> {
+    let name = parameters.one("name")?.unwrap_or_default();
+    let format = match parameters.one("format")? {
+        None => None,
+        Some(word) => Some(Format::parse(&word).ok_or_else(|| bad_parameter("format", "is none that can be read"))?),
+    };
+    let kind = parameters.one("kind")?.map(|text| read_kind(&text)).transpose()?;
+    let mut flag = |name| Ok::<_, Failure>(parameters.read(name, "true or false")?.unwrap_or(false));
+    let (has_mine, yes, dry_run) = (flag("me")?, flag("yes")?, flag("dry_run")?);
+    let whole_id = |text: String| match ImportId::beginning(&text).and_then(|bytes| bytes.try_into().ok()) {
+        Some(bytes) => Ok(ImportId::from_bytes(bytes)),
+        None => Err(Failure::from(Refusal::NoSuchImport { id: text })),
+    };
+    let import = parameters.one("import")?.map(whole_id).transpose()?;
+    let map = parameters.one("map")?.map(|text| TableMap::parse(&text)).transpose();
+    let map = map.map_err(|why| Failure::from(NodeRefusal::ImportBadMap { why }))?;
+    let about = parameters.one("about")?;
+    parameters.finish()?;
+
+    let source = if name.is_empty() { SOURCE.to_owned() } else { format!("{SOURCE}:{name}") };
+    let home = api.node().home().to_owned();
+    let read = move || {
+        let mut maps = TableMaps::load(&home);
+        let (map, about) = (map.as_ref(), about.as_deref());
+        let hints = Hints { map, maps: Some(&maps), about, ..Hints::of(&name, format, kind.as_ref()) };
+        let imported = import::read(&file, hints)?;
+        if let (Some(map), Some(shape), false) = (map, &imported.shape, dry_run) {
+            let map = TableMap { kind: kind.or_else(|| map.kind.clone()), ..map.clone() };
+            maps.remember(&home, shape.clone(), map).map_err(|error| {
+                let path = home.display().to_string();
+                Failure::from(NodeRefusal::HomeIo { path, detail: error.to_string() })
+            })?;
+        }
+        Ok(imported)
+    };
+    let Imported { format, mut records, mut skipped, .. } =
+        tokio::task::spawn_blocking(read).await.unwrap_or_else(|_| Err(unexpected("import")))?;
+    skipped.extend(unknown::leave_out(&api, &mut records).await?);
+
+    let mine = match has_mine {
+        true => Some(records.remove(me::own_card(format, &records, &own_details(&api).await?)?)),
+        false => None,
+    };
+    let found = records.len();
+    let records = newest(records);
+    let superseded = (found - records.len()) as u64;
+    let mut all = ImportedView { so_far: ImportSoFar::of(import), ..ImportedView::default() };
+    let mine = mine.into_iter().map(|item| (vec![item], true));
+    for (items, is_me) in mine.chain(pages(records).map(|items| (items, false))) {
+        let consent = if yes { Consent::Given } else { Consent::Missing };
+        let so_far = std::mem::take(&mut all.so_far);
+        let command = Command::Import(ImportPage { items, source: source.clone(), dry_run, consent, is_me, so_far });
+        let Answer::Imported(page) = api.ask(command).await? else { return Err(unexpected("import")) };
+        if !dry_run {
+            api.changed(page.brought.iter().map(|brought| brought.record.to_string())).await;
+        }
+        add(&mut all, page);
+    }
+    let _ = tokio::task::spawn_blocking(hygiene::give_back_memory).await;
+    let ImportCounts { records, new, changed, unchanged } = all.counts;
+    Ok(Json(ImportedJson {
+        import: all.so_far.import.map(|import| import.long()),
+        format: format.as_str(),
+        records: records + superseded,
+        new,
+        changed,
+        unchanged: unchanged + superseded,
+        stay_removed: all.stay_removed,
+        brought: all.brought.into_iter().map(BroughtJson::from).collect(),
+        skipped: skipped.into_iter().map(SkippedJson::from).collect(),
+        held_back: all.held_back.into_iter().map(HeldBackJson::from).collect(),
+        held_back_more: all.held_back_more,
+    }))
+}
+
+fn add(all: &mut ImportedView, page: ImportedView) {
+    all.counts.records += page.counts.records;
+    all.counts.new += page.counts.new;
+    all.counts.changed += page.counts.changed;
+    all.counts.unchanged += page.counts.unchanged;
+    all.stay_removed += page.stay_removed;
+    all.brought.extend(page.brought.into_iter().take(BROUGHT_MAX - all.brought.len()));
+    hold_back(&mut all.held_back, &mut all.held_back_more, page.held_back, page.held_back_more);
+    all.so_far = page.so_far;
+}
+
+fn hold_back(all: &mut Vec<HeldBackView>, more: &mut u64, page: Vec<HeldBackView>, page_more: u64) {
+    let room = HELD_BACK_MAX - all.len();
+    *more += page_more + page.len().saturating_sub(room) as u64;
+    all.extend(page.into_iter().take(room));
+}
+
+/// What is known of our person; nothing at first.
+async fn own_details(api: &Api) -> Result<Vec<allod_protocol::command::FieldView>, Failure> {
+    match api.ask(Command::Get { paths: vec![path("contact/me")?], from: None }).await {
+        Ok(Answer::Fields(fields)) => Ok(fields),
+        Ok(_) => Ok(Vec::new()),
+        Err(failure) if failure.id == "no-record" => Ok(Vec::new()),
+        Err(failure) => Err(failure),
+    }
+}
+
+/// Two entries of one identifier are one record, and the last says how it is: a payment that was pending further up.
+fn newest(mut records: Vec<ImportItem>) -> Vec<ImportItem> {
+    let mut last = HashMap::new();
+    for (place, item) in records.iter().enumerate() {
+        if let Some(given) = &item.identity.given {
+            last.insert((item.record.kind.clone(), given.clone()), place);
+        }
+    }
+    let mut place = 0;
+    records.retain(|item| {
+        let given = item.identity.given.as_ref().map(|given| (item.record.kind.clone(), given.clone()));
+        place += 1;
+        given.is_none_or(|given| last[&given] == place - 1)
+    });
+    records
+}
+
+/// What each import brought, newest first.
+#[utoipa::path(get, path = "/v1/imports", tag = "records",
+    params(("limit" = Option<usize>, Query), ("after" = Option<String>, Query)),
+    responses((status = 200, body = Items<ImportJson>), (status = "default", body = ErrorJson)))]
+async fn imports(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<ImportJson>> {
+    let page = parameters.page()?;
+    parameters.finish()?;
+    match api.ask(Command::Imports { page }).await? {
+        Answer::Imports(listing) => Ok(Json(Items::of(listing))),
+        _ => Err(unexpected("imports")),
+    }
+}
+
+/// Takes an import back, except what was changed since. What others have is held back until the request says `yes`.
+#[utoipa::path(post, path = "/v1/imports/{id}/undo", tag = "records", params(("id" = String, Path)), request_body = UndoRequest,
+    responses((status = 200, body = UndoneJson), (status = "default", body = ErrorJson)))]
+async fn undo(State(api): State<Api>, PathPart(id): PathPart, Body(request): Body<UndoRequest>) -> Reply<UndoneJson> {
+    let consent = if request.yes { Consent::Given } else { Consent::Missing };
+    let (mut removed, mut restored, mut kept) = (0, 0, 0);
+    let (mut held_back, mut held_back_more) = (Vec::new(), 0);
+    let (mut import, mut after) = (id, None);
+    loop {
+        let command = Command::UndoImport { import: import.clone(), consent, after };
+        let Answer::Undone(page) = api.ask(command).await? else { return Err(unexpected("undo")) };
+        removed += page.removed;
+        restored += page.restored;
+        kept += page.kept;
+        hold_back(&mut held_back, &mut held_back_more, page.held_back, page.held_back_more);
+        if page.next.is_none() {
+            // The index begins anew: it may have been in any record.
+            *api.index().lock().await = None;
+            return Ok(Json(UndoneJson {
+                import: page.import.into(),
+                removed,
+                restored,
+                kept,
+                held_back: held_back.into_iter().map(HeldBackJson::from).collect(),
+                held_back_more,
+            }));
+        }
+        // Another one whose id begins alike may come while this goes on.
+        import = page.import.import.long();
+        after = page.next;
+    }
+}
+
+/// Records in pages that each fit one step of the engine. A record that alone is larger goes alone.
+fn pages(records: Vec<ImportItem>) -> impl Iterator<Item = Vec<ImportItem>> {
+    let mut records = records.into_iter().peekable();
+    std::iter::from_fn(move || {
+        let mut page = Vec::new();
+        let (mut writes, mut size_bytes) = (0, 0);
+        while let Some(record) = records.next_if(|record| {
+            // Its row and what identifies it; of fields that change the former versions.
+            writes += record.fields.len().max(1 + record.identity.likely.len());
+            size_bytes += record_bytes(record);
+            page.is_empty() || (writes <= IMPORT_WRITES_MAX && size_bytes <= IMPORT_CHUNK_MAX_BYTES)
+        }) {
+            page.push(record);
+        }
+        (!page.is_empty()).then_some(page)
+    })
+}
+
+fn record_bytes(record: &ImportItem) -> usize {
+    let path = record.record.to_string().len();
+    path + record.fields.iter().map(|(name, value)| name.as_str().len() + value.encode().len()).sum::<usize>()
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_protocol::{path::FieldName, value::Value};
+
+    use super::*;
+    use crate::import::Identity;
+
+    fn record(number: usize, fields: usize, value_bytes: usize) -> ImportItem {
+        let field = |field| (FieldName::parse(&format!("f{field}")).unwrap(), Value::text("x".repeat(value_bytes)));
+        ImportItem {
+            record: format!("contact/{number}").parse().unwrap(),
+            fields: (0..fields).map(field).collect(),
+            identity: Identity::default(),
+            about: None,
+        }
+    }
+
+    fn sizes(records: Vec<ImportItem>) -> Vec<usize> {
+        pages(records).map(|page| page.len()).collect()
+    }
+
+    #[test]
+    fn a_page_has_at_most_a_thousand_writes() {
+        assert_eq!(sizes((0..7).map(|number| record(number, 300, 1)).collect()), [3, 3, 1]);
+    }
+
+    #[test]
+    fn a_page_has_at_most_200_kib_unless_one_record_has_more() {
+        let records = [(1, 80), (1, 80), (1, 80), (2, 250), (1, 10)];
+        let records = records.iter().enumerate().map(|(number, (fields, kib))| record(number, *fields, kib * 1024));
+        assert_eq!(sizes(records.collect()), [2, 1, 1, 1]);
+    }
+
+    #[test]
+    fn no_records_are_no_page() {
+        assert!(sizes(Vec::new()).is_empty());
+    }
+}

@@ -1,0 +1,372 @@
+//! `init`, `run`, `status`, `stop`, `lock`, `unlock`, `doctor`: the node itself.
+
+use std::{io::Write, path::PathBuf};
+
+use allod_protocol::{command::NodeKind, refusal::Code};
+use clap::{Args, ValueEnum};
+use serde_json::{Value, json};
+
+use crate::{
+    cli::{
+        Session,
+        arguments::NoArgs,
+        asking::{self, Source},
+        ending::{Done, Ending, facts_of},
+        forms, listing,
+        screen::Screen,
+    },
+    client::{ClientError, Url},
+    config,
+    daemon::{self, InitOptions, RunOptions},
+    messages::{Facts, Lang, Messages},
+    time_text,
+};
+
+/// Peers shown under `status`; `peers` shows all.
+const PEERS_SHOWN: usize = 20;
+
+#[derive(Args, Debug)]
+pub struct InitArgs {
+    #[arg(long, value_name = "NAME")]
+    pub name: Option<String>,
+    #[arg(long, value_name = "KIND", default_value = "person")]
+    pub kind: Kind,
+    #[arg(long, value_name = "FILE")]
+    pub passphrase_file: Option<PathBuf>,
+    #[arg(long, conflicts_with = "passphrase_file")]
+    pub no_passphrase: bool,
+}
+
+#[derive(ValueEnum, Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    Person,
+    Vendor,
+}
+
+impl Kind {
+    /// The word for it on the command line.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Person => "person",
+            Self::Vendor => "vendor",
+        }
+    }
+}
+
+pub async fn init(session: &Session, args: InitArgs) -> Done {
+    let screen = &session.screen;
+    let home = session.home.display().to_string();
+    // Before anyone is asked for a passphrase.
+    daemon::init::confirm_free(&session.home)?;
+    let name = match args.name {
+        Some(name) => name,
+        None => own_name(screen, args.kind).await?,
+    };
+    let passphrase = if args.no_passphrase {
+        None
+    } else {
+        let source = Source::find_new(args.passphrase_file.as_deref(), "--passphrase-file")?;
+        Some(source.read_new(screen).await?)
+    };
+    let options = InitOptions {
+        home: session.home.clone(),
+        name,
+        kind: match args.kind {
+            Kind::Person => NodeKind::Person,
+            Kind::Vendor => NodeKind::Vendor,
+        },
+        passphrase,
+    };
+    daemon::init(options, |made| {
+        // A reader that has gone away saw no phrase either: no home is made for nobody.
+        let unseen = || Ending::failed(Code::Failed, "cli-phrase-unseen", Facts::none().text("home", &home));
+        show_new(screen, made, args.kind, &home).map_err(|_| unseen())
+    })
+}
+
+/// What others will see: asked for, or else the user's name on this machine.
+async fn own_name(screen: &Screen, kind: Kind) -> Done<String> {
+    if !asking::has_terminal() {
+        let user = std::env::var("USER").ok().filter(|user| !user.is_empty());
+        return user.ok_or_else(|| Ending::usage("cli-no-own-name", Facts::none()));
+    }
+    let question = screen.text("init-ask-name", &Facts::none().text("kind", kind.as_str()));
+    loop {
+        let typed = asking::line(question.clone()).await?;
+        if let Some(name) = config::own_name(&typed) {
+            return Ok(name);
+        }
+        screen.note(&screen.word("init-ask-name-again"));
+    }
+}
+
+fn show_new(screen: &Screen, made: &daemon::Initialised, kind: Kind, home: &str) -> Done {
+    let words: Vec<&str> = made.phrase.split_whitespace().collect();
+    if screen.is_json() {
+        return screen.json(&json!({ "node": made.node, "name": made.name, "phrase": words, "home": home }));
+    }
+    screen.say("init-done", &Facts::none().text("name", &made.name).text("home", home))?;
+    screen.print("")?;
+    screen.say("init-phrase", &Facts::none())?;
+    for (row, four) in words.chunks(4).enumerate() {
+        let numbered: Vec<String> =
+            four.iter().enumerate().map(|(place, word)| format!("{:>2} {word:<10}", row * 4 + place + 1)).collect();
+        screen.print(numbered.join(" ").trim_end())?;
+    }
+    screen.print("")?;
+    screen.say(if kind == Kind::Vendor { "init-next-vendor" } else { "init-next" }, &Facts::none())
+}
+
+#[derive(Args, Debug)]
+pub struct RunArgs {
+    #[arg(long, value_name = "MULTIADDR")]
+    pub listen: Vec<String>,
+    #[arg(long, value_name = "FILE")]
+    pub passphrase_file: Option<PathBuf>,
+    #[arg(long, conflicts_with = "passphrase_file")]
+    pub locked: bool,
+    /// What `open` starts where there is no home yet.
+    #[arg(long, hide = true)]
+    pub first_visit: bool,
+}
+
+/// What the daemon needs to know.
+pub fn run_options(session: &Session, args: RunArgs) -> RunOptions {
+    // From here on a fault is for the log, with its place.
+    drop(std::panic::take_hook());
+    if let Some(file) = &args.passphrase_file {
+        asking::warn_of_open_file(&session.screen, file);
+    }
+    RunOptions {
+        home: session.home.clone(),
+        listen: args.listen,
+        passphrase_file: args.passphrase_file,
+        prompt: asking::prompt(passphrase_question(session)),
+        locked: args.locked,
+        warn: (!session.screen.is_json()).then(|| warn_in(session.screen.lang())),
+        json: session.screen.is_json(),
+        lang: session.screen.lang(),
+        first_visit: args.first_visit,
+    }
+}
+
+/// Tells the person beside the log, which is in English and names nobody.
+fn warn_in(lang: Lang) -> daemon::Warn {
+    Box::new(move |peers| {
+        let messages = Messages::of(lang);
+        let (what, attempt) = messages.two_lines("doctor-peers-older", &older_than(peers));
+        // Nobody may be reading.
+        let _ = writeln!(std::io::stderr(), "{what}\n{}{attempt}", messages.word("label-try"));
+    })
+}
+
+fn older_than(peers: &[String]) -> Facts {
+    Facts::none().text("peers", peers.join(", "))
+}
+
+#[derive(Args, Debug)]
+pub struct DemoArgs {
+    #[arg(long)]
+    pub keep: bool,
+}
+
+pub async fn status(session: &Session, _: NoArgs) -> Done {
+    let screen = &session.screen;
+    let status = session.get(&Url::new("/v1/status")).await?;
+    if screen.is_json() {
+        return screen.json(&status);
+    }
+    let up = std::time::Duration::from_secs(forms::number(&status["uptime_s"]));
+    let facts = Facts::none()
+        .text("name", forms::text(&status["name"]))
+        .text("version", forms::text(&status["version"]))
+        .text("up", time_text::show_duration(up, screen.lang()));
+    screen.say("status-up", &facts)?;
+    if status["vault"] == "sealed" {
+        screen.say("status-sealed", &Facts::none())?;
+    }
+    let older_than: Vec<String> = status["older_than"].as_array().into_iter().flatten().map(forms::text).collect();
+    if !older_than.is_empty() {
+        forms::say_with_try(screen, "doctor-peers-older", &self::older_than(&older_than))?;
+    }
+    let problem = last_problem(screen, &status["last_problem"]);
+    if !problem.is_empty() {
+        screen.say("status-problem", &Facts::none().text("problem", problem))?;
+    }
+    screen.properties(&[
+        ("column-addresses", forms::texts(&status["listen"])),
+        (
+            "status-records",
+            counted(screen, "status-records-value", &[("records", &status["records"]), ("fields", &status["fields"])]),
+        ),
+        (
+            "status-grants",
+            counted(
+                screen,
+                "status-grants-value",
+                &[("given", &status["grants"]["given"]), ("held", &status["grants"]["held"])],
+            ),
+        ),
+        (
+            "status-peers",
+            counted(
+                screen,
+                "status-peers-value",
+                &[("paired", &status["peers"]["paired"]), ("online", &status["peers"]["online"])],
+            ),
+        ),
+        ("status-due", counted(screen, "status-due-value", &[("due", &status["due"])])),
+        (
+            "status-store",
+            counted(
+                screen,
+                "status-store-value",
+                &[("kib", &json!(forms::number(&status["store"]["bytes"]).div_ceil(1024)))],
+            ),
+        ),
+        (
+            "status-memory",
+            counted(
+                screen,
+                "status-store-value",
+                &[("kib", &json!(forms::number(&status["rss_bytes"]).div_ceil(1024)))],
+            ),
+        ),
+    ])?;
+    if forms::number(&status["peers"]["paired"]) > 0 && status["vault"] != "sealed" {
+        let peers = session.get(&Url::new("/v1/peers")).await?;
+        let peers = listing::items(&peers);
+        screen.print("")?;
+        screen.table(crate::nouns::peers::verbs::table(screen, &peers[..peers.len().min(PEERS_SHOWN)]))?;
+    }
+    Ok(())
+}
+
+/// A line of counts; empty while a locked node cannot count.
+fn counted(screen: &Screen, id: &str, numbers: &[(&'static str, &Value)]) -> String {
+    if numbers.iter().any(|(_, value)| value.is_null()) {
+        return String::new();
+    }
+    let facts = numbers.iter().fold(Facts::none(), |facts, (name, value)| facts.number(*name, forms::number(value)));
+    screen.text(id, &facts)
+}
+
+/// A problem as the node tells it: an id and facts, or a text; and with whom, where that does not stand beside it.
+pub fn last_problem(screen: &Screen, problem: &Value) -> String {
+    let words = match problem["id"].as_str() {
+        Some(id) if screen.has(id) => screen.text(id, &facts_of(&problem["facts"])),
+        _ => problem["message"].as_str().or_else(|| problem.as_str()).unwrap_or_default().to_owned(),
+    };
+    let words = match forms::text(&problem["peer"]) {
+        peer if peer.is_empty() || words.is_empty() => words,
+        peer => format!("{peer}{}{words}", screen.word("label-colon")),
+    };
+    let at = screen.time(&problem["at"]);
+    if words.is_empty() || at.is_empty() { words } else { format!("{words} ({at})") }
+}
+
+/// Asks the node for something that has no options, and says that it is done.
+async fn order(session: &Session, url: &Url, body: Value, id: &str) -> Done {
+    let answer = session.post(url, body).await?;
+    finish(session, &answer, id)
+}
+
+fn finish(session: &Session, answer: &Value, id: &str) -> Done {
+    if session.screen.is_json() { session.screen.json(answer) } else { session.screen.say(id, &Facts::none()) }
+}
+
+pub async fn stop(session: &Session, _: NoArgs) -> Done {
+    order(session, &Url::new("/v1/stop"), json!({}), "stop-done").await
+}
+
+pub async fn lock(session: &Session, _: NoArgs) -> Done {
+    order(session, &Url::new("/v1/lock"), json!({}), "lock-done").await
+}
+
+#[derive(Args, Debug)]
+pub struct UnlockArgs {
+    #[arg(long, value_name = "FILE")]
+    pub passphrase_file: Option<PathBuf>,
+    #[arg(long, conflicts_with = "passphrase_file")]
+    pub from_phrase: bool,
+}
+
+pub async fn unlock(session: &Session, args: UnlockArgs) -> Done {
+    let url = Url::new("/v1/unlock");
+    if args.from_phrase {
+        let phrase = asking::phrase(session, None).await?;
+        return order(session, &url, json!({ "phrase": phrase.trim() }), "unlock-done").await;
+    }
+    // A home without a passphrase needs none: the node knows.
+    if args.passphrase_file.is_none() {
+        match session.client.post(&url, json!({})).await {
+            Err(ClientError::Answered(error)) if error["code"] == "locked" => {}
+            outcome => {
+                let answer = outcome.map_err(|error| session.explain(error))?;
+                return finish(session, &answer, "unlock-done");
+            }
+        }
+    }
+    let source = Source::find(args.passphrase_file.as_deref())?;
+    let passphrase = source.read(&session.screen, passphrase_question(session)).await?;
+    order(session, &url, json!({ "passphrase": passphrase.as_str() }), "unlock-done").await
+}
+
+/// Says which vault the passphrase is for.
+pub fn passphrase_question(session: &Session) -> String {
+    session.screen.text("ask-passphrase", &Facts::none().text("home", session.home.display().to_string()))
+}
+
+#[derive(Args, Debug)]
+pub struct DoctorArgs {
+    #[arg(long)]
+    pub strict: bool,
+}
+
+pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
+    let screen = &session.screen;
+    let answer = match session.client.get(&Url::new("/v1/doctor")).await {
+        Err(ClientError::NotRunning) if session.has_home() => super::routes::examine_offline(&session.home),
+        other => other.map_err(|error| session.explain(error))?,
+    };
+    let checks = answer["checks"].as_array().map_or(&[][..], Vec::as_slice);
+    if screen.is_json() {
+        screen.json(&answer)?;
+    } else {
+        for check in checks {
+            say_check(screen, check)?;
+        }
+    }
+    let failed: Vec<&Value> = checks.iter().filter(|check| check["ok"] != true).collect();
+    // What it found is the answer, and no failure of `doctor`; damaged data is one wherever it is met.
+    let code = match failed.iter().any(|check| is_damage(check)) {
+        true => Code::Damaged,
+        false if args.strict && !failed.is_empty() => Code::Failed,
+        false => return Ok(()),
+    };
+    Err(Ending::failed(code, "cli-doctor-found", Facts::none().number("count", failed.len() as u64)))
+}
+
+/// Whether a check found data that is not as it was written.
+fn is_damage(check: &Value) -> bool {
+    const DAMAGE: [&str; 5] =
+        ["doctor-store-damaged", "doctor-vault-bad", "doctor-logs-gaps", "doctor-peers-frozen", "doctor-peers-older"];
+    check["id"].as_str().is_some_and(|id| DAMAGE.contains(&id))
+}
+
+/// The check's name, whether it holds, what was found, and what to do.
+fn say_check(screen: &Screen, check: &Value) -> Done {
+    let holds = check["ok"] == true;
+    let localised = check["id"].as_str().filter(|id| screen.has(id));
+    let (detail, attempt) = match localised {
+        Some(id) => screen.two_lines(id, &facts_of(&check["facts"])),
+        None => (forms::text(&check["detail"]), forms::text(&check["try"])),
+    };
+    let facts = Facts::none().text("name", screen.term("check", &forms::text(&check["name"]))).text("detail", detail);
+    screen.say(if holds { "check-ok" } else { "check-not-ok" }, &facts)?;
+    if !holds && !attempt.is_empty() {
+        screen.print(&format!("    {}{attempt}", screen.word("label-try")))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,386 @@
+//! `invite`, `accept`, `invitations`: two people pair two nodes.
+//!
+//! Both sides go the same way once the node knows the words: show them, ask whether the other screen shows the same, tell the node, and
+//! wait until the other person has answered too. Words stand before emoji, numbered, so that they can be read aloud. The invitation is
+//! good while the command runs: Ctrl-C withdraws it.
+
+use std::{
+    fs::{OpenOptions, Permissions},
+    io::{self, Read, Write},
+    os::unix::fs::{OpenOptionsExt, PermissionsExt},
+    path::{Path, PathBuf},
+};
+
+use allod_protocol::{
+    pairing::read_invitation,
+    refusal::{Code, Refusal},
+};
+use clap::{Args, Subcommand};
+use serde_json::{Value, json};
+use tokio::{fs::File, io::AsyncReadExt};
+use unicode_width::UnicodeWidthStr;
+
+use crate::{
+    cli::{
+        Session,
+        arguments::Page,
+        asking::{self, Consent},
+        ending::{Done, Ending, Failure},
+        forms,
+        listing::{Listing, Paging},
+        screen::Screen,
+    },
+    client::{Body, Url},
+    messages::{Facts, Lang},
+    qr,
+};
+
+/// The longest text that can be an invitation, with room. Bytes.
+const TEXT_MAX_BYTES: u64 = 8 * 1024;
+
+#[derive(Args, Debug)]
+pub struct InviteArgs {
+    #[arg(long, value_name = "FILE")]
+    pub png: Option<PathBuf>,
+    #[arg(long, value_name = "FILE")]
+    pub svg: Option<PathBuf>,
+    #[arg(long, value_name = "DURATION")]
+    pub expires: Option<String>,
+    #[arg(long, short)]
+    pub yes: bool,
+}
+
+pub async fn invite(session: &Session, args: InviteArgs) -> Done {
+    let mut request = json!({});
+    if let Some(lifetime) = forms::duration("--expires", args.expires.as_deref())? {
+        request["expires_s"] = lifetime.as_secs().into();
+    }
+    let consent = asking::consent(args.yes).required_by_node(session).await?;
+    let mut for_here = is_for_here(session, consent).await?;
+    if for_here && consent == Consent::Asked {
+        if choose_way(session).await? == Way::Accept {
+            let args = AcceptArgs { text: Vec::new(), image: None, name: None, yes: false };
+            return accept(session, args).await;
+        }
+        let answer = session.post(&Url::new("/v1/reachable"), json!({})).await?;
+        for_here = answer["reachable"] != true;
+    }
+    let answer = session.post(&Url::new("/v1/invitations"), request).await?;
+    let id = forms::text(&answer["id"]);
+    give_up_on_interrupt(session, &id);
+    if let Err(ending) = show_invitation(session, &args, &answer, for_here) {
+        crate::cli::give_up(session).await;
+        return Err(ending);
+    }
+    let view = await_stage(session, &id, "open", Value::Null).await?;
+    compare(session, &id, view, consent).await
+}
+
+/// Whether nobody on another computer could use an invitation. A program that says yes to everything is not told.
+async fn is_for_here(session: &Session, consent: Consent) -> Done<bool> {
+    if consent == Consent::Given && session.screen.is_json() {
+        return Ok(false);
+    }
+    Ok(session.get(&Url::new("/v1/status")).await?["reachable"] == false)
+}
+
+/// How two come together of whom one can't be reached.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Way {
+    /// Others may reach this computer from now on.
+    Invite,
+    /// The other side invites.
+    Accept,
+}
+
+async fn choose_way(session: &Session) -> Done<Way> {
+    let screen = &session.screen;
+    screen.note(&format!("{}\n{}", screen.word("invite-here"), screen.word("invite-ways")));
+    loop {
+        match asking::line(screen.word("ask-way")).await?.trim() {
+            "1" => return Ok(Way::Invite),
+            "2" => return Ok(Way::Accept),
+            _ => {}
+        }
+    }
+}
+
+/// Ctrl-C before both people confirmed is a no: the other side hears of it and does not wait.
+fn give_up_on_interrupt(session: &Session, id: &str) {
+    let url = Url::new("/v1/pairings").part(id).word("confirm");
+    session.on_interrupt.replace(Some((url, json!({ "same": false }))));
+}
+
+fn show_invitation(session: &Session, args: &InviteArgs, answer: &Value, for_here: bool) -> Done {
+    let screen = &session.screen;
+    let text = forms::text(&answer["invitation"]);
+    let code = qr::Code::of(&text).map_err(|_| Ending::failed(Code::Failed, "cli-code-too-long", Facts::none()))?;
+    if let Some(file) = &args.png {
+        write_picture(file, &code.png())?;
+    }
+    if let Some(file) = &args.svg {
+        write_picture(file, code.svg().as_bytes())?;
+    }
+    if screen.is_json() {
+        return screen.json(&json!({ "invitation": text, "expires": answer["expires"] }));
+    }
+    let how = screen.text("invite-how", &Facts::none().text("expires", screen.time(&answer["expires"])));
+    let mut said = format!("{text}\n\n{how}\n");
+    if for_here {
+        said.push_str(&screen.word("invite-here"));
+        said.push('\n');
+    }
+    for file in [&args.png, &args.svg].into_iter().flatten() {
+        said.push_str(&screen.text("invite-picture", &Facts::none().text("file", file.display().to_string())));
+        said.push('\n');
+    }
+    let window = terminal_size::terminal_size_of(io::stdout());
+    let Some((columns, rows)) = window.filter(|_| args.png.is_none() && args.svg.is_none() && !screen.is_accessible())
+    else {
+        return screen.write(said.as_bytes());
+    };
+    let (columns, rows) = (usize::from(columns.0.max(1)), usize::from(rows.0));
+    // With both colours set the code reads on any ground; without, it is a guess.
+    let paint = if screen.has_colour() { qr::Paint::BlackOnWhite } else { qr::Paint::Plain(qr::Ground::Dark) };
+    // The cursor stands below all of it, and what stands below the code must leave it room.
+    let below = 1 + said.lines().map(|line| UnicodeWidthStr::width(line).div_ceil(columns).max(1)).sum::<usize>();
+    let is_whole = |margin, below| code.fits(margin, columns, rows.saturating_sub(below)) == qr::Fit::Whole;
+    let margins = [qr::Margin::Standard, qr::Margin::Narrow];
+    if let Some(margin) = margins.into_iter().find(|margin| is_whole(*margin, below)) {
+        screen.write(format!("{}{said}", code.terminal(margin, paint)).as_bytes())
+    } else if let Some(margin) = margins.into_iter().find(|margin| is_whole(*margin, 1)) {
+        screen.write(format!("{said}{}", code.terminal(margin, paint)).as_bytes())
+    } else {
+        screen.write(said.as_bytes())?;
+        screen.say("invite-too-small", &Facts::none())
+    }
+}
+
+/// The picture holds a secret while the invitation lasts: its owner alone may read it.
+fn write_picture(path: &Path, bytes: &[u8]) -> Done {
+    let write = || {
+        let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(path)?;
+        // The mode is that of a new file; one that was there may be open to all.
+        if file.metadata()?.is_file() {
+            file.set_permissions(Permissions::from_mode(0o600))?;
+        }
+        file.write_all(bytes)
+    };
+    write().map_err(|error: io::Error| Ending::file(path, &error))
+}
+
+#[derive(Args, Debug)]
+pub struct AcceptArgs {
+    /// Several where a line break or a blank came into it.
+    #[arg(value_name = "TEXT")]
+    pub text: Vec<String>,
+    #[arg(long, value_name = "FILE", conflicts_with = "text")]
+    pub image: Option<PathBuf>,
+    #[arg(long, value_name = "PETNAME")]
+    pub name: Option<String>,
+    #[arg(long, short)]
+    pub yes: bool,
+}
+
+pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
+    let text = match &args.image {
+        Some(picture) => read_picture(picture).await?,
+        None => read_text(session, args.text.concat()).await?,
+    };
+    let consent = asking::consent(args.yes);
+    if consent == Consent::Missing {
+        read_invitation(&text)?;
+    }
+    let consent = consent.required_by_node(session).await?;
+    let mut request = json!({ "text": text.trim() });
+    if let Some(name) = args.name {
+        request["name"] = name.into();
+    }
+    let view = session.post(&Url::new("/v1/accept"), request).await?;
+    if !session.screen.is_json() {
+        session.screen.note(&session.screen.word("accept-calling"));
+    }
+    let id = forms::text(&view["id"]);
+    give_up_on_interrupt(session, &id);
+    let view = await_stage(session, &id, "open", view).await?;
+    compare(session, &id, view, consent).await
+}
+
+/// The invitation that was typed, else what stdin or the person says. What was pasted with a line break in it comes in several lines.
+async fn read_text(session: &Session, typed: String) -> Done<String> {
+    let mut text = if typed == "-" { String::new() } else { typed };
+    if asking::has_terminal() {
+        if text.is_empty() {
+            text = asking::line(session.screen.word("ask-invitation")).await?;
+        }
+        while matches!(read_invitation(&text), Err(Refusal::InvitationCut {})) {
+            match asking::line(session.screen.word("ask-invitation-rest")).await? {
+                rest if rest.trim().is_empty() => break,
+                rest => text.push_str(&rest),
+            }
+        }
+    }
+    if !text.is_empty() {
+        return Ok(text);
+    }
+    io::stdin()
+        .lock()
+        .take(TEXT_MAX_BYTES)
+        .read_to_string(&mut text)
+        .map_err(|error| Ending::file(Path::new("-"), &error))?;
+    Ok(text)
+}
+
+async fn read_picture(path: &Path) -> Done<String> {
+    let file = || Facts::none().text("file", path.display().to_string());
+    let mut bytes = Vec::new();
+    // Beside the wait for Ctrl-C, and with an end: a pipe or a device does not tell how much there is.
+    let most = qr::PICTURE_SIZE_MAX_BYTES as u64 + 1;
+    let reading = async { File::open(path).await?.take(most).read_to_end(&mut bytes).await };
+    reading.await.map_err(|error| Ending::file(path, &error))?;
+    let text = qr::read(&bytes).map_err(|error| match error {
+        qr::ReadError::NotAPicture => Ending::failed(Code::Invalid, "cli-not-a-picture", file()),
+        qr::ReadError::TooManyBytes { .. } | qr::ReadError::TooLarge { .. } => {
+            Ending::failed(Code::TooLarge, "cli-picture-too-large", file())
+        }
+        qr::ReadError::NoCode { width, height } => {
+            let facts = file().text("width", width.to_string()).text("height", height.to_string());
+            Ending::failed(Code::Invalid, "cli-no-code", facts)
+        }
+    })?;
+    let begins: String = text.chars().take(6).collect();
+    if begins.eq_ignore_ascii_case("ALLOD:") {
+        Ok(text.to_string())
+    } else {
+        Err(Ending::failed(Code::Invalid, "cli-other-code", Facts::none().text("begins", begins)))
+    }
+}
+
+/// Waits until the pairing is past `seen`, and returns it. One that ended is an error.
+async fn await_stage(session: &Session, id: &str, seen: &str, known: Value) -> Done<Value> {
+    let mut view = known;
+    loop {
+        match view["stage"].as_str() {
+            Some("ended") => return Err(Failure::from_json(&view["error"]).into()),
+            Some(stage) if stage != seen => return Ok(view),
+            _ => {}
+        }
+        let url = Url::new("/v1/pairings").part(id).with("seen", seen);
+        view = session.get(&url).await?;
+    }
+}
+
+/// From the words on both screens to a relationship.
+async fn compare(session: &Session, id: &str, mut view: Value, consent: Consent) -> Done {
+    let screen = &session.screen;
+    let url = Url::new("/v1/pairings").part(id).word("confirm");
+    if view["stage"] == "comparing" {
+        show_words(screen, &view, consent)?;
+        if consent == Consent::Asked {
+            screen.note(&introduced(session, "pairing-with", &view).await);
+        }
+        let same = consent == Consent::Given || asking::confirm(session, "pairing-ask", &Facts::none()).await?;
+        let answer = session.post(&url, json!({ "same": same })).await;
+        if !same {
+            return Err(Refusal::WordsDiffer {}.into());
+        }
+        view = answer?;
+    }
+    if view["stage"] == "waiting" {
+        if !screen.is_json() {
+            screen.note(&screen.word("pairing-waiting"));
+        }
+        view = await_stage(session, id, "waiting", view).await?;
+    }
+    if view["stage"] == "ended" {
+        return Err(Failure::from_json(&view["error"]).into());
+    }
+    if screen.is_json() {
+        let emoji: Vec<&Value> = view["emoji"].as_array().into_iter().flatten().map(|each| &each["emoji"]).collect();
+        return screen.json(&json!({
+            "peer": view["peer"], "words": view["words"], "emoji": emoji, "confirmed": view["confirmed"],
+        }));
+    }
+    let peer = Facts::none().text("peer", forms::text(&view["peer"]));
+    screen.print(&introduced(session, "pairing-done", &view).await)?;
+    warn_of_others(screen, &view);
+    screen.say("pairing-next", &peer)
+}
+
+/// A sentence that names the other side, and what that name is worth.
+async fn introduced(session: &Session, id: &str, view: &Value) -> String {
+    let peer = forms::text(&view["peer"]);
+    let unproven = forms::unproven_of(session, &peer).await;
+    format!("{} {unproven}", session.screen.text(id, &Facts::none().text("peer", peer)))
+}
+
+fn show_words(screen: &Screen, view: &Value, consent: Consent) -> Done {
+    let mut lines = vec![screen.word("pairing-compare")];
+    let words = view["words"].as_array().into_iter().flatten();
+    lines.push(format!("  {}", numbered(words.map(forms::text))));
+    let name = if screen.lang() == Lang::French { "name_fr" } else { "name_en" };
+    let emoji = view["emoji"].as_array().into_iter().flatten().map(|each| {
+        let name = each[name].as_str().or_else(|| each["name"].as_str()).unwrap_or_default();
+        format!("{name} {}", forms::text(&each["emoji"]))
+    });
+    lines.push(format!("  {}", numbered(emoji)));
+    let text = lines.join("\n");
+    match (screen.is_json(), consent) {
+        (false, _) => screen.print(&text)?,
+        (true, Consent::Asked) => screen.note(&text),
+        (true, _) => {}
+    }
+    if !screen.is_json() {
+        warn_of_others(screen, view);
+    }
+    Ok(())
+}
+
+fn numbered(words: impl Iterator<Item = String>) -> String {
+    let numbered: Vec<String> = words.enumerate().map(|(place, word)| format!("{} {word}", place + 1)).collect();
+    numbered.join("  ")
+}
+
+fn warn_of_others(screen: &Screen, view: &Value) {
+    let others = forms::number(&view["others_tried"]);
+    if others > 0 {
+        screen.note(&screen.text("pairing-others", &Facts::none().number("count", others)));
+    }
+}
+
+#[derive(Args, Debug)]
+pub struct InvitationsArgs {
+    #[command(subcommand)]
+    pub action: Option<InvitationsAction>,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+pub enum InvitationsAction {
+    Cancel,
+}
+
+pub async fn invitations(session: &Session, args: InvitationsArgs) -> Done {
+    if args.action.is_some() {
+        let url = Url::new("/v1/invitations");
+        let answer = session.call(hyper::Method::DELETE, &url, Body::None, crate::client::ANSWER_DEADLINE).await?;
+        return if session.screen.is_json() {
+            session.screen.json(&answer)
+        } else {
+            session.screen.say("invitations-cancelled", &Facts::none())
+        };
+    }
+    let row = |screen: &Screen, item: &Value| {
+        [screen.time(&item["expires"]), screen.term("invitation-state", &forms::text(&item["state"]))]
+    };
+    Listing {
+        url: Url::new("/v1/invitations"),
+        paging: Paging::Here,
+        columns: ["column-expires", "column-state"],
+        row: &row,
+        empty: "no-invitations",
+    }
+    .show(session, &args.page)
+    .await
+}

@@ -1,0 +1,87 @@
+## Errors.
+
+no-peer = No peer is called "{ $name }".{ $has-nearest ->
+    [yes] {" "}Did you mean { $nearest }?
+   *[no] {""}
+ }
+    .try = allod peers
+bad-petname = "{ $name }" cannot be a peer's name: it is empty, too long, holds a slash or a control character, begins like an id, or means everybody or nobody.
+    .try = a short name, for example acme
+petname-taken = Another peer is called "{ $name }" already.
+    .try = allod peers
+forked = { $peer } and this node know two different histories; both are kept, and nothing more is exchanged.
+    .try = allod forget { $peer } on both sides, then pair again
+peer-closed = The relationship with { $peer } is closed.
+    .try = allod invite
+peer-restored = This node was put back from a backup, and what you lend { $peer } is suspended.
+    .try = allod resume { $peer }
+not-heard-yet = { $peer } was not heard since this node was put back: it may have been told of changes that the backup does not hold.
+    .try = the same again when { $peer } is online (allod peers)
+not-suspended = Nothing that you lend { $peer } is suspended.
+    .try = allod grants --given { $peer }
+peer-pending = The pairing with { $peer } is not finished: both people must confirm it.
+    .try = allod invite
+
+## Output.
+
+no-peers = You are connected with nobody yet.
+calls-itself = { $name } (unproven)
+unproven = It calls itself { $name }; nobody has checked this.
+about-peer = This is about { $peer }.
+online = online
+never-seen = not seen yet
+peer-renamed = { $old } is called { $new } here from now on.
+sync-started = { $has-peer ->
+    [yes] Syncing with { $peer }.
+   *[no] Syncing with all peers.
+ }
+no-grants-with = Nothing is lent between you and { $peer }.
+resume-ask = Lend this to { $peer } again?
+resume-done = { $count } { $count ->
+    [one] grant goes on
+   *[other] grants go on
+ }.
+forget-ask = End the relationship with { $peer }, and all that is lent both ways?
+forget-done = You and { $peer } are no longer connected.{ $count ->
+    [0] {""}
+   *[other] {" "}What you lent is taken back.
+ }
+peer-state-paired = paired
+peer-state-pending = not confirmed yet
+peer-state-frozen = stopped: it showed two histories
+peer-state-older = stopped: your data is an older copy
+peer-state-restored = restored: lending is suspended
+peer-state-closed = closed
+kind-person = person
+kind-vendor = vendor
+peer-unreachable = no answer at any of its addresses
+peer-refused = it answered, and did not know this relationship
+peer-clock = its clock and ours differ by more than two minutes
+peer-misbehaved = what it sent does not hold, and was refused
+
+## Events and history.
+
+event-peer-online = { $peer } is online
+event-peer-offline = { $peer } is offline
+event-closed = the relationship with { $peer } is closed
+event-forked = nothing more is shared with { $peer }: what it knows of your past and what this computer knows differ
+event-peer-restored = { $peer } was put back from a backup and begins anew
+event-resumed = what you lend { $peer } goes on
+log-profile = changed name or addresses; calls itself { $name } (unproven)
+log-mailbox = started again; calls itself { $name } (unproven)
+log-resumed = began anew after a restore, and said what goes on
+log-closed = ended the relationship
+log-rekey = a step of the monthly change of keys
+
+## Help.
+
+help-peers = Who is paired with this node
+help-peers-show = Everything about one peer
+help-peers-rename = Gives a peer another name here
+help-peers-rename-old = The name it has
+help-peers-rename-new = The name it gets
+help-sync = Syncs now, with all peers or with one
+help-resume = Resumes the grants to a peer that were suspended, after showing what it would get
+help-resume-more = A restore suspends all grants; they can be resumed once the peer was heard. A company's grants with a * from before records said whom they are about are suspended too: look at each customer's rows, and set what is missing with allod set RECORD --about PEER.
+help-forget = Ends a relationship, and all that is lent both ways
+help-forget-more = What was read before may be remembered.

@@ -1,0 +1,87 @@
+## Erreurs.
+
+no-peer = Aucune relation ne s’appelle « { $name } ».{ $has-nearest ->
+    [yes] {" "}Vouliez-vous dire { $nearest } ?
+   *[no] {""}
+ }
+    .try = allod peers
+bad-petname = « { $name } » ne peut pas être le nom d’une relation : il est vide ou trop long, contient une barre oblique ou un caractère de contrôle, commence comme un id, ou veut dire tout le monde ou personne.
+    .try = un nom court, par exemple acme
+petname-taken = Une autre relation s’appelle déjà « { $name } ».
+    .try = allod peers
+forked = { $peer } et ce nœud connaissent deux histoires différentes ; les deux sont gardées, et plus rien ne s’échange.
+    .try = allod forget { $peer } des deux côtés, puis un nouvel appairage
+peer-closed = La relation avec { $peer } est close.
+    .try = allod invite
+peer-restored = Ce nœud a été rétabli d’une sauvegarde, et ce que vous prêtez à { $peer } est suspendu.
+    .try = allod resume { $peer }
+not-heard-yet = Pas de nouvelles de { $peer } depuis que ce nœud a été rétabli : des changements que la sauvegarde ignore ont pu lui être dits.
+    .try = de nouveau quand { $peer } sera en ligne (allod peers)
+not-suspended = Rien de ce que vous prêtez à { $peer } n’est suspendu.
+    .try = allod grants --given { $peer }
+peer-pending = L’appairage avec { $peer } n’est pas terminé : les deux personnes doivent le confirmer.
+    .try = allod invite
+
+## Affichage.
+
+no-peers = Vous n’êtes en relation avec personne.
+calls-itself = { $name } (non prouvé)
+unproven = Ce contact dit s’appeler { $name } ; personne ne l’a vérifié.
+about-peer = Ceci concerne { $peer }.
+online = en ligne
+never-seen = pas encore vu
+peer-renamed = { $old } s’appelle ici { $new } désormais.
+sync-started = { $has-peer ->
+    [yes] Synchronisation avec { $peer }.
+   *[no] Synchronisation avec toutes les relations.
+ }
+no-grants-with = Rien n’est prêté entre vous et { $peer }.
+resume-ask = Prêter de nouveau ces données à { $peer } ?
+resume-done = { $count } { $count ->
+    [one] prêt continue
+   *[other] prêts continuent
+ }.
+forget-ask = Mettre fin à la relation avec { $peer }, et à tout ce qui est prêté dans les deux sens ?
+forget-done = Vous et { $peer } n’êtes plus en relation.{ $count ->
+    [0] {""}
+   *[other] {" "}Ce que vous prêtiez est repris.
+ }
+peer-state-paired = appairé
+peer-state-pending = pas encore confirmé
+peer-state-frozen = arrêté : deux histoires montrées
+peer-state-older = arrêté : vos données sont une copie plus ancienne
+peer-state-restored = rétabli : les prêts sont suspendus
+peer-state-closed = clos
+kind-person = personne
+kind-vendor = commerçant
+peer-unreachable = aucune réponse à ses adresses
+peer-refused = il a répondu, et ne connaît pas cette relation
+peer-clock = son horloge et la nôtre diffèrent de plus de deux minutes
+peer-misbehaved = ce qu’il a envoyé ne tient pas, et a été refusé
+
+## Événements et historique.
+
+event-peer-online = { $peer } est en ligne
+event-peer-offline = { $peer } est hors ligne
+event-closed = la relation avec { $peer } est close
+event-forked = plus rien n’est partagé avec { $peer } : ce qu’il sait de votre passé et ce qu’en sait cet ordinateur diffèrent
+event-peer-restored = { $peer } a été rétabli d’une sauvegarde et repart de là
+event-resumed = ce que vous prêtez à { $peer } continue
+log-profile = a changé de nom ou d’adresses ; se nomme { $name } (non prouvé)
+log-mailbox = a redémarré ; se nomme { $name } (non prouvé)
+log-resumed = a recommencé après un rétablissement, et dit ce qui continue
+log-closed = a mis fin à la relation
+log-rekey = une étape du changement mensuel des clés
+
+## Aide.
+
+help-peers = Avec qui vous êtes en relation
+help-peers-show = Tout sur une relation
+help-peers-rename = Donne ici un autre nom à une relation
+help-peers-rename-old = Le nom qu’il a
+help-peers-rename-new = Le nom qu’il reçoit
+help-sync = Synchronise maintenant, avec toutes les relations ou une seule
+help-resume = Reprend les prêts suspendus à une relation, après avoir montré ce qu’elle recevrait
+help-resume-more = Un rétablissement suspend tous les prêts ; ils reprennent dès que la relation a donné de ses nouvelles. Les prêts d’une entreprise avec *, faits avant que les fiches disent qui elles concernent, sont suspendus aussi : regardez les lignes de chaque client, et complétez avec allod set FICHE --about NOM.
+help-forget = Met fin à une relation, et à tout ce qui est prêté dans les deux sens
+help-forget-more = Ce qui a été lu avant peut rester en mémoire.

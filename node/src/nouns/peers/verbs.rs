@@ -1,0 +1,259 @@
+//! `peers`, `sync`, `forget`, `resume`: who is paired with this node, ending that, and going on after a restore.
+
+use allod_protocol::refusal::Refusal;
+use clap::{Args, Subcommand};
+use serde_json::{Value, json};
+
+use crate::{
+    cli::{
+        Session,
+        arguments::Page,
+        asking::{self, Consent},
+        ending::Done,
+        forms,
+        listing::{self, Listing, Pages, Paging},
+        screen::{Screen, Table},
+    },
+    client::Url,
+    messages::Facts,
+    nouns::{
+        grants::{self, access, revoke},
+        node,
+    },
+};
+
+#[derive(Args, Debug)]
+pub struct PeersArgs {
+    #[command(subcommand)]
+    pub action: Option<PeersAction>,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+pub enum PeersAction {
+    Show {
+        #[arg(value_name = "PEER")]
+        peer: String,
+    },
+    Rename {
+        #[arg(value_name = "OLD")]
+        old: String,
+        #[arg(value_name = "NEW")]
+        new: String,
+    },
+}
+
+pub async fn peers(session: &Session, args: PeersArgs) -> Done {
+    match args.action {
+        None => list(session, &args.page).await,
+        Some(PeersAction::Show { peer }) => show(session, &peer).await,
+        Some(PeersAction::Rename { old, new }) => {
+            let url = Url::new("/v1/peers").part(&old).word("rename");
+            let answer = session.post(&url, json!({ "to": new })).await?;
+            finish(session, &answer, "peer-renamed", &Facts::none().text("old", old).text("new", new))
+        }
+    }
+}
+
+/// The answer as it is, or a sentence.
+fn finish(session: &Session, answer: &Value, id: &str, facts: &Facts) -> Done {
+    if session.screen.is_json() { session.screen.json(answer) } else { session.screen.say(id, facts) }
+}
+
+fn online(screen: &Screen, peer: &Value) -> String {
+    match (peer["online"].as_bool(), screen.time(&peer["last_seen"])) {
+        (Some(true), _) => screen.word("online"),
+        (_, seen) if seen.is_empty() => screen.word("never-seen"),
+        (_, seen) => seen,
+    }
+}
+
+fn state(screen: &Screen, peer: &Value) -> String {
+    let state = if peer["knows_newer"] == true { "older".to_owned() } else { forms::text(&peer["state"]) };
+    screen.term("peer-state", &state)
+}
+
+const COLUMNS: [&str; 7] = [
+    "column-peer",
+    "column-kind",
+    "column-calls-itself",
+    "column-state",
+    "column-seen",
+    "column-queued",
+    "column-readable",
+];
+
+fn row(screen: &Screen, peer: &Value) -> [String; 7] {
+    let queued = forms::number(&peer["queued"]) + forms::number(&peer["due"]);
+    [
+        forms::text(&peer["peer"]),
+        screen.term("kind", &forms::text(&peer["kind"])),
+        forms::calls_itself(screen, peer),
+        state(screen, peer),
+        online(screen, peer),
+        if queued == 0 { String::new() } else { queued.to_string() },
+        screen.time(&peer["lease_until"]),
+    ]
+}
+
+/// Whether something can be lent to a peer as it stands with it: before anybody is asked for a yes.
+///
+/// # Errors
+/// What the node would refuse.
+pub fn can_be_lent_to(peer: &Value) -> Done {
+    let name = forms::text(&peer["peer"]);
+    match peer["state"].as_str() {
+        Some("pending") => Err(Refusal::PeerPending { peer: name }.into()),
+        Some("closed") => Err(Refusal::PeerClosed { peer: name }.into()),
+        Some("frozen") => Err(Refusal::Forked { peer: name }.into()),
+        Some("restored") => Err(Refusal::PeerRestored { peer: name }.into()),
+        _ => Ok(()),
+    }
+}
+
+/// Peers as a table.
+pub fn table(screen: &Screen, peers: &[Value]) -> Table {
+    listing::table(screen, &COLUMNS, &row, peers)
+}
+
+async fn list(session: &Session, page: &Page) -> Done {
+    let listing =
+        Listing { url: Url::new("/v1/peers"), paging: Paging::Here, columns: COLUMNS, row: &row, empty: "no-peers" };
+    listing.show(session, page).await
+}
+
+async fn show(session: &Session, name: &str) -> Done {
+    let screen = &session.screen;
+    let peer = session.get(&Url::new("/v1/peers").part(name)).await?;
+    if screen.is_json() {
+        return screen.json(&peer);
+    }
+    let log = |side: &Value| side["seq"].as_u64().map(|seq| seq.to_string()).unwrap_or_default();
+    screen.properties(&[
+        ("column-peer", forms::text(&peer["peer"])),
+        ("column-calls-itself", forms::calls_itself(screen, &peer)),
+        ("column-kind", screen.term("kind", &forms::text(&peer["kind"]))),
+        ("column-state", state(screen, &peer)),
+        ("column-since", screen.time(&peer["since"])),
+        ("column-seen", online(screen, &peer)),
+        ("column-readable", screen.time(&peer["lease_until"])),
+        ("column-queued", (forms::number(&peer["queued"]) + forms::number(&peer["due"])).to_string()),
+        ("column-log-mine", log(&peer["mine"])),
+        ("column-log-theirs", log(&peer["theirs"])),
+        ("column-addresses", forms::texts(&peer["addresses"])),
+        ("column-last-problem", node::verbs::last_problem(screen, &peer["last_problem"])),
+    ])
+}
+
+#[derive(Args, Debug)]
+pub struct SyncArgs {
+    #[arg(value_name = "PEER")]
+    pub peer: Option<String>,
+}
+
+pub async fn sync(session: &Session, args: SyncArgs) -> Done {
+    let request = args.peer.as_ref().map_or_else(|| json!({}), |peer| json!({ "peer": peer }));
+    let answer = session.post(&Url::new("/v1/sync"), request).await?;
+    finish(session, &answer, "sync-started", &Facts::none().text("peer", args.peer.unwrap_or_default()))
+}
+
+/// The grants to or from a peer that go on, or wait to.
+async fn open_grants(session: &Session, peer: &str, concerns: impl Fn(&Value) -> bool) -> Done<Vec<Value>> {
+    let url = Url::new("/v1/grants").with("peer", peer);
+    // The oldest come first, and what ended stands among them.
+    let mut pages = Pages::new(session, url, Paging::ByNode, &Page::default());
+    let is_open = |grant: &Value| matches!(grant["state"].as_str(), Some("active" | "suspended"));
+    let mut open = Vec::new();
+    while let Some(grants) = pages.next().await? {
+        open.extend(grants.into_iter().filter(|grant| is_open(grant) && concerns(grant)));
+    }
+    Ok(open)
+}
+
+/// The grants that a question is about, on stderr where somebody is asked: what would end. Returns whether there are any.
+pub async fn preview_grants(
+    session: &Session,
+    consent: Consent,
+    peer: &str,
+    concerns: impl Fn(&Value) -> bool,
+) -> Done<bool> {
+    let (screen, open) = (&session.screen, open_grants(session, peer, concerns).await?);
+    if consent == Consent::Asked {
+        screen.note(&access::about(screen, &session.get(&Url::new("/v1/peers").part(peer)).await?));
+        if !open.is_empty() {
+            screen.note(&screen.draw(grants::verbs::table(screen, &open)));
+        }
+    }
+    Ok(!open.is_empty())
+}
+
+/// Shows what would go out if what is suspended went on: the very values, and whom they are about.
+async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done<bool> {
+    let suspended = open_grants(session, peer, |grant| grant["state"] == "suspended").await?;
+    let unproven = forms::unproven_of(session, peer).await;
+    let whom = grants::verbs::Whom { name: peer, unproven: &unproven };
+    // Where nobody is there to read it, nothing is shown.
+    for grant in suspended.iter().filter(|_| consent == Consent::Asked) {
+        session.screen.note(&session.screen.draw(grants::verbs::table(&session.screen, std::slice::from_ref(grant))));
+        let request = json!({ "peer": peer, "selectors": grant["selectors"], "skip_missing": true });
+        let preview = session.post(&Url::new("/v1/preview"), request).await?;
+        let (values, mode) = (listing::items(&preview), grant["mode"].as_str());
+        let (purpose, until) = (&grant["purpose"], &grant["until"]);
+        grants::verbs::show_leaving(&session.screen, whom, values, purpose, until, mode, Consent::Asked)?;
+    }
+    Ok(!suspended.is_empty())
+}
+
+#[derive(Args, Debug)]
+pub struct ResumeArgs {
+    #[arg(value_name = "PEER")]
+    pub peer: String,
+    #[arg(long, short)]
+    pub yes: bool,
+}
+
+pub async fn resume(session: &Session, args: ResumeArgs) -> Done {
+    let consent = asking::consent(args.yes);
+    let facts = Facts::none().text("peer", args.peer.clone());
+    // Where nothing waits for a yes, nobody is asked for one: the node says so.
+    if consent != Consent::Given && show_suspended(session, consent, &args.peer).await? {
+        asking::confirm_or_end(session, consent, "resume-ask", &facts).await?;
+    }
+    let answer = session.post(&Url::new("/v1/peers").part(&args.peer).word("resume"), json!({})).await?;
+    let screen = &session.screen;
+    if screen.is_json() {
+        return screen.json(&answer);
+    }
+    let resumed = answer["resumed"].as_array().map_or(0, Vec::len) as u64;
+    screen.say("resume-done", &facts.number("count", resumed))
+}
+
+#[derive(Args, Debug)]
+pub struct ForgetArgs {
+    #[arg(value_name = "PEER")]
+    pub peer: String,
+    #[arg(long, short)]
+    pub yes: bool,
+}
+
+pub async fn forget(session: &Session, args: ForgetArgs) -> Done {
+    let consent = asking::consent(args.yes);
+    let facts = Facts::none().text("peer", args.peer.clone());
+    if consent != Consent::Given
+        && !preview_grants(session, consent, &args.peer, |_| true).await?
+        && consent == Consent::Asked
+    {
+        session.screen.note(&session.screen.text("no-grants-with", &facts));
+    }
+    asking::confirm_or_end(session, consent, "forget-ask", &facts).await?;
+    let answer = session.post(&Url::new("/v1/peers").part(&args.peer).word("forget"), json!({})).await?;
+    let screen = &session.screen;
+    if screen.is_json() {
+        return screen.json(&answer);
+    }
+    let revoked = answer["revoked"].as_array().map_or(0, Vec::len) as u64;
+    screen.say("forget-done", &facts.clone().number("count", revoked))?;
+    revoke::say_heard(screen, &answer)?;
+    screen.say("revoke-limits", &facts)
+}

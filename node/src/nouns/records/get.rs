@@ -1,0 +1,193 @@
+//! `get`, `list`, `history`: values, what there is, and what there was.
+//!
+//! One field asked for by name is its value and nothing else, so that it can be used in a script's line; everything about it is in JSON
+//! and in `history`.
+
+use std::io::{self, IsTerminal};
+
+use allod_protocol::{
+    path::{FieldPath, Kind},
+    schema::Schema,
+};
+use clap::Args;
+use serde_json::Value;
+
+use crate::{
+    cli::{
+        Session,
+        arguments::Page,
+        ending::Done,
+        forms,
+        listing::{self, Listing, Paging},
+        screen::Screen,
+    },
+    client::Url,
+    messages::{Facts, plain_lines},
+};
+
+/// Fields of a record that a line of `list` names.
+const FIELDS_SHOWN: usize = 6;
+/// Letters of a value that a table shows.
+const CELL_MAX_LETTERS: usize = 120;
+
+#[derive(Args, Debug)]
+pub struct GetArgs {
+    #[arg(required = true, value_name = "PATH")]
+    pub paths: Vec<String>,
+    #[arg(long, value_name = "PEER")]
+    pub from: Option<String>,
+}
+
+pub async fn get(session: &Session, args: GetArgs) -> Done {
+    let url = args.paths.iter().fold(Url::new("/v1/fields"), |url, path| url.with("path", path));
+    let answer = session.get(&url.with_some("from", args.from.as_deref())).await?;
+    let screen = &session.screen;
+    if screen.is_json() {
+        return screen.json(&answer);
+    }
+    let items = listing::items(&answer);
+    if let ([path], [item]) = (&args.paths[..], items)
+        && path.parse::<FieldPath>().is_ok()
+    {
+        let value = forms::value(&item["value"]);
+        return screen.print(&if io::stdout().is_terminal() { plain_lines(&value) } else { value });
+    }
+    let columns = ["column-path", "column-value", "column-type", "column-at", "column-source", "column-about"];
+    let is_shown = |item: &&Value| {
+        let path = item["path"].as_str().unwrap_or_default();
+        args.paths.iter().any(|asked| asked == path) || !is_technical(path.rsplit('/').next().unwrap_or_default())
+    };
+    let shown: Vec<Value> = items.iter().filter(is_shown).cloned().collect();
+    screen.table(listing::table(screen, &columns, &field, &shown))?;
+    if shown.len() < items.len() {
+        let facts = Facts::none().number("count", (items.len() - shown.len()) as u64);
+        screen.note(&screen.text("get-technical", &facts));
+    }
+    Ok(())
+}
+
+/// What only programs need: how a card was written.
+fn is_technical(field: &str) -> bool {
+    let about = field.rsplit_once('.').map(|(_, about)| about);
+    matches!(about, Some("property" | "media_type"))
+        || matches!(field, "vcard_version" | "prodid" | "x-abuid")
+        || ["x-abadr", "x-ms-ol-", "x-couchdb-"].iter().any(|begins| field.starts_with(begins))
+}
+
+fn field(screen: &Screen, item: &Value) -> [String; 6] {
+    let source = match item["peer"].as_str() {
+        Some(peer) => peer.to_owned(),
+        None => source(screen, &item["source"]),
+    };
+    [
+        forms::text(&item["path"]),
+        in_table(screen, item),
+        screen.term("type", &forms::text(&item["type"])),
+        screen.time(&item["at"]),
+        source,
+        forms::about(screen, item),
+    ]
+}
+
+/// A value as one cell of a table: of a picture its size, of a long text its beginning. `get PATH` has the whole.
+fn in_table(screen: &Screen, item: &Value) -> String {
+    let value = forms::value(&item["value"]);
+    if item["type"] == "bytes" {
+        let bytes = value.trim_end_matches('=').len() * 3 / 4;
+        return screen.text("value-of-bytes", &Facts::none().number("bytes", bytes as u64));
+    }
+    match value.char_indices().nth(CELL_MAX_LETTERS) {
+        Some((end, _)) => format!("{}…", &value[..end]),
+        None => value,
+    }
+}
+
+/// Where a value came from: typed here, a file, a peer.
+fn source(screen: &Screen, value: &Value) -> String {
+    let source = forms::text(value);
+    match source.split_once(':') {
+        Some(("peer", name)) => name.to_owned(),
+        Some(("import", name)) => screen.text("source-import-of", &Facts::none().text("name", name)),
+        _ => screen.term("source", &source),
+    }
+}
+
+#[derive(Args, Debug)]
+pub struct ListArgs {
+    #[arg(value_name = "PREFIX")]
+    pub prefix: Option<String>,
+    #[arg(long, value_name = "PEER")]
+    pub from: Option<String>,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn list(session: &Session, args: ListArgs) -> Done {
+    let url = Url::new("/v1/records").with_some("prefix", args.prefix.as_deref());
+    // One record is shown whole.
+    let most = if args.prefix.as_ref().is_some_and(|prefix| prefix.contains('/')) { usize::MAX } else { FIELDS_SHOWN };
+    let row = |screen: &Screen, item: &Value| {
+        [
+            forms::text(&item["id"]),
+            field_names(screen, item, most),
+            screen.time(&item["at"]),
+            forms::about(screen, item),
+        ]
+    };
+    Listing {
+        url: url.with_some("from", args.from.as_deref()),
+        paging: Paging::ByNode,
+        columns: ["column-record", "column-fields", "column-at", "column-about"],
+        row: &row,
+        empty: if args.from.is_some() { "nothing-lent-here" } else { "no-records" },
+    }
+    .show(session, &args.page)
+    .await
+}
+
+/// The names of a record's fields; of many those that its kind knows, in the order in which they are read, and how many more there are.
+fn field_names(screen: &Screen, record: &Value, most: usize) -> String {
+    let mut names: Vec<String> = record["fields"].as_array().into_iter().flatten().map(forms::text).collect();
+    if names.len() <= most {
+        return names.join(", ");
+    }
+    let schema = Kind::parse(&forms::text(&record["kind"])).ok().and_then(|kind| Schema::of(&kind));
+    let place = |name: &String| {
+        let mut known = schema.iter().flat_map(|schema| &schema.fields);
+        known.position(|field| field.name.as_str() == name).unwrap_or(usize::MAX)
+    };
+    names.sort_by_key(place);
+    let all = names.len();
+    let known = names.iter().filter(|name| place(name) < usize::MAX).count();
+    names.truncate(if known > 0 { most.min(known) } else { most });
+    let count = all - names.len();
+    screen.text("fields-more", &Facts::none().text("fields", names.join(", ")).number("count", count as u64))
+}
+
+#[derive(Args, Debug)]
+pub struct HistoryArgs {
+    #[arg(value_name = "PATH")]
+    pub path: String,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn history(session: &Session, args: HistoryArgs) -> Done {
+    let row = |screen: &Screen, item: &Value| {
+        [
+            forms::number(&item["version"]).to_string(),
+            in_table(screen, item),
+            screen.time(&item["at"]),
+            source(screen, &item["source"]),
+        ]
+    };
+    Listing {
+        url: Url::new("/v1/history").with("path", &args.path),
+        paging: Paging::ByNode,
+        columns: ["column-version", "column-value", "column-at", "column-source"],
+        row: &row,
+        empty: "no-versions",
+    }
+    .show(session, &args.page)
+    .await
+}
