@@ -6,6 +6,10 @@ pub const SEAL_CHUNK_BYTES: usize = 64 * 1024;
 /// The smallest padded plaintext: short values of a record (a first name, a postcode, a date) all look alike.
 pub const PADDED_MIN_BYTES: usize = 256;
 
+/// The sizes to which messages of a session are padded. The first holds a revocation or a few changed fields. The third stays below the 64 KiB
+/// that the network takes from any peer without delay.
+pub const MESSAGE_SIZES_BYTES: [usize; 4] = [4 * 1024, 16 * 1024, 56 * 1024, 256 * 1024];
+
 /// One part of a backup before it is sealed: what its reader holds at once, and small beside what a file costs to open.
 pub const BACKUP_PART_MAX_BYTES: usize = 4 * SEAL_CHUNK_BYTES;
 

@@ -21,7 +21,7 @@ use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
 use crate::key::{SecretKey, ct_eq, hkdf, hmac32, sha256};
-use crate::limits::{PADDED_MIN_BYTES, SEAL_CHUNK_BYTES};
+use crate::limits::{MESSAGE_SIZES_BYTES, PADDED_MIN_BYTES, SEAL_CHUNK_BYTES};
 
 const VERSION: u8 = 1;
 const NONCE_BYTES: usize = 24;
@@ -95,6 +95,9 @@ impl Domain {
 pub enum Padding {
     /// To the next Padmé size, 256 bytes at least: the length leaks O(log log n) bits and grows by 12 % at most.
     Padme,
+    /// To one of a few sizes, and as Padmé above them: for messages, whose size shows on the network. Any number of zeros opens, so that a later
+    /// version may choose other sizes.
+    Steps,
     /// As it is: for keys, and for what holds nothing but padded things.
     None,
 }
@@ -296,7 +299,7 @@ impl SealedKey {
         };
         match padding {
             Padding::None => Ok(body),
-            Padding::Padme => without_padding(body),
+            Padding::Padme | Padding::Steps => without_padding(body, padding),
         }
     }
 }
@@ -312,6 +315,10 @@ pub fn body_length(plaintext_bytes: usize, padding: Padding) -> usize {
     match padding {
         Padding::None => plaintext_bytes,
         Padding::Padme => padme(LENGTH_BYTES + plaintext_bytes).max(PADDED_MIN_BYTES),
+        Padding::Steps => {
+            let needed = LENGTH_BYTES + plaintext_bytes;
+            MESSAGE_SIZES_BYTES.into_iter().find(|size| needed <= *size).unwrap_or_else(|| padme(needed))
+        }
     }
 }
 
@@ -472,7 +479,7 @@ fn open_chunks(
 
 fn push_body(out: &mut Vec<u8>, plaintext: &[u8], padding: Padding, body_bytes: usize) {
     let end = out.len() + body_bytes;
-    if padding == Padding::Padme {
+    if padding != Padding::None {
         let length = u32::try_from(plaintext.len()).expect("the largest thing sealed is one message of 1 MiB");
         out.extend_from_slice(&length.to_le_bytes());
     }
@@ -480,11 +487,11 @@ fn push_body(out: &mut Vec<u8>, plaintext: &[u8], padding: Padding, body_bytes: 
     out.resize(end, 0);
 }
 
-/// Takes the padding off, and refuses any that [`seal`] would not have put there.
-fn without_padding(mut body: Zeroizing<Vec<u8>>) -> Result<Zeroizing<Vec<u8>>, OpenError> {
+/// Takes the padding off, and refuses any that this kind of padding does not allow.
+fn without_padding(mut body: Zeroizing<Vec<u8>>, padding: Padding) -> Result<Zeroizing<Vec<u8>>, OpenError> {
     let (length, rest) = body.split_first_chunk::<LENGTH_BYTES>().ok_or(OpenError)?;
     let length = usize::try_from(u32::from_le_bytes(*length)).map_err(|_| OpenError)?;
-    if length > rest.len() || body_length(length, Padding::Padme) != body.len() {
+    if length > rest.len() || padding == Padding::Padme && body_length(length, padding) != body.len() {
         return Err(OpenError);
     }
     if rest[length..].iter().any(|byte| *byte != 0) {

@@ -118,7 +118,7 @@ impl SessionKeys {
     /// Seals what goes out. A request takes a counter that we never used; an answer takes its request's.
     pub fn seal_message(&self, counter: u64, kind: MessageKind, bytes: &[u8], dice: &mut dyn CryptoRng) -> Vec<u8> {
         let aad = self.aad(counter, kind);
-        seal(&self.send, Domain::SessionMessage, &aad, bytes, Padding::Padme, dice)
+        seal(&self.send, Domain::SessionMessage, &aad, bytes, Padding::Steps, dice)
     }
 
     /// Opens what came in as this kind, with this counter.
@@ -131,7 +131,7 @@ impl SessionKeys {
         kind: MessageKind,
         sealed: &[u8],
     ) -> Result<Zeroizing<Vec<u8>>, OpenError> {
-        open(&self.receive, Domain::SessionMessage, &self.aad(counter, kind), sealed, Padding::Padme)
+        open(&self.receive, Domain::SessionMessage, &self.aad(counter, kind), sealed, Padding::Steps)
     }
 
     fn aad(&self, counter: u64, kind: MessageKind) -> Vec<u8> {

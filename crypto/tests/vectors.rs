@@ -445,6 +445,7 @@ fn shown(address: &DialAddress) -> Value {
 fn named(padding: Padding) -> &'static str {
     match padding {
         Padding::Padme => "padme",
+        Padding::Steps => "steps",
         Padding::None => "none",
     }
 }

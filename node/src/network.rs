@@ -4,7 +4,7 @@
 //! thread and the swarm speak through two bounded channels, [`NetworkCommand`] in and [`NetworkEvent`] out, and neither
 //! ever waits for the other: a request that comes while the engine is behind is refused, a hint is dropped.
 //!
-//! A libp2p key is drawn at each start and means nothing. Peers are dialled by address, get a [`Link`] number, and stay
+//! libp2p keys are drawn at each start and for each dial, and mean nothing. Peers are dialled by address, get a [`Link`] number, and stay
 //! strangers until the engine, having seen their proof in a session or a pairing, says [`NetworkCommand::Protect`]. Strangers
 //! share few seats and little memory, and are closed when idle.
 //!
@@ -24,6 +24,7 @@ mod codec;
 mod dialling;
 mod driver;
 mod exchanges;
+mod fresh_keys;
 mod gate;
 mod gossip;
 pub mod limits;
@@ -127,8 +128,6 @@ pub enum NetworkEvent {
     Failed { errand: Errand, reason: RequestFailure },
     /// A hint of the right length in a topic of ours. Who made it is unknown, and who passed it on means nothing.
     Hint { topic: u8, bytes: Vec<u8> },
-    /// A peer says that it sees us at this address. One peer can lie.
-    ObservedAddress(String),
 }
 
 /// What the engine asks of the network.
@@ -203,7 +202,6 @@ impl std::fmt::Debug for NetworkEvent {
             Self::Answered { errand, bytes } => write!(f, "Answered({errand:?}, {} bytes)", bytes.len()),
             Self::Failed { errand, reason } => write!(f, "Failed({errand:?}, {reason:?})"),
             Self::Hint { topic, bytes } => write!(f, "Hint({topic}, {} bytes)", bytes.len()),
-            Self::ObservedAddress(_) => f.write_str("ObservedAddress(..)"),
         }
     }
 }

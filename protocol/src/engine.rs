@@ -29,7 +29,7 @@ use std::{
     time::Duration,
 };
 
-use allod_crypto::{SecretKey, Vault};
+use allod_crypto::Vault;
 use rand_core::CryptoRng;
 
 use crate::{
@@ -122,8 +122,8 @@ struct Live {
     /// Errands that end a pairing, and their links.
     last_words: BTreeMap<u64, u64>,
     next_errand: u64,
-    /// Which mailbox topics are listened to; none before the first time.
-    subscribed: Option<u64>,
+    /// The network has said where we listen.
+    is_network_up: bool,
     /// There may be jobs in the store.
     jobs: bool,
     /// The job that had a step last.
@@ -163,7 +163,6 @@ impl Engine {
         now: Now,
         dice: &mut dyn CryptoRng,
     ) -> Result<(Self, Step), StoreFault> {
-        let hints = Hints::new(SecretKey::random(dice));
         let contacts = Contacts::of(settings.kind, now.running);
         let live = Live {
             settings,
@@ -175,13 +174,13 @@ impl Engine {
             at_hand: AtHand::default(),
             heard: Vec::new(),
             uses: Uses::default(),
-            hints,
+            hints: Hints::default(),
             listening: Vec::new(),
             settles_at: None,
             links: BTreeSet::new(),
             last_words: BTreeMap::new(),
             next_errand: 1,
-            subscribed: None,
+            is_network_up: false,
             jobs: true,
             last_job: None,
             hints_stale: true,
@@ -448,7 +447,6 @@ impl Live {
             self.ends_at = holding::end_what_is_over(tx)?;
         }
         self.hints_stale = self.hints.refresh(tx)?;
-        self.subscribe_also_there(tx);
         if self.next_rekey <= tx.now.running {
             self.next_rekey = tx.now.running + rekey::LOOK_EVERY;
             for id in self.sessions.relationships() {
@@ -582,20 +580,11 @@ impl Live {
             && told.addresses.iter().any(|address| !is_loopback(address))
     }
 
-    /// Listens to the mailboxes that our peers were told: all of them if we carry for others.
+    /// Subscribes to all mailboxes or to none, since any other set would identify this node. A person dials every peer anyway and needs none.
     fn subscribe(&mut self, tx: &mut Tx<'_>) {
-        let wanted = if self.settings.carrier { u64::MAX } else { self.hints.mailboxes() };
-        if self.subscribed != Some(wanted) {
-            self.subscribed = Some(wanted);
-            let topics = (0..MAILBOXES).filter(|topic| wanted >> topic & 1 == 1).collect();
-            tx.effect(Effect::Subscribe { topics });
-        }
-    }
-
-    /// The same where a peer is new, unless the network is yet to come up.
-    fn subscribe_also_there(&mut self, tx: &mut Tx<'_>) {
-        if self.subscribed.is_some() {
-            self.subscribe(tx);
+        let needs_hints = self.settings.carrier || self.settings.kind == NodeKind::Vendor;
+        if !std::mem::replace(&mut self.is_network_up, true) && needs_hints {
+            tx.effect(Effect::Subscribe { topics: (0..MAILBOXES).collect() });
         }
     }
 
@@ -612,8 +601,7 @@ impl Live {
 
     /// What we tell this peer of ourselves. No two peers are told one mailbox but by chance: it would tell them that we are the same.
     fn profile(&self, relationship: &Relationship) -> Profile {
-        let mailbox = if self.settings.carrier { relationship.mailbox } else { self.hints.mailbox(relationship.id) };
-        let mut profile = self.profile_with(mailbox);
+        let mut profile = self.profile_with(relationship.mailbox);
         // Who is on another machine can do nothing with an address of this one alone, and companies could compare its port.
         if relationship.their_profile.addresses.iter().any(|address| !is_loopback(address)) {
             profile.addresses.retain(|address| !is_loopback(address));
@@ -643,7 +631,9 @@ impl Live {
     }
 
     fn hinted(&mut self, tx: &mut Tx<'_>, bytes: &[u8]) -> Result<(), Stop> {
-        let Some(id) = self.hints.heard(tx, bytes) else { return Ok(()) };
+        // A machine that slept may be hours past its tags.
+        self.hints_stale = self.hints.refresh(tx)?;
+        let Some(id) = self.hints.heard(tx, bytes)? else { return Ok(()) };
         match self.sessions.of(id).and_then(|session| self.sessions.get_mut(session)) {
             Some(session) => session.wanted = true,
             None => {

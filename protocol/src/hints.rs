@@ -1,6 +1,6 @@
 //! Which hints are ours to hear, and when to send one.
 //!
-//! The tags of yesterday, today and tomorrow are kept for every relationship, and nothing else is kept for one that is not connected. They
+//! The tags of the last, this and the next hour are kept for every relationship, and nothing else is kept for one that is not connected. They
 //! are computed a page at a time, so that a node with a hundred thousand relationships starts at once.
 
 use std::{
@@ -8,74 +8,49 @@ use std::{
     time::Duration,
 };
 
-use allod_crypto::{SecretKey, hmac16};
+use allod_crypto::SecretKey;
 
 use crate::{
     command::PeerState,
     id::RelationshipId,
     limits::HINT_EVERY,
-    relationship::{Relationship, Side},
+    relationship::{HintKeyRow, Relationship, Side},
     store::StoreFault,
+    table::Key,
+    time::Timestamp,
     tx::Tx,
     wire::hint,
 };
 
 /// Relationships whose tags are computed in one step.
 const PAGE: usize = 250;
+/// Relationships whose latest hint is remembered at once.
+const KEPT: usize = 4_096;
 
 /// The tags that mean us.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct Hints {
     /// By the place in `peers`: three tags of a hundred thousand relationships are most of what a node at rest has in memory.
     tags: HashMap<[u8; 16], u32>,
     peers: Vec<RelationshipId>,
-    day: Option<u64>,
-    /// How far the tags of this day are computed; none if all are.
+    hour: Option<u64>,
+    /// How far the tags of this hour are computed; none if all are.
     cursor: Option<Option<RelationshipId>>,
     sent: BTreeMap<RelationshipId, Duration>,
     followed: BTreeMap<RelationshipId, Duration>,
-    /// Drawn at each start: which mailbox each peer is told follows from it.
-    mailbox_key: SecretKey,
-    /// Those of all relationships that were met in this run, a bit each.
-    mailboxes: u64,
+    /// The expiry of the newest hint that was taken from each peer: a replay is not newer.
+    taken: BTreeMap<RelationshipId, Timestamp>,
 }
 
 impl Hints {
-    /// Knows nobody yet.
-    #[must_use]
-    pub fn new(mailbox_key: SecretKey) -> Self {
-        Self {
-            tags: HashMap::new(),
-            peers: Vec::new(),
-            day: None,
-            cursor: None,
-            sent: BTreeMap::new(),
-            followed: BTreeMap::new(),
-            mailbox_key,
-            mailboxes: 0,
-        }
-    }
-
-    /// The mailbox of one relationship in this run, which has nothing to do with that of any other.
-    #[must_use]
-    pub fn mailbox(&self, id: RelationshipId) -> u8 {
-        hmac16(&self.mailbox_key, &[b"mailbox", id.as_bytes()])[0] % hint::MAILBOXES
-    }
-
-    /// The mailboxes of all relationships, a bit each.
-    #[must_use]
-    pub const fn mailboxes(&self) -> u64 {
-        self.mailboxes
-    }
-
-    /// Computes some more tags, and starts over on a new day. `true` if there is more to do.
+    /// Computes some more tags, and starts over in a new hour. `true` if there is more to do.
     ///
     /// # Errors
     /// [`StoreFault`].
     pub fn refresh(&mut self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
-        let today = tx.wall().day();
-        if self.day != Some(today) {
-            self.day = Some(today);
+        let hour = hint::hour(tx.wall());
+        if self.hour != Some(hour) {
+            self.hour = Some(hour);
             self.tags.clear();
             self.peers.clear();
             self.cursor = Some(None);
@@ -83,7 +58,7 @@ impl Hints {
         let Some(cursor) = self.cursor else { return Ok(false) };
         let page = Relationship::hint_keys(tx, cursor, PAGE)?;
         for (id, row) in &page {
-            self.add(*id, &row.key.key(), row.side, today);
+            self.add(*id, &row.key.key(), row.side, hour);
         }
         self.cursor = if page.len() < PAGE { None } else { page.last().map(|(last, _)| Some(*last)) };
         Ok(self.cursor.is_some())
@@ -92,43 +67,72 @@ impl Hints {
     /// Listens for a relationship that is new, or has new keys.
     pub fn learn(&mut self, relationship: &Relationship, tx: &Tx<'_>) {
         if relationship.state != PeerState::Closed {
-            self.add(relationship.id, &relationship.hint_key(), relationship.side, tx.wall().day());
+            self.add(relationship.id, &relationship.hint_key(), relationship.side, hint::hour(tx.wall()));
         }
     }
 
-    fn add(&mut self, id: RelationshipId, key: &SecretKey, side: Side, today: u64) {
+    fn add(&mut self, id: RelationshipId, key: &SecretKey, side: Side, hour: u64) {
         let from_inviter = side == Side::Scanner;
-        let of_today = hint::tag(key, today, from_inviter);
+        let present = hint::tag(key, hour, from_inviter);
         // A peer can have us learn the same tags as often as it likes.
-        if self.tags.contains_key(&of_today) {
+        if self.tags.contains_key(&present) {
             return;
         }
         let place = u32::try_from(self.peers.len()).expect("no disk holds four billion relationships");
         self.peers.push(id);
-        self.mailboxes |= 1 << self.mailbox(id);
-        self.tags.insert(of_today, place);
-        for day in [today.saturating_sub(1), today + 1] {
-            self.tags.insert(hint::tag(key, day, from_inviter), place);
+        self.tags.insert(present, place);
+        for other in [hour.saturating_sub(1), hour + 1] {
+            self.tags.insert(hint::tag(key, other, from_inviter), place);
         }
     }
 
     /// Who hinted, if it was one of our peers and there is reason to follow it now.
-    pub fn heard(&mut self, tx: &Tx<'_>, bytes: &[u8]) -> Option<RelationshipId> {
-        let tag = hint::decode(bytes, tx.wall())?;
-        let relationship = self.peers[usize::try_from(*self.tags.get(&tag)?).ok()?];
-        within_bounds(&mut self.followed, relationship, tx.now.running).then_some(relationship)
+    ///
+    /// # Errors
+    /// [`StoreFault`].
+    pub fn heard(&mut self, tx: &Tx<'_>, bytes: &[u8]) -> Result<Option<RelationshipId>, StoreFault> {
+        let Some(hint) = hint::decode(bytes, tx.wall()) else { return Ok(None) };
+        let Some(id) = self.whose(hint.tag) else { return Ok(None) };
+        for key in [Key::hint_key(id), Key::former_hint_key(id)] {
+            if tx.get::<HintKeyRow>(&key)?.is_some_and(|row| hint.is_proved_by(&row.key.key())) {
+                let is_new = self.take_once(id, hint.expires, tx.wall());
+                return Ok((is_new && within_bounds(&mut self.followed, id, tx.now.running)).then_some(id));
+            }
+        }
+        Ok(None)
+    }
+
+    fn whose(&self, tag: [u8; 16]) -> Option<RelationshipId> {
+        Some(self.peers[usize::try_from(*self.tags.get(&tag)?).ok()?])
+    }
+
+    /// Remembers a hint until it expires. Returns whether it is newer than all that were taken from this peer.
+    fn take_once(&mut self, id: RelationshipId, expires: Timestamp, now: Timestamp) -> bool {
+        if self.taken.len() >= KEPT {
+            self.taken.retain(|_, last| hint::is_fresh(*last, now));
+        }
+        let is_new = match self.taken.get(&id) {
+            Some(last) => expires > *last || !hint::is_fresh(*last, now),
+            None => self.taken.len() < KEPT,
+        };
+        if is_new {
+            self.taken.insert(id, expires);
+        }
+        is_new
     }
 
     /// A hint for a peer that is not connected, if it is time for one: topic and bytes.
     ///
     /// # Errors
     /// [`StoreFault`].
-    pub fn send(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<Option<(u8, Vec<u8>)>, StoreFault> {
-        if !within_bounds(&mut self.sent, relationship.id, tx.now.running) {
+    pub fn send(&mut self, tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<(u8, Vec<u8>)>, StoreFault> {
+        // A hint asks the peer to dial. If it can't, the hint would only show our neighbours the same bytes from the same customer.
+        let is_useless = relationship.told_profile.as_ref().is_some_and(|told| told.addresses.is_empty());
+        if is_useless || !within_bounds(&mut self.sent, relationship.id, tx.now.running) {
             return Ok(None);
         }
-        let tag = hint::tag(&relationship.key_to_hint(tx)?, tx.wall().day(), relationship.side == Side::Inviter);
-        Ok(Some((relationship.their_profile.mailbox, hint::encode(tag, tx.wall(), &mut *tx.dice))))
+        let bytes = hint::encode(&relationship.key_to_hint(tx)?, relationship.side == Side::Inviter, tx.wall());
+        Ok(Some((relationship.their_profile.mailbox, bytes)))
     }
 }
 
@@ -138,7 +142,6 @@ fn within_bounds(
     relationship: RelationshipId,
     running: Duration,
 ) -> bool {
-    const KEPT: usize = 4_096;
     if last.get(&relationship).is_some_and(|last| running < *last + HINT_EVERY) {
         return false;
     }
@@ -161,7 +164,7 @@ mod tests {
 
     fn two() -> (Ours, Vec<Peer>, Hints) {
         let (ours, peers) = Ours::with(Side::Inviter, &["one", "other"], PeerState::Paired);
-        (ours, peers, Hints::new(SecretKey::from_bytes([1; 32])))
+        (ours, peers, Hints::default())
     }
 
     #[test]
@@ -188,19 +191,44 @@ mod tests {
     }
 
     #[test]
-    fn a_hint_is_understood_where_it_is_another_day_already_or_still() {
+    fn a_tag_is_known_in_its_own_hour_and_in_the_two_beside_it() {
         let (mut ours, peers, mut hints) = two();
+        ours.sees(|tx| {
+            while hints.refresh(tx).unwrap() {}
+            let key = Relationship::load(tx, peers[1].ours).unwrap().hint_key();
+            for (hours, is_known) in [(0, false), (1, true), (2, true), (3, true), (4, false)] {
+                let tag = hint::tag(&key, hint::hour(tx.wall()) - 2 + hours, false);
+                assert_eq!(hints.whose(tag), is_known.then_some(peers[1].ours), "{hours}");
+            }
+        });
+    }
+
+    #[test]
+    fn a_stranger_who_saw_a_hint_can_neither_replay_it_nor_make_another() {
+        let (mut ours, peers, mut hints) = two();
+        let id = peers[0].ours;
+        let honest = |tx: &Tx<'_>| hint::encode(&Relationship::load(tx, id).unwrap().hint_key(), false, tx.wall());
         ours.sees(|tx| while hints.refresh(tx).unwrap() {});
-        for (days, is_understood) in [(0, false), (1, true), (2, true), (3, true), (4, false)] {
-            ours.late += 2 * HINT_EVERY;
-            let heard = ours.sees(|tx| {
-                let key = Relationship::load(tx, peers[1].ours).unwrap().hint_key();
-                let tag = hint::tag(&key, tx.wall().day() - 2 + days, false);
-                let said = hint::encode(tag, tx.wall(), &mut *tx.dice);
-                hints.heard(tx, &said)
-            });
-            assert_eq!(heard, is_understood.then_some(peers[1].ours), "{days}");
-        }
+        let seen = ours.sees(|tx| honest(tx));
+        assert_eq!(ours.sees(|tx| hints.heard(tx, &seen).unwrap()), Some(id));
+        ours.late += 2 * HINT_EVERY;
+        ours.sees(|tx| {
+            assert_eq!(hints.heard(tx, &seen).unwrap(), None, "a replay");
+            let mut forged = seen.clone();
+            forged[18..26].copy_from_slice(&honest(tx)[18..26]);
+            assert_eq!(hints.heard(tx, &forged).unwrap(), None, "the same tag with a new expiry");
+            assert_eq!(hints.heard(tx, &honest(tx)).unwrap(), Some(id), "the peer itself is still heard");
+        });
+    }
+
+    #[test]
+    fn a_peer_that_has_no_address_of_ours_gets_no_hint() {
+        let (mut ours, peers, mut hints) = two();
+        ours.sees(|tx| {
+            let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
+            relationship.told_profile.insert(relationship.their_profile.clone()).addresses.clear();
+            assert_eq!(hints.send(tx, &relationship).unwrap(), None);
+        });
     }
 
     #[test]
@@ -208,7 +236,7 @@ mod tests {
         let names: Vec<String> = (0..=PAGE).map(|number| format!("peer {number}")).collect();
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         let (mut ours, peers) = Ours::with(Side::Inviter, &names, PeerState::Paired);
-        let mut hints = Hints::new(SecretKey::from_bytes([1; 32]));
+        let mut hints = Hints::default();
         ours.sees(|tx| while hints.refresh(tx).unwrap() {});
         assert_eq!((hints.peers.len(), hints.tags.len()), (peers.len(), 3 * peers.len()));
     }

@@ -225,7 +225,7 @@ pub fn append(tx: &mut Tx<'_>, relationship: &Relationship, body: &Body, payload
         previous: own.last,
         body_hash: sha256(&[&sealed_body]),
         body_bytes: length(&sealed_body),
-        payload_hash: sealed_payload.as_deref().map_or([0; 32], |sealed| sha256(&[sealed])),
+        payload_hash: None,
         payload_bytes: sealed_payload.as_deref().map_or(0, length),
     };
     if !header.is_within_limits() {
@@ -544,6 +544,24 @@ mod tests {
             chain = chain.step(log.as_bytes(), sequence).0;
         }
         StoredKey::from_bytes(&chain.to_bytes())
+    }
+
+    #[test]
+    fn a_holder_can_put_any_value_under_the_lenders_signature_and_so_proves_none() {
+        let (mut ours, mut peers) = Ours::with(Side::Scanner, &["one"], PeerState::Paired);
+        let peer = &mut peers[0];
+        let (_, their) = logs(&mut ours, peer.ours);
+        let sequence = peer.writes(&Body::Closed(crate::wire::body::Closed {}), Some(b"ana@example.org"));
+        let mut entry = peer.entries(sequence..=sequence).remove(0);
+        let shown = ours.sees(|tx| {
+            let relationship = Relationship::load(tx, peer.ours).unwrap();
+            let (_, _, key) = ChainValue::from_bytes(*their.chain.bytes()).step(their.log.as_bytes(), sequence);
+            let aad = entry_aad(b"payload", &relationship.tag, their.log, sequence, &their.last);
+            entry.payload = seal(&key, Domain::EntryPayload, &aad, b"made up", Padding::Padme, &mut *tx.dice);
+            receive(tx, &relationship, &entry)
+        });
+        let Ok(Received::New(verified)) = shown else { panic!("the signature tells the true value: {shown:?}") };
+        assert_eq!(verified.payload.unwrap().as_slice(), b"made up");
     }
 
     #[test]

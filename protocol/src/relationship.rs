@@ -83,7 +83,7 @@ pub struct Relationship {
     pub their_profile: Profile,
     /// What we last told of ourselves.
     pub told_profile: Option<Profile>,
-    /// Drawn once: the mailbox that we name to this peer if we carry for others.
+    /// Drawn once: the mailbox that we name to this peer.
     pub mailbox: u8,
     /// The hash of the pairing handshake: names this relationship in every AAD, on both sides.
     pub tag: Hash,

@@ -302,3 +302,14 @@ proptest::proptest! {
 fn unhex(text: &str) -> Vec<u8> {
     data_encoding::HEXLOWER.decode(text.as_bytes()).unwrap()
 }
+
+#[test]
+fn messages_are_padded_to_few_sizes_and_open_with_any_number_of_zeros() {
+    let sizes = [0, 4_092, 4_093, 16_381, 57_341, 262_141].map(|length| body_length(length, Padding::Steps));
+    assert_eq!(sizes, [4_096, 4_096, 16_384, 57_344, 262_144, 270_336]);
+    let opened = |padding: &[u8]| without_padding(Zeroizing::new([&[1, 0, 0, 0, 7], padding].concat()), Padding::Steps);
+    for zeros in [0, 1, 9_000] {
+        assert_eq!(opened(&vec![0; zeros]).unwrap().as_slice(), [7]);
+    }
+    assert_eq!(opened(&[0, 1]), Err(OpenError));
+}

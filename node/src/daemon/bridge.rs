@@ -119,8 +119,6 @@ impl Bridge {
                 Event::Failed { errand: self.ours(errand)? }
             }
             NetworkEvent::Hint { topic, bytes } => Event::Hint { topic, bytes },
-            // One peer's word about how the world sees us: nothing rests on it.
-            NetworkEvent::ObservedAddress(_) => return None,
         };
         engine_runs.then_some(event)
     }

@@ -33,6 +33,7 @@ pub fn harden() -> Result<(), Failure> {
     refuse_key_log(env::var_os(KEY_LOG).is_some())?;
     keep_out_others().map_err(|what| NodeRefusal::Internal { what: what.to_owned() })?;
     lock_memory();
+    map_large_buffers();
     allow_files()?;
     panic::set_hook(Box::new(|panic| {
         if let Err(failure) = clock::confirm() {
@@ -66,6 +67,17 @@ pub fn keep_out_others() -> Result<(), &'static str> {
     match (dumpable, core) {
         (0, 0) => Ok(()),
         _ => Err("the system would not keep this process's memory from others"),
+    }
+}
+
+/// Each dialled QUIC connection has a receive buffer of 3 MB and touches little of it. Left to itself, glibc soon takes such buffers from the
+/// heap and clears them, which makes every page resident.
+fn map_large_buffers() {
+    // SAFETY: sets two thresholds of the allocator, and changes nothing that Rust sees.
+    #[cfg(target_env = "gnu")]
+    unsafe {
+        libc::mallopt(libc::M_MMAP_THRESHOLD, 2 << 20);
+        libc::mallopt(libc::M_TRIM_THRESHOLD, 4 << 20);
     }
 }
 

@@ -7,23 +7,22 @@ use std::time::Instant;
 
 use libp2p::core::Transport;
 use libp2p::core::upgrade::Version;
-use libp2p::identity::Keypair;
 use libp2p::swarm::NetworkBehaviour;
-use libp2p::{Swarm, SwarmBuilder, identify, memory_connection_limits, noise, ping, quic, tcp, yamux};
+use libp2p::{Swarm, SwarmBuilder, memory_connection_limits, noise, ping, quic, tcp, yamux};
 
 use super::admission::{Admission, Seats};
 use super::codec::FrameBounds;
 use super::exchanges::Exchanges;
+use super::fresh_keys::FreshKeys;
 use super::gate::Gate;
 use super::gossip::{self, EverSubscribed, Gossip};
 use super::{NetworkConfig, limits};
 
-/// The node's behaviours.
+/// The node's behaviours. Identify is left out: it would tell every peer the key with which we listen.
 #[derive(NetworkBehaviour)]
 pub(super) struct Behaviour {
     pub(super) admission: Admission,
     memory: memory_connection_limits::Behaviour,
-    identify: identify::Behaviour,
     ping: ping::Behaviour,
     pub(super) pair: Exchanges,
     pub(super) session: Exchanges,
@@ -46,23 +45,13 @@ const SESSION_BOUNDS: FrameBounds = FrameBounds {
 };
 
 impl Behaviour {
-    fn new(
-        key: &Keypair,
-        config: &NetworkConfig,
-        admission: Admission,
-        subscribed: EverSubscribed,
-    ) -> Result<Self, String> {
+    fn new(config: &NetworkConfig, admission: Admission, subscribed: EverSubscribed) -> Result<Self, String> {
         let pacing = &config.pacing;
-        let identify = identify::Config::new("/allod/1".into(), key.public())
-            .with_agent_version("allod".into())
-            .with_hide_listen_addrs(true)
-            .with_cache_size(0);
         let ping = ping::Config::new().with_interval(pacing.ping_interval).with_timeout(pacing.ping_timeout);
         let exchanges = |name, bounds, streams| Exchanges::new(name, bounds, streams, pacing.request_timeout);
         Ok(Self {
             admission,
             memory: memory_connection_limits::Behaviour::with_max_bytes(config.memory_max_bytes),
-            identify: identify::Behaviour::new(identify),
             ping: ping::Behaviour::new(ping),
             pair: exchanges("/allod/pair/1", PAIR_BOUNDS, limits::PAIR_STREAMS),
             session: exchanges("/allod/session/1", SESSION_BOUNDS, limits::SESSION_STREAMS),
@@ -71,7 +60,7 @@ impl Behaviour {
     }
 }
 
-/// A swarm under a fresh key that nobody keeps.
+/// A swarm that listens under a fresh key, and dials each connection under another.
 pub(super) fn swarm(
     config: &NetworkConfig,
     seats: Seats,
@@ -83,25 +72,26 @@ pub(super) fn swarm(
     let swarm = SwarmBuilder::with_new_identity()
         .with_tokio()
         .with_other_transport(|key| {
-            let mut yamux = yamux::Config::default();
-            yamux.set_max_num_streams(limits::YAMUX_STREAMS);
-            let tcp = tcp::tokio::Transport::new(tcp::Config::default());
-            let transport = Gate::new(tcp, tcp_doors.clone())
-                .upgrade(Version::V1Lazy)
-                .authenticate(noise::Config::new(key)?)
-                .multiplex(yamux)
-                .map(move |(peer, muxer), point| (peer, tcp_doors.counted(muxer, peer, &point)));
-            Ok::<_, Box<dyn std::error::Error + Send + Sync>>(transport)
+            let doors = tcp_doors.clone();
+            let tcp = FreshKeys::new(key, move |key| {
+                let mut yamux = yamux::Config::default();
+                yamux.set_max_num_streams(limits::YAMUX_STREAMS);
+                Gate::new(tcp::tokio::Transport::new(tcp::Config::default()), doors.clone())
+                    .upgrade(Version::V1Lazy)
+                    .authenticate(noise::Config::new(key).expect("signing with an Ed25519 key can't fail"))
+                    .multiplex(yamux)
+            });
+            tcp.map(move |(peer, muxer), point| (peer, tcp_doors.counted(muxer, peer, &point)))
         })
         .map_err(|error| text(&error))?
         .with_other_transport(|key| {
-            let quic = quic::tokio::Transport::new(bounded_quic(quic::Config::new(key)));
+            let quic = FreshKeys::new(key, |key| quic::tokio::Transport::new(bounded_quic(quic::Config::new(key))));
             Gate::new(quic, quic_doors.clone())
                 .map(move |(peer, muxer), point| (peer, quic_doors.counted(muxer, peer, &point)))
         })
         .map_err(|error| text(&error))?
-        .with_behaviour(|key| {
-            Behaviour::new(key, config, Admission::new(seats, doors), subscribed)
+        .with_behaviour(|_| {
+            Behaviour::new(config, Admission::new(seats, doors), subscribed)
                 .map_err(Box::<dyn std::error::Error + Send + Sync>::from)
         })
         .map_err(|error| text(&error))?
@@ -125,6 +115,8 @@ fn bounded_quic(mut quic: quic::Config) -> quic::Config {
 #[cfg(test)]
 mod tests {
     use std::time::Duration;
+
+    use libp2p::identity::Keypair;
 
     use super::*;
 

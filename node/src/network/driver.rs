@@ -33,9 +33,6 @@ use super::{
 };
 
 mod inbound;
-mod observed;
-
-use observed::Observed;
 
 /// A request of a peer that the engine has not answered.
 struct Open {
@@ -65,7 +62,6 @@ pub(super) struct Driver {
     expected: Vec<String>,
     ways: Ways,
     listening: Vec<(ListenerId, Multiaddr)>,
-    observed: Observed,
     requests: HashMap<(Channel, OutboundRequestId), (Errand, Link)>,
     open: HashMap<Exchange, Open>,
     by_request: HashMap<(Channel, InboundRequestId), Exchange>,
@@ -81,18 +77,12 @@ pub(super) struct Driver {
 enum Listens {
     /// Nowhere, or where only this machine reaches us.
     Here,
-    /// Where others reach us, and at an address of this machine alone too.
-    HereToo,
     Outside,
 }
 
 impl Listens {
     fn at(addresses: &[Multiaddr]) -> Self {
-        match addresses.iter().filter(|address| reach::is_local(address)).count() {
-            here if here == addresses.len() => Self::Here,
-            0 => Self::Outside,
-            _ => Self::HereToo,
-        }
+        if addresses.iter().all(reach::is_local) { Self::Here } else { Self::Outside }
     }
 }
 
@@ -132,7 +122,6 @@ impl Driver {
             expected: Vec::new(),
             ways: Ways::now(),
             listening: Vec::new(),
-            observed: Observed::default(),
             requests: HashMap::new(),
             open: HashMap::new(),
             by_request: HashMap::new(),
@@ -256,11 +245,7 @@ impl Driver {
     /// Hands every address that is due to libp2p.
     fn dial_due(&mut self, now: Instant) {
         while let Some((errand, address)) = self.dialling.due(now) {
-            let options = DialOpts::unknown_peer_id();
-            // From an address of this machine alone nothing leaves it, and libp2p would try.
-            let leaves = self.listens != Listens::Outside && !reach::is_local(&address);
-            let options = options.address(address);
-            let options = if leaves { options.allocate_new_port().build() } else { options.build() };
+            let options = DialOpts::unknown_peer_id().address(address).allocate_new_port().build();
             let connection = options.connection_id();
             self.dialling.started(errand, connection);
             // An error here raises no event.

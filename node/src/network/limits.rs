@@ -133,8 +133,6 @@ pub const DIAL_STAGGER: Duration = Duration::from_millis(300);
 pub const COMMANDS_WAITING: usize = 256;
 /// Events the driver keeps when the engine does not take them; past it no stranger is let in.
 pub const EVENTS_KEPT: usize = 4096;
-/// Addresses that others said they see us at, remembered so that each is told once.
-pub const OBSERVED_ADDRESSES: usize = 16;
 /// How long a connection stays after its last answer when we shut down: what it takes to cross a slow line's buffers.
 pub const SHUTDOWN_LINGER: Duration = Duration::from_millis(300);
 /// Time to flush answers and say goodbye, the lingering included.
@@ -227,7 +225,6 @@ pub const TABLE: &[Limit] = table! {
     FLOOD_SILENCE ["ms"] "heard again": "a_silenced_peer_is_heard_again_when_its_time_is_over";
     COMMANDS_WAITING ["commands"] "the engine waits": "commands_wait_in_a_channel_that_ends";
     EVENTS_KEPT ["events"] "no stranger is let in": "the_number_of_kept_events_is_told";
-    OBSERVED_ADDRESSES ["addresses"] "the oldest is forgotten": "the_oldest_address_gives_way";
     SHUTDOWN_LINGER ["ms"] "the connection closes": "a_shutdown_flushes_the_last_answer_and_declines_the_rest";
     SHUTDOWN_GRACE ["ms"] "connections are cut": "a_shutdown_does_not_wait_for_a_peer_that_reads_nothing";
 };
@@ -274,7 +271,6 @@ mod tests {
         include_str!("behaviour.rs"),
         include_str!("codec.rs"),
         include_str!("dialling.rs"),
-        include_str!("driver/observed.rs"),
         include_str!("gossip.rs"),
         include_str!("links.rs"),
         include_str!("outbox.rs"),

@@ -14,7 +14,7 @@ use crate::{
     log,
     purpose::Purpose,
     relationship::{Relationship, Side},
-    rig::{Dice, Ours, Peer},
+    rig::{Ours, Peer},
     table::{Key, Table},
     wire::{
         body::{Body, Profile, Rekey, RekeyStep},
@@ -58,7 +58,7 @@ fn the_old_keys_are_good_until_the_other_side_was_heard_under_the_new_ones() {
 fn is_heard(ours: &mut Ours, key: &SecretKey) -> bool {
     ours.late += HINT_EVERY;
     let wall = ours.now().wall;
-    let bytes = hint::encode(hint::tag(key, wall.day(), false), wall, &mut Dice::default());
+    let bytes = hint::encode(key, false, wall);
     let step = ours.takes(Event::Hint { topic: 0, bytes });
     nobody_answers(ours, step.effects)
 }
@@ -102,10 +102,10 @@ fn hints_are_heard_on_both_sides_while_keys_change() {
     let ask = Command::Ask { lending, optional: Vec::new(), reason: None, benefit: None };
     let effects = ours.takes(Event::Command { ticket: Ticket(1), command: ask }).effects;
     let hinted = effects.iter().find_map(|effect| match effect {
-        Effect::Publish { bytes, .. } => hint::decode(bytes, ours.now().wall),
+        Effect::Publish { bytes, .. } => Some(bytes.clone()),
         _ => None,
     });
-    assert_eq!(hinted, Some(hint::tag(&old, ours.now().wall.day(), true)), "under the key that the peer has");
+    assert_eq!(hinted, Some(hint::encode(&old, true, ours.now().wall)), "under the key that the peer has");
     nobody_answers(&mut ours, effects);
 
     peer.hears(finish);

@@ -134,13 +134,12 @@ impl Live {
     pub(super) fn tell_profile(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> Result<(), Stop> {
         let mut profile = self.profile(&relationship);
         if let Some(told) = relationship.told_profile.as_ref().filter(|told| self.is_cut_off_from(told)) {
-            // Where it found us it may find us again. Our mailbox is another one after each start.
+            // Where it found us it may find us again.
             profile.addresses.clone_from(&told.addresses);
         }
         let stale = relationship.told_profile.as_ref().is_some_and(|told| *told != profile);
-        // Before the network is up, and while addresses come and go, there is nothing true to tell. A node that nobody can dial has its mailbox
-        // to tell.
-        let settled = self.subscribed.is_some() && self.settles_at.is_none();
+        // Before the network is up, and while addresses come and go, there is nothing true to tell.
+        let settled = self.is_network_up && self.settles_at.is_none();
         let may = matches!(relationship.state, PeerState::Paired | PeerState::Restored);
         if stale && may && settled {
             log::append(tx, &relationship, &Body::Profile(profile.clone()), None)?;
@@ -380,7 +379,6 @@ impl Live {
         relationship.save(tx);
         self.heard.push(Heard::Paired(relationship.id));
         self.hints.learn(&relationship, tx);
-        self.subscribe_also_there(tx);
         self.keep_in_touch(tx, &relationship);
         happened(tx, &relationship, "paired");
         Ok(())

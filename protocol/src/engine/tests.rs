@@ -123,7 +123,7 @@ fn addresses_that_come_and_go_one_by_one_are_told_once_and_none_where_only_this_
 }
 
 #[test]
-fn a_node_that_only_its_own_machine_reaches_now_tells_its_mailbox_all_the_same() {
+fn a_node_that_only_its_own_machine_reaches_now_tells_its_name_all_the_same() {
     let (mut ours, mut peer) = with_one(Side::Inviter);
     let [itself, outside] = ["127.0.0.1", "192.0.2.7"].map(|host| format!("/ip4/{host}/tcp/4001"));
     let (id, addresses) = (peer.ours, vec![outside]);
@@ -248,19 +248,20 @@ fn each_address_of_a_peer_has_the_first_turn_until_one_leads_to_it() {
 }
 
 #[test]
-fn we_listen_to_the_mailbox_that_a_peer_was_told() {
-    let (mut ours, mut peer) = with_one(Side::Inviter);
-    was_told(&mut ours, &mut peer);
-    let mut listens_to = Vec::new();
-    for event in [Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] }, Event::Tick] {
-        for effect in ours.takes(event).effects {
-            if let Effect::Subscribe { topics } = effect {
-                listens_to = topics;
+fn a_node_subscribes_to_all_mailboxes_or_none_whoever_its_peers_are() {
+    for (kind, mailboxes) in [(NodeKind::Vendor, hint::MAILBOXES), (NodeKind::Person, 0)] {
+        let (mut ours, _) = with_one(Side::Inviter);
+        ours.starts_again_as(kind);
+        let mut listens_to = Vec::new();
+        for event in [Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] }, Event::Tick] {
+            for effect in ours.takes(event).effects {
+                if let Effect::Subscribe { topics } = effect {
+                    listens_to = topics;
+                }
             }
         }
-        ours.late += Duration::from_secs(1);
+        assert_eq!(listens_to, Vec::from_iter(0..mailboxes));
     }
-    assert_eq!(listens_to, [told(&mut ours, peer.ours).mailbox]);
 }
 
 #[test]
@@ -322,7 +323,7 @@ fn a_hint_under_keys_that_were_just_changed_is_followed() {
     let bytes = ours.sees(|tx| {
         let relationship = Relationship::load(tx, id).unwrap();
         assert_eq!(relationship.speaks, 1, "the keys are new");
-        hint::encode(hint::tag(&relationship.hint_key(), tx.wall().day(), true), tx.wall(), &mut *tx.dice)
+        hint::encode(&relationship.hint_key(), true, tx.wall())
     });
     let step = ours.takes(Event::Hint { topic: 0, bytes });
     assert!(step.effects.iter().any(|effect| matches!(effect, Effect::Dial { .. })));

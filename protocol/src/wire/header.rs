@@ -1,6 +1,9 @@
 //! The signed part of an entry, and heads.
 //!
 //! Both have a fixed layout, little-endian, so that what is hashed and signed is what was received, byte for byte.
+//!
+//! A header signs the body, which says what is lent, and not the payload, which holds the values. The payload's seal convinces the receiver
+//! alone, because the receiver has the same key. So a holder can't prove a value to anybody else.
 
 use allod_crypto::{BadSignature, SigningIdentity, VerifyKey, sha256};
 use serde::{Deserialize, Serialize};
@@ -20,7 +23,7 @@ pub const HEAD_DOMAIN: &str = "allod/head/1";
 /// A hash of a header, of a sealed body or of a sealed payload.
 pub type Hash = [u8; 32];
 
-/// `version:2 ‖ log:16 ‖ sequence:8 ‖ previous:32 ‖ body hash:32 ‖ body length:4 ‖ payload hash:32 ‖ payload length:4`.
+/// `version:2 ‖ log:16 ‖ sequence:8 ‖ previous:32 ‖ body hash:32 ‖ body length:4 ‖ zeros:32 ‖ payload length:4`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Header {
     pub log: LogId,
@@ -30,7 +33,8 @@ pub struct Header {
     pub previous: Hash,
     pub body_hash: Hash,
     pub body_bytes: u32,
-    pub payload_hash: Hash,
+    /// Version 1 had this hash in place of the zeros. Such headers still stand in older logs; none is written.
+    pub payload_hash: Option<Hash>,
     /// 0 if the entry never had a payload.
     pub payload_bytes: u32,
 }
@@ -38,19 +42,20 @@ pub struct Header {
 impl Header {
     /// Bytes of a header.
     pub const BYTES: usize = 130;
-    const VERSION: u16 = 1;
+    const VERSION: u16 = 2;
 
     /// The bytes that are hashed and signed.
     #[must_use]
     pub fn to_bytes(&self) -> [u8; Self::BYTES] {
         let mut bytes = [0; Self::BYTES];
-        bytes[0..2].copy_from_slice(&Self::VERSION.to_le_bytes());
+        let version = if self.payload_hash.is_some() { 1 } else { Self::VERSION };
+        bytes[0..2].copy_from_slice(&version.to_le_bytes());
         bytes[2..18].copy_from_slice(self.log.as_bytes());
         bytes[18..26].copy_from_slice(&self.sequence.to_le_bytes());
         bytes[26..58].copy_from_slice(&self.previous);
         bytes[58..90].copy_from_slice(&self.body_hash);
         bytes[90..94].copy_from_slice(&self.body_bytes.to_le_bytes());
-        bytes[94..126].copy_from_slice(&self.payload_hash);
+        bytes[94..126].copy_from_slice(&self.payload_hash.unwrap_or_default());
         bytes[126..130].copy_from_slice(&self.payload_bytes.to_le_bytes());
         bytes
     }
@@ -67,11 +72,14 @@ impl Header {
             previous: part(26),
             body_hash: part(58),
             body_bytes: number(90),
-            payload_hash: part(94),
+            payload_hash: match u16::from_le_bytes([bytes[0], bytes[1]]) {
+                1 => Some(part(94)),
+                Self::VERSION if part(94) == [0; 32] => None,
+                _ => return None,
+            },
             payload_bytes: number(126),
         };
-        let versioned = bytes[0..2] == Self::VERSION.to_le_bytes();
-        (versioned && header.is_within_limits() && header.sequence > 0).then_some(header)
+        (header.is_within_limits() && header.sequence > 0).then_some(header)
     }
 
     /// Whether the entry is no longer than one may be.
@@ -117,7 +125,8 @@ impl WireEntry {
         let header = Header::from_bytes(bytes)?;
         let body_holds = self.body.len() == header.body_bytes as usize && sha256(&[&self.body]) == header.body_hash;
         let payload_holds = self.payload.is_empty()
-            || (self.payload.len() == header.payload_bytes as usize && sha256(&[&self.payload]) == header.payload_hash);
+            || (self.payload.len() == header.payload_bytes as usize
+                && header.payload_hash.is_none_or(|hash| sha256(&[&self.payload]) == hash));
         (body_holds && payload_holds).then_some(header)
     }
 }
@@ -213,7 +222,7 @@ mod tests {
             previous: [2; 32],
             body_hash: [3; 32],
             body_bytes: 332,
-            payload_hash: [4; 32],
+            payload_hash: None,
             payload_bytes: 0,
         }
     }
@@ -226,7 +235,7 @@ mod tests {
     #[test]
     fn another_version_a_sequence_of_zero_and_impossible_lengths_are_refused() {
         let mut bytes = header().to_bytes();
-        bytes[0] = 2;
+        bytes[0] = 3;
         assert_eq!(Header::from_bytes(&bytes), None);
         assert_eq!(Header::from_bytes(&Header { sequence: 0, ..header() }.to_bytes()), None);
         assert_eq!(Header::from_bytes(&Header { body_bytes: u32::MAX, ..header() }.to_bytes()), None);

@@ -1,10 +1,9 @@
 //! Hints: "sync with me", in 512 bytes that tell nobody else anything.
 //!
-//! `version:2 ‖ tag:16 ‖ expires:8 ‖ nonce:16 ‖ zeros`. The tag is HMAC(hint key, UTC day ‖ direction), cut to sixteen bytes: it changes
-//! every day, and only the two sides of a relationship can tell whose it is.
+//! `version:2 ‖ tag:16 ‖ expires:8 ‖ proof:16 ‖ zeros`. The tag lets the receiver find the relationship; it changes every hour, and only the two
+//! sides can tell whose it is. The proof covers tag and expiry, so that somebody who saw a hint can't make another.
 
-use allod_crypto::{SecretKey, hmac16};
-use rand_core::CryptoRng;
+use allod_crypto::{SecretKey, ct_eq, hmac16};
 
 use crate::time::Timestamp;
 
@@ -18,33 +17,65 @@ const LIFETIME: std::time::Duration = std::time::Duration::from_secs(300);
 /// Who hints: the inviter of the pairing or the scanner. Their tags differ.
 pub type FromInviter = bool;
 
-/// The tag of a relationship's hints on a day, from one of its sides.
-#[must_use]
-pub fn tag(hint_key: &SecretKey, day: u64, from_inviter: FromInviter) -> [u8; 16] {
-    hmac16(hint_key, &[b"allod/hint/1", &day.to_le_bytes(), &[u8::from(from_inviter)]])
+/// A hint that is well formed and has not expired.
+#[derive(Clone, Copy, Debug)]
+pub struct Hint {
+    pub tag: [u8; 16],
+    pub expires: Timestamp,
+    proof: [u8; 16],
 }
 
-/// A hint.
+impl Hint {
+    /// Whether it was made with this key.
+    #[must_use]
+    pub fn is_proved_by(&self, hint_key: &SecretKey) -> bool {
+        ct_eq(&self.proof, &proof(hint_key, self.tag, self.expires))
+    }
+}
+
+/// Whole hours since 1970.
 #[must_use]
-pub fn encode(tag: [u8; 16], now: Timestamp, dice: &mut dyn CryptoRng) -> Vec<u8> {
+pub fn hour(at: Timestamp) -> u64 {
+    at.as_millis() / 3_600_000
+}
+
+/// The tag of a relationship's hints in one hour, from one of its sides.
+#[must_use]
+pub fn tag(hint_key: &SecretKey, hour: u64, from_inviter: FromInviter) -> [u8; 16] {
+    hmac16(hint_key, &[b"allod/hint/1", &hour.to_le_bytes(), &[u8::from(from_inviter)]])
+}
+
+fn proof(hint_key: &SecretKey, tag: [u8; 16], expires: Timestamp) -> [u8; 16] {
+    hmac16(hint_key, &[b"allod/hint-proof/1", &tag, &expires.as_millis().to_le_bytes()])
+}
+
+/// The hint that one side sends at this moment.
+#[must_use]
+pub fn encode(hint_key: &SecretKey, from_inviter: FromInviter, now: Timestamp) -> Vec<u8> {
+    let (tag, expires) = (tag(hint_key, hour(now), from_inviter), now.after(LIFETIME));
     let mut bytes = vec![0; HINT_BYTES];
     bytes[0..2].copy_from_slice(&VERSION.to_le_bytes());
     bytes[2..18].copy_from_slice(&tag);
-    bytes[18..26].copy_from_slice(&now.after(LIFETIME).as_millis().to_le_bytes());
-    dice.fill_bytes(&mut bytes[26..42]);
+    bytes[18..26].copy_from_slice(&expires.as_millis().to_le_bytes());
+    bytes[26..42].copy_from_slice(&proof(hint_key, tag, expires));
     bytes
 }
 
-/// The tag of a hint that is one and is not over.
+/// Reads a hint. Its proof is not checked yet.
 #[must_use]
-pub fn decode(bytes: &[u8], now: Timestamp) -> Option<[u8; 16]> {
+pub fn decode(bytes: &[u8], now: Timestamp) -> Option<Hint> {
     let sized =
         bytes.len() == HINT_BYTES && bytes[0..2] == VERSION.to_le_bytes() && bytes[42..].iter().all(|b| *b == 0);
     if !sized {
         return None;
     }
     let expires = Timestamp::from_millis(u64::from_le_bytes(bytes[18..26].try_into().ok()?));
-    // One that claims to live for longer than hints do is not honest either.
-    let lives = expires > now && expires <= now.after(2 * LIFETIME);
-    lives.then(|| bytes[2..18].try_into().expect("16 bytes of a fixed layout"))
+    let hint = Hint { tag: bytes[2..18].try_into().ok()?, expires, proof: bytes[26..42].try_into().ok()? };
+    is_fresh(expires, now).then_some(hint)
+}
+
+/// Whether a hint with this expiry counts now. The sender's clock may be one lifetime ahead of ours.
+#[must_use]
+pub fn is_fresh(expires: Timestamp, now: Timestamp) -> bool {
+    expires > now && expires <= now.after(2 * LIFETIME)
 }

@@ -14,7 +14,7 @@ use allod_protocol::{
 use serde_json::json;
 
 use crate::{
-    Dice, bytes16, bytes32, check, hex,
+    bytes16, bytes32, check, hex,
     home::{Home, STUCK, T0, schedule},
     key,
     log::{Cell, grant, record},
@@ -111,15 +111,13 @@ fn hints_keep_to_their_vectors() {
     let key = schedule().hint_key;
     let now = Timestamp::from_millis(T0);
     let mut tags = Vec::new();
-    for day in [now.day() - 1, now.day(), now.day() + 1] {
+    for hour in hint::hour(now) - 1..=hint::hour(now) + 1 {
         for from_inviter in [true, false] {
             let from = u8::from(from_inviter);
-            tags.push(json!({ "day": day, "from": from, "tag": hex(&hint::tag(&key, day, from_inviter)) }));
+            tags.push(json!({ "hour": hour, "from": from, "tag": hex(&hint::tag(&key, hour, from_inviter)) }));
         }
     }
-    let tag = hint::tag(&key, now.day(), true);
-    let nonce = bytes16("hint nonce");
-    let good = hint::encode(tag, now, &mut Dice::given(&nonce));
+    let good = hint::encode(&key, true, now);
     let changed = |change: fn(&mut Vec<u8>)| {
         let mut bytes = good.clone();
         change(&mut bytes);
@@ -136,17 +134,19 @@ fn hints_keep_to_their_vectors() {
         ("a byte long", changed(|bytes| bytes.push(0)), T0, false),
         ("version 2", changed(|bytes| bytes[0] = 2), T0, false),
         ("something at its end", changed(|bytes| bytes[511] = 1), T0, false),
-        ("something after its nonce", changed(|bytes| bytes[42] = 1), T0, false),
-        ("another nonce", changed(|bytes| bytes[41] ^= 1), T0, true),
+        ("something after its proof", changed(|bytes| bytes[42] = 1), T0, false),
+        ("another proof", changed(|bytes| bytes[41] ^= 1), T0, false),
+        ("another expiry", changed(|bytes| bytes[18] ^= 1), T0, false),
     ];
     let mut shown = Vec::new();
     for (name, bytes, now, taken) in cases {
-        assert_eq!(hint::decode(&bytes, Timestamp::from_millis(now)).is_some(), taken, "{name}");
+        let hint = hint::decode(&bytes, Timestamp::from_millis(now));
+        assert_eq!(hint.is_some_and(|hint| hint.is_proved_by(&key)), taken, "{name}");
         shown.push(json!({ "name": name, "now": now, "hint": hex(&bytes), "outcome": if taken { "taken" } else { "dropped" } }));
     }
     check(
         "hints.json",
-        "Tags of three days and both directions, and hints that are taken or dropped. The first is made at `now` with `nonce`.",
-        json!({ "hint_key": hex(key.expose()), "now": T0, "nonce": hex(&nonce), "tags": tags, "cases": shown }),
+        "Tags of three hours and both directions, and hints that are taken or dropped. The inviter makes the first at `now`. Each case meets a scanner that has taken no hint yet.",
+        json!({ "hint_key": hex(key.expose()), "now": T0, "tags": tags, "cases": shown }),
     );
 }

@@ -3,7 +3,7 @@
 //! Stores keep keys and values apart and shorten both, so that an old row can't simply be read. But each sealed thing begins with a version,
 //! a suite, a nonce and a commitment, and the commitment tells for any key and place whether it fits, before anything is decrypted. So the
 //! attacker looks for such beginnings in all bytes of all files, and tries each key that it has for each place that it can name: rows that
-//! are there, rows of records and grants whose names it knows, payloads whose hash a header tells, cells that an entry tells of.
+//! are there, rows of records and grants whose names it knows, payloads whose length a header tells, cells that an entry tells of.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,8 +35,6 @@ pub struct Carved {
     pub closed: usize,
     /// Rows that are not in the live store and opened.
     pub old_rows: usize,
-    /// Payloads of entries that are not in the live store.
-    pub old_payloads: usize,
     /// Values that are not in the live store and opened.
     pub old_cells: usize,
 }
@@ -100,14 +98,6 @@ pub fn carve(loot: &mut Loot, files: &[Vec<u8>], names: &[String]) -> (Carved, S
     let mut rows = Vec::new();
     let mut left = Vec::new();
     for found in found {
-        let payload = headers.iter().find(|(_, header)| {
-            let length = header.payload_bytes as usize;
-            found.bytes.len() >= length && sha256(&[&found.bytes[..length]]) == header.payload_hash
-        });
-        if let Some((key, header)) = payload {
-            rows.push((key.clone(), found.bytes[..header.payload_bytes as usize].to_vec()));
-            continue;
-        }
         let row = places.iter().find_map(|place| {
             let key = place.keys.iter().find(|key| found.fits(key, Domain::Row, &place.aad_hash))?;
             let (sealed, _) = found.cut(key, Domain::Row, &place.key, place.padding)?;
@@ -118,10 +108,13 @@ pub fn carve(loot: &mut Loot, files: &[Vec<u8>], names: &[String]) -> (Carved, S
             None => left.push(found),
         }
     }
-    let payloads = rows.iter().filter(|(key, _)| Table::of(key) == Some(Table::Entries));
-    carved.old_payloads = payloads.filter(|row| !loot.rows.contains(row)).count();
     loot.rows.extend(rows);
-    carved.old_rows = loot.rows.len() - live - carved.old_payloads;
+    carved.old_rows = loot.rows.len() - live;
+    // A header tells only the length of its payload, so whatever is not a row is tried as the payload of each entry.
+    for (key, header) in &headers {
+        let candidates = left.iter().filter_map(|found| found.bytes.get(..header.payload_bytes as usize));
+        loot.rows.extend(candidates.map(|bytes| (key.clone(), bytes.to_vec())));
+    }
 
     let mut spoils = plunder(loot, Search::Keys);
     let known: BTreeSet<Vec<u8>> = spoils.cells.iter().map(|(cell, _)| cell.sealed.clone()).collect();

@@ -142,9 +142,9 @@ fn flood(senders: &[Raw], score: &Score, wanted: u64, dice: &mut Dice) -> u64 {
                 let data = match kind {
                     0 => noise(HINT_BYTES),
                     1 => known[usize::from(system_below(&mut system, 250)) % known.len()].clone(),
-                    2 => hint::encode(tag(&mut noise), now.after(Duration::from_secs(100_000)), &mut system),
-                    3 => hint::encode(tag(&mut noise), Timestamp::from_millis(0), &mut system),
-                    _ => hint::encode(tag(&mut noise), now, &mut system),
+                    2 => hint::encode(&key(&mut noise), false, now.after(Duration::from_secs(100_000))),
+                    3 => hint::encode(&key(&mut noise), false, Timestamp::from_millis(0)),
+                    _ => hint::encode(&key(&mut noise), false, now),
                 };
                 if known.len() < 200 {
                     known.push(data.clone());
@@ -160,8 +160,8 @@ fn flood(senders: &[Raw], score: &Score, wanted: u64, dice: &mut Dice) -> u64 {
     sent()
 }
 
-fn tag(noise: &mut impl FnMut(usize) -> Vec<u8>) -> [u8; 16] {
-    noise(16).try_into().expect("sixteen bytes")
+fn key(noise: &mut impl FnMut(usize) -> Vec<u8>) -> allod_crypto::SecretKey {
+    allod_crypto::SecretKey::from_bytes(noise(32).try_into().expect("32 bytes"))
 }
 
 fn system_below(system: &mut UnwrapErr<SysRng>, end: u8) -> u8 {

@@ -86,10 +86,9 @@ fn of_ana<T>(world: &World, vendor: NodeId, say: impl Fn(&Relationship) -> T) ->
 
 /// The tags by which this vendor knows hints of ana, and ana its own.
 fn tags(world: &World, vendor: NodeId) -> HashSet<Vec<u8>> {
-    let (today, key) =
-        (world.nodes[vendor.0].now(world.now_us).wall.day(), of_ana(world, vendor, Relationship::hint_key));
-    let all = [false, true].into_iter().flat_map(|inviter| (today - 1..=today + 1).map(move |day| (inviter, day)));
-    all.map(|(inviter, day)| hint::tag(&key, day, inviter).to_vec()).collect()
+    let (now, key) = (hint::hour(world.wall(vendor)), of_ana(world, vendor, Relationship::hint_key));
+    let all = [false, true].into_iter().flat_map(|inviter| (now - 1..=now + 1).map(move |hour| (inviter, hour)));
+    all.map(|(inviter, hour)| hint::tag(&key, hour, inviter).to_vec()).collect()
 }
 
 /// The same life in each world but for what is drawn.
@@ -175,26 +174,22 @@ fn what_two_vendors_have_of_one_person_they_also_have_of_any_other() {
 
 #[test]
 fn two_vendors_are_told_one_mailbox_no_more_often_than_strangers_are() {
-    const STARTS: usize = 24;
-    let mut world = World::seeded(12_200);
-    let person = world.node("ana", NodeKind::Person, Reach::Nobody);
-    let vendors = ["shop", "bank"].map(|name| world.vendor(name));
-    for vendor in vendors {
-        world.pair(person, vendor);
-    }
+    const PERSONS: usize = 24;
     let (mut alike, mut seen) = (0, HashSet::new());
-    for _ in 0..STARTS {
-        world.stop(person);
-        world.run_for(Duration::from_secs(1));
-        world.start(person);
-        world.run_for(Duration::from_secs(400));
+    for seed in (12_200..).take(PERSONS) {
+        let mut world = World::seeded(seed);
+        let person = world.node("ana", NodeKind::Person, Reach::Nobody);
+        let vendors = ["shop", "bank"].map(|name| world.vendor(name));
+        for vendor in vendors {
+            world.pair(person, vendor);
+        }
         let [one, other] = vendors.map(|vendor| of_ana(&world, vendor, |ana| ana.their_profile.mailbox));
         alike += usize::from(one == other);
         seen.extend([one, other]);
     }
-    println!("{STARTS} starts, {} mailboxes, {alike} times the same", seen.len());
-    assert!(seen.len() > STARTS / 2, "they are drawn at each start");
-    assert!(alike <= 3, "{alike} of {STARTS}");
+    println!("{PERSONS} persons, {} mailboxes, {alike} times the same", seen.len());
+    assert!(seen.len() > PERSONS / 2, "they are drawn for each relationship");
+    assert!(alike <= 3, "{alike} of {PERSONS}");
 }
 
 #[test]

@@ -38,7 +38,7 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
     let (vault, now, mut dice) = (node.vault(), node.now(now_us), node.dice.clone());
     let relationship = Relationship::named(&Tx::new(&node.disk, &vault, &mut dice, now), "shop").unwrap();
     // Alice invited, the shop hints: not from the inviter.
-    let tag = hint::tag(&relationship.hint_key(), now.wall.day(), false);
+    let key = relationship.hint_key();
     let mut chance = Dice::stream(15_001, "junk");
     let junk: Vec<Vec<u8>> = (0..JUNK)
         .map(|number| {
@@ -46,15 +46,12 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
                 0 => vec![0; usize::try_from(chance.below(1_024)).unwrap()],
                 1 => vec![0; HINT_BYTES],
                 // Well-formed but for the tag.
-                2 => {
-                    let mut other = [0; 16];
-                    chance.fill_bytes(&mut other);
-                    return hint::encode(other, now.wall, &mut chance);
-                }
-                // The right tag of another day.
+                2 => return hint::encode(&allod_crypto::SecretKey::random(&mut chance), false, now.wall),
+                // The right tag, with a proof that is made up.
                 _ => {
-                    let other = hint::tag(&relationship.hint_key(), now.wall.day() + 9, false);
-                    return hint::encode(other, now.wall, &mut chance);
+                    let mut forged = hint::encode(&key, false, now.wall);
+                    chance.fill_bytes(&mut forged[26..42]);
+                    return forged;
                 }
             };
             chance.fill_bytes(&mut bytes);
@@ -71,16 +68,16 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
     assert!(left <= LEFT_MAX_BYTES && peak <= 4 * LEFT_MAX_BYTES, "{peak} {left}");
     // Written five minutes ago, and one that says that it will be good for longer than hints are.
     for at_ms in [now.wall.as_millis() - 300_000, now.wall.as_millis() + 300_001] {
-        let (effects, _) = hear(&mut world, alice, hint::encode(tag, Timestamp::from_millis(at_ms), &mut chance));
+        let (effects, _) = hear(&mut world, alice, hint::encode(&key, false, Timestamp::from_millis(at_ms)));
         assert!(effects.is_empty(), "{effects:?}");
     }
-    let honest = hint::encode(tag, now.wall, &mut chance);
+    let honest = hint::encode(&key, false, now.wall);
     let (effects, _) = hear(&mut world, alice, honest.clone());
     assert!(effects.iter().any(|effect| matches!(effect, Effect::Dial { .. })), "{effects:?}");
     // The same relationship hints again and again: one sync a minute, whatever the number.
     let ((), _, left) = memory_of(|| {
-        for _ in 0..10_000 {
-            let (effects, _) = hear(&mut world, alice, hint::encode(tag, now.wall, &mut chance));
+        for later in (1..=10_000).map(Duration::from_millis) {
+            let (effects, _) = hear(&mut world, alice, hint::encode(&key, false, now.wall.after(later)));
             assert!(effects.is_empty(), "{effects:?}");
         }
     });

@@ -50,10 +50,36 @@ fn lent(pair: &mut Pair, selectors: Vec<Selector>) -> String {
 }
 
 #[test]
-fn a_changed_field_of_twenty_bytes_takes_two_messages_and_1650_bytes() {
+fn a_changed_field_of_twenty_bytes_takes_two_messages_of_the_smallest_size() {
     let wire = bytes::of_one_change(&mut change::lent());
     assert_eq!(wire.messages, 2);
-    assert!(wire.size_bytes <= 1_650, "{wire:?}");
+    assert!(wire.size_bytes <= 8_400, "{wire:?}");
+}
+
+#[test]
+fn sizes_on_the_line_do_not_tell_changes_from_removals_or_revocations() {
+    const FIELDS: [&str; 6] = ["thing/x/a", "thing/x/b", "thing/x/c", "thing/x/d", "thing/x/e", "thing/x/f"];
+    let mut world = World::seeded(9_900);
+    let (alice, shop) = world.paired("alice", "shop");
+    let change = |world: &mut World, fields: usize, text: &str| {
+        let items = FIELDS[..fields].iter().map(|field| item(path(field), text)).collect();
+        world.done(alice, Command::Set { items, about: Vec::new() });
+        world.settle();
+    };
+    change(&mut world, FIELDS.len(), "first");
+    let grant = world.grant(alice, shop, FIELDS);
+    world.settle();
+    world.wiretap = Some(Vec::new());
+    for fields in 1..=FIELDS.len() {
+        change(&mut world, fields, &fields.to_string());
+    }
+    change(&mut world, 1, &"x".repeat(1_000));
+    world.remove(alice, FIELDS[0]);
+    world.revoke(alice, &grant);
+    world.settle();
+    let sizes: std::collections::BTreeSet<_> =
+        world.wiretap.iter().flatten().map(|frame| (frame.is_answer, frame.bytes.len())).collect();
+    assert_eq!(sizes.len(), 2, "one size of requests and one of answers: {sizes:?}");
 }
 
 #[test]

@@ -2,10 +2,10 @@
 
 use std::time::Instant;
 
+use libp2p::PeerId;
 use libp2p::gossipsub::{self, MessageAcceptance};
 use libp2p::request_response::{self as rr, InboundRequestId, OutboundFailure, OutboundRequestId, ResponseChannel};
 use libp2p::swarm::{ConnectionId, SwarmEvent};
-use libp2p::{Multiaddr, PeerId};
 use tracing::debug;
 
 use super::super::behaviour::BehaviourEvent;
@@ -34,12 +34,6 @@ impl Driver {
                 self.on_established(peer_id, connection_id);
             }
             SwarmEvent::ConnectionClosed { peer_id, num_established: 0, .. } => self.on_closed(peer_id),
-            SwarmEvent::OutgoingConnectionError { peer_id: Some(peer), connection_id, .. }
-                if self.links.of_peer(&peer).is_some() =>
-            {
-                // One connection too many to a peer that is linked already: the dial reached it all the same.
-                self.on_established(peer, connection_id);
-            }
             SwarmEvent::OutgoingConnectionError { connection_id, error, .. } => {
                 if let Some(errand) = self.dialling.errand(connection_id)
                     && let Some(reason) =
@@ -60,7 +54,6 @@ impl Driver {
                 self.listening.retain(|(listener, _)| *listener != listener_id);
                 self.tell_listening();
             }
-            SwarmEvent::NewExternalAddrCandidate { address } => self.on_observed(&address),
             _ => {}
         }
     }
@@ -91,32 +84,16 @@ impl Driver {
         }
     }
 
-    fn on_observed(&mut self, address: &Multiaddr) {
-        let address = without_key(address);
-        let told = self.observed.knows(&address);
-        if !told && self.outbox.may(NetworkEvent::ObservedAddress(address.to_string())) {
-            self.observed.add(address);
-        }
-    }
-
     fn on_established(&mut self, peer: PeerId, connection: ConnectionId) {
         let dialled = match self.dialling.established(connection) {
-            Established::Won(errand) => {
-                self.swarm.behaviour_mut().admission.too_late(self.dialling.under_way(errand));
-                Some(errand)
-            }
+            Established::Won(errand) => Some(errand),
             Established::Foreign => None,
             Established::TooLate => {
                 self.swarm.close_connection(connection);
                 return;
             }
         };
-        if let Some(state) = self.links.of_peer(&peer) {
-            if dialled.is_some() {
-                let link = state.link;
-                state.announced = true;
-                self.outbox.must(NetworkEvent::LinkUp { link, dialled });
-            }
+        if self.links.of_peer(&peer).is_some() {
             return;
         }
         let announced = dialled.is_some() || !self.outbox.is_overfull();
@@ -264,7 +241,7 @@ impl Driver {
         match topic_number(&message.topic) {
             Some(topic) if message.data.len() == limits::HINT_BYTES => {
                 self.outbox.hint(topic, message.data);
-                MessageAcceptance::Accept
+                if self.carries { MessageAcceptance::Accept } else { MessageAcceptance::Ignore }
             }
             _ => MessageAcceptance::Reject,
         }
@@ -273,6 +250,7 @@ impl Driver {
 
 #[cfg(test)]
 mod tests {
+    use libp2p::Multiaddr;
     use libp2p::core::transport::ListenerId;
     use tokio::sync::mpsc;
 

@@ -119,16 +119,32 @@ async fn two_nodes_that_dial_each_other_at_once_end_up_with_a_link_each() {
 }
 
 #[tokio::test]
-async fn a_second_dial_to_a_peer_finds_the_link_that_is_there() {
-    let (mut alice, out, shop, _) = linked(TCP).await;
-    assert_eq!(alice.dial(&shop.addresses).await, Ok(out));
+async fn each_dial_is_a_link_of_its_own_on_both_sides() {
+    for transport in [TCP, QUIC] {
+        let (mut alice, out, mut shop, back) = linked(transport).await;
+        let second = alice.dial(&shop.addresses).await.unwrap();
+        let second_back = shop.link_up().await;
+        for (ours, theirs) in [(out, back), (out, back), (second, second_back), (second, second_back)] {
+            alice.request(ours, Channel::Session, vec![1]).await;
+            assert_eq!(shop.asked().await.0, theirs, "over {transport}");
+        }
+    }
 }
 
 #[tokio::test]
-async fn a_dial_to_a_peer_that_has_all_its_connections_finds_the_link_too() {
-    let (mut alice, out, shop, _) = linked(TCP).await;
-    for _ in 0..limits::CONNECTIONS_PER_PEER {
-        assert_eq!(alice.dial(&shop.addresses).await, Ok(out));
+async fn two_companies_never_see_one_key_of_a_customer() {
+    for transport in [TCP, QUIC] {
+        let mut alice = Node::listening(&[transport]).await;
+        let mut keys = std::collections::HashSet::from([Raw::connected(&alice.addresses[0]).await.node]);
+        for _ in 0..2 {
+            let mut company = Raw::dialled_by(&mut alice, transport).await;
+            assert!(keys.insert(company.node), "over {transport}");
+            let identified = |noticed: &Noticed| match noticed {
+                Noticed::Identify { is_spoken } => Some(*is_spoken),
+                _ => None,
+            };
+            assert!(!company.until(identified).await, "identify would tell the key with which she listens");
+        }
     }
 }
 
@@ -230,21 +246,6 @@ async fn a_close_ends_the_link_on_both_sides() {
     alice.send(NetworkCommand::Close { link: out }).await;
     alice.link_down(out).await;
     shop.link_down(back).await;
-}
-
-#[tokio::test]
-async fn identify_tells_the_same_of_every_node_and_no_address() {
-    let node = Node::listening(&[TCP, QUIC]).await;
-    let mut raw = Raw::connected(&node.addresses[0]).await;
-    let told = raw
-        .until(|noticed| match noticed {
-            Noticed::Identified { protocol, agent, addresses } => {
-                Some((protocol.clone(), agent.clone(), addresses.clone()))
-            }
-            _ => None,
-        })
-        .await;
-    assert_eq!(told, ("/allod/1".to_owned(), "allod".to_owned(), vec![]));
 }
 
 #[tokio::test]

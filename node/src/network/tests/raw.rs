@@ -6,7 +6,7 @@ use futures::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, StreamExt};
 use libp2p::gossipsub::{self, MessageAuthenticity, MessageId, ValidationMode};
 use libp2p::request_response::{self as rr, OutboundRequestId};
 use libp2p::swarm::dial_opts::DialOpts;
-use libp2p::swarm::{NetworkBehaviour, SwarmEvent};
+use libp2p::swarm::{NetworkBehaviour, StreamUpgradeError, SwarmEvent};
 use libp2p::{Multiaddr, PeerId, StreamProtocol, Swarm, SwarmBuilder, identify, noise, ping, tcp, yamux};
 
 use super::*;
@@ -109,11 +109,10 @@ pub(super) enum Noticed {
     Answer(OutboundRequestId, Vec<u8>),
     Failed(OutboundRequestId),
     Subscribed(String),
-    /// What the other side tells about itself.
-    Identified {
-        protocol: String,
-        agent: String,
-        addresses: Vec<Multiaddr>,
+    Listening(String),
+    /// The other side was asked who it is.
+    Identify {
+        is_spoken: bool,
     },
     /// What the other side said itself, or passed on.
     Hint(Vec<u8>),
@@ -130,6 +129,24 @@ pub(super) struct Raw {
 impl Raw {
     /// A raw peer that is connected to this address.
     pub(super) async fn connected(address: &str) -> Self {
+        let raw = Self::started();
+        raw.dial(address);
+        raw.up().await
+    }
+
+    /// A raw peer that listens, and that this node has dialled.
+    pub(super) async fn dialled_by(node: &mut Node, listen: &'static str) -> Self {
+        let mut raw = Self::started();
+        raw.order(|swarm| _ = swarm.listen_on(listen.parse().unwrap()).unwrap());
+        let listening = |noticed: &Noticed| match noticed {
+            Noticed::Listening(address) => Some(address.clone()),
+            _ => None,
+        };
+        node.dial(&[raw.until(listening).await]).await.unwrap();
+        raw.up().await
+    }
+
+    fn started() -> Self {
         let mut swarm = SwarmBuilder::with_new_identity()
             .with_tokio()
             .with_tcp(tcp::Config::default(), noise::Config::new, || {
@@ -156,15 +173,17 @@ impl Raw {
                 }
             }
         });
-        let mut raw = Self { orders, noticed, unread: VecDeque::new(), node: PeerId::random() };
-        raw.dial(address);
-        raw.node = raw
+        Self { orders, noticed, unread: VecDeque::new(), node: PeerId::random() }
+    }
+
+    async fn up(mut self) -> Self {
+        self.node = self
             .until(|noticed| match noticed {
                 Noticed::Up(peer) => Some(*peer),
                 _ => None,
             })
             .await;
-        raw
+        self
     }
 
     pub(super) fn dial(&self, address: &str) {
@@ -278,9 +297,10 @@ fn notice(event: SwarmEvent<RawBehaviourEvent>) -> Option<Noticed> {
         SwarmEvent::Behaviour(RawBehaviourEvent::Gossip(gossipsub::Event::Subscribed { topic, .. })) => {
             Some(Noticed::Subscribed(topic.into_string()))
         }
-        SwarmEvent::Behaviour(RawBehaviourEvent::Identify(identify::Event::Received { info, .. })) => {
-            let identify::Info { protocol_version: protocol, agent_version: agent, listen_addrs: addresses, .. } = info;
-            Some(Noticed::Identified { protocol, agent, addresses })
+        SwarmEvent::NewListenAddr { address, .. } => Some(Noticed::Listening(address.to_string())),
+        SwarmEvent::Behaviour(RawBehaviourEvent::Identify(event)) => {
+            let refused = matches!(event, identify::Event::Error { error: StreamUpgradeError::NegotiationFailed, .. });
+            Some(Noticed::Identify { is_spoken: !refused })
         }
         SwarmEvent::Behaviour(RawBehaviourEvent::Gossip(gossipsub::Event::Message { message, .. })) => {
             Some(Noticed::Hint(message.data))
