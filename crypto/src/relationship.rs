@@ -62,6 +62,10 @@ pub struct KeySchedule {
     pub restore_psk: SecretKey,
     /// What each side calls itself, sealed beside the last messages of a pairing.
     pub profile_key: SecretKey,
+    /// Reserved for requests and answers after the end of the relationship.
+    pub rights_key: SecretKey,
+    /// Reserved for frames that a third node forwards.
+    pub forward_key: SecretKey,
     /// MACs by which each side shows that it arrived at the same secret.
     pub confirm_inviter: SecretKey,
     pub confirm_scanner: SecretKey,
@@ -112,6 +116,8 @@ impl RelationshipSecret {
             hint_key: self.0.derive(b"allod/rs/hint/1"),
             restore_psk: self.0.derive(b"allod/rs/restore-psk/1"),
             profile_key: self.0.derive(b"allod/rs/profile/1"),
+            rights_key: self.0.derive(b"allod/rs/rights/1"),
+            forward_key: self.0.derive(b"allod/rs/forward/1"),
             confirm_inviter: self.confirm_key(Role::Inviter),
             confirm_scanner: self.confirm_key(Role::Scanner),
         }
@@ -152,7 +158,7 @@ impl fmt::Debug for RelationshipSecret {
 mod tests {
     use super::*;
 
-    fn bytes_of(keys: &KeySchedule) -> [[u8; 32]; 9] {
+    fn bytes_of(keys: &KeySchedule) -> [[u8; 32]; 11] {
         [
             *keys.session_psk.expose(),
             *keys.rekey_key.expose(),
@@ -161,6 +167,8 @@ mod tests {
             *keys.hint_key.expose(),
             *keys.restore_psk.expose(),
             *keys.profile_key.expose(),
+            *keys.rights_key.expose(),
+            *keys.forward_key.expose(),
             *keys.confirm_inviter.expose(),
             *keys.confirm_scanner.expose(),
         ]

@@ -424,6 +424,7 @@ fn schedule(keys: &KeySchedule) -> Value {
         "session_psk": hex(keys.session_psk.expose()), "rekey_key": hex(keys.rekey_key.expose()),
         "chain_inviter": hex(&*keys.chain_inviter.to_bytes()), "chain_scanner": hex(&*keys.chain_scanner.to_bytes()),
         "hint_key": hex(keys.hint_key.expose()), "restore_psk": hex(keys.restore_psk.expose()),
+        "rights_key": hex(keys.rights_key.expose()), "forward_key": hex(keys.forward_key.expose()),
         "profile_key": hex(keys.profile_key.expose()), "confirm_inviter": hex(keys.confirm_inviter.expose()),
         "confirm_scanner": hex(keys.confirm_scanner.expose()),
     })

@@ -166,6 +166,10 @@ page-happened-withdrew = { $peer } no longer asks.
 page-happened-connected = You connected { $peer }. You both saw the same six words.
 page-happened-ended = You ended it with { $peer }.
 page-happened-ended-there = { $peer } ended it with you.
+page-happened-too-old = { $peer } has to update Allod before it can read something you sent.
+page-happened-too-new = { $peer } sent something that needs a newer Allod. Update Allod to see it.
+page-happened-ignored = { $peer } received something you sent, but will not act on it.
+page-happened-breach = { $peer } reports a data leak: “{ $text }”
 
 page-data-records = Records
 page-data-import = Bring in a file
@@ -469,6 +473,7 @@ page-connect-new-code = Ask the company for a new code, and look at it on the co
 page-connect-again = Try with a new code
 page-words-title = Does { $peer } show the same six words?
 page-words-how = Look at its screen, or have them read out. This way you know that nobody stands between you.
+page-words-account = This connects you to the account “{ $account }”. If it is not yours, stop here.
 page-words-others = { $count ->
         [one] Somebody else tried this code too.
        *[other] { $count } others tried this code too.

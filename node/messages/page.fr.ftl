@@ -165,6 +165,10 @@ page-happened-withdrew = { $peer } ne demande plus rien.
 page-happened-connected = Vous avez relié { $peer }. Vous avez vu les mêmes six mots.
 page-happened-ended = C’est fini avec { $peer }, par vous.
 page-happened-ended-there = C’est fini avec { $peer }, qui l’a voulu.
+page-happened-too-old = { $peer } doit mettre Allod à jour pour lire un de vos messages.
+page-happened-too-new = { $peer } a envoyé un message qui demande un Allod plus récent. Mettez Allod à jour pour le voir.
+page-happened-ignored = { $peer } a reçu un de vos messages, mais n’y donnera pas suite.
+page-happened-breach = { $peer } signale une fuite de données : « { $text } »
 
 page-data-records = Fiches
 page-data-import = Ajouter un fichier
@@ -468,6 +472,7 @@ page-connect-new-code = Demandez un nouveau code à l’entreprise, et regardez-
 page-connect-again = Essayer un nouveau code
 page-words-title = { $peer } montre-t-elle les mêmes six mots ?
 page-words-how = Regardez son écran, ou faites-les-vous lire. Vous savez ainsi que personne n’est entre vous.
+page-words-account = Vous allez relier le compte « { $account } ». Si ce n’est pas le vôtre, arrêtez-vous ici.
 page-words-others = { $count ->
         [one] Quelqu’un d’autre a aussi essayé ce code.
        *[other] { $count } autres ont aussi essayé ce code.

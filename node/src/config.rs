@@ -86,7 +86,7 @@ impl From<NodeKind> for KindWord {
     fn from(kind: NodeKind) -> Self {
         match kind {
             NodeKind::Person => Self::Person,
-            NodeKind::Vendor => Self::Vendor,
+            NodeKind::Vendor | NodeKind::Agent => Self::Vendor,
         }
     }
 }

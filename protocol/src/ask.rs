@@ -20,7 +20,10 @@ use crate::{
     table::{Key, Table},
     time::Timestamp,
     tx::{Stop, Tx},
-    wire::body::{Answered, AskEnd, Asked, Body},
+    wire::{
+        body::{Answered, AskEnd, Asked, Body},
+        extras::{AskTerms, Extras},
+    },
 };
 
 /// One ask's row.
@@ -41,6 +44,8 @@ pub struct Ask {
     pub state: AskState,
     pub end_reason: String,
     pub grant: Option<GrantId>,
+    /// The asker's own terms, if it brought any.
+    pub terms: Option<AskTerms>,
 }
 
 impl Coded for Ask {}
@@ -118,8 +123,12 @@ impl Ask {
         self.required.iter().chain(&self.optional)
     }
 
-    /// As it stands in the log.
-    pub(crate) fn said(&self) -> Asked {
+    /// Appends it to our log.
+    pub(crate) fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<u64, Stop> {
+        log::append_with(tx, peer, &Body::Asked(self.said()), &Extras::of(self.terms.as_ref()), None)
+    }
+
+    fn said(&self) -> Asked {
         Asked {
             ask: self.id,
             required: self.required.clone(),
@@ -196,8 +205,9 @@ pub fn ask(
         state: AskState::Open,
         end_reason: String::new(),
         grant: None,
+        terms: None,
     };
-    let sequence = log::append(tx, relationship, &Body::Asked(ask.said()), None)?;
+    let sequence = ask.send(tx, relationship)?;
     tx.put(&Key::ask_id(ask.id), &PeerRef(relationship.id));
     ask.save(tx);
     Ok((ask, sequence))
@@ -227,6 +237,7 @@ pub fn asked(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<As
         state: AskState::Open,
         end_reason: String::new(),
         grant: None,
+        terms: order.extras().get(),
     };
     tx.put(&Key::ask_id(ask.id), &PeerRef(relationship.id));
     ask.save(tx);

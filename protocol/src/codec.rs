@@ -22,6 +22,9 @@ pub enum DecodeError {
     /// Written by a newer version.
     #[error("version {0} is newer than this program")]
     Newer(u16),
+    /// A case of an enum, or an even extra, that this program does not know.
+    #[error("holds something that this program does not know")]
+    Unknown,
     /// Not a canonical encoding of this type.
     #[error("malformed")]
     Malformed,
@@ -76,6 +79,39 @@ pub trait Coded: Serialize + DeserializeOwned {
         }
         Ok(value)
     }
+}
+
+/// Reads one canonical value without a version from the front of `bytes`, and leaves the rest there.
+pub(crate) fn take<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, DecodeError> {
+    let (value, read) = bincode::serde::decode_from_slice(bytes, CONFIG).map_err(|error| match error {
+        // serde reports an unknown case only as this text. The vectors of unreadable bodies hold it to that.
+        bincode::error::DecodeError::OtherString(text)
+            if text.starts_with("invalid value: integer") && text.contains("expected variant index") =>
+        {
+            DecodeError::Unknown
+        }
+        _ => DecodeError::Malformed,
+    })?;
+    let (own, rest) = bytes.split_at(read);
+    *bytes = rest;
+    if is_encoding_of(&value, own) { Ok(value) } else { Err(DecodeError::Malformed) }
+}
+
+/// Writes a value without a version at the end of `bytes`.
+pub(crate) fn append<T: Serialize>(value: &T, bytes: &mut Vec<u8>) {
+    write(value, &mut Appending(bytes));
+}
+
+/// Reads a stored row. A row grows at its end, and fields that an older program did not write read as zero: none, false or empty.
+pub(crate) fn decode_row<T: Coded>(plain: &[u8]) -> Result<T, DecodeError> {
+    /// More fields than any row has gained.
+    const ZEROS: [u8; 64] = [0; 64];
+    T::decode(plain).or_else(|error| {
+        let fields = plain.strip_prefix(&T::VERSION.to_le_bytes()).ok_or(error)?;
+        let filled = allod_crypto::Zeroizing::new([fields, &ZEROS].concat());
+        let mut rest = filled.as_slice();
+        take(&mut rest).ok().filter(|_| rest.len() < ZEROS.len()).ok_or(error)
+    })
 }
 
 fn write<T: Serialize>(value: &T, to: &mut impl Writer) {
@@ -149,6 +185,12 @@ mod tests {
         for length in 0..bytes.len() - 1 {
             assert_eq!(Sample::decode(&bytes[..length]), Err(DecodeError::Malformed), "{length} bytes");
         }
+    }
+
+    #[test]
+    fn a_row_of_an_older_program_reads_with_its_new_fields_empty() {
+        assert_eq!(decode_row(&[1, 0, 5]), Ok(Sample { number: 5, bytes: Vec::new(), list: Vec::new() }));
+        assert_eq!(decode_row::<Sample>(&[1, 0, 5, 0, 0, 9]), Err(DecodeError::Malformed));
     }
 
     #[test]

@@ -165,6 +165,8 @@ impl Mode {
 pub enum NodeKind {
     Person,
     Vendor,
+    /// A person's own assistant, which borrows as a company does.
+    Agent,
 }
 
 impl NodeKind {
@@ -174,6 +176,7 @@ impl NodeKind {
         match self {
             Self::Person => "person",
             Self::Vendor => "vendor",
+            Self::Agent => "agent",
         }
     }
 }
@@ -255,6 +258,8 @@ pub enum Command {
     // Pairing.
     Invite {
         lifetime: Duration,
+        /// The label of the customer's account that the invitation is for.
+        account: Option<String>,
     },
     Accept {
         text: String,
@@ -620,6 +625,8 @@ pub struct PairingView {
     pub ended: Option<Refusal>,
     /// Somebody else tried the same invitation.
     pub others_tried: u64,
+    /// The account that the inviter says this pairing is for.
+    pub account: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -835,6 +842,10 @@ pub struct UsedView {
     pub count: u64,
     pub from: Timestamp,
     pub to: Timestamp,
+    /// Why it was read, in the holder's words.
+    pub reason: Option<String>,
+    /// The holder keeps it in its own database, where reads are not counted.
+    pub kept: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -869,7 +880,7 @@ pub struct VerifiedView {
 pub struct Happening {
     pub at: Timestamp,
     /// `field_changed`, `granted`, `revoked`, `asked`, `answered`, `declined`, `withdrawn`, `purged`, `used`, `peer_online`,
-    /// `peer_offline`, `paired`, `closed`, `forked`, `pairing`, `peer_restored`, `resumed`.
+    /// `peer_offline`, `paired`, `closed`, `forked`, `pairing`, `peer_restored`, `resumed`, `notice`.
     pub event: &'static str,
     pub peer: Option<String>,
     pub grant: Option<String>,

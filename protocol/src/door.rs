@@ -20,12 +20,17 @@ use crate::{
         Answered, AskEnd, Asked, Body, Cells, Granted, KeysChanged, Profile, Purged, Read, Rekey, RekeyStep, Resumed,
         Revoked, Served, Used,
     },
+    wire::{
+        extras::{Extras, Speaks},
+        notice::Notice,
+    },
 };
 
 /// Something that the other side said and may say: made by [`authorize`] alone.
 #[derive(Debug)]
 pub struct Authorized<T> {
     body: T,
+    extras: Extras,
     at: Timestamp,
     sequence: u64,
     payload: Option<Zeroizing<Vec<u8>>>,
@@ -36,6 +41,12 @@ impl<T> Authorized<T> {
     #[must_use]
     pub fn body(&self) -> &T {
         &self.body
+    }
+
+    /// The extras at the end of its body.
+    #[must_use]
+    pub fn extras(&self) -> &Extras {
+        &self.extras
     }
 
     /// When its writer says that it was written.
@@ -72,6 +83,10 @@ pub enum Order {
     Read(Authorized<Read>, Box<Grant>),
     Served(Authorized<Served>, Box<Grant>),
     Used(Authorized<Used>),
+    Notice(Authorized<Notice>),
+    Speaks(Authorized<Speaks>),
+    #[cfg(test)]
+    Greeted(crate::made_up::Greeted),
     Rekey(Authorized<Rekey>),
     Closed(Authorized<()>),
     Resumed(Authorized<Resumed>),
@@ -84,6 +99,7 @@ pub enum Order {
 /// # Errors
 /// [`StoreFault`].
 pub fn authorize(tx: &Tx<'_>, relationship: &Relationship, verified: Verified) -> Result<Option<Order>, StoreFault> {
+    let extras = verified.extras().clone();
     let (sequence, at, body, payload) = verified.into_parts();
     if !state_allows(tx, relationship, sequence, &body)? {
         return Ok(None);
@@ -96,57 +112,64 @@ pub fn authorize(tx: &Tx<'_>, relationship: &Relationship, verified: Verified) -
         let row = Grant::find(tx, relationship.id, grant)?;
         Ok(row.filter(|row| row.direction == Direction::Given).map(Box::new))
     };
-    let order =
-        match body {
-            Body::Paired(paired) => Some(Order::Paired(Authorized { body: paired.profile, at, sequence, payload })),
-            Body::Profile(profile) => Some(Order::Profile(Authorized { body: profile, at, sequence, payload })),
-            Body::Asked(asked) => {
-                // New to this node: two peers who agree on an id could else turn the ask of one into that of the other.
-                let known = tx.has(&Key::ask_id(asked.ask))?;
-                (!known).then_some(Order::Asked(Authorized { body: asked, at, sequence, payload }))
-            }
-            Body::Answered(answered) => {
-                let ask = Ask::find(tx, relationship.id, answered.ask)?.filter(|ask| {
-                    let ours = ask.direction == Direction::Held;
-                    ask.state == AskState::Open && ours == (answered.end == AskEnd::Declined)
-                });
-                ask.map(|ask| Order::Answered(Authorized { body: answered, at, sequence, payload }, Box::new(ask)))
-            }
-            Body::Granted(granted) => {
-                // New to this node: keys, cells and ends stand under the grant's id alone, whosever it is.
-                let known = tx.has(&Key::grant_id(granted.grant))?;
-                (!known).then_some(Order::Granted(Authorized { body: granted, at, sequence, payload }))
-            }
-            Body::Keys(keys) => {
-                held(keys.grant)?.map(|grant| Order::Keys(Authorized { body: keys, at, sequence, payload }, grant))
-            }
-            Body::Cells(cells) => {
-                held(cells.grant)?.map(|grant| Order::Cells(Authorized { body: cells, at, sequence, payload }, grant))
-            }
-            Body::Revoked(revoked) => held(revoked.grant)?
-                .map(|grant| Order::Revoked(Authorized { body: revoked, at, sequence, payload }, grant)),
-            Body::Purged(purged) => {
-                let grant = match &purged {
-                    Purged::Selectors { grant, .. } | Purged::Cells { grant, .. } => *grant,
-                };
-                given(grant)?.map(|grant| Order::Purged(Authorized { body: purged, at, sequence, payload }, grant))
-            }
-            Body::Read(read) => {
-                given(read.grant)?.map(|grant| Order::Read(Authorized { body: read, at, sequence, payload }, grant))
-            }
-            Body::Served(served) => held(served.grant)?
-                .map(|grant| Order::Served(Authorized { body: served, at, sequence, payload }, grant)),
-            Body::Used(used) => Some(Order::Used(Authorized { body: used, at, sequence, payload })),
-            Body::Rekey(rekey) => Some(Order::Rekey(Authorized { body: rekey, at, sequence, payload })),
-            Body::Closed(_) => Some(Order::Closed(Authorized { body: (), at, sequence, payload })),
-            Body::Resumed(resumed) => Some(Order::Resumed(Authorized { body: resumed, at, sequence, payload })),
-            Body::Unknown { .. } => Some(Order::Unknown),
-        };
+    let order = match body {
+        Body::Paired(paired) => Some(Order::Paired(Authorized { body: paired.profile, extras, at, sequence, payload })),
+        Body::Profile(profile) => Some(Order::Profile(Authorized { body: profile, extras, at, sequence, payload })),
+        Body::Asked(asked) => {
+            // New to this node: two peers who agree on an id could else turn the ask of one into that of the other.
+            let known = tx.has(&Key::ask_id(asked.ask))?;
+            (!known).then_some(Order::Asked(Authorized { body: asked, extras, at, sequence, payload }))
+        }
+        Body::Answered(answered) => {
+            let ask = Ask::find(tx, relationship.id, answered.ask)?.filter(|ask| {
+                let ours = ask.direction == Direction::Held;
+                ask.state == AskState::Open && ours == (answered.end == AskEnd::Declined)
+            });
+            ask.map(|ask| Order::Answered(Authorized { body: answered, extras, at, sequence, payload }, Box::new(ask)))
+        }
+        Body::Granted(granted) => {
+            // New to this node: keys, cells and ends stand under the grant's id alone, whosever it is.
+            let known = tx.has(&Key::grant_id(granted.grant))?;
+            (!known).then_some(Order::Granted(Authorized { body: granted, extras, at, sequence, payload }))
+        }
+        Body::Keys(keys) => {
+            held(keys.grant)?.map(|grant| Order::Keys(Authorized { body: keys, extras, at, sequence, payload }, grant))
+        }
+        Body::Cells(cells) => held(cells.grant)?
+            .map(|grant| Order::Cells(Authorized { body: cells, extras, at, sequence, payload }, grant)),
+        Body::Revoked(revoked) => held(revoked.grant)?
+            .map(|grant| Order::Revoked(Authorized { body: revoked, extras, at, sequence, payload }, grant)),
+        Body::Purged(purged) => {
+            let grant = match &purged {
+                Purged::Selectors { grant, .. } | Purged::Cells { grant, .. } => *grant,
+            };
+            given(grant)?.map(|grant| Order::Purged(Authorized { body: purged, extras, at, sequence, payload }, grant))
+        }
+        Body::Read(read) => {
+            given(read.grant)?.map(|grant| Order::Read(Authorized { body: read, extras, at, sequence, payload }, grant))
+        }
+        Body::Served(served) => held(served.grant)?
+            .map(|grant| Order::Served(Authorized { body: served, extras, at, sequence, payload }, grant)),
+        Body::Used(used) => Some(Order::Used(Authorized { body: used, extras, at, sequence, payload })),
+        Body::Notice(body) => Some(Order::Notice(Authorized { body, extras, at, sequence, payload })),
+        Body::Speaks(body) => Some(Order::Speaks(Authorized { body, extras, at, sequence, payload })),
+        #[cfg(test)]
+        Body::Greeted(body) => Some(Order::Greeted(body)),
+        Body::Rekey(rekey) => Some(Order::Rekey(Authorized { body: rekey, extras, at, sequence, payload })),
+        Body::Closed(_) => Some(Order::Closed(Authorized { body: (), extras, at, sequence, payload })),
+        Body::Resumed(resumed) => Some(Order::Resumed(Authorized { body: resumed, extras, at, sequence, payload })),
+        Body::Unknown { .. } => Some(Order::Unknown),
+    };
     Ok(order)
 }
 
 /// What each state lets in. Frozen and closed never keep out what takes something back.
-fn state_allows(tx: &Tx<'_>, relationship: &Relationship, sequence: u64, body: &Body) -> Result<bool, StoreFault> {
+pub(crate) fn state_allows(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    sequence: u64,
+    body: &Body,
+) -> Result<bool, StoreFault> {
     let first = matches!(body, Body::Paired(_) | Body::Resumed(_));
     if first != (sequence == 1) {
         return Ok(false);
@@ -162,6 +185,7 @@ fn state_allows(tx: &Tx<'_>, relationship: &Relationship, sequence: u64, body: &
             Body::Resumed(_) => relationship.state == PeerState::Closed,
             // A change of keys that was begun goes on, or what is taken back later could not be opened. None begins.
             Body::Rekey(rekey) => !matches!(rekey.step, RekeyStep::Start { .. }),
+            Body::Notice(_) | Body::Speaks(_) => true,
             _ => false,
         },
     })

@@ -9,6 +9,7 @@
 //!
 //! This type routes. Pairing, sessions, grants, holdings, asks and jobs each have a module of their own.
 
+mod admit;
 mod command;
 mod first_word;
 #[cfg(test)]
@@ -34,6 +35,7 @@ use rand_core::CryptoRng;
 
 use crate::{
     about,
+    backlog::Backlog,
     codec::Coded,
     command::{Command, NodeKind, PeerState, Ticket},
     contact::{Contacts, TURNS_MAX},
@@ -384,6 +386,9 @@ impl Live {
     /// Takes up what an earlier run left. For whom a vendor has something is looked up when it dials.
     fn take_up(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         about::begin(tx, self.settings.kind)?;
+        if Backlog::next(tx, None)?.is_some() {
+            Job::Reread { after: None }.start(tx);
+        }
         if self.settings.kind == NodeKind::Person {
             // A person dials all that can be dialled. What ended stays in the store, and may be much more.
             for relationship in Relationship::all(tx)? {
@@ -477,7 +482,10 @@ impl Live {
         match Job::next(tx, self.last_job.as_ref())? {
             None => self.jobs = false,
             Some((key, job)) => {
-                job.step(tx, &key)?;
+                match job {
+                    Job::Reread { after } => self.reread(tx, &key, after)?,
+                    job => job.step(tx, &key)?,
+                }
                 self.last_job = Some(key);
             }
         }

@@ -33,6 +33,8 @@ pub enum Job {
     Reseal { bucket: u8, stage: ResealStage, again: bool },
     /// Drop the cells and keys of these selectors that are of an epoch below the one named: after a restore their owner sends all of it again.
     DropOlder { grant: GrantId, below: Vec<(u16, u32)>, after: Option<Vec<u8>> },
+    /// After a start, act on the entries that waited for an update, one relationship a step.
+    Reread { after: Option<RelationshipId> },
 }
 
 /// How far the change of a bucket's key is. One bucket has one such job; what is removed meanwhile starts it over (`again`).
@@ -104,6 +106,7 @@ impl Job {
     /// [`Stop::Fault`].
     pub fn step(self, tx: &mut Tx<'_>, key: &Key) -> Result<(), Stop> {
         match self {
+            Self::Reread { .. } => unreachable!("the engine acts on entries itself"),
             Self::DropDue { grant } => {
                 if !delivery::drop_marks(tx, grant, ROWS_PER_STEP)? {
                     tx.delete(key);

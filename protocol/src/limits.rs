@@ -51,12 +51,28 @@ pub const OPEN_ASKS_MAX: usize = 32;
 pub const ENTRIES_PER_SYNC_MAX: usize = 256;
 /// Cells in one `Cells` entry. Count.
 pub const CELLS_PER_ENTRY_MAX: usize = 1_000;
-/// Grants of one direction that go on after a restore: the entry that states them is one. Those beyond end. Count.
+/// Cases of one type and direction that go on after a restore: the entry that states them is one. Those beyond end. Count.
 pub const STATED_MAX: usize = 1_024;
 /// Selectors of these in all. Count.
 pub const STATED_SELECTORS_MAX: usize = 16_384;
-/// Asks of one direction that go on after a restore. Count.
-pub const STATED_ASKS_MAX: usize = 1_024;
+/// Cases of all types in one statement: with the selectors of both sides they still fit one entry. Count.
+pub const STATED_IN_ALL_MAX: usize = 8_192;
+/// Extras on one body. Count.
+pub const EXTRAS_MAX: usize = 32;
+/// Kinds in the list of what a node reads: ten times as many as exist. Count.
+pub const SPOKEN_KINDS_MAX: usize = 256;
+/// Entries of one peer that wait for an update. They are acted upon in one step, so they are as many as one message holds. Count.
+pub const BACKLOG_MAX: usize = ENTRIES_PER_SYNC_MAX;
+/// The payloads of these together. Bytes.
+pub const BACKLOG_MAX_BYTES: u64 = MESSAGE_MAX_BYTES as u64;
+/// The reason for a read, or the label of an account: one line. Bytes.
+pub const SHORT_TEXT_MAX_BYTES: usize = 128;
+/// A domain name, as in DNS. Bytes.
+pub const DOMAIN_MAX_BYTES: usize = 253;
+/// Clauses in one set of terms, and codes of accepted terms: more than anybody reads. Count.
+pub const CLAUSES_MAX: usize = 64;
+/// Languages of one clause: those of the European Union fit. Count.
+pub const LANGUAGES_MAX: usize = 32;
 /// The epoch from which on no key goes on after a restore: whoever states it could end the counting. Count.
 pub const EPOCH_MAX: u32 = 1 << 31;
 /// Times that a peer may begin anew beyond one in [`REKEY_EVERY`] since the pairing. Count.

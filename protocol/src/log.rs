@@ -17,8 +17,10 @@ use crate::{
     table::{EntryPart, Key},
     time::Timestamp,
     tx::{Misbehaviour, Stop, Tx},
+    vocabulary,
     wire::{
         body::{Acknowledged, Body, WireBody, entry_aad},
+        extras::Extras,
         header::{ENTRY_DOMAIN, Hash, Head, Header, SignedHead, WireEntry},
     },
 };
@@ -70,6 +72,7 @@ pub struct Verified {
     sequence: u64,
     at: Timestamp,
     body: Body,
+    extras: Extras,
     payload: Option<Zeroizing<Vec<u8>>>,
 }
 
@@ -90,6 +93,18 @@ impl Verified {
     #[must_use]
     pub fn body(&self) -> &Body {
         &self.body
+    }
+
+    /// Its extras.
+    #[must_use]
+    pub fn extras(&self) -> &Extras {
+        &self.extras
+    }
+
+    /// Its payload, if that came with it.
+    #[must_use]
+    pub fn payload(&self) -> Option<&Zeroizing<Vec<u8>>> {
+        self.payload.as_ref()
     }
 
     /// Its parts.
@@ -165,6 +180,7 @@ pub fn erase(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFa
         tx.delete(&Key::entry_key(log, 1, EntryPart::Body));
         tx.delete(&Key::log_id(log));
     }
+    tx.delete(&Key::vocabulary(relationship.id));
     tx.delete(&Key::own_log(relationship.id));
     tx.delete(&Key::their_log(relationship.id));
     Ok(())
@@ -199,8 +215,27 @@ fn their_entry_missing() -> StoreFault {
 /// # Errors
 /// [`Refusal::TooMuchToSay`] if nobody could read it: a log in which it stood would end there for good.
 pub fn append(tx: &mut Tx<'_>, relationship: &Relationship, body: &Body, payload: Option<&[u8]>) -> Result<u64, Stop> {
-    if !body.is_within_limits() {
+    append_with(tx, relationship, body, &Extras::default(), payload)
+}
+
+/// Appends an entry whose body ends with extras.
+///
+/// # Errors
+/// Fails like [`append`], and both fail with [`Refusal::PeerTooOld`] if the peer has not said that it reads such a body.
+pub fn append_with(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    body: &Body,
+    extras: &Extras,
+    payload: Option<&[u8]>,
+) -> Result<u64, Stop> {
+    if !body.is_within_limits() || !extras.are_within_limits(body.kind()) {
         return Err(Refusal::TooMuchToSay {}.into());
+    }
+    if let Some(version) = body.version()
+        && !vocabulary::peer_reads(tx, relationship.id, (body.kind(), version), extras)?
+    {
+        return Err(Refusal::PeerTooOld { peer: relationship.petname.clone() }.into());
     }
     let own = own(tx, relationship)?;
     let their = theirs(tx, relationship)?;
@@ -210,7 +245,7 @@ pub fn append(tx: &mut Tx<'_>, relationship: &Relationship, body: &Body, payload
         kind: body.kind(),
         at: tx.wall(),
         acknowledged: Acknowledged { log: their.log, sequence: their.next - 1, hash: their.last },
-        bytes: body.encode(),
+        bytes: extras.behind(body.encode()),
     }
     .encode();
     let aad = entry_aad(b"body", &relationship.tag, own.log, sequence, &own.last);
@@ -319,7 +354,7 @@ pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) 
     let plain =
         open(&body_key, Domain::EntryBody, &aad, &entry.body, Padding::Padme).map_err(|_| Misbehaviour::Forged)?;
     let wire = WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)?;
-    let body = Body::decode(wire.kind, &wire.bytes).map_err(|_| Misbehaviour::Malformed)?;
+    let (body, extras) = Body::decode_with_extras(wire.kind, &wire.bytes).map_err(|_| Misbehaviour::Malformed)?;
     let payload = if entry.payload.is_empty() {
         None
     } else {
@@ -336,7 +371,20 @@ pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) 
         ..their
     };
     tx.put(&Key::their_log(relationship.id), &their);
-    Ok(Received::New(Box::new(Verified { sequence: header.sequence, at: wire.at, body, payload })))
+    Ok(Received::New(Box::new(Verified { sequence: header.sequence, at: wire.at, body, extras, payload })))
+}
+
+/// An entry of the other side that [`receive`] verified earlier, as this program reads it.
+pub(crate) fn reread(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    sequence: u64,
+    payload: Option<Zeroizing<Vec<u8>>>,
+) -> Result<Verified, Stop> {
+    let log = theirs(tx, relationship)?.log;
+    let (wire, _) = kept_body(tx, relationship, log, sequence)?.ok_or_else(their_entry_missing)?;
+    let (body, extras) = Body::decode_with_extras(wire.kind, &wire.bytes).map_err(|_| Misbehaviour::Malformed)?;
+    Ok(Verified { sequence, at: wire.at, body, extras, payload })
 }
 
 fn keep_fork_proof(tx: &mut Tx<'_>, log: LogId, sequence: u64, second: &WireEntry) -> Result<(), StoreFault> {

@@ -29,7 +29,7 @@ use crate::{
     command::{EmojiView, InvitationView, PairingStage, PairingView, Ticket},
     effect::Effect,
     id::{InvitationId, LogId, RelationshipId, RouteId},
-    limits::{INVITATIONS_MAX, PENDING_LIFETIME, PENDING_MAX},
+    limits::{INVITATIONS_MAX, PENDING_LIFETIME, PENDING_MAX, SHORT_TEXT_MAX_BYTES},
     refusal::Refusal,
     relationship::{NewRelationship, Relationship, Side, free_petname},
     store::StoreFault,
@@ -38,6 +38,7 @@ use crate::{
     tx::{Misbehaviour, Stop, Tx},
     wire::{
         body::{Body, Profile},
+        extras::{Account, Extras, WithinLimits},
         pair::{Attempt, PairAnswer, PairRequest},
     },
 };
@@ -64,6 +65,7 @@ struct InvitationRow {
     /// Gone once the invitation was used.
     #[serde(with = "serde_bytes")]
     secrets: Vec<u8>,
+    account: Option<Account>,
 }
 
 impl Coded for InvitationRow {}
@@ -107,6 +109,7 @@ struct Pairing {
     wished_petname: Option<String>,
     /// Whoever made the invitation is connected with us already, under this name.
     connected_as: Option<String>,
+    account: Option<Account>,
     sas: Option<Sas>,
     ended: Option<Refusal>,
     others_tried: u64,
@@ -160,17 +163,21 @@ fn profile_aad(transcript: &[u8; 32], role: Role) -> Vec<u8> {
     Aad::new(b"pairing-profile").hash(transcript).u8(role.byte()).finish()
 }
 
-fn seal_profile(key: &SecretKey, transcript: &[u8; 32], role: Role, profile: &Profile, tx: &mut Tx<'_>) -> Vec<u8> {
+fn seal_profile(key: &SecretKey, transcript: &[u8; 32], role: Role, plain: &[u8], tx: &mut Tx<'_>) -> Vec<u8> {
     let aad = profile_aad(transcript, role);
-    seal(key, Domain::PairingMessage, &aad, &profile.encode(), Padding::Padme, &mut *tx.dice)
+    seal(key, Domain::PairingMessage, &aad, plain, Padding::Padme, &mut *tx.dice)
 }
 
-fn open_profile(key: &SecretKey, transcript: &[u8; 32], role: Role, sealed: &[u8]) -> Result<Profile, Misbehaviour> {
+fn open_profile(
+    key: &SecretKey,
+    transcript: &[u8; 32],
+    role: Role,
+    sealed: &[u8],
+) -> Result<(Profile, Extras), Misbehaviour> {
     let aad = profile_aad(transcript, role);
     let plain = open(key, Domain::PairingMessage, &aad, sealed, Padding::Padme).map_err(|_| Misbehaviour::Forged)?;
-    let profile = Profile::decode(&plain).map_err(|_| Misbehaviour::Malformed)?;
-    match Body::decode(2, &profile.encode()) {
-        Ok(Body::Profile(profile)) => Ok(profile),
+    match Body::decode_with_extras(2, &plain) {
+        Ok((Body::Profile(profile), extras)) => Ok((profile, extras)),
         _ => Err(Misbehaviour::Malformed),
     }
 }
@@ -232,7 +239,12 @@ impl Pairings {
         tx: &mut Tx<'_>,
         addresses: &[String],
         lifetime: Duration,
+        account: Option<String>,
     ) -> Result<(InvitationId, String, Timestamp), Stop> {
+        let account = account.map(Account);
+        if account.as_ref().is_some_and(|account| !account.is_within_limits()) {
+            return Err(Refusal::TextTooLong { what: "account".to_owned(), most: SHORT_TEXT_MAX_BYTES as u64 }.into());
+        }
         self.forget_old(tx)?;
         let known = tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)?;
         // One that was used stays for a while, so that a second attempt is noticed. It takes nobody's place.
@@ -263,6 +275,7 @@ impl Pairings {
             expires,
             raw: invitation.to_bytes().to_vec(),
             secrets: secrets.to_bytes().to_vec(),
+            account,
         };
         tx.put(&Key::invitation(id), &row);
         self.pairings.insert(id, Pairing::new(Role::Inviter, tx.now.running + lifetime));
@@ -388,6 +401,7 @@ impl Pairings {
                 else {
                     return self.broken(tx, id);
                 };
+                let ours = Extras::of(pairing.account.as_ref()).behind(profile.encode());
                 let Ok(paired) = state.on_fifth(&noise) else { return self.broken(tx, id) };
                 let (keys, rest) = take_keys(paired);
                 let Ok(theirs) = open_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &theirs) else {
@@ -396,7 +410,7 @@ impl Pairings {
                 if rest.names_known_logs(tx)? {
                     return self.broken(tx, id);
                 }
-                let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Inviter, profile, tx);
+                let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &ours, tx);
                 self.compare(tx, id, keys, rest, theirs)?;
                 Ok(PairingWork::Answer(PairAnswer::Done { profile: sealed }))
             }
@@ -466,6 +480,7 @@ impl Pairings {
             pairing.attempt = Some(attempt);
             pairing.link = Some(link);
             pairing.deadline = deadline;
+            pairing.account.clone_from(&row.account);
             let begun = secrets
                 .map_err(|_| Misbehaviour::Malformed)
                 .and_then(|secrets| {
@@ -525,7 +540,8 @@ impl Pairings {
                 match state.on_fourth(&noise, &mut *tx.dice) {
                     Ok((paired, noise)) => {
                         let (keys, rest) = take_keys(paired);
-                        let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Scanner, profile, tx);
+                        let sealed =
+                            seal_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &profile.encode(), tx);
                         pairing.handshake = Handshake::ScannerAwaitsDone { keys: Box::new(keys), rest: Box::new(rest) };
                         Ok(PairingWork::Send { link, request: PairRequest::Fifth { attempt, noise, profile: sealed } })
                     }
@@ -574,7 +590,7 @@ impl Pairings {
         id: InvitationId,
         keys: KeySchedule,
         paired: PairedRest,
-        their_profile: Profile,
+        (their_profile, extras): (Profile, Extras),
     ) -> Result<(), StoreFault> {
         let pairing = self.pairings.get_mut(&id).expect("the caller holds this pairing");
         let wished = pairing.wished_petname.clone().unwrap_or_else(|| their_profile.name.clone());
@@ -582,7 +598,7 @@ impl Pairings {
         let new = NewRelationship {
             side: Side::of(paired.role),
             petname: petname.clone(),
-            their_profile,
+            their_profile: their_profile.clone(),
             tag: paired.transcript,
             my_route: RouteId::from_bytes(paired.my_bundle.route_id),
             their_route: RouteId::from_bytes(paired.their_bundle.route_id),
@@ -594,7 +610,12 @@ impl Pairings {
             their_static: paired.their_bundle.agreement,
             keys,
         };
-        let relationship = Relationship::create(tx, new, tx.wall().after(PENDING_LIFETIME))?;
+        let mut relationship = Relationship::create(tx, new, tx.wall().after(PENDING_LIFETIME))?;
+        relationship.describe(their_profile, &extras);
+        relationship.save(tx);
+        if pairing.role == Role::Scanner {
+            pairing.account = extras.get();
+        }
         pairing.relationship = Some(relationship.id);
         pairing.peer = Some(petname);
         pairing.sas = Some(paired.sas);
@@ -884,6 +905,7 @@ impl Pairing {
             peer: None,
             wished_petname: None,
             connected_as: None,
+            account: None,
             sas: None,
             ended: None,
             others_tried: 0,
@@ -910,6 +932,7 @@ impl Pairing {
             emoji: self.sas.map(|sas| sas.emoji().map(emoji).to_vec()).unwrap_or_default(),
             ended: self.ended.clone(),
             others_tried: self.others_tried,
+            account: self.account.clone().map(|account| account.0),
         }
     }
 }
@@ -1002,7 +1025,8 @@ mod tests {
         };
         let (mut ours, _) = Ours::with(Side::Inviter, &[], crate::command::PeerState::Paired);
         ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
-        let Ok(Answer::Invited { id, text, .. }) = ours.does(Command::Invite { lifetime: Duration::from_secs(120) })
+        let Ok(Answer::Invited { id, text, .. }) =
+            ours.does(Command::Invite { lifetime: Duration::from_secs(120), account: None })
         else {
             panic!("an invitation")
         };
@@ -1024,7 +1048,7 @@ mod tests {
         use crate::{command::Command, event::Event, rig::Ours};
         let (mut ours, _) = Ours::with(Side::Inviter, &[], crate::command::PeerState::Paired);
         ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
-        ours.does(Command::Invite { lifetime: Duration::from_secs(120) }).unwrap();
+        ours.does(Command::Invite { lifetime: Duration::from_secs(120), account: None }).unwrap();
         let has_keys = |ours: &mut Ours| {
             let rows = ours.sees(|tx| tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, 9).unwrap());
             rows.iter().any(|(_, row)| !row.secrets.is_empty())

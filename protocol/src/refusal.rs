@@ -239,6 +239,8 @@ refusals! {
     ConnectedAlready { peer: Text } = "connected-already", AlreadyExists;
     /// The other side broke off before there were words to compare, as a node does that is connected with us already.
     BrokenOff { } = "broken-off", Declined;
+    /// The peer has not said that it reads what would be sent.
+    PeerTooOld { peer: Text } = "peer-too-old", Conflict;
     /// The relationship is closed.
     PeerClosed { peer: Text } = "peer-closed", Conflict;
     /// Pairing with that peer is not finished.

@@ -23,7 +23,7 @@ use crate::{
     id::RouteId,
     limits::{REKEY_EVERY, REKEYS_AHEAD_MAX},
     log,
-    relationship::{KeySet, PeerRef, Relationship, Side},
+    relationship::{KeySet, PeerRef, Relationship, ReservedKeys, Side},
     restore,
     secret::StoredKey,
     store::StoreFault,
@@ -292,6 +292,7 @@ fn take_up(
     relationship.key_sets.retain(|set| set.generation >= relationship.speaks);
     relationship.key_sets.push(KeySet { generation, my_route, their_route, psk: StoredKey::keep(&keys.session_psk) });
     relationship.rekey_key = StoredKey::keep(&keys.rekey_key);
+    relationship.reserved_keys = Some(ReservedKeys::of(&keys));
     relationship.change_hint_key(tx, StoredKey::keep(&keys.hint_key));
     tx.put(&Key::route(my_route), &PeerRef(relationship.id));
     Ok(NewChains {
@@ -370,6 +371,7 @@ mod tests {
         peer.says_entry(&mut ours, start + 1);
         let changed = ours.sees(|tx| Relationship::load(tx, id).unwrap());
         assert_eq!(changed.speaks, 1);
+        assert!(changed.reserved_keys == Some(ReservedKeys::of(&keys)));
         assert!(changed.speaking().psk == StoredKey::keep(&keys.session_psk));
     }
 }

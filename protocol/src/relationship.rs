@@ -23,7 +23,11 @@ use crate::{
     table::{Key, Table},
     time::Timestamp,
     tx::{Stop, Tx},
-    wire::{body::Profile, header::Hash},
+    wire::{
+        body::Profile,
+        extras::{AcceptedTerms, DomainProof, Extras},
+        header::Hash,
+    },
 };
 
 /// Peers among which one is looked for that was meant by a name that nobody has. A company has more than anybody waits for.
@@ -106,9 +110,28 @@ pub struct Relationship {
     pub(crate) hint_key: StoredKey,
     restore_psk: StoredKey,
     pseudonym_key: StoredKey,
+    /// Keys of the newest generation that are kept for later use, since its secret is erased. Older rows get them with the next change of keys.
+    pub(crate) reserved_keys: Option<ReservedKeys>,
+    /// The proof in their newest profile, if its signature holds. Whether the domain names that key has not been checked.
+    pub their_domain: Option<DomainProof>,
+    /// The ready sets of terms that their newest profile accepts.
+    pub their_terms: AcceptedTerms,
 }
 
 impl Coded for Relationship {}
+
+/// The keys for requests after the end of a relationship, and for frames that a third node forwards.
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct ReservedKeys {
+    rights: StoredKey,
+    forward: StoredKey,
+}
+
+impl ReservedKeys {
+    pub(crate) fn of(keys: &allod_crypto::KeySchedule) -> Self {
+        Self { rights: StoredKey::keep(&keys.rights_key), forward: StoredKey::keep(&keys.forward_key) }
+    }
+}
 
 /// Whose hints are to be heard, and by which key.
 #[derive(Debug, Serialize, Deserialize)]
@@ -191,6 +214,9 @@ impl Relationship {
             rekey_key: StoredKey::keep(&new.keys.rekey_key),
             hint_key: StoredKey::keep(&new.keys.hint_key),
             restore_psk: StoredKey::keep(&new.keys.restore_psk),
+            reserved_keys: Some(ReservedKeys::of(&new.keys)),
+            their_domain: None,
+            their_terms: AcceptedTerms::default(),
             pseudonym_key: StoredKey::keep(&allod_crypto::SecretKey::random(&mut *tx.dice)),
         };
         relationship.save(tx);
@@ -229,6 +255,19 @@ impl Relationship {
         // Logs that began after a restore have others before them.
         let is_first = own.log == self.my_log && their.log == self.their_log;
         Ok(self.state == PeerState::Paired && is_first && own.acknowledged == 0 && (own.next, their.next) == (2, 2))
+    }
+
+    /// Takes the peer's profile and its extras in place of the ones before.
+    pub(crate) fn describe(&mut self, profile: Profile, extras: &Extras) {
+        self.their_profile = profile;
+        self.their_domain =
+            extras.get::<DomainProof>().filter(|proof| proof.is_for(&self.tag, self.side.role().other()));
+        self.their_terms = extras.get().unwrap_or_default();
+    }
+
+    /// Whether the engine may add a notice or its list of kinds to our log. It may after the end too.
+    pub(crate) fn may_be_told(&self) -> bool {
+        self.state != PeerState::Pending && self.frozen.is_none()
     }
 
     /// Writes the row.

@@ -19,6 +19,7 @@ pub(crate) use statement::{go_on, has_begun, resumed};
 use statement::{stated, statement};
 
 use crate::{
+    backlog::Backlog,
     codec::Coded,
     command::{NodeKind, PeerState},
     grant::Grant,
@@ -26,8 +27,9 @@ use crate::{
     limits::RESTORES_AHEAD_MAX,
     log,
     rekey::terms_since_pairing,
-    relationship::{Freeze, KeySet, PeerRef, Relationship, Side},
+    relationship::{Freeze, KeySet, PeerRef, Relationship, ReservedKeys, Side},
     secret::StoredKey,
+    speaks,
     store::{Batch, StoreFault, View},
     table::{EntryPart, Key, Table},
     time::{Now, Timestamp},
@@ -139,6 +141,8 @@ impl Incarnation {
                 grant.save(tx);
             }
         }
+        // The two statements settle what is open, and what is still wanted is sent again.
+        Backlog::of(tx, relationship.id)?.remove(tx, |_| true)?;
         self.former.push(FormerLog { log: own.log, sent: true, next: own.next, last: own.last });
         self.offer = Some(log::begin_own(tx, relationship));
         Ok(())
@@ -286,7 +290,7 @@ fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) ->
     incarnation.save(tx, relationship.id);
     forget_what_was_told(&mut relationship);
     relationship.save(tx);
-    log::append(tx, &relationship, &Body::Resumed(known), None)?;
+    speaks::begin_log(tx, &relationship, &Body::Resumed(known))?;
     if relationship.state == PeerState::Closed {
         log::append(tx, &relationship, &Body::Closed(Closed {}), None)?;
     }
@@ -370,6 +374,7 @@ fn take_keys(
     }];
     relationship.speaks = 0;
     relationship.rekey_key = StoredKey::keep(&keys.rekey_key);
+    relationship.reserved_keys = Some(ReservedKeys::of(&keys));
     relationship.hint_key = StoredKey::keep(&keys.hint_key);
     relationship.forget_former_hint_key(tx);
     if relationship.state != PeerState::Closed {
@@ -439,6 +444,7 @@ mod tests {
             let [set] = relationship.key_sets.as_slice() else { panic!("one set of keys") };
             assert!(set.psk == StoredKey::keep(&keys.session_psk), "{side:?}");
             assert!(relationship.rekey_key == StoredKey::keep(&keys.rekey_key), "{side:?}");
+            assert!(relationship.reserved_keys == Some(ReservedKeys::of(&keys)), "{side:?}");
             assert!(relationship.hint_key == StoredKey::keep(&keys.hint_key), "{side:?}");
         }
     }
@@ -493,7 +499,7 @@ mod tests {
             }
             statement(tx, relationship.id).unwrap()
         });
-        assert_eq!(stated.given.len(), STATED_MAX);
+        assert_eq!(stated.given().len(), STATED_MAX);
         assert!(Body::Resumed(stated).is_within_limits());
     }
 }

@@ -136,7 +136,7 @@ fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> Re
         (relationship.confirmed_here, relationship.confirmed_there) = (true, true);
         relationship.save(tx);
         let paired = Body::Paired(crate::wire::body::Paired { profile: relationship.their_profile.clone() });
-        log::append(tx, &relationship, &paired, None).unwrap();
+        crate::speaks::begin_log(tx, &relationship, &paired).unwrap();
     }
     relationship.id
 }

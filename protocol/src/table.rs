@@ -138,6 +138,12 @@ tables! {
     Among = b'r', Tight;
     /// Grants that were taken back until our person says that they go on.
     Suspended = b's', Tight;
+    /// What each side of a relationship has said that it reads.
+    Vocabularies = b'0', Tight;
+    /// Entries of a peer that wait for an update of this program.
+    Backlogs = b'1', Tight;
+    /// The payloads of these entries.
+    BacklogPayloads = b'2', Padded;
 }
 
 impl Table {
@@ -402,6 +408,21 @@ impl Key {
         Self::of(Table::Waiting, &[id.as_bytes()])
     }
 
+    #[must_use]
+    pub fn vocabulary(id: RelationshipId) -> Self {
+        Self::of(Table::Vocabularies, &[id.as_bytes()])
+    }
+
+    #[must_use]
+    pub fn backlog(id: RelationshipId) -> Self {
+        Self::of(Table::Backlogs, &[id.as_bytes()])
+    }
+
+    #[must_use]
+    pub fn backlog_payload(id: RelationshipId, sequence: u64) -> Self {
+        Self::of(Table::BacklogPayloads, &[id.as_bytes(), &sequence.to_be_bytes()])
+    }
+
     // Lending.
 
     #[must_use]
@@ -555,8 +576,8 @@ impl Key {
     }
 
     #[must_use]
-    pub fn uses(relationship: RelationshipId, grant: GrantId, selector: u16) -> Self {
-        Self::of(Table::Uses, &[relationship.as_bytes(), grant.as_bytes(), &selector.to_be_bytes()])
+    pub fn uses(relationship: RelationshipId, grant: GrantId, selector: u16, reason: [u8; 16]) -> Self {
+        Self::of(Table::Uses, &[relationship.as_bytes(), grant.as_bytes(), &selector.to_be_bytes(), &reason])
     }
 
     #[must_use]

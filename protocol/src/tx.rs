@@ -162,6 +162,16 @@ impl<'a> Tx<'a> {
         (self.batch, self.effects)
     }
 
+    /// Runs a part of the step. If the part fails, its writes and effects are undone and the step can go on.
+    pub(crate) fn attempt<T>(&mut self, part: impl FnOnce(&mut Self) -> Result<T, Stop>) -> Result<T, Stop> {
+        let (batch, effects) = (self.batch.clone(), self.effects.len());
+        part(self).inspect_err(|_| {
+            self.batch = batch;
+            self.effects.truncate(effects);
+            self.wrote = InClear::default();
+        })
+    }
+
     /// Which relationships have something new to say, since this was last asked.
     pub fn take_touched(&mut self) -> BTreeSet<RelationshipId> {
         std::mem::take(&mut self.touched)
@@ -375,6 +385,11 @@ impl<'a> Tx<'a> {
         self.tag(b"petname", petname)
     }
 
+    /// The blinded form of the reason for a read.
+    pub(crate) fn reason_tag(&self, reason: &str) -> [u8; 16] {
+        self.tag(b"reason", reason)
+    }
+
     /// What is left of a value where only equality matters.
     #[must_use]
     pub fn value_tag(&self, value: &Value) -> [u8; 8] {
@@ -426,7 +441,7 @@ pub fn unseal<T: Coded>(vault: &Vault, key: &[u8], stored: &[u8]) -> Result<T, S
 }
 
 fn decode<T: Coded>(key: &[u8], plain: &[u8]) -> Result<T, StoreFault> {
-    T::decode(plain)
+    crate::codec::decode_row(plain)
         .map_err(|_| StoreFault::Damaged { detail: format!("a row of table {} cannot be read", Table::letter(key)) })
 }
 

@@ -24,15 +24,19 @@ use crate::{
     table::Key,
     time::{Now, Timestamp},
     tx::{Stop, Tx},
-    wire::body::{Body, UseLine, Used},
+    wire::{
+        body::{Body, UseLine, Used},
+        extras::{Extras, ReadReason, UseNote, UseNotes},
+    },
 };
 
 /// A count that waits for its report.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Count {
     count: u64,
     from: Timestamp,
     to: Timestamp,
+    reason: String,
 }
 
 impl Coded for Count {}
@@ -43,6 +47,7 @@ struct Report {
     at: Timestamp,
     direction: Direction,
     line: UseLine,
+    note: UseNote,
 }
 
 impl Coded for Report {}
@@ -50,18 +55,21 @@ impl Coded for Report {}
 /// How many counts gather in memory before they are written: a bound, not a goal.
 const COUNTS_MAX: usize = 4_096;
 
+/// With so many counts waiting for one peer, further reads are counted without their reason, so that one report still holds all.
+const REASONS_MAX: usize = SELECTORS_MAX / 2;
+
 /// Counts in memory.
 #[derive(Debug, Default)]
 pub struct Uses {
-    counts: HashMap<(RelationshipId, GrantId, u16), Count>,
+    counts: HashMap<(RelationshipId, GrantId, u16, String), Count>,
     since: Option<Duration>,
 }
 
 impl Uses {
-    /// A value was handed out.
-    pub fn count(&mut self, relationship: RelationshipId, grant: GrantId, selector: u16, now: Now) {
-        let fresh = Count { count: 0, from: now.wall, to: now.wall };
-        let count = self.counts.entry((relationship, grant, selector)).or_insert(fresh);
+    /// A value was handed out. The reason is empty if the reader gave none.
+    pub fn count(&mut self, relationship: RelationshipId, grant: GrantId, selector: u16, reason: &str, now: Now) {
+        let fresh = Count { count: 0, from: now.wall, to: now.wall, reason: reason.to_owned() };
+        let count = self.counts.entry((relationship, grant, selector, reason.to_owned())).or_insert(fresh);
         count.count += 1;
         count.to = count.to.max(now.wall);
         self.since.get_or_insert(now.running);
@@ -83,14 +91,22 @@ impl Uses {
     pub fn write(&mut self, tx: &mut Tx<'_>) -> Result<Vec<RelationshipId>, StoreFault> {
         let mut concerned = Vec::new();
         // In order of key: what is written depends on nothing that is drawn at each start.
-        for ((relationship, grant, selector), count) in BTreeMap::from_iter(std::mem::take(&mut self.counts)) {
-            let key = Key::uses(relationship, grant, selector);
+        for ((relationship, grant, selector, _), mut count) in BTreeMap::from_iter(std::mem::take(&mut self.counts)) {
+            let mut key = Key::uses(relationship, grant, selector, tx.reason_tag(&count.reason));
+            if !count.reason.is_empty()
+                && !tx.has(&key)?
+                && tx.scan_raw(&Key::uses_of(relationship), None, REASONS_MAX)?.len() == REASONS_MAX
+            {
+                count.reason.clear();
+                key = Key::uses(relationship, grant, selector, tx.reason_tag(""));
+            }
             let stored: Option<Count> = tx.get(&key)?;
             let sum = match stored {
                 Some(stored) => Count {
                     count: stored.count + count.count,
                     from: stored.from.min(count.from),
                     to: stored.to.max(count.to),
+                    reason: stored.reason,
                 },
                 None => count,
             };
@@ -115,14 +131,15 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> 
         let selector = u16::from_be_bytes([key.as_bytes()[33], key.as_bytes()[34]]);
         tx.delete(&key);
         if let Some(mut grant) = Grant::find(tx, relationship.id, grant_id)? {
-            lines.push(UseLine {
+            let line = UseLine {
                 grant: grant_id,
                 selector,
                 purpose: grant.purpose.clone(),
                 count: count.count,
                 from: count.from,
                 to: count.to,
-            });
+            };
+            lines.push((line, UseNote { reason: count.reason, kept: false }));
             grant.uses = grant.uses.saturating_add(count.count);
             grant.last_use = Some(count.to);
             grant.save(tx);
@@ -131,7 +148,10 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> 
     if lines.is_empty() {
         return Ok(());
     }
-    let sequence = log::append(tx, relationship, &Body::Used(Used { lines: lines.clone() }), None)?;
+    let (counts, notes): (Vec<UseLine>, Vec<UseNote>) = lines.iter().cloned().unzip();
+    let notes = notes.iter().any(|note| *note != UseNote::default()).then_some(UseNotes(notes));
+    let body = Body::Used(Used { lines: counts });
+    let sequence = log::append_with(tx, relationship, &body, &Extras::of(notes.as_ref()), None)?;
     let log = log::own(tx, relationship)?.log;
     keep(tx, relationship, log, sequence, Direction::Held, tx.wall(), lines);
     Ok(())
@@ -144,11 +164,11 @@ fn keep(
     sequence: u64,
     direction: Direction,
     at: Timestamp,
-    lines: Vec<UseLine>,
+    lines: Vec<(UseLine, UseNote)>,
 ) {
-    for (index, line) in lines.into_iter().enumerate() {
+    for (index, (line, note)) in lines.into_iter().enumerate() {
         let index = u16::try_from(index).expect("lines are capped");
-        tx.put(&Key::use_report(relationship.id, log, sequence, index), &Report { at, direction, line });
+        tx.put(&Key::use_report(relationship.id, log, sequence, index), &Report { at, direction, line, note });
     }
 }
 
@@ -158,7 +178,9 @@ fn keep(
 /// [`Stop::Fault`].
 pub fn reported(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<Used>) -> Result<(), Stop> {
     let mut lines = Vec::new();
+    let mut notes = order.extras().get::<UseNotes>().unwrap_or_default().0.into_iter();
     for line in &order.body().lines {
+        let note = notes.next().unwrap_or_default();
         let grant = Grant::find(tx, relationship.id, line.grant)?;
         let known = grant.filter(|grant| grant.direction == Direction::Given && grant.lent(line.selector).is_some());
         let Some(mut grant) = known else { continue };
@@ -166,7 +188,7 @@ pub fn reported(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized
         grant.last_use = Some(line.to.min(tx.wall()));
         grant.save(tx);
         tell_of(tx, relationship, "used", Some(&grant), &[usize::from(line.selector)].into(), order.at());
-        lines.push(line.clone());
+        lines.push((line.clone(), note));
     }
     let log = log::theirs(tx, relationship)?.log;
     keep(tx, relationship, log, order.sequence(), Direction::Given, order.at(), lines);
@@ -183,11 +205,13 @@ pub(crate) fn answered(
     grant: &Grant,
     selector: u16,
     sequence: u64,
+    reason: Option<ReadReason>,
 ) -> Result<(), StoreFault> {
+    let note = UseNote { reason: reason.map(|reason| reason.0).unwrap_or_default(), kept: false };
     let at = tx.wall();
     let line = UseLine { grant: grant.id, selector, purpose: grant.purpose.clone(), count: 1, from: at, to: at };
     let log = log::own(tx, relationship)?.log;
-    keep(tx, relationship, log, sequence, Direction::Given, at, vec![line]);
+    keep(tx, relationship, log, sequence, Direction::Given, at, vec![(line, note)]);
     tell_of(tx, relationship, "used", Some(grant), &[usize::from(selector)].into(), at);
     Ok(())
 }
@@ -214,6 +238,8 @@ pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Re
             count: report.line.count,
             from: report.line.from,
             to: report.line.to,
+            reason: Some(report.note.reason).filter(|reason| !reason.is_empty()),
+            kept: report.note.kept,
         });
     }
     views.sort_by_key(|view| view.at);

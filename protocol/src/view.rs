@@ -8,6 +8,7 @@ use allod_crypto::sha256;
 
 use crate::{
     about,
+    backlog::Backlog,
     command::{
         AskView, Direction, EntryView, FieldView, GrantState, GrantView, Listing, LogQuery, Page, PeerState, PeerView,
         VerifiedView,
@@ -28,9 +29,11 @@ use crate::{
     table::{EntryPart, Key, Table},
     time::Timestamp,
     tx::{Stop, Tx},
+    vocabulary::Vocabulary,
     wire::{
         body::{AskEnd, Body, Paired, Profile, Purged, ServedOutcome},
         header::{ENTRY_DOMAIN, Header},
+        notice::Notice,
     },
 };
 
@@ -55,6 +58,10 @@ pub const LINES: &[(&str, &[&str])] = &[
     ("log-served-refused", &["selectors"]),
     ("log-served-too-many", &["selectors", "count"]),
     ("log-used", &["selectors", "count"]),
+    ("log-too-old", &["seq"]),
+    ("log-dropped", &["seq"]),
+    ("log-breach", &["selectors", "text"]),
+    ("log-speaks", &[]),
     ("log-rekey", &[]),
     ("log-closed", &[]),
     ("log-unreadable", &["kind"]),
@@ -67,6 +74,8 @@ pub const LINES: &[(&str, &[&str])] = &[
     ("verify-fork", &["peer", "log", "seq"]),
     ("verify-counts", &["seq"]),
     ("peer-unreachable", &[]),
+    ("peer-older", &[]),
+    ("peer-newer", &[]),
     ("peer-refused", &[]),
     ("peer-clock", &[]),
     ("peer-misbehaved", &[]),
@@ -107,8 +116,14 @@ pub fn peer(
         suspended: relationship.state == PeerState::Restored || suspended::any(tx, relationship.id)?,
         knows_newer: relationship.frozen == Some(Freeze::WeAreOlder),
         addresses: relationship.their_profile.addresses.clone(),
-        last_problem: contacts.problem(relationship.id),
+        last_problem: contacts.problem(relationship.id).or(version_gap(tx, relationship.id)?),
     })
+}
+
+/// Which of the two sides cannot read something that the other wrote, and since when.
+fn version_gap(tx: &Tx<'_>, id: RelationshipId) -> Result<Option<(&'static str, Timestamp)>, StoreFault> {
+    let newer = Backlog::of(tx, id)?.entries.first().map(|entry| ("peer-newer", entry.received));
+    Ok(newer.or(Vocabulary::of(tx, id)?.too_old.map(|at| ("peer-older", at))))
 }
 
 /// A page of what is in memory already.
@@ -384,6 +399,10 @@ fn concerns(body: &Body, grant: GrantId) -> bool {
         Body::Read(read) => read.grant == grant,
         Body::Served(served) => served.grant == grant,
         Body::Used(used) => used.lines.iter().any(|line| line.grant == grant),
+        Body::Notice(Notice::Breach { touched, .. }) => touched.iter().any(|(named, _)| *named == grant),
+        Body::Notice(_) | Body::Speaks(_) => false,
+        #[cfg(test)]
+        Body::Greeted(_) => false,
         Body::Paired(_)
         | Body::Profile(_)
         | Body::Asked(_)
@@ -391,7 +410,7 @@ fn concerns(body: &Body, grant: GrantId) -> bool {
         | Body::Rekey(_)
         | Body::Closed(_)
         | Body::Unknown { .. } => false,
-        Body::Resumed(resumed) => resumed.given.iter().chain(&resumed.held).any(|stated| stated.grant == grant),
+        Body::Resumed(resumed) => resumed.given().iter().chain(&resumed.held()).any(|stated| stated.grant == grant),
     }
 }
 
@@ -501,6 +520,27 @@ fn entry(
             facts.push(("count", count.to_string()));
             "log-used"
         }
+        Body::Notice(Notice::TooOld { sequence, .. }) => {
+            facts.push(("seq", sequence.to_string()));
+            "log-too-old"
+        }
+        Body::Notice(Notice::Dropped { sequence, .. }) => {
+            facts.push(("seq", sequence.to_string()));
+            "log-dropped"
+        }
+        Body::Notice(Notice::Breach { touched, text, .. }) => {
+            for (grant, place) in touched {
+                selectors.extend(named(*grant, vec![*place])?);
+            }
+            if touched.windows(2).any(|pair| pair[0].0 != pair[1].0) {
+                grant_id = None;
+            }
+            facts.push(("text", text.clone()));
+            "log-breach"
+        }
+        Body::Speaks(_) => "log-speaks",
+        #[cfg(test)]
+        Body::Greeted(_) => "log-unknown",
         Body::Rekey(_) => "log-rekey",
         Body::Closed(_) => "log-closed",
         Body::Resumed(_) => "log-resumed",

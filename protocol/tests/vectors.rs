@@ -14,6 +14,8 @@ mod broken;
 mod cells;
 #[path = "vectors/codec.rs"]
 mod codec;
+#[path = "vectors/extras.rs"]
+mod extras;
 #[path = "vectors/heads.rs"]
 mod heads;
 #[path = "vectors/home.rs"]

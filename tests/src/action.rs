@@ -563,7 +563,7 @@ impl Actors<'_> {
         let reachable = |node: NodeId, world: &World| !world.nodes[node.0].addresses().is_empty();
         let (inviter, scanner) = if reachable(one, self.world) { (one, other) } else { (other, one) };
         self.say(|world| format!("{} pairs with {}", world.name(inviter), world.name(scanner)));
-        let done = self.command(inviter, Command::Invite { lifetime: Duration::from_secs(120) });
+        let done = self.command(inviter, Command::Invite { lifetime: Duration::from_secs(120), account: None });
         let Some(Ok(Answer::Invited { id: invited, text, .. })) = done.answer else { return };
         let done = self.command(scanner, Command::Accept { text, petname: None });
         let Some(Ok(Answer::Pairing(view))) = done.answer else { return };

@@ -111,7 +111,7 @@ impl World {
 
     /// An open invitation: its id and text.
     pub fn invitation(&mut self, inviter: NodeId) -> (InvitationId, String) {
-        match self.done(inviter, Command::Invite { lifetime: Duration::from_secs(120) }) {
+        match self.done(inviter, Command::Invite { lifetime: Duration::from_secs(120), account: None }) {
             Answer::Invited { id, text, .. } => (id, text),
             other => panic!("an invitation: {other:?}"),
         }

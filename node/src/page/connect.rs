@@ -217,6 +217,7 @@ fn compare(guest: &Guest, id: &str, view: &Value) -> Markup {
     html! {
         (back("/connect", speech.word("page-connect-title")))
         div.top { h1 { (speech.say("page-words-title", [("peer", peer.into())])) } p.lead { (speech.word("page-words-how")) } }
+        @if let Some(account) = view["account"].as_str() { div.note { p { (speech.say("page-words-account", [("account", account.into())])) } } }
         ol.words lang="en" { @for word in texts(&view["words"]) { li { (word) } } }
         @if others > 0 { div.note.bad role="alert" { p { (speech.say("page-words-others", [("count", others.into())])) } } }
         form.part method="post" action=(guest.to(&format!("/connect/{id}/words"))) {

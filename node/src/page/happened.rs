@@ -63,6 +63,10 @@ fn tell(speech: &Speech, entry: &Value) -> Option<Markup> {
         ("log-declined", true) => "page-happened-said-no",
         ("log-declined", false) => "page-happened-refused",
         ("log-withdrawn", false) => "page-happened-withdrew",
+        ("log-too-old", false) => "page-happened-too-old",
+        ("log-too-old", true) => "page-happened-too-new",
+        ("log-dropped", false) => "page-happened-ignored",
+        ("log-breach", false) => "page-happened-breach",
         ("log-paired", false) => "page-happened-connected",
         ("log-closed", true) => "page-happened-ended",
         ("log-closed", false) => "page-happened-ended-there",
@@ -81,7 +85,13 @@ fn tell(speech: &Speech, entry: &Value) -> Option<Markup> {
     let peer = bdi(text(&entry["peer"]));
     Some(speech.say(
         id,
-        [("peer", peer.into()), ("things", things.into()), ("purpose", purpose.into()), ("count", count.into())],
+        [
+            ("peer", peer.into()),
+            ("things", things.into()),
+            ("purpose", purpose.into()),
+            ("count", count.into()),
+            ("text", bdi(text(&facts["text"])).into()),
+        ],
     ))
 }
 

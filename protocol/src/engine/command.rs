@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::{
     about::{self, Whose},
     ask::{self, Ask},
+    backlog::Backlog,
     command::{
         Answer, AskState, Command, Consent, Delivery, Direction, FieldView, GrantState, Happening, Hindrance,
         ImportPage, Mode, Page, PairingStage, PeerState, Purge, RevokedView, SetItem, StatusView, Ticket, WordsAre,
@@ -61,11 +62,11 @@ impl Live {
             Command::History { path, page } => Answer::Versions(record::history(tx, &path, &page)?),
             Command::Remove { path } => return self.remove(tx, ticket, &path),
             Command::Export { kind, page } => Answer::Exported(record::export(tx, kind.as_ref(), &page)?),
-            Command::Invite { lifetime } => {
+            Command::Invite { lifetime, account } => {
                 if lifetime.is_zero() || lifetime > INVITATION_LIFETIME_MAX {
                     return Err(Refusal::BadExpiry { most_s: INVITATION_LIFETIME_MAX.as_secs() }.into());
                 }
-                let (id, text, expires) = self.pairings.invite(tx, &self.reachable(), lifetime)?;
+                let (id, text, expires) = self.pairings.invite(tx, &self.reachable(), lifetime, account)?;
                 self.next_pairing = Some(tx.now.running + lifetime);
                 Answer::Invited { id, text, expires }
             }
@@ -567,6 +568,7 @@ impl Live {
                 }
             }
         }
+        Backlog::of(tx, relationship.id)?.shred_payloads(tx)?;
         suspended::forget(tx, relationship.id)?;
         let sequence = log::append(tx, &relationship, &Body::Closed(Closed {}), None)?;
         self.wait_for(tx, &relationship)?;
@@ -788,7 +790,7 @@ impl Live {
             readings.push(reading);
         }
         for reading in &readings {
-            self.uses.count(known.id, reading.grant, reading.selector, tx.now);
+            self.uses.count(known.id, reading.grant, reading.selector, "", tx.now);
         }
         Ok(Some(readings.into_iter().map(|reading| reading.view).collect()))
     }
@@ -845,7 +847,7 @@ impl Live {
         }
         if live.is_empty() {
             for (grant, selector) in counted {
-                self.uses.count(relationship.id, grant, selector, tx.now);
+                self.uses.count(relationship.id, grant, selector, "", tx.now);
             }
             tx.reply(ticket, Ok(Answer::Fields(views.into_iter().flatten().collect())));
             return Ok(());

@@ -1,6 +1,7 @@
 //! Peers that hold real keys and want to bring us down, or to reach what we have with somebody else.
 
 mod lending;
+mod versions;
 
 use std::time::Duration;
 

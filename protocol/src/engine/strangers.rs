@@ -98,7 +98,7 @@ fn nobody() -> Ours {
 
 fn invites(ours: &mut Ours) -> (InvitationId, Invitation) {
     ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
-    match ours.does(Command::Invite { lifetime: Duration::from_secs(120) }) {
+    match ours.does(Command::Invite { lifetime: Duration::from_secs(120), account: None }) {
         Ok(Answer::Invited { id, text, .. }) => (id, Invitation::parse(&text).unwrap()),
         other => panic!("an invitation: {other:?}"),
     }

@@ -5,7 +5,7 @@ use crate::{
     codec::Coded,
     command::{Direction, FieldView, Mode, NodeKind, PeerState},
     delivery,
-    door::{Authorized, Order, authorize},
+    door::{Authorized, Order},
     effect::{Effect, SessionId},
     grant::{Ended, Grant, take_back},
     holding::{self, drop_all},
@@ -16,14 +16,16 @@ use crate::{
     refusal::Refusal,
     rekey,
     relationship::{Freeze, PeerRef, Relationship},
-    restore,
+    restore, speaks,
     store::StoreFault,
     suspended,
     table::Key,
     tx::{Misbehaviour, Stop, Tx},
     usage,
+    vocabulary::{self, Vocabulary},
     wire::{
         body::{Body, CellPlace, Paired, Profile, Purged, Read, Served, ServedOutcome, ServedPayload},
+        notice::Notice,
         session::Sync,
     },
 };
@@ -94,6 +96,7 @@ impl Live {
             rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?;
             rekey::reply_if_due(tx, &mut Relationship::load(tx, id)?)?;
         }
+        speaks::tell_if_changed(tx, &relationship)?;
         // What was cut just now may take something back: it waits until the peer has that too.
         let own = log::own(tx, &relationship)?;
         if self.settings.kind == NodeKind::Vendor && own.acknowledged + 1 == own.next {
@@ -211,12 +214,7 @@ impl Live {
             // What contradicts itself is not asked for again: two who see two histories would talk without end.
             wanted |= !matches!(received, Received::Fork);
             match received {
-                Received::New(verified) => match authorize(tx, &relationship, *verified)? {
-                    Some(order) => self.act(tx, relationship, order)?,
-                    // Nobody writes more than `Paired` before both confirmed: a stranger fills no disk.
-                    None if relationship.state == PeerState::Pending => return Err(Misbehaviour::NotAllowed.into()),
-                    None => {}
-                },
+                Received::New(verified) => self.admit(tx, relationship, *verified)?,
                 Received::Known => {}
                 Received::TooEarly => break,
                 Received::Fork => {
@@ -306,11 +304,11 @@ impl Live {
     }
 
     /// Acts on what the other side may say.
-    fn act(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship, order: Order) -> Result<(), Stop> {
+    pub(super) fn act(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship, order: Order) -> Result<(), Stop> {
         match order {
             Order::Paired(order) => self.paired_there(tx, relationship, &order),
             Order::Profile(order) => {
-                relationship.their_profile = order.body().clone();
+                relationship.describe(order.body().clone(), order.extras());
                 relationship.save(tx);
                 Ok(())
             }
@@ -331,6 +329,20 @@ impl Live {
             Order::Read(order, grant) => self.read_asked(tx, &relationship, *grant, &order),
             Order::Served(order, grant) => self.read_served(&relationship, &grant, &order),
             Order::Used(order) => usage::reported(tx, &relationship, &order),
+            Order::Notice(order) => {
+                if matches!(order.body(), Notice::TooOld { .. }) {
+                    let row = Vocabulary::of(tx, relationship.id)?;
+                    Vocabulary { too_old: Some(tx.wall()), ..row }.save(tx, relationship.id);
+                }
+                happened(tx, &relationship, "notice");
+                Ok(())
+            }
+            Order::Speaks(order) => Ok(vocabulary::heard(tx, relationship.id, order.body().clone())?),
+            #[cfg(test)]
+            Order::Greeted(body) => {
+                happened(tx, &relationship, body.event());
+                Ok(())
+            }
             Order::Rekey(order) => {
                 let progress = rekey::received(tx, &mut relationship, order.body())?;
                 // The other side may hint under new keys as soon as it has our answer.
@@ -341,7 +353,10 @@ impl Live {
                 Ok(())
             }
             Order::Closed(order) => self.closed_there(tx, relationship, order.at()),
-            Order::Resumed(order) => restore::resumed(tx, &mut relationship, order.body()),
+            Order::Resumed(order) => {
+                vocabulary::heard(tx, relationship.id, order.extras().get().unwrap_or_default())?;
+                restore::resumed(tx, &mut relationship, order.body())
+            }
             Order::Unknown => Ok(()),
         }
     }
@@ -353,7 +368,8 @@ impl Live {
         order: &Authorized<Profile>,
     ) -> Result<(), Stop> {
         relationship.confirmed_there = true;
-        relationship.their_profile = order.body().clone();
+        relationship.describe(order.body().clone(), order.extras());
+        vocabulary::heard(tx, relationship.id, order.extras().get().unwrap_or_default())?;
         relationship.save(tx);
         self.pair_if_both(tx, relationship)
     }
@@ -365,7 +381,7 @@ impl Live {
         }
         let profile = self.profile(&relationship);
         relationship.confirm(tx, profile.clone());
-        log::append(tx, &relationship, &Body::Paired(Paired { profile }), None)?;
+        speaks::begin_log(tx, &relationship, &Body::Paired(Paired { profile }))?;
         self.keep_in_touch(tx, &relationship);
         self.pair_if_both(tx, relationship)
     }
@@ -471,7 +487,7 @@ impl Live {
             grant.last_use = Some(tx.wall());
             // What the peer said that it used is in the sum too, and may be any number.
             grant.uses = grant.uses.saturating_add(1);
-            usage::answered(tx, relationship, &grant, read.selector, sequence)?;
+            usage::answered(tx, relationship, &grant, read.selector, sequence, order.extras().get())?;
         }
         grant.save(tx);
         Ok(())
@@ -514,7 +530,7 @@ impl Live {
                     Ok(view) => {
                         let Some((peer, copies)) = self.waits.served(tx, &nonce, view) else { continue };
                         for (grant, selector) in copies {
-                            self.uses.count(peer, grant, selector, tx.now);
+                            self.uses.count(peer, grant, selector, "", tx.now);
                         }
                     }
                     Err(refusal) => self.waits.refused(tx, &nonce, refusal),

@@ -53,7 +53,9 @@ fn a_node_that_listens_everywhere_names_addresses_that_others_can_dial() {
     let mut named = |listening: &[&str]| -> Vec<String> {
         let addresses = listening.iter().map(|&address| address.to_owned()).collect();
         ours.takes(Event::Listening { addresses });
-        let Ok(Answer::Invited { text, .. }) = ours.does(Command::Invite { lifetime: Duration::from_secs(60) }) else {
+        let Ok(Answer::Invited { text, .. }) =
+            ours.does(Command::Invite { lifetime: Duration::from_secs(60), account: None })
+        else {
             panic!("an invitation");
         };
         Invitation::parse(&text).unwrap().addresses().iter().map(multiaddr).collect()

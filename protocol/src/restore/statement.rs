@@ -10,13 +10,17 @@ use crate::{
     delivery,
     grant::{Grant, next_epoch, sealed_keys, take_back},
     holding,
-    id::RelationshipId,
-    limits::{EPOCH_MAX, OPEN_ASKS_MAX, STATED_ASKS_MAX, STATED_MAX, STATED_SELECTORS_MAX},
+    id::{AskId, RelationshipId},
+    limits::EPOCH_MAX,
     log,
     relationship::Relationship,
+    speaks,
     store::StoreFault,
     tx::{Stop, Tx},
-    wire::body::{Body, Closed, Resumed, Revoked, Stated},
+    wire::{
+        body::{Body, Closed, Resumed, Revoked, Stated},
+        statement::{ASK, GRANT, Open},
+    },
 };
 
 /// Whether both new logs have their first entries, and the other side's is a statement: nothing else ends the waiting.
@@ -38,32 +42,17 @@ pub(super) fn stated(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<
 
 /// What we know to go on with a peer.
 pub(super) fn statement(tx: &Tx<'_>, relationship: RelationshipId) -> Result<Resumed, StoreFault> {
-    let mut resumed = Resumed { given: Vec::new(), held: Vec::new(), asked: Vec::new(), asked_of: Vec::new() };
-    let (mut given, mut held) = (0, 0);
+    let ask = |id: AskId, mine| Open { case: ASK, id: *id.as_bytes(), mine, state: Vec::new() };
+    let asks = Ask::open_with(tx, relationship)?;
+    let mut open: Vec<Open> = asks.iter().map(|one| ask(one.id, one.direction == Direction::Held)).collect();
     for grant in Grant::live_with(tx, relationship)? {
         let epoch = |place: &u16| grant.selectors[usize::from(*place)].epoch.min(EPOCH_MAX);
-        let live: Vec<(u16, u32)> = grant.live_selectors().iter().map(|place| (*place, epoch(place))).collect();
-        let (list, places) = match grant.direction {
-            Direction::Given => (&mut resumed.given, &mut given),
-            Direction::Held => (&mut resumed.held, &mut held),
-        };
-        *places += live.len();
-        if !live.is_empty() && list.len() < STATED_MAX && *places <= STATED_SELECTORS_MAX {
-            list.push(Stated { grant: grant.id, live });
-        }
-        if let Some(ask) = grant.ask.filter(|_| grant.direction == Direction::Given)
-            && resumed.asked_of.len() < STATED_ASKS_MAX - OPEN_ASKS_MAX
-        {
-            resumed.asked_of.push(ask);
-        }
+        let state = grant.live_selectors().iter().map(|place| (*place, epoch(place))).collect();
+        let mine = grant.direction == Direction::Given;
+        open.push(Open { case: GRANT, id: *grant.id.as_bytes(), mine, state });
+        open.extend(grant.ask.filter(|_| mine).map(|id| ask(id, false)));
     }
-    for ask in Ask::open_with(tx, relationship)? {
-        match ask.direction {
-            Direction::Held => resumed.asked.push(ask.id),
-            Direction::Given => resumed.asked_of.push(ask.id),
-        }
-    }
-    Ok(resumed)
+    Ok(Resumed::of(open))
 }
 
 /// The other side says what it knows to go on. What it does not know any more ends here; what it never heard of, and we lend, it is told
@@ -78,14 +67,15 @@ pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &R
     let mut unknown = Vec::new();
     let mut known = Vec::new();
     let mut lost = Vec::new();
+    let (given, held) = (said.given(), said.held());
     for mut grant in Grant::live_with(tx, relationship.id)? {
         let stated = |list: &[Stated]| list.iter().find(|stated| stated.grant == grant.id).cloned();
         match grant.direction {
-            Direction::Held => match stated(&said.given) {
+            Direction::Held => match stated(&given) {
                 None => lost.push((grant, Vec::new())),
                 Some(stated) => lost.push((grant, stated.live)),
             },
-            Direction::Given => match stated(&said.held) {
+            Direction::Given => match stated(&held) {
                 Some(stated) => {
                     for (place, epoch) in &stated.live {
                         if let Some(lent) = grant.selectors.get_mut(usize::from(*place)) {
@@ -102,7 +92,7 @@ pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &R
     // Ours stands first in our new log, and says what we knew before anything of this ended.
     if begins {
         let statement = statement(tx, relationship.id)?;
-        log::append(tx, relationship, &Body::Resumed(statement), None)?;
+        speaks::begin_log(tx, relationship, &Body::Resumed(statement))?;
     }
     for (mut grant, live) in lost {
         holding::resumed(tx, relationship, &mut grant, &live, at)?;
@@ -210,8 +200,8 @@ fn confirm_purges(tx: &mut Tx<'_>, relationship: &Relationship, said: &Resumed) 
         if grant.direction != Direction::Given || grant.purge != Purge::Awaited {
             continue;
         }
-        let stated = said.held.iter().find(|stated| stated.grant == grant.id);
-        let held = |place: &u16| stated.is_some_and(|stated| stated.live.iter().any(|(other, _)| other == place));
+        let stated = said.find(GRANT, grant.id.as_bytes(), false);
+        let held = |place: &u16| stated.is_some_and(|stated| stated.state.iter().any(|(other, _)| other == place));
         let gone: Vec<u16> = (0..).take(grant.selectors.len()).filter(|place| !held(place)).collect();
         let over = grant.ended.is_some();
         let ended = |place: &u16| over || grant.lent(*place).is_some_and(|lent| lent.taken_back.is_some());
@@ -226,17 +216,17 @@ fn asks_go_on(tx: &mut Tx<'_>, relationship: &Relationship, said: &Resumed, put_
     for mut ask in Ask::open_with(tx, relationship.id)? {
         match ask.direction {
             // They asked, and do not know of it.
-            Direction::Given if !said.asked.contains(&ask.id) => {
+            Direction::Given if said.find(ASK, ask.id.as_bytes(), true).is_none() => {
                 ask.state = AskState::Withdrawn;
                 ask.save(tx);
             }
-            Direction::Held if !said.asked_of.contains(&ask.id) => {
+            Direction::Held if said.find(ASK, ask.id.as_bytes(), false).is_none() => {
                 if put_back || relationship.state != PeerState::Paired {
                     // They answered it, or never heard of it.
                     ask.state = AskState::Withdrawn;
                     ask.save(tx);
                 } else {
-                    log::append(tx, relationship, &Body::Asked(ask.said()), None)?;
+                    ask.send(tx, relationship)?;
                 }
             }
             Direction::Given | Direction::Held => {}

@@ -3,25 +3,32 @@
 //! On the wire a body is `{kind, time, acknowledgement, bytes}` and the bytes are decoded by kind, so that an unknown kind can be kept and
 //! shown. No body holds a value or a key; those travel in payloads.
 
+use std::collections::BTreeMap;
+
 use allod_crypto::{
     Aad,
     xwing::{CIPHERTEXT_BYTES, PUBLIC_BYTES},
 };
 use serde::{Deserialize, Serialize};
 
+pub use super::statement::{Resumed, Stated};
 use crate::{
-    codec::{Coded, DecodeError},
+    codec::{self, Coded, DecodeError},
     command::{Mode, NodeKind},
     id::{AskId, GrantId, LogId, Pseudonym, RouteId},
     limits::{
         ADDRESS_MAX_BYTES, ADDRESSES_MAX, CELLS_PER_ENTRY_MAX, ENTRY_MAX_BYTES, EPOCH_MAX, PETNAME_MAX_BYTES,
-        SELECTORS_MAX, STATED_ASKS_MAX, STATED_MAX, STATED_SELECTORS_MAX, TEXT_MAX_BYTES,
+        SELECTORS_MAX, TEXT_MAX_BYTES,
     },
     path::Selector,
     purpose::Purpose,
     time::Timestamp,
     value::Value,
-    wire::header::Hash,
+    wire::{
+        extras::{Extras, Speaks, Spoken, WithinLimits, even_numbers},
+        header::Hash,
+        notice::Notice,
+    },
 };
 
 /// An acknowledgement that cannot be denied later: how far the writer had verified the other side's log.
@@ -47,73 +54,112 @@ impl Coded for WireBody {
 }
 
 macro_rules! bodies {
-    ($( $(#[$doc:meta])* $name:ident($body:ty) = $number:literal; )*) => {
+    ($( $(#[$doc:meta])* $name:ident($body:ty) = $number:literal $(, in $only:meta)?; )*) => {
         /// What an entry says.
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub enum Body {
-            $( $(#[$doc])* $name($body), )*
+            $( $(#[$doc])* $(#[cfg($only)])? $name($body), )*
             /// What this version cannot read: kept as it is.
             Unknown { kind: u16, bytes: Vec<u8> },
         }
 
-        $( impl Coded for $body { const MAX_BYTES: usize = ENTRY_MAX_BYTES; } )*
+        $( $(#[cfg($only)])? impl Coded for $body { const MAX_BYTES: usize = ENTRY_MAX_BYTES; } )*
 
         impl Body {
             /// The number of its kind.
             #[must_use]
             pub fn kind(&self) -> u16 {
-                match self { $( Self::$name(_) => $number, )* Self::Unknown { kind, .. } => *kind }
+                match self { $( $(#[cfg($only)])? Self::$name(_) => $number, )* Self::Unknown { kind, .. } => *kind }
+            }
+
+            /// The version in which it is written; none for bytes that this program cannot read.
+            #[must_use]
+            pub fn version(&self) -> Option<u16> {
+                match self { $( $(#[cfg($only)])? Self::$name(body) => Some(body.version()), )* Self::Unknown { .. } => None }
             }
 
             /// The name of its kind.
             #[must_use]
             pub fn name(&self) -> String {
                 match self {
-                    $( Self::$name(_) => stringify!($name).to_owned(), )*
+                    $( $(#[cfg($only)])? Self::$name(_) => stringify!($name).to_owned(), )*
                     Self::Unknown { kind, .. } if Self::is_known(*kind) => format!("unreadable kind {kind}"),
                     Self::Unknown { kind, .. } => format!("unknown kind {kind}"),
                 }
             }
 
-            /// Whether this version reads entries of a kind.
+            /// What this program reads.
             #[must_use]
-            pub fn is_known(kind: u16) -> bool {
-                matches!(kind, $( $number )|*)
+            pub fn spoken() -> Speaks {
+                let all = BTreeMap::from([$( $(#[cfg($only)])? ($number, <$body>::newest_version()), )*]);
+                let spoken = |(kind, version)| Spoken { kind, version, extras: even_numbers(kind) };
+                Speaks { kinds: all.into_iter().map(spoken).collect() }
             }
 
             /// Whether whoever reads it takes it.
             #[must_use]
             pub fn is_within_limits(&self) -> bool {
-                match self { $( Self::$name(body) => body.is_within_limits(), )* Self::Unknown { .. } => true }
+                match self { $( $(#[cfg($only)])? Self::$name(body) => body.is_within_limits(), )* Self::Unknown { .. } => true }
             }
 
-            /// Its bytes.
+            /// Its bytes, without extras.
             #[must_use]
             pub fn encode(&self) -> Vec<u8> {
-                match self { $( Self::$name(body) => body.encode(), )* Self::Unknown { bytes, .. } => bytes.clone() }
+                match self { $( $(#[cfg($only)])? Self::$name(body) => write(body), )* Self::Unknown { bytes, .. } => bytes.clone() }
             }
 
-            /// Reads the bytes of a kind.
-            ///
-            /// # Errors
-            /// [`DecodeError`] if the kind is known and the bytes are not one of it, within its limits.
-            pub fn decode(kind: u16, bytes: &[u8]) -> Result<Self, DecodeError> {
-                match kind {
-                    $( $number => {
-                        let body = <$body>::decode(bytes)?;
-                        if body.is_within_limits() { Ok(Self::$name(body)) } else { Err(DecodeError::Malformed) }
-                    } )*
-                    _ => Ok(Self::Unknown { kind, bytes: bytes.to_vec() }),
+            /// Reads a body and its extras. What only a newer program can read comes as [`Body::Unknown`].
+            pub fn decode_with_extras(kind: u16, bytes: &[u8]) -> Result<(Self, Extras), DecodeError> {
+                let read = match kind {
+                    $( $(#[cfg($only)])? $number => read(kind, bytes).map(|(body, extras)| (Self::$name(body), extras)), )*
+                    _ => Err(DecodeError::Unknown),
+                };
+                match read {
+                    Err(DecodeError::Unknown | DecodeError::Newer(_)) => {
+                        Ok((Self::Unknown { kind, bytes: bytes.to_vec() }, Extras::default()))
+                    }
+                    other => other,
                 }
-            }
-
-            /// Reads what stands in a log already. What came in while its kind was unknown may be none of it.
-            #[must_use]
-            pub fn kept(kind: u16, bytes: &[u8]) -> Self {
-                Self::decode(kind, bytes).unwrap_or_else(|_| Self::Unknown { kind, bytes: bytes.to_vec() })
             }
         }
     };
+}
+
+impl Body {
+    /// Whether this version reads entries of a kind.
+    #[must_use]
+    pub fn is_known(kind: u16) -> bool {
+        Self::spoken().kinds.iter().any(|spoken| spoken.kind == kind)
+    }
+
+    /// Reads a body, checks its extras and leaves them out.
+    pub fn decode(kind: u16, bytes: &[u8]) -> Result<Self, DecodeError> {
+        Ok(Self::decode_with_extras(kind, bytes)?.0)
+    }
+
+    /// Reads what stands in a log already. What came in while its kind was unknown may be none of it.
+    #[must_use]
+    pub fn kept(kind: u16, bytes: &[u8]) -> Self {
+        Self::decode(kind, bytes).unwrap_or_else(|_| Self::Unknown { kind, bytes: bytes.to_vec() })
+    }
+}
+
+fn write(body: &impl WithinLimits) -> Vec<u8> {
+    let mut bytes = body.version().to_le_bytes().to_vec();
+    codec::append(body, &mut bytes);
+    bytes
+}
+
+fn read<T: WithinLimits>(kind: u16, bytes: &[u8]) -> Result<(T, Extras), DecodeError> {
+    let (version, mut rest) = bytes.split_first_chunk().ok_or(DecodeError::Malformed)?;
+    let version = match u16::from_le_bytes(*version) {
+        0 => return Err(DecodeError::Malformed),
+        version if version > T::newest_version() => return Err(DecodeError::Newer(version)),
+        version => version,
+    };
+    let body: T = codec::take(&mut rest)?;
+    let extras = Extras::decode(kind, rest)?;
+    if body.version() == version && body.is_within_limits() { Ok((body, extras)) } else { Err(DecodeError::Malformed) }
 }
 
 bodies! {
@@ -141,6 +187,11 @@ bodies! {
     Served(Served) = 13;
     /// How often values were used.
     Used(Used) = 14;
+    /// Something that the other side's person should know.
+    Notice(Notice) = 17;
+    /// What the writer reads since its update.
+    Speaks(Speaks) = 22;
+    Greeted(crate::made_up::Greeted) = 9_000, in test;
     /// A step of the change of keys.
     Rekey(Rekey) = 18;
     /// This side ends the relationship.
@@ -337,27 +388,6 @@ pub enum RekeyStep {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Closed {}
 
-/// What goes on after a restore, as its writer knows it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Resumed {
-    /// What it lends.
-    pub given: Vec<Stated>,
-    /// What is lent to it.
-    pub held: Vec<Stated>,
-    /// Its own asks that are open.
-    pub asked: Vec<AskId>,
-    /// Asks of the other side that are open, or that a grant which goes on has answered.
-    pub asked_of: Vec<AskId>,
-}
-
-/// One grant that goes on.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Stated {
-    pub grant: GrantId,
-    /// Its selectors that are not taken back, each with the newest epoch of its key that the writer knows.
-    pub live: Vec<(u16, u32)>,
-}
-
 /// Field keys, as a payload. Their places stand in the body.
 #[derive(Serialize, Deserialize)]
 pub struct KeysPayload {
@@ -397,10 +427,6 @@ impl Coded for ServedPayload {
 }
 impl Coded for CellContent {
     const MAX_BYTES: usize = ENTRY_MAX_BYTES;
-}
-
-trait WithinLimits {
-    fn is_within_limits(&self) -> bool;
 }
 
 fn fits(text: &str, most_bytes: usize) -> bool {
@@ -504,22 +530,6 @@ impl WithinLimits for Rekey {
             RekeyStep::Finish { ciphertext } => is_ciphertext(ciphertext),
             RekeyStep::Done => true,
         }
-    }
-}
-
-impl WithinLimits for Resumed {
-    fn is_within_limits(&self) -> bool {
-        let fits = |stated: &[Stated]| {
-            let lives = |one: &Stated| {
-                (1..=SELECTORS_MAX).contains(&one.live.len()) && one.live.iter().all(|(_, epoch)| *epoch <= EPOCH_MAX)
-            };
-            let places: usize = stated.iter().map(|one| one.live.len()).sum();
-            stated.len() <= STATED_MAX && places <= STATED_SELECTORS_MAX && stated.iter().all(lives)
-        };
-        fits(&self.given)
-            && fits(&self.held)
-            && self.asked.len() <= STATED_ASKS_MAX
-            && self.asked_of.len() <= STATED_ASKS_MAX
     }
 }
 

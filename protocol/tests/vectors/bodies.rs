@@ -14,6 +14,7 @@ use allod_protocol::{
         KeysChanged, KeysPayload, Paired, Profile, Purged, Read, Rekey, RekeyStep, Resumed, Revoked, Served,
         ServedOutcome, ServedPayload, Stated, UseLine, Used, WireBody,
     },
+    wire::{notice::Notice, statement::Open},
 };
 use serde_json::{Value as Json, json};
 
@@ -91,7 +92,7 @@ fn use_line() -> UseLine {
     }
 }
 
-fn bodies() -> Vec<(&'static str, Body, Json)> {
+pub fn bodies() -> Vec<(&'static str, Body, Json)> {
     fn one<T: Coded>(name: &'static str, body: T, of: impl Fn(T) -> Body) -> (&'static str, Body, Json) {
         let json = shown(&body);
         (name, of(body), json)
@@ -141,15 +142,26 @@ fn bodies() -> Vec<(&'static str, Body, Json)> {
         one("Served, refused", served(ServedOutcome::Refused), Body::Served),
         one("Served, too many", served(ServedOutcome::TooMany { refused: 1 }), Body::Served),
         one("Used", Used { lines: vec![use_line()] }, Body::Used),
+        one("Notice, too old", Notice::TooOld { sequence: 300, kind: 15 }, Body::Notice),
+        one(
+            "Notice, breach",
+            Notice::Breach { touched: vec![(grant(), 1)], since: Some(at(1_795_000_000_000)), text: "Stolen".into() },
+            Body::Notice,
+        ),
+        one("Notice, dropped", Notice::Dropped { sequence: 300, kind: 15 }, Body::Notice),
+        one("Speaks", crate::extras::speaks(), Body::Speaks),
+        one("Profile, agent", Profile { kind: NodeKind::Agent, ..profile("My assistant", &[]) }, Body::Profile),
         one("Rekey", Rekey { generation: 1, step: RekeyStep::Done }, Body::Rekey),
         one("Closed", Closed {}, Body::Closed),
         one(
             "Resumed",
             Resumed {
-                given: vec![Stated { grant: grant(), live: vec![(0, 0), (255, EPOCH_MAX)] }],
-                held: vec![Stated { grant: GrantId::from_bytes(bytes16("held")), live: vec![(1, 3)] }],
-                asked: vec![AskId::from_bytes(bytes16("ask"))],
-                asked_of: Vec::new(),
+                open: vec![
+                    Open { case: 1, id: bytes16("grant"), mine: true, state: vec![(0, 0), (255, EPOCH_MAX)] },
+                    Open { case: 1, id: bytes16("held"), mine: false, state: vec![(1, 3)] },
+                    Open { case: 2, id: bytes16("ask"), mine: true, state: Vec::new() },
+                    Open { case: 4_242, id: bytes16("unknown type"), mine: false, state: vec![(0, u32::MAX)] },
+                ],
             },
             Body::Resumed,
         ),
@@ -165,7 +177,7 @@ fn the_body_of_every_kind_keeps_to_its_vector() {
         vectors.push(json!({ "name": name, "kind": body.kind(), "body": json, "bytes": hex(&bytes) }));
     }
     let kinds: Vec<u16> = bodies().iter().map(|(_, body, _)| body.kind()).collect();
-    for kind in [1, 2, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 18, 20, 21] {
+    for kind in Body::spoken().kinds.iter().map(|spoken| spoken.kind) {
         assert!(kinds.contains(&kind), "no vector of kind {kind}");
     }
 
@@ -205,8 +217,9 @@ fn part<T: Coded>(name: &str, part: &T) -> Json {
 fn resumed(grants: usize, selectors: usize, epoch: u32, asks: usize) -> Vec<u8> {
     let live = (0..u16::try_from(selectors).unwrap()).map(|place| (place, epoch)).collect();
     let held = vec![Stated { grant: grant(), live }; grants];
-    let asked = vec![AskId::from_bytes(bytes16("ask")); asks];
-    Resumed { given: Vec::new(), held, asked, asked_of: Vec::new() }.encode()
+    let mut resumed = Resumed::of_grants(Vec::new(), held);
+    resumed.open.extend(vec![Open { case: 2, id: bytes16("ask"), mine: true, state: Vec::new() }; asks]);
+    resumed.encode()
 }
 
 fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
@@ -278,6 +291,6 @@ fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
         ("an epoch above 2^31", 21, resumed(1, 1, EPOCH_MAX + 1, 0)),
         ("1,025 asks that go on", 21, resumed(0, 0, 0, 1_025)),
         ("something after the end", 20, vec![1, 0, 0]),
-        ("a body of version 2", 20, vec![2, 0]),
+        ("a body of version 0", 20, vec![0, 0]),
     ]
 }

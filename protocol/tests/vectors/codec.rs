@@ -222,6 +222,6 @@ fn hazards() -> Vec<Hazard> {
         ("a session answer of no kind", "SessionAnswer", vec![1, 0, 3], "malformed"),
         ("a sync over its cap", "Sync", long(1_048_577), "too_large"),
         ("a sync of version 2", "Sync", vec![2, 0, 0, 0, 0], "newer"),
-        ("a profile of a kind of node that is not there", "Profile", vec![1, 0, 1, b'a', 2, 0, 7], "malformed"),
+        ("a profile of a kind of node that is not there", "Profile", vec![1, 0, 1, b'a', 77, 0, 7], "malformed"),
     ]
 }

@@ -139,7 +139,7 @@ impl Invited {
         let (mut home, mut pairings, mut dice) = (Home::of(Side::Inviter), Pairings::default(), Dice::seeded(11));
         let addresses = [ADDRESS.to_owned()];
         let lifetime = Duration::from_secs(120);
-        let (_, text, _) = home.step(T0, &mut dice, |tx| pairings.invite(tx, &addresses, lifetime)).unwrap();
+        let (_, text, _) = home.step(T0, &mut dice, |tx| pairings.invite(tx, &addresses, lifetime, None)).unwrap();
         Self { home, pairings, invitation: Invitation::parse(&text).unwrap(), dice }
     }
 

@@ -214,7 +214,7 @@ impl Actors<'_> {
         let is_reachable = !self.world.nodes[one.0].addresses().is_empty();
         let (inviter, scanner) = if is_reachable { (one, other) } else { (other, one) };
         self.say(|world| format!("{} and {} find different words", world.name(inviter), world.name(scanner)));
-        let done = self.command(inviter, Command::Invite { lifetime: Duration::from_secs(120) });
+        let done = self.command(inviter, Command::Invite { lifetime: Duration::from_secs(120), account: None });
         let Some(Ok(Answer::Invited { id: invited, text, .. })) = done.answer else { return };
         let Some((id, PairingStage::Comparing)) = self.accepted(scanner, &text) else { return };
         if let Some(third) = others.into_iter().find(|third| ![inviter, scanner].contains(third))

@@ -123,7 +123,8 @@ impl Pair {
     pub fn meet(&mut self, n: usize) {
         // First messages are rationed by the second.
         self.let_pass(Duration::from_millis(20));
-        let (ticket, event) = self.vendor.event_of(Command::Invite { lifetime: Duration::from_secs(60) });
+        let (ticket, event) =
+            self.vendor.event_of(Command::Invite { lifetime: Duration::from_secs(60), account: None });
         self.run(Who::Vendor, event);
         let Some(Ok(Answer::Invited { id: invited, text, .. })) = self.vendor.take_reply(ticket) else {
             panic!("an invitation is made")

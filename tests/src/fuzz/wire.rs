@@ -83,9 +83,9 @@ pub fn body(bytes: &[u8]) {
     coded::<ServedPayload>(bytes);
     coded::<CellContent>(bytes);
     if let Some((kind, bytes)) = bytes.split_first()
-        && let Ok(read) = Body::decode(u16::from(*kind), bytes)
+        && let Ok((read, extras)) = Body::decode_with_extras(u16::from(*kind), bytes)
     {
-        assert_eq!(read.encode(), bytes);
+        assert_eq!(extras.behind(read.encode()), bytes);
         assert!(!read.name().is_empty());
     }
 }

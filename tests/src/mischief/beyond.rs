@@ -109,7 +109,7 @@ pub(super) fn old_home(world: &mut World, peer: &mut Evil) {
 pub(super) fn junk_pairings(world: &mut World, peer: &Evil, dice: &mut Dice) {
     let victim = peer.victim;
     let known = world.known_peers(victim).len();
-    let invited = world.command(victim, Command::Invite { lifetime: Duration::from_secs(600) });
+    let invited = world.command(victim, Command::Invite { lifetime: Duration::from_secs(600), account: None });
     for _ in 0..12 {
         let junk = |dice: &mut Dice, most| -> Vec<u8> {
             (0..dice.between(1, most)).map(|_| u8::try_from(dice.below(256)).expect("a byte")).collect()

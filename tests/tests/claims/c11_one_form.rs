@@ -56,17 +56,20 @@ fn decoders() -> Vec<Decoder> {
         ("body on the wire", |bytes| {
             coded::<WireBody>(bytes)
                 && WireBody::decode(bytes).is_ok_and(|wire| {
-                    Body::decode(wire.kind, &wire.bytes).is_ok_and(|body| {
-                        assert_eq!(body.encode(), wire.bytes);
+                    Body::decode_with_extras(wire.kind, &wire.bytes).is_ok_and(|(body, extras)| {
+                        assert_eq!(extras.behind(body.encode()), wire.bytes);
                         true
                     })
                 })
         }),
         ("bodies of each kind", |bytes| {
-            (0..24).filter_map(|kind| Body::decode(kind, bytes).ok()).fold(false, |known, body| {
-                assert_eq!(body.encode(), bytes);
-                known | !matches!(body, Body::Unknown { .. })
-            })
+            (0..24).filter_map(|kind| Body::decode_with_extras(kind, bytes).ok()).fold(
+                false,
+                |known, (body, extras)| {
+                    assert_eq!(extras.behind(body.encode()), bytes);
+                    known | !matches!(body, Body::Unknown { .. })
+                },
+            )
         }),
         ("keys", coded::<KeysPayload>),
         ("cells", coded::<CellsPayload>),

@@ -67,7 +67,7 @@ fn what_was_frozen_over_a_fork_stays_frozen() {
     let (mut world, alice, shop, grant) = lent(4_302);
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let home = backup(&world, shop);
-    let statement = Resumed { given: Vec::new(), held: Vec::new(), asked: Vec::new(), asked_of: Vec::new() };
+    let statement = Resumed::of_grants(Vec::new(), Vec::new());
     evil.tells(&mut world, &Body::Resumed(statement), None);
     world.nodes[shop.0].disk = home;
     evil.tells(&mut world, &Body::Closed(Closed {}), None);

@@ -60,7 +60,7 @@ fn begins_with(
 }
 
 fn statement(given: Vec<Stated>, held: Vec<Stated>) -> Body {
-    Body::Resumed(Resumed { given, held, asked: Vec::new(), asked_of: Vec::new() })
+    Body::Resumed(Resumed::of_grants(given, held))
 }
 
 /// It says this, and nothing of it is kept.
@@ -180,7 +180,7 @@ fn a_statement_in_the_middle_of_a_log_moves_nothing() {
         world.run_for(Duration::from_secs(60));
         let before = stands(&world);
         let held = vec![Stated { grant: world.stored_grants(alice, Direction::Given)[0].id, live: vec![(0, 1_000)] }];
-        let held = Body::Resumed(Resumed { given: Vec::new(), held, asked: Vec::new(), asked_of: Vec::new() });
+        let held = Body::Resumed(Resumed::of_grants(Vec::new(), held));
         for body in [statement(Vec::new(), Vec::new()), held] {
             let sequence = evil.writes(&mut world, &body, None);
             let entries = evil.entries(&world, sequence..=sequence);
@@ -338,7 +338,7 @@ fn what_was_taken_back_is_not_gone_before_its_holder_says_so() {
     world.stop(shop);
     world.revoke(alice, &grant);
     let held = vec![Stated { grant: world.stored_grants(alice, Direction::Given)[0].id, live: vec![(0, 0)] }];
-    let body = Body::Resumed(Resumed { given: Vec::new(), held, asked: Vec::new(), asked_of: Vec::new() });
+    let body = Body::Resumed(Resumed::of_grants(Vec::new(), held));
     let (mut evil, said) = begins_with(&mut world, shop, alice, None, &body).expect("the first keys are known");
     assert!(matches!(evil.says(&mut world, &said), Met::Answer(_)));
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited);

@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// What a node reports. A newer node may report more; it is shown, and cannot be waited for by name.
-const EVENTS: [&str; 17] = [
+const EVENTS: [&str; 18] = [
     "field_changed",
     "granted",
     "revoked",
@@ -32,6 +32,7 @@ const EVENTS: [&str; 17] = [
     "forked",
     "peer_restored",
     "resumed",
+    "notice",
     "pairing",
 ];
 

@@ -101,6 +101,7 @@ used-by-them = read { $count } { $count ->
     [1] time
    *[other] times
  }
+used-kept = kept in their own database, where reads are not counted
 used-by-us = you read it { $count } { $count ->
     [1] time
    *[other] times

@@ -98,6 +98,7 @@ access-had = { $peer } avait { $thing } jusqu’au { $ended } et peut s’en sou
 access-had-and-has = { $peer } avait { $thing } jusqu’au { $ended } et peut s’en souvenir, mais n’a pas encore dit avoir supprimé sa copie.
 access-held = { $peer } vous prête { $thing }.
 used-by-them = lu { $count } fois
+used-kept = conservé dans sa propre base, où les lectures ne sont pas comptées
 used-by-us = vous l’avez lu { $count } fois
 purge-confirmed = supprimée, nous dit-on
 purge-said = { $peer } a dit le { $at } avoir supprimé sa copie.

@@ -141,6 +141,10 @@ pub struct UsedJson {
     count: u64,
     from: String,
     to: String,
+    /// Why it was read, in the reader's words.
+    reason: Option<String>,
+    /// The reader keeps it in its own database, where reads are not counted.
+    kept: bool,
 }
 
 impl From<UsedView> for UsedJson {
@@ -155,6 +159,8 @@ impl From<UsedView> for UsedJson {
             count: used.count,
             from: known_time(used.from),
             to: known_time(used.to),
+            reason: used.reason,
+            kept: used.kept,
         }
     }
 }

@@ -290,7 +290,9 @@ async fn show(session: &Session, id: &str) -> Done {
 fn used_table(screen: &Screen, reports: &[Value]) -> Table {
     let mut read: Vec<(&Value, u64)> = Vec::new();
     for report in reports {
-        let same = |other: &Value| ["peer", "direction", "path"].iter().all(|key| other[*key] == report[*key]);
+        let same = |other: &Value| {
+            ["peer", "direction", "path", "reason", "kept"].iter().all(|key| other[*key] == report[*key])
+        };
         let count = forms::number(&report["count"]);
         match read.iter_mut().find(|(other, _)| same(other)) {
             // The newest come last.
@@ -300,7 +302,10 @@ fn used_table(screen: &Screen, reports: &[Value]) -> Table {
     }
     let mut table = Table::new(screen, &["column-peer", "column-path", "column-uses", "column-last-use"]);
     for (last, count) in read {
-        let times = times(screen, last, count);
+        let mut times = if last["kept"] == true { screen.word("used-kept") } else { times(screen, last, count) };
+        if last["reason"].is_string() {
+            times = format!("{times} ({})", forms::text(&last["reason"]));
+        }
         table.row([forms::text(&last["peer"]), forms::text(&last["path"]), times, screen.time(&last["to"])]);
     }
     table

@@ -49,6 +49,8 @@ pub fn routes() -> OpenApiRouter<Api> {
 pub struct InviteRequest {
     /// How long it is good, in seconds; 120 unless given.
     expires_s: Option<u64>,
+    /// The label of the customer's account, which they see before they confirm: 128 bytes at most.
+    account: Option<String>,
 }
 
 /// An invitation to show.
@@ -112,6 +114,9 @@ pub struct PairingJson {
     confirmed: bool,
     /// How many others tried the same invitation.
     others_tried: u64,
+    /// The account that the inviter says this is for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    account: Option<String>,
     /// Why it ended.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<ErrorBody>)]
@@ -144,6 +149,7 @@ impl From<PairingView> for PairingJson {
             words: pairing.words,
             emoji: pairing.emoji.into_iter().map(EmojiJson::from).collect(),
             others_tried: pairing.others_tried,
+            account: pairing.account,
             error: ended.map(|body| serde_json::to_value(body).expect("an error's JSON has string keys only")),
         }
     }
@@ -187,6 +193,7 @@ impl Shown {
             emoji: Vec::new(),
             confirmed: *seen >= PairingStage::Waiting,
             others_tried: 0,
+            account: None,
             error: None,
         })
     }
@@ -225,7 +232,7 @@ fn read_id(text: &str) -> Option<InvitationId> {
     responses((status = 200, body = InvitedJson), (status = "default", body = ErrorJson)))]
 async fn invite(State(api): State<Api>, Body(request): Body<InviteRequest>) -> Reply<InvitedJson> {
     let lifetime = request.expires_s.map_or(INVITATION_LIFETIME, Duration::from_secs);
-    match api.ask(Command::Invite { lifetime }).await? {
+    match api.ask(Command::Invite { lifetime, account: request.account }).await? {
         Answer::Invited { id, text, expires } => {
             Ok(Json(InvitedJson { id: id.long(), invitation: text, expires: known_time(expires) }))
         }
@@ -324,6 +331,7 @@ mod tests {
             emoji: Vec::new(),
             ended: None,
             others_tried: 2,
+            account: None,
         };
         assert_eq!(PairingJson::from(view).others_tried, 2);
     }

@@ -46,12 +46,17 @@ pub struct InviteArgs {
     pub svg: Option<PathBuf>,
     #[arg(long, value_name = "DURATION")]
     pub expires: Option<String>,
+    #[arg(long, value_name = "LABEL")]
+    pub account: Option<String>,
     #[arg(long, short)]
     pub yes: bool,
 }
 
 pub async fn invite(session: &Session, args: InviteArgs) -> Done {
     let mut request = json!({});
+    if let Some(account) = &args.account {
+        request["account"] = account.as_str().into();
+    }
     if let Some(lifetime) = forms::duration("--expires", args.expires.as_deref())? {
         request["expires_s"] = lifetime.as_secs().into();
     }
@@ -324,6 +329,9 @@ fn show_words(screen: &Screen, view: &Value, consent: Consent) -> Done {
         format!("{name} {}", forms::text(&each["emoji"]))
     });
     lines.push(format!("  {}", numbered(emoji)));
+    if view["account"].is_string() {
+        lines.push(screen.text("pairing-account", &Facts::none().text("account", forms::text(&view["account"]))));
+    }
     let text = lines.join("\n");
     match (screen.is_json(), consent) {
         (false, _) => screen.print(&text)?,

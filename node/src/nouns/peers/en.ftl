@@ -13,6 +13,8 @@ forked = { $peer } and this node know two different histories; both are kept, an
     .try = allod forget { $peer } on both sides, then pair again
 peer-closed = The relationship with { $peer } is closed.
     .try = allod invite
+peer-too-old = { $peer } uses an older Allod that cannot read this. Nothing was sent.
+    .try = ask them to update Allod, then try again
 peer-restored = This node was put back from a backup, and what you lend { $peer } is suspended.
     .try = allod resume { $peer }
 not-heard-yet = { $peer } was not heard since this node was put back: it may have been told of changes that the backup does not hold.
@@ -54,10 +56,13 @@ peer-state-restored = restored: lending is suspended
 peer-state-closed = closed
 kind-person = person
 kind-vendor = vendor
+kind-agent = assistant
 peer-unreachable = no answer at any of its addresses
 peer-refused = it answered, and did not know this relationship
 peer-clock = its clock and ours differ by more than two minutes
 peer-misbehaved = what it sent does not hold, and was refused
+peer-older = its Allod is too old to read something you sent; it will read it after an update
+peer-newer = it sent something that your Allod is too old to read; update Allod to see it
 
 ## Events and history.
 
@@ -67,11 +72,16 @@ event-closed = the relationship with { $peer } is closed
 event-forked = nothing more is shared with { $peer }: what it knows of your past and what this computer knows differ
 event-peer-restored = { $peer } was put back from a backup and begins anew
 event-resumed = what you lend { $peer } goes on
+event-notice = { $peer } sent a notice; allod log shows it
 log-profile = changed name or addresses; calls itself { $name } (unproven)
 log-mailbox = started again; calls itself { $name } (unproven)
 log-resumed = began anew after a restore, and said what goes on
 log-closed = ended the relationship
 log-rekey = a step of the monthly change of keys
+log-speaks = said what its version of Allod can read
+log-too-old = cannot read message { $seq } until Allod is updated
+log-dropped = received message { $seq } but will not act on it
+log-breach = reported a data leak ({ $selectors }): “{ $text }”
 
 ## Help.
 

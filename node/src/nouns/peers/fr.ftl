@@ -13,6 +13,8 @@ forked = { $peer } et ce nœud connaissent deux histoires différentes ; les deu
     .try = allod forget { $peer } des deux côtés, puis un nouvel appairage
 peer-closed = La relation avec { $peer } est close.
     .try = allod invite
+peer-too-old = { $peer } utilise une ancienne version d’Allod, qui ne sait pas lire cela. Rien n’a été envoyé.
+    .try = demandez-lui de mettre Allod à jour, puis réessayez
 peer-restored = Ce nœud a été rétabli d’une sauvegarde, et ce que vous prêtez à { $peer } est suspendu.
     .try = allod resume { $peer }
 not-heard-yet = Pas de nouvelles de { $peer } depuis que ce nœud a été rétabli : des changements que la sauvegarde ignore ont pu lui être dits.
@@ -54,10 +56,13 @@ peer-state-restored = rétabli : les prêts sont suspendus
 peer-state-closed = clos
 kind-person = personne
 kind-vendor = commerçant
+kind-agent = assistant
 peer-unreachable = aucune réponse à ses adresses
 peer-refused = il a répondu, et ne connaît pas cette relation
 peer-clock = son horloge et la nôtre diffèrent de plus de deux minutes
 peer-misbehaved = ce qu’il a envoyé ne tient pas, et a été refusé
+peer-older = son Allod est trop ancien pour lire un de vos messages, qui sera lu après une mise à jour
+peer-newer = votre Allod est trop ancien pour lire un de ses messages : mettez Allod à jour pour le voir
 
 ## Événements et historique.
 
@@ -67,11 +72,16 @@ event-closed = la relation avec { $peer } est close
 event-forked = plus rien n’est partagé avec { $peer } : ce qu’il sait de votre passé et ce qu’en sait cet ordinateur diffèrent
 event-peer-restored = { $peer } a été rétabli d’une sauvegarde et repart de là
 event-resumed = ce que vous prêtez à { $peer } continue
+event-notice = { $peer } a envoyé un avis, à lire avec allod log
 log-profile = a changé de nom ou d’adresses ; se nomme { $name } (non prouvé)
 log-mailbox = a redémarré ; se nomme { $name } (non prouvé)
 log-resumed = a recommencé après un rétablissement, et dit ce qui continue
 log-closed = a mis fin à la relation
 log-rekey = une étape du changement mensuel des clés
+log-speaks = a indiqué ce que sa version d’Allod sait lire
+log-too-old = ne pourra lire le message { $seq } qu’après une mise à jour d’Allod
+log-dropped = a reçu le message { $seq }, mais n’y donnera pas suite
+log-breach = a signalé une fuite de données ({ $selectors }) : « { $text } »
 
 ## Aide.
 

@@ -1,0 +1,281 @@
+//! Extras: the numbered parts at the end of a body, through which a kind grows without a new version.
+//!
+//! A reader skips an unknown odd number. An unknown even number makes the body unreadable, so a part that must not be ignored takes an even
+//! one. The list runs to the end of the body, and an empty list takes no bytes.
+
+use std::collections::BTreeMap;
+
+use allod_crypto::{Role, VerifyKey};
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use serde_bytes::ByteBuf;
+
+use crate::{
+    codec::{self, DecodeError},
+    limits::{
+        CLAUSES_MAX, DOMAIN_MAX_BYTES, EXTRAS_MAX, LANGUAGES_MAX, NAME_MAX_BYTES, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES,
+        SPOKEN_KINDS_MAX, TEXT_MAX_BYTES,
+    },
+    time::Timestamp,
+    wire::header::Hash,
+};
+
+/// The form of a body or an extra on the wire.
+pub trait WithinLimits: Serialize + DeserializeOwned {
+    /// Whether a reader accepts it.
+    fn is_within_limits(&self) -> bool;
+
+    /// The lowest version of its kind that can express this body. A new case of an enum belongs to a new version.
+    fn version(&self) -> u16 {
+        1
+    }
+
+    /// The newest version of the kind that this program reads.
+    fn newest_version() -> u16 {
+        1
+    }
+}
+
+/// One kind of extra.
+pub trait Extra: WithinLimits {
+    /// Its number, which means the same on every kind of entry.
+    const NUMBER: u16;
+}
+
+macro_rules! extras {
+    ($( $(#[$only:meta])* $number:literal => $extra:ty, on $kinds:expr; )*) => {
+        $( $(#[$only])* impl Extra for $extra { const NUMBER: u16 = $number; } )*
+
+        /// Whether the bytes are a valid extra of this number; none if this program knows no such extra on this kind.
+        fn is_valid(kind: u16, number: u16, bytes: &[u8]) -> Option<bool> {
+            match number {
+                $( $(#[$only])* $number if $kinds.contains(&kind) => Some(parse::<$extra>(bytes).is_some()), )*
+                _ => None,
+            }
+        }
+
+        /// The even extras that this program reads on a kind.
+        pub(crate) fn even_numbers(kind: u16) -> Vec<u16> {
+            let all = [$( $(#[$only])* $number, )*].into_iter();
+            all.filter(|number| is_even(*number) && is_valid(kind, *number, &[]).is_some()).collect()
+        }
+    };
+}
+
+extras! {
+    1 => Speaks, on [1, 21];
+    3 => DomainProof, on [1, 2];
+    5 => AcceptedTerms, on [1, 2];
+    7 => Account, on [2];
+    9 => AskTerms, on [5];
+    11 => ReadReason, on [12];
+    13 => UseNotes, on [14];
+    #[cfg(test)]
+    9_000 => crate::made_up::Condition, on crate::made_up::kinds_with_condition();
+}
+
+/// The extras of one body, known or not, as they travel.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Extras(BTreeMap<u16, ByteBuf>);
+
+impl Extras {
+    /// A list of this extra alone, or an empty one.
+    #[must_use]
+    pub fn of<T: Extra>(extra: Option<&T>) -> Self {
+        extra.map_or_else(Self::default, |extra| Self::default().with(extra))
+    }
+
+    /// Adds an extra.
+    #[must_use]
+    pub fn with<T: Extra>(mut self, extra: &T) -> Self {
+        let mut bytes = Vec::new();
+        codec::append(extra, &mut bytes);
+        self.0.insert(T::NUMBER, bytes.into());
+        self
+    }
+
+    /// Reads what follows the parts of a body of this kind.
+    pub(crate) fn decode(kind: u16, mut bytes: &[u8]) -> Result<Self, DecodeError> {
+        let mut extras = Self::default();
+        while !bytes.is_empty() {
+            let (number, content): (u16, ByteBuf) = codec::take(&mut bytes)?;
+            if extras.0.len() == EXTRAS_MAX || extras.0.last_key_value().is_some_and(|(last, _)| *last >= number) {
+                return Err(DecodeError::Malformed);
+            }
+            extras.0.insert(number, content);
+        }
+        if extras.even().any(|number| !even_numbers(kind).contains(&number)) {
+            return Err(DecodeError::Unknown);
+        }
+        if extras.are_within_limits(kind) { Ok(extras) } else { Err(DecodeError::Malformed) }
+    }
+
+    /// The extra of a type, if the body has it.
+    #[must_use]
+    pub fn get<T: Extra>(&self) -> Option<T> {
+        parse(self.0.get(&T::NUMBER)?)
+    }
+
+    /// The bytes of a body, followed by these extras.
+    #[must_use]
+    pub fn behind(&self, mut body: Vec<u8>) -> Vec<u8> {
+        self.0.iter().for_each(|extra| codec::append(&extra, &mut body));
+        body
+    }
+
+    pub(crate) fn are_within_limits(&self, kind: u16) -> bool {
+        self.0.iter().all(|(number, bytes)| is_valid(kind, *number, bytes) != Some(false))
+    }
+
+    /// The numbers that a reader has to know.
+    pub(crate) fn even(&self) -> impl Iterator<Item = u16> {
+        self.0.keys().copied().filter(|number| is_even(*number))
+    }
+}
+
+fn is_even(number: u16) -> bool {
+    number & 1 == 0
+}
+
+fn parse<T: WithinLimits>(mut bytes: &[u8]) -> Option<T> {
+    codec::take::<T>(&mut bytes).ok().filter(|extra| bytes.is_empty() && extra.is_within_limits())
+}
+
+/// What a node reads: an extra on the first entry of its log, and an entry of its own after an update.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Speaks {
+    /// In ascending order of kind.
+    pub kinds: Vec<Spoken>,
+}
+
+/// One kind that a node reads.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Spoken {
+    pub kind: u16,
+    /// It reads this version and all lower ones.
+    pub version: u16,
+    /// The even extras that it reads on this kind.
+    pub extras: Vec<u16>,
+}
+
+impl WithinLimits for Speaks {
+    fn is_within_limits(&self) -> bool {
+        self.kinds.len() <= SPOKEN_KINDS_MAX
+            && self.kinds.is_sorted_by(|one, next| one.kind < next.kind)
+            && self.kinds.iter().all(|spoken| spoken.extras.len() <= EXTRAS_MAX)
+    }
+}
+
+/// A domain's key vouches for one side of one relationship. It proves the domain only once the domain's own file names the key.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DomainProof {
+    pub domain: String,
+    pub key: [u8; 32],
+    pub until: Timestamp,
+    #[serde(with = "serde_bytes")]
+    pub signature: Vec<u8>,
+}
+
+impl DomainProof {
+    /// The signature's domain.
+    pub const SIGNED_AS: &'static str = "allod/domain/1";
+
+    /// What the domain's key signs.
+    #[must_use]
+    pub fn statement(&self, tag: &Hash, role: Role) -> Vec<u8> {
+        [self.domain.as_bytes(), tag, &[role.byte()], &self.until.as_millis().to_le_bytes()].concat()
+    }
+
+    /// Whether it was signed for this side of this relationship.
+    #[must_use]
+    pub fn is_for(&self, tag: &Hash, role: Role) -> bool {
+        self.signature.as_slice().try_into().is_ok_and(|signature| {
+            VerifyKey::from_bytes(self.key).verify(Self::SIGNED_AS, &self.statement(tag, role), signature).is_ok()
+        })
+    }
+}
+
+impl WithinLimits for DomainProof {
+    fn is_within_limits(&self) -> bool {
+        (1..=DOMAIN_MAX_BYTES).contains(&self.domain.len())
+            && self.domain.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.'))
+            && self.signature.len() == 64
+    }
+}
+
+/// The codes of the ready sets of terms that a company accepts, such as `SD-BASE-DP`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AcceptedTerms(pub Vec<String>);
+
+impl WithinLimits for AcceptedTerms {
+    fn is_within_limits(&self) -> bool {
+        self.0.len() <= CLAUSES_MAX && self.0.iter().all(|code| code.len() <= NAME_MAX_BYTES)
+    }
+}
+
+/// The customer's account that an invitation was made for. A person who was handed somebody else's code sees a stranger's account.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Account(pub String);
+
+impl WithinLimits for Account {
+    fn is_within_limits(&self) -> bool {
+        self.0.len() <= SHORT_TEXT_MAX_BYTES
+    }
+}
+
+/// The asker's own terms. Skipping them is safe, since only the agreement that a grant names binds anybody.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AskTerms {
+    /// Random bytes that make the hash of one text differ between agreements.
+    pub salt: [u8; 16],
+    pub clauses: Vec<Clause>,
+}
+
+/// One clause of some terms.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Clause {
+    /// Its machine line, which is compared and shown but never evaluated.
+    pub machine: String,
+    /// (language, sentence), in ascending order of language.
+    pub sentences: Vec<(String, String)>,
+}
+
+impl WithinLimits for AskTerms {
+    fn is_within_limits(&self) -> bool {
+        let fits = |Clause { machine, sentences }: &Clause| {
+            machine.len() <= TEXT_MAX_BYTES
+                && (1..=LANGUAGES_MAX).contains(&sentences.len())
+                && sentences.is_sorted_by(|one, next| one.0 < next.0)
+                && sentences.iter().all(|(tag, text)| tag.len() <= NAME_MAX_BYTES && text.len() <= TEXT_MAX_BYTES)
+        };
+        (1..=CLAUSES_MAX).contains(&self.clauses.len()) && self.clauses.iter().all(fits)
+    }
+}
+
+/// Why a value is read live, such as "order 7".
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReadReason(pub String);
+
+impl WithinLimits for ReadReason {
+    fn is_within_limits(&self) -> bool {
+        self.0.len() <= SHORT_TEXT_MAX_BYTES
+    }
+}
+
+/// A note for each line of a use report, in the same order.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UseNotes(pub Vec<UseNote>);
+
+/// What a holder adds to a count.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UseNote {
+    /// Why it was read; empty if no reason was given.
+    pub reason: String,
+    /// The holder keeps the value in a database of its own, where reads are not counted.
+    pub kept: bool,
+}
+
+impl WithinLimits for UseNotes {
+    fn is_within_limits(&self) -> bool {
+        self.0.len() <= SELECTORS_MAX && self.0.iter().all(|note| note.reason.len() <= SHORT_TEXT_MAX_BYTES)
+    }
+}

@@ -1,0 +1,99 @@
+//! Every extra on a body that can carry it, and which bodies are read, unreadable or malformed.
+
+use allod_crypto::{Role, SigningIdentity};
+use allod_protocol::wire::{
+    body::Body,
+    extras::{
+        AcceptedTerms, Account, AskTerms, Clause, DomainProof, Extra, Extras, ReadReason, Speaks, Spoken, UseNote,
+        UseNotes,
+    },
+};
+use serde_json::{Value as Json, json};
+
+use crate::{
+    bodies::{at, bodies},
+    bytes16, bytes32, check, hex,
+    home::tag,
+    shown,
+};
+
+pub fn speaks() -> Speaks {
+    Speaks {
+        kinds: vec![
+            Spoken { kind: 5, version: 2, extras: vec![14, 300] },
+            Spoken { kind: 15, version: 1, extras: Vec::new() },
+        ],
+    }
+}
+
+fn outcome(kind: u16, bytes: &[u8]) -> &'static str {
+    match Body::decode(kind, bytes) {
+        Ok(Body::Unknown { .. }) => "unreadable",
+        Ok(_) => "read",
+        Err(_) => "malformed",
+    }
+}
+
+fn on<T: Extra>(name: &str, extra: &T, expected: &str) -> Json {
+    let (_, body, _) = bodies().into_iter().find(|(other, ..)| *other == name).unwrap();
+    let bytes = Extras::of(Some(extra)).behind(body.encode());
+    assert_eq!(outcome(body.kind(), &bytes), expected, "extra {} on {name}", T::NUMBER);
+    json!({ "body": name, "kind": body.kind(), "number": T::NUMBER, "extra": shown(extra), "bytes": hex(&bytes), "outcome": expected })
+}
+
+#[test]
+fn extras_and_unreadable_bodies_keep_to_their_vectors() {
+    let signer = SigningIdentity::from_bytes(&bytes32("domain key"));
+    let (domain, key) = ("shop.example".to_owned(), signer.public().to_bytes());
+    let mut proof = DomainProof { domain, key, until: at(1_800_000_000_000), signature: Vec::new() };
+    proof.signature = signer.sign(DomainProof::SIGNED_AS, &proof.statement(&tag(), Role::Inviter)).to_vec();
+    let terms = |languages: [&str; 2]| {
+        let sentences = vec![(languages[0].into(), "Tell me.".into()), (languages[1].into(), "Prévenez-moi.".into())];
+        AskTerms { salt: bytes16("salt"), clauses: vec![Clause { machine: "obligation dpv:Notice".into(), sentences }] }
+    };
+    let notes = |reason: &str| UseNotes(vec![UseNote { reason: reason.into(), kept: true }]);
+    let long = "x".repeat(129);
+    let extras = [
+        on("Paired", &speaks(), "read"),
+        on("Resumed", &speaks(), "read"),
+        on("Paired", &Speaks { kinds: speaks().kinds.into_iter().rev().collect() }, "malformed"),
+        on("Profile", &proof, "read"),
+        on("Profile", &DomainProof { domain: "shop.example/x".into(), ..proof.clone() }, "malformed"),
+        on("Profile", &AcceptedTerms(vec!["SD-BASE-DP".into()]), "read"),
+        on("Profile", &AcceptedTerms(vec!["x".repeat(65)]), "malformed"),
+        on("Profile", &Account("a…n@example.org".into()), "read"),
+        on("Profile", &Account(long.clone()), "malformed"),
+        on("Asked", &terms(["en", "fr"]), "read"),
+        on("Asked", &terms(["fr", "en"]), "malformed"),
+        on("Read", &ReadReason("order 7".into()), "read"),
+        on("Read", &ReadReason(long.clone()), "malformed"),
+        on("Used", &notes("order 7"), "read"),
+        on("Used", &notes(&long), "malformed"),
+    ];
+    let many = |count: u8| [1, 0].into_iter().chain((0..count).flat_map(|n| [101 + 2 * n, 0])).collect();
+    let cases: [(&str, u16, Vec<u8>, &str); 13] = [
+        ("an unknown odd extra", 20, vec![1, 0, 99, 2, 7, 7], "read"),
+        ("an odd extra of another kind", 20, vec![1, 0, 3, 1, 7], "read"),
+        ("32 extras", 20, many(32), "read"),
+        ("an unknown even extra", 20, vec![1, 0, 98, 2, 7, 7], "unreadable"),
+        ("a newer version", 20, vec![2, 0, 7], "unreadable"),
+        ("an unknown kind of node", 2, vec![1, 0, 0, 77, 0, 0], "unreadable"),
+        ("an unknown code of a notice", 17, vec![1, 0, 77, 7], "unreadable"),
+        ("an unknown kind of entry", 4_242, vec![7], "unreadable"),
+        ("33 extras", 20, many(33), "malformed"),
+        ("extras out of order", 20, vec![1, 0, 99, 0, 97, 0], "malformed"),
+        ("an extra twice", 20, vec![1, 0, 99, 0, 99, 0], "malformed"),
+        ("an even extra cut short", 20, vec![1, 0, 98, 2, 7], "malformed"),
+        ("an over-long number", 20, vec![1, 0, 251, 99, 0, 0], "malformed"),
+    ];
+    let cases = cases.map(|(name, kind, bytes, expected)| {
+        assert_eq!(outcome(kind, &bytes), expected, "{name}");
+        json!({ "name": name, "kind": kind, "bytes": hex(&bytes), "outcome": expected })
+    });
+    check(
+        "extras.json",
+        "Each extra behind the named body of bodies.json, then other bodies. Each case starts from no state: the bytes alone decide. \
+         The domain proof is signed for the inviter of the relationship with this tag.",
+        json!({ "tag": hex(&tag()), "extras": extras, "cases": cases }),
+    );
+}
