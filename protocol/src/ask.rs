@@ -15,7 +15,8 @@ use crate::{
     path::Selector,
     purpose::Purpose,
     refusal::Refusal,
-    relationship::{PeerRef, Relationship},
+    relationship::Relationship,
+    shown::{self, ShownRow},
     store::StoreFault,
     table::{Key, Table},
     time::Timestamp,
@@ -43,9 +44,12 @@ pub struct Ask {
     pub at: Timestamp,
     pub state: AskState,
     pub end_reason: String,
+    /// The shown id of the grant that answered it.
     pub grant: Option<GrantId>,
     /// The asker's own terms, if it brought any.
     pub terms: Option<AskTerms>,
+    /// The id that people see: `id`, unless a peer chose one that was in use here.
+    pub shown: AskId,
 }
 
 impl Coded for Ask {}
@@ -80,15 +84,15 @@ impl Ask {
     pub fn named(tx: &Tx<'_>, beginning: &str) -> Result<Self, Stop> {
         let mut fitting = Vec::new();
         let bytes = AskId::beginning(beginning).ok_or_else(|| Refusal::NoSuchAsk { id: beginning.to_owned() })?;
-        for (key, row) in tx.scan::<PeerRef>(&Key::ask_ids(&bytes), None, usize::MAX)? {
+        for (key, row) in tx.scan::<ShownRow>(&Key::beginning_with(Table::AskIds, &bytes), None, usize::MAX)? {
             let id = AskId::from_bytes(key.sixteen(0));
             if id.long().starts_with(beginning) {
-                fitting.push((row.0, id));
+                fitting.push((row, id));
             }
         }
         match fitting[..] {
             [] => Err(Refusal::NoSuchAsk { id: beginning.to_owned() }.into()),
-            [(relationship, id)] => Ok(Self::find(tx, relationship, id)?
+            [(row, _)] => Ok(Self::find(tx, row.relationship, AskId::from_bytes(row.id))?
                 .ok_or_else(|| StoreFault::Damaged { detail: "an ask is missing".to_owned() })?),
             _ => {
                 let fits = id::told_apart(fitting.iter().map(|(_, id)| id.long()));
@@ -147,7 +151,7 @@ impl Ask {
         let text = |text: &str| (!text.is_empty()).then(|| text.to_owned());
         let required = self.required.iter().map(|selector| (selector.clone(), true));
         AskView {
-            ask: self.id.to_string(),
+            ask: self.shown.to_string(),
             peer: peer.to_owned(),
             direction: self.direction,
             selectors: required.chain(self.optional.iter().map(|selector| (selector.clone(), false))).collect(),
@@ -190,8 +194,10 @@ pub fn ask(
     if count_open(tx, relationship.id, Direction::Held)? >= OPEN_ASKS_MAX {
         return Err(Refusal::TooManyAsks { peer: relationship.petname.clone(), most: OPEN_ASKS_MAX as u64 }.into());
     }
+    let id = AskId::random(&mut *tx.dice);
     let ask = Ask {
-        id: AskId::random(&mut *tx.dice),
+        id,
+        shown: id,
         relationship: relationship.id,
         direction: Direction::Held,
         required: lending.selectors.clone(),
@@ -208,7 +214,7 @@ pub fn ask(
         terms: None,
     };
     let sequence = ask.send(tx, relationship)?;
-    tx.put(&Key::ask_id(ask.id), &PeerRef(relationship.id));
+    tx.put(&Key::ask_id(ask.id), &ShownRow { relationship: relationship.id, id: id.into() });
     ask.save(tx);
     Ok((ask, sequence))
 }
@@ -224,6 +230,7 @@ pub fn asked(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<As
     let body = order.body().clone();
     let ask = Ask {
         id: body.ask,
+        shown: AskId::from_bytes(shown::enter(tx, Table::AskIds, relationship.id, body.ask.into())?),
         relationship: relationship.id,
         direction: Direction::Given,
         required: body.required,
@@ -239,7 +246,6 @@ pub fn asked(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<As
         grant: None,
         terms: order.extras().get(),
     };
-    tx.put(&Key::ask_id(ask.id), &PeerRef(relationship.id));
     ask.save(tx);
     tell(tx, relationship, &ask, "asked");
     Ok(())
@@ -251,7 +257,7 @@ fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static
         event,
         peer: Some(relationship.petname.clone()),
         grant: ask.grant.map(|grant| grant.to_string()),
-        ask: Some(ask.id.to_string()),
+        ask: Some(ask.shown.to_string()),
         selectors: ask.selectors().map(ToString::to_string).collect(),
         path: None,
     });
@@ -264,7 +270,7 @@ fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static
 pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != Direction::Given {
-        return Err(Refusal::OwnAsk { id: ask.id.to_string() }.into());
+        return Err(Refusal::OwnAsk { id: ask.shown.to_string() }.into());
     }
     is_open(ask)
 }
@@ -276,7 +282,7 @@ pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
 pub fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != Direction::Held {
-        return Err(Refusal::NotOwnAsk { id: ask.id.to_string() }.into());
+        return Err(Refusal::NotOwnAsk { id: ask.shown.to_string() }.into());
     }
     is_open(ask)
 }
@@ -285,7 +291,7 @@ fn is_open(ask: Ask) -> Result<Ask, Stop> {
     if ask.state == AskState::Open {
         Ok(ask)
     } else {
-        Err(Refusal::AskIsOver { id: ask.id.to_string(), state: ask.state.as_str().to_owned() }.into())
+        Err(Refusal::AskIsOver { id: ask.shown.to_string(), state: ask.state.as_str().to_owned() }.into())
     }
 }
 
@@ -337,7 +343,7 @@ pub fn answered_by(tx: &mut Tx<'_>, relationship: &Relationship, ask: AskId, gra
     }
     let granted = ask.selectors().filter(|asked| grant.selectors.iter().any(|lent| lent.selector == **asked)).count();
     ask.state = if granted < ask.selectors().count() { AskState::Partly } else { AskState::Granted };
-    ask.grant = Some(grant.id);
+    ask.grant = Some(grant.shown);
     ask.save(tx);
     tell(tx, relationship, &ask, "answered");
     Ok(())

@@ -91,7 +91,7 @@ pub fn make_room_for_an_answer(
     let log = log::own(tx, relationship)?.log;
     let too_many = (grant.unacknowledged.len() + 1).saturating_sub(UNFETCHED_ANSWERS_MAX);
     for sequence in grant.unacknowledged.drain(..too_many) {
-        log::drop_payload(tx, log, sequence);
+        log::drop_payload(tx, relationship.id.scope(log), sequence);
         tx.delete(&Key::flight(log, sequence));
     }
     Ok(())
@@ -172,7 +172,7 @@ pub fn withdraw_removed(
             if !cells.is_empty() && !cells.iter().any(holds) {
                 continue;
             }
-            log::drop_payload(tx, log, sequence);
+            log::drop_payload(tx, relationship.id.scope(log), sequence);
             tx.delete(&Key::flight(log, sequence));
             grant.unacknowledged.retain(|other| *other != sequence);
             // The references to fields that are gone stand in the entry itself, and go out with it.
@@ -628,7 +628,7 @@ impl Cut {
         let epoch = lent.epoch;
         let pseudonym = pseudonym(relationship, &lent.selector, record);
         if matches!(lent.selector, Selector::Field(_)) {
-            crate::grant::destroy_keys(tx, grant.id, place)?;
+            crate::grant::destroy_keys(tx, grant.scoped(), place)?;
         }
         self.refs.push(CellRef { selector: place, record: pseudonym, epoch, version, gone: true });
         Ok(())
@@ -640,13 +640,17 @@ impl Cut {
             return Ok(*epoch);
         }
         let lent = &mut grant.selectors[usize::from(place)];
-        let stored: Option<FieldKeyRow> = tx.get(&Key::field_key(grant.id, place, lent.epoch))?;
+        let stored: Option<FieldKeyRow> =
+            tx.get(&Key::field_key(grant.relationship.scope(grant.id), place, lent.epoch))?;
         let key = match stored {
             Some(row) => row.0.key(),
             None => {
                 lent.begin_epoch();
                 let key = SecretKey::random(&mut *tx.dice);
-                tx.put(&Key::field_key(grant.id, place, lent.epoch), &FieldKeyRow(StoredKey::keep(&key)));
+                tx.put(
+                    &Key::field_key(grant.relationship.scope(grant.id), place, lent.epoch),
+                    &FieldKeyRow(StoredKey::keep(&key)),
+                );
                 self.fresh_keys.push(place);
                 key
             }

@@ -13,7 +13,6 @@ use crate::{
     relationship::Relationship,
     restore,
     store::StoreFault,
-    table::Key,
     time::Timestamp,
     tx::Tx,
     wire::body::{
@@ -116,8 +115,7 @@ pub fn authorize(tx: &Tx<'_>, relationship: &Relationship, verified: Verified) -
         Body::Paired(paired) => Some(Order::Paired(Authorized { body: paired.profile, extras, at, sequence, payload })),
         Body::Profile(profile) => Some(Order::Profile(Authorized { body: profile, extras, at, sequence, payload })),
         Body::Asked(asked) => {
-            // New to this node: two peers who agree on an id could else turn the ask of one into that of the other.
-            let known = tx.has(&Key::ask_id(asked.ask))?;
+            let known = Ask::find(tx, relationship.id, asked.ask)?.is_some();
             (!known).then_some(Order::Asked(Authorized { body: asked, extras, at, sequence, payload }))
         }
         Body::Answered(answered) => {
@@ -128,8 +126,7 @@ pub fn authorize(tx: &Tx<'_>, relationship: &Relationship, verified: Verified) -
             ask.map(|ask| Order::Answered(Authorized { body: answered, extras, at, sequence, payload }, Box::new(ask)))
         }
         Body::Granted(granted) => {
-            // New to this node: keys, cells and ends stand under the grant's id alone, whosever it is.
-            let known = tx.has(&Key::grant_id(granted.grant))?;
+            let known = Grant::find(tx, relationship.id, granted.grant)?.is_some();
             (!known).then_some(Order::Granted(Authorized { body: granted, extras, at, sequence, payload }))
         }
         Body::Keys(keys) => {

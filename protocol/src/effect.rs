@@ -17,14 +17,21 @@ pub enum Message {
     /// Bytes that no log holds: handshakes.
     Bytes(Vec<u8>),
     /// What this session's peer does not have yet, as the request of this errand.
-    Sync { session: SessionId, errand: u64 },
+    Sync { session: SessionRef, errand: u64 },
     /// The same, as the answer to the request with this counter.
-    SyncAnswer { session: SessionId, counter: u64 },
+    SyncAnswer { session: SessionRef, counter: u64 },
 }
 
-/// One live session.
+/// The id of a session on the wire, chosen by whoever says hello.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
 pub struct SessionId(pub [u8; 16]);
+
+/// One live session. Its id counts on its own link only, so that two peers who choose the same id learn nothing of each other.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct SessionRef {
+    pub id: SessionId,
+    pub link: u64,
+}
 
 /// Something to do after the commit.
 #[derive(Debug)]

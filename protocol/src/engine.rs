@@ -39,7 +39,7 @@ use crate::{
     codec::Coded,
     command::{Command, NodeKind, PeerState, Ticket},
     contact::{Contacts, TURNS_MAX},
-    effect::{Channel, Effect, Message},
+    effect::{Channel, Effect, Message, SessionRef},
     event::Event,
     hints::Hints,
     holding::{self, AtHand},
@@ -121,6 +121,8 @@ struct Live {
     /// When peers are told where we listen, if that changed.
     settles_at: Option<Duration>,
     links: BTreeSet<u64>,
+    /// The links that we opened, and the peers that we greeted over each.
+    dialled: BTreeMap<u64, BTreeSet<RelationshipId>>,
     /// Errands that end a pairing, and their links.
     last_words: BTreeMap<u64, u64>,
     next_errand: u64,
@@ -180,6 +182,7 @@ impl Engine {
             listening: Vec::new(),
             settles_at: None,
             links: BTreeSet::new(),
+            dialled: BTreeMap::new(),
             last_words: BTreeMap::new(),
             next_errand: 1,
             is_network_up: false,
@@ -385,6 +388,7 @@ impl Blame {
 impl Live {
     /// Takes up what an earlier run left. For whom a vendor has something is looked up when it dials.
     fn take_up(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        crate::rescope::older_home(tx)?;
         about::begin(tx, self.settings.kind)?;
         if Backlog::next(tx, None)?.is_some() {
             Job::Reread { after: None }.start(tx);
@@ -744,7 +748,8 @@ impl Live {
         };
         match request {
             SessionRequest::Hello { route, generation, session, noise } => {
-                let answer = match Relationship::routed(tx, route)? {
+                let session = SessionRef { id: session, link };
+                let answer = match Relationship::routed(tx, route)?.filter(|peer| self.may_greet(link, peer.id)) {
                     Some(relationship) => restore::keys_to_answer(tx, &relationship, generation)?
                         .and_then(|set| self.sessions.answer_hello(tx, &relationship, link, session, &set, &noise)),
                     None => None,
@@ -756,8 +761,8 @@ impl Live {
                 }
             }
             SessionRequest::Sealed { session, counter, sealed } => {
-                let known = self.sessions.get_mut(session).is_some_and(|session| session.link == link);
-                if !known {
+                let session = SessionRef { id: session, link };
+                if self.sessions.get_mut(session).is_none() {
                     let message = Message::Bytes(SessionAnswer::Unknown.encode());
                     tx.effect(Effect::Answer { exchange, message });
                     return Ok(());

@@ -15,7 +15,7 @@ use crate::{
     codec::Coded,
     command::{Direction, GrantState, GrantView, Mode, Purge, RevokedGrant},
     delivery,
-    id::{self, AskId, GrantId, RelationshipId},
+    id::{self, AskId, GrantId, RelationshipId, Scoped},
     job::Job,
     limits::{EPOCH_MAX, LEASE_DEFAULT, LEASE_MAX, LEASE_MIN, READS_PER_HOUR, SELECTORS_MAX},
     log,
@@ -23,8 +23,9 @@ use crate::{
     purpose::Purpose,
     record,
     refusal::Refusal,
-    relationship::{PeerRef, Relationship},
+    relationship::Relationship,
     secret::StoredKey,
+    shown::ShownRow,
     store::StoreFault,
     table::{Key, Table},
     time::Timestamp,
@@ -63,6 +64,8 @@ pub struct Grant {
     pub last_use: Option<Timestamp>,
     pub uses: u64,
     pub reads: ReadCount,
+    /// The id that people see: `id`, unless a peer chose one that was in use here.
+    pub shown: GrantId,
 }
 
 /// One selector of a grant.
@@ -137,6 +140,12 @@ pub struct Terms {
 }
 
 impl Grant {
+    /// The id under which its keys and cells are stored.
+    #[must_use]
+    pub fn scoped(&self) -> Scoped<GrantId> {
+        self.relationship.scope(self.id)
+    }
+
     /// Writes the row.
     pub fn save(&self, tx: &mut Tx<'_>) {
         let live = Key::grant(self.relationship, self.id);
@@ -178,10 +187,10 @@ impl Grant {
     fn named_among(tx: &Tx<'_>, beginning: &str, wanted: impl Fn(&Self) -> bool) -> Result<Self, Stop> {
         let mut fitting = Vec::new();
         let bytes = GrantId::beginning(beginning).ok_or_else(|| Refusal::NoSuchGrant { id: beginning.to_owned() })?;
-        for (key, row) in tx.scan::<PeerRef>(&Key::grant_ids(&bytes), None, usize::MAX)? {
+        for (key, row) in tx.scan::<ShownRow>(&Key::beginning_with(Table::GrantIds, &bytes), None, usize::MAX)? {
             let id = GrantId::from_bytes(key.sixteen(0));
             if id.long().starts_with(beginning) {
-                let grant = Self::find(tx, row.0, id)?;
+                let grant = Self::find(tx, row.relationship, GrantId::from_bytes(row.id))?;
                 let grant = grant.ok_or_else(|| StoreFault::Damaged { detail: "a grant is missing".to_owned() })?;
                 fitting.extend(Some(grant).filter(&wanted));
             }
@@ -190,7 +199,7 @@ impl Grant {
             0 => Err(Refusal::NoSuchGrant { id: beginning.to_owned() }.into()),
             1 => Ok(fitting.remove(0)),
             _ => {
-                let fits = id::told_apart(fitting.iter().map(|grant| grant.id.long()));
+                let fits = id::told_apart(fitting.iter().map(|grant| grant.shown.long()));
                 Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
             }
         }
@@ -306,7 +315,7 @@ impl Grant {
         let (live, taken_back) = (selectors(false), selectors(true));
         let all_taken = live.is_empty();
         GrantView {
-            grant: self.id.to_string(),
+            grant: self.shown.to_string(),
             peer: peer.to_owned(),
             direction: self.direction,
             selectors: if all_taken { taken_back.clone() } else { live },
@@ -427,8 +436,10 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
         (Mode::Once | Mode::Reference, None) => None,
         (mode, Some(_)) => return Err(Refusal::NoLease { mode: mode.as_str().to_owned() }.into()),
     };
+    let id = GrantId::random(&mut *tx.dice);
     let mut grant = Grant {
-        id: GrantId::random(&mut *tx.dice),
+        id,
+        shown: id,
         relationship: relationship.id,
         direction: Direction::Given,
         ask: terms.ask,
@@ -460,7 +471,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
         let mut keys = Vec::with_capacity(places.len());
         for place in &places {
             let key = SecretKey::random(&mut *tx.dice);
-            tx.put(&Key::field_key(grant.id, *place, 0), &FieldKeyRow(StoredKey::keep(&key)));
+            tx.put(&Key::field_key(grant.scoped(), *place, 0), &FieldKeyRow(StoredKey::keep(&key)));
             keys.push(*key.expose());
         }
         sealed_keys(keys)
@@ -473,9 +484,9 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
             delivery::due_from_the_start(tx, &mut grant, place);
         }
     }
-    tx.put(&Key::grant_id(grant.id), &PeerRef(relationship.id));
+    tx.put(&Key::grant_id(grant.id), &ShownRow { relationship: relationship.id, id: id.into() });
     if let Some(end) = grant.not_after {
-        tx.put(&Key::end(end, grant.id), &EndRow { relationship: relationship.id, tries: 0 });
+        tx.put(&Key::end(end, grant.relationship, grant.id), &EndRow { relationship: relationship.id, tries: 0 });
     }
     grant.save(tx);
     Ok(grant)
@@ -504,7 +515,7 @@ pub fn take_back(
         let lent = &mut grant.selectors[usize::from(*place)];
         lent.taken_back = Some(at);
         let selector = lent.selector.clone();
-        destroy_keys(tx, grant.id, *place)?;
+        destroy_keys(tx, grant.scoped(), *place)?;
         tx.delete(&Key::follower(tx.selector_tag(&selector), grant.id));
     }
     grant.backfill.retain(|(place, _)| !places.contains(place));
@@ -537,7 +548,7 @@ fn withdraw_flights(
 ) -> Result<(), Stop> {
     let log = log::own(tx, relationship)?.log;
     for sequence in std::mem::take(&mut grant.unacknowledged) {
-        log::drop_payload(tx, log, sequence);
+        log::drop_payload(tx, relationship.id.scope(log), sequence);
         tx.delete(&Key::flight(log, sequence));
         let Some((_, body)) = log::kept_body(tx, relationship, log, sequence)? else { continue };
         match body {
@@ -548,12 +559,12 @@ fn withdraw_flights(
             }
             Body::Granted(_) => {
                 for place in grant.live_selectors() {
-                    destroy_keys(tx, grant.id, place)?;
+                    destroy_keys(tx, grant.scoped(), place)?;
                 }
             }
             Body::Keys(keys) => {
                 for (place, _) in keys.keys {
-                    destroy_keys(tx, grant.id, place)?;
+                    destroy_keys(tx, grant.scoped(), place)?;
                 }
             }
             _ => {}
@@ -575,7 +586,7 @@ pub(crate) fn send_keys(
     let (mut names, mut keys) = (Vec::new(), Vec::new());
     for place in places {
         let epoch = grant.selectors[usize::from(*place)].epoch;
-        if let Some(row) = tx.get::<FieldKeyRow>(&Key::field_key(grant.id, *place, epoch))? {
+        if let Some(row) = tx.get::<FieldKeyRow>(&Key::field_key(grant.scoped(), *place, epoch))? {
             names.push((*place, epoch));
             keys.push(*row.0.bytes());
         }
@@ -596,11 +607,14 @@ pub(crate) fn send_keys(
 pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<Vec<u16>, Stop> {
     let places = grant.live_selectors();
     for place in &places {
-        destroy_keys(tx, grant.id, *place)?;
+        destroy_keys(tx, grant.scoped(), *place)?;
         let lent = &mut grant.selectors[usize::from(*place)];
         lent.begin_epoch();
         let key = SecretKey::random(&mut *tx.dice);
-        tx.put(&Key::field_key(grant.id, *place, lent.epoch), &FieldKeyRow(StoredKey::keep(&key)));
+        tx.put(
+            &Key::field_key(grant.relationship.scope(grant.id), *place, lent.epoch),
+            &FieldKeyRow(StoredKey::keep(&key)),
+        );
     }
     send_keys(tx, relationship, grant, &places)?;
     Ok(places)
@@ -610,7 +624,7 @@ pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &m
 ///
 /// # Errors
 /// [`StoreFault`].
-pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: GrantId, place: u16) -> Result<(), StoreFault> {
+pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, place: u16) -> Result<(), StoreFault> {
     for (key, _) in tx.scan_raw(&Key::field_keys_of(grant, place), None, usize::MAX)? {
         tx.delete(&key);
     }
@@ -628,7 +642,7 @@ fn drop_due(tx: &mut Tx<'_>, grant: GrantId) -> Result<(), StoreFault> {
 
 pub(crate) fn forget_end(tx: &mut Tx<'_>, grant: &Grant) {
     if let Some(end) = grant.not_after {
-        tx.delete(&Key::end(end, grant.id));
+        tx.delete(&Key::end(end, grant.relationship, grant.id));
         tx.delete(&Key::overdue(grant.relationship, end, grant.id));
     }
 }
@@ -704,7 +718,7 @@ pub(crate) fn close_expired(
     grant.ended = Some(Ended::Expired { at: end });
     withdraw_flights(tx, relationship, grant, &places)?;
     for place in places {
-        destroy_keys(tx, grant.id, place)?;
+        destroy_keys(tx, grant.scoped(), place)?;
         let selector = grant.selectors[usize::from(place)].selector.clone();
         tx.delete(&Key::follower(tx.selector_tag(&selector), grant.id));
     }

@@ -19,7 +19,7 @@ use crate::{
     delivery::{padding, record_key},
     door::Authorized,
     grant::{EndRow, Ended, FieldKeyRow, Grant, Lent, ReadCount, destroy_keys, forget_end},
-    id::{GrantId, Pseudonym},
+    id::{GrantId, Pseudonym, Scoped},
     job::{Announce, Job},
     limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN},
     log::{self, KnownHead},
@@ -29,6 +29,7 @@ use crate::{
     relationship::{PeerRef, Relationship},
     restore,
     secret::StoredKey,
+    shown,
     store::StoreFault,
     table::{Key, Table},
     time::Timestamp,
@@ -86,6 +87,7 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
     });
     let grant = Grant {
         id: body.grant,
+        shown: GrantId::from_bytes(shown::enter(tx, Table::GrantIds, relationship.id, body.grant.into())?),
         relationship: relationship.id,
         direction: Direction::Held,
         ask: body.ask,
@@ -119,7 +121,7 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
         }
         for (place, key) in payload.keys.iter().enumerate() {
             let place = u16::try_from(place).expect("selectors are capped");
-            tx.put(&Key::field_key(grant.id, place, 0), &FieldKeyRow(StoredKey::from_bytes(key)));
+            tx.put(&Key::field_key(grant.scoped(), place, 0), &FieldKeyRow(StoredKey::from_bytes(key)));
         }
     }
     for (place, lent) in grant.selectors.iter().enumerate() {
@@ -127,9 +129,8 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
         let tag = tx.selector_tag(&lent.selector);
         tx.put(&Key::readable(relationship.id, tag, grant.id), &Readable(place));
     }
-    tx.put(&Key::grant_id(grant.id), &PeerRef(relationship.id));
     if let Some(end) = grant.not_after {
-        tx.put(&Key::end(end, grant.id), &EndRow { relationship: relationship.id, tries: 0 });
+        tx.put(&Key::end(end, grant.relationship, grant.id), &EndRow { relationship: relationship.id, tries: 0 });
     }
     grant.save(tx);
     if let Some(ask) = grant.ask {
@@ -171,7 +172,7 @@ pub(crate) fn tell_of(
         at,
         event,
         peer: Some(relationship.petname.clone()),
-        grant: grant.map(|grant| grant.id.to_string()),
+        grant: grant.map(|grant| grant.shown.to_string()),
         ask: None,
         selectors: lent.map(|(_, lent)| lent.selector.to_string()).collect(),
         path: None,
@@ -195,7 +196,7 @@ pub fn keys(tx: &mut Tx<'_>, grant: &mut Grant, order: &Authorized<KeysChanged>)
         let is_newest = (lent.epoch..=EPOCH_MAX).contains(epoch);
         if lent.taken_back.is_none() && grant.ended.is_none() && is_newest {
             lent.epoch = *epoch;
-            let row = Key::field_key(grant.id, *place, *epoch);
+            let row = Key::field_key(grant.scoped(), *place, *epoch);
             // Cells are held under a key that is here: another one in its place would make them damage.
             if !tx.has(&row)? {
                 tx.put(&row, &FieldKeyRow(StoredKey::from_bytes(key)));
@@ -238,7 +239,7 @@ pub fn cells(
             continue;
         }
         let (selector, newest_epoch) = (lent.selector.clone(), lent.epoch);
-        let key = Key::cell(grant.id, cell.selector, cell.record);
+        let key = Key::cell(grant.scoped(), cell.selector, cell.record);
         let held = match tx.get_raw(&key)? {
             Some(stored) => Some(HeldCell::read(&stored)?.age()),
             None => None,
@@ -249,7 +250,7 @@ pub fn cells(
             if held.is_some_and(|held| held <= age) {
                 tx.delete(&key);
                 if cell.record.is_none() {
-                    destroy_keys(tx, grant.id, cell.selector)?;
+                    destroy_keys(tx, grant.scoped(), cell.selector)?;
                     keys.retain(|(selector, _), _| *selector != cell.selector);
                 }
                 gone.push(cell.clone());
@@ -261,7 +262,7 @@ pub fn cells(
         let Some(sealed) = arrived.filter(|_| newer && cell.epoch >= newest_epoch) else { continue };
         let place = (cell.selector, cell.epoch);
         if let std::collections::btree_map::Entry::Vacant(unknown) = keys.entry(place) {
-            unknown.insert(field_key(tx, grant.id, place.0, place.1)?);
+            unknown.insert(field_key(tx, grant.scoped(), place.0, place.1)?);
         }
         let Some(Some(field_key)) = keys.get(&place) else { continue };
         let bound_to = CellPlace {
@@ -280,7 +281,7 @@ pub fn cells(
         let held = HeldCell { version: cell.version, epoch: cell.epoch, sealed: &sealed };
         tx.put_raw(&key, held.encode(tx.wall()));
         if cell.record.is_none() {
-            destroy_older_keys(tx, grant.id, cell.selector, cell.epoch)?;
+            destroy_older_keys(tx, grant.scoped(), cell.selector, cell.epoch)?;
             keys.retain(|(selector, epoch), _| *selector != cell.selector || *epoch >= cell.epoch);
         }
         grant.delivered_through = grant.delivered_through.max(cell.version);
@@ -300,7 +301,12 @@ pub fn cells(
 }
 
 /// An old epoch's key goes when no live cell needs it: a literal selector has one cell.
-pub(crate) fn destroy_older_keys(tx: &mut Tx<'_>, grant: GrantId, place: u16, epoch: u32) -> Result<(), StoreFault> {
+pub(crate) fn destroy_older_keys(
+    tx: &mut Tx<'_>,
+    grant: Scoped<GrantId>,
+    place: u16,
+    epoch: u32,
+) -> Result<(), StoreFault> {
     if epoch == 0 {
         return Ok(());
     }
@@ -312,7 +318,7 @@ pub(crate) fn destroy_older_keys(tx: &mut Tx<'_>, grant: GrantId, place: u16, ep
     Ok(())
 }
 
-fn field_key(tx: &Tx<'_>, grant: GrantId, place: u16, epoch: u32) -> Result<Option<SecretKey>, StoreFault> {
+fn field_key(tx: &Tx<'_>, grant: Scoped<GrantId>, place: u16, epoch: u32) -> Result<Option<SecretKey>, StoreFault> {
     Ok(tx.get::<FieldKeyRow>(&Key::field_key(grant, place, epoch))?.map(|row| row.0.key()))
 }
 
@@ -376,9 +382,9 @@ fn drop_selectors(
 ) -> Result<(), StoreFault> {
     for place in places {
         grant.selectors[usize::from(*place)].taken_back = Some(at);
-        destroy_keys(tx, grant.id, *place)?;
+        destroy_keys(tx, grant.scoped(), *place)?;
         // A single field's cell goes at once; columns go in steps.
-        tx.delete(&Key::cell(grant.id, *place, None));
+        tx.delete(&Key::cell(grant.scoped(), *place, None));
     }
     grant.purge = Purge::Awaited;
     Job::Purge { relationship: relationship.id, grant: grant.id, selectors: places.to_vec(), announce }.start(tx);
@@ -446,7 +452,7 @@ pub(crate) fn resumed(
         below.push((place, lent.epoch));
     }
     grant.save(tx);
-    Job::DropOlder { grant: grant.id, below, after: None }.start(tx);
+    Job::DropOlder { grant: grant.scoped(), below, after: None }.start(tx);
     Ok(())
 }
 
@@ -520,7 +526,7 @@ pub fn read(
             live = Some(ReadOutcome::Live { grant: Box::new(grant), selector: place, record });
             continue;
         }
-        let Some(stored) = tx.get_raw(&Key::cell(grant.id, place, record))? else {
+        let Some(stored) = tx.get_raw(&Key::cell(grant.scoped(), place, record))? else {
             reasons.push((5, now, Refusal::NotArrived { peer: peer.clone(), path: path.to_string() }));
             continue;
         };
@@ -636,7 +642,7 @@ fn open_held(
     path: String,
 ) -> Result<FieldView, StoreFault> {
     let damaged = || StoreFault::Damaged { detail: "a cell that was held does not open".to_owned() };
-    let key = field_key(tx, grant.id, place, cell.epoch)?.ok_or_else(damaged)?;
+    let key = field_key(tx, grant.scoped(), place, cell.epoch)?.ok_or_else(damaged)?;
     let bound_to = CellPlace {
         relationship: &relationship.tag,
         log: relationship.their_log,
@@ -648,7 +654,7 @@ fn open_held(
         agreement: &grant.agreement,
     };
     let content = open_cell(&key, &bound_to, cell.sealed).ok_or_else(damaged)?;
-    Ok(held_view(&relationship.petname, grant.id.to_string(), path, content.value, cell.version, content.at_s))
+    Ok(held_view(&relationship.petname, grant.shown.to_string(), path, content.value, cell.version, content.at_s))
 }
 
 fn held_view(peer: &str, grant: String, path: String, value: Value, version: u64, at_s: u64) -> FieldView {
@@ -692,7 +698,7 @@ pub fn served(
     };
     let key = SecretKey::from_bytes(payload.key);
     let content = open_cell(&key, &bound_to, &payload.cell).ok_or(Misbehaviour::Forged)?;
-    Ok(held_view(&relationship.petname, grant.id.to_string(), path, content.value, version, content.at_s))
+    Ok(held_view(&relationship.petname, grant.shown.to_string(), path, content.value, version, content.at_s))
 }
 
 /// The records that a peer lends, with the fields that can be read now.
@@ -745,13 +751,13 @@ pub fn list(
                 let at = grant.last_delivery.unwrap_or(grant.not_before);
                 match selector {
                     Selector::Field(path) => {
-                        let here = grant.mode == Mode::Reference || tx.has(&Key::cell(grant.id, place, None))?;
+                        let here = grant.mode == Mode::Reference || tx.has(&Key::cell(grant.scoped(), place, None))?;
                         if here {
                             add(path.record.to_string(), &path.record.kind, path.field.as_str(), at);
                         }
                     }
                     Selector::Column { kind, field } => {
-                        for record in held_of_column(tx, grant.id, place, kind, only, page)? {
+                        for record in held_of_column(tx, grant.scoped(), place, kind, only, page)? {
                             add(format!("{kind}/{}", record.long()), kind, field.as_str(), at);
                         }
                     }
@@ -781,7 +787,7 @@ pub fn list(
 /// and each page of them, or each record, must not read all of one.
 fn held_of_column(
     tx: &Tx<'_>,
-    grant: GrantId,
+    grant: Scoped<GrantId>,
     place: u16,
     kind: &Kind,
     only: Option<&RecordPath>,
@@ -865,7 +871,7 @@ pub fn end_what_is_over(tx: &mut Tx<'_>) -> Result<Option<Timestamp>, Stop> {
 fn look_again(tx: &mut Tx<'_>, id: GrantId, row: EndRow) {
     let minutes = 1u64 << row.tries.min(10);
     let again = tx.wall().after(std::time::Duration::from_secs(60 * minutes));
-    tx.put(&Key::end(again, id), &EndRow { tries: row.tries.saturating_add(1), ..row });
+    tx.put(&Key::end(again, row.relationship, id), &EndRow { tries: row.tries.saturating_add(1), ..row });
 }
 
 fn end_time(key: &Key) -> Timestamp {
@@ -900,7 +906,7 @@ mod tests {
     fn a_page_or_a_record_of_a_long_column_reads_no_more_than_it_shows() {
         let (mut ours, _) = Ours::with(Side::Scanner, &["one"], PeerState::Paired);
         ours.sees(|tx| {
-            let (grant, kind) = (GrantId::from_bytes([1; 16]), Kind::parse("transaction").unwrap());
+            let (grant, kind) = (Scoped::from_stored([1; 16]), Kind::parse("transaction").unwrap());
             let records: Vec<Pseudonym> = (0..9).map(|number| Pseudonym::from_bytes([number * 28; 16])).collect();
             for record in &records {
                 tx.put_raw(&Key::cell(grant, 0, Some(*record)), vec![0]);

@@ -3,6 +3,9 @@
 //! People see a short form, `g-` and eight letters of lower-case Crockford Base32; the whole id is 26 letters, and any unambiguous beginning
 //! is accepted.
 
+use std::marker::PhantomData;
+
+use allod_crypto::sha256;
 use rand_core::CryptoRng;
 use serde::{Deserialize, Serialize};
 
@@ -53,6 +56,12 @@ macro_rules! id {
             }
         }
 
+        impl From<$name> for [u8; 16] {
+            fn from(id: $name) -> Self {
+                id.0
+            }
+        }
+
         impl std::fmt::Display for $name {
             fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
                 f.write_str(&self.long()[..$letter.len() + SHOWN_LETTERS])
@@ -85,6 +94,38 @@ id!(
 id!(
     /// A record of a lent column, as the other side sees it.
     Pseudonym, "p-");
+
+/// An id within one relationship, as keys of the store hold it.
+///
+/// A peer chooses the ids of its logs and grants, and two peers can agree on the same ones. If their rows met, the two would learn that they
+/// talk to the same node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct Scoped<Id>([u8; 16], PhantomData<Id>);
+
+impl<Id> Scoped<Id> {
+    /// Takes it from the key of a stored row.
+    #[must_use]
+    pub const fn from_stored(bytes: [u8; 16]) -> Self {
+        Self(bytes, PhantomData)
+    }
+
+    /// Its bytes. The first is that of the plain id, so that all rows of one id share a bucket.
+    #[must_use]
+    pub const fn as_bytes(&self) -> &[u8; 16] {
+        &self.0
+    }
+}
+
+impl RelationshipId {
+    /// Binds an id to this relationship. No peer knows the relationship's id, so none can search for a collision.
+    #[must_use]
+    pub fn scope<Id: Into<[u8; 16]>>(self, id: Id) -> Scoped<Id> {
+        let mut bytes = id.into();
+        let hash = sha256(&[b"allod/scope/1", &self.0, &bytes]);
+        bytes[1..].copy_from_slice(&hash[..15]);
+        Scoped::from_stored(bytes)
+    }
+}
 
 fn long(prefix: &str, bytes: &[u8; 16]) -> String {
     let number = u128::from_be_bytes(*bytes);

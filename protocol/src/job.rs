@@ -9,7 +9,7 @@ use crate::{
     delivery,
     grant::Grant,
     holding,
-    id::{GrantId, RelationshipId},
+    id::{GrantId, RelationshipId, Scoped},
     limits::SELECTORS_MAX,
     log,
     relationship::Relationship,
@@ -32,7 +32,7 @@ pub enum Job {
     /// Give a bucket a new key, and seal all its rows under that: what the old key opened in old bytes opens no more.
     Reseal { bucket: u8, stage: ResealStage, again: bool },
     /// Drop the cells and keys of these selectors that are of an epoch below the one named: after a restore their owner sends all of it again.
-    DropOlder { grant: GrantId, below: Vec<(u16, u32)>, after: Option<Vec<u8>> },
+    DropOlder { grant: Scoped<GrantId>, below: Vec<(u16, u32)>, after: Option<Vec<u8>> },
     /// After a start, act on the entries that waited for an update, one relationship a step.
     Reread { after: Option<RelationshipId> },
 }
@@ -115,7 +115,7 @@ impl Job {
             Self::Purge { relationship, grant, selectors, announce } => {
                 let mut left = ROWS_PER_STEP;
                 for selector in &selectors {
-                    let rows = tx.scan_raw(&Key::cells_of(grant, *selector), None, left)?;
+                    let rows = tx.scan_raw(&Key::cells_of(relationship.scope(grant), *selector), None, left)?;
                     left -= rows.len();
                     for (row, _) in &rows {
                         tx.delete(row);

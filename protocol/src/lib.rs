@@ -33,12 +33,14 @@ pub mod record;
 pub mod refusal;
 pub mod rekey;
 pub mod relationship;
+pub mod rescope;
 pub mod restore;
 #[cfg(test)]
 mod rig;
 pub mod schema;
 pub mod secret;
 pub mod session;
+pub mod shown;
 pub mod speaks;
 pub mod store;
 mod suspended;

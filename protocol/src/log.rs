@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     codec::Coded,
-    id::LogId,
+    id::{LogId, Scoped},
     refusal::Refusal,
-    relationship::{PeerRef, Relationship},
+    relationship::Relationship,
     secret::StoredKey,
     store::StoreFault,
     table::{EntryPart, Key},
@@ -129,9 +129,6 @@ pub enum Received {
 
 /// Makes the rows of both logs of a new relationship.
 pub fn create(tx: &mut Tx<'_>, relationship: &Relationship, mine: StoredKey, theirs: StoredKey) {
-    for log in [relationship.my_log, relationship.their_log] {
-        tx.put(&Key::log_id(log), &PeerRef(relationship.id));
-    }
     let own = OwnLog { log: relationship.my_log, next: 1, last: [0; 32], chain: mine, acknowledged: 0 };
     tx.put(&Key::own_log(relationship.id), &own);
     let their =
@@ -144,7 +141,6 @@ pub fn create(tx: &mut Tx<'_>, relationship: &Relationship, mine: StoredKey, the
 pub fn begin_own(tx: &mut Tx<'_>, relationship: &Relationship) -> StoredKey {
     let log = LogId::random(&mut *tx.dice);
     let chain = StoredKey::keep(&SecretKey::random(&mut *tx.dice));
-    tx.put(&Key::log_id(log), &PeerRef(relationship.id));
     let own = OwnLog { log, next: 1, last: [0; 32], chain: chain.duplicate(), acknowledged: 0 };
     tx.put(&Key::own_log(relationship.id), &own);
     chain
@@ -161,7 +157,6 @@ pub(crate) fn begin_theirs(
     chain: &[u8; 32],
 ) -> Result<(), StoreFault> {
     let last_seen = theirs(tx, relationship)?.last_seen;
-    tx.put(&Key::log_id(log), &PeerRef(relationship.id));
     let chain = StoredKey::from_bytes(chain);
     let their = TheirLog { log, next: 1, last: [0; 32], chain, head: None, last_seen };
     tx.put(&Key::their_log(relationship.id), &their);
@@ -173,12 +168,11 @@ pub(crate) fn begin_theirs(
 /// # Errors
 /// [`StoreFault`].
 pub fn erase(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
-    for log in [relationship.my_log, relationship.their_log] {
+    for log in [relationship.my_log, relationship.their_log].map(|log| relationship.id.scope(log)) {
         for (key, _) in tx.scan_raw(&Key::entries_of(log), None, 64)? {
             tx.delete(&key);
         }
         tx.delete(&Key::entry_key(log, 1, EntryPart::Body));
-        tx.delete(&Key::log_id(log));
     }
     tx.delete(&Key::vocabulary(relationship.id));
     tx.delete(&Key::own_log(relationship.id));
@@ -267,9 +261,9 @@ pub fn append_with(
         return Err(Refusal::TooMuchToSay {}.into());
     }
     let signature = relationship.sign(tx, ENTRY_DOMAIN, &header.to_bytes());
-    keep(tx, &header, &signature, sealed_body, &body_key);
+    keep(tx, relationship, &header, &signature, sealed_body, &body_key);
     if let Some(sealed) = sealed_payload {
-        tx.put_raw(&Key::entry(own.log, sequence, EntryPart::Payload), sealed);
+        tx.put_raw(&Key::entry(relationship.id.scope(own.log), sequence, EntryPart::Payload), sealed);
     }
     let own =
         OwnLog { next: sequence + 1, last: header.hash(), chain: StoredKey::from_bytes(&chain.to_bytes()), ..own };
@@ -282,11 +276,19 @@ fn length(bytes: &[u8]) -> u32 {
     u32::try_from(bytes.len()).expect("entries are capped far below 4 GiB")
 }
 
-fn keep(tx: &mut Tx<'_>, header: &Header, signature: &[u8; 64], sealed_body: Vec<u8>, body_key: &SecretKey) {
+fn keep(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    header: &Header,
+    signature: &[u8; 64],
+    sealed_body: Vec<u8>,
+    body_key: &SecretKey,
+) {
+    let log = relationship.id.scope(header.log);
     let signed = [header.to_bytes().as_slice(), signature].concat();
-    tx.put_raw(&Key::entry(header.log, header.sequence, EntryPart::Header), signed);
-    tx.put_raw(&Key::entry(header.log, header.sequence, EntryPart::Body), sealed_body);
-    tx.put(&Key::entry_key(header.log, header.sequence, EntryPart::Body), &BodyKey(StoredKey::keep(body_key)));
+    tx.put_raw(&Key::entry(log, header.sequence, EntryPart::Header), signed);
+    tx.put_raw(&Key::entry(log, header.sequence, EntryPart::Body), sealed_body);
+    tx.put(&Key::entry_key(log, header.sequence, EntryPart::Body), &BodyKey(StoredKey::keep(body_key)));
 }
 
 /// From the next entry on, our log takes its keys from another chain.
@@ -318,7 +320,7 @@ pub(crate) fn change_their_chain(
 }
 
 /// Drops the payload of one of our entries: nobody who does not have it gets it any more.
-pub fn drop_payload(tx: &mut Tx<'_>, log: LogId, sequence: u64) {
+pub fn drop_payload(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64) {
     tx.delete(&Key::entry(log, sequence, EntryPart::Payload));
 }
 
@@ -333,11 +335,12 @@ pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) 
         return Err(Misbehaviour::NotAllowed.into());
     }
     if header.sequence < their.next {
-        let kept = kept_header(tx, their.log, header.sequence)?.ok_or_else(their_entry_missing)?;
+        let kept =
+            kept_header(tx, relationship.id.scope(their.log), header.sequence)?.ok_or_else(their_entry_missing)?;
         if kept.hash() == header.hash() {
             return Ok(Received::Known);
         }
-        keep_fork_proof(tx, their.log, header.sequence, entry)?;
+        keep_fork_proof(tx, relationship.id.scope(their.log), header.sequence, entry)?;
         return Ok(Received::Fork);
     }
     if header.sequence > their.next {
@@ -345,7 +348,7 @@ pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) 
     }
     if header.previous != their.last {
         // It follows a header that is not the one we verified: whoever signed both has two histories.
-        keep_fork_proof(tx, their.log, header.sequence - 1, entry)?;
+        keep_fork_proof(tx, relationship.id.scope(their.log), header.sequence - 1, entry)?;
         return Ok(Received::Fork);
     }
     let (chain, body_key, payload_key) =
@@ -363,7 +366,7 @@ pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) 
         Some(opened.map_err(|_| Misbehaviour::Forged)?)
     };
     let signature: &[u8; 64] = entry.signature.as_slice().try_into().expect("a verified signature has 64 bytes");
-    keep(tx, &header, signature, entry.body.clone(), &body_key);
+    keep(tx, relationship, &header, signature, entry.body.clone(), &body_key);
     let their = TheirLog {
         next: header.sequence + 1,
         last: header.hash(),
@@ -387,14 +390,14 @@ pub(crate) fn reread(
     Ok(Verified { sequence, at: wire.at, body, extras, payload })
 }
 
-fn keep_fork_proof(tx: &mut Tx<'_>, log: LogId, sequence: u64, second: &WireEntry) -> Result<(), StoreFault> {
+fn keep_fork_proof(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64, second: &WireEntry) -> Result<(), StoreFault> {
     let first = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))?.unwrap_or_default();
     let proof = [first.as_slice(), &second.header, &second.signature].concat();
     tx.put_raw(&Key::fork_proof(log, sequence), proof);
     Ok(())
 }
 
-fn keep_head_proof(tx: &mut Tx<'_>, log: LogId, sequence: u64, second: &SignedHead) -> Result<(), StoreFault> {
+fn keep_head_proof(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64, second: &SignedHead) -> Result<(), StoreFault> {
     let first = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))?.unwrap_or_default();
     tx.put_raw(&Key::fork_proof(log, sequence), [first, second.encode()].concat());
     Ok(())
@@ -404,7 +407,7 @@ fn keep_head_proof(tx: &mut Tx<'_>, log: LogId, sequence: u64, second: &SignedHe
 ///
 /// # Errors
 /// [`StoreFault`].
-pub fn kept_header(tx: &Tx<'_>, log: LogId, sequence: u64) -> Result<Option<Header>, StoreFault> {
+pub fn kept_header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> Result<Option<Header>, StoreFault> {
     let Some(stored) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else { return Ok(None) };
     let header = stored.first_chunk::<{ Header::BYTES }>().and_then(Header::from_bytes);
     header.map(Some).ok_or_else(|| StoreFault::Damaged { detail: "an entry's header cannot be read".to_owned() })
@@ -414,7 +417,7 @@ pub fn kept_header(tx: &Tx<'_>, log: LogId, sequence: u64) -> Result<Option<Head
 ///
 /// # Errors
 /// [`StoreFault`].
-pub fn wire_entry(tx: &Tx<'_>, log: LogId, sequence: u64) -> Result<Option<WireEntry>, StoreFault> {
+pub fn wire_entry(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> Result<Option<WireEntry>, StoreFault> {
     let Some(signed) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else { return Ok(None) };
     let body = tx.get_raw(&Key::entry(log, sequence, EntryPart::Body))?.unwrap_or_default();
     let payload = tx.get_raw(&Key::entry(log, sequence, EntryPart::Payload))?.unwrap_or_default();
@@ -436,9 +439,10 @@ pub fn kept_body(
     sequence: u64,
 ) -> Result<Option<(WireBody, Body)>, StoreFault> {
     let damaged = || StoreFault::Damaged { detail: "an entry's body does not open".to_owned() };
-    let Some(header) = kept_header(tx, log, sequence)? else { return Ok(None) };
-    let sealed = tx.get_raw(&Key::entry(log, sequence, EntryPart::Body))?.ok_or_else(damaged)?;
-    let key: BodyKey = tx.get(&Key::entry_key(log, sequence, EntryPart::Body))?.ok_or_else(damaged)?;
+    let scoped = relationship.id.scope(log);
+    let Some(header) = kept_header(tx, scoped, sequence)? else { return Ok(None) };
+    let sealed = tx.get_raw(&Key::entry(scoped, sequence, EntryPart::Body))?.ok_or_else(damaged)?;
+    let key: BodyKey = tx.get(&Key::entry_key(scoped, sequence, EntryPart::Body))?.ok_or_else(damaged)?;
     let aad = entry_aad(b"body", &relationship.tag, log, sequence, &header.previous);
     let plain = open(&key.0.key(), Domain::EntryBody, &aad, &sealed, Padding::Padme).map_err(|_| damaged())?;
     let wire = WireBody::decode(&plain).map_err(|_| damaged())?;
@@ -491,10 +495,10 @@ pub fn receive_head(tx: &mut Tx<'_>, relationship: &Relationship, signed: &Signe
     let kept = if head.sequence == 0 {
         [0; 32]
     } else {
-        kept_header(tx, their.log, head.sequence)?.ok_or_else(their_entry_missing)?.hash()
+        kept_header(tx, relationship.id.scope(their.log), head.sequence)?.ok_or_else(their_entry_missing)?.hash()
     };
     if kept != head.hash {
-        keep_head_proof(tx, their.log, head.sequence, signed)?;
+        keep_head_proof(tx, relationship.id.scope(their.log), head.sequence, signed)?;
         return Ok(HeadReceived::Fork);
     }
     if their.head.is_some_and(|known| head.sequence < known.sequence) {
@@ -556,7 +560,7 @@ pub fn acknowledge(
     if have.sequence <= own.acknowledged {
         return Ok(AcknowledgedChange::Nothing);
     }
-    let kept = kept_header(tx, own.log, have.sequence)?.ok_or_else(their_entry_missing)?;
+    let kept = kept_header(tx, relationship.id.scope(own.log), have.sequence)?.ok_or_else(their_entry_missing)?;
     if kept.hash() != have.hash {
         // It signed for an entry of ours that we do not know: this home was put back, and went on from there. A peer that lies about it
         // freezes what it has with us, and nothing else.
@@ -564,8 +568,8 @@ pub fn acknowledge(
     }
     let before = own.acknowledged;
     for sequence in before + 1..=have.sequence {
-        if kept_header(tx, own.log, sequence)?.is_some_and(|header| header.payload_bytes > 0) {
-            drop_payload(tx, own.log, sequence);
+        if kept_header(tx, relationship.id.scope(own.log), sequence)?.is_some_and(|header| header.payload_bytes > 0) {
+            drop_payload(tx, relationship.id.scope(own.log), sequence);
         }
     }
     own.acknowledged = have.sequence;

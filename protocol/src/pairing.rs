@@ -407,9 +407,6 @@ impl Pairings {
                 let Ok(theirs) = open_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &theirs) else {
                     return self.broken(tx, id);
                 };
-                if rest.names_known_logs(tx)? {
-                    return self.broken(tx, id);
-                }
                 let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &ours, tx);
                 self.compare(tx, id, keys, rest, theirs)?;
                 Ok(PairingWork::Answer(PairAnswer::Done { profile: sealed }))
@@ -550,7 +547,6 @@ impl Pairings {
             }
             (Handshake::ScannerAwaitsDone { keys, rest }, PairAnswer::Done { profile: theirs }) => {
                 match open_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &theirs) {
-                    Ok(_) if rest.names_known_logs(tx)? => self.failed(tx, id),
                     Ok(theirs) => {
                         self.compare(tx, id, *keys, *rest, theirs)?;
                         Ok(PairingWork::Compare)
@@ -786,6 +782,12 @@ impl Pairings {
         self.pairings.values().any(|pairing| pairing.link == Some(link) && pairing.is_under_way())
     }
 
+    /// Whether a relationship came of a pairing over this link.
+    #[must_use]
+    pub fn began_over(&self, link: u64, relationship: RelationshipId) -> bool {
+        self.pairings.values().any(|pairing| pairing.link == Some(link) && pairing.relationship == Some(relationship))
+    }
+
     /// Both sides confirmed.
     pub fn paired(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
         if let Some(id) = self.of(relationship) {
@@ -958,15 +960,6 @@ struct PairedRest {
     their_bundle: Bundle,
     sas: Sas,
     transcript: [u8; 32],
-}
-
-impl PairedRest {
-    /// Whether one of the two logs is called as one of any relationship is called already: its entries would stand in that one's place. The
-    /// other side knows the name of ours since our bundle, and may have begun one under it elsewhere.
-    fn names_known_logs(&self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
-        let is_known = |bundle: &Bundle| tx.has(&Key::log_id(LogId::from_bytes(bundle.log_id)));
-        Ok(is_known(&self.their_bundle)? || is_known(&self.my_bundle)?)
-    }
 }
 
 fn take_keys(paired: Paired) -> (KeySchedule, PairedRest) {

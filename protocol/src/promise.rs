@@ -12,8 +12,9 @@ use crate::{
     grant::{Ended, Grant},
     id::{GrantId, LogId, RelationshipId},
     log::{OwnLog, TheirLog},
-    relationship::{PeerRef, Relationship},
+    relationship::Relationship,
     restore::Incarnation,
+    shown::ShownRow,
     store::StoreFault,
     table::{EntryPart, Key, Table},
     tx::Tx,
@@ -100,12 +101,12 @@ fn flight(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
         return Ok(());
     }
     let (log, sequence) = (LogId::from_bytes(key.sixteen(0)), key.number(16));
-    let Some(PeerRef(id)) = tx.get::<PeerRef>(&Key::grant_id(row.grant))? else {
+    let Some(ShownRow { relationship: id, .. }) = tx.get(&Key::grant_id(row.grant))? else {
         panic!("I1: something is lent under no grant");
     };
-    if tx.has(&Key::entry(log, sequence, EntryPart::Payload))? {
+    let is_theirs = tx.get::<OwnLog>(&Key::own_log(id))?.is_some_and(|own| own.log == log);
+    if !is_theirs || tx.has(&Key::entry(id.scope(log), sequence, EntryPart::Payload))? {
         let grant = lends(tx, id, row.grant)?;
-        let is_theirs = tx.get::<OwnLog>(&Key::own_log(id))?.is_some_and(|own| own.log == log);
         assert!(is_theirs && grant.relationship == id, "I3: what is lent to one peer would go to another");
         assert!(grant.is_active(tx.wall()), "I1: something is lent under a grant that ended");
     }

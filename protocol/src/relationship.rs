@@ -221,7 +221,7 @@ impl Relationship {
         };
         relationship.save(tx);
         let end = EndRow { relationship: relationship.id, tries: 0 };
-        tx.put(&Key::end(pending_until, GrantId::from_bytes(*relationship.id.as_bytes())), &end);
+        tx.put(&Key::end(pending_until, relationship.id, GrantId::from_bytes(*relationship.id.as_bytes())), &end);
         relationship.save_hint_key(tx);
         tx.put(&Key::petname(tx.petname_tag(&relationship.petname)), &PeerRef(relationship.id));
         tx.put(&Key::route(new.my_route), &PeerRef(relationship.id));

@@ -132,7 +132,7 @@ impl Incarnation {
     fn renew_own(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
         let own = log::own(tx, relationship)?;
         for (key, _) in tx.scan_raw(&Key::flights_of(own.log), None, usize::MAX)? {
-            tx.delete(&Key::entry(own.log, key.number(16), EntryPart::Payload));
+            tx.delete(&Key::entry(relationship.id.scope(own.log), key.number(16), EntryPart::Payload));
             tx.delete(&key);
         }
         for mut grant in Grant::with(tx, relationship.id)? {
@@ -255,6 +255,7 @@ pub fn begin(
     const AT_ONCE: usize = 8;
     let mut tx = Tx::new(view, vault, dice, now);
     if after.is_none() {
+        crate::rescope::older_home(&mut tx)?;
         // Who scanned one of them since the backup was made must not find it open again.
         for (key, _) in tx.scan_raw(&Key::table(Table::Invitations), None, usize::MAX)? {
             tx.delete(&key);
@@ -323,7 +324,8 @@ pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &
     // It was put back too, and began this log before our backup was made: it still waits for us with what it stated then.
     let again = if known { Some(stated(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?) } else { None };
     if !known {
-        if tx.has(&Key::log_id(offer.log))? || !incarnation.waits && incarnation.is_too_often(tx, relationship) {
+        let is_used = logs(tx, relationship)?.iter().any(|(log, _)| *log == offer.log);
+        if is_used || !incarnation.waits && incarnation.is_too_often(tx, relationship) {
             return Err(Misbehaviour::NotAllowed.into());
         }
         incarnation.renew_theirs(tx, relationship, offer)?;

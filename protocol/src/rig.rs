@@ -379,11 +379,16 @@ impl Ours {
 
     /// Whether it is, when it says hello over a new link.
     pub fn is_welcome(&mut self, peer: &mut Peer) -> bool {
+        self.is_welcome_as(peer, &format!("session {}", self.links + 1))
+    }
+
+    /// The same, under a session id that is made from this name.
+    pub fn is_welcome_as(&mut self, peer: &mut Peer, session: &str) -> bool {
         self.links += 1;
         peer.link = self.links;
         self.lines.insert(peer.link, false);
         self.takes(Event::LinkUp { link: peer.link, errand: None });
-        self.greeted(peer, &format!("session {}", self.links))
+        self.greeted(peer, session)
     }
 
     /// The peer says hello over the link that is there: to our network a new connection of the same node is no new link.
@@ -391,7 +396,8 @@ impl Ours {
         assert!(self.greeted(peer, &format!("session {} again", self.links)), "not welcome");
     }
 
-    fn greeted(&mut self, peer: &mut Peer, session: &str) -> bool {
+    /// Whether the peer is welcome over the link that it has.
+    pub fn greeted(&mut self, peer: &mut Peer, session: &str) -> bool {
         peer.session = SessionId(name16(session));
         let (initiator, hello) = peer.hello(self.side);
         let Some(SessionAnswer::Welcome { noise }) = self.asked(peer.link, &hello) else { return false };
@@ -473,7 +479,11 @@ impl Peer {
     /// Entries of its log, as they are sent.
     pub fn entries(&mut self, sequences: std::ops::RangeInclusive<u64>) -> Vec<crate::wire::header::WireEntry> {
         self.step(|tx, relationship| {
-            sequences.map(|sequence| log::wire_entry(tx, relationship.my_log, sequence).unwrap().unwrap()).collect()
+            sequences
+                .map(|sequence| {
+                    log::wire_entry(tx, relationship.id.scope(relationship.my_log), sequence).unwrap().unwrap()
+                })
+                .collect()
         })
     }
 

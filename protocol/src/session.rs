@@ -10,7 +10,7 @@ use allod_crypto::{MessageKind, ReplayWindow, Role, SessionInitiator, SessionKey
 use crate::{
     codec::Coded,
     command::PeerState,
-    effect::SessionId,
+    effect::{SessionId, SessionRef},
     id::{RelationshipId, RouteId},
     limits::{ENTRIES_PER_SYNC_MAX, LEASE_MAX, MESSAGE_MAX_BYTES, SESSIONS_MAX, USED_REPORTS_AT_ONCE},
     log, promise,
@@ -89,7 +89,7 @@ pub struct Session {
 struct Hello {
     relationship: RelationshipId,
     link: u64,
-    session: SessionId,
+    session: SessionRef,
     generation: u32,
     initiator: SessionInitiator,
 }
@@ -97,15 +97,15 @@ struct Hello {
 /// All sessions, and the hellos that wait for an answer.
 #[derive(Debug, Default)]
 pub struct Sessions {
-    live: BTreeMap<SessionId, Session>,
-    newest: BTreeMap<RelationshipId, SessionId>,
+    live: BTreeMap<SessionRef, Session>,
+    newest: BTreeMap<RelationshipId, SessionRef>,
     hellos: BTreeMap<u64, Hello>,
-    requests: BTreeMap<u64, (SessionId, u64)>,
+    requests: BTreeMap<u64, (SessionRef, u64)>,
     /// The newest signed time of each peer that was heard in this run, and when it came. It outlives sessions, so that a clock that is
     /// turned back lengthens no lease by cutting a line.
     heard: BTreeMap<RelationshipId, (Timestamp, Duration)>,
     /// Sessions that may want a request since they were last asked: the others are not looked at.
-    stirred: Vec<SessionId>,
+    stirred: Vec<SessionRef>,
     /// Those that were dropped since that was last asked.
     ended: Vec<Ended>,
 }
@@ -141,10 +141,11 @@ impl Sessions {
         .ok()?;
         let mut session = [0; 16];
         tx.dice.fill_bytes(&mut session);
-        let session = SessionId(session);
+        let session = SessionRef { id: SessionId(session), link };
         let hello = Hello { relationship: relationship.id, link, session, generation: keys.generation, initiator };
         self.hellos.insert(errand, hello);
-        let request = SessionRequest::Hello { route: keys.their_route, generation: keys.generation, session, noise };
+        let request =
+            SessionRequest::Hello { route: keys.their_route, generation: keys.generation, session: session.id, noise };
         Some(request.encode())
     }
 
@@ -163,7 +164,7 @@ impl Sessions {
     ///
     /// # Errors
     /// [`Misbehaviour::Forged`] if the other side does not hold the relationship's keys.
-    pub fn welcomed(&mut self, taken: TakenHello, noise: &[u8], running: Duration) -> Result<SessionId, Misbehaviour> {
+    pub fn welcomed(&mut self, taken: TakenHello, noise: &[u8], running: Duration) -> Result<SessionRef, Misbehaviour> {
         let Hello { relationship, link, session, generation, initiator } = taken.hello;
         let (keys, _) = initiator.finish(noise).map_err(|_| Misbehaviour::Forged)?;
         self.insert(session, (relationship, generation), link, keys, running);
@@ -176,7 +177,7 @@ impl Sessions {
         tx: &mut Tx<'_>,
         relationship: &Relationship,
         link: u64,
-        session: SessionId,
+        session: SessionRef,
         set: &KeySet,
         noise: &[u8],
     ) -> Option<Vec<u8>> {
@@ -204,17 +205,24 @@ impl Sessions {
         self.live.len() < SESSIONS_MAX || self.live.values().any(|session| !session.keeps_its_place(running))
     }
 
-    fn insert(&mut self, id: SessionId, whose: (RelationshipId, u32), link: u64, keys: SessionKeys, running: Duration) {
+    fn insert(
+        &mut self,
+        id: SessionRef,
+        whose: (RelationshipId, u32),
+        link: u64,
+        keys: SessionKeys,
+        running: Duration,
+    ) {
         let (relationship, generation) = whose;
         // Whoever once saw a hello can say it again, under any session id, and never prove it. Of those few are kept, and they go first.
-        let unproved = |(_, session): &(&SessionId, &Session)| session.relationship == relationship && !session.proved;
+        let unproved = |(_, session): &(&SessionRef, &Session)| session.relationship == relationship && !session.proved;
         if self.live.iter().filter(unproved).count() >= UNPROVED_MAX
             && let Some(oldest) =
                 self.live.iter().filter(unproved).min_by_key(|(_, session)| session.renewed).map(|(id, _)| *id)
         {
             self.remove(oldest);
         }
-        let own = |(_, session): &(&SessionId, &Session)| session.relationship == relationship;
+        let own = |(_, session): &(&SessionRef, &Session)| session.relationship == relationship;
         if self.live.iter().filter(own).count() >= OF_ONE_PEER_MAX
             && let Some(oldest) = self
                 .live
@@ -258,7 +266,7 @@ impl Sessions {
     }
 
     /// The other side holds the session's keys: this is the session to use.
-    pub fn prove(&mut self, id: SessionId, have: u64) -> bool {
+    pub fn prove(&mut self, id: SessionRef, have: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else { return false };
         self.stirred.push(id);
         let first = !session.proved;
@@ -277,7 +285,7 @@ impl Sessions {
     }
 
     /// A session.
-    pub fn get_mut(&mut self, id: SessionId) -> Option<&mut Session> {
+    pub fn get_mut(&mut self, id: SessionRef) -> Option<&mut Session> {
         let session = self.live.get_mut(&id)?;
         self.stirred.push(id);
         Some(session)
@@ -285,7 +293,7 @@ impl Sessions {
 
     /// The proved session of a peer.
     #[must_use]
-    pub fn of(&self, relationship: RelationshipId) -> Option<SessionId> {
+    pub fn of(&self, relationship: RelationshipId) -> Option<SessionRef> {
         self.newest.get(&relationship).copied()
     }
 
@@ -330,7 +338,7 @@ impl Sessions {
     }
 
     /// Drops a session. What follows from that is the same whoever drops it: see [`Self::take_ended`].
-    pub fn remove(&mut self, id: SessionId) {
+    pub fn remove(&mut self, id: SessionRef) {
         let Some(Session { relationship, link, renew_every, .. }) = self.live.remove(&id) else { return };
         self.requests.retain(|_, (request, _)| *request != id);
         let was_newest = self.newest.get(&relationship) == Some(&id);
@@ -390,7 +398,7 @@ impl Sessions {
     }
 
     /// Sync requests that are to go out now: (errand to give, session, link). Each session has one under way at most.
-    pub fn take_wanted(&mut self) -> Vec<(SessionId, RelationshipId, u64)> {
+    pub fn take_wanted(&mut self) -> Vec<(SessionRef, RelationshipId, u64)> {
         let mut stirred = std::mem::take(&mut self.stirred);
         stirred.sort_unstable();
         stirred.dedup();
@@ -410,7 +418,7 @@ impl Sessions {
     }
 
     /// The errand was a sync request: its session and counter. It is taken out.
-    pub fn take_request(&mut self, errand: u64) -> Option<(SessionId, u64)> {
+    pub fn take_request(&mut self, errand: u64) -> Option<(SessionRef, u64)> {
         let (id, counter) = self.requests.remove(&errand)?;
         if let Some(session) = self.live.get_mut(&id) {
             session.under_way = false;
@@ -437,7 +445,7 @@ impl Sessions {
     ///
     /// # Errors
     /// [`Misbehaviour`] if it does not open, was seen before, or is no sync message.
-    pub fn open_request(&mut self, id: SessionId, counter: u64, sealed: &[u8]) -> Result<Resumption, Misbehaviour> {
+    pub fn open_request(&mut self, id: SessionRef, counter: u64, sealed: &[u8]) -> Result<Resumption, Misbehaviour> {
         let session = self.live.get_mut(&id).ok_or(Misbehaviour::Forged)?;
         let plain =
             session.keys.open_message(counter, MessageKind::Request, sealed).map_err(|_| Misbehaviour::Forged)?;
@@ -451,7 +459,7 @@ impl Sessions {
     ///
     /// # Errors
     /// [`Misbehaviour`] if it does not open or is no sync message.
-    pub fn open_answer(&self, id: SessionId, counter: u64, sealed: &[u8]) -> Result<Resumption, Misbehaviour> {
+    pub fn open_answer(&self, id: SessionRef, counter: u64, sealed: &[u8]) -> Result<Resumption, Misbehaviour> {
         let session = self.live.get(&id).ok_or(Misbehaviour::Forged)?;
         let plain =
             session.keys.open_message(counter, MessageKind::Answer, sealed).map_err(|_| Misbehaviour::Forged)?;
@@ -459,7 +467,7 @@ impl Sessions {
     }
 
     /// The other side said where its log goes on: the session carries all that any other does, and is the only one.
-    pub fn resumed(&mut self, id: SessionId, own_began: bool) {
+    pub fn resumed(&mut self, id: SessionRef, own_began: bool) {
         let Some(session) = self.live.get_mut(&id) else { return };
         session.resuming = false;
         if own_began {
@@ -487,7 +495,7 @@ impl Sessions {
     pub fn message(
         &mut self,
         tx: &mut Tx<'_>,
-        id: SessionId,
+        id: SessionRef,
         answers: Option<u64>,
         errand: Option<u64>,
     ) -> Result<Option<Vec<u8>>, StoreFault> {
@@ -505,7 +513,7 @@ impl Sessions {
         let is_first_word = answers.is_none() && !session.told;
         let budget = if is_first_word { FIRST_BUDGET_BYTES } else { SYNC_BUDGET_BYTES };
         while !silent && sequence < own.next && entries.len() < ENTRIES_PER_SYNC_MAX {
-            let Some(mut entry) = log::wire_entry(tx, own.log, sequence)? else { break };
+            let Some(mut entry) = log::wire_entry(tx, relationship.id.scope(own.log), sequence)? else { break };
             // What was to be handed over before is not, now: the entry still says that it was.
             if !entry.payload.is_empty()
                 && (relationship.state == PeerState::Frozen || !promise::may_leave(tx, &relationship, sequence)?)
@@ -557,7 +565,7 @@ impl Sessions {
                     self.requests.insert(errand, (id, counter));
                 }
                 let sealed = session.keys.seal_message(counter, MessageKind::Request, &plain, &mut *tx.dice);
-                SessionRequest::Sealed { session: id, counter, sealed }.encode()
+                SessionRequest::Sealed { session: id.id, counter, sealed }.encode()
             }
         };
         Ok(Some(message))
@@ -565,7 +573,7 @@ impl Sessions {
 
     /// The other side says how far it has our log. Returns whether there is more to send: what it never got, or what follows after it
     /// took something in. What it did not take although it came is not sent again and again.
-    pub fn acknowledged(&mut self, id: SessionId, have: u64, next: u64) -> bool {
+    pub fn acknowledged(&mut self, id: SessionRef, have: u64, next: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else { return false };
         // More than we wrote is a lie, or our home is old; it may be any number.
         let have = have.min(next.saturating_sub(1));

@@ -1,11 +1,12 @@
 //! The tables of the store: how keys are laid out, and what a row of each holds.
 //!
 //! A key is `table ‖ sixteen bytes ‖ …`; the first of the sixteen is the row's bucket, so that one bucket of one table is a prefix and can
-//! be sealed anew by itself. Names are blinded, ids are random.
+//! be sealed anew by itself. Names are blinded, ids are random. An id that a peer chose is
+//! [`Scoped`], or stands beside that of its relationship.
 
 use crate::{
     effect::SessionId,
-    id::{AskId, GrantId, ImportId, InvitationId, LogId, Pseudonym, RelationshipId, RouteId},
+    id::{AskId, GrantId, ImportId, InvitationId, LogId, Pseudonym, RelationshipId, RouteId, Scoped},
     time::Timestamp,
 };
 
@@ -86,7 +87,7 @@ tables! {
     Grants = b'G', Tight;
     /// Grants that ended: who acts on what is lent does not read through the past.
     EndedGrants = b'H', Tight;
-    /// Grant id to relationship.
+    /// The shown id of a grant to its row.
     GrantIds = b'g', Tight;
     /// Field keys, ours and those lent to us.
     FieldKeys = b'F', Tight;
@@ -106,7 +107,7 @@ tables! {
     Asks = b'A', Tight;
     /// Asks that ended: who counts the open ones does not read through the past.
     EndedAsks = b'S', Tight;
-    /// Ask id to relationship.
+    /// The shown id of an ask to its row.
     AskIds = b'a', Tight;
     /// Uses that are counted and not reported.
     Uses = b'U', Tight;
@@ -118,7 +119,7 @@ tables! {
     Invitations = b'v', Tight;
     /// Relationships with something to say and nobody to say it to.
     Waiting = b'W', Tight;
-    /// Log id to relationship: entries stand under the id of their log alone, and the other side chose that of its own.
+    /// Log id to relationship, in a home from before ids were scoped. [`crate::rescope`] empties it.
     LogIds = b'l', Tight;
     /// Grants held whose end came by our clock alone, by peer and in order of time, until a head of the peer's confirms it.
     Overdue = b'o', Tight;
@@ -379,27 +380,22 @@ impl Key {
     }
 
     #[must_use]
-    pub fn log_id(log: LogId) -> Self {
-        Self::of(Table::LogIds, &[log.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn entry(log: LogId, sequence: u64, part: EntryPart) -> Self {
+    pub fn entry(log: Scoped<LogId>, sequence: u64, part: EntryPart) -> Self {
         Self::of(Table::Entries, &[log.as_bytes(), &sequence.to_be_bytes(), &[part as u8]])
     }
 
     #[must_use]
-    pub fn entries_of(log: LogId) -> Self {
+    pub fn entries_of(log: Scoped<LogId>) -> Self {
         Self::of(Table::Entries, &[log.as_bytes()])
     }
 
     #[must_use]
-    pub fn entry_key(log: LogId, sequence: u64, part: EntryPart) -> Self {
+    pub fn entry_key(log: Scoped<LogId>, sequence: u64, part: EntryPart) -> Self {
         Self::of(Table::EntryKeys, &[log.as_bytes(), &sequence.to_be_bytes(), &[part as u8]])
     }
 
     #[must_use]
-    pub fn fork_proof(log: LogId, sequence: u64) -> Self {
+    pub fn fork_proof(log: Scoped<LogId>, sequence: u64) -> Self {
         Self::of(Table::ForkProofs, &[log.as_bytes(), &sequence.to_be_bytes()])
     }
 
@@ -455,16 +451,10 @@ impl Key {
         Self::of(Table::Suspended, &[relationship.as_bytes()])
     }
 
-    /// All grants whose ids begin so.
+    /// The rows of a table whose keys begin with these bytes.
     #[must_use]
-    pub fn grant_ids(beginning: &[u8]) -> Self {
-        Self::of(Table::GrantIds, &[beginning])
-    }
-
-    /// All asks whose ids begin so.
-    #[must_use]
-    pub fn ask_ids(beginning: &[u8]) -> Self {
-        Self::of(Table::AskIds, &[beginning])
+    pub fn beginning_with(table: Table, beginning: &[u8]) -> Self {
+        Self::of(table, &[beginning])
     }
 
     #[must_use]
@@ -473,12 +463,12 @@ impl Key {
     }
 
     #[must_use]
-    pub fn field_key(grant: GrantId, selector: u16, epoch: u32) -> Self {
+    pub fn field_key(grant: Scoped<GrantId>, selector: u16, epoch: u32) -> Self {
         Self::of(Table::FieldKeys, &[grant.as_bytes(), &selector.to_be_bytes(), &epoch.to_be_bytes()])
     }
 
     #[must_use]
-    pub fn field_keys_of(grant: GrantId, selector: u16) -> Self {
+    pub fn field_keys_of(grant: Scoped<GrantId>, selector: u16) -> Self {
         Self::of(Table::FieldKeys, &[grant.as_bytes(), &selector.to_be_bytes()])
     }
 
@@ -504,13 +494,13 @@ impl Key {
 
     /// The cell of a literal selector has no pseudonym.
     #[must_use]
-    pub fn cell(grant: GrantId, selector: u16, record: Option<Pseudonym>) -> Self {
+    pub fn cell(grant: Scoped<GrantId>, selector: u16, record: Option<Pseudonym>) -> Self {
         let record = record.map_or([0; 16], |pseudonym| *pseudonym.as_bytes());
         Self::of(Table::Cells, &[grant.as_bytes(), &selector.to_be_bytes(), &record])
     }
 
     #[must_use]
-    pub fn cells_of(grant: GrantId, selector: u16) -> Self {
+    pub fn cells_of(grant: Scoped<GrantId>, selector: u16) -> Self {
         Self::of(Table::Cells, &[grant.as_bytes(), &selector.to_be_bytes()])
     }
 
@@ -541,8 +531,8 @@ impl Key {
 
     /// All ends stand in one bucket, so that they are in order.
     #[must_use]
-    pub fn end(at: Timestamp, grant: GrantId) -> Self {
-        Self::of(Table::Ends, &[&[0], &at.as_millis().to_be_bytes(), grant.as_bytes()])
+    pub fn end(at: Timestamp, relationship: RelationshipId, grant: GrantId) -> Self {
+        Self::of(Table::Ends, &[&[0], &at.as_millis().to_be_bytes(), grant.as_bytes(), relationship.as_bytes()])
     }
 
     #[must_use]

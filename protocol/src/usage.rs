@@ -232,7 +232,7 @@ pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Re
             at: report.at,
             peer: relationship.petname.clone(),
             direction: report.direction,
-            grant: grant.id.to_string(),
+            grant: grant.shown.to_string(),
             path: lent.selector.to_string(),
             purpose: report.line.purpose,
             count: report.line.count,

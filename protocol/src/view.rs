@@ -216,8 +216,7 @@ pub fn grants(
     };
     found.retain(|grant| wanted(grant));
     found.sort_by_key(|grant| (grant.not_before, grant.id));
-    // The whole id: others choose how those of theirs begin, and could have a listing come back to where it was.
-    let Listing { items, next } = page(found, of, |grant| grant.id.long());
+    let Listing { items, next } = page(found, of, |grant| grant.shown.long());
     Ok(Listing { items: grant_views(tx, &items)?, next })
 }
 
@@ -266,7 +265,7 @@ pub fn grant(tx: &Tx<'_>, row: &Grant) -> Result<Option<GrantView>, StoreFault> 
 pub fn asks(tx: &Tx<'_>, direction: Option<Direction>, of: &Page) -> Result<Listing<AskView>, StoreFault> {
     let mut found = crate::ask::Ask::all(tx)?;
     found.retain(|ask| direction.is_none_or(|wanted| wanted == ask.direction));
-    let Listing { items, next } = page(found, of, |ask| ask.id.long());
+    let Listing { items, next } = page(found, of, |ask| ask.shown.long());
     let mut peers = Peers::new(tx);
     let mut views = Vec::with_capacity(items.len());
     for ask in &items {
@@ -345,7 +344,7 @@ pub fn entries(tx: &Tx<'_>, query: &LogQuery) -> Result<Listing<EntryView>, Stop
         }
     }
     views.sort_by(|one, other| (one.at, &one.log, one.seq).cmp(&(other.at, &other.log, other.seq)));
-    Ok(page(views, &query.page, |view| format!("{}:{}", view.log, view.seq)))
+    Ok(page(views, &query.page, |view| format!("{}:{}:{}", view.log, view.seq, hex(view.peer.as_bytes()))))
 }
 
 fn log_entries(
@@ -456,7 +455,8 @@ fn entry(
             "log-asked"
         }
         Body::Answered(answered) => {
-            facts.push(("ask", answered.ask.to_string()));
+            let ask = crate::ask::Ask::find(tx, relationship.id, answered.ask)?;
+            facts.push(("ask", ask.map_or(answered.ask, |ask| ask.shown).to_string()));
             if answered.end == AskEnd::Declined { "log-declined" } else { "log-withdrawn" }
         }
         Body::Granted(granted) => {
@@ -549,6 +549,11 @@ fn entry(
             if Body::is_known(*kind) { "log-unreadable" } else { "log-unknown" }
         }
     };
+    if let Some(id) = &mut grant_id
+        && let Some(grant) = Grant::find(tx, relationship.id, *id)?
+    {
+        *id = grant.shown;
+    }
     facts.push(("selectors", selectors.join(", ")));
     Ok(EntryView {
         at,
@@ -644,7 +649,7 @@ fn check_entry(
     previous: &mut [u8; 32],
     key: &allod_crypto::VerifyKey,
 ) -> Option<&'static str> {
-    let stored = match tx.get_raw(&Key::entry(log, sequence, EntryPart::Header)) {
+    let stored = match tx.get_raw(&Key::entry(relationship.id.scope(log), sequence, EntryPart::Header)) {
         Ok(Some(stored)) if stored.len() == Header::BYTES + 64 => stored,
         _ => return Some("verify-missing"),
     };
@@ -660,7 +665,11 @@ fn check_entry(
     if !follows {
         return Some("verify-broken");
     }
-    let body = tx.get_raw(&Key::entry(log, sequence, EntryPart::Body)).ok().flatten().unwrap_or_default();
+    let body = tx
+        .get_raw(&Key::entry(relationship.id.scope(log), sequence, EntryPart::Body))
+        .ok()
+        .flatten()
+        .unwrap_or_default();
     let intact =
         sha256(&[&body]) == header.body_hash && matches!(log::kept_body(tx, relationship, log, sequence), Ok(Some(_)));
     (!intact).then_some("verify-body")

@@ -21,7 +21,7 @@ use allod_crypto::{Domain, Padding, SecretKey, Vault, open};
 use allod_protocol::{
     codec::Coded,
     grant::Grant,
-    id::{GrantId, LogId, Pseudonym},
+    id::{GrantId, LogId, Pseudonym, Scoped},
     path::Selector,
     relationship::Relationship,
     table::{Key, Sealing, Table},
@@ -209,7 +209,7 @@ pub fn plunder(loot: &Loot, search: Search) -> Spoils {
         }
     }
     spoils.sealed.extend(entries.cells(&places));
-    spoils.sealed.extend(held_cells(loot, &places));
+    spoils.sealed.extend(held_cells(loot, &relationships, &places));
     spoils.expected = entries.expected(&places);
     spoils.plaintexts.extend(rows.iter().map(|row| row.plain.clone()));
     spoils.keys.extend(loot.keys.iter().chain(&entries.keys));
@@ -293,11 +293,13 @@ fn row_keys(loot: &Loot, bucket: u8) -> Vec<SecretKey> {
 }
 
 /// `version:8 ‖ epoch:4 ‖ received:8 ‖ sealed`, under `grant:16 ‖ selector:2 ‖ record:16`.
-fn held_cells(loot: &Loot, places: &BTreeSet<GrantPlace>) -> Vec<SealedCell> {
+fn held_cells(loot: &Loot, relationships: &[Relationship], places: &BTreeSet<GrantPlace>) -> Vec<SealedCell> {
     const HEAD_BYTES: usize = 20;
-    let mut by_grant: BTreeMap<GrantId, Vec<&GrantPlace>> = BTreeMap::new();
+    let mut by_grant: BTreeMap<Scoped<GrantId>, Vec<&GrantPlace>> = BTreeMap::new();
     for place in places {
-        by_grant.entry(place.grant).or_default().push(place);
+        for relationship in relationships {
+            by_grant.entry(relationship.id.scope(place.grant)).or_default().push(place);
+        }
     }
     let mut found = Vec::new();
     for (key, stored) in &loot.rows {
@@ -310,7 +312,7 @@ fn held_cells(loot: &Loot, places: &BTreeSet<GrantPlace>) -> Vec<SealedCell> {
         let record: [u8; 16] = rest[2..].try_into().expect("sixteen of eighteen bytes");
         let record = (record != [0; 16]).then(|| Pseudonym::from_bytes(record));
         let epoch = u32::try_from(number(&head[8..12])).expect("four bytes");
-        let grant = GrantId::from_bytes(Key::from_stored(key.clone()).sixteen(0));
+        let grant = Scoped::from_stored(Key::from_stored(key.clone()).sixteen(0));
         for place in by_grant.get(&grant).into_iter().flatten() {
             found.extend(place.cell(selector, record, epoch, number(&head[..8]), sealed));
         }

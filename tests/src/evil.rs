@@ -204,7 +204,9 @@ impl Evil {
     pub fn entries(&self, world: &World, sequences: std::ops::RangeInclusive<u64>) -> Vec<WireEntry> {
         self.read(world, |tx, relationship| {
             let own = log::own(tx, relationship)?;
-            sequences.map(|sequence| log::wire_entry(tx, own.log, sequence)).collect::<Result<Option<Vec<_>>, _>>()
+            sequences
+                .map(|sequence| log::wire_entry(tx, relationship.id.scope(own.log), sequence))
+                .collect::<Result<Option<Vec<_>>, _>>()
         })
         .unwrap_or_default()
     }
@@ -215,7 +217,7 @@ impl Evil {
         self.read(world, |tx, relationship| {
             let their = log::theirs(tx, relationship)?;
             (1..their.next)
-                .map(|sequence| log::wire_entry(tx, their.log, sequence))
+                .map(|sequence| log::wire_entry(tx, relationship.id.scope(their.log), sequence))
                 .collect::<Result<Option<Vec<_>>, _>>()
         })
         .unwrap_or_default()
@@ -245,7 +247,7 @@ impl Evil {
     pub fn hash_of(&self, world: &World, sequence: u64) -> [u8; 32] {
         let header = self.read(world, |tx, relationship| {
             let own = log::own(tx, relationship)?;
-            log::kept_header(tx, own.log, sequence)
+            log::kept_header(tx, relationship.id.scope(own.log), sequence)
         });
         header.expect("an entry that it wrote").hash()
     }
@@ -319,7 +321,7 @@ impl Evil {
             // Its own engine goes on later, and hands nothing over under no grant.
             self.changes(world, |tx, relationship| {
                 let own = log::own(tx, relationship).expect("its log is there").log;
-                log::drop_payload(tx, own, sequence);
+                log::drop_payload(tx, relationship.id.scope(own), sequence);
             });
         }
         let message = self.message(world, entries);

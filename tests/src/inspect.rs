@@ -7,13 +7,14 @@ use allod_protocol::{
     contact::Contacts,
     grant::Grant,
     holding::{self, ReadOutcome},
-    id::{GrantId, LogId, RelationshipId},
+    id::{GrantId, LogId, RelationshipId, Scoped},
     log,
     path::{FieldPath, RecordPath, Selector},
     record,
     relationship::Relationship,
     restore::Incarnation,
     session::Sessions,
+    shown::ShownRow,
     store::StoreFault,
     table::{EntryPart, Key, Table},
     time::Timestamp,
@@ -131,9 +132,18 @@ impl World {
         })
     }
 
+    /// The id under which a node stores the keys and cells of a grant, if it knows the grant.
+    #[must_use]
+    pub fn scoped(&self, id: NodeId, grant: GrantId) -> Option<Scoped<GrantId>> {
+        self.inspect(id, |tx| {
+            intact(tx.get::<ShownRow>(&Key::grant_id(grant))).map(|row| row.relationship.scope(grant))
+        })
+    }
+
     /// The version that a node holds of a single field that is lent to it, and whether it has a key of it.
     #[must_use]
     pub fn copy_of(&self, id: NodeId, grant: GrantId, place: u16) -> (Option<u64>, bool) {
+        let Some(grant) = self.scoped(id, grant) else { return (None, false) };
         self.inspect(id, |tx| {
             let cell = intact(tx.get_raw(&Key::cell(grant, place, None)));
             let version = cell.and_then(|cell| cell.first_chunk().map(|version| u64::from_be_bytes(*version)));
@@ -197,7 +207,7 @@ impl World {
             for relationship in intact(Relationship::all(tx)) {
                 let own = intact(log::own(tx, &relationship));
                 for sequence in own.acknowledged + 1..own.next {
-                    let key = Key::entry(own.log, sequence, EntryPart::Payload);
+                    let key = Key::entry(relationship.id.scope(own.log), sequence, EntryPart::Payload);
                     if intact(tx.get_raw(&key)).is_none() {
                         continue;
                     }
@@ -222,7 +232,7 @@ impl World {
     /// Whether a node has a key of one selector of a grant, whichever side of it it is.
     #[must_use]
     pub fn has_key(&self, id: NodeId, grant: GrantId, place: u16) -> bool {
-        self.inspect(id, |tx| !intact(tx.scan_raw(&Key::field_keys_of(grant, place), None, 1)).is_empty())
+        self.copy_of(id, grant, place).1
     }
 
     /// Under which grant an entry of a node's log to another carries something, if it is one that does.

@@ -10,10 +10,11 @@ use std::collections::BTreeMap;
 use allod_crypto::Vault;
 use allod_protocol::{
     command::{Direction, Mode},
-    id::{GrantId, LogId, Pseudonym},
+    id::{GrantId, LogId, Pseudonym, RelationshipId},
     log::{OwnLog, TheirLog},
     path::{FieldPath, RecordPath, Selector},
-    table::Table,
+    store::Batch,
+    table::{Key, Table},
     time::Timestamp,
     tx::unseal,
 };
@@ -38,7 +39,7 @@ pub enum Seen {
 impl Seen {
     /// What a row says, if it is one of those that are watched.
     #[must_use]
-    pub fn read(vault: &Vault, key: &[u8], stored: &[u8]) -> Option<Self> {
+    pub fn read(vault: &Vault, writes: &Batch, key: &[u8], stored: &[u8]) -> Option<Self> {
         let sixteen = |from: usize| key.get(from..from + 16).and_then(|bytes| <[u8; 16]>::try_from(bytes).ok());
         match Table::of(key)? {
             Table::OwnLogs => {
@@ -53,7 +54,7 @@ impl Seen {
             Table::Cells => {
                 let record = Pseudonym::from_bytes(sixteen(19)?);
                 Some(Self::Cell {
-                    grant: GrantId::from_bytes(sixteen(1)?),
+                    grant: grant_of(writes, sixteen(1)?),
                     place: u16::from_be_bytes(key.get(17..19)?.try_into().ok()?),
                     record: (*record.as_bytes() != [0; 16]).then_some(record),
                     version: u64::from_be_bytes(stored.get(..8)?.try_into().ok()?),
@@ -62,6 +63,16 @@ impl Seen {
             _ => None,
         }
     }
+}
+
+/// The grant of a cell. Its row is written in the same commit.
+fn grant_of(writes: &Batch, scoped: [u8; 16]) -> GrantId {
+    let keys = writes.writes().filter(|(key, _)| Table::of(key) == Some(Table::Grants));
+    let found = keys.map(|(key, _)| Key::from_stored(key.to_vec())).find_map(|key| {
+        let grant = GrantId::from_bytes(key.sixteen(16));
+        (*RelationshipId::from_bytes(key.sixteen(0)).scope(grant).as_bytes() == scoped).then_some(grant)
+    });
+    found.expect("I3: a cell is stored under no grant")
 }
 
 /// How high heads stood.

@@ -541,7 +541,8 @@ impl Life {
         for (place, selector) in facts.selectors.iter().enumerate() {
             let place = u16::try_from(place).expect("few");
             let cells = self.world.inspect(facts.peer, |tx| {
-                tx.scan_raw(&Key::cells_of(facts.id, place), None, usize::MAX).map_or(0, |rows| rows.len())
+                let Some(grant) = self.world.scoped(facts.peer, facts.id) else { return 0 };
+                tx.scan_raw(&Key::cells_of(grant, place), None, usize::MAX).map_or(0, |rows| rows.len())
             });
             let Some(given) = given else {
                 assert!(facts.lost, "looked at in every home");

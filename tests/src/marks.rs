@@ -53,7 +53,7 @@ fn keys_of_what_is_over(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     for grant in grants {
         for (place, lent) in (0..).zip(&grant.selectors) {
             let over = grant.ended.is_some() || lent.taken_back.is_some();
-            if over && !intact(tx.scan_raw(&Key::field_keys_of(grant.id, place), None, 1)).is_empty() {
+            if over && !intact(tx.scan_raw(&Key::field_keys_of(grant.scoped(), place), None, 1)).is_empty() {
                 found.push(format!("I2: a key of {} in {}, which is over", lent.selector, grant.id));
             }
         }
@@ -82,7 +82,7 @@ fn ends(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     let mut stray = Vec::new();
     for grant in grants {
         let Some(end) = grant.not_after else { continue };
-        let places = [Key::end(end, grant.id), Key::overdue(grant.relationship, end, grant.id)];
+        let places = [Key::end(end, grant.relationship, grant.id), Key::overdue(grant.relationship, end, grant.id)];
         let count = places.iter().filter(|place| noted.contains(*place)).count();
         if count != usize::from(grant.ended.is_none()) {
             stray.push(format!("{count} notes of the end of {}", grant.id));

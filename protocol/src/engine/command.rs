@@ -101,7 +101,7 @@ impl Live {
                 let relationship = Relationship::paired(tx, &lending.peer)?;
                 let (ask, sequence) =
                     ask::ask(tx, &relationship, &lending, &optional, reason.as_deref(), benefit.as_deref())?;
-                let answer = Answer::Asked { ask: ask.id.to_string(), state: Delivery::Queued };
+                let answer = Answer::Asked { ask: ask.shown.to_string(), state: Delivery::Queued };
                 let telling = vec![self.telling(&relationship, sequence)];
                 self.waits.tell(tx, ticket, answer, telling);
                 return Ok(());
@@ -561,7 +561,7 @@ impl Live {
                 Direction::Given => {
                     let places = grant.live_selectors();
                     take_back(tx, &relationship, &mut grant, &places)?;
-                    revoked.push(grant.id.to_string());
+                    revoked.push(grant.shown.to_string());
                 }
                 Direction::Held => {
                     drop_all(tx, &relationship, &mut grant, Ended::Revoked { at }, Announce::Silent)?;
@@ -590,7 +590,7 @@ impl Live {
     ) -> Result<(), Stop> {
         let relationship = Relationship::load(tx, ask.relationship)?;
         let sequence = ask::end(tx, &relationship, ask, end, reason)?;
-        let answer = Answer::Asked { ask: ask.id.to_string(), state: Delivery::Queued };
+        let answer = Answer::Asked { ask: ask.shown.to_string(), state: Delivery::Queued };
         let telling = vec![self.telling(&relationship, sequence)];
         self.waits.tell(tx, ticket, answer, telling);
         Ok(())
@@ -652,7 +652,7 @@ impl Live {
         }
         if !grant.can_be_taken_back() {
             let state = grant.state(tx.wall()).as_str().to_owned();
-            return Err(Refusal::GrantIsOver { id: grant.id.to_string(), state }.into());
+            return Err(Refusal::GrantIsOver { id: grant.shown.to_string(), state }.into());
         }
         let relationship = Relationship::load(tx, grant.relationship)?;
         let places = grant.live_selectors();

@@ -1,5 +1,6 @@
 //! Peers that hold real keys and want to bring us down, or to reach what we have with somebody else.
 
+mod colluding;
 mod lending;
 mod versions;
 
@@ -11,7 +12,7 @@ use crate::{
     about::EVERYBODY,
     agreement,
     codec::Coded,
-    command::{Answer, Command, Direction, ImportItem, Input, Lending, LogQuery, Mode, Page, PeerState, SetItem},
+    command::{Answer, Command, ImportItem, Input, Lending, LogQuery, Mode, Page, PeerState, SetItem},
     delivery::{padding, record_key},
     event::Event,
     grant::Grant,
@@ -303,29 +304,6 @@ fn a_cell_of_an_older_epoch_after_a_newer_one_is_not_kept_without_its_key() {
     assert_eq!(reads(&mut ours, &peer), Ok("version 2".to_owned()));
 }
 
-#[test]
-fn a_grant_or_an_ask_that_is_known_from_one_peer_is_nothing_from_another() {
-    let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one", "other"], PeerState::Paired);
-    sets(&mut ours, CITY, "Paris");
-    let grant = lends(&mut ours, &peers[0], CITY);
-    let (body, payload) = granted(grant);
-    peers[1].claims(&mut ours, &body, Some(&payload)).unwrap();
-    // The field changes for whom it is lent to, and is taken back by the grant's name.
-    sets(&mut ours, CITY, "Lyon");
-    ours.does(Command::RevokeGrant { grant: grant.long() }).unwrap();
-    let (one, other) = (peers[0].ours, peers[1].ours);
-    let found = ours.sees(|tx| [one, other].map(|id| Grant::with(tx, id).unwrap()));
-    assert!(found[0][0].ended.is_some() && found[1].is_empty());
-
-    for (place, reason) in [(0, "to deliver"), (1, "to take its place")] {
-        peers[place].claims(&mut ours, &asked(AskId::from_bytes([9; 16]), reason), None).unwrap();
-    }
-    let Ok(Answer::Ask { ask, .. }) = ours.does(Command::AskDetail { ask: AskId::from_bytes([9; 16]).long() }) else {
-        panic!("an ask");
-    };
-    assert_eq!((ask.peer.as_str(), ask.direction), ("one", Direction::Given));
-}
-
 /// The peer invited, and begins again and again in one session: as an honest one would after thirty days. Returns the entry.
 pub(super) fn begins_a_change(peer: &mut Peer) -> u64 {
     peer.step(|tx, mut relationship| {
@@ -500,7 +478,9 @@ fn the_answer_to_a_live_read_does_not_outlive_a_removal() {
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
             let next = log::own(tx, &relationship).unwrap().next;
-            let entries = (1..next).filter_map(|sequence| log::wire_entry(tx, relationship.my_log, sequence).unwrap());
+            let entries = (1..next).filter_map(|sequence| {
+                log::wire_entry(tx, relationship.id.scope(relationship.my_log), sequence).unwrap()
+            });
             entries.filter(|entry| !entry.payload.is_empty()).count()
         })
     };

@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use crate::{
     codec::Coded,
-    command::{PeerState, Purge},
-    effect::{Channel, Effect, Message, SessionId},
+    command::{NodeKind, PeerState, Purge},
+    effect::{Channel, Effect, Message, SessionRef},
     grant::Grant,
     id::RelationshipId,
     log,
@@ -29,8 +29,11 @@ const DISOWNED_CALLS: u32 = 500;
 
 impl Live {
     pub(super) fn link_up(&mut self, tx: &mut Tx<'_>, link: u64, errand: Option<u64>) -> Result<(), Stop> {
-        self.links.insert(link);
+        let is_new = self.links.insert(link);
         let Some(errand) = errand else { return Ok(()) };
+        if is_new {
+            self.dialled.entry(link).or_default();
+        }
         if let Some(id) = self.contacts.dialled(errand) {
             if let Some(relationship) = Relationship::find(tx, id)? {
                 self.hello(tx, &relationship, link)?;
@@ -44,6 +47,9 @@ impl Live {
 
     pub(super) fn hello(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, link: u64) -> Result<(), StoreFault> {
         let errand = self.errand();
+        if let Some(greeted) = self.dialled.get_mut(&link) {
+            greeted.insert(relationship.id);
+        }
         // One that refuses us may have been put back, and know no keys but the first: each other time it is called by these.
         let refused = self.contacts.refusals(relationship.id) % 2 == 1;
         let keys = restore::keys_to_ask(tx, relationship, refused)?;
@@ -53,8 +59,17 @@ impl Live {
         Ok(())
     }
 
+    /// Whether a hello of this relationship is answered over this link. A company that we dialled could otherwise pass on the hello of another
+    /// company, and learn from the answer that we are that one's customer too. Who a company is, is no secret.
+    pub(super) fn may_greet(&self, link: u64, id: RelationshipId) -> bool {
+        self.settings.kind == NodeKind::Vendor
+            || self.dialled.get(&link).is_none_or(|greeted| greeted.contains(&id))
+            || self.pairings.began_over(link, id)
+    }
+
     pub(super) fn link_down(&mut self, tx: &mut Tx<'_>, link: u64) {
         self.links.remove(&link);
+        self.dialled.remove(&link);
         self.pairings.link_down(link);
         for id in self.sessions.link_down(link) {
             self.contacts.lost(id, tx.now.running, &mut *tx.dice);
@@ -77,7 +92,7 @@ impl Live {
     }
 
     /// A session that the other side does not know or answers wrongly: over, and its link with it. A new hello follows by itself.
-    pub(super) fn drop_session(&mut self, tx: &mut Tx<'_>, session: SessionId) {
+    pub(super) fn drop_session(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
         let Some((link, id)) = self.sessions.get_mut(session).map(|session| (session.link, session.relationship))
         else {
             return;
@@ -144,7 +159,7 @@ impl Live {
 
     /// After an answer that called for nothing both sides have all that was said. If that was the end of a relationship, its peer needs not see
     /// any longer when this node is there, and from where.
-    pub(super) fn part(&mut self, tx: &Tx<'_>, session: SessionId) -> Result<(), Stop> {
+    pub(super) fn part(&mut self, tx: &Tx<'_>, session: SessionRef) -> Result<(), Stop> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         let (id, is_quiet) = (known.relationship, !known.wanted && !known.resuming);
         if is_quiet && self.sessions.of(id) == Some(session) && is_over(tx, id)? {

@@ -1,7 +1,7 @@
 //! What is said in a session under the keys of a restore: where a log goes on, and from then on all that any session carries.
 
 use crate::{
-    effect::SessionId,
+    effect::SessionRef,
     id::RelationshipId,
     log, rekey,
     relationship::Relationship,
@@ -24,7 +24,7 @@ impl Live {
     pub(super) fn said(
         &mut self,
         tx: &mut Tx<'_>,
-        session: SessionId,
+        session: SessionRef,
         said: Resumption,
         asking: Asking,
     ) -> Result<(), Stop> {

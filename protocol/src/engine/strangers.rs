@@ -128,7 +128,7 @@ fn peers(ours: &mut Ours) -> usize {
 
 /// Somebody who knows how a log of ours with another peer is called pairs as a scanner, and calls its own so.
 #[test]
-fn nobody_pairs_under_the_name_of_a_log_that_is_known() {
+fn a_scanner_pairs_under_the_log_id_of_another_relationship_and_touches_nothing_of_it() {
     let (mut ours, known) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
     let id = known[0].ours;
     let taken = ours.sees(|tx| Relationship::load(tx, id).unwrap().my_log);
@@ -136,22 +136,25 @@ fn nobody_pairs_under_the_name_of_a_log_that_is_known() {
     let last = Stranger::at(77, Some(taken)).scans(&mut ours, &invitation);
     let met = asks(&mut ours, 77, &last.fifth);
     asks(&mut ours, 77, &PairRequest::Declined { attempt: last.attempt });
-    assert!(ours.sees(|tx| log::wire_entry(tx, taken, 1).unwrap()).is_some(), "a stranger's leaving takes it along");
-    assert_eq!(met, Some(PairAnswer::Failed));
+    assert!(
+        ours.sees(|tx| log::wire_entry(tx, id.scope(taken), 1).unwrap()).is_some(),
+        "a stranger's leaving takes it along"
+    );
+    assert!(matches!(met, Some(PairAnswer::Done { .. })), "a failure would tell that the id is known");
 }
 
 /// Our log's name is told while a pairing is under way. Somebody who heard it so calls a log of his own by it elsewhere, before that pairing
 /// ends.
 #[test]
-fn no_log_of_ours_begins_under_a_name_that_somebody_took_meanwhile() {
+fn our_log_begins_although_somebody_took_its_id_meanwhile() {
     let mut ours = nobody();
     let (_, first) = invites(&mut ours);
     let held_back = Stranger::at(77, None).scans(&mut ours, &first);
     let (_, second) = invites(&mut ours);
     let last = Stranger::at(78, Some(held_back.our_log)).scans(&mut ours, &second);
     assert!(matches!(asks(&mut ours, 78, &last.fifth), Some(PairAnswer::Done { .. })), "nobody has that name yet");
-    assert_eq!(asks(&mut ours, 77, &held_back.fifth), Some(PairAnswer::Failed));
-    assert_eq!(peers(&mut ours), 1);
+    assert!(matches!(asks(&mut ours, 77, &held_back.fifth), Some(PairAnswer::Done { .. })));
+    assert_eq!(peers(&mut ours), 2);
 }
 
 #[test]
@@ -171,7 +174,7 @@ fn a_pairing_that_failed_is_not_finished_behind_its_persons_back() {
 
 /// Somebody shows us a code, and calls his log as one that we keep with another.
 #[test]
-fn nobody_invites_under_the_name_of_a_log_that_is_known() {
+fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
     for is_known in [true, false] {
         let (mut ours, known) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
         let id = known[0].ours;
@@ -199,7 +202,7 @@ fn nobody_invites_under_the_name_of_a_log_that_is_known() {
         let paired = state.on_fifth(&noise).unwrap();
         let bytes = PairAnswer::Done { profile: told(paired, Role::Inviter, &mut dice) }.encode();
         ours.takes(Event::Answered { errand, bytes });
-        assert_eq!(peers(&mut ours), if is_known { 1 } else { 2 });
+        assert_eq!(peers(&mut ours), 2);
     }
 }
 

@@ -6,7 +6,7 @@ use crate::{
     command::{Direction, FieldView, Mode, NodeKind, PeerState},
     delivery,
     door::{Authorized, Order},
-    effect::{Effect, SessionId},
+    effect::{Effect, SessionRef},
     grant::{Ended, Grant, take_back},
     holding::{self, drop_all},
     id::RelationshipId,
@@ -48,7 +48,7 @@ pub(super) enum Heard {
 
 impl Live {
     /// The other side showed that it holds the session's keys.
-    pub(super) fn proved(&mut self, tx: &mut Tx<'_>, session: SessionId) -> Result<(), Stop> {
+    pub(super) fn proved(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> Result<(), Stop> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         if known.proved {
             return Ok(());
@@ -76,7 +76,7 @@ impl Live {
     pub(super) fn is_there(
         &mut self,
         tx: &mut Tx<'_>,
-        session: SessionId,
+        session: SessionRef,
         relationship: Relationship,
         link: u64,
         was_live: bool,
@@ -165,7 +165,7 @@ impl Live {
     }
 
     /// The answer that goes out after this step carries what was appended in it: no request of our own is needed for that.
-    pub(super) fn carried_by_answer(&mut self, tx: &mut Tx<'_>, session: SessionId) -> Result<(), StoreFault> {
+    pub(super) fn carried_by_answer(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> Result<(), StoreFault> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         let id = known.relationship;
         // Only the answer to a request shows that the other side has what this answer acknowledges: then the two part.
@@ -199,7 +199,7 @@ impl Live {
     }
 
     /// One message of the other side: entries first, then how far it has ours, then heads.
-    pub(super) fn sync(&mut self, tx: &mut Tx<'_>, session: SessionId, sync: Sync) -> Result<(), Stop> {
+    pub(super) fn sync(&mut self, tx: &mut Tx<'_>, session: SessionRef, sync: Sync) -> Result<(), Stop> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         let id = known.relationship;
         let mut wanted = false;
@@ -500,9 +500,9 @@ impl Live {
         order: &Authorized<Served>,
     ) -> Result<(), Stop> {
         let body = order.body();
-        let Some(read) = self.waits.read_of(&body.nonce) else { return Ok(()) };
-        let asked = (read.relationship, read.grant, read.selector, read.record);
-        if asked != (relationship.id, body.grant, body.selector, body.record) {
+        let Some(read) = self.waits.read_of(relationship.id, &body.nonce) else { return Ok(()) };
+        let asked = (read.grant, read.selector, read.record);
+        if asked != (body.grant, body.selector, body.record) {
             return Err(Misbehaviour::NotAllowed.into());
         }
         let (peer, path) = (relationship.petname.clone(), read.path.clone());

@@ -158,10 +158,10 @@ impl Waits {
         self.reads.insert(nonce, LiveRead { get, index, relationship, grant, selector, record, path });
     }
 
-    /// The read that an answer belongs to.
+    /// The read that an answer of this peer belongs to.
     #[must_use]
-    pub fn read_of(&self, nonce: &[u8; 16]) -> Option<LiveRead> {
-        self.reads.get(nonce).cloned()
+    pub fn read_of(&self, peer: RelationshipId, nonce: &[u8; 16]) -> Option<LiveRead> {
+        self.reads.get(nonce).filter(|read| read.relationship == peer).cloned()
     }
 
     /// A live read was answered with a value. Returns which values of our own copies were handed out with it, and of whom: what is not

@@ -14,7 +14,7 @@ use crate::{
     command::{Direction, FieldView, Mode, PeerState},
     delivery::{padding, record_key_of},
     grant::Grant,
-    id::{GrantId, LogId, Pseudonym, RelationshipId},
+    id::{GrantId, LogId, Pseudonym, RelationshipId, Scoped},
     limits::AT_HAND_MAX_BYTES,
     log::{self, KnownHead},
     path::FieldPath,
@@ -35,7 +35,7 @@ const SELECTOR_BYTES: usize = 448;
 pub struct AtHand {
     names: HashMap<String, RelationshipId>,
     peers: HashMap<RelationshipId, Peer>,
-    grants: HashMap<GrantId, RelationshipId>,
+    grants: HashMap<Scoped<GrantId>, (RelationshipId, GrantId)>,
     order: VecDeque<RelationshipId>,
     size_bytes: usize,
 }
@@ -73,6 +73,7 @@ struct Stale {
 
 struct Held {
     grant: Grant,
+    scoped: Scoped<GrantId>,
     shown: String,
 }
 
@@ -176,7 +177,7 @@ impl AtHand {
             if why_not(&held.grant, at.place, now, peer.head).is_some() {
                 continue;
             }
-            let Some(stored) = tx.get_raw(&Key::cell(held.grant.id, at.place, record))? else { continue };
+            let Some(stored) = tx.get_raw(&Key::cell(held.scoped, at.place, record))? else { continue };
             let version = HeldCell::read(&stored)?.version;
             if best.as_ref().is_none_or(|(_, known, ..)| *known < version) {
                 best = Some((stored, version, at, record));
@@ -204,7 +205,7 @@ impl AtHand {
                 let made = match at.keys.of_cell(&cell) {
                     Some(_) => None,
                     None => {
-                        let Some(key) = field_key(tx, held.grant.id, at.place, cell.epoch)? else { return Ok(None) };
+                        let Some(key) = field_key(tx, held.scoped, at.place, cell.epoch)? else { return Ok(None) };
                         SealedKey::of(&key, Domain::Cell, &aad(), cell.sealed).ok().map(Box::new)
                     }
                 };
@@ -215,7 +216,7 @@ impl AtHand {
             Some(of) => {
                 let made = match at.keys.of_column(cell.epoch) {
                     Some(_) => None,
-                    None => field_key(tx, held.grant.id, at.place, cell.epoch)?.map(|key| key.extracted()),
+                    None => field_key(tx, held.scoped, at.place, cell.epoch)?.map(|key| key.extracted()),
                 };
                 let Some(key) = at.keys.of_column(cell.epoch).or(made.as_ref()) else { return Ok(None) };
                 let content = opened_cell(&record_key_of(key, of), record, &aad(), cell.sealed);
@@ -256,8 +257,7 @@ impl AtHand {
                     self.stale(sixteen(0), |peer| peer.drop_grant(grant));
                 }
                 Table::FieldKeys => {
-                    let grant = GrantId::from_bytes(sixteen(0));
-                    if let Some(id) = self.grants.get(&grant).copied() {
+                    if let Some((id, grant)) = self.grants.get(&Scoped::from_stored(sixteen(0))).copied() {
                         self.stale(*id.as_bytes(), |peer| peer.drop_keys(grant));
                     }
                 }
@@ -294,10 +294,10 @@ impl AtHand {
             match tx.get::<Grant>(&Key::grant(id, grant))?.filter(may_be_at_hand) {
                 Some(row) => {
                     peer.add(row);
-                    self.grants.insert(grant, id);
+                    self.grants.insert(id.scope(grant), (id, grant));
                 }
                 None => {
-                    self.grants.remove(&grant);
+                    self.grants.remove(&id.scope(grant));
                 }
             }
         }
@@ -323,7 +323,7 @@ impl AtHand {
         };
         for grant in Grant::live_with(tx, id)? {
             if may_be_at_hand(&grant) {
-                self.grants.insert(grant.id, id);
+                self.grants.insert(grant.scoped(), (id, grant.id));
                 peer.add(grant);
             }
         }
@@ -348,7 +348,7 @@ impl AtHand {
             self.names.remove(&peer.petname);
             let live = peer.grants.iter().flatten().map(|held| held.grant.id);
             for grant in live.chain(peer.stale.grants) {
-                self.grants.remove(&grant);
+                self.grants.remove(&id.scope(grant));
             }
         }
     }
@@ -374,7 +374,7 @@ impl Peer {
             here.push(Place { slot, place, keys: Keys::None });
         }
         self.size_bytes += grant.selectors.len() * SELECTOR_BYTES;
-        let held = Held { shown: grant.id.to_string(), grant };
+        let held = Held { scoped: grant.scoped(), shown: grant.shown.to_string(), grant };
         if slot == self.grants.len() {
             self.grants.push(Some(held));
         } else {

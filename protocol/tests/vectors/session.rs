@@ -4,7 +4,7 @@
 use allod_crypto::{MessageKind, Role, SecretKey, SessionInitiator, SessionKeys, session};
 use allod_protocol::{
     codec::Coded,
-    effect::SessionId,
+    effect::{SessionId, SessionRef},
     id::LogId,
     relationship::Side,
     restore,
@@ -63,6 +63,10 @@ impl Hello {
     }
 }
 
+fn live() -> SessionRef {
+    SessionRef { id: session_id(), link: LINK }
+}
+
 fn session_id() -> SessionId {
     SessionId(bytes16("session"))
 }
@@ -74,7 +78,7 @@ fn asked(home: &mut Home, generation: u32, noise: &[u8]) -> (Sessions, Option<Ve
     let answer = home
         .step(NOW, &mut Dice::named("welcome"), |tx| {
             let keys = restore::keys_to_answer(tx, &relationship, generation)?;
-            Ok(keys.and_then(|keys| sessions.answer_hello(tx, &relationship, LINK, session_id(), &keys, noise)))
+            Ok(keys.and_then(|keys| sessions.answer_hello(tx, &relationship, LINK, live(), &keys, noise)))
         })
         .unwrap();
     (sessions, answer)
@@ -129,12 +133,12 @@ fn lender_asks(log: &Log) -> Value {
         sealed: sealed(&keys, 0, &asks.encode(), "request"),
     };
     let SessionRequest::Sealed { sealed, .. } = &request else { panic!("a request") };
-    assert_eq!(sessions.open_request(session_id(), 0, sealed).unwrap().sync, asks);
+    assert_eq!(sessions.open_request(live(), 0, sealed).unwrap().sync, asks);
 
     // What the holder answers: its own empty log, and how far it has the lender's.
     crate::log::take(&mut home, NOW, &log.entries[3]).unwrap();
     let answer = home
-        .step(NOW, &mut Dice::named("answer"), |tx| Ok(sessions.message(tx, session_id(), Some(0), None)?))
+        .step(NOW, &mut Dice::named("answer"), |tx| Ok(sessions.message(tx, live(), Some(0), None)?))
         .unwrap()
         .unwrap();
     let Ok(SessionAnswer::Sealed { sealed }) = SessionAnswer::decode(&answer) else { panic!("no answer") };
@@ -174,7 +178,7 @@ fn lender_was_put_back() -> Value {
     let offer = Offer { log: LogId::from_bytes(bytes16("new log")), chain: bytes32("new chain") };
     let says = Resumption { offer: Some(offer), sync: Sync::nothing() };
     let sealed = sealed(&keys, 0, &says.encode(), "request");
-    let heard = sessions.open_request(session_id(), 0, &sealed).unwrap();
+    let heard = sessions.open_request(live(), 0, &sealed).unwrap();
     assert_eq!(
         heard.offer.as_ref().map(|offer| (offer.log, offer.chain)),
         says.offer.as_ref().map(|o| (o.log, o.chain))
@@ -208,9 +212,11 @@ fn holder_asks() -> Value {
     let mut drawn = Dice::named("welcome of the lender");
     let (noise, keys) = session::answer(&lender.agreement, &theirs, &psk, &prologue, &noise, &[], &mut drawn).unwrap();
     let taken = sessions.take_hello(9).unwrap();
-    assert_eq!(sessions.welcomed(taken, &noise, std::time::Duration::ZERO), Ok(session));
+    assert_eq!(sessions.welcomed(taken, &noise, std::time::Duration::ZERO), Ok(SessionRef { id: session, link: LINK }));
     let request = home
-        .step(NOW, &mut Dice::named("request of the holder"), |tx| Ok(sessions.message(tx, session, None, Some(10))?))
+        .step(NOW, &mut Dice::named("request of the holder"), |tx| {
+            Ok(sessions.message(tx, SessionRef { id: session, link: LINK }, None, Some(10))?)
+        })
         .unwrap()
         .unwrap();
     let Ok(SessionRequest::Sealed { counter: 0, sealed, .. }) = SessionRequest::decode(&request) else {
@@ -264,7 +270,7 @@ fn refused_hellos() -> Vec<Value> {
     assert!(first.is_some());
     let again = home.step(NOW, &mut Dice::named("welcome"), |tx| {
         let keys = relationship.speaking();
-        Ok(sessions.answer_hello(tx, &relationship, LINK, session_id(), keys, &good))
+        Ok(sessions.answer_hello(tx, &relationship, LINK, live(), keys, &good))
     });
     assert_eq!(again.unwrap(), None);
     shown
@@ -317,7 +323,7 @@ fn requests(log: &Log) -> Vec<Value> {
     ];
     let mut shown = Vec::new();
     for (name, counter, sealed, outcome) in cases {
-        let became = match sessions.open_request(session_id(), counter, &sealed) {
+        let became = match sessions.open_request(live(), counter, &sealed) {
             Ok(_) => "taken",
             Err(misbehaviour) => word(misbehaviour),
         };

@@ -11,7 +11,7 @@ use allod_crypto::{Domain, Padding, SecretKey, Vault, hkdf, hmac16, open, sha256
 use allod_protocol::{
     codec::Coded,
     grant::Grant,
-    id::GrantId,
+    id::{GrantId, Scoped},
     table::{EntryPart, Key, Sealing, Table},
     wire::{body::CellContent, header::Header},
 };
@@ -153,12 +153,11 @@ struct RowPlace {
 fn payload_headers(loot: &Loot) -> Vec<(Vec<u8>, Header)> {
     let headers = loot.rows.iter().filter(|(key, _)| Table::of(key) == Some(Table::Entries));
     let headers = headers.filter(|(key, _)| key.last() == Some(&(EntryPart::Header as u8)));
-    let headers =
-        headers.filter_map(|(_, stored)| stored.first_chunk::<{ Header::BYTES }>().and_then(Header::from_bytes));
-    let with_payload = headers.filter(|header| header.payload_bytes > 0);
-    with_payload
-        .map(|header| (Key::entry(header.log, header.sequence, EntryPart::Payload).as_bytes().to_vec(), header))
-        .collect()
+    let payload = |(key, stored): &(Vec<u8>, Vec<u8>)| {
+        let header = Header::from_bytes(stored.first_chunk()?).filter(|header| header.payload_bytes > 0)?;
+        Some(([&key[..key.len() - 1], &[EntryPart::Payload as u8]].concat(), header))
+    };
+    headers.filter_map(payload).collect()
 }
 
 /// The rows that there are, and those that there may have been.
@@ -171,7 +170,7 @@ fn row_places(loot: &Loot, names: &[String]) -> Vec<RowPlace> {
         }
     }
     for grant in open.iter().filter(|row| row.table == Table::Grants).filter_map(OpenRow::read::<Grant>) {
-        keys.extend(keys_of_grant(grant.id).iter().map(|key| key.as_bytes().to_vec()));
+        keys.extend(keys_of_grant(grant.scoped()).iter().map(|key| key.as_bytes().to_vec()));
     }
     let mut by_bucket: BTreeMap<u8, Vec<SecretKey>> = BTreeMap::new();
     let mut places = Vec::new();
@@ -205,7 +204,7 @@ fn keys_of_name(vault: &Vault, name: &str) -> Vec<Key> {
 }
 
 /// The rows of one grant's keys.
-fn keys_of_grant(grant: GrantId) -> Vec<Key> {
+fn keys_of_grant(grant: Scoped<GrantId>) -> Vec<Key> {
     let selectors = 0..GUESSES;
     selectors.flat_map(|selector| (0..4).map(move |epoch| Key::field_key(grant, selector, epoch))).collect()
 }

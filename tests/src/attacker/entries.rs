@@ -28,6 +28,8 @@ struct Entry {
 /// All entries that were found.
 #[derive(Default)]
 pub(super) struct Entries {
+    /// The ids of logs, by the bytes that stand for them in keys of the store.
+    logs: BTreeMap<Vec<u8>, LogId>,
     entries: BTreeMap<(LogId, u64), Entry>,
     tags: BTreeMap<LogId, Hash>,
     pub(super) places: BTreeSet<GrantPlace>,
@@ -48,7 +50,13 @@ impl Entries {
             let (Some(log), Some(sequence), Some(part)) = (key.get(1..17), key.get(17..25), key.get(25)) else {
                 continue;
             };
-            let log = LogId::from_bytes(log.try_into().expect("sixteen bytes"));
+            // A header comes before the other parts of its entry.
+            if *part == EntryPart::Header as u8
+                && let Some(header) = stored.first_chunk().and_then(Header::from_bytes)
+            {
+                entries.logs.insert(log.to_vec(), header.log);
+            }
+            let Some(log) = entries.logs.get(log).copied() else { continue };
             let sequence = u64::from_be_bytes(sequence.try_into().expect("eight bytes"));
             let entry = entries.entries.entry((log, sequence)).or_default();
             match *part {
@@ -87,7 +95,7 @@ impl Entries {
         // Bodies have kept keys of their own.
         for row in rows.iter().filter(|row| row.table == Table::EntryKeys) {
             let (Some(log), Some(sequence)) = (row.key.get(1..17), row.key.get(17..25)) else { continue };
-            let log = LogId::from_bytes(log.try_into().expect("sixteen bytes"));
+            let Some(log) = self.logs.get(log).copied() else { continue };
             let sequence = u64::from_be_bytes(sequence.try_into().expect("eight bytes"));
             for key in windows(&row.plain).map(SecretKey::from_bytes) {
                 self.open_one(log, sequence, &key, &key, spoils);

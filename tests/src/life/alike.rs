@@ -89,7 +89,7 @@ impl Life {
         assert!(held.ended.is_some(), "{reader} did not end {}, whose time is over", given.id);
         let cells = self.world.inspect(peer, |tx| {
             let rows =
-                (0..).zip(&held.selectors).map(|(place, _)| tx.scan_raw(&Key::cells_of(held.id, place), None, 1));
+                (0..).zip(&held.selectors).map(|(place, _)| tx.scan_raw(&Key::cells_of(held.scoped(), place), None, 1));
             rows.filter(|rows| rows.as_ref().is_ok_and(|rows| !rows.is_empty())).count()
         });
         assert_eq!(cells, 0, "{reader} has cells of {}, whose time is over", given.id);

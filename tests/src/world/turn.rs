@@ -178,7 +178,7 @@ impl World {
         let Some(seen) = &mut self.seen else { return };
         let Some(engine) = &mut self.nodes[id.0].engine else { return };
         let vault = engine.vault_mut();
-        let found = writes.writes().filter_map(|(key, stored)| Seen::read(vault, key, stored?));
+        let found = writes.writes().filter_map(|(key, stored)| Seen::read(vault, writes, key, stored?));
         seen.extend(found.map(|what| (self.now_us, id, what)));
     }
 

@@ -110,13 +110,13 @@ fn found_after(harm: impl FnOnce(&mut Tx<'_>, &Relationship)) -> Vec<&'static st
 
 #[test]
 fn a_check_of_the_logs_says_what_is_wrong_with_them() {
-    let header = |with: &Relationship, sequence| Key::entry(with.my_log, sequence, EntryPart::Header);
-    let body = |with: &Relationship| Key::entry(with.my_log, 2, EntryPart::Body);
-    let key = |with: &Relationship| Key::entry_key(with.my_log, 2, EntryPart::Body);
+    let header = |with: &Relationship, sequence| Key::entry(with.id.scope(with.my_log), sequence, EntryPart::Header);
+    let body = |with: &Relationship| Key::entry(with.id.scope(with.my_log), 2, EntryPart::Body);
+    let key = |with: &Relationship| Key::entry_key(with.id.scope(with.my_log), 2, EntryPart::Body);
     assert_eq!(found_after(|_, _| {}), Vec::<&str>::new());
     assert_eq!(found_after(|tx, shop| tx.delete(&key(shop))), ["verify-body"], "what is signed does not open");
     let sealed_anew = found_after(|tx, shop| {
-        let of = log::kept_header(tx, shop.my_log, 2).unwrap().unwrap();
+        let of = log::kept_header(tx, shop.id.scope(shop.my_log), 2).unwrap().unwrap();
         let BodyKey(stored) = tx.get(&key(shop)).unwrap().unwrap();
         let aad = entry_aad(b"body", &shop.tag, shop.my_log, 2, &of.previous);
         let sealed = tx.get_raw(&body(shop)).unwrap().unwrap();
@@ -162,7 +162,7 @@ fn a_check_goes_through_the_logs_of_before_a_restore_too() {
     let logs = restore::logs(&tx, &relationship).unwrap();
     assert_eq!(logs.len(), 4, "two ended");
     for (former, _) in &logs[..2] {
-        tx.delete(&Key::entry(*former, 1, EntryPart::Header));
+        tx.delete(&Key::entry(relationship.id.scope(*former), 1, EntryPart::Header));
     }
     let (writes, _) = tx.finish();
     node.disk.commit(&writes).unwrap();

@@ -337,7 +337,7 @@ fn tells_city(world: &mut World, evil: &mut Evil, grant: GrantId, epoch: u32, ve
     let mut dice = Dice::stream(version, "cells");
     let sealed = world.inspect(evil.node, |tx| {
         let shop = Relationship::named(tx, "shop").unwrap();
-        let key = match tx.get::<FieldKey>(&Key::field_key(grant, 0, epoch)).unwrap() {
+        let key = match tx.get::<FieldKey>(&Key::field_key(shop.id.scope(grant), 0, epoch)).unwrap() {
             Some(FieldKey(stored)) => stored,
             None => StoredKey::from_bytes(&[7; 32]),
         };
@@ -378,16 +378,17 @@ fn a_holder_goes_on_to_newer_versions_and_epochs_and_never_back() {
     // The city is of version 3: versions are a record's.
     assert!(is_taken(&tells_city(&mut world, &mut evil, grant, 1, 4, "Nice")));
     assert_eq!(city(&world).as_deref(), Some("Nice"));
+    let scoped = world.scoped(shop, grant).unwrap();
     let kept = |world: &World, place| {
-        let rows = world.inspect(shop, |tx| tx.scan_raw(&Key::field_keys_of(grant, place), None, 9).unwrap());
+        let rows = world.inspect(shop, |tx| tx.scan_raw(&Key::field_keys_of(scoped, place), None, 9).unwrap());
         rows.into_iter().map(|(key, _)| key).collect::<Vec<_>>()
     };
-    assert_eq!(kept(&world, 0), [Key::field_key(grant, 0, 1)]);
+    assert_eq!(kept(&world, 0), [Key::field_key(scoped, 0, 1)]);
     for number in [3, 2] {
         evil.tells(&mut world, &epoch(1, number), Some(&keys(1)));
     }
     assert_eq!(world.stored_grants(shop, Direction::Held)[0].selectors[1].epoch, 3);
-    assert!(!kept(&world, 1).contains(&Key::field_key(grant, 1, 2)), "an older epoch that comes late");
+    assert!(!kept(&world, 1).contains(&Key::field_key(scoped, 1, 2)), "an older epoch that comes late");
     // Keys of what was taken back are not kept.
     evil.tells(&mut world, &Body::Revoked(Revoked { grant, selectors: vec![0] }), None);
     assert!(is_taken(&evil.tells(&mut world, &epoch(0, 2), Some(&keys(1)))));

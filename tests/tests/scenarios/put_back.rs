@@ -94,7 +94,7 @@ fn a_code_that_was_shown_before_a_restore_opens_nothing_after_it() {
 }
 
 #[test]
-fn no_log_begins_under_the_id_of_one_that_ended_or_of_another_peers() {
+fn no_log_begins_under_the_id_of_one_of_the_same_relationship_and_those_of_others_do_not_count() {
     let (mut world, alice, shop, _) = lent(4_201);
     let gym = world.vendor("gym");
     world.pair(alice, gym);
@@ -107,15 +107,23 @@ fn no_log_begins_under_the_id_of_one_that_ended_or_of_another_peers() {
     let (with_shop, with_gym) = (logs(&world, alice, "shop"), logs(&world, alice, "gym"));
     assert_eq!((with_shop.len(), with_gym.len()), (4, 2));
     let home = backup(&world, shop);
-    for taken in with_shop[..3].iter().chain(&with_gym) {
+    for taken in &with_shop[..3] {
         world.stop(shop);
         world.nodes[shop.0].disk = home.clone();
         let (mut evil, said) = begins_with(&mut world, shop, alice, Some(*taken), &statement(Vec::new(), Vec::new()))
             .expect("the first keys are known");
         assert_eq!(evil.says(&mut world, &said), Met::Silence, "{taken:?}");
         assert_eq!(logs(&world, alice, "shop"), with_shop);
+    }
+    for taken in &with_gym {
+        world.stop(shop);
+        world.nodes[shop.0].disk = home.clone();
+        let (mut evil, said) = begins_with(&mut world, shop, alice, Some(*taken), &statement(Vec::new(), Vec::new()))
+            .expect("the first keys are known");
+        assert_ne!(evil.says(&mut world, &said), Met::Silence, "a refusal would tell that the gym knows her");
         assert_eq!(logs(&world, alice, "gym"), with_gym);
     }
+    assert!(logs(&world, alice, "shop").contains(&with_gym[0]));
     world.verify(alice);
     world.set(alice, CITY, "Lyon");
     world.settle();
@@ -226,6 +234,7 @@ fn what_lay_ready_in_a_log_that_ended_is_withdrawn() {
     let own = logs(&world, alice, "shop")[0];
     let ready = |world: &World| {
         world.inspect(alice, |tx| {
+            let own = Relationship::named(tx, "shop").unwrap().id.scope(own);
             let entries = (1..).map_while(|n| log::wire_entry(tx, own, n).unwrap());
             entries.filter(|entry| !entry.payload.is_empty()).count()
         })

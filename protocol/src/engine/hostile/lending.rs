@@ -64,7 +64,9 @@ fn no_cell_comes_behind_the_work_that_takes_its_key_away() {
         holding::resumed(tx, &relationship, &mut grant, &[(0, 0)], at).unwrap();
     });
     ours.greeted_by(&mut peer);
-    let cells_held = |ours: &mut Ours| ours.sees(|tx| tx.scan_raw(&Key::cells_of(id(), 0), None, 9_999).unwrap().len());
+    let scoped = peer.ours.scope(id());
+    let cells_held =
+        |ours: &mut Ours| ours.sees(|tx| tx.scan_raw(&Key::cells_of(scoped, 0), None, 9_999).unwrap().len());
     while cells_held(&mut ours) == 1_000 {
         ours.works();
     }
@@ -171,14 +173,12 @@ fn a_grant_is_taken_back_by_its_id_whatever_ids_others_choose() {
     let short = mine.to_string();
     assert_eq!(short, theirs.to_string());
 
-    // Where both could be meant, they are shown so that they can be told apart.
-    let shown = ours.does(Command::GrantDetail { grant: short.clone() });
-    let Err(Refusal::Ambiguous { fits, .. }) = shown else { panic!("{shown:?}") };
-    let mut fits: Vec<&str> = fits.split(", ").collect();
-    fits.sort_unstable();
-    let mut both = [mine.long(), theirs.long()];
-    both.sort_unstable();
-    assert_eq!(fits, both);
+    let shown = ours.sees(|tx| Grant::find(tx, peer.ours, theirs).unwrap().unwrap().shown.to_string());
+    for (typed, meant) in [(&short, mine), (&shown, theirs)] {
+        assert_eq!(ours.sees(|tx| Grant::named(tx, typed).unwrap().id), meant);
+    }
+    let both = ours.does(Command::GrantDetail { grant: "g-".to_owned() });
+    assert!(matches!(both, Err(Refusal::Ambiguous { fits, .. }) if fits.contains(&short) && fits.contains(&shown)));
 
     ours.does(Command::RevokeGrant { grant: short }).unwrap();
     let with = peer.ours;
@@ -230,7 +230,9 @@ fn a_reader_that_fetches_nothing_fills_neither_the_disk_nor_the_grants_row() {
     let (payloads, noted, flights) = ours.sees(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
         let next = log::own(tx, &relationship).unwrap().next;
-        let has = |sequence: &u64| tx.has(&Key::entry(relationship.my_log, *sequence, EntryPart::Payload)).unwrap();
+        let has = |sequence: &u64| {
+            tx.has(&Key::entry(relationship.id.scope(relationship.my_log), *sequence, EntryPart::Payload)).unwrap()
+        };
         let noted = Grant::find(tx, with, grant).unwrap().unwrap().unacknowledged.len();
         let flights = tx.scan_raw(&Key::flights_of(relationship.my_log), None, 9_999).unwrap().len();
         ((1..next).filter(has).count(), noted, flights)
@@ -460,7 +462,8 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
     let ready = ours.sees(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
         let (log, next) = (relationship.my_log, log::own(tx, &relationship).unwrap().next);
-        let here = (1..next).filter(|sequence| tx.has(&Key::entry(log, *sequence, EntryPart::Payload)).unwrap());
+        let here = (1..next)
+            .filter(|sequence| tx.has(&Key::entry(peer.ours.scope(log), *sequence, EntryPart::Payload)).unwrap());
         let served = here.filter_map(|sequence| match log::kept_body(tx, &relationship, log, sequence).unwrap() {
             Some((_, Body::Served(served))) => served.record,
             _ => None,
