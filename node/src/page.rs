@@ -10,6 +10,7 @@
 mod asks;
 mod bring;
 mod companies;
+mod concerns;
 mod connect;
 mod data;
 mod door;

@@ -694,6 +694,7 @@ pub struct PeerView {
     pub addresses: Vec<String>,
     /// Why it was not reached last: a message id of the catalogue, and when.
     pub last_problem: Option<(&'static str, Timestamp)>,
+    pub concerns: Vec<crate::concern::Concern>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
@@ -776,6 +777,26 @@ pub enum Purge {
     Confirmed,
 }
 
+/// What is known of a copy whose holder has not signed that it dropped it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unconfirmed {
+    /// The revocation arrived there.
+    Heard,
+    /// Since a restore the holder's node does not know the grant. Another copy of its data may.
+    Lost,
+}
+
+impl Unconfirmed {
+    /// The word in JSON.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Heard => "heard",
+            Self::Lost => "lost",
+        }
+    }
+}
+
 impl Purge {
     /// The word in JSON.
     #[must_use]
@@ -805,6 +826,7 @@ pub struct GrantView {
     pub ended_at: Option<Timestamp>,
     pub purge: Purge,
     pub purged_at: Option<Timestamp>,
+    pub unconfirmed: Option<Unconfirmed>,
     /// Hex of the agreement's hash.
     pub agreement: String,
     pub last_delivery: Option<Timestamp>,

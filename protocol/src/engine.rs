@@ -138,6 +138,8 @@ struct Live {
     rotation: Rotation,
     /// What is left of the disk is for what our own side does.
     is_short_of_room: bool,
+    /// What the entries of all peers have written since then.
+    quotas_used_bytes: u64,
     /// When the next grant ends.
     ends_at: Option<Timestamp>,
     next_pairing: Option<Duration>,
@@ -192,6 +194,7 @@ impl Engine {
             looked_through: None,
             rotation: Rotation::Idle,
             is_short_of_room: false,
+            quotas_used_bytes: 0,
             ends_at: Some(Timestamp::from_millis(0)),
             next_pairing: None,
             next_renewal: None,
@@ -234,9 +237,9 @@ impl Engine {
             }
             Err(Stop::Fault(fault)) => Err(fault),
             Err(Stop::Refused(refusal)) => Ok(Step { writes: Batch::new(), effects: blame.refused(refusal) }),
-            Err(Stop::Misbehaved(what)) => {
+            Err(Stop::Misbehaved(_)) => {
                 if let Some(peer) = blame.link().and_then(|link| self.live.sessions.at_link(link)) {
-                    self.live.contacts.failed(peer, what.line(), now, dice);
+                    self.live.contacts.failed(peer, "peer-misbehaved", now, dice);
                 }
                 Ok(Step { writes: Batch::new(), effects: blame.misbehaved() })
             }

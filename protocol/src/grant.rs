@@ -13,9 +13,9 @@ use zeroize::Zeroize;
 use crate::{
     about, agreement,
     codec::Coded,
-    command::{Direction, GrantState, GrantView, Mode, Purge, RevokedGrant},
+    command::{Direction, GrantState, GrantView, Mode, Purge, RevokedGrant, Unconfirmed},
     delivery,
-    id::{self, AskId, GrantId, RelationshipId, Scoped},
+    id::{self, AskId, GrantId, LogId, RelationshipId, Scoped},
     job::Job,
     limits::{EPOCH_MAX, LEASE_DEFAULT, LEASE_MAX, LEASE_MIN, READS_PER_HOUR, SELECTORS_MAX},
     log,
@@ -66,6 +66,10 @@ pub struct Grant {
     pub reads: ReadCount,
     /// The id that people see: `id`, unless a peer chose one that was in use here.
     pub shown: GrantId,
+    /// Where its newest `Revoked` stands in our log.
+    pub revoked_in: Option<(LogId, u64)>,
+    /// Selectors that ended, and that the holder did not state after a restore: no `Purged` may ever come for them.
+    pub lost: Vec<u16>,
 }
 
 /// One selector of a grant.
@@ -329,6 +333,7 @@ impl Grant {
             ended_at: self.ended_at().or(self.not_after.filter(|_| state == GrantState::Expired)),
             purge: self.purge,
             purged_at: self.purged_at,
+            unconfirmed: self.is_lost().then_some(Unconfirmed::Lost),
             agreement: hex(&self.agreement),
             last_delivery: self.last_delivery,
             last_use: self.last_use,
@@ -465,6 +470,8 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
         last_use: None,
         uses: 0,
         reads: ReadCount::default(),
+        revoked_in: None,
+        lost: Vec::new(),
     };
     let places = grant.live_selectors();
     let payload = (grant.mode != Mode::Reference).then(|| {
@@ -521,6 +528,7 @@ pub fn take_back(
     grant.backfill.retain(|(place, _)| !places.contains(place));
     let remaining = grant.live_selectors();
     // The entry stands before what replaces the dropped payloads, so that nothing that follows can be read as lent under it.
+    grant.revoked_in = log::own(tx, relationship).map(|own| Some((own.log, own.next)))?;
     log::append(tx, relationship, &Body::Revoked(Revoked { grant: grant.id, selectors: places.to_vec() }), None)?;
     withdraw_flights(tx, relationship, grant, places)?;
     grant.purge = Purge::Awaited;
@@ -687,6 +695,18 @@ pub fn covers(grant: &Grant, path: &FieldPath) -> bool {
 }
 
 impl Grant {
+    /// The selectors that ended, and for which a `Purged` is still expected.
+    pub(crate) fn awaited(&self) -> Vec<u16> {
+        let open = (0..).zip(&self.selectors).filter(|(place, lent)| !lent.purged && !self.lost.contains(place));
+        open.filter(|(_, lent)| self.ended.is_some() || lent.taken_back.is_some()).map(|(place, _)| place).collect()
+    }
+
+    /// Whether the purge is not confirmed, and waiting will not change that.
+    #[must_use]
+    pub fn is_lost(&self) -> bool {
+        self.purge == Purge::Awaited && !self.lost.is_empty() && self.awaited().is_empty()
+    }
+
     /// The holder dropped keys and cells of these selectors. Once that is said of all that ended, the purge is confirmed.
     pub(crate) fn purged(&mut self, tx: &mut Tx<'_>, places: &[u16]) {
         for place in places {

@@ -113,6 +113,8 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
         last_use: None,
         uses: 0,
         reads: ReadCount::default(),
+        revoked_in: None,
+        lost: Vec::new(),
     };
     if let Some(payload) = order.payload() {
         let payload = KeysPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
@@ -354,7 +356,11 @@ pub fn revoked(
     }
     // What was taken back before is gone: saying it again must cost nothing.
     let here = |place: &u16| grant.selectors[usize::from(*place)].taken_back.is_none();
-    let places: Vec<u16> = known.into_iter().filter(here).collect();
+    let (places, selectors): (Vec<u16>, Vec<u16>) = known.into_iter().partition(here);
+    // After a restore the lender may have lost our `Purged`, and asks for it in this way.
+    if !selectors.is_empty() && restore::is_resumed(tx, relationship)? {
+        Job::Purge { relationship: relationship.id, grant: grant.id, selectors, announce: Announce::Tell }.start(tx);
+    }
     if places.is_empty() {
         return Ok(());
     }
@@ -504,7 +510,7 @@ pub fn read(
 ) -> Result<ReadOutcome, Stop> {
     let peer = &relationship.petname;
     match relationship.state {
-        PeerState::Frozen => return Err(Refusal::Forked { peer: peer.clone() }.into()),
+        PeerState::Frozen => return Err(relationship.why_frozen().into()),
         PeerState::Pending => return Err(Refusal::PeerPending { peer: peer.clone() }.into()),
         // It may hold what was taken back, and said to be gone, before this home was put back.
         PeerState::Restored if restore::waits(tx, relationship)? => {

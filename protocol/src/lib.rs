@@ -10,6 +10,7 @@ pub mod ask;
 mod backlog;
 pub mod codec;
 pub mod command;
+pub mod concern;
 pub mod contact;
 pub mod delivery;
 pub mod door;

@@ -99,6 +99,14 @@ pub const LEASE_MIN: Duration = Duration::from_secs(10);
 pub const LEASE_MAX: Duration = Duration::from_secs(90 * 86_400);
 /// How far ahead of our clock a signed time may lie.
 pub const CLOCK_AHEAD_MAX: Duration = Duration::from_secs(120);
+/// The age from which keys are reported: one change was missed altogether.
+pub const KEYS_OLD_AFTER: Duration = Duration::from_secs(60 * 86_400);
+/// How long a peer's false acknowledgement is reported.
+pub const FALSE_CLAIM_SHOWN_FOR: Duration = Duration::from_secs(30 * 86_400);
+/// What one peer's entries may write while the disk is nearly full: some twenty revocations. Bytes.
+pub const QUOTA_BYTES: u64 = 32 * 1024;
+/// The same for all peers together, in one run: an eighth of the least that is kept for the owner. Bytes.
+pub const ALL_QUOTAS_BYTES: u64 = 2 * 1024 * 1024;
 /// Live reads an hour under one reference grant.
 pub const READS_PER_HOUR: u32 = 60;
 /// Answers to live reads under one grant that lie ready for their reader: twice what it may ask for in an hour. Count.

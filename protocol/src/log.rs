@@ -4,12 +4,15 @@
 //! so that a used value is gone. Receiving checks signature, hashes, order and seal; only then does an entry become [`Verified`]. Of two
 //! headers of one log with one sequence and different hashes both are kept, and the relationship is frozen.
 
+pub mod receipt;
+
 use allod_crypto::{ChainValue, Domain, Padding, SecretKey, Zeroizing, open, seal, sha256};
 use serde::{Deserialize, Serialize};
 
 use crate::{
     codec::Coded,
     id::{LogId, Scoped},
+    limits::CLOCK_AHEAD_MAX,
     refusal::Refusal,
     relationship::Relationship,
     secret::StoredKey,
@@ -48,6 +51,8 @@ pub struct TheirLog {
     /// The newest head that we rely on. It never goes back.
     pub head: Option<KnownHead>,
     pub last_seen: Option<Timestamp>,
+    /// How far its newest entry acknowledges a log of ours.
+    receipt: Option<(LogId, u64)>,
 }
 
 /// A head that was verified, with all entries up to it.
@@ -131,8 +136,15 @@ pub enum Received {
 pub fn create(tx: &mut Tx<'_>, relationship: &Relationship, mine: StoredKey, theirs: StoredKey) {
     let own = OwnLog { log: relationship.my_log, next: 1, last: [0; 32], chain: mine, acknowledged: 0 };
     tx.put(&Key::own_log(relationship.id), &own);
-    let their =
-        TheirLog { log: relationship.their_log, next: 1, last: [0; 32], chain: theirs, head: None, last_seen: None };
+    let their = TheirLog {
+        log: relationship.their_log,
+        next: 1,
+        last: [0; 32],
+        chain: theirs,
+        head: None,
+        last_seen: None,
+        receipt: None,
+    };
     tx.put(&Key::their_log(relationship.id), &their);
 }
 
@@ -158,7 +170,7 @@ pub(crate) fn begin_theirs(
 ) -> Result<(), StoreFault> {
     let last_seen = theirs(tx, relationship)?.last_seen;
     let chain = StoredKey::from_bytes(chain);
-    let their = TheirLog { log, next: 1, last: [0; 32], chain, head: None, last_seen };
+    let their = TheirLog { log, next: 1, last: [0; 32], chain, head: None, last_seen, receipt: None };
     tx.put(&Key::their_log(relationship.id), &their);
     Ok(())
 }
@@ -358,6 +370,7 @@ pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) 
         open(&body_key, Domain::EntryBody, &aad, &entry.body, Padding::Padme).map_err(|_| Misbehaviour::Forged)?;
     let wire = WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)?;
     let (body, extras) = Body::decode_with_extras(wire.kind, &wire.bytes).map_err(|_| Misbehaviour::Malformed)?;
+    let receipt = receipt::checked(tx, relationship, &their, &wire.acknowledged)?;
     let payload = if entry.payload.is_empty() {
         None
     } else {
@@ -371,6 +384,7 @@ pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) 
         next: header.sequence + 1,
         last: header.hash(),
         chain: StoredKey::from_bytes(&chain.to_bytes()),
+        receipt,
         ..their
     };
     tx.put(&Key::their_log(relationship.id), &their);
@@ -471,6 +485,8 @@ pub enum HeadReceived {
     Old,
     /// Of the same history, and lower than what we rely on: it is not relied on.
     Lower,
+    /// Too far ahead of our clock to be relied on. What came with it counts all the same.
+    FromTheFuture,
     /// It contradicts what the same writer signed before.
     Fork,
 }
@@ -478,13 +494,9 @@ pub enum HeadReceived {
 /// Takes in a head, after the entries that came with it.
 ///
 /// # Errors
-/// [`Stop::Misbehaved`] if it is forged, from the future, or of another log. One that is lower than what we know is never relied on.
+/// [`Stop::Misbehaved`] if it is forged or of another log. One that is lower than what we know is never relied on.
 pub fn receive_head(tx: &mut Tx<'_>, relationship: &Relationship, signed: &SignedHead) -> Result<HeadReceived, Stop> {
-    use crate::wire::header::HeadError;
-    let head = signed.verified(&relationship.their_key(), tx.wall()).map_err(|error| match error {
-        HeadError::Forged => Misbehaviour::Forged,
-        HeadError::FromTheFuture => Misbehaviour::FromTheFuture,
-    })?;
+    let head = signed.verified(&relationship.their_key()).ok_or(Misbehaviour::Forged)?;
     let mut their = theirs(tx, relationship)?;
     if head.log != their.log {
         return Err(Misbehaviour::NotAllowed.into());
@@ -501,14 +513,17 @@ pub fn receive_head(tx: &mut Tx<'_>, relationship: &Relationship, signed: &Signe
         keep_head_proof(tx, relationship.id.scope(their.log), head.sequence, signed)?;
         return Ok(HeadReceived::Fork);
     }
+    if head.at > tx.wall().after(CLOCK_AHEAD_MAX) {
+        return Ok(HeadReceived::FromTheFuture);
+    }
     if their.head.is_some_and(|known| head.sequence < known.sequence) {
         return Ok(HeadReceived::Lower);
     }
     // Requests and answers of one session overtake each other. A head below what we verified is true and says nothing new: its writer has
     // signed more since.
-    // Two of one millisecond: the pairing ends, or an entry is written, between them.
-    let age = (head.at, head.sequence, head.until);
-    if head.sequence + 1 < their.next || their.head.is_some_and(|known| age <= (known.at, known.sequence, known.until))
+    // A longer log was signed later, whatever its writer's clock showed.
+    let age = (head.sequence, head.at, head.until);
+    if head.sequence + 1 < their.next || their.head.is_some_and(|known| age <= (known.sequence, known.at, known.until))
     {
         return Ok(HeadReceived::Old);
     }
@@ -528,53 +543,6 @@ pub fn heard(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFa
     their.last_seen = Some(tx.wall());
     tx.put(&Key::their_log(relationship.id), &their);
     Ok(())
-}
-
-/// What an acknowledgement changed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AcknowledgedChange {
-    /// Nothing that we did not know.
-    Nothing,
-    /// The peer has everything up to here now; it had less before.
-    Through { before: u64, now: u64 },
-    /// The peer has verified more of our log than we have, or another history of it: our home is older than what we signed.
-    BeyondUs,
-}
-
-/// Takes in how far the peer has our log. Payloads that it has are dropped.
-///
-/// # Errors
-/// [`Stop::Misbehaved`] if it names a log that is not ours.
-pub fn acknowledge(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    have: &Acknowledged,
-) -> Result<AcknowledgedChange, Stop> {
-    let mut own = own(tx, relationship)?;
-    if have.log != own.log {
-        return Err(Misbehaviour::NotAllowed.into());
-    }
-    if have.sequence >= own.next {
-        return Ok(AcknowledgedChange::BeyondUs);
-    }
-    if have.sequence <= own.acknowledged {
-        return Ok(AcknowledgedChange::Nothing);
-    }
-    let kept = kept_header(tx, relationship.id.scope(own.log), have.sequence)?.ok_or_else(their_entry_missing)?;
-    if kept.hash() != have.hash {
-        // It signed for an entry of ours that we do not know: this home was put back, and went on from there. A peer that lies about it
-        // freezes what it has with us, and nothing else.
-        return Ok(AcknowledgedChange::BeyondUs);
-    }
-    let before = own.acknowledged;
-    for sequence in before + 1..=have.sequence {
-        if kept_header(tx, relationship.id.scope(own.log), sequence)?.is_some_and(|header| header.payload_bytes > 0) {
-            drop_payload(tx, relationship.id.scope(own.log), sequence);
-        }
-    }
-    own.acknowledged = have.sequence;
-    tx.put(&Key::own_log(relationship.id), &own);
-    Ok(AcknowledgedChange::Through { before, now: have.sequence })
 }
 
 #[cfg(test)]

@@ -62,7 +62,6 @@ fn their_log(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
     let height = |log: &TheirLog| log.head.map(|head| (head.sequence, head.at));
     let (was, now) = (height(&was), height(&now));
     assert!(now >= was, "I4: the highest head of a peer went back");
-    assert!(now.map(|(_, at)| at) >= was.map(|(_, at)| at), "I4: a peer's head went back in time");
     Ok(())
 }
 

@@ -235,6 +235,8 @@ refusals! {
     TooMuchToSay { } = "too-much-to-say", TooLarge;
     /// The peer's two histories differ.
     Forked { peer: Text } = "forked", Forked;
+    /// The peer showed an entry of ours that this home does not have.
+    OlderCopy { peer: Text } = "older-copy", Forked;
     /// Whoever made the invitation is connected with us now, under this name.
     ConnectedAlready { peer: Text } = "connected-already", AlreadyExists;
     /// The other side broke off before there were words to compare, as a node does that is connected with us already.

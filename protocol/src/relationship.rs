@@ -385,7 +385,7 @@ impl Relationship {
             PeerState::Paired => Ok(relationship),
             PeerState::Pending => Err(Refusal::PeerPending { peer }.into()),
             PeerState::Closed => Err(Refusal::PeerClosed { peer }.into()),
-            PeerState::Frozen => Err(Refusal::Forked { peer }.into()),
+            PeerState::Frozen => Err(relationship.why_frozen().into()),
             PeerState::Restored => Err(Refusal::PeerRestored { peer }.into()),
         }
     }
@@ -458,6 +458,7 @@ impl Relationship {
         about::forget(tx, self.id)?;
         self.forget_hint_keys(tx);
         tx.delete(&Key::waiting(self.id));
+        tx.delete(&Key::concerns(self.id));
         tx.delete(&Key::incarnation(self.id));
         tx.delete(&Key::relationship(self.id));
         tx.erased(self.id);
@@ -471,6 +472,12 @@ impl Relationship {
         }
         self.frozen = Some(why);
         self.save(tx);
+    }
+
+    /// What a person is told who wants to use it while it is frozen.
+    pub(crate) fn why_frozen(&self) -> Refusal {
+        let peer = self.petname.clone();
+        if self.frozen == Some(Freeze::WeAreOlder) { Refusal::OlderCopy { peer } } else { Refusal::Forked { peer } }
     }
 
     /// The keys of a generation, if they are still, or already, good for a session.

@@ -24,6 +24,7 @@ use crate::{
     tx::Tx,
     wire::{
         body::{Acknowledged, Body, Profile},
+        header::{ENTRY_DOMAIN, Header},
         session::{PROTOCOL, SessionAnswer, SessionRequest, Sync},
     },
 };
@@ -493,7 +494,24 @@ impl Peer {
             let their = log::theirs(tx, &relationship).unwrap();
             let head = log::sign_head(tx, &relationship, tx.wall().after(crate::limits::LEASE_MAX)).unwrap();
             let have = Acknowledged { log: their.log, sequence: their.next - 1, hash: their.last };
-            Sync { heads: vec![head], have: vec![have], entries }
+            Sync {
+                heads: vec![head],
+                have: vec![have],
+                entries,
+                proof: log::receipt::proof(tx, &relationship, &their).unwrap(),
+            }
+        })
+    }
+
+    /// A message that shows an entry which our key signed and our home does not have, as if the home were an older copy.
+    pub fn knows_more(&mut self, ours: &mut Ours, sequence: u64) -> Sync {
+        let message = self.message(Vec::new());
+        ours.sees(|tx| {
+            let relationship = Relationship::load(tx, self.ours).unwrap();
+            let first = log::kept_header(tx, self.ours.scope(relationship.my_log), 1).unwrap().unwrap();
+            let header = Header { sequence, ..first };
+            let proof = [&header.to_bytes()[..], &relationship.sign(tx, ENTRY_DOMAIN, &header.to_bytes())].concat();
+            Sync { have: vec![Acknowledged { log: header.log, sequence, hash: header.hash() }], proof, ..message }
         })
     }
 

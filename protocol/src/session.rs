@@ -536,12 +536,14 @@ impl Sessions {
             heads: vec![log::sign_head(tx, &relationship, until)?],
             have: vec![Acknowledged { log: their.log, sequence: their.next - 1, hash: their.last }],
             entries,
+            proof: log::receipt::proof(tx, &relationship, &their)?,
         };
         session.renewed = tx.now.running;
         let plain = if restore {
             if waits {
                 // How far we had a log that ended says nothing.
                 sync.have.clear();
+                sync.proof.clear();
             } else if session.resuming {
                 sync = Sync::nothing();
             }
@@ -595,9 +597,9 @@ impl Sessions {
         more
     }
 
-    /// The other side's newest signed time.
+    /// The time of the head that we rely on. It goes back when a longer log comes from a clock that was corrected.
     pub fn heard(&mut self, relationship: RelationshipId, at: Timestamp, running: Duration) {
-        if self.heard.get(&relationship).is_some_and(|(known, _)| at <= *known) {
+        if self.heard.get(&relationship).is_some_and(|(known, _)| at == *known) {
             return;
         }
         if self.heard.len() >= HEARD_MAX && !self.heard.contains_key(&relationship) {

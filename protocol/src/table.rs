@@ -145,6 +145,8 @@ tables! {
     Backlogs = b'1', Tight;
     /// The payloads of these entries.
     BacklogPayloads = b'2', Padded;
+    /// What is wrong with a peer although the relationship goes on.
+    Concerns = b'f', Tight;
 }
 
 impl Table {
@@ -417,6 +419,11 @@ impl Key {
     #[must_use]
     pub fn backlog_payload(id: RelationshipId, sequence: u64) -> Self {
         Self::of(Table::BacklogPayloads, &[id.as_bytes(), &sequence.to_be_bytes()])
+    }
+
+    #[must_use]
+    pub fn concerns(id: RelationshipId) -> Self {
+        Self::of(Table::Concerns, &[id.as_bytes()])
     }
 
     // Lending.

@@ -57,19 +57,6 @@ pub enum Misbehaviour {
     Forged,
     /// Something that its side may not do.
     NotAllowed,
-    /// A time too far ahead of our clock.
-    FromTheFuture,
-}
-
-impl Misbehaviour {
-    /// The line of the catalogues that says it.
-    #[must_use]
-    pub const fn line(self) -> &'static str {
-        match self {
-            Self::FromTheFuture => "peer-clock",
-            Self::Malformed | Self::Forged | Self::NotAllowed => "peer-misbehaved",
-        }
-    }
 }
 
 impl From<Refusal> for Stop {

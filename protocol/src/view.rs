@@ -11,11 +11,11 @@ use crate::{
     backlog::Backlog,
     command::{
         AskView, Direction, EntryView, FieldView, GrantState, GrantView, Listing, LogQuery, Page, PeerState, PeerView,
-        VerifiedView,
+        Purge, Unconfirmed, VerifiedView,
     },
     contact::Contacts,
     delivery,
-    grant::{Grant, hex},
+    grant::{Ended, Grant, hex},
     id::{GrantId, LogId, RelationshipId},
     limits::PREVIEW_MAX_VALUES,
     log,
@@ -77,7 +77,6 @@ pub const LINES: &[(&str, &[&str])] = &[
     ("peer-older", &[]),
     ("peer-newer", &[]),
     ("peer-refused", &[]),
-    ("peer-clock", &[]),
     ("peer-misbehaved", &[]),
 ];
 
@@ -116,6 +115,7 @@ pub fn peer(
         suspended: relationship.state == PeerState::Restored || suspended::any(tx, relationship.id)?,
         knows_newer: relationship.frozen == Some(Freeze::WeAreOlder),
         addresses: relationship.their_profile.addresses.clone(),
+        concerns: crate::concern::about(tx, relationship)?,
         last_problem: contacts.problem(relationship.id).or(version_gap(tx, relationship.id)?),
     })
 }
@@ -183,6 +183,12 @@ impl<'a, 'tx> Peers<'a, 'tx> {
             Direction::Given => self.given_heard(grant)?,
         };
         let mut view = grant.view(&facts.petname, self.tx.wall(), heard);
+        if let Some((log, sequence)) = grant.revoked_in.filter(|_| grant.purge == Purge::Awaited && !grant.is_lost()) {
+            let own: Option<log::OwnLog> = self.tx.get(&Key::own_log(grant.relationship))?;
+            let is_heard = own.is_some_and(|own| own.log == log && own.acknowledged >= sequence);
+            let expired = matches!(grant.ended, Some(Ended::Expired { .. }));
+            view.unconfirmed = (is_heard && !expired).then_some(Unconfirmed::Heard);
+        }
         let goes_on = facts.suspended && view.state == GrantState::Active;
         if grant.direction == Direction::Given && (goes_on || suspended::is(self.tx, grant)?) {
             view.state = GrantState::Suspended;
@@ -357,7 +363,15 @@ fn log_entries(
     let mut views = Vec::new();
     let mut last: Option<Profile> = None;
     for sequence in 1.. {
-        let Some((wire, body)) = log::kept_body(tx, relationship, log, sequence)? else { break };
+        let Some((mut wire, body)) = log::kept_body(tx, relationship, log, sequence)? else { break };
+        // A peer dates its entries as it likes, but it wrote each after the one of ours that it acknowledges.
+        if direction == "received"
+            && let Ok(Some((ours, _))) =
+                log::kept_body(tx, relationship, wire.acknowledged.log, wire.acknowledged.sequence)
+            && wire.at < ours.at
+        {
+            wire.at = ours.at.after(std::time::Duration::from_millis(1));
+        }
         let mut same_as_before = false;
         if let Body::Paired(Paired { profile }) | Body::Profile(profile) = &body {
             let moved = last.replace(profile.clone()).map(|last| Profile { mailbox: profile.mailbox, ..last });
@@ -615,7 +629,7 @@ pub fn verify(tx: &Tx<'_>, peer: Option<&str>) -> Result<VerifiedView, Stop> {
         }
         if relationship.frozen.is_some() {
             view.gaps.push((
-                "verify-fork",
+                if relationship.frozen == Some(Freeze::WeAreOlder) { "older-copy" } else { "verify-fork" },
                 vec![
                     ("peer", relationship.petname.clone()),
                     ("log", their.log.to_string()),

@@ -183,7 +183,6 @@ pub fn word(misbehaviour: Misbehaviour) -> &'static str {
         Misbehaviour::Malformed => "malformed",
         Misbehaviour::Forged => "forged",
         Misbehaviour::NotAllowed => "not_allowed",
-        Misbehaviour::FromTheFuture => "from_the_future",
     }
 }
 

@@ -20,7 +20,7 @@ use allod_protocol::{
     tx::Tx,
     wire::{
         body::{Acknowledged, Body},
-        header::{Head, SignedHead, WireEntry},
+        header::{ENTRY_DOMAIN, Head, Header, SignedHead, WireEntry},
         session::{Offer, PROTOCOL, Resumption, SessionAnswer, SessionRequest, Sync},
     },
 };
@@ -272,7 +272,24 @@ impl Evil {
     pub fn message(&self, world: &World, entries: Vec<WireEntry>) -> Sync {
         let head = self.head(world);
         let until = head.at.after(allod_protocol::limits::LEASE_MAX);
-        Sync { heads: vec![self.signs(world, Head { until, ..head })], have: vec![self.have(world)], entries }
+        let proof = self.read(world, |tx, with| log::receipt::proof(tx, with, &log::theirs(tx, with)?));
+        Sync { heads: vec![self.signs(world, Head { until, ..head })], have: vec![self.have(world)], entries, proof }
+    }
+
+    /// A message that shows an entry which the victim's key signed and its home does not have, as if that home were an older copy.
+    ///
+    /// # Panics
+    /// If it has no entry of the victim.
+    #[must_use]
+    pub fn knows_more(&self, world: &World, sequence: u64) -> Sync {
+        let message = self.message(world, Vec::new());
+        let newest = message.proof.first_chunk().and_then(Header::from_bytes).expect("an entry of the victim");
+        let header = Header { sequence, ..newest };
+        let petname = called(world, self.victim, self.node);
+        let key =
+            world.inspect(self.victim, |tx| Relationship::named(tx, &petname).expect("they are paired").signing());
+        let proof = [&header.to_bytes()[..], &key.sign(ENTRY_DOMAIN, &header.to_bytes())].concat();
+        Sync { have: vec![Acknowledged { log: header.log, sequence, hash: header.hash() }], proof, ..message }
     }
 
     /// A message as it would be sent, under the next number.

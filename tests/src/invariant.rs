@@ -106,7 +106,7 @@ pub fn check_commits(world: &mut World, model: &mut Model) {
             Seen::Their { log, next, head } => {
                 let known = model.heights.their.entry((node, log)).or_default();
                 let (sequence, at) = head.unwrap_or_default();
-                let backwards = next < known.0 || sequence < known.1 || at < known.2;
+                let backwards = next < known.0 || (sequence, at) < (known.1, known.2);
                 assert!(!backwards, "I4: a head at {} went from {known:?} to {next}, {head:?}", world.name(node));
                 *known = (next, sequence, at);
             }

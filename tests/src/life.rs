@@ -562,7 +562,11 @@ impl Life {
             }
         }
         if let Some(given) = given.filter(|given| matches!(given.ended, Some(Ended::Revoked { .. }))) {
-            assert_eq!(given.purge, Purge::Confirmed, "{owner} never heard that {peer} purged {}", facts.id);
+            assert!(
+                given.purge == Purge::Confirmed || given.is_lost(),
+                "{owner} never heard that {peer} purged {}",
+                facts.id
+            );
         }
     }
 

@@ -8,6 +8,7 @@ use std::{
 
 use allod_protocol::{
     command::{Answer, Command, PeerState, PeerView},
+    concern::Concern,
     refusal::{Code, Fact},
     store::StoreFault,
 };
@@ -77,7 +78,11 @@ pub const DETAILS: &[(&str, &[&str])] = &[
     ("doctor-clock-ok", &[]),
     ("doctor-clock-early", &[]),
     ("doctor-clock-back", &["seconds"]),
-    ("doctor-clock-peers", &["peers"]),
+    ("concern-clock-ahead", &["peer", "count"]),
+    ("concern-clock-behind", &["peer", "count"]),
+    ("concern-false-claim", &["peer"]),
+    ("concern-old-keys", &["peer", "count"]),
+    ("concern-over-quota", &["peer"]),
     ("doctor-listen-ok", &["addresses"]),
     ("doctor-listen-here", &[]),
     ("doctor-listen-local", &["port"]),
@@ -100,17 +105,39 @@ pub async fn examine(node: &Node) -> Vec<Check> {
         Ok(Answer::Peers(peers)) => Some(peers),
         _ => None,
     };
-    vec![
+    let checks = vec![
         home(node.home()),
         vault(node),
         store(node).await,
         disk(Space::under(node.home())),
         logs(node).await,
-        clock(node.home(), peers.as_deref().unwrap_or_default()),
+        clock(node.home()),
         listening(&node.listening(), node.settings().kind),
         reached(peers.as_deref()),
         memory(),
-    ]
+    ];
+    checks.into_iter().flat_map(|check| with_concerns(check, peers.as_deref().unwrap_or_default())).collect()
+}
+
+/// Adds to a check what is wrong with single peers. A check that found nothing itself gives way to that.
+fn with_concerns(check: Check, peers: &[PeerView]) -> Vec<Check> {
+    /// A company whose own clock is wrong would otherwise list all its customers.
+    const NAMED_MAX: usize = 10;
+    let belongs_to = |concern: &Concern| match concern {
+        Concern::ClockAhead { .. } | Concern::ClockBehind { .. } => "clock",
+        Concern::FalseClaim | Concern::OldKeys { .. } => "peers",
+        Concern::OverQuota => "disk",
+    };
+    let all = peers.iter().flat_map(|peer| peer.concerns.iter().map(|concern| (&peer.peer, concern)));
+    let mut found = Vec::new();
+    for (peer, concern) in all.filter(|(_, concern)| belongs_to(concern) == check.name).take(NAMED_MAX) {
+        let (id, count) = concern.line();
+        found.push(Check::bad(check.name, id).text("peer", peer).number("count", count));
+    }
+    if !check.ok || found.is_empty() {
+        found.insert(0, check);
+    }
+    found
 }
 
 /// Looks at what can be seen of a home in which no node runs.
@@ -120,7 +147,7 @@ pub fn examine_offline(dir: &Path) -> Vec<Check> {
         home(dir),
         vault_at(&vault_file::VaultFile::of(dir)),
         disk(Space::under(dir)),
-        clock(dir, &[]),
+        clock(dir),
         Check::bad("node", "doctor-not-running"),
     ]
 }
@@ -214,20 +241,14 @@ async fn logs(node: &Node) -> Check {
     }
 }
 
-fn clock(home: &Path, peers: &[PeerView]) -> Check {
+fn clock(home: &Path) -> Check {
     const NAME: &str = "clock";
     let newest = [vault_file::FILE, config::FILE]
         .iter()
         .filter_map(|file| home.join(file).metadata().ok()?.modified().ok())
         .max()
         .unwrap_or(SystemTime::UNIX_EPOCH);
-    let strange = peers.iter().filter(|peer| peer.last_problem.is_some_and(|(id, _)| id.contains("clock")));
-    let strange: Vec<_> = strange.map(|peer| peer.peer.as_str()).collect();
-    match clock_problem(SystemTime::now(), newest) {
-        Some(problem) => problem,
-        None if strange.is_empty() => Check::ok(NAME, "doctor-clock-ok"),
-        None => Check::bad(NAME, "doctor-clock-peers").text("peers", strange.join(", ")),
-    }
+    clock_problem(SystemTime::now(), newest).unwrap_or_else(|| Check::ok(NAME, "doctor-clock-ok"))
 }
 
 /// What is wrong with a clock that shows `now`, in a home whose newest file is from `newest`.
@@ -314,6 +335,15 @@ mod tests {
         assert_eq!((check.ok, check.id), (false, "doctor-peers-frozen"));
         assert_eq!(check.facts, [("peers", Fact::Text("shop".to_owned()))]);
         assert!(reached(Some(&peers[2..])).ok);
+    }
+
+    #[test]
+    fn the_clock_is_not_called_plausible_while_that_of_a_peer_differs() {
+        let concerns = vec![Concern::OldKeys { days: 61 }, Concern::ClockAhead { minutes: 3 }];
+        let peers = [PeerView { concerns, ..peer("shop", PeerState::Paired) }];
+        let named = Check::bad("clock", "concern-clock-ahead").text("peer", "shop").number("count", 3);
+        assert_eq!(with_concerns(Check::ok("clock", "doctor-clock-ok"), &peers), [named]);
+        assert_eq!(with_concerns(reached(Some(&peers)), &peers)[0].id, "concern-old-keys");
     }
 
     #[test]

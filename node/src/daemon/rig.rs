@@ -233,6 +233,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         knows_newer: false,
         addresses: Vec::new(),
         last_problem: None,
+        concerns: Vec::new(),
     }
 }
 

@@ -75,7 +75,7 @@ impl Room {
         self.is_short = is_short;
         let free_bytes = space.map_or(0, |space| space.free_bytes);
         if is_short {
-            tracing::warn!(free_bytes, "the disk is nearly full: what others send is not taken");
+            tracing::warn!(free_bytes, "the disk is nearly full: each peer is held to a small quota");
         } else {
             tracing::info!(free_bytes, "the disk has room again");
         }

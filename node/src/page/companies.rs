@@ -99,7 +99,7 @@ fn standing(speech: &Speech, peer: &Value) -> Option<Markup> {
         "frozen" => Some(speech.say("page-company-frozen", [("peer", name.into())])),
         "restored" => Some(speech.say("page-company-paused", [("peer", name.into())])),
         "pending" => Some(speech.word("page-company-pending")),
-        _ if peer["online"] == true => None,
+        _ if peer["online"] == true => super::concerns::about(speech, peer),
         _ => {
             let since = time(&peer["last_seen"]).map(|at| speech.moment(at)).unwrap_or_default();
             Some(speech.say("page-company-away", [("since", since.into())]))

@@ -124,10 +124,10 @@ async fn taken_back(guest: Guest, RawQuery(query): RawQuery) -> Shown {
                 if dropped { "page-taken-dropped" } else { "page-taken-waiting" },
                 [("peer", shown.clone().into())],
             ),
-            match (dropped, until) {
+            super::concerns::unconfirmed(speech, &grants).unwrap_or_else(|| match (dropped, until) {
                 (false, Some(until)) => speech.say("page-taken-until", [("day", until.into())]),
                 _ => html! {},
-            },
+            }),
         ),
     ];
     let done = steps.iter().take_while(|(done, ..)| *done).count();

@@ -1,5 +1,6 @@
 //! Peers that hold real keys and want to bring us down, or to reach what we have with somebody else.
 
+mod claiming;
 mod colluding;
 mod lending;
 mod versions;
@@ -186,6 +187,10 @@ fn an_acknowledgement_of_any_number_is_borne() {
             let (mut ours, mut peer) = one(state);
             let mut message = peer.message(Vec::new());
             message.have[0].sequence = sequence;
+            if state == PeerState::Paired {
+                peer.says(&mut ours, &message).expect("it is borne without a proof too");
+                message = peer.knows_more(&mut ours, sequence);
+            }
             peer.says(&mut ours, &message);
             let id = peer.ours;
             let left = ours.sees(|tx| Relationship::find(tx, id).unwrap().map(|row| row.state));
@@ -357,8 +362,7 @@ fn a_change_of_keys_that_comes_too_early_waits_for_its_time_and_keeps_nothing_up
 fn no_change_of_keys_begins_with_a_peer_that_is_frozen() {
     let (mut ours, mut peers) = Ours::with(Side::Scanner, &["one"], PeerState::Paired);
     let mut peer = peers.remove(0);
-    let mut message = peer.message(Vec::new());
-    message.have[0].sequence = 1_000;
+    let message = peer.knows_more(&mut ours, 1_000);
     peer.says(&mut ours, &message);
     let before = change(&mut ours, peer.ours);
     let start = begins_a_change(&mut peer);

@@ -194,7 +194,7 @@ pub(super) fn wants_contact(tx: &Tx<'_>, relationship: &Relationship) -> Result<
     let own = log::own(tx, relationship)?;
     // It has still to hear that this is over, or to say that what it held is gone.
     Ok(own.acknowledged + 1 < own.next
-        || Grant::with(tx, relationship.id)?.iter().any(|grant| grant.purge == Purge::Awaited))
+        || Grant::with(tx, relationship.id)?.iter().any(|grant| grant.purge == Purge::Awaited && !grant.is_lost()))
 }
 
 /// Whether a relationship ended and both sides know all of it.

@@ -4,6 +4,7 @@ use crate::{
     about, ask,
     codec::Coded,
     command::{Direction, FieldView, Mode, NodeKind, PeerState},
+    concern::{Concern, Noted, Quota},
     delivery,
     door::{Authorized, Order},
     effect::{Effect, SessionRef},
@@ -11,7 +12,11 @@ use crate::{
     holding::{self, drop_all},
     id::RelationshipId,
     job::Announce,
-    log::{self, AcknowledgedChange, HeadReceived, Received},
+    limits::{ALL_QUOTAS_BYTES, QUOTA_BYTES},
+    log::{
+        self, HeadReceived, Received,
+        receipt::{self, Claim},
+    },
     record,
     refusal::Refusal,
     rekey,
@@ -184,12 +189,13 @@ impl Live {
         if is_short {
             return Ok(());
         }
+        self.quotas_used_bytes = 0;
         // In a new session the other side says all again that we do not have.
         self.sessions.with_entries_left().into_iter().for_each(|link| self.close(tx, link));
         Ok(())
     }
 
-    /// Whether entries of this peer are left alone: it could fill the disk with them, and our own side could take nothing back any more. Of
+    /// Whether this peer is held to its quota: it could fill the disk otherwise, and our own side could take nothing back any more. Of
     /// a pairing that nobody confirmed there is one at most.
     pub(super) fn leaves_entries(&self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, Stop> {
         if !self.is_short_of_room {
@@ -198,16 +204,28 @@ impl Live {
         Ok(Relationship::find(tx, id)?.is_some_and(|relationship| relationship.state != PeerState::Pending))
     }
 
-    /// One message of the other side: entries first, then how far it has ours, then heads.
+    /// One message of the other side: whether its `have` is true, then its entries, then that `have`, then its heads.
     pub(super) fn sync(&mut self, tx: &mut Tx<'_>, session: SessionRef, sync: Sync) -> Result<(), Stop> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         let id = known.relationship;
         let mut wanted = false;
-        let leaves_entries = self.leaves_entries(tx, id)?;
-        if leaves_entries && let Some(known) = self.sessions.get_mut(session) {
-            known.left_entries |= !sync.entries.is_empty();
+        let noted_before = Noted::of(tx, id)?;
+        let mut noted = noted_before;
+        let claims = self.judge_have(tx, id, &sync, &mut noted)?;
+        let has_quota = self.leaves_entries(tx, id)?;
+        if !has_quota {
+            noted.quota = Quota::default();
         }
-        for entry in sync.entries.iter().filter(|_| !leaves_entries) {
+        for entry in &sync.entries {
+            let (size, written) = (entry.size_bytes() as u64, tx.written().1);
+            let fits = noted.quota.used_bytes + size <= QUOTA_BYTES && self.quotas_used_bytes < ALL_QUOTAS_BYTES;
+            if has_quota && (!fits || noted.quota.is_exceeded) {
+                noted.quota.is_exceeded = true;
+                if let Some(known) = self.sessions.get_mut(session) {
+                    known.left_entries = true;
+                }
+                break;
+            }
             // The entry before it may have ended what was never confirmed.
             let Some(mut relationship) = Relationship::find(tx, id)? else { break };
             let received = log::receive(tx, &relationship, entry)?;
@@ -222,30 +240,32 @@ impl Live {
                     break;
                 }
             }
+            if has_quota {
+                // What our answers to the entry take counts too.
+                noted.quota.used_bytes += tx.written().1.saturating_sub(written) as u64;
+            }
         }
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             self.sessions.drop_peer(id);
             return Ok(());
         };
-        for have in &sync.have {
-            match log::acknowledge(tx, &relationship, have)? {
-                AcknowledgedChange::Nothing => {}
-                AcknowledgedChange::Through { now, .. } => self.arrived(tx, &relationship, now)?,
-                AcknowledgedChange::BeyondUs => self.freeze(tx, &mut relationship, Freeze::WeAreOlder)?,
-            }
-            if self.sessions.get_mut(session).is_none() {
-                return Ok(());
+        for (through, claim) in claims {
+            if claim == Claim::True && receipt::acknowledge(tx, &relationship, through)? {
+                self.arrived(tx, &relationship, through)?;
             }
             let next = log::own(tx, &relationship)?.next;
-            wanted |= self.sessions.acknowledged(session, have.sequence, next);
+            wanted |= self.sessions.acknowledged(session, through, next);
             // What is sent next goes over the newest session, whichever brought this.
             if let Some(newest) = self.sessions.of(id).filter(|newest| *newest != session) {
-                wanted |= self.sessions.acknowledged(newest, have.sequence, next);
+                wanted |= self.sessions.acknowledged(newest, through, next);
             }
         }
         for head in &sync.heads {
+            noted.clock = Concern::of_clock(head.at(), tx.wall());
             match log::receive_head(tx, &relationship, head)? {
-                HeadReceived::Level | HeadReceived::Old => self.heard.push(Heard::Word(id)),
+                HeadReceived::Level | HeadReceived::Old | HeadReceived::FromTheFuture => {
+                    self.heard.push(Heard::Word(id));
+                }
                 // It sends what is missing once it hears how far we are. A lower one came late, or from a home that was put back.
                 HeadReceived::Ahead | HeadReceived::Lower => {}
                 HeadReceived::Fork => self.freeze(tx, &mut relationship, Freeze::Forked)?,
@@ -258,12 +278,38 @@ impl Live {
             self.sessions.heard(id, head.at, tx.now.running);
             holding::confirm_ends(tx, &relationship, head.at)?;
         }
+        noted.save(tx, &relationship, &noted_before);
+        self.quotas_used_bytes += noted.quota.used_bytes.saturating_sub(noted_before.quota.used_bytes);
         self.contacts.reached(id, tx.now.running);
         let newest = self.sessions.of(id).unwrap_or(session);
         if let Some(known) = self.sessions.get_mut(newest) {
             known.wanted |= wanted;
         }
         Ok(())
+    }
+
+    /// The sequences that a message acknowledges, without the false ones. A home that is shown to be an older copy freezes before it answers any entry.
+    fn judge_have(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+        sync: &Sync,
+        noted: &mut Noted,
+    ) -> Result<Vec<(u64, Claim)>, Stop> {
+        let mut claims = Vec::new();
+        for have in &sync.have {
+            let Some(mut relationship) = Relationship::find(tx, id)? else { break };
+            let claim = receipt::judge(tx, &relationship, have, &sync.proof)?;
+            if claim == Claim::False && relationship.state != PeerState::Pending {
+                noted.false_claim_at = Some(tx.wall());
+                continue;
+            }
+            if claim != Claim::True {
+                self.freeze(tx, &mut relationship, Freeze::WeAreOlder)?;
+            }
+            claims.push((have.sequence, claim));
+        }
+        Ok(claims)
     }
 
     /// The peer has our log up to here.

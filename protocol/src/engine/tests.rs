@@ -334,8 +334,7 @@ fn a_hint_under_keys_that_were_just_changed_is_followed() {
 #[test]
 fn whoever_watches_is_told_of_a_fork() {
     let (mut ours, mut peer) = with_one(Side::Inviter);
-    let mut message = peer.message(Vec::new());
-    message.have[0].sequence = 1_000;
+    let message = peer.knows_more(&mut ours, 1_000);
     peer.says(&mut ours, &message);
     assert_eq!(ours.happened.last(), Some(&("forked", "one".to_owned())));
 }

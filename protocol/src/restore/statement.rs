@@ -105,7 +105,8 @@ pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &R
             let gone: Vec<u16> = grant.live_selectors().into_iter().filter(|place| !kept(place)).collect();
             if !gone.is_empty() {
                 take_back(tx, relationship, &mut grant, &gone)?;
-                grant.purged(tx, &gone);
+                grant.lost.extend(gone);
+                grant.save(tx);
             }
         }
     } else {
@@ -118,7 +119,7 @@ pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &R
         }
     }
     asks_go_on(tx, relationship, said, put_back)?;
-    confirm_purges(tx, relationship, said)?;
+    ask_for_purges(tx, relationship, said)?;
     if begins && relationship.state == PeerState::Closed {
         log::append(tx, relationship, &Body::Closed(Closed {}), None)?;
     }
@@ -194,19 +195,20 @@ fn lend_on(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> R
     Ok(())
 }
 
-/// What was taken back, and the other side does not hold by its own statement, is gone there: it may have said so in a log that was lost.
-fn confirm_purges(tx: &mut Tx<'_>, relationship: &Relationship, said: &Resumed) -> Result<(), StoreFault> {
+/// Revokes again what ended and is not in the holder's statement. A holder that dropped it signs that again; one that only lost it stays silent.
+fn ask_for_purges(tx: &mut Tx<'_>, relationship: &Relationship, said: &Resumed) -> Result<(), Stop> {
     for mut grant in Grant::with(tx, relationship.id)? {
         if grant.direction != Direction::Given || grant.purge != Purge::Awaited {
             continue;
         }
         let stated = said.find(GRANT, grant.id.as_bytes(), false);
         let held = |place: &u16| stated.is_some_and(|stated| stated.state.iter().any(|(other, _)| other == place));
-        let gone: Vec<u16> = (0..).take(grant.selectors.len()).filter(|place| !held(place)).collect();
-        let over = grant.ended.is_some();
-        let ended = |place: &u16| over || grant.lent(*place).is_some_and(|lent| lent.taken_back.is_some());
-        let gone: Vec<u16> = gone.into_iter().filter(ended).collect();
-        grant.purged(tx, &gone);
+        let selectors: Vec<u16> = grant.awaited().into_iter().filter(|place| !held(place)).collect();
+        if !selectors.is_empty() {
+            grant.lost.extend(&selectors);
+            grant.save(tx);
+            log::append(tx, relationship, &Body::Revoked(Revoked { grant: grant.id, selectors }), None)?;
+        }
     }
     Ok(())
 }

@@ -5,15 +5,10 @@
 //! A header signs the body, which says what is lent, and not the payload, which holds the values. The payload's seal convinces the receiver
 //! alone, because the receiver has the same key. So a holder can't prove a value to anybody else.
 
-use allod_crypto::{BadSignature, SigningIdentity, VerifyKey, sha256};
+use allod_crypto::{SigningIdentity, VerifyKey, sha256};
 use serde::{Deserialize, Serialize};
 
-use crate::{
-    codec::Coded,
-    id::LogId,
-    limits::{CLOCK_AHEAD_MAX, ENTRY_MAX_BYTES},
-    time::Timestamp,
-};
+use crate::{codec::Coded, id::LogId, limits::ENTRY_MAX_BYTES, time::Timestamp};
 
 /// What an entry's signature covers, besides the header.
 pub const ENTRY_DOMAIN: &str = "allod/entry/1";
@@ -182,26 +177,18 @@ impl Coded for SignedHead {
     const MAX_BYTES: usize = 256;
 }
 
-/// Why a head is not relied on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum HeadError {
-    Forged,
-    FromTheFuture,
-}
-
 impl SignedHead {
-    /// The head, once its signature holds and it is not from a time too far ahead.
-    ///
-    /// # Errors
-    /// [`HeadError`].
-    pub fn verified(&self, key: &VerifyKey, now: Timestamp) -> Result<Head, HeadError> {
-        let signature: &[u8; 64] = self.signature.as_slice().try_into().map_err(|_| HeadError::Forged)?;
-        let verified: Result<(), BadSignature> = key.verify(HEAD_DOMAIN, &self.head.to_bytes(), signature);
-        verified.map_err(|_| HeadError::Forged)?;
-        if self.head.at > now.after(CLOCK_AHEAD_MAX) {
-            return Err(HeadError::FromTheFuture);
-        }
-        Ok(self.head)
+    /// The head, once its signature holds.
+    #[must_use]
+    pub fn verified(&self, key: &VerifyKey) -> Option<Head> {
+        let signature: &[u8; 64] = self.signature.as_slice().try_into().ok()?;
+        key.verify(HEAD_DOMAIN, &self.head.to_bytes(), signature).ok().map(|()| self.head)
+    }
+
+    /// What its writer's clock showed, before anything is verified.
+    #[must_use]
+    pub fn at(&self) -> Timestamp {
+        self.head.at
     }
 
     /// Which log it speaks of, before anything is verified.

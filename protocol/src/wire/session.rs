@@ -62,6 +62,9 @@ pub struct Sync {
     /// How far each log of the other side was verified here, durably.
     pub have: Vec<Acknowledged>,
     pub entries: Vec<WireEntry>,
+    /// Header and signature of the entry that `have` names. Without them nobody can make a home believe that it is an older copy.
+    #[serde(with = "serde_bytes")]
+    pub proof: Vec<u8>,
 }
 
 impl Coded for Sync {
@@ -105,7 +108,7 @@ impl Sync {
     /// A message that says nothing.
     #[must_use]
     pub fn nothing() -> Self {
-        Self { heads: Vec::new(), have: Vec::new(), entries: Vec::new() }
+        Self { heads: Vec::new(), have: Vec::new(), entries: Vec::new(), proof: Vec::new() }
     }
 
     /// Whether it says nothing.

@@ -7,7 +7,9 @@ use allod_protocol::{
     id::AskId,
     value::{Scalar, Value},
     wire::{
-        body::{Asked, Body, CellContent, CellRef, Cells, CellsPayload, Closed, KeysChanged, Paired, Revoked},
+        body::{
+            Asked, Body, CellContent, CellRef, Cells, CellsPayload, Closed, KeysChanged, Paired, Revoked, WireBody,
+        },
         header::{ENTRY_DOMAIN, HEAD_DOMAIN, WireEntry},
     },
 };
@@ -97,6 +99,18 @@ pub fn broken(log: &Log) -> Vec<Case> {
         cases.push((name, AFTER, now, log.instead(AFTER, name, change), outcome));
     };
     made("of the holder's log", "not_allowed", &|making| making.log = Identity::of("holder").log);
+    let receipt = |making: &mut Making, change: fn(&mut WireBody)| {
+        let mut body = WireBody::decode(&making.plain).unwrap();
+        change(&mut body);
+        making.plain = body.encode();
+    };
+    made("acknowledges a made-up hash", "forged", &|making| receipt(making, |body| body.acknowledged.hash[0] = 1));
+    made("acknowledges what was never written", "forged", &|making| {
+        receipt(making, |body| body.acknowledged.sequence = 99)
+    });
+    made("acknowledges another log", "forged", &|making| {
+        receipt(making, |body| body.acknowledged.log = Identity::of("lender").log)
+    });
     made("another history", "fork", &|making| making.previous[0] ^= 1);
     made("a sequence ahead", "too_early", &|making| making.sequence += 1);
     made("sealed for another relationship", "forged", &|making| making.sealed_for.0[0] ^= 1);

@@ -81,6 +81,7 @@ fn heads_keep_to_their_vectors_and_a_lease_ends_when_it_ends() {
         let became = match home.step(NOW, &mut Stuck(STUCK), |tx| log::receive_head(tx, &relationship, &head)) {
             Ok(HeadReceived::Level) => "level",
             Ok(HeadReceived::Old | HeadReceived::Lower) => "old",
+            Ok(HeadReceived::FromTheFuture) => "from_the_future",
             Ok(HeadReceived::Ahead) => "ahead",
             Ok(HeadReceived::Fork) => "fork",
             Err(stop) => stopped(stop),
@@ -118,6 +119,17 @@ fn heads_keep_to_their_vectors_and_a_lease_ends_when_it_ends() {
         reads.push(json!({ "name": name, "head_at": at, "now": now, "outcome": outcome }));
     }
 
+    // One more entry, and a head over it from a clock that was set back meanwhile.
+    let mut home = log.received(COUNT);
+    take_head(&mut home, &log, COUNT, T0 + 5_000);
+    let (relationship, longer) = (home.relationship(), signed(head(&log, COUNT + 1, T0 + 4_000)));
+    let became = home.step(NOW, &mut Stuck(STUCK), |tx| {
+        log::receive(tx, &relationship, &log.entries[COUNT])?;
+        log::receive_head(tx, &relationship, &longer)
+    });
+    assert_eq!(became, Ok(HeadReceived::Level));
+    let after_the_next_entry = json!({ "now": NOW, "head": shown(&longer), "outcome": "level" });
+
     let level = head(&log, COUNT, NOW);
     check(
         "heads.json",
@@ -125,7 +137,7 @@ fn heads_keep_to_their_vectors_and_a_lease_ends_when_it_ends() {
         json!({
             "relationship": relationship_shown(), "after": COUNT, "known_at": T0 + 5_000,
             "layout": { "head": shown(&signed(level)), "signed": hex(&layout(&level)) },
-            "cases": shown_cases, "reads": reads,
+            "cases": shown_cases, "after_the_next_entry": after_the_next_entry, "reads": reads,
         }),
     );
 }

@@ -94,7 +94,12 @@ fn session() -> (SessionKeys, Sessions) {
 
 fn sync(log: &Log, count: usize, entries: Vec<WireEntry>) -> Sync {
     let have = Acknowledged { log: Identity::of("holder").log, sequence: 0, hash: [0; 32] };
-    Sync { heads: vec![head(log, count, NOW).sign(&Identity::of("lender").signing)], have: vec![have], entries }
+    Sync {
+        heads: vec![head(log, count, NOW).sign(&Identity::of("lender").signing)],
+        have: vec![have],
+        entries,
+        proof: Vec::new(),
+    }
 }
 
 fn sealed(keys: &SessionKeys, counter: u64, plain: &[u8], name: &str) -> Vec<u8> {
@@ -145,6 +150,7 @@ fn lender_asks(log: &Log) -> Value {
     let plain = keys.open_message(0, MessageKind::Answer, &sealed).unwrap();
     let said = Sync::decode(&plain).unwrap();
     assert_eq!(said.have[0].sequence, 4);
+    assert_eq!(said.proof, [log.entries[3].header.as_slice(), &log.entries[3].signature].concat());
     json!({
         "prologue": hex(&Hello::good().prologue), "hello_dice": hex(&dice("hello")), "hello": hex(&hello.encode()),
         "welcome_dice": hex(&dice("welcome")), "welcome": hex(&welcome), "handshake_hash": hex(keys.hash()),
@@ -298,6 +304,7 @@ fn requests(log: &Log) -> Vec<Value> {
             heads: vec![one.heads[0].clone(); heads],
             have: vec![one.have[0]; have],
             entries: vec![WireEntry { body: Vec::new(), ..entry.clone() }; entries],
+            proof: Vec::new(),
         }
         .encode()
     };

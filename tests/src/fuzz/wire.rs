@@ -94,8 +94,7 @@ pub fn body(bytes: &[u8]) {
 pub fn head(bytes: &[u8]) {
     coded::<SignedHead>(bytes);
     if let Some(signed) = coded::<Sync>(bytes).and_then(|sync| sync.heads.first().cloned()) {
-        let now = Timestamp::from_millis(1_795_507_200_000);
-        assert!(signed.verified(&VerifyKey::from_bytes([7; 32]), now).is_err(), "nobody signed it");
+        assert!(signed.verified(&VerifyKey::from_bytes([7; 32])).is_none(), "nobody signed it");
     }
 }
 

@@ -93,7 +93,11 @@ impl Life {
             rows.filter(|rows| rows.as_ref().is_ok_and(|rows| !rows.is_empty())).count()
         });
         assert_eq!(cells, 0, "{reader} has cells of {}, whose time is over", given.id);
-        assert_eq!(given.purge, Purge::Confirmed, "{name} never heard that {reader} dropped {}", given.id);
+        assert!(
+            given.purge == Purge::Confirmed || given.is_lost(),
+            "{name} never heard that {reader} dropped {}",
+            given.id
+        );
     }
 }
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    command::{Answer, Command, Delivery, Direction, GrantState, PeerState, Purge},
+    command::{Answer, Command, Delivery, Direction, GrantState, PeerState, Purge, Unconfirmed},
     refusal::Code,
     relationship::{Freeze, Relationship},
     restore,
@@ -185,8 +185,8 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
     assert_eq!(world.grant_of(alice, &first).purge, Purge::Awaited);
     world.put_back(shop, home);
     world.settle();
-    // It states that it holds neither: what was taken back is gone there.
-    assert_eq!(world.grant_of(alice, &first).purge, Purge::Confirmed);
+    // It states that it holds neither: that is no signed word that it dropped what was taken back.
+    assert_eq!(world.grant_of(alice, &first).unconfirmed, Some(Unconfirmed::Lost));
     assert_eq!(world.text(shop, alice, CITY), "Paris");
     world.stop(shop);
     world.settle();

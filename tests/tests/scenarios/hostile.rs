@@ -5,6 +5,7 @@ use std::{collections::BTreeSet, time::Duration};
 use allod_protocol::{
     codec::Coded,
     command::{Answer, Command, Direction, Hindrance, PeerState, Purge},
+    concern::Concern,
     effect::{Channel, SessionId},
     refusal::Code,
     wire::session::SessionRequest,
@@ -164,33 +165,63 @@ fn two_copies_of_one_home_that_both_speak_are_frozen_out_and_revoking_works() {
 }
 
 #[test]
-fn a_clock_that_is_hours_ahead_is_refused_and_accepted_when_it_is_right() {
+fn a_revocation_arrives_whichever_clock_is_wrong_and_both_sides_name_the_other_clock() {
+    for (of_alice, of_shop) in [(180_000, 0), (0, -180_000)] {
+        let (mut world, alice, shop, grant) = lent(116);
+        world.set_clock_ahead(alice, of_alice);
+        world.set_clock_ahead(shop, of_shop);
+        world.revoke(alice, &grant);
+        world.settle();
+        assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
+        assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+        assert_eq!(world.peer(shop, alice).concerns, [Concern::ClockAhead { minutes: 3 }]);
+        assert_eq!(world.peer(alice, shop).concerns, [Concern::ClockBehind { minutes: 3 }]);
+        world.set_clock_ahead(alice, 0);
+        world.set_clock_ahead(shop, 0);
+        world.done(alice, Command::Sync { peer: None });
+        world.settle();
+        assert_eq!(world.peer(shop, alice).concerns, []);
+    }
+}
+
+#[test]
+fn the_next_entry_heals_a_head_from_clocks_that_were_both_a_year_ahead() {
+    let (mut world, alice, shop, _) = lent(117);
+    for (ahead_ms, city) in [(365 * 86_400_000, "Lyon"), (0, "Nice")] {
+        world.set_clock_ahead(alice, ahead_ms);
+        world.set_clock_ahead(shop, ahead_ms);
+        world.set(alice, "contact/me/city", city);
+        world.settle();
+    }
+    world.run_for(Duration::from_secs(8 * 86_400));
+    assert_eq!(world.text(shop, alice, "contact/me/city"), "Nice", "the lease is renewed as before");
+}
+
+#[test]
+fn a_head_that_is_hours_ahead_lengthens_no_lease() {
     let (mut world, alice, shop, _) = lent(116);
+    let lease_until = world.peer(shop, alice).lease_until;
     world.set_clock_ahead(alice, 7_200_000);
     world.run_for(Duration::from_secs(60));
     world.set(alice, "contact/me/city", "Lyon");
     world.run_for(Duration::from_secs(120));
-    assert_eq!(
-        world.known_to(shop, "contact/me/city"),
-        ["Paris"],
-        "heads from the future are refused, and all that came with them"
-    );
+    assert_eq!(world.peer(shop, alice).lease_until, lease_until);
     let before = world.steps;
     world.run_for(Duration::from_secs(7_200));
-    assert!(world.steps - before < 20_000, "{} steps of two nodes that refuse each other", world.steps - before);
+    assert!(world.steps - before < 20_000, "{} steps of two nodes whose clocks differ", world.steps - before);
     world.set_clock_ahead(alice, 0);
     world.run_for(Duration::from_secs(600));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
 }
 
 #[test]
-fn what_was_written_while_the_clock_ran_ahead_arrives_as_soon_as_it_is_right() {
+fn what_was_written_while_the_clock_ran_ahead_arrives_at_once_and_stays_readable() {
     let (mut world, alice, shop, _) = lent(118);
     world.set_clock_ahead(alice, 30 * 86_400_000);
     world.run_for(Duration::from_secs(60));
     world.set(alice, "contact/me/city", "Lyon");
     world.run_for(Duration::from_secs(120));
-    assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"], "its head is from the future");
+    assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
     world.set_clock_ahead(alice, 0);
     world.run_for(Duration::from_secs(300));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");

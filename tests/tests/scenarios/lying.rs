@@ -372,8 +372,7 @@ fn an_acknowledgement_that_cannot_be_harms_only_whoever_sends_it() {
     evil.says(&mut world, &message);
     assert_eq!(world.peer(alice, shop).state, PeerState::Paired);
     let mut evil = Evil::takes_over(&mut world, shop, alice);
-    let mut message = evil.message(&world, Vec::new());
-    message.have[0].sequence = 1_000_000;
+    let message = evil.knows_more(&world, 1_000_000);
     evil.says(&mut world, &message);
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
     assert_eq!(world.peer(alice, bank).state, PeerState::Paired);

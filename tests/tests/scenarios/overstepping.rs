@@ -203,8 +203,7 @@ fn a_frozen_peer_can_purge_and_nothing_else_and_is_told_that_nothing_is_good_for
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     // Cut at once, and on its way when the relationship freezes.
     world.grant_on(alice, shop, [STREET], mode(Mode::Once));
-    let mut message = evil.message(&world, Vec::new());
-    message.have[0].sequence = 1_000_000;
+    let message = evil.knows_more(&world, 1_000_000);
     evil.says(&mut world, &message);
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
     let mut evil = Evil::takes_over(&mut world, shop, alice);
@@ -212,7 +211,7 @@ fn a_frozen_peer_can_purge_and_nothing_else_and_is_told_that_nothing_is_good_for
     let Met::Answer(answer) = evil.says(&mut world, &message) else { panic!("real keys are answered") };
     assert!(!answer.entries.is_empty() && answer.entries.iter().all(|entry| entry.payload.is_empty()));
     let key = world.inspect(shop, |tx| Relationship::named(tx, "alice").unwrap().their_key());
-    let head = answer.heads[0].verified(&key, world.wall(alice)).unwrap();
+    let head = answer.heads[0].verified(&key).unwrap();
     assert_eq!(head.until, head.at);
     evil.tells(&mut world, &asks_for(1, &[CITY]), None);
     let granted = Body::Granted(grants(1, world.wall(alice)));
@@ -240,8 +239,7 @@ fn a_closed_peer_neither_asks_nor_lends_and_stays_closed() {
     let granted = Body::Granted(grants(1, world.wall(alice)));
     evil.tells(&mut world, &granted, Some(&keys(1)));
     assert!(world.asks(alice).is_empty() && world.stored_grants(alice, Direction::Held).is_empty());
-    let mut message = evil.message(&world, Vec::new());
-    message.have[0].sequence = 1_000_000;
+    let message = evil.knows_more(&world, 1_000_000);
     evil.says(&mut world, &message);
     assert_eq!(world.peer(alice, shop).state, PeerState::Closed);
 }
@@ -433,7 +431,7 @@ fn what_speaks_of_another_log_is_refused_and_so_is_a_message_with_too_much_of_an
     let of = |heads, have| Sync {
         heads: vec![message.heads[0].clone(); heads],
         have: vec![message.have[0]; have],
-        entries: Vec::new(),
+        ..message.clone()
     };
     assert!(is_taken(&evil.says(&mut world, &of(16, 16))));
     for more in [of(17, 1), of(1, 17)] {
@@ -449,9 +447,8 @@ fn an_acknowledgement_of_another_history_freezes() {
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     world.grant(alice, shop, [STREET]);
     let newest = world.peer(alice, shop).mine_seq;
-    let mut message = evil.message(&world, Vec::new());
-    assert!(message.have[0].sequence < newest);
-    (message.have[0].sequence, message.have[0].hash) = (newest, [9; 32]);
+    assert!(evil.have(&world).sequence < newest);
+    let message = evil.knows_more(&world, newest);
     evil.says(&mut world, &message);
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
 }

@@ -214,10 +214,9 @@ fn no_log_and_no_head_goes_back() {
     assert_eq!(theirs(|their| their.head = None).as_deref(), Some("I4: the highest head of a peer went back"));
     let earlier = theirs(|their| {
         let head = their.head.as_mut().expect("the shop signed heads");
-        head.sequence += 1;
         head.at = allod_protocol::time::Timestamp::from_millis(head.at.as_millis() - 1);
     });
-    assert_eq!(earlier.as_deref(), Some("I4: a peer's head went back in time"));
+    assert_eq!(earlier.as_deref(), Some("I4: the highest head of a peer went back"));
 }
 
 #[test]

@@ -4,7 +4,9 @@ use std::time::Duration;
 
 use allod_protocol::{
     codec::Coded,
-    command::{Answer, Command, Direction, GrantState, LogQuery, Mode, Page, PairingStage, PeerState, Purge},
+    command::{
+        Answer, Command, Direction, GrantState, LogQuery, Mode, Page, PairingStage, PeerState, Purge, Unconfirmed,
+    },
     id::{GrantId, LogId},
     limits::{EPOCH_MAX, RESTORES_AHEAD_MAX, STATED_MAX},
     log,
@@ -488,6 +490,20 @@ fn a_purge_that_was_said_in_a_log_that_was_lost_is_confirmed_all_the_same() {
         assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed, "{backup_of_holder}");
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
     }
+}
+
+#[test]
+fn a_holder_that_comes_back_from_before_a_grant_has_confirmed_nothing() {
+    let (mut world, alice, shop, _) = lent(4_026);
+    let before = backup(&world, shop);
+    let grant = world.grant(alice, shop, [CITY]);
+    world.settle();
+    world.stop(shop);
+    world.revoke(alice, &grant);
+    world.put_back(shop, before);
+    world.run_for(Duration::from_secs(800));
+    let shown = world.grant_of(alice, &grant);
+    assert_eq!((shown.purge, shown.unconfirmed), (Purge::Awaited, Some(Unconfirmed::Lost)));
 }
 
 #[test]

@@ -211,7 +211,11 @@ fn on_a_disk_that_is_nearly_full_entries_of_others_wait_and_the_own_do_not() {
     assert_eq!(world.text(alice, shop, "offer/1/price"), "10");
 
     world.room(alice, true);
-    world.settle();
+    // The shop uses up its quota.
+    for _ in 0..8 {
+        world.set(shop, "offer/1/price", &format!("{} {}", world.steps, "9".repeat(8_000)));
+        world.settle();
+    }
     let (before, ..) = world.height_of(alice, shop);
     for price in 11..40 {
         world.set(shop, "offer/1/price", &price.to_string());

@@ -112,6 +112,10 @@ purge-not-said = { $peer } has not yet said that it dropped its copy.{ $has-unti
     [yes] {" "}It can read it until { $until } at the latest.
    *[no] {""}
  }
+purge-heard = told, not confirmed in writing
+purge-lost = lost in a restore, not confirmed
+purge-unconfirmed-heard = { $peer } has been told, but has not confirmed in writing that it dropped its copy.
+purge-unconfirmed-lost = Since a backup was restored, { $peer } has no record of this. It has not confirmed that it dropped its copy, and may still have one elsewhere.
 purge-awaited = not yet dropped
 purge-none = {""}
 direction-given = we lend

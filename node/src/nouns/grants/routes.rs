@@ -87,6 +87,9 @@ pub struct GrantJson {
     #[schema(value_type = String)]
     purge: &'static str,
     purged_at: Option<String>,
+    /// While the purge is awaited: `heard` if the revocation arrived, `lost` if the holder has no record of the grant since a restore.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    unconfirmed: Option<String>,
     /// Hex of the agreement's hash.
     agreement: String,
     last_delivery: Option<String>,
@@ -111,6 +114,7 @@ impl From<GrantView> for GrantJson {
             ended_at: grant.ended_at.and_then(time),
             purge: grant.purge.as_str(),
             purged_at: grant.purged_at.and_then(time),
+            unconfirmed: grant.unconfirmed.map(|why| why.as_str().to_owned()),
             agreement: grant.agreement,
             last_delivery: grant.last_delivery.and_then(time),
             last_use: grant.last_use.and_then(time),

@@ -180,8 +180,9 @@ pub fn row(screen: &Screen, grant: &Value) -> [String; 9] {
 
 /// Whether the holder said that it dropped what it held: never more than that.
 pub fn copy(screen: &Screen, grant: &Value) -> String {
+    let purge = grant.get("unconfirmed").unwrap_or(&grant["purge"]);
     // Of a grant that goes on it is about what was taken back alone.
-    if grant["state"] == "active" { String::new() } else { screen.term("purge", &forms::text(&grant["purge"])) }
+    if grant["state"] == "active" { String::new() } else { screen.term("purge", &forms::text(purge)) }
 }
 
 /// The same in a sentence.
@@ -193,6 +194,8 @@ fn purge(screen: &Screen, grant: &Value) -> String {
     match (grant["purge"].as_str(), grant["direction"].as_str()) {
         (_, Some("held")) => copy(screen, grant),
         (Some("confirmed"), _) => screen.text("purge-said", &facts),
+        _ if grant["unconfirmed"] == "heard" => screen.text("purge-unconfirmed-heard", &facts),
+        _ if grant["unconfirmed"] == "lost" => screen.text("purge-unconfirmed-lost", &facts),
         (Some("awaited"), _) => screen.text("purge-not-said", &facts),
         _ => String::new(),
     }

@@ -42,7 +42,7 @@ lock-done = The vault is locked: the keys are gone from memory until allod unloc
 unlock-done = The vault is open.
 status-up = { $name } is up for { $up } (Allod { $version }).
 status-sealed = The vault is locked. To open it: allod unlock
-status-disk-short = The disk is nearly full: what other nodes send is not taken. See: allod doctor
+status-disk-short = The disk is nearly full, so others can send you very little. See: allod doctor
 status-problem = Last problem: { $problem }
 status-records = Records
 status-records-value = { $records } with { $fields } { $fields ->
@@ -95,7 +95,7 @@ doctor-store-damaged = The store is damaged: { $detail }
 doctor-store-unreadable = The store does not read: { $detail }
     .try = allod stop, then allod run
 doctor-disk-ok = { $free } MiB free
-doctor-disk-short = Only { $free } MiB of the disk are free: what other nodes send is not taken before there are { $kept } again.
+doctor-disk-short = Only { $free } MiB of the disk are free. Others can send you very little until { $kept } MiB are free again.
     .try = make room on this disk; what you write and take back yourself still works
 doctor-disk-unknown = the system does not tell how much room there is
 doctor-logs-ok = { $entries } { $entries ->
@@ -116,8 +116,6 @@ doctor-clock-early = The clock shows a time before this program was made.
     .try = set the clock
 doctor-clock-back = The clock is { $seconds } seconds behind this home's newest file.
     .try = set the clock
-doctor-clock-peers = The clocks of { $peers } and of this machine differ.
-    .try = set the clock here, or ask them to set theirs
 doctor-listen-ok = listening at { $addresses } { $addresses ->
     [one] address
    *[other] addresses

@@ -42,7 +42,7 @@ lock-done = Le coffre est fermé : les clés ont quitté la mémoire jusqu’à 
 unlock-done = Le coffre est ouvert.
 status-up = { $name } est en marche depuis { $up } (Allod { $version }).
 status-sealed = Le coffre est fermé. Pour l’ouvrir : allod unlock
-status-disk-short = Le disque est presque plein : ce qu’envoient les autres nœuds n’est pas reçu. Voir : allod doctor
+status-disk-short = Le disque est presque plein : les autres ne peuvent presque plus rien vous envoyer. Voir : allod doctor
 status-problem = Dernier problème : { $problem }
 status-records = Fiches
 status-records-value = { $records } avec { $fields } { $fields ->
@@ -95,7 +95,7 @@ doctor-store-damaged = La base est abîmée : { $detail }
 doctor-store-unreadable = La base ne se lit pas : { $detail }
     .try = allod stop, puis allod run
 doctor-disk-ok = { $free } Mio libres
-doctor-disk-short = Il ne reste que { $free } Mio sur le disque : ce qu’envoient les autres nœuds n’est pas reçu tant qu’il n’y en a pas { $kept }.
+doctor-disk-short = Il ne reste que { $free } Mio sur le disque. Les autres ne peuvent presque plus rien vous envoyer tant qu’il n’y a pas { $kept } Mio de libres.
     .try = libérez de la place sur ce disque ; ce que vous écrivez et reprenez vous-même fonctionne toujours
 doctor-disk-unknown = le système ne dit pas combien de place il reste
 doctor-logs-ok = { $entries ->
@@ -116,8 +116,6 @@ doctor-clock-early = L’horloge montre un moment d’avant ce programme.
     .try = mettre l’horloge à l’heure
 doctor-clock-back = L’horloge a { $seconds } secondes de retard sur le fichier le plus récent de ce répertoire.
     .try = mettre l’horloge à l’heure
-doctor-clock-peers = Les horloges de { $peers } et de cette machine diffèrent.
-    .try = mettre l’horloge à l’heure ici, ou leur demander de le faire
 doctor-listen-ok = à l’écoute à { $addresses } { $addresses ->
     [one] adresse
    *[other] adresses

@@ -60,6 +60,18 @@ pub struct PeerJson {
     addresses: Vec<String>,
     /// Why it was not reached last.
     last_problem: Option<ProblemJson>,
+    /// What is wrong with it although the relationship goes on.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    concerns: Vec<ConcernJson>,
+}
+
+/// One thing that is wrong with a peer.
+#[derive(Serialize, ToSchema)]
+pub struct ConcernJson {
+    /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys` or `over-quota`: its key in the message catalogues.
+    id: String,
+    /// The minutes by which its clock differs, or the age of the keys in days; else 0.
+    count: u64,
 }
 
 /// Where a log stands.
@@ -95,6 +107,7 @@ impl ProblemJson {
 
 impl From<PeerView> for PeerJson {
     fn from(peer: PeerView) -> Self {
+        let concerns = peer.concerns.iter().map(|concern| concern.line());
         Self {
             id: peer.id.long(),
             peer: peer.peer,
@@ -111,6 +124,7 @@ impl From<PeerView> for PeerJson {
             queued: peer.queued,
             due: peer.due,
             addresses: peer.addresses,
+            concerns: concerns.map(|(id, count)| ConcernJson { id: id.to_owned(), count }).collect(),
             last_problem: peer.last_problem.map(|(id, at)| ProblemJson::of(id, &Facts::none(), at)),
         }
     }

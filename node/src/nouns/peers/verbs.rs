@@ -106,6 +106,7 @@ pub fn can_be_lent_to(peer: &Value) -> Done {
     match peer["state"].as_str() {
         Some("pending") => Err(Refusal::PeerPending { peer: name }.into()),
         Some("closed") => Err(Refusal::PeerClosed { peer: name }.into()),
+        Some("frozen") if peer["knows_newer"] == true => Err(Refusal::OlderCopy { peer: name }.into()),
         Some("frozen") => Err(Refusal::Forked { peer: name }.into()),
         Some("restored") => Err(Refusal::PeerRestored { peer: name }.into()),
         _ => Ok(()),
@@ -143,7 +144,12 @@ async fn show(session: &Session, name: &str) -> Done {
         ("column-log-theirs", log(&peer["theirs"])),
         ("column-addresses", forms::texts(&peer["addresses"])),
         ("column-last-problem", node::verbs::last_problem(screen, &peer["last_problem"])),
-    ])
+    ])?;
+    for concern in peer["concerns"].as_array().into_iter().flatten() {
+        let facts = Facts::of_json(concern).text("peer", forms::text(&peer["peer"]));
+        forms::say_with_try(screen, &forms::text(&concern["id"]), &facts)?;
+    }
+    Ok(())
 }
 
 #[derive(Args, Debug)]

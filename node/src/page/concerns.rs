@@ -1,0 +1,22 @@
+//! What is wrong with a company, and what it has not confirmed, in the terminal's sentences.
+
+use maud::{Markup, html};
+use serde_json::Value;
+
+use super::{json::text, speech::Speech};
+use crate::messages::Facts;
+
+/// All that is wrong with a company although the relationship goes on.
+pub(super) fn about(speech: &Speech, peer: &Value) -> Option<Markup> {
+    let sentences = peer["concerns"].as_array()?.iter().filter_map(|concern| {
+        speech.terminal(text(&concern["id"]), &Facts::of_json(concern).text("peer", text(&peer["peer"])))
+    });
+    Some(html! { (sentences.collect::<Vec<_>>().join(" ")) })
+}
+
+/// Why the company has not confirmed that it dropped one of these grants, if more is known than that it was not reached.
+pub(super) fn unconfirmed(speech: &Speech, grants: &[Value]) -> Option<Markup> {
+    let grant = grants.iter().find(|grant| grant["unconfirmed"].is_string())?;
+    let id = if grant["unconfirmed"] == "lost" { "purge-unconfirmed-lost" } else { "purge-unconfirmed-heard" };
+    Some(html! { (speech.terminal(id, &Facts::none().text("peer", text(&grant["peer"])))?) })
+}

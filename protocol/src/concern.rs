@@ -1,0 +1,120 @@
+//! What is wrong with a peer although the relationship goes on: its clock, a false claim, old keys, a used-up quota.
+//!
+//! A peer has a row only while there is something to remember. `doctor`, `peers show` and the page report it.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    codec::Coded,
+    command::PeerState,
+    id::RelationshipId,
+    limits::{CLOCK_AHEAD_MAX, FALSE_CLAIM_SHOWN_FOR, KEYS_OLD_AFTER},
+    log,
+    relationship::Relationship,
+    store::StoreFault,
+    table::Key,
+    time::Timestamp,
+    tx::Tx,
+};
+
+/// One thing to tell a person about a peer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Concern {
+    ClockAhead {
+        minutes: u64,
+    },
+    ClockBehind {
+        minutes: u64,
+    },
+    /// It claimed to have an entry that we never wrote, and could not show our signature.
+    FalseClaim,
+    OldKeys {
+        days: u64,
+    },
+    /// The disk is nearly full, and its entries wait until there is room.
+    OverQuota,
+}
+
+impl Concern {
+    /// Its id in the catalogues, and the number that its sentence names.
+    #[must_use]
+    pub const fn line(self) -> (&'static str, u64) {
+        match self {
+            Self::ClockAhead { minutes } => ("concern-clock-ahead", minutes),
+            Self::ClockBehind { minutes } => ("concern-clock-behind", minutes),
+            Self::FalseClaim => ("concern-false-claim", 0),
+            Self::OldKeys { days } => ("concern-old-keys", days),
+            Self::OverQuota => ("concern-over-quota", 0),
+        }
+    }
+
+    /// Compares the time that a peer has just signed with our own.
+    pub(crate) fn of_clock(theirs: Timestamp, ours: Timestamp) -> Option<Self> {
+        let apart = theirs.since(ours).max(ours.since(theirs));
+        let minutes = (apart.as_secs() + 30) / 60;
+        let concern = if theirs > ours { Self::ClockAhead { minutes } } else { Self::ClockBehind { minutes } };
+        (apart > CLOCK_AHEAD_MAX).then_some(concern)
+    }
+}
+
+/// What a peer's messages showed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Noted {
+    pub(crate) clock: Option<Concern>,
+    pub(crate) false_claim_at: Option<Timestamp>,
+    pub(crate) quota: Quota,
+}
+
+/// What a peer's entries have cost since the disk became nearly full.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Quota {
+    pub(crate) used_bytes: u64,
+    pub(crate) is_exceeded: bool,
+}
+
+impl Coded for Noted {}
+
+impl Noted {
+    pub(crate) fn of(tx: &Tx<'_>, peer: RelationshipId) -> Result<Self, StoreFault> {
+        Ok(tx.get(&Key::concerns(peer))?.unwrap_or_default())
+    }
+
+    /// Writes the row if it changed. Nothing is noted of a pairing that may still be erased.
+    pub(crate) fn save(&self, tx: &mut Tx<'_>, peer: &Relationship, before: &Self) {
+        if self == before || peer.state == PeerState::Pending {
+            return;
+        }
+        if *self == Self::default() {
+            tx.delete(&Key::concerns(peer.id));
+        } else {
+            tx.put(&Key::concerns(peer.id), self);
+        }
+    }
+}
+
+/// All that there is to tell about a peer now.
+pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Concern>, StoreFault> {
+    let noted = Noted::of(tx, peer.id)?;
+    let mut concerns = Vec::new();
+    if noted.false_claim_at.is_some_and(|at| tx.wall().since(at) < FALSE_CLAIM_SHOWN_FOR) {
+        concerns.push(Concern::FalseClaim);
+    }
+    if matches!(peer.state, PeerState::Paired | PeerState::Restored) {
+        concerns.extend(noted.clock);
+        concerns.extend(noted.quota.is_exceeded.then_some(Concern::OverQuota));
+        let age = age_of_keys(tx, peer)?;
+        concerns.extend((age > KEYS_OLD_AFTER).then_some(Concern::OldKeys { days: age.as_secs() / 86_400 }));
+    }
+    Ok(concerns)
+}
+
+fn age_of_keys(tx: &Tx<'_>, peer: &Relationship) -> Result<Duration, StoreFault> {
+    if peer.rekeyed_at.as_millis() > 0 {
+        return Ok(tx.wall().since(peer.rekeyed_at));
+    }
+    // A restore sets the date to zero, so that a change is due. These keys are as old as the log that began then.
+    let first = log::kept_body(tx, peer, log::own(tx, peer)?.log, 1)?;
+    Ok(first.map_or(Duration::ZERO, |(wire, _)| tx.wall().since(wire.at)))
+}
