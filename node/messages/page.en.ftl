@@ -6,12 +6,14 @@ page-weekdays = Monday|Tuesday|Wednesday|Thursday|Friday|Saturday|Sunday
 page-today-word = Today
 page-yesterday-word = Yesterday
 page-and = and
+page-others = { $count } others
 page-yes = yes
 page-no = no
 page-until = until <b>{ $day }</b>
 page-until-time = until <b>{ $time } today</b>
 page-no-end = until you take it back
-page-since = { $when }
+page-since = since { $day }
+page-since-time = since { $time } today
 page-never = never
 page-from = from { $peer }
 
@@ -27,7 +29,8 @@ page-go-on = Go on
 page-keep = Keep it
 page-save = Save
 page-search = Search
-page-more = More
+page-more = Next page
+page-previous = Previous page
 page-check = Check
 page-stop = Stop
 page-later = Later
@@ -38,7 +41,7 @@ page-back-today = Back to Today
 page-back-company = Back to { $peer }
 
 page-come-in = Open Allod from its icon
-page-come-in-how = This page only opens from your own computer’s menu, or when you type this:
+page-come-in-how = Choose Allod in your computer’s menu. In a terminal, this does the same:
 page-nothing-there = There is nothing at this address
 page-stopped = Allod has stopped. Nothing is lost. Open it again.
 page-trouble-stopped = Allod has stopped
@@ -91,6 +94,8 @@ page-column-values = { $count } { $count ->
         [one] value
        *[other] values
     }
+page-column-all = all of them
+page-column-many = all of them: { $count } values or more
 page-file-size = a file of { $kib } KB
 page-calls-itself = It calls itself “{ $name }”; nobody has checked this.
 
@@ -145,10 +150,11 @@ page-now-no-hurry = No hurry. Both are also under My data and Companies.
 
 page-happened-short = What happened
 page-happened-title = Everything that happened
-page-happened-whole = You and each company keep the same list. Checked just now: nothing is missing.
-page-happened-gaps = You and each company keep the same list. <b>Something is missing in it:</b> look under Settings.
+page-happened-same = You and each company keep the same list. <a href="/settings/check">Check that nothing is missing</a>
+page-happened-search = Search what happened
+page-happened-search-for = A company, or a thing of yours
+page-happened-searched = Only the most recent lines were searched. Each company’s page has its whole list.
 page-happened-nothing = Nothing yet.
-page-happened-before = What was before
 page-happened-used = { $peer } used { $things }{ $count ->
         [one] {""}
        *[other] {" "}{ $count } times
@@ -175,6 +181,8 @@ page-data-records = Records
 page-data-import = Bring in a file
 page-data-search = Search all your data
 page-data-search-for = A name, a city, an amount
+page-data-reading = Allod is still reading your data
+page-data-reading-how = There is a lot of it, so this may take a minute. Everything else works meanwhile.
 page-about-me = About me
 page-records = { $count } { $count ->
         [one] record
@@ -196,6 +204,7 @@ page-found-title = { $count ->
         [one] One thing with “{ $words }”
        *[other] { $count } things with “{ $words }”
     }
+page-found-many = The first { $count } things with “{ $words }”
 page-found-not = Not here? Try fewer letters, or <a href="/data">add it</a>.
 page-record-marked = Companies have what is <mark>marked</mark>. The rest is only here.
 page-change = Change
@@ -216,6 +225,9 @@ page-saved-wait = { $count ->
        *[other] { $peers } get it when they are back.
     }
 page-not-kept = { $thing }: not kept
+page-write-integer = Write only a whole number, like 12.
+page-write-decimal = Write only a number, like 12.50.
+page-write-date = Write the day like this: 1991-04-17.
 page-details-kept = Your details are kept. Only you have them.
 page-add = Add something
 page-add-what = What is it?
@@ -230,7 +242,7 @@ page-add-document = Something else
 page-write-down = Write it down
 page-remove = Remove
 page-remove-record = Remove all of this
-page-remove-title = Remove { $thing }?
+page-remove-title = Remove “{ $thing }”?
 page-remove-gone = It is gone for good, with everything that it was before.
 page-remove-told = { $count ->
         [one] { $peers } is told to drop its copy.
@@ -260,7 +272,10 @@ page-import-new = { $count ->
         [one] One new record
        *[other] { $count } new records
     }
-page-import-files = { $read } of { $count } files are read
+page-import-files = { $read ->
+        [one] { $read } of { $count } files is read
+       *[other] { $read } of { $count } files are read
+    }
 page-import-only-here = All of it is only here.
 page-import-is-new = New
 page-import-changed = Changed
@@ -316,6 +331,12 @@ page-undone = undone
 page-undone-now = It is undone.
 
 page-companies-all = All
+page-companies-search = A company’s name
+page-companies-found = { $count ->
+        [0] No company with “{ $words }”
+        [one] One company with “{ $words }”
+       *[other] { $count } companies with “{ $words }”
+    }
 page-companies-connect = Connect
 page-companies-title = { $count ->
         [0] You lend nothing to anyone
@@ -328,10 +349,12 @@ page-things-until = { $count } { $count ->
        *[other] things
     } { $until }
 page-has-nothing = has nothing now
-page-company-away = <b>Can’t be reached{ $since ->
-        [none] .
-       *[other] {" "}({ $since }).
-    }</b> What you change waits here and goes out when it is back.
+page-company-used = Last use: { $when }.
+page-company-it-asks = { $count ->
+        [one] It asks for one thing.
+       *[other] It asks for { $count } things.
+    }
+page-company-away = <b>Can’t be reached { $since }.</b> What you change waits here and goes out when it is back.
 page-company-frozen = <b>Your data here is an older copy than the one { $peer } knows.</b> Nothing more is shared with it.
 page-company-paused = <b>What you lend to { $peer } is paused</b> since your data came back from a copy.
 page-company-pending = <b>Not connected yet:</b> it has not said yes.
@@ -396,6 +419,7 @@ page-taken-title-all = It is taken back
 page-taken-you = You took it back
 page-taken-you-at = { $at }. It gets nothing new.
 page-taken-heard = { $peer } has heard it
+page-taken-unheard = { $peer } has not heard it yet
 page-taken-away = { $peer } can’t be reached now. It hears of this when it is back.
 page-taken-waiting = Waiting: { $peer } says that it dropped its copy
 page-taken-dropped = { $peer } says that it dropped its copy
@@ -452,11 +476,14 @@ page-connect-lead = Connecting lends nothing. It only lets you two talk.
 page-connect-theirs = The company shows you a code
 page-connect-where = On its web site, on a letter or at the counter.
 page-connect-camera = Read it with the camera
+page-connect-no-camera = The camera can’t be used. Allow it in your browser, or choose a picture of the code.
 page-connect-picture = Take or choose a picture of it
 page-connect-text = Or paste its text
 page-connect-link = A link on the company’s web site brings you straight to the next step.
 page-connect-ours = Or show it yours
 page-connect-ours-how = One company can scan it, within two minutes.
+page-connect-reach = Let other computers reach this one
+page-connect-reach-how = Your code only works with this, and it stays on. They get nothing unless you lend it.
 page-connect-show = Show my code
 page-connect-scan = Let the company scan this
 page-connect-until = One company can scan this until { $time }. Keep this page open.
@@ -464,6 +491,8 @@ page-connect-code = Code for the company to scan
 page-connect-as-text = Send it as text
 page-connect-wrong = Ask the company for a new code, or try another way to bring it here.
 page-connect-no-code = There is no code in this picture.
+page-connect-no-answer = The company doesn’t answer. Is this computer online?
+page-connect-not-a-code = Allod can’t use this code. Part of it may be missing.
 page-connect-calling = Looking for the company
 page-connect-calling-how = This takes a few seconds.
 page-connected = { $peer } is connected. Nothing is lent yet.
@@ -494,9 +523,13 @@ page-link-title = A company wants to connect with you
 page-move-title = Change your address once
 page-move-now = Now:
 page-move-who = { $count ->
-        [0] No company has your address
+        [0] No company gets the new address
         [one] This company has your address and gets the new one
        *[other] These { $count } companies have your address and get the new one
+    }
+page-move-old = { $count ->
+        [one] { $peers } keeps the old address: you don’t keep it up to date.
+       *[other] { $peers } keep the old address: you don’t keep them up to date.
     }
 page-move-not-know = Should one of them not know?
 page-move-take-back = Take your address back first
@@ -508,16 +541,19 @@ page-moved-title = { $count ->
             [0] Your new address is on its way
            *[other] The company has your new address
         }
-       *[other] { $have } of { $count } companies have your new address
+       *[other] { $have } of { $count } companies { $have ->
+            [one] has
+           *[other] have
+        } your new address
     }
 page-moved-has = has it
 page-moved-waits = waiting
-page-moved-away = It can’t be reached (last heard from: { $since }). It gets your new address when it is back, as long as this computer is on.
+page-moved-away = It can’t be reached { $since }. It gets your new address when it is back, as long as this computer is on.
 
 page-settings-well = All is well
 page-settings-copy-first = All is well, but save a copy
 page-settings-doing = How Allod is doing
-page-settings-runs = Allod runs on this computer since
+page-settings-runs = Allod runs on this computer
 page-settings-companies = Companies that can be reached now
 page-settings-online = { $online } of { $count }
 page-settings-copied = Last copy of your data
@@ -529,7 +565,7 @@ page-checked-title = { $count ->
        *[other] { $count } things need a look
     }
 page-checked-well = well
-page-checked-others = { $count } other checks: home, keys, store, clock, what you share
+page-checked-others = { $count } checks of your data, this computer and what you lend
 page-copy-title = A copy of your data
 page-copy-what = One file with everything. Your 24 words open it on any computer.
 page-copy-do = Save a copy now
@@ -545,6 +581,8 @@ page-passphrase-differs = The two are not the same. Type them once more.
 page-passphrase-changed = Your passphrase is changed.
 page-words-word = Your 24 words
 page-words-what = They open Allod when you forget the passphrase or lose this computer. Keep the paper where you keep your passport.
+page-words-check = Check that you still have them
+page-words-right = All 24 words are right.
 page-lock-what = This page closes itself after 30 minutes; Allod goes on working. If you lock Allod, companies can’t reach you until you open it again.
 page-lock-now = Lock now
 page-language-use = Use this language
@@ -554,22 +592,23 @@ page-leaving-do = Take everything along
 
 page-open = Open
 page-locked-title = Allod is locked
-page-locked-lead = Your data is closed until you type your passphrase.
+page-locked-lead = Your data is closed, and companies can’t reach you until you open it.
 page-closed-title = This page has closed
-page-closed-lead = Allod goes on working. Type your passphrase to see your data again.
+page-closed-lead = Allod goes on working. Open the page to see your data again.
 page-locked-wrong = That passphrase doesn’t open it. Is Caps Lock on?
 page-locked-wrong-words = These words don’t open it. Look for letters that changed places.
 page-forgotten = Forgotten? Use your 24 words
 
 page-first-what = Your data stays on this computer. You lend a company what it needs, and take it back. What a company has is always <mark>marked</mark>.
 page-first-language = Go on in English
-page-first-before = Had Allod before? <a href="/first/restore">Use your 24 words</a>
+page-first-before = Had Allod before?
+page-first-use-words = Use your 24 words
 page-first-language-word = Language
 page-first-your-name = Your name
 page-first-step = Step { $number } of 5
 page-first-name = What is your name?
 page-first-name-where = As it stands on your letters. A company sees it when you connect it.
-page-first-name-none = Write down a name: it may be short.
+page-first-name-none = Write down a short name, without signs such as /.
 page-first-passphrase = Choose your passphrase
 page-first-passphrase-how = Four or five words that only you would put together. They open Allod on this computer.
 page-restart-title = When this computer restarts
@@ -603,7 +642,7 @@ page-restore-do = Bring it back
 page-restored = Your data is back. Don’t start Allod on the old computer any more.
 
 open-done = Allod opens in your browser.
-open-by-hand = Open this address in a browser on this computer, within a minute.
+open-by-hand = Open this address on this computer within a minute, in Firefox, Chrome, Chromium, Edge or Brave. Safari can’t open it.
 cli-open-failed = Allod could not be started.
     .try = allod run
 help-open = Opens Allod in the browser; makes a home and starts the node where there is none

@@ -6,12 +6,14 @@ page-weekdays = Lundi|Mardi|Mercredi|Jeudi|Vendredi|Samedi|Dimanche
 page-today-word = Aujourd’hui
 page-yesterday-word = Hier
 page-and = et
+page-others = { $count } autres
 page-yes = oui
 page-no = non
 page-until = jusqu’au <b>{ $day }</b>
 page-until-time = jusqu’à <b>{ $time } aujourd’hui</b>
 page-no-end = jusqu’à ce que vous le repreniez
-page-since = { $when }
+page-since = depuis le { $day }
+page-since-time = depuis { $time } aujourd’hui
 page-never = jamais
 page-from = à { $peer }
 
@@ -27,7 +29,8 @@ page-go-on = Continuer
 page-keep = Garder
 page-save = Enregistrer
 page-search = Chercher
-page-more = La suite
+page-more = Page suivante
+page-previous = Page précédente
 page-check = Vérifier
 page-stop = Arrêter
 page-later = Plus tard
@@ -38,7 +41,7 @@ page-back-today = Retour à Aujourd’hui
 page-back-company = Retour à { $peer }
 
 page-come-in = Ouvrez Allod par son icône
-page-come-in-how = Cette page ne s’ouvre que depuis le menu de votre ordinateur, ou quand vous tapez ceci :
+page-come-in-how = Choisissez Allod dans le menu de votre ordinateur. Dans un terminal, ceci fait la même chose :
 page-nothing-there = Il n’y a rien à cette adresse
 page-stopped = Allod s’est arrêté. Rien n’est perdu. Ouvrez-le de nouveau.
 page-trouble-stopped = Allod s’est arrêté
@@ -91,6 +94,8 @@ page-column-values = { $count } { $count ->
         [one] valeur
        *[other] valeurs
     }
+page-column-all = toutes
+page-column-many = toutes : { $count } valeurs ou plus
 page-file-size = un fichier de { $kib } Ko
 page-calls-itself = Elle se présente comme « { $name } » ; personne ne l’a vérifié.
 
@@ -144,10 +149,11 @@ page-now-no-hurry = Rien ne presse. Les deux se trouvent aussi sous Mes données
 
 page-happened-short = Ce qui s’est passé
 page-happened-title = Tout ce qui s’est passé
-page-happened-whole = Vous et chaque entreprise tenez la même liste. Vérifiée à l’instant : il ne manque rien.
-page-happened-gaps = Vous et chaque entreprise tenez la même liste. <b>Il y manque quelque chose :</b> regardez dans Réglages.
+page-happened-same = Vous et chaque entreprise tenez la même liste. <a href="/settings/check">Vérifier qu’il ne manque rien</a>
+page-happened-search = Chercher dans ce qui s’est passé
+page-happened-search-for = Une entreprise, une information
+page-happened-searched = La recherche porte sur les lignes les plus récentes. La page de chaque entreprise a sa liste entière.
 page-happened-nothing = Rien pour l’instant.
-page-happened-before = Ce qu’il y avait avant
 page-happened-used = { $peer } a utilisé { $things }{ $count ->
         [one] {""}
        *[other] {" "}{ $count } fois
@@ -163,17 +169,19 @@ page-happened-said-no = Vous avez dit non à { $peer }.
 page-happened-refused = { $peer } vous a dit non.
 page-happened-withdrew = { $peer } ne demande plus rien.
 page-happened-connected = Vous avez relié { $peer }. Vous avez vu les mêmes six mots.
-page-happened-ended = C’est fini avec { $peer }, par vous.
-page-happened-ended-there = C’est fini avec { $peer }, qui l’a voulu.
 page-happened-too-old = { $peer } doit mettre Allod à jour pour lire un de vos messages.
 page-happened-too-new = { $peer } a envoyé un message qui demande un Allod plus récent. Mettez Allod à jour pour le voir.
 page-happened-ignored = { $peer } a reçu un de vos messages, mais n’y donnera pas suite.
 page-happened-breach = { $peer } signale une fuite de données : « { $text } »
+page-happened-ended = Vous avez mis fin au lien avec { $peer }.
+page-happened-ended-there = { $peer } a mis fin au lien avec vous.
 
 page-data-records = Fiches
 page-data-import = Ajouter un fichier
 page-data-search = Chercher dans toutes vos données
 page-data-search-for = Un nom, une ville, un montant
+page-data-reading = Allod lit encore vos données
+page-data-reading-how = Il y en a beaucoup : cela peut prendre une minute. Tout le reste fonctionne en attendant.
 page-about-me = Sur moi
 page-records = { $count } { $count ->
         [one] fiche
@@ -195,6 +203,7 @@ page-found-title = { $count ->
         [one] Une information avec « { $words } »
        *[other] { $count } informations avec « { $words } »
     }
+page-found-many = Les { $count } premières informations avec « { $words } »
 page-found-not = Ce n’est pas là ? Essayez moins de lettres, ou <a href="/data">ajoutez-le</a>.
 page-record-marked = Les entreprises ont ce qui est <mark>surligné</mark>. Le reste n’est qu’ici.
 page-change = Changer
@@ -215,6 +224,9 @@ page-saved-wait = { $count ->
        *[other] { $peers } la reçoivent dès leur retour.
     }
 page-not-kept = { $thing } : pas enregistré
+page-write-integer = Écrivez seulement un nombre entier, comme 12.
+page-write-decimal = Écrivez seulement un nombre, comme 12,50.
+page-write-date = Écrivez le jour ainsi : 17/04/1991.
 page-details-kept = Vos coordonnées sont gardées. Personne d’autre ne les a.
 page-add = Ajouter quelque chose
 page-add-what = Qu’est-ce que c’est ?
@@ -229,7 +241,7 @@ page-add-document = Autre chose
 page-write-down = Notez-le
 page-remove = Supprimer
 page-remove-record = Supprimer tout cela
-page-remove-title = Supprimer { $thing } ?
+page-remove-title = Supprimer « { $thing } » ?
 page-remove-gone = C’est définitif, avec tout ce que c’était avant.
 page-remove-told = { $count ->
         [one] { $peers } doit supprimer sa copie.
@@ -259,7 +271,10 @@ page-import-new = { $count ->
         [one] Une nouvelle fiche
        *[other] { $count } nouvelles fiches
     }
-page-import-files = { $read } fichiers sur { $count } sont lus
+page-import-files = { $read ->
+        [one] { $read } fichier sur { $count } est lu
+       *[other] { $read } fichiers sur { $count } sont lus
+    }
 page-import-only-here = Tout cela n’est qu’ici.
 page-import-is-new = Nouveau
 page-import-changed = Changé
@@ -315,6 +330,12 @@ page-undone = annulé
 page-undone-now = C’est annulé.
 
 page-companies-all = Toutes
+page-companies-search = Le nom d’une entreprise
+page-companies-found = { $count ->
+        [0] Aucune entreprise avec « { $words } »
+        [one] Une entreprise avec « { $words } »
+       *[other] { $count } entreprises avec « { $words } »
+    }
 page-companies-connect = Relier
 page-companies-title = { $count ->
         [0] Vous ne prêtez rien à personne
@@ -327,10 +348,12 @@ page-things-until = { $count } { $count ->
        *[other] informations
     } { $until }
 page-has-nothing = n’a rien pour l’instant
-page-company-away = <b>Injoignable{ $since ->
-        [none] .
-       *[other] {" "}({ $since }).
-    }</b> Ce que vous changez attend ici et partira dès son retour.
+page-company-used = Dernière utilisation : { $when }.
+page-company-it-asks = { $count ->
+        [one] Elle vous demande une information.
+       *[other] Elle vous demande { $count } informations.
+    }
+page-company-away = <b>Injoignable { $since }.</b> Ce que vous changez attend ici et partira dès son retour.
 page-company-frozen = <b>Vos données ici sont une copie plus ancienne que celle que { $peer } connaît.</b> Plus rien n’est partagé avec elle.
 page-company-paused = <b>Ce que vous prêtez à { $peer } est en pause</b> depuis que vos données sont revenues d’une copie.
 page-company-pending = <b>Pas encore reliée :</b> elle n’a pas dit oui.
@@ -378,7 +401,7 @@ page-end-takes = { $count ->
 page-end-silence = { $peer } ne peut plus rien vous demander, sauf si vous la reliez de nouveau.
 page-end-lent-you = Ce que { $peer } vous a dit part aussi.
 page-end-do = En finir avec { $peer }
-page-end-not = Rester relié
+page-end-not = Garder le lien
 page-ended = C’est fini avec { $peer }.
 
 page-take-back = Reprendre
@@ -395,6 +418,7 @@ page-taken-title-all = C’est repris
 page-taken-you = Vous l’avez repris
 page-taken-you-at = { $at }. Elle ne reçoit plus rien de nouveau.
 page-taken-heard = { $peer } le sait
+page-taken-unheard = { $peer } ne le sait pas encore
 page-taken-away = { $peer } est injoignable pour l’instant. Elle l’apprendra à son retour.
 page-taken-waiting = En attente : { $peer } dit avoir supprimé sa copie
 page-taken-dropped = { $peer } dit avoir supprimé sa copie
@@ -451,11 +475,14 @@ page-connect-lead = Relier ne prête rien. Vous pouvez seulement vous parler.
 page-connect-theirs = L’entreprise vous montre un code
 page-connect-where = Sur son site, sur une lettre ou au guichet.
 page-connect-camera = Le lire avec la caméra
+page-connect-no-camera = La caméra n’est pas disponible. Autorisez-la dans votre navigateur, ou choisissez une image du code.
 page-connect-picture = Prenez-le en photo, ou choisissez une image
 page-connect-text = Ou collez son texte
 page-connect-link = Un lien sur le site de l’entreprise mène directement à l’étape suivante.
 page-connect-ours = Ou montrez-lui le vôtre
 page-connect-ours-how = Une entreprise peut le scanner, en deux minutes.
+page-connect-reach = Laisser d’autres ordinateurs joindre celui-ci
+page-connect-reach-how = Votre code en a besoin, et cela reste activé. Ils ne reçoivent rien si vous ne prêtez rien.
 page-connect-show = Montrer mon code
 page-connect-scan = Faites scanner ceci par l’entreprise
 page-connect-until = Une entreprise peut le scanner jusqu’à { $time }. Laissez cette page ouverte.
@@ -463,6 +490,8 @@ page-connect-code = Code à scanner par l’entreprise
 page-connect-as-text = L’envoyer comme texte
 page-connect-wrong = Demandez un nouveau code à l’entreprise, ou apportez-le ici autrement.
 page-connect-no-code = Il n’y a pas de code dans cette image.
+page-connect-no-answer = L’entreprise ne répond pas. Cet ordinateur est-il en ligne ?
+page-connect-not-a-code = Allod ne peut pas utiliser ce code. Il en manque peut-être une partie.
 page-connect-calling = Recherche de l’entreprise
 page-connect-calling-how = Cela prend quelques secondes.
 page-connected = { $peer } est reliée. Rien n’est encore prêté.
@@ -493,9 +522,13 @@ page-link-title = Une entreprise veut se relier à vous
 page-move-title = Changez d’adresse une seule fois
 page-move-now = Maintenant :
 page-move-who = { $count ->
-        [0] Aucune entreprise n’a votre adresse
+        [0] Aucune entreprise ne reçoit la nouvelle adresse
         [one] Cette entreprise a votre adresse et reçoit la nouvelle
        *[other] Ces { $count } entreprises ont votre adresse et reçoivent la nouvelle
+    }
+page-move-old = { $count ->
+        [one] { $peers } garde l’ancienne adresse : vous ne la tenez pas à jour.
+       *[other] { $peers } gardent l’ancienne adresse : vous ne les tenez pas à jour.
     }
 page-move-not-know = L’une d’elles ne doit pas la connaître ?
 page-move-take-back = Reprenez d’abord votre adresse
@@ -507,16 +540,19 @@ page-moved-title = { $count ->
             [0] Votre nouvelle adresse est en route
            *[other] L’entreprise a votre nouvelle adresse
         }
-       *[other] { $have } entreprises sur { $count } ont votre nouvelle adresse
+       *[other] { $have ->
+            [one] { $have } entreprise sur { $count } a
+           *[other] { $have } entreprises sur { $count } ont
+        } votre nouvelle adresse
     }
 page-moved-has = l’a
 page-moved-waits = en attente
-page-moved-away = Injoignable (dernières nouvelles : { $since }). Elle reçoit votre nouvelle adresse à son retour, tant que cet ordinateur est allumé.
+page-moved-away = Injoignable { $since }. Elle reçoit votre nouvelle adresse à son retour, tant que cet ordinateur est allumé.
 
 page-settings-well = Tout va bien
 page-settings-copy-first = Tout va bien, mais enregistrez une copie
 page-settings-doing = Comment va Allod
-page-settings-runs = Allod tourne sur cet ordinateur depuis
+page-settings-runs = Allod tourne sur cet ordinateur
 page-settings-companies = Entreprises joignables maintenant
 page-settings-online = { $online } sur { $count }
 page-settings-copied = Dernière copie de vos données
@@ -528,7 +564,7 @@ page-checked-title = { $count ->
        *[other] { $count } choses sont à regarder
     }
 page-checked-well = bien
-page-checked-others = { $count } autres vérifications : dossier, clés, données, horloge, ce que vous partagez
+page-checked-others = { $count } vérifications de vos données, de cet ordinateur et de ce que vous prêtez
 page-copy-title = Une copie de vos données
 page-copy-what = Un fichier avec tout. Vos 24 mots l’ouvrent sur n’importe quel ordinateur.
 page-copy-do = Enregistrer une copie
@@ -544,6 +580,8 @@ page-passphrase-differs = Les deux ne sont pas les mêmes. Tapez-les encore une 
 page-passphrase-changed = Votre phrase de passe est changée.
 page-words-word = Vos 24 mots
 page-words-what = Ils ouvrent Allod si vous oubliez la phrase de passe ou perdez cet ordinateur. Gardez le papier là où vous gardez votre passeport.
+page-words-check = Vérifier que vous les avez toujours
+page-words-right = Les 24 mots sont justes.
 page-lock-what = Cette page se ferme au bout de 30 minutes ; Allod continue. Si vous verrouillez Allod, les entreprises ne peuvent pas vous joindre tant que vous ne l’ouvrez pas.
 page-lock-now = Verrouiller maintenant
 page-language-use = Utiliser cette langue
@@ -553,22 +591,23 @@ page-leaving-do = Tout emporter
 
 page-open = Ouvrir
 page-locked-title = Allod est verrouillé
-page-locked-lead = Vos données sont fermées jusqu’à ce que vous tapiez votre phrase de passe.
+page-locked-lead = Vos données sont fermées, et les entreprises ne peuvent pas vous joindre tant que vous ne l’ouvrez pas.
 page-closed-title = Cette page s’est fermée
-page-closed-lead = Allod continue. Tapez votre phrase de passe pour revoir vos données.
+page-closed-lead = Allod continue. Rouvrez la page pour revoir vos données.
 page-locked-wrong = Cette phrase de passe n’ouvre pas. Les majuscules sont-elles verrouillées ?
 page-locked-wrong-words = Ces mots n’ouvrent pas. Cherchez des lettres qui ont changé de place.
 page-forgotten = Oubliée ? Utilisez vos 24 mots
 
 page-first-what = Vos données restent sur cet ordinateur. Vous les prêtez aux entreprises, puis vous les reprenez. Ce qu’une entreprise a est <mark>surligné</mark>.
 page-first-language = Continuer en français
-page-first-before = Vous aviez déjà Allod ? <a href="/first/restore">Utilisez vos 24 mots</a>
+page-first-before = Vous aviez déjà Allod ?
+page-first-use-words = Utilisez vos 24 mots
 page-first-language-word = Langue
 page-first-your-name = Votre nom
 page-first-step = Étape { $number } sur 5
 page-first-name = Comment vous appelez-vous ?
 page-first-name-where = Comme sur votre courrier. Une entreprise le voit quand vous la reliez.
-page-first-name-none = Notez un nom : il peut être court.
+page-first-name-none = Notez un nom court, sans signes comme /.
 page-first-passphrase = Choisissez votre phrase de passe
 page-first-passphrase-how = Quatre ou cinq mots que personne d’autre n’assemblerait. Ils ouvrent Allod sur cet ordinateur.
 page-restart-title = Quand cet ordinateur redémarre
@@ -602,7 +641,7 @@ page-restore-do = Les retrouver
 page-restored = Vos données sont de retour. Ne lancez plus Allod sur l’ancien ordinateur.
 
 open-done = Allod s’ouvre dans votre navigateur.
-open-by-hand = Ouvrez cette adresse dans un navigateur de cet ordinateur, en moins d’une minute.
+open-by-hand = Ouvrez cette adresse sur cet ordinateur en moins d’une minute, dans Firefox, Chrome, Chromium, Edge ou Brave. Safari ne peut pas l’ouvrir.
 cli-open-failed = Allod n’a pas pu être lancé.
     .try = allod run
 help-open = Ouvre Allod dans le navigateur ; crée ce qui manque et lance le nœud

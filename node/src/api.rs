@@ -3,7 +3,7 @@
 //! A handler reads a request strictly, turns it into one [`Command`], waits for the engine's answer and shows it; it decides nothing.
 //! What each route takes and answers stands in the OpenAPI document that is made from the handlers themselves.
 
-use std::sync::Arc;
+use std::{collections::BTreeSet, sync::Arc};
 
 use allod_protocol::command::{Answer, Command};
 use axum::{
@@ -41,6 +41,8 @@ struct Shared {
     watchers: Arc<Semaphore>,
     backups: Arc<Semaphore>,
     index: tokio::sync::Mutex<Option<Index>>,
+    /// Apart from the index, so that a write does not wait while that is filled.
+    stale: tokio::sync::Mutex<BTreeSet<String>>,
     document: String,
 }
 
@@ -52,6 +54,7 @@ impl Api {
             watchers: Arc::new(Semaphore::new(WATCHERS_MAX)),
             backups: Arc::new(Semaphore::new(BACKUPS_MAX)),
             index: tokio::sync::Mutex::default(),
+            stale: tokio::sync::Mutex::default(),
             document,
         }))
     }
@@ -83,9 +86,12 @@ impl Api {
 
     /// A record was written or removed: the index looks at it again before it answers.
     pub(crate) async fn changed(&self, records: impl IntoIterator<Item = String>) {
-        if let Some(index) = self.index().lock().await.as_mut() {
-            records.into_iter().for_each(|record| index.look_again(record));
-        }
+        self.0.stale.lock().await.extend(records);
+    }
+
+    /// Takes the records that changed since the index read them.
+    pub async fn take_stale(&self) -> BTreeSet<String> {
+        std::mem::take(&mut *self.0.stale.lock().await)
     }
 
     pub(crate) fn ring(&self) -> Arc<Ring> {
@@ -227,6 +233,8 @@ mod contract {
             "get /v1/used",
             "get /v1/access",
             "get /v1/log",
+            "get /v1/latest",
+            "get /v1/changes",
             "get /v1/verify",
         ];
         expected.sort_unstable();

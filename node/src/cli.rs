@@ -102,7 +102,7 @@ pub fn main() -> ExitCode {
     daemon::hygiene::survive_file_limits();
     let mut typed = usage::with_help_as_option(std::env::args_os().collect());
     // Whoever clicks on it wants the page.
-    if typed.len() == 1 && open::has_desktop() {
+    if typed.len() == 1 && crate::desktop::is_there() {
         typed.push("open".into());
     }
     let form = if usage::names_json(&typed) { Form::Json } else { Form::Text };

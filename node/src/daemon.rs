@@ -8,6 +8,7 @@
 pub mod background;
 pub mod backup;
 pub mod bridge;
+pub mod changes;
 pub mod clock;
 pub mod doctor;
 pub mod driver;
@@ -326,7 +327,8 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     hygiene::harden()?;
     let (json, lang, locked) = (options.json, options.lang, options.locked);
     let warn = options.warn.take().unwrap_or_else(|| Box::new(|_| {}));
-    let is_first = options.first_visit && !options.home.join(crate::config::FILE).exists();
+    let is_first =
+        options.first_visit && (!options.home.join(crate::config::FILE).exists() || init::is_half_made(&options.home));
     let mut parts = Parts::from(options);
     if is_first {
         first_visit(&mut parts).await?;
@@ -375,9 +377,11 @@ async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
     let (visit, made) = FirstVisit::begin();
     let page = Page::of(&parts.home, visit);
     let url = page.link().await?;
+    let links = FirstVisit::hand_out_links(page.clone());
     // Whoever started this sends the browser there.
     let _ = writeln!(io::stdout(), "{}", json!({ "page": url }));
     let passphrase = timeout(FIRST_VISIT_MAX, made).await.ok().and_then(Result::ok).ok_or(NodeRefusal::Stopping {})?;
+    links.abort();
     let prompt = passphrase.map(|passphrase| -> Prompt { Box::new(move || Ok(passphrase)) });
     parts.passphrase = Ways { file: None, prompt };
     (parts.locked, parts.page) = (false, Some(page));

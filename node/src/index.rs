@@ -4,8 +4,6 @@
 //! after unlocking, in the background, and whatever the API writes afterwards is looked at again before the next answer. What others lend is
 //! never in it.
 
-use std::collections::BTreeSet;
-
 use allod_protocol::{
     command::{ExportedRecord, FieldView},
     value::{Type, Value},
@@ -18,6 +16,9 @@ use crate::{api::reply::known_time, json};
 /// What of a text is looked at. Bytes.
 const TEXT_MAX_BYTES: usize = 4_096;
 
+/// Matches among which the best are chosen. A word may stand in a million fields, and ranking them all takes seconds.
+const RANKED_MAX: i64 = 2_000;
+
 const TABLES: &str = "
     PRAGMA temp_store = MEMORY;
     CREATE TABLE records (record TEXT PRIMARY KEY, kind TEXT NOT NULL, name TEXT) WITHOUT ROWID;
@@ -25,7 +26,7 @@ const TABLES: &str = "
     CREATE TABLE fields (id INTEGER PRIMARY KEY, record TEXT NOT NULL, field TEXT NOT NULL, type TEXT NOT NULL, value TEXT NOT NULL,
         text TEXT NOT NULL, at TEXT NOT NULL, source TEXT NOT NULL);
     CREATE INDEX by_record ON fields (record);
-    CREATE VIRTUAL TABLE words USING fts5 (text, content = 'fields', content_rowid = 'id', tokenize = 'unicode61 remove_diacritics 2', prefix = '2 3');
+    CREATE VIRTUAL TABLE words USING fts5 (text, content = 'fields', content_rowid = 'id', tokenize = 'unicode61 remove_diacritics 2', prefix = '1 2 3', columnsize = 0);
 ";
 
 /// Fields by which a person would name a record, best first.
@@ -34,8 +35,6 @@ const NAMES: [&str; 7] = ["name", "label", "title", "counterparty", "description
 /// The index of an unlocked node.
 pub struct Index {
     tables: Connection,
-    /// Records that were written or removed since they were read.
-    stale: BTreeSet<String>,
 }
 
 /// A field that was found.
@@ -57,17 +56,7 @@ impl Index {
     pub fn new() -> rusqlite::Result<Self> {
         let tables = Connection::open_in_memory()?;
         tables.execute_batch(TABLES)?;
-        Ok(Self { tables, stale: BTreeSet::new() })
-    }
-
-    /// Remembers to look at a record again.
-    pub fn look_again(&mut self, record: String) {
-        self.stale.insert(record);
-    }
-
-    /// The records to look at again, which are taken for looked at.
-    pub fn stale(&mut self) -> Vec<String> {
-        std::mem::take(&mut self.stale).into_iter().collect()
+        Ok(Self { tables })
     }
 
     /// Puts records in as they are now.
@@ -131,7 +120,7 @@ impl Index {
         query.query_map([], |row| Ok((row.get(0)?, row.get::<_, i64>(1)?.unsigned_abs())))?.collect()
     }
 
-    /// Fields in which all of these words begin a word, best first.
+    /// Fields in which all of these words begin a word, shortest first. Whole words are enough where they fill the answer.
     ///
     /// # Errors
     /// There is no memory for it.
@@ -139,18 +128,23 @@ impl Index {
         let words: Vec<String> = text
             .split(|letter: char| !letter.is_alphanumeric())
             .filter(|word| !word.is_empty())
-            .map(|word| format!("\"{word}\"*"))
+            .map(|word| format!("\"{word}\""))
             .collect();
         if words.is_empty() {
             return Ok(Vec::new());
         }
+        let whole = self.matching(&words.join(" "), kind, limit)?;
+        if whole.len() == limit { Ok(whole) } else { self.matching(&(words.join("* ") + "*"), kind, limit) }
+    }
+
+    fn matching(&self, words: &str, kind: Option<&str>, limit: usize) -> rusqlite::Result<Vec<Found>> {
         let mut query = self.tables.prepare_cached(
-            "SELECT fields.record, field, type, value, at, source, records.name, fields.text FROM words
-             JOIN fields ON fields.id = words.rowid JOIN records ON records.record = fields.record
-             WHERE words MATCH ?1 AND (?2 IS NULL OR records.kind = ?2) ORDER BY rank LIMIT ?3",
+            "SELECT * FROM (SELECT fields.record, field, type, value, at, source, records.name, fields.text AS text FROM words
+             CROSS JOIN fields ON fields.id = words.rowid CROSS JOIN records ON records.record = fields.record
+             WHERE words MATCH ?1 AND (?2 IS NULL OR records.kind = ?2) LIMIT ?4) ORDER BY length(text) LIMIT ?3",
         )?;
         let found =
-            query.query_map(params![words.join(" "), kind, i64::try_from(limit).unwrap_or(i64::MAX)], |row| {
+            query.query_map(params![words, kind, i64::try_from(limit).unwrap_or(i64::MAX), RANKED_MAX], |row| {
                 let (record, field): (String, String) = (row.get(0)?, row.get(1)?);
                 let (name, text): (Option<String>, String) = (row.get(6)?, row.get(7)?);
                 Ok(Found {

@@ -7,6 +7,7 @@ pub mod client;
 pub mod config;
 pub mod daemon;
 pub mod demo;
+pub mod desktop;
 pub mod export;
 pub mod import;
 pub mod index;

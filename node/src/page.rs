@@ -9,6 +9,7 @@
 
 mod asks;
 mod bring;
+mod caller;
 mod companies;
 mod concerns;
 mod connect;
@@ -21,6 +22,8 @@ mod json;
 mod lent;
 mod live;
 mod moving;
+mod overview;
+mod paging;
 mod settings;
 mod speech;
 mod taking;
@@ -50,7 +53,10 @@ use tokio::{
 };
 
 use self::door::Door;
-pub use self::first::{FirstVisit, Made};
+pub use self::{
+    door::without_name,
+    first::{FirstVisit, Made},
+};
 use crate::{
     client::Client,
     daemon::{
@@ -87,7 +93,7 @@ impl Place {
     }
 
     fn new(lang: Lang) -> Self {
-        Self { name: door::secret()[..20].to_owned(), port: 0, lang: lang.as_str().to_owned(), copied: None }
+        Self { name: letters()[..20].to_owned(), port: 0, lang: lang.as_str().to_owned(), copied: None }
     }
 
     fn write(&self, home: &Path) -> io::Result<()> {
@@ -114,6 +120,7 @@ struct Inner {
     first: FirstVisit,
     codes: connect::Codes,
     brought: bring::Brought,
+    overview: overview::Cache,
 }
 
 impl Page {
@@ -131,6 +138,7 @@ impl Page {
             first,
             codes: connect::Codes::default(),
             brought: bring::Brought::default(),
+            overview: overview::Cache::default(),
         }))
     }
 
@@ -162,6 +170,14 @@ impl Page {
         }
     }
 
+    /// Drops everything of the person that the page keeps in memory. The node calls it when it is locked.
+    pub async fn forget(&self) {
+        self.0.codes.clear();
+        self.0.brought.clear();
+        self.0.door.forget_said();
+        self.0.overview.clear().await;
+    }
+
     /// Takes no more callers.
     pub async fn close(&self) {
         self.0.listening.lock().await.shutdown().await;
@@ -171,7 +187,9 @@ impl Page {
         self.0.place.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn lang(&self) -> Lang {
+    /// The language that the person chose.
+    #[must_use]
+    pub fn lang(&self) -> Lang {
         if self.place().lang == Lang::French.as_str() { Lang::French } else { Lang::English }
     }
 
@@ -201,7 +219,11 @@ impl Page {
         let port = listeners[0].local_addr()?.port();
         let moved = port != wanted;
         self.place().port = port;
-        if moved && self.0.home.join(crate::config::FILE).exists() {
+        if moved && wanted != 0 {
+            // Whoever has the old port learns the old name from a bookmark, and could use it to get the next cookie.
+            self.place().name = Place::new(Lang::English).name;
+        }
+        if moved && !self.0.first.is_under_way() {
             self.settle();
         }
         let room = Arc::new(Semaphore::new(CONNECTIONS_MAX));
@@ -239,7 +261,11 @@ async fn serve(listener: TcpListener, router: Router, room: Arc<Semaphore>) {
         };
         let router = router.clone();
         connections.spawn(async move {
-            answer(stream, router).await;
+            if caller::is_owner(&stream).await {
+                answer(stream, router).await;
+            } else {
+                caller::refuse(stream);
+            }
             drop(seat);
         });
         while connections.try_join_next().is_some() {}
@@ -247,6 +273,7 @@ async fn serve(listener: TcpListener, router: Router, room: Arc<Semaphore>) {
 }
 
 async fn answer(stream: TcpStream, router: Router) {
+    let _ = stream.set_nodelay(true);
     let served = http1::Builder::new()
         .timer(TokioTimer::new())
         .header_read_timeout(HEADERS_WITHIN)

@@ -358,6 +358,12 @@ pub enum Command {
         peer: String,
     },
     Log(LogQuery),
+    /// The newest entries first, without routine ones.
+    Latest {
+        peer: Option<String>,
+        skip: usize,
+        limit: usize,
+    },
     /// Checks the chains and signatures of all logs, or of one peer's, and the store's counts.
     Verify {
         peer: Option<String>,

@@ -2,10 +2,13 @@
 //!
 //! Nothing here changes anything. A listing reads what it shows and no more of the store than that.
 
+mod latest;
+
 use std::collections::BTreeMap;
 
 use allod_crypto::sha256;
 
+pub use self::latest::latest;
 use crate::{
     about,
     backlog::Backlog,

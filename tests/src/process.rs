@@ -12,8 +12,11 @@ use std::{
     time::{Duration, Instant},
 };
 
+pub mod browser;
 pub mod canary;
 pub mod control;
+pub mod desktop;
+pub mod http;
 pub mod memory;
 pub mod namespace;
 pub mod node;

@@ -17,22 +17,18 @@ use super::{
 };
 use crate::{
     client::{ClientError, Url},
+    desktop,
     messages::{Facts, Lang},
+    page::FirstVisit,
 };
-
-/// Whether this computer shows windows to whoever typed this.
-#[must_use]
-pub fn has_desktop() -> bool {
-    cfg!(target_os = "macos")
-        || ["DISPLAY", "WAYLAND_DISPLAY"]
-            .iter()
-            .any(|name| std::env::var_os(name).is_some_and(|value| !value.is_empty()))
-}
 
 pub async fn open(session: &Session, args: arguments::Open) -> Done {
     let url = match session.client.post(&Url::new("/v1/open"), json!({})).await {
         Ok(answer) => forms::text(&answer["url"]),
-        Err(ClientError::NotRunning) => start(session).await?,
+        Err(ClientError::NotRunning) => match FirstVisit::link_to(&session.home).await {
+            Some(link) => link,
+            None => start(session).await?,
+        },
         Err(error) => return Err(session.explain(error)),
     };
     let url = match &args.link {
@@ -44,7 +40,7 @@ pub async fn open(session: &Session, args: arguments::Open) -> Done {
     if screen.is_json() {
         return screen.json(&json!({ "url": url }));
     }
-    if args.print || !has_desktop() || ::open::that_detached(&url).is_err() {
+    if args.print || !desktop::browse(&url) {
         screen.print(&url)?;
         return if args.print { Ok(()) } else { screen.say("open-by-hand", &Facts::none()) };
     }

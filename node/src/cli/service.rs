@@ -1,15 +1,7 @@
-//! `service`: starts the node with the computer, as a systemd service of the person's own.
-//!
-//! A home that a passphrase protects is started locked, since nobody is there to type it, unless a file holds it.
+//! `service`: starts the node with the computer.
 
-use std::{
-    fs, io,
-    path::{Path, PathBuf},
-    process::{Command, Stdio},
-    time::Duration,
-};
+use std::{fs, io, path::Path, time::Duration};
 
-use allod_crypto::ProtectionKind;
 use allod_protocol::refusal::Code;
 use serde_json::json;
 use tokio::time::sleep;
@@ -20,17 +12,23 @@ use super::{
     asking,
     ending::{Done, Ending},
 };
-use crate::{client::Url, config::Settings, daemon::vault_file::VaultFile, messages::Facts};
+use crate::{
+    client::Url,
+    config::Settings,
+    desktop::autostart::{Autostart, Manager},
+    messages::Facts,
+};
 
 /// How long a node that was started may take until it answers: it reads its store through after a loss of power.
 const START_DEADLINE: Duration = Duration::from_secs(20);
 const PAUSE: Duration = Duration::from_millis(100);
 
 pub async fn service(session: &Session, args: arguments::Service) -> Done {
-    let unit = Unit::of(session)?;
+    let unit = Autostart::of(&session.home, &Settings::load(&session.home)?.node);
+    let unit = unit.ok_or_else(|| Ending::usage("cli-no-home-directory", Facts::none()))?;
     match args.action {
-        Some(ServiceAction::Install { passphrase_file }) => unit.install(session, passphrase_file.as_deref()).await?,
-        Some(ServiceAction::Remove) => unit.remove()?,
+        Some(ServiceAction::Install { passphrase_file }) => install(session, &unit, passphrase_file.as_deref()).await?,
+        Some(ServiceAction::Remove) => remove(session, &unit).await?,
         Some(ServiceAction::Status) | None => {}
     }
     let (installed, runs) = (unit.file.exists(), is_running(session).await);
@@ -47,116 +45,46 @@ async fn is_running(session: &Session) -> bool {
     session.client.get(&Url::new("/v1/status")).await.is_ok()
 }
 
-/// What systemd knows of one home.
-struct Unit {
-    name: String,
-    file: PathBuf,
-}
-
-impl Unit {
-    fn of(session: &Session) -> Done<Self> {
-        use etcetera::BaseStrategy;
-        let settings = Settings::load(&session.home)?;
-        let folders =
-            etcetera::choose_base_strategy().map_err(|_| Ending::usage("cli-no-home-directory", Facts::none()))?;
-        let is_usual = session.home == folders.data_dir().join("allod");
-        let name = if is_usual { "allod.service".to_owned() } else { format!("allod-{}.service", settings.node) };
-        let file = folders.config_dir().join("systemd/user").join(&name);
-        Ok(Self { name, file })
+async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&Path>) -> Done {
+    let file = passphrase_file.inspect(|file| asking::warn_of_open_file(&session.screen, file));
+    let file = file.map(|file| fs::canonicalize(file).map_err(|error| Ending::file(file, &error))).transpose()?;
+    let refused = |error: io::Error| {
+        Ending::failed(Code::Failed, "cli-no-autostart", Facts::none().text("why", error.to_string()))
+    };
+    // An autostart entry is only read by a desktop.
+    if unit.manager == Manager::Xdg && !crate::desktop::is_there() && !session.screen.is_json() {
+        session.screen.say("service-needs-desktop", &Facts::none())?;
     }
-
-    async fn install(&self, session: &Session, passphrase_file: Option<&Path>) -> Done {
-        let protection = VaultFile::of(&session.home).read()?.protection();
-        let how = match passphrase_file {
-            Some(file) => {
-                asking::warn_of_open_file(&session.screen, file);
-                let file = fs::canonicalize(file).map_err(|error| Ending::file(file, &error))?;
-                format!(" --passphrase-file {}", quoted(&file))
-            }
-            None if protection == ProtectionKind::Passphrase => " --locked".to_owned(),
-            None => String::new(),
-        };
-        let program = std::env::current_exe().map_err(|error| Ending::internal(&error.to_string()))?;
-        let text = text(&program, &session.home, &how);
-        let written =
-            fs::create_dir_all(self.file.parent().unwrap_or(&self.file)).and_then(|()| fs::write(&self.file, text));
-        written.map_err(|error| Ending::file(&self.file, &error))?;
-        let runs = is_running(session).await;
-        let ordered = systemctl(&["daemon-reload"]).and_then(|()| {
-            // One that runs in a window goes on there until that is closed.
-            let orders = ["enable", "--now", &self.name].into_iter().filter(|word| !runs || *word != "--now");
-            systemctl(&orders.collect::<Vec<_>>())
-        });
-        if let Err(why) = ordered {
-            let _ = fs::remove_file(&self.file);
-            return Err(Ending::failed(Code::Failed, "cli-no-systemd", Facts::none().text("why", why)));
-        }
-        let mut waited = Duration::ZERO;
-        while !is_running(session).await && waited < START_DEADLINE {
-            sleep(PAUSE).await;
-            waited += PAUSE;
-        }
-        if waited < START_DEADLINE {
-            return Ok(());
-        }
-        Err(Ending::failed(Code::Failed, "cli-service-silent", Facts::none().text("unit", self.name.clone())))
+    unit.install(file.as_deref()).map_err(refused)?;
+    // One that runs in a window goes on there until that is closed.
+    if !is_running(session).await {
+        unit.start(file.as_deref()).map_err(refused)?;
     }
-
-    fn remove(&self) -> Done {
-        if !self.file.exists() {
-            return Ok(());
-        }
-        // What systemd does not know any more is removed all the same.
-        let _ = systemctl(&["disable", "--now", &self.name]);
-        fs::remove_file(&self.file).map_err(|error| Ending::file(&self.file, &error))?;
-        let _ = systemctl(&["daemon-reload"]);
-        Ok(())
-    }
-}
-
-/// Starts when the person logs in, and again after a failure that another start can mend.
-fn text(program: &Path, home: &Path, how: &str) -> String {
-    format!(
-        "[Unit]\nDescription=Allod\n\n\
-         [Service]\nType=notify\nExecStart={} --home {} run{how}\nRestart=on-failure\nRestartSec=5\nRestartPreventExitStatus=2 6 7\n\n\
-         [Install]\nWantedBy=default.target\n",
-        quoted(program),
-        quoted(home),
-    )
-}
-
-/// A path as systemd reads words: in quotes, with its own signs doubled.
-fn quoted(path: &Path) -> String {
-    let escaped = path.display().to_string().replace('\\', "\\\\").replace('"', "\\\"");
-    format!("\"{}\"", escaped.replace('%', "%%").replace('$', "$$"))
-}
-
-/// Tells the person's own systemd something, or says why that cannot be.
-fn systemctl(order: &[&str]) -> Result<(), String> {
-    let mut command = Command::new("systemctl");
-    let output = command
-        .arg("--user")
-        .args(order)
-        .stdin(Stdio::null())
-        .output()
-        .map_err(|error: io::Error| error.to_string())?;
-    if output.status.success() {
+    if becomes(session, true).await {
         return Ok(());
     }
-    let said = String::from_utf8_lossy(&output.stderr);
-    Err(said.lines().next().unwrap_or("it does not say why").trim_end_matches('.').to_owned())
+    let id = if unit.manager == Manager::Systemd { "cli-service-silent" } else { "cli-open-failed" };
+    Err(Ending::failed(Code::Failed, id, Facts::none().text("unit", unit.name.clone())))
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_path_reaches_the_node_as_it_is() {
-        let text = text(Path::new("/opt/my apps/allod"), Path::new("/home/ana/50% \"mine\" $x"), " --locked");
-        assert!(
-            text.contains(r#"ExecStart="/opt/my apps/allod" --home "/home/ana/50%% \"mine\" $$x" run --locked"#),
-            "{text}"
-        );
+async fn remove(session: &Session, unit: &Autostart) -> Done {
+    if !unit.file.exists() {
+        return Ok(());
     }
+    unit.remove().map_err(|error| Ending::file(&unit.file, &error))?;
+    if unit.manager == Manager::Xdg && is_running(session).await {
+        session.post(&Url::new("/v1/stop"), json!({})).await?;
+        becomes(session, false).await;
+    }
+    Ok(())
+}
+
+/// Waits until the node runs, or no longer does. Returns whether that happened in time.
+async fn becomes(session: &Session, running: bool) -> bool {
+    let wait = async {
+        while is_running(session).await != running {
+            sleep(PAUSE).await;
+        }
+    };
+    tokio::time::timeout(START_DEADLINE, wait).await.is_ok()
 }

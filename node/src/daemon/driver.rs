@@ -453,6 +453,7 @@ impl Running {
         for writes in std::iter::once(together.writes).chain(together.overflow) {
             if !writes.is_empty() {
                 self.driver.store.commit(&writes).map_err(Ended::Store)?;
+                self.driver.ring.changes.note(&writes);
             }
         }
         together.effects.into_iter().try_for_each(|effect| self.perform(effect))

@@ -17,7 +17,7 @@ use super::{
     happened::mention_own,
     json::{list, text, time},
     speech::{Speech, bdi, marked},
-    things::{ME, Thing, gather, parts},
+    things::{Thing, gather, parts},
     today::{asks_title, open_asks},
 };
 use crate::client::Url;
@@ -38,11 +38,7 @@ pub fn routes() -> Router<Page> {
 #[must_use]
 pub fn purpose(speech: &Speech, ask: &Value) -> Markup {
     let id = format!("page-for-{}", text(&ask["purpose"]));
-    if speech.has(&id) {
-        speech.word(&id)
-    } else {
-        html! { (text(&ask["purpose"])) }
-    }
+    if speech.has(&id) { speech.word(&id) } else { bdi(text(&ask["purpose"])) }
 }
 
 /// What is asked for, with the values that would go. What is needed and what is not are never one thing.
@@ -54,10 +50,17 @@ pub fn things(speech: &Speech, ask: &Value, values: &[Value]) -> Vec<(Thing, boo
         let with_values: Vec<(&str, Option<Value>)> = asked
             .map(|each| {
                 let selector = text(&each["selector"]);
-                let mut found = values.iter().filter(|value| text(&value["selector"]) == selector || text(&value["path"]) == selector);
+                let mut found = values
+                    .iter()
+                    .filter(|value| text(&value["selector"]) == selector || text(&value["path"]) == selector);
                 let value = if selector.contains("/*/") {
                     let count = found.count();
-                    (count > 0).then(|| json!({ "value": speech.text("page-column-values", [("count", count.into())]), "type": "text" }))
+                    let id = if count < allod_protocol::limits::PREVIEW_MAX_VALUES {
+                        "page-column-values"
+                    } else {
+                        "page-column-many"
+                    };
+                    (count > 0).then(|| json!({ "value": speech.text(id, [("count", count.into())]), "type": "text" }))
                 } else {
                     found.next().cloned()
                 };
@@ -76,13 +79,14 @@ async fn all(guest: Guest) -> Shown {
         (back("/", speech.word("page-place-today")))
         div.top { h1 { (speech.say("page-asks-title", [("count", asks.len().into())])) } }
         ul.ledger {
-            @for ask in &asks {
+            @for ask in guest.paged(&asks) {
                 li { div.row {
                     h2.name { a href={ "/asks/" (text(&ask["ask"])) } { (asks_title(speech, ask)) } }
                     p.end.until { (tally(things(speech, ask, &[]).len())) (time(&ask["at"]).map(|at| speech.moment(at)).unwrap_or_default()) }
                 } }
             }
         }
+        (guest.pager(asks.len()))
     };
     Ok(guest.screen(Room::Companies, &speech.text("page-asks-title", [("count", asks.len().into())]), &content))
 }
@@ -111,8 +115,9 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
             h1 { (asks_title(speech, &ask)) }
             p.lead {
                 @if let Some(reason) = ask["reason"].as_str().filter(|reason| !reason.is_empty()) {
-                    (speech.say("page-ask-reason", [("reason", reason.into())]))
-                } @else { (speech.say("page-ask-purpose", [("purpose", purpose(speech, &ask).into())])) }
+                    (speech.say("page-ask-reason", [("reason", reason.into())])) " "
+                }
+                (speech.say("page-ask-purpose", [("purpose", purpose(speech, &ask).into())]))
             }
             p.soft { (speech.say("page-calls-itself", [("name", text(&view["calls_itself"]).into())])) " " (speech.say("page-ask-words", [("day", connected.into())])) }
         }
@@ -129,7 +134,7 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
             section.note { h2 { (speech.word("page-ask-cannot-undo")) } p { (speech.say("page-ask-may-remember", [("peer", shown.into())])) } }
             div.actions {
                 button.counts { (speech.word("page-ask-lend")) }
-                button.second formaction=(guest.to(&format!("/asks/{id}/no"))) { (speech.word("page-ask-no")) }
+                button.second formnovalidate formaction=(guest.to(&format!("/asks/{id}/no"))) { (speech.word("page-ask-no")) }
                 a href="/" { (speech.word("page-ask-later")) }
             }
         }
@@ -160,7 +165,7 @@ fn item(speech: &Speech, ask: &Value, peer: &str, place: usize, thing: &Thing, n
 /// What is asked for and not there yet can be written down here: it stays at home until it is lent.
 fn write_down(guest: &Guest, id: &str, missing: &[&Thing]) -> Markup {
     let speech = &guest.speech;
-    let fields = missing.iter().flat_map(|thing| &thing.selectors).filter(|selector| selector.starts_with(ME));
+    let fields = missing.iter().flat_map(|thing| &thing.selectors).filter(|selector| super::things::is_mine(selector));
     let fields: Vec<&String> = fields.collect();
     if fields.is_empty() {
         return html! {};
@@ -204,7 +209,7 @@ fn until(speech: &Speech, ask: &Value, peer: &str) -> Markup {
                 }
                 div.choice {
                     input type="radio" name="until" id="u3" value="day";
-                    div.field { label for="u3" { b { (speech.word("page-ask-until-other")) } } input type="date" name="day" aria-label=(speech.text("page-ask-until-which", [])); }
+                    div.field { label for="u3" { b { (speech.word("page-ask-until-other")) } } input type="date" name="day" min=(speech.day_ahead(0).to_string()) aria-label=(speech.text("page-ask-until-which", [])); }
                 }
             }
             @if ask["mode"] == "follow" {
@@ -226,7 +231,8 @@ async fn lend(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
     }
     let ask = guest.get(&Url::new("/v1/asks").part(&id)).await?;
     let mut answer = json!({ "only": only });
-    let day = if sent.one("until") == "day" { sent.one("day") } else { sent.one("until") };
+    // A day that was typed counts, also if its radio button was forgotten.
+    let day = if sent.one("day").is_empty() { sent.one("until") } else { sent.one("day") };
     if let Some(until) = guest.speech.end_of_day(day) {
         answer["until"] = until.into();
     } else if sent.one("until") == "day" {
@@ -245,7 +251,9 @@ async fn lent(guest: Guest, Path(id): Path<String>) -> Shown {
     let Some(grant) = ask["grant"].as_str() else { return Ok(Redirect::to(&format!("/asks/{id}")).into_response()) };
     let grant = guest.get(&Url::new("/v1/grants").part(grant)).await?;
     let selectors = super::json::texts(&grant["selectors"]);
-    let preview = guest.post(&Url::new("/v1/preview"), json!({ "selectors": selectors })).await?;
+    let preview = guest
+        .post(&Url::new("/v1/preview"), json!({ "peer": ask["peer"], "selectors": selectors, "skip_missing": true }))
+        .await?;
     let peer = text(&ask["peer"]);
     let (speech, shown) = (&guest.speech, bdi(peer));
     let (all, values) = (things(speech, &ask, super::json::items(&preview)), super::json::items(&preview));
@@ -261,7 +269,7 @@ async fn lent(guest: Guest, Path(id): Path<String>) -> Shown {
     let content = html! {
         div.top {
             h1 { (speech.say("page-lent-title", [("peer", shown.clone().into()), ("until", speech.until(time(&grant["until"])).into())])) }
-            p.lead { (speech.say(if has_it { "page-lent-has" } else { "page-lent-waits" }, [("peer", shown.into()), ("count", count.into())])) }
+            p.lead aria-live="polite" { (speech.say(if has_it { "page-lent-has" } else { "page-lent-waits" }, [("peer", shown.into()), ("count", count.into())])) }
         }
         dl.record {
             @for (thing, _) in things(speech, &ask, values).iter().filter(|(thing, _)| is_lent(thing)) {

@@ -50,6 +50,13 @@ pub fn routes() -> Router<Page> {
 #[derive(Default)]
 pub struct Brought(Mutex<Vec<Outcome>>);
 
+impl Brought {
+    /// Drops it, with the values that were held back.
+    pub fn clear(&self) {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).clear();
+    }
+}
+
 /// A file, and what came of it.
 #[derive(Clone)]
 struct Outcome {
@@ -195,7 +202,7 @@ async fn held(guest: Guest) -> Shown {
     peers.sort_unstable();
     peers.dedup();
     let have = |peers: &[&str]| {
-        let names = speech.list(&peers.iter().map(|peer| bdi(peer)).collect::<Vec<_>>());
+        let names = speech.some_of(&peers.iter().map(|peer| bdi(peer)).collect::<Vec<_>>());
         [("count", peers.len().into()), ("peers", names.into())]
     };
     let content = html! {
@@ -299,7 +306,7 @@ async fn done(guest: Guest) -> Shown {
 fn file(speech: &Speech, answer: &Value) -> Markup {
     let skipped = list(&answer["skipped"]);
     let held = list(&answer["held_back"]).iter().map(|held| text(&held["path"])).collect::<BTreeSet<_>>().len();
-    let line = |id: &str, count: u64| html! { @if count > 0 { li { div.row { h3.name { (speech.word(id)) } p.end { (count) } } } } };
+    let line = |id: &str, count: u64| html! { @if count > 0 { li { div.row { h3.name { (speech.word(id)) } p.end { (speech.amount(&count.to_string())) } } } } };
     html! {
         @if held > 0 {
             div.note {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use axum::{
     Router,
-    extract::Path,
+    extract::Query,
     response::{IntoResponse, Redirect},
     routing::{get, post},
 };
@@ -14,13 +14,13 @@ use serde_json::{Value, json};
 use super::{
     Page,
     door::Guest,
-    frame::{self, Field, Room, Sent, Shown, back, company, company_path, local, tally},
+    frame::{self, Field, Named, Room, Sent, Shown, back, company, company_path, local, tally},
     happened,
     json::{items, number, text, texts, time},
     lent::{Holding, Lent},
+    paging::LINES,
     speech::{Speech, bdi, marked},
     things::{self, gather},
-    today::{asks_title, open_asks},
 };
 use crate::client::Url;
 
@@ -51,18 +51,45 @@ pub fn things_until(speech: &Speech, holding: &Holding) -> (usize, Markup) {
     (count, speech.say("page-things-until", [("count", count.into()), ("until", speech.until(holding.until).into())]))
 }
 
-async fn all(guest: Guest) -> Shown {
-    let peers = guest.get(&Url::new("/v1/peers")).await?;
-    let (lent, asks) = (Lent::all(&guest).await?, open_asks(&guest).await?);
+#[derive(serde::Deserialize)]
+struct Wanted {
+    /// Part of a name.
+    #[serde(default)]
+    q: String,
+    /// A field that they have.
+    has: Option<String>,
+}
+
+async fn all(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
+    let (overview, lent) = (guest.overview().await?, Lent::all(&guest).await?);
+    let (asks, words) = (&overview.asks, wanted.q.trim().to_lowercase());
     let speech = &guest.speech;
     let holdings: BTreeMap<String, Holding> =
         lent.by_company().into_iter().map(|holding| (holding.peer.clone(), holding)).collect();
-    let peers: Vec<&Value> = items(&peers).iter().filter(|peer| peer["state"] != "closed").collect();
+    let mut names: Vec<&str> = match &wanted.has {
+        Some(path) => lent.holders(path).into_iter().map(|(name, _)| name).collect(),
+        None => {
+            overview.companies.iter().filter(|(_, company)| !company.is_closed).map(|(name, _)| name.as_str()).collect()
+        }
+    };
+    let known = names.len();
+    names.retain(|name| name.to_lowercase().contains(&words));
+    names.sort_by_cached_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
+    let peers = views(&guest, guest.paged(&names)).await?;
+    let last_use =
+        |name: &str| overview.companies.get(name)?.grants.iter().filter_map(|grant| time(&grant["last_use"])).max();
+    let title = match &wanted.has {
+        Some(_) => speech.say("page-have", [("count", names.len().into())]),
+        None if words.is_empty() => speech.say("page-companies-title", [("count", holdings.len().into())]),
+        None => speech.say("page-companies-found", [("count", names.len().into()), ("words", (&wanted.q).into())]),
+    };
     let content = html! {
         div.top {
-            h1 { (speech.say("page-companies-title", [("count", holdings.len().into())])) }
+            h1 { (title) }
             (places(speech, "/companies"))
-            @if peers.is_empty() {
+            @if let Some(path) = &wanted.has { p.lead { (things::selector_label(speech, path)) } }
+            @else if known > LINES { (frame::search_form(speech, "/companies", ["page-companies-search"; 2], &wanted.q)) }
+            @else if known == 0 {
                 p.lead { (speech.word("page-companies-empty")) }
                 div.actions { a.button href="/connect" { (speech.word("page-connect-title")) } }
             }
@@ -81,15 +108,29 @@ async fn all(guest: Guest) -> Shown {
                         }
                     }
                     @for ask in asks.iter().filter(|ask| text(&ask["peer"]) == name).take(1) {
-                        p { b { (asks_title(speech, ask)) } " " a href={ "/asks/" (text(&ask["ask"])) } { (speech.word("page-ask-see")) } }
+                        p { b { (speech.say("page-company-it-asks", [("count", super::asks::things(speech, ask, &[]).len().into())])) } " " a href={ "/asks/" (text(&ask["ask"])) } { (speech.word("page-ask-see")) } }
                     }
                     @if let Some(state) = standing(speech, peer) { p { (state) } }
+                    @else if let Some(at) = last_use(name) { p { (speech.say("page-company-used", [("when", speech.moment(at).into())])) } }
                 }
             }
         }
+        (guest.pager(names.len()))
         @if !peers.is_empty() { div.actions { a.button href="/connect" { (speech.word("page-connect-title")) } } }
     };
     Ok(guest.screen(Room::Companies, &speech.text("page-place-companies", []), &content))
+}
+
+/// How these companies are doing now.
+async fn views(guest: &Guest, names: &[&str]) -> Result<Vec<Value>, frame::Trouble> {
+    /// Requests at once; the control socket has other callers too.
+    const AT_ONCE: usize = 10;
+    let mut views = Vec::new();
+    for some in names.chunks(AT_ONCE) {
+        let urls: Vec<Url> = some.iter().map(|name| Url::new("/v1/peers").part(name)).collect();
+        views.extend(futures::future::try_join_all(urls.iter().map(|url| guest.get(url))).await?);
+    }
+    Ok(views)
 }
 
 /// What is out of the ordinary with a company; nothing if nothing is.
@@ -98,20 +139,26 @@ fn standing(speech: &Speech, peer: &Value) -> Option<Markup> {
     match text(&peer["state"]) {
         "frozen" => Some(speech.say("page-company-frozen", [("peer", name.into())])),
         "restored" => Some(speech.say("page-company-paused", [("peer", name.into())])),
+        "closed" => Some(speech.say("page-ended", [("peer", name.into())])),
         "pending" => Some(speech.word("page-company-pending")),
         _ if peer["online"] == true => super::concerns::about(speech, peer),
         _ => {
-            let since = time(&peer["last_seen"]).map(|at| speech.moment(at)).unwrap_or_default();
+            let since = time(&peer["last_seen"])
+                .or_else(|| time(&peer["since"]))
+                .map(|at| speech.since(at))
+                .unwrap_or_default();
             Some(speech.say("page-company-away", [("since", since.into())]))
         }
     }
 }
 
-async fn one(guest: Guest, Path(name): Path<String>) -> Shown {
+async fn one(guest: Guest, Named(name): Named) -> Shown {
     let peer = guest.get(&Url::new("/v1/peers").part(&name)).await?;
     let lent = Lent::to(&guest, &name).await?;
-    let events = happened::of_late(&guest, Some(&name), 92, 8).await?;
-    let used = guest.all(&Url::new("/v1/used").with("peer", &name), 5_000).await?;
+    let events = happened::of_late(&guest, Some(&name), 8).await?;
+    let asks: Vec<Value> = guest.overview().await?.asks.iter().filter(|ask| ask["peer"] == name).cloned().collect();
+    let mut used = guest.all(&Url::new("/v1/used").with("peer", &name), usize::MAX).await?;
+    used.retain(|used| used["direction"] == "given");
     let held = guest.all(&Url::new("/v1/grants").with("direction", "held").with("peer", &name), 1_000).await?;
     let told = told_us(&guest, &name, &held).await?;
     let holding = lent.by_company().pop();
@@ -125,13 +172,14 @@ async fn one(guest: Guest, Path(name): Path<String>) -> Shown {
         (back("/companies", speech.word("page-place-companies")))
         div.top {
             h1 { (speech.say("page-company-title", [("peer", shown.clone().into()), ("count", count.into())])) }
-            @if let Some(holding) = &holding { p.lead { (why(speech, &lent, holding)) } }
+            @if let Some(holding) = &holding { p.lead.sentence { (why(speech, &lent, holding)) } }
             p.soft {
                 (speech.say("page-company-since", [("since", since.into()), ("heard", heard.into())]))
                 " " (speech.say("page-calls-itself", [("name", text(&peer["calls_itself"]).into())]))
             }
             @if let Some(state) = standing(speech, &peer) { div.note { p { (state) } @if peer["state"] == "restored" { (resume_form(&guest, &name)) } } }
         }
+        @if !asks.is_empty() { (super::today::needs(speech, &asks)) }
         @if count > 0 {
             section.part {
                 (values_list(speech, &name, &values, &used))
@@ -140,10 +188,11 @@ async fn one(guest: Guest, Path(name): Path<String>) -> Shown {
         }
         (uses(speech, &name, &used))
         @if !told.is_empty() {
-            section.part {
+            // Each look at these values is counted and reported, so the page does not look by itself.
+            section.part data-still {
                 h2 { (speech.word("page-company-told")) }
                 ul.ledger {
-                    @for thing in &told { li { div.row { span { (thing.label) } span.end.yours { (thing.value) } } } }
+                    @for thing in told.iter().take(LINES) { li { div.row { span { (bdi(&thing.label)) } span.end.yours { (bdi(&things::shortened(&thing.value))) } } } }
                 }
             }
         }
@@ -175,11 +224,7 @@ fn why(speech: &Speech, lent: &Lent, holding: &Holding) -> Markup {
     let mut purposes: Vec<Markup> = Vec::new();
     for grant in lent.grants() {
         let id = format!("page-for-{}", text(&grant["purpose"]));
-        let purpose = if speech.has(&id) {
-            speech.word(&id)
-        } else {
-            html! { (text(&grant["purpose"])) }
-        };
+        let purpose = if speech.has(&id) { speech.word(&id) } else { bdi(text(&grant["purpose"])) };
         if !purposes.iter().any(|known| known.0 == purpose.0) {
             purposes.push(purpose);
         }
@@ -196,37 +241,45 @@ fn why(speech: &Speech, lent: &Lent, holding: &Holding) -> Markup {
 /// The page that says what went wrong.
 pub async fn values(guest: &Guest, lent: &Lent) -> Result<Vec<(String, Option<Value>)>, frame::Trouble> {
     let selectors: Vec<String> = lent.by_company().into_iter().flat_map(|holding| holding.selectors).collect();
-    if selectors.is_empty() {
-        return Ok(Vec::new());
+    let is_column = |selector: &str| selector.contains("/*/");
+    let single: Vec<&String> = selectors.iter().filter(|selector| !is_column(selector)).collect();
+    let mut fields = Vec::new();
+    for some in single.chunks(LINES) {
+        let asked = json!({ "peer": lent.grants()[0]["peer"], "selectors": some, "skip_missing": true });
+        fields.extend_from_slice(items(&guest.post(&Url::new("/v1/preview"), asked).await?));
     }
-    let answer = guest.post(&Url::new("/v1/preview"), json!({ "selectors": selectors })).await?;
-    let fields = items(&answer);
+    let following = lent.following();
+    let said = |id| Some(json!({ "value": guest.speech.text(id, []), "type": "text" }));
     let mut values = Vec::new();
     for selector in selectors {
-        let mut of_it = fields.iter().filter(|field| text(&field["selector"]) == selector).peekable();
-        if of_it.peek().is_none() {
-            values.push((selector, None));
-        } else if selector.contains("/*/") {
-            let count = of_it.count();
-            let said = guest.speech.text("page-column-values", [("count", count.into())]);
-            values.push((selector, Some(json!({ "value": said, "type": "text" }))));
-        } else {
-            values.extend(of_it.map(|field| (text(&field["path"]).to_owned(), Some(field.clone()))));
-        }
+        let field = fields.iter().find(|field| text(&field["selector"]) == selector);
+        let grants = lent.grants().iter().filter(|grant| texts(&grant["selectors"]).contains(&selector.as_str()));
+        let lent_at = grants.filter_map(|grant| time(&grant["from"])).max();
+        let value = match field {
+            _ if is_column(&selector) => said("page-column-all"),
+            // What was lent once stays as it was then, whatever it is here now.
+            Some(field) if time(&field["at"]) > lent_at && following.holders(&selector).is_empty() => {
+                let history = guest.all(&Url::new("/v1/history").with("path", &selector), usize::MAX).await?;
+                let then = history.into_iter().filter(|version| time(&version["at"]) <= lent_at);
+                then.max_by_key(|version| number(&version["version"])).or_else(|| Some(field.clone()))
+            }
+            field => field.cloned(),
+        };
+        values.push((selector, value));
     }
     Ok(values)
 }
 
 fn values_list(speech: &Speech, peer: &str, values: &[(String, Option<Value>)], used: &[Value]) -> Markup {
     let things = gather(speech, values.iter().map(|(selector, value)| (selector.as_str(), value.as_ref())));
-    let month = crate::time_text::now().before(std::time::Duration::from_secs(30 * 86_400));
+    let month = crate::time_text::rfc3339(crate::time_text::now());
     html! {
         dl.record {
             @for thing in things.iter().take(VALUES_SHOWN) {
-                @let times: u64 = used.iter()
-                    .filter(|used| time(&used["at"]).is_some_and(|at| at > month))
-                    .filter(|used| thing.selectors.iter().any(|selector| super::lent::covers(selector, text(&used["path"]))))
-                    .map(|used| number(&used["count"])).sum();
+                // The lines of an address are used together, and count once.
+                @let times = thing.selectors.iter().map(|selector| used.iter()
+                    .filter(|used| text(&used["at"]).get(..7) == month.get(..7) && super::lent::covers(selector, text(&used["path"])))
+                    .map(|used| number(&used["count"])).fold(0, u64::saturating_add)).max().unwrap_or(0);
                 div {
                     dt { (thing.label) }
                     dd.value { @if thing.value.is_empty() { span.soft { (speech.word("page-value-none")) } } @else { (marked(&thing.value)) } }
@@ -251,16 +304,18 @@ pub fn take_back_path(peer: &str, selectors: &[String]) -> String {
 
 /// How often it used what it has, month by month, and this month's uses in a table.
 fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
+    // A company may report any number, and the sums must not overflow.
+    let count = |use_of: &Value| number(&use_of["count"]).min(u32::MAX.into());
     let mut months: BTreeMap<&str, u64> = BTreeMap::new();
     for use_of in used {
-        *months.entry(text(&use_of["at"]).get(..7).unwrap_or_default()).or_default() += number(&use_of["count"]);
+        *months.entry(text(&use_of["at"]).get(..7).unwrap_or_default()).or_default() += count(use_of);
     }
     let Some((newest, times)) = months.iter().next_back().map(|(month, times)| ((*month).to_owned(), *times)) else {
         return html! {};
     };
     let mut rows: BTreeMap<(&str, &str), u64> = BTreeMap::new();
     for use_of in used.iter().filter(|used| text(&used["at"]).starts_with(&newest)) {
-        *rows.entry((text(&use_of["path"]), text(&use_of["purpose"]))).or_default() += number(&use_of["count"]);
+        *rows.entry((text(&use_of["path"]), text(&use_of["purpose"]))).or_default() += count(use_of);
     }
     let names = speech.text("page-months", []);
     let month_name = |month: &str| {
@@ -327,7 +382,7 @@ async fn told_us(guest: &Guest, peer: &str, held: &[Value]) -> Result<Vec<things
     Ok(told)
 }
 
-async fn rename(guest: Guest, Path(name): Path<String>, sent: Sent) -> Shown {
+async fn rename(guest: Guest, Named(name): Named, sent: Sent) -> Shown {
     let to = sent.one("name");
     if to == name {
         return Ok(Redirect::to(&company_path(&name)).into_response());
@@ -345,13 +400,13 @@ fn resume_form(guest: &Guest, name: &str) -> Markup {
     }
 }
 
-async fn resume(guest: Guest, Path(name): Path<String>) -> Shown {
+async fn resume(guest: Guest, Named(name): Named) -> Shown {
     guest.post(&Url::new("/v1/peers").part(&name).word("resume"), frame::nothing()).await?;
     guest.say_next(html! { span.best { (guest.speech.say("page-resumed", [("peer", bdi(&name).into())])) } });
     Ok(Redirect::to(&company_path(&name)).into_response())
 }
 
-async fn end_first(guest: Guest, Path(name): Path<String>) -> Shown {
+async fn end_first(guest: Guest, Named(name): Named) -> Shown {
     let (lent, speech) = (Lent::to(&guest, &name).await?, &guest.speech);
     let count = lent.by_company().first().map_or(0, |holding| things_until(speech, holding).0);
     let shown = bdi(&name);
@@ -372,7 +427,7 @@ async fn end_first(guest: Guest, Path(name): Path<String>) -> Shown {
     Ok(guest.question(Room::Companies, &speech.text("page-end-title", [("peer", (&name).into())]), &content))
 }
 
-async fn end(guest: Guest, Path(name): Path<String>) -> Shown {
+async fn end(guest: Guest, Named(name): Named) -> Shown {
     guest.post(&Url::new("/v1/peers").part(&name).word("forget"), frame::nothing()).await?;
     guest.say_next(html! { span.best { (guest.speech.say("page-ended", [("peer", bdi(&name).into())])) } });
     Ok(Redirect::to("/companies").into_response())

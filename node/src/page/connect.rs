@@ -2,7 +2,7 @@
 
 use axum::{
     Router,
-    extract::{Multipart, Path, Query, State},
+    extract::{DefaultBodyLimit, Multipart, Path, Query, State},
     http::StatusCode,
     response::{IntoResponse, Redirect, Response},
     routing::{get, post},
@@ -28,11 +28,13 @@ pub fn routes() -> Router<Page> {
     Router::new()
         .route("/connect", get(choose).post(read))
         .route("/connect/show", post(show))
+        .route("/connect/stop", post(stop))
         .route("/connect/frame", post(camera))
         .route("/connect/{id}", get(stage))
         .route("/connect/{id}/code", get(shown))
         .route("/connect/{id}/words", post(words))
         .route("/link", get(link))
+        .layer(DefaultBodyLimit::max(qr::PICTURE_SIZE_MAX_BYTES))
 }
 
 #[derive(Default, Deserialize)]
@@ -42,20 +44,23 @@ struct Given {
 }
 
 async fn choose(guest: Guest, Query(given): Query<Given>) -> Shown {
-    Ok(choose_page(&guest, StatusCode::OK, &given.text, None))
+    // A locked node refuses this, so the passphrase is asked for before a code is scanned.
+    guest.get(&Url::new("/v1/invitations")).await?;
+    choose_page(&guest, StatusCode::OK, given.text.trim_start_matches("web+allod:"), None).await
 }
 
-fn choose_page(guest: &Guest, status: StatusCode, typed: &str, wrong: Option<String>) -> Response {
+async fn choose_page(guest: &Guest, status: StatusCode, typed: &str, wrong: Option<String>) -> Shown {
+    let is_reachable = guest.get(&Url::new("/v1/status")).await?["reachable"] == true;
     let speech = &guest.speech;
     let content = html! {
         div.top { h1 { (speech.word("page-connect-title")) } (places(speech, "/connect")) p.lead { (speech.word("page-connect-lead")) } }
         @if let Some(wrong) = wrong { div.note.bad role="alert" { p { b { (wrong) } } p { (speech.word("page-connect-wrong")) } } }
-        div.sides.even {
+        div.sides.even data-still {
             section.part {
                 h2 { (speech.word("page-connect-theirs")) }
                 p { (speech.word("page-connect-where")) }
                 form.part method="post" enctype="multipart/form-data" action=(guest.to("/connect")) {
-                    div.field data-camera=(speech.text("page-connect-camera", [])) { label for="photo" { (speech.word("page-connect-picture")) } input type="file" id="photo" name="photo" accept="image/*" capture="environment"; }
+                    div.field data-camera=(speech.text("page-connect-camera", [])) data-failed=(speech.text("page-connect-no-camera", [])) { label for="photo" { (speech.word("page-connect-picture")) } input type="file" id="photo" name="photo" accept="image/*" capture="environment"; }
                     div.field { label for="text" { (speech.word("page-connect-text")) } input.code id="text" name="text" placeholder="ALLOD:" autocomplete="off" spellcheck="false" value=(typed); }
                     div.actions { button { (speech.word("page-go-on")) } }
                 }
@@ -64,13 +69,16 @@ fn choose_page(guest: &Guest, status: StatusCode, typed: &str, wrong: Option<Str
             section.part {
                 h2 { (speech.word("page-connect-ours")) }
                 p { (speech.word("page-connect-ours-how")) }
-                form.actions method="post" action=(guest.to("/connect/show")) { button.second { (speech.word("page-connect-show")) } }
+                form.part method="post" action=(guest.to("/connect/show")) {
+                    @if !is_reachable { div.choice { input #reach type="checkbox" name="reach" value="yes" required; label for="reach" { b { (speech.word("page-connect-reach")) } " " span.hint { (speech.word("page-connect-reach-how")) } } } }
+                    div.actions { button.second { (speech.word("page-connect-show")) } }
+                }
             }
         }
     };
     let mut page = guest.screen(Room::Companies, &speech.text("page-connect-title", []), &content);
     *page.status_mut() = status;
-    page
+    Ok(page)
 }
 
 /// A picture of a code, or its text.
@@ -87,12 +95,8 @@ async fn read(guest: Guest, mut form: Multipart) -> Shown {
         match tokio::task::spawn_blocking(move || qr::read(&picture)).await {
             Ok(Ok(found)) => typed = found.to_string(),
             _ => {
-                return Ok(choose_page(
-                    &guest,
-                    StatusCode::BAD_REQUEST,
-                    &typed,
-                    Some(guest.speech.text("page-connect-no-code", [])),
-                ));
+                let wrong = guest.speech.text("page-connect-no-code", []);
+                return choose_page(&guest, StatusCode::BAD_REQUEST, &typed, Some(wrong)).await;
             }
         }
     }
@@ -106,7 +110,12 @@ async fn accept(guest: &Guest, typed: &str) -> Shown {
     match guest.try_post(&Url::new("/v1/accept"), json!({ "text": text })).await {
         Ok(view) => Ok(Redirect::to(&format!("/connect/{}", self::text(&view["id"]))).into_response()),
         Err(ClientError::Answered(error)) if error["code"] != "locked" => {
-            Ok(choose_page(guest, StatusCode::BAD_REQUEST, typed, Some(guest.reason(&error))))
+            let why = match self::text(&error["code"]) {
+                "usage" | "invalid" => guest.speech.text("page-connect-not-a-code", []),
+                "unreachable" => guest.speech.text("page-connect-no-answer", []),
+                _ => guest.reason(&error),
+            };
+            choose_page(guest, StatusCode::BAD_REQUEST, typed, Some(why)).await
         }
         Err(error) => Err(guest.trouble(&error)),
     }
@@ -121,11 +130,22 @@ async fn camera(_guest: Guest, picture: axum::body::Bytes) -> Response {
 }
 
 /// Shows a code of ours.
-async fn show(guest: Guest) -> Shown {
+async fn show(guest: Guest, sent: Sent) -> Shown {
+    if sent.one("reach") == "yes" {
+        guest.post(&Url::new("/v1/reachable"), frame::nothing()).await?;
+    }
     let invited = guest.post(&Url::new("/v1/invitations"), json!({})).await?;
     let id = text(&invited["id"]);
     guest.page.0.codes.keep(id, text(&invited["invitation"]), text(&invited["expires"]));
     Ok(Redirect::to(&format!("/connect/{id}/code")).into_response())
+}
+
+/// A code that is no longer shown no longer works.
+async fn stop(guest: Guest) -> Shown {
+    let cancelled = guest.call(hyper::Method::DELETE, &Url::new("/v1/invitations"), crate::client::Body::None).await;
+    cancelled.map_err(|error| guest.trouble(&error))?;
+    guest.page.0.codes.clear();
+    Ok(Redirect::to("/connect").into_response())
 }
 
 /// Codes of ours that are shown, with their ends. They are secrets while they last, and live in memory.
@@ -133,6 +153,11 @@ async fn show(guest: Guest) -> Shown {
 pub struct Codes(std::sync::Mutex<std::collections::VecDeque<[String; 3]>>);
 
 impl Codes {
+    /// Drops them all.
+    pub fn clear(&self) {
+        self.0.lock().unwrap_or_else(std::sync::PoisonError::into_inner).clear();
+    }
+
     fn keep(&self, id: &str, invitation: &str, expires: &str) {
         let mut codes = self.0.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
         if codes.len() == 8 {
@@ -164,7 +189,7 @@ async fn shown(guest: Guest, Path(id): Path<String>) -> Shown {
         div.top { h1 { (speech.word("page-connect-scan")) } p.lead { (speech.say("page-connect-until", [("time", until.into())])) } }
         div.qr role="img" aria-label=(speech.text("page-connect-code", [])) data-wait { (PreEscaped(code)) }
         details { summary { (speech.word("page-connect-as-text")) } p.opened.code { (invitation) } }
-        div.actions { a.button href={ "/connect/" (id) "/code" } { (speech.word("page-look-again")) } a href="/connect" { (speech.word("page-stop")) } }
+        div.actions { a.button href={ "/connect/" (id) "/code" } { (speech.word("page-look-again")) } form method="post" action=(guest.to("/connect/stop")) { button.plain { (speech.word("page-stop")) } } }
     };
     Ok(guest.question(Room::Companies, &speech.text("page-connect-title", []), &content))
 }
@@ -172,7 +197,7 @@ async fn shown(guest: Guest, Path(id): Path<String>) -> Shown {
 /// How far a pairing is. It is asked for the next stage at most a moment, since a person waits for the page.
 async fn poll(guest: &Guest, id: &str, seen: Option<&str>) -> Result<Value, Trouble> {
     let url = Url::new("/v1/pairings").part(id).with_some("seen", seen);
-    let asked = tokio::time::timeout(std::time::Duration::from_millis(1_200), guest.page.0.client.get(&url));
+    let asked = tokio::time::timeout(std::time::Duration::from_millis(400), guest.page.0.client.get(&url));
     match asked.await {
         Ok(view) => view.map_err(|error| guest.trouble(&error)),
         Err(_) => Ok(json!({ "stage": seen.unwrap_or("open") })),
@@ -255,7 +280,7 @@ fn waiting(speech: &Speech, id: &str, peer: &str) -> Markup {
             li.now { b { (speech.say("page-waiting-them", [("peer", shown.into())])) } span.soft { (speech.word("page-waiting-open")) } }
             li.ahead { b { (speech.word("page-waiting-then")) } span.soft { (speech.word("page-waiting-nothing")) } }
         }
-        div.actions { a.button href={ "/connect/" (id) } { (speech.word("page-look-again")) } a href="/companies" { (speech.word("page-stop")) } }
+        div.actions { a.button href={ "/connect/" (id) } { (speech.word("page-look-again")) } a href="/companies" { (speech.word("page-later")) } }
     }
 }
 

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use super::{
     Page,
     companies::take_back_path,
-    door::Guest,
+    door::{Guest, Then},
     frame::{Field, Room, Sent, Shown, Trouble, back, company, local, tally},
     json::{items, list, number, text, time},
     lent::Lent,
@@ -25,6 +25,10 @@ use crate::client::{ClientError, Url};
 
 /// Records of a kind on one page.
 const RECORDS_SHOWN: usize = 50;
+/// Companies that are named under one value.
+const HOLDERS_SHOWN: usize = 5;
+/// How long a page waits for the search index.
+const INDEX_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
 /// Kinds that a person can add by hand, in the order in which they are offered.
 const ADDED: [&str; 5] = ["address", "contact", "identity", "preference", "document"];
 /// What is asked for each of them; the rest can be added to the record.
@@ -44,6 +48,7 @@ pub fn routes() -> Router<Page> {
         .route("/data/{kind}/{id}", get(record))
         .route("/add", get(add).post(added))
         .route("/set", post(set))
+        .route("/set/again", post(set_again))
         .route("/remove", get(remove_first).post(remove))
         .route("/me", post(me))
 }
@@ -69,19 +74,26 @@ pub fn record_path(record: &str) -> String {
 }
 
 fn search_box(speech: &Speech, value: &str) -> Markup {
-    html! {
-        form.search role="search" action="/data" {
-            input type="search" name="q" value=(value) aria-label=(speech.text("page-data-search", [])) placeholder=(speech.text("page-data-search-for", []));
-            button { (speech.word("page-search")) }
-        }
-    }
+    super::frame::search_form(speech, "/data", ["page-data-search", "page-data-search-for"], value)
+}
+
+/// Asks the search index. After unlocking or a large import it is still being filled, and a page says so instead.
+async fn indexed(guest: &Guest, url: &Url) -> Result<Value, Trouble> {
+    tokio::time::timeout(INDEX_AWAITED, guest.get(url)).await.unwrap_or_else(|_| {
+        let speech = &guest.speech;
+        let content = html! {
+            div.top { h1 { (speech.word("page-data-reading")) } p.lead { (speech.word("page-data-reading-how")) } }
+            div.actions data-wait { a.button href=(guest.here.to_string()) { (speech.word("page-look-again")) } a href=(record_path(ME)) { (speech.word("page-about-me")) } }
+        };
+        Err(guest.screen(Room::Data, &speech.text("page-place-data", []), &content).into())
+    })
 }
 
 async fn all(guest: Guest, Query(asked): Query<Asked>) -> Shown {
     if !asked.q.trim().is_empty() {
         return found(&guest, asked.q.trim()).await;
     }
-    let kinds = guest.get(&Url::new("/v1/kinds")).await?;
+    let kinds = indexed(&guest, &Url::new("/v1/kinds")).await?;
     let mine = super::today::own_details(&guest).await?;
     let lent = Lent::all(&guest).await?;
     let speech = &guest.speech;
@@ -90,7 +102,7 @@ async fn all(guest: Guest, Query(asked): Query<Asked>) -> Shown {
         (search_box(speech, ""))
         ul.ledger {
             li {
-                div.row { h2.name { a href=(record_path(ME)) { (speech.word("page-about-me")) } } (who_has_some(speech, &lent, |path| path.starts_with(ME))) }
+                div.row { h2.name { a href=(record_path(ME)) { (speech.word("page-about-me")) } } (who_has_some(speech, &lent, things::is_mine)) }
                 p.yours {
                     @if mine.is_empty() { span.soft { (speech.word("page-value-none")) } }
                     @for (place, thing) in things::gather(speech, mine.iter().map(|field| (text(&field["path"]), Some(field)))).iter().take(4).enumerate() {
@@ -101,10 +113,10 @@ async fn all(guest: Guest, Query(asked): Query<Asked>) -> Shown {
             }
             @for kind in items(&kinds) {
                 @let name = text(&kind["kind"]);
-                @let others = number(&kind["records"]) - u64::from(name == "contact" && !mine.is_empty());
+                @let others = number(&kind["records"]).saturating_sub(u64::from(name == "contact" && !mine.is_empty()));
                 @if others > 0 {
                     li {
-                        div.row { h2.name { a href={ "/data/" (name) } { (kind_label(speech, name)) } } (who_has_some(speech, &lent, |path| path.starts_with(name) && !path.starts_with(ME))) }
+                        div.row { h2.name { a href={ "/data/" (name) } { (kind_label(speech, name)) } } (who_has_some(speech, &lent, |path| parts(path).0 == name && !things::is_mine(path))) }
                         p.yours { (speech.say("page-records", [("count", others.into())])) }
                     }
                 }
@@ -129,12 +141,13 @@ fn who_has_some(speech: &Speech, lent: &Lent, is_of_it: impl Fn(&str) -> bool) -
 }
 
 async fn found(guest: &Guest, words: &str) -> Shown {
-    let answer = guest.get(&Url::new("/v1/search").with("q", words).with("limit", "50")).await?;
+    let answer =
+        indexed(guest, &Url::new("/v1/search").with("q", words).with("limit", &RECORDS_SHOWN.to_string())).await?;
     let (speech, lent) = (&guest.speech, Lent::all(guest).await?);
     let found = items(&answer);
     let content = html! {
         (back("/data", speech.word("page-place-data")))
-        div.top { h1 { (speech.say("page-found-title", [("count", found.len().into()), ("words", bdi(words).into())])) } }
+        div.top { h1 { (speech.say(if found.len() < RECORDS_SHOWN { "page-found-title" } else { "page-found-many" }, [("count", found.len().into()), ("words", bdi(words).into())])) } }
         (search_box(speech, words))
         ul.ledger {
             @for field in found {
@@ -157,7 +170,7 @@ async fn found(guest: &Guest, words: &str) -> Shown {
 
 /// The text with what was searched for in bold.
 fn hits(value: &str, words: &str) -> Markup {
-    let shown: String = value.chars().take(200).collect();
+    let shown = things::shortened(value);
     let lower = shown.to_lowercase();
     let first = words.split_whitespace().next().unwrap_or_default().to_lowercase();
     // Only where small letters take the same room: else the places would not be those of the text.
@@ -205,14 +218,15 @@ fn name_of(speech: &Speech, record: &Value) -> String {
     ];
     let fields = &record["fields"];
     let named = NAMES.iter().map(|name| things::value(speech, &fields[*name])).find(|name| !name.is_empty());
-    named.unwrap_or_else(|| parts(text(&record["record"])).1.to_owned())
+    things::shortened(named.as_deref().unwrap_or_else(|| parts(text(&record["record"])).1))
 }
 
 /// What stands beside its name: an amount with its day, or how to reach a person.
 fn beside(speech: &Speech, fields: &Value) -> String {
     let one = |name: &str| things::value(speech, &fields[name]);
-    let parts = [one("amount"), one("currency"), one("unit"), one("date"), one("phone"), one("city")];
-    parts.into_iter().filter(|part| !part.is_empty()).take(3).collect::<Vec<_>>().join(" ")
+    let amount = format!("{}\u{a0}{}{}", one("amount"), one("currency"), one("unit")).trim().to_owned();
+    let parts = [amount, one("date"), one("phone"), one("city")];
+    parts.into_iter().filter(|part| !part.is_empty()).take(3).collect::<Vec<_>>().join(", ")
 }
 
 async fn record(guest: Guest, Path((kind, id)): Path<(String, String)>) -> Shown {
@@ -223,15 +237,10 @@ async fn record(guest: Guest, Path((kind, id)): Path<(String, String)>) -> Shown
         Err(error) => return Err(guest.trouble(&error)),
     };
     let lent = Lent::all(&guest).await?;
-    let histories = join_all(fields.iter().map(|field| history(&guest, field))).await;
+    let following = lent.following();
+    let histories = join_all(guest.paged(&fields).iter().map(|field| history(&guest, field))).await;
     let speech = &guest.speech;
-    let title = if path == ME {
-        speech.text("page-about-me", [])
-    } else {
-        let by_name: serde_json::Map<String, Value> =
-            fields.iter().map(|field| (parts(text(&field["path"])).2.to_owned(), field.clone())).collect();
-        name_of(speech, &json!({ "record": path, "fields": by_name }))
-    };
+    let title = title_of(speech, &path, &fields);
     let (up, up_name) = if path == ME || fields.is_empty() {
         ("/data".to_owned(), speech.text("page-place-data", []))
     } else {
@@ -241,13 +250,14 @@ async fn record(guest: Guest, Path((kind, id)): Path<(String, String)>) -> Shown
         (back(&up, up_name))
         div.top { h1 { (bdi(&title)) } p { (speech.word("page-record-marked")) } }
         dl.record {
-            @for (place, (field, versions)) in fields.iter().zip(&histories).enumerate() { (one_field(&guest, &lent, place, field, versions)) }
+            @for (place, (field, versions)) in guest.paged(&fields).iter().zip(&histories).enumerate() { (one_field(&guest, [&lent, &following], place, field, versions)) }
         }
+        (guest.pager(fields.len()))
         details open[fields.is_empty()] {
             summary.button.second { (speech.word("page-add-line")) }
             form.opened method="post" action=(guest.to("/set")) {
                 input type="hidden" name="record" value=(path);
-                div.field { label for="what" { (speech.word("page-add-what")) } input #what name="what" list="known"; datalist #known { @for name in known(speech, &kind) { option value=(name) {} } } }
+                div.field { label for="what" { (speech.word("page-add-what")) } input #what name="what" list="known" required; datalist #known { @for name in known(speech, &kind) { option value=(name) {} } } }
                 (Field { name: "is", label: speech.word("page-write-down"), kind: "text", complete: "off", value: "" })
                 div.actions { button { (speech.word("page-keep")) } }
             }
@@ -255,6 +265,15 @@ async fn record(guest: Guest, Path((kind, id)): Path<(String, String)>) -> Shown
         @if path != ME && !fields.is_empty() { p { a href=(Url::new("/remove").with("path", &path).as_str()) { (speech.word("page-remove-record")) } } }
     };
     Ok(guest.screen(Room::Data, &title, &content))
+}
+
+fn title_of(speech: &Speech, record: &str, fields: &[Value]) -> String {
+    if record == ME {
+        return speech.text("page-about-me", []);
+    }
+    let by_name: serde_json::Map<String, Value> =
+        fields.iter().map(|field| (parts(text(&field["path"])).2.to_owned(), field.clone())).collect();
+    name_of(speech, &json!({ "record": record, "fields": by_name }))
 }
 
 async fn history(guest: &Guest, field: &Value) -> Vec<Value> {
@@ -276,14 +295,14 @@ fn known(speech: &Speech, kind: &str) -> Vec<String> {
         .collect()
 }
 
-fn one_field(guest: &Guest, lent: &Lent, place: usize, field: &Value, versions: &[Value]) -> Markup {
+fn one_field(guest: &Guest, [lent, following]: [&Lent; 2], place: usize, field: &Value, versions: &[Value]) -> Markup {
     let speech = &guest.speech;
     let path = text(&field["path"]);
     let (kind, _, name) = parts(path);
     let (label, value) = (field_label(speech, kind, name), things::value(speech, field));
-    let holders = lent.holders(path);
+    let (holders, told) = (lent.holders(path), following.holders(path));
     let (group, input) = (format!("field{place}"), format!("value{place}"));
-    let is_long = value.len() > 80 || value.contains('\n');
+    let is_long = value.len() > 80 || text(&field["value"]).contains('\n');
     let written = field["value"].as_str().map_or_else(|| field["value"].to_string(), str::to_owned);
     html! {
         div {
@@ -296,8 +315,8 @@ fn one_field(guest: &Guest, lent: &Lent, place: usize, field: &Value, versions: 
                         form.opened method="post" action=(guest.to("/set")) {
                             input type="hidden" name="path" value=(path);
                             div.field {
-                                label for=(input) { (label) @if !holders.is_empty() { " " span.hint { (speech.say("page-change-goes", [("peers", names(speech, &holders).into()), ("count", holders.len().into())])) } } }
-                                @if is_long { textarea id=(input) name="value" { (written) } } @else { input id=(input) name="value" value=(written); }
+                                label for=(input) { (label) @if !told.is_empty() { " " span.hint { (speech.say("page-change-goes", [("peers", names(speech, &told).into()), ("count", told.len().into())])) } } }
+                                @if is_long { textarea id=(input) name="value" { (written) } } @else { input type=(if field["type"] == "date" { "date" } else { "text" }) id=(input) name="value" value=(if field["type"] == "decimal" || field["type"] == "boolean" { &value } else { &written }); }
                             }
                             div.actions { button { (speech.word("page-save")) } a href=(Url::new("/remove").with("path", path).as_str()) { (speech.word("page-remove")) } }
                         }
@@ -308,7 +327,8 @@ fn one_field(guest: &Guest, lent: &Lent, place: usize, field: &Value, versions: 
                     div.opened {
                         @if holders.is_empty() { p { (speech.word("page-have-nobody")) } }
                         ul.tight {
-                            @for (peer, until) in &holders {
+                            @if holders.len() > HOLDERS_SHOWN { li { a href=(Url::new("/companies").with("has", path).as_str()) { (speech.say("page-all-companies", [("count", holders.len().into())])) } } }
+                            @for (peer, until) in holders.iter().take(HOLDERS_SHOWN) {
                                 li.row { (company(peer)) span.end.until { (speech.until(*until)) " " a href=(take_back_path(peer, &[path.to_owned()])) { (speech.word("page-take-back")) span.unseen { " " (speech.say("page-from", [("peer", (*peer).into())])) } } } }
                             }
                         }
@@ -330,7 +350,7 @@ fn one_field(guest: &Guest, lent: &Lent, place: usize, field: &Value, versions: 
 }
 
 fn names(speech: &Speech, holders: &[(&str, Option<allod_protocol::time::Timestamp>)]) -> Markup {
-    speech.list(&holders.iter().take(4).map(|(peer, _)| bdi(peer)).collect::<Vec<_>>())
+    speech.some_of(&holders.iter().map(|(peer, _)| bdi(peer)).collect::<Vec<_>>())
 }
 
 /// "typed by you", "from contacts.vcf", "from Clairval".
@@ -348,9 +368,12 @@ fn source(speech: &Speech, field: &Value) -> Markup {
 ///
 /// # Errors
 /// The page that says what went wrong.
-pub async fn write(guest: &Guest, fields: &[(String, &str)]) -> Result<Value, Trouble> {
+pub async fn write(guest: &Guest, fields: &[(String, &str)], then: &str) -> Result<Value, Trouble> {
     let items: Vec<Value> = fields.iter().map(|(path, value)| json!({ "path": path, "text": value })).collect();
-    guest.post(&Url::new("/v1/set"), json!({ "items": items })).await
+    guest.try_post(&Url::new("/v1/set"), json!({ "items": items })).await.map_err(|error| match error {
+        ClientError::Answered(error) if error["code"] != "locked" => not_kept(guest, fields, &error, then).into(),
+        error => guest.trouble(&error),
+    })
 }
 
 /// "Saved. Clairval has the new one."
@@ -366,8 +389,8 @@ pub fn saved(speech: &Speech, answer: &Value) -> Markup {
     let (have, wait) = (told("delivered"), told("queued"));
     html! {
         span.best { (speech.word("page-saved")) }
-        @if !have.is_empty() { " " (speech.say("page-saved-have", [("peers", speech.list(&have).into()), ("count", have.len().into())])) }
-        @if !wait.is_empty() { " " (speech.say("page-saved-wait", [("peers", speech.list(&wait).into()), ("count", wait.len().into())])) }
+        @if !have.is_empty() { " " (speech.say("page-saved-have", [("peers", speech.some_of(&have).into()), ("count", have.len().into())])) }
+        @if !wait.is_empty() { " " (speech.say("page-saved-wait", [("peers", speech.some_of(&wait).into()), ("count", wait.len().into())])) }
     }
 }
 
@@ -381,33 +404,41 @@ async fn set(guest: Guest, sent: Sent) -> Shown {
         path => path.to_owned(),
     };
     let value = if sent.one("path").is_empty() { sent.one("is") } else { sent.one("value") };
-    let body = json!({ "items": [{ "path": path, "text": value }] });
-    match guest.try_post(&Url::new("/v1/set"), body).await {
-        Ok(answer) => {
-            guest.say_next(saved(&guest.speech, &answer));
-            Ok(Redirect::to(&record_path(&path)).into_response())
-        }
-        Err(ClientError::Answered(error)) if error["code"] != "locked" => Ok(not_kept(&guest, &path, value, &error)),
-        Err(error) => Err(guest.trouble(&error)),
-    }
+    let then = record_path(&path);
+    let answer = write(&guest, &[(path, value)], &then).await?;
+    guest.say_next(saved(&guest.speech, &answer));
+    Ok(Redirect::to(&then).into_response())
 }
 
 /// What was typed stays: it is there to be tried again.
-fn not_kept(guest: &Guest, path: &str, value: &str, error: &Value) -> axum::response::Response {
+fn not_kept(guest: &Guest, fields: &[(String, &str)], error: &Value, then: &str) -> axum::response::Response {
     let speech = &guest.speech;
-    let (kind, _, name) = parts(path);
-    let label = field_label(speech, kind, name);
+    let label = |path: &str| field_label(speech, parts(path).0, parts(path).2);
+    let wrong = fields.iter().position(|(path, _)| error["facts"]["path"] == *path).unwrap_or(0);
+    let title = speech.text("page-not-kept", [("thing", label(&fields[wrong].0).into())]);
+    let example = format!("page-write-{}", text(&error["facts"]["expected"]));
+    let why = if speech.has(&example) { speech.text(&example, []) } else { guest.reason(error) };
     let content = html! {
-        (back(&record_path(path), speech.word("page-place-data")))
-        div.top { h1 { (speech.say("page-not-kept", [("thing", label.clone().into())])) } }
-        div.note.bad role="alert" { p { b #wrong { (guest.reason(error)) } " " (speech.word("page-trouble-safe")) } }
-        form.part method="post" action=(guest.to("/set")) {
-            input type="hidden" name="path" value=(path);
-            div.field { label for="value" { (label) } input #value name="value" value=(value) aria-invalid="true" aria-describedby="wrong" autofocus; }
+        (back("/data", speech.word("page-place-data")))
+        div.top { h1 { (title) } }
+        div.note.bad role="alert" { p { (speech.word("page-trouble-safe")) " " b #said { (why) } } }
+        form.part method="post" action=(guest.to(Url::new("/set/again").with("then", then).as_str())) {
+            @for (place, (path, value)) in fields.iter().enumerate() {
+                (Field { name: path, label: html! { (label(path)) }, kind: "text", complete: "off", value }.checked(place == wrong))
+            }
             div.actions { button { (speech.word("page-try-again")) } }
         }
     };
-    guest.question(Room::Data, &label, &content)
+    guest.question(Room::Data, &title, &content)
+}
+
+async fn set_again(guest: Guest, Query(then): Query<Then>, sent: Sent) -> Shown {
+    let typed = sent.pairs().iter().map(|(path, value)| (path.clone(), value.trim()));
+    let fields: Vec<(String, &str)> = typed.filter(|(_, value)| !value.is_empty()).collect();
+    if !fields.is_empty() {
+        guest.say_next(saved(&guest.speech, &write(&guest, &fields, &then.path()).await?));
+    }
+    Ok(Redirect::to(&then.path()).into_response())
 }
 
 /// The field that a person means by these words: that of the schema with this label, else a name made of them.
@@ -429,7 +460,7 @@ struct Kind {
 }
 
 async fn add(guest: Guest, Query(Kind { kind }): Query<Kind>) -> Shown {
-    if kind.is_empty() {
+    if !ADDED.contains(&kind.as_str()) {
         return Ok(Redirect::to("/data").into_response());
     }
     let speech = &guest.speech;
@@ -466,7 +497,7 @@ async fn added(guest: Guest, sent: Sent) -> Shown {
     let record = format!("{kind}/{}", free_id(&guest, kind, first).await?);
     let fields: Vec<(String, &str)> =
         typed.iter().map(|(name, value)| (format!("{record}/{name}"), value.trim())).collect();
-    let answer = write(&guest, &fields).await?;
+    let answer = write(&guest, &fields, &record_path(&record)).await?;
     guest.say_next(saved(&guest.speech, &answer));
     Ok(Redirect::to(&record_path(&record)).into_response())
 }
@@ -497,25 +528,29 @@ async fn remove_first(guest: Guest, Query(Removed { path }): Query<Removed>) -> 
     let lent = Lent::all(&guest).await?;
     let speech = &guest.speech;
     let (kind, id, name) = parts(&path);
-    let what = if name.is_empty() { kind_label(speech, kind) + " " + id } else { field_label(speech, kind, name) };
+    let what = if name.is_empty() {
+        let fields = guest.get(&Url::new("/v1/fields").with("path", &path)).await?;
+        title_of(speech, &path, items(&fields))
+    } else {
+        field_label(speech, kind, name)
+    };
     let record = format!("{kind}/{id}/");
     let holders: Vec<Markup> = lent
         .by_company()
         .iter()
         .filter(|holding| {
-            holding
-                .selectors
-                .iter()
-                .any(|selector| *selector == path || (name.is_empty() && selector.starts_with(&record)))
+            holding.selectors.iter().any(|selector| {
+                super::lent::covers(selector, &path) || (name.is_empty() && selector.starts_with(&record))
+            })
         })
         .map(|holding| bdi(&holding.peer))
         .collect();
     let content = html! {
         (back(&record_path(&path), speech.word("page-place-data")))
-        div.top { h1 { (speech.say("page-remove-title", [("thing", what.clone().into())])) } }
+        div.top { h1 { (speech.say("page-remove-title", [("thing", (&what).into())])) } }
         ul.terms {
             li { span { (speech.word("page-remove-gone")) } }
-            @if !holders.is_empty() { li { (speech.say("page-remove-told", [("peers", speech.list(&holders).into()), ("count", holders.len().into())])) } }
+            @if !holders.is_empty() { li { span { (speech.say("page-remove-told", [("peers", speech.some_of(&holders).into()), ("count", holders.len().into())])) } } }
         }
         form.actions method="post" action=(guest.to("/remove")) {
             input type="hidden" name="path" value=(path);
@@ -534,17 +569,12 @@ async fn remove(guest: Guest, sent: Sent) -> Shown {
     Ok(Redirect::to(&if name.is_empty() { format!("/data/{kind}") } else { record_path(path) }).into_response())
 }
 
-#[derive(Deserialize)]
-struct Then {
-    then: Option<String>,
-}
-
 /// The person's own details, from whichever form they were written in.
-async fn me(guest: Guest, Query(Then { then }): Query<Then>, sent: Sent) -> Shown {
+async fn me(guest: Guest, Query(then): Query<Then>, sent: Sent) -> Shown {
     let typed = sent.pairs().iter().filter(|(_, value)| !value.trim().is_empty());
     let fields: Vec<(String, &str)> = typed.map(|(name, value)| (format!("{ME}/{name}"), value.trim())).collect();
     if !fields.is_empty() {
-        let answer = write(&guest, &fields).await?;
+        let answer = write(&guest, &fields, &then.path()).await?;
         let said = if list(&answer["told"]).is_empty() {
             html! { span.best { (guest.speech.word("page-details-kept")) } }
         } else {
@@ -552,7 +582,5 @@ async fn me(guest: Guest, Query(Then { then }): Query<Then>, sent: Sent) -> Show
         };
         guest.say_next(said);
     }
-    // Only a page of ours.
-    let then = then.filter(|then| then.starts_with('/') && !then.starts_with("//")).unwrap_or_else(|| "/".to_owned());
-    Ok(Redirect::to(&then).into_response())
+    Ok(Redirect::to(&then.path()).into_response())
 }

@@ -2,20 +2,20 @@
 //!
 //! A request must name our own host, which only a browser that was sent here knows; one that changes something must come from our own page
 //! and carry the token of the session. A session begins with a link that is good once, lives in a cookie that no script and no other site
-//! gets at, and falls asleep after half an hour: then the passphrase wakes it, while Allod goes on working.
+//! gets at. After half an hour without a click the page closes for every session, new ones included, until the passphrase is typed.
 
 use std::{
     collections::VecDeque,
     sync::{Mutex, MutexGuard, PoisonError},
-    time::{Duration, Instant},
+    time::{Duration, Instant, SystemTime},
 };
 
 use axum::{
-    extract::{FromRequestParts, Path, Request, State},
+    extract::{FromRequestParts, Path, Query, Request, State},
     http::{
         HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri,
         header::{
-            CACHE_CONTROL, CONTENT_SECURITY_POLICY, COOKIE, HOST, ORIGIN, REFERRER_POLICY, SET_COOKIE,
+            CACHE_CONTROL, CONTENT_SECURITY_POLICY, COOKIE, HOST, ORIGIN, REFERRER_POLICY, REFRESH, SET_COOKIE,
             X_CONTENT_TYPE_OPTIONS,
         },
         request::Parts,
@@ -23,17 +23,19 @@ use axum::{
     middleware::Next,
     response::{IntoResponse, Redirect, Response},
 };
-use maud::Markup;
+use maud::{Markup, html};
+use serde::Deserialize;
 use subtle::ConstantTimeEq;
 
 use super::{Page, frame, letters, speech::Speech};
+use crate::client::Url;
 
 /// How long a link is good.
 const TICKET_LIFETIME: Duration = Duration::from_secs(60);
 /// Links that are good at once.
 const TICKETS_MAX: usize = 8;
 /// After this without a click the page asks for the passphrase.
-const IDLE_MAX: Duration = Duration::from_secs(30 * 60);
+pub const IDLE_MAX: Duration = Duration::from_secs(30 * 60);
 /// Browsers and windows at once.
 const SESSIONS_MAX: usize = 16;
 const COOKIE_NAME: &str = "allod";
@@ -46,31 +48,23 @@ const SEC_FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src 'self'; \
                       form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-/// A text that nobody can guess.
-#[must_use]
-pub fn secret() -> String {
-    letters()
-}
+/// What is served without a session: where a company's link lands, and the stylesheet of that page.
+const PUBLIC: [&str; 2] = ["/link", "/style.css"];
 
 /// Links and sessions. They live in memory: after a restart `allod open` makes another.
 #[derive(Default)]
 pub struct Door {
     tickets: Mutex<VecDeque<(String, Instant)>>,
     sessions: Mutex<VecDeque<Session>>,
+    /// The last click, on both clocks: the monotonic one stops while a laptop sleeps, and the wall clock can be set back.
+    clicked: Mutex<Option<(Instant, SystemTime)>>,
 }
 
 struct Session {
     id: String,
     token: String,
-    seen: Instant,
     /// What was done, for the next page to say.
     said: Option<Markup>,
-}
-
-impl Session {
-    fn is_asleep(&self) -> bool {
-        self.seen.elapsed() > IDLE_MAX
-    }
 }
 
 fn same(one: &str, other: &str) -> bool {
@@ -80,7 +74,7 @@ fn same(one: &str, other: &str) -> bool {
 impl Door {
     /// A ticket that is good once.
     pub fn ticket(&self) -> String {
-        let ticket = secret();
+        let ticket = letters();
         let mut tickets = self.tickets.lock().unwrap_or_else(PoisonError::into_inner);
         if tickets.len() == TICKETS_MAX {
             tickets.pop_front();
@@ -99,8 +93,22 @@ impl Door {
         self.sessions.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    fn is_closed(&self) -> bool {
+        let clicked = *self.clicked.lock().unwrap_or_else(PoisonError::into_inner);
+        clicked.is_some_and(|(running, wall)| running.elapsed().max(wall.elapsed().unwrap_or_default()) > IDLE_MAX)
+    }
+
+    fn click(&self) {
+        *self.clicked.lock().unwrap_or_else(PoisonError::into_inner) = Some((Instant::now(), SystemTime::now()));
+    }
+
+    /// Drops what the next pages would have said.
+    pub fn forget_said(&self) {
+        self.sessions().iter_mut().for_each(|session| session.said = None);
+    }
+
     fn begin(&self) -> String {
-        let session = Session { id: secret(), token: secret(), seen: Instant::now(), said: None };
+        let session = Session { id: letters(), token: letters(), said: None };
         let id = session.id.clone();
         let mut sessions = self.sessions();
         if sessions.len() == SESSIONS_MAX {
@@ -129,14 +137,16 @@ fn token_of(uri: &Uri) -> Option<&str> {
 
 /// Whether these headers carry a session that is awake. It stays as it is.
 pub fn is_known(page: &Page, headers: &HeaderMap) -> bool {
-    page.0.door.with(headers, |session| !session.is_asleep()).unwrap_or(false)
+    page.0.door.with(headers, |_| ()).is_some() && !page.0.door.is_closed()
 }
 
 /// Where a request comes from.
 enum Verdict {
     /// It names another host.
     Elsewhere,
-    /// It would change something, and does not come from our own page.
+    /// It is a link without the host name, see [`without_name`].
+    Launched,
+    /// It has no session, or would change something and does not come from our own page.
     Foreign,
     Ours,
 }
@@ -146,11 +156,16 @@ fn judge(page: &Page, request: &Request) -> Verdict {
     let is = |name: HeaderName, expected: &str| {
         request.headers().get(name).and_then(|value: &HeaderValue| value.to_str().ok()) == Some(expected)
     };
+    let (path, door) = (request.uri().path(), &page.0.door);
+    let ticket = path.strip_prefix("/in/");
     if !is(HOST, &host) {
-        return Verdict::Elsewhere;
+        let is_local = is(HOST, &format!("localhost:{}", page.place().port));
+        let is_launched = is_local && ticket.is_some_and(|ticket| door.take(ticket));
+        return if is_launched { Verdict::Launched } else { Verdict::Elsewhere };
     }
     if matches!(*request.method(), Method::GET | Method::HEAD) {
-        return Verdict::Ours;
+        let may = ticket.is_some() || PUBLIC.contains(&path) || door.with(request.headers(), |_| ()).is_some();
+        return if may { Verdict::Ours } else { Verdict::Foreign };
     }
     let token = page.0.door.with(request.headers(), |session| session.token.clone());
     let is_sent = token.zip(token_of(request.uri())).is_some_and(|(token, sent)| same(&token, sent));
@@ -165,6 +180,10 @@ pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Re
     let mut response = match verdict {
         // Nobody who ends up here by chance learns what is here.
         Verdict::Elsewhere => StatusCode::NOT_FOUND.into_response(),
+        Verdict::Launched => {
+            let (host, query) = (page.place().host(), request.uri().query().unwrap_or_default());
+            Redirect::to(&format!("http://{host}/in/{}?launched=true&{query}", page.0.door.ticket())).into_response()
+        }
         Verdict::Foreign => frame::come_in_first(&page),
         Verdict::Ours => next.run(request).await,
     };
@@ -180,13 +199,49 @@ pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Re
     response
 }
 
+/// A one-time link as it may stand on a browser's command line, which other users can read. It leads to the same page by a redirect.
+#[must_use]
+pub fn without_name(link: &str) -> String {
+    link.split_once('.').map_or_else(|| link.to_owned(), |(_, rest)| format!("http://{rest}"))
+}
+
+/// Where to go afterwards.
+#[derive(Deserialize)]
+pub struct Then {
+    #[serde(default)]
+    then: String,
+    /// A company's `web+allod:` link.
+    link: Option<String>,
+    #[serde(default)]
+    launched: bool,
+}
+
+impl Then {
+    /// A page of ours, and never another site.
+    pub fn path(&self) -> String {
+        if let Some(link) = &self.link {
+            return Url::new("/connect").with("text", link).as_str().to_owned();
+        }
+        let is_plain = self.then.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'\\');
+        if is_plain && self.then.starts_with('/') && !self.then.starts_with("//") { &self.then } else { "/" }.to_owned()
+    }
+}
+
 /// A link from `allod open`: a session begins, and the address is left behind.
-pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>) -> Response {
+pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, Query(then): Query<Then>) -> Response {
     if !page.0.door.take(&ticket) {
         return frame::come_in_first(&page);
     }
     let cookie = format!("{COOKIE_NAME}={}; Path=/; HttpOnly; SameSite=Strict", page.0.door.begin());
-    ([(SET_COOKIE, cookie)], Redirect::to("/")).into_response()
+    let path = then.path();
+    if !then.launched {
+        return ([(SET_COOKIE, cookie)], Redirect::to(&path)).into_response();
+    }
+    // Some browsers hold a strict cookie back along redirects that began at another host, so a page of ours takes the last step.
+    let speech = Speech::new(page.lang());
+    let content = html! { h1 { "Allod" } p { a href=(path) { (speech.word("page-go-on")) } } };
+    let headers = [(SET_COOKIE, cookie), (REFRESH, format!("0; url={path}"))];
+    (headers, frame::bare(&speech, StatusCode::OK, "Allod", &content)).into_response()
 }
 
 /// Somebody with a session: what every screen is made for.
@@ -197,22 +252,29 @@ pub struct Guest {
     /// What was done before this page.
     pub said: Option<Markup>,
     headers: HeaderMap,
+    /// The address of this screen; that of Today for a form.
+    pub here: Uri,
 }
 
 impl Guest {
-    fn find(page: &Page, headers: &HeaderMap) -> Option<(Self, bool)> {
-        let session = page.0.door.with(headers, |session| {
-            let asleep = session.is_asleep();
-            // What the page asks by itself keeps nobody's session awake.
-            if !asleep && !headers.contains_key(BY_ITSELF) {
-                session.seen = Instant::now();
-            }
-            let said = if asleep { None } else { session.said.take() };
-            (session.token.clone(), said, asleep)
-        });
-        let (token, said, asleep) = session?;
+    fn find(page: &Page, parts: &Parts) -> Option<(Self, bool)> {
+        let (door, headers) = (&page.0.door, &parts.headers);
+        // Writing down the 24 words may take long, and no node could check a passphrase yet.
+        let asleep = door.is_closed() && !page.0.first.is_under_way();
+        let is_click = !asleep && !headers.contains_key(BY_ITSELF);
+        let (token, said) =
+            door.with(headers, |session| (session.token.clone(), session.said.take_if(|_| is_click)))?;
+        if is_click {
+            door.click();
+        }
+        let here = if parts.method == Method::GET { parts.uri.clone() } else { Uri::default() };
         let speech = Speech::new(page.lang());
-        Some((Self { page: page.clone(), speech, token, said, headers: headers.clone() }, asleep))
+        Some((Self { page: page.clone(), speech, token, said, headers: headers.clone(), here }, asleep))
+    }
+
+    /// The screen that asks for the passphrase and then comes back here.
+    pub fn opening(&self) -> String {
+        Url::new("/open").with("then", &self.here.to_string()).as_str().to_owned()
     }
 
     /// Keeps what was done for the next page to say.
@@ -222,7 +284,7 @@ impl Guest {
 
     /// The passphrase was right: the session is awake again.
     pub fn wake(&self) {
-        self.page.0.door.with(&self.headers, |session| session.seen = Instant::now());
+        self.page.0.door.click();
     }
 }
 
@@ -230,9 +292,9 @@ impl FromRequestParts<Page> for Guest {
     type Rejection = Response;
 
     async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
-        match Self::find(page, &parts.headers) {
+        match Self::find(page, parts) {
             None => Err(frame::come_in_first(page)),
-            Some((_, true)) => Err(Redirect::to("/open").into_response()),
+            Some((guest, true)) => Err(Redirect::to(&guest.opening()).into_response()),
             Some((guest, false)) => Ok(guest),
         }
     }
@@ -245,7 +307,7 @@ impl FromRequestParts<Page> for Sleeper {
     type Rejection = Response;
 
     async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
-        Guest::find(page, &parts.headers).map(|(guest, _)| Self(guest)).ok_or_else(|| frame::come_in_first(page))
+        Guest::find(page, parts).map(|(guest, _)| Self(guest)).ok_or_else(|| frame::come_in_first(page))
     }
 }
 
@@ -260,6 +322,23 @@ mod tests {
         assert!(!door.take("other"));
         assert!(door.take(&ticket));
         assert!(!door.take(&ticket));
+    }
+
+    #[test]
+    fn a_link_that_is_older_than_a_minute_lets_nobody_in() {
+        let door = Door::default();
+        let ticket = door.ticket();
+        door.tickets.lock().unwrap()[0].1 -= TICKET_LIFETIME;
+        assert!(!door.take(&ticket));
+    }
+
+    #[test]
+    fn nobody_is_sent_on_to_another_site() {
+        let path = |then: &str| Then { then: then.to_owned(), link: None, launched: false }.path();
+        assert_eq!(path("/asks/a-1?x=1"), "/asks/a-1?x=1");
+        for other in ["", "//evil.example", "/\\evil.example", "/\t/evil.example", "http://evil.example"] {
+            assert_eq!(path(other), "/", "{other}");
+        }
     }
 
     #[test]

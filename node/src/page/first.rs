@@ -19,7 +19,11 @@ use axum::{
 };
 use maud::{Markup, html};
 use rand_core::Rng;
-use tokio::sync::oneshot;
+use tokio::{
+    io::{AsyncReadExt, AsyncWriteExt},
+    net::{UnixListener, UnixStream},
+    sync::oneshot,
+};
 use zeroize::Zeroizing;
 
 use super::{
@@ -36,6 +40,7 @@ use crate::{
         init::{self, Unfinished},
         restore::read_backup,
     },
+    desktop::autostart::Autostart,
     messages::{Facts, Lang, Messages},
     store::EngineName,
 };
@@ -95,11 +100,45 @@ impl FirstVisit {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    /// Hands out new links for as long as the visit lasts, so that a person who closed the browser goes on where they were.
+    pub fn hand_out_links(page: Page) -> tokio::task::JoinHandle<()> {
+        let listener = UnixListener::bind(socket(&page.0.home));
+        tokio::spawn(async move {
+            while let Ok(listener) = &listener
+                && let Ok((mut stream, _)) = listener.accept().await
+            {
+                if is_own(&stream)
+                    && let Ok(link) = page.link().await
+                {
+                    let _ = stream.write_all(link.as_bytes()).await;
+                }
+            }
+        })
+    }
+
+    /// A link to the visit that another process serves for this home, if there is one.
+    pub async fn link_to(home: &Path) -> Option<String> {
+        let stream = UnixStream::connect(socket(home)).await.ok().filter(is_own)?;
+        let mut link = String::new();
+        tokio::time::timeout(START_WITHIN, stream.take(1_024).read_to_string(&mut link)).await.ok()?.ok()?;
+        Some(link).filter(|link| !link.is_empty())
+    }
+
     /// Whether there is no home yet.
     #[must_use]
     pub fn is_under_way(&self) -> bool {
         !matches!(*self.stage(), Stage::Over)
     }
+}
+
+/// An abstract socket, since there is no home yet to put one in. Every user can reach it, so both ends check who the other is.
+fn socket(home: &Path) -> String {
+    let home = std::path::absolute(home).unwrap_or_else(|_| home.to_owned());
+    format!("\0allod-{}", data_encoding::HEXLOWER.encode(&allod_crypto::sha256(&[home.as_os_str().as_encoded_bytes()])))
+}
+
+fn is_own(stream: &UnixStream) -> bool {
+    stream.peer_cred().is_ok_and(|peer| peer.uid() == daemon::hygiene::own_user())
 }
 
 impl Guest {
@@ -113,7 +152,7 @@ impl Guest {
 
     /// What was said before this screen.
     fn said_first(&self) -> Markup {
-        html! { @if let Some(said) = &self.said { p.said role="status" { (said) } } }
+        html! { @if let Some(said) = &self.said { p.said #said role="status" { (said) } } }
     }
 
     fn refused(&self, failure: &Failure) -> Markup {
@@ -131,8 +170,8 @@ fn to(path: &str) -> Response {
 }
 
 async fn language(guest: Guest) -> Response {
-    if !guest.first().is_under_way() {
-        return to("/");
+    if !matches!(*guest.first().stage(), Stage::Asking { .. }) {
+        return to("/first/words");
     }
     let part = |lang: Lang| {
         let speech = Speech::new(lang);
@@ -147,14 +186,20 @@ async fn language(guest: Guest) -> Response {
     let content = html! {
         div.top { h1 { "Hello. " span lang="fr" { "Bonjour." } } }
         form.sides.even method="post" action=(guest.to("/first")) { (part(Lang::English)) (part(Lang::French)) }
-        p.soft { (english.word("page-first-before")) br; span lang="fr" { (french.word("page-first-before")) } }
+        form #before.soft method="post" action=(guest.to("/first")) {
+            input type="hidden" name="restore" value="yes";
+            @for speech in [english, french] {
+                @let lang = speech.lang().as_str();
+                p lang=(lang) { (speech.word("page-first-before")) " " button.plain form="before" name="lang" value=(lang) { (speech.word("page-first-use-words")) } }
+            }
+        }
     };
     guest.step("Allod", &content)
 }
 
 async fn speak(guest: Guest, sent: Sent) -> Response {
     guest.page.speak(if sent.one("lang") == "fr" { Lang::French } else { Lang::English });
-    to("/first/name")
+    to(if sent.one("restore").is_empty() { "/first/name" } else { "/first/restore" })
 }
 
 async fn name(guest: Guest) -> Response {
@@ -170,7 +215,7 @@ async fn name(guest: Guest) -> Response {
         form.stack method="post" action=(guest.to("/first/name")) {
             div.part {
                 div.top { (step(speech, 1)) h1 { label for="name" { (speech.word("page-first-name")) } } }
-                div.field { input #name name="name" autocomplete="name" aria-describedby="where" value=(known); span.hint #where { (speech.word("page-first-name-where")) } }
+                div.field { input #name name="name" autocomplete="name" required aria-describedby=(if guest.said.is_some() { "said where" } else { "where" }) autofocus[guest.said.is_some()] value=(known); span.hint #where { (speech.word("page-first-name-where")) } }
             }
             div.actions { button { (speech.word("page-go-on")) } }
         }
@@ -179,7 +224,8 @@ async fn name(guest: Guest) -> Response {
 }
 
 async fn named(guest: Guest, sent: Sent) -> Response {
-    let typed = crate::config::own_name(sent.one("name"));
+    let typed =
+        crate::config::own_name(sent.one("name")).filter(|name| allod_protocol::relationship::is_own_name(name));
     match (&mut *guest.first().stage(), typed) {
         (Stage::Asking { name, .. }, Some(typed)) => *name = typed,
         (Stage::Asking { .. }, None) => {
@@ -204,7 +250,7 @@ async fn passphrase(guest: Guest) -> Response {
         form.stack method="post" action=(guest.to("/first/passphrase")) {
             div.part {
                 div.top { (step(speech, 2)) h1 { (speech.word("page-first-passphrase")) } p.lead { (speech.word("page-first-passphrase-how")) } }
-                (field("p1", "page-passphrase")) (field("p2", "page-passphrase-again"))
+                (field("p1", "page-passphrase").checked(guest.said.is_some())) (field("p2", "page-passphrase-again"))
             }
             section.part { h2 { (speech.word("page-restart-title")) } p { (speech.word("page-restart-what")) } }
             div.actions { button { (speech.word("page-go-on")) } }
@@ -214,16 +260,13 @@ async fn passphrase(guest: Guest) -> Response {
 }
 
 async fn chosen(guest: Guest, sent: Sent) -> Response {
-    let typed = Zeroizing::new(sent.one("p1").to_owned());
-    let wrong = if typed.is_empty() {
-        Some("page-passphrase-none")
-    } else {
-        (*typed != sent.one("p2")).then_some("page-passphrase-differs")
+    let typed = match sent.new_passphrase() {
+        Ok(typed) => Zeroizing::new(typed.to_owned()),
+        Err(wrong) => {
+            guest.say_next(guest.speech.word(wrong));
+            return to("/first/passphrase");
+        }
     };
-    if let Some(wrong) = wrong {
-        guest.say_next(guest.speech.word(wrong));
-        return to("/first/passphrase");
-    }
     let (home, visit) = (guest.page.0.home.clone(), guest.first().clone());
     let made = tokio::task::spawn_blocking(move || make(&visit, &home, typed)).await;
     match made {
@@ -295,13 +338,13 @@ async fn check(guest: Guest) -> Response {
                 div.top { (step(speech, 4)) h1 { (speech.say("page-first-check", [("one", one), ("two", two), ("three", three)])) } p.lead { (speech.word("page-first-check-why")) } }
                 @for place in asked {
                     @let name = format!("w{}", place + 1);
-                    div.field { label for=(name) { (speech.say("page-first-word", [("number", (place as u64 + 1).into())])) } input id=(name) name=(name) autocomplete="off" autocapitalize="none" spellcheck="false"; }
+                    div.field { label for=(name) { (speech.say("page-first-word", [("number", (place as u64 + 1).into())])) } input id=(name) name=(name) autofocus[guest.said.is_some() && place == asked[0]] aria-describedby=[guest.said.as_ref().map(|_| "said")] autocomplete="off" autocapitalize="none" spellcheck="false"; }
                 }
             }
             div.actions { button { (speech.word("page-check")) } }
         }
     };
-    guest.step(&speech.text("page-first-words-again", []), &content)
+    guest.step(&speech.text("page-words-word", []), &content)
 }
 
 async fn checked(guest: Guest, sent: Sent) -> Response {
@@ -327,6 +370,10 @@ async fn checked(guest: Guest, sent: Sent) -> Response {
 /// Hands the passphrase to the process that waits for it, and waits for the node.
 async fn start(guest: &Guest, made: oneshot::Sender<Option<Zeroizing<String>>>, passphrase: Option<Zeroizing<String>>) {
     guest.page.settle();
+    if let Some(autostart) = Autostart::on_desktop(&guest.page.0.home) {
+        // Allod works without it; it then starts when it is opened.
+        let _ = tokio::task::spawn_blocking(move || autostart.install(None)).await;
+    }
     let _ = made.send(passphrase);
     let begun = std::time::Instant::now();
     while begun.elapsed() < START_WITHIN && guest.page.0.client.get(&Url::new("/v1/status")).await.is_err() {

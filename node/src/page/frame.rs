@@ -1,8 +1,12 @@
 //! The frame around each screen, and what several screens are made of.
 
 use axum::{
-    extract::State,
-    http::{StatusCode, header::CONTENT_TYPE},
+    extract::{FromRequestParts, Path, State, rejection::PathRejection},
+    http::{
+        StatusCode,
+        header::{CONTENT_TYPE, REFRESH},
+        request::Parts,
+    },
     response::{IntoResponse, Redirect, Response},
 };
 use maud::{DOCTYPE, Markup, PreEscaped, Render, html};
@@ -10,13 +14,13 @@ use serde_json::{Value, json};
 
 use super::{
     Page,
-    door::Guest,
+    door::{Guest, IDLE_MAX},
     json::text,
     speech::{Speech, bdi},
 };
 use crate::{
     client::{Body, ClientError, Url},
-    messages::{Facts, Lang},
+    messages::{Facts, Lang, plain},
 };
 
 const LOGO: &str = r#"<svg viewBox="0 0 24 24" aria-hidden="true"><path class="lent" d="M12.6 2.5 21.5 4l-.9 7.6-9.1-1.2z"/><path class="land" d="M2.5 3.6 21.5 4l-1.2 17.4-17-.9zM12.6 3.8l-1.9 17M2.9 9.5l17.9 2.1"/></svg>"#;
@@ -65,11 +69,10 @@ fn document(status: StatusCode, lang: Lang, title: &str, body_class: &str, body:
             head {
                 meta charset="utf-8";
                 meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover";
-                title { (title) " · Allod" }
+                title { @if title != "Allod" { (plain(title)) " · " } "Allod" }
                 link rel="stylesheet" href="/style.css";
                 link rel="icon" href="/icon.svg" type="image/svg+xml";
-                script src="/page.js" defer {}
-            }
+                }
             body class=(body_class) { (body) }
         }
     };
@@ -134,11 +137,14 @@ impl Guest {
                 form.lock method="post" action=(self.to("/lock")) { button.plain { (speech.word("page-lock")) } }
             }
             main #page tabindex="-1" data-stopped=(speech.text("page-stopped", [])) {
-                @if let Some(said) = &self.said { p.said role="status" { (said) } }
+                @if let Some(said) = &self.said { p.said #said role="status" { (said) } }
                 (content)
             }
+            script src="/page.js" {}
         };
-        document(StatusCode::OK, speech.lang(), title, class, &body)
+        // The browser leaves the screen when the page closes, with scripts off too.
+        let closes = format!("{}; url={}", IDLE_MAX.as_secs() + 5, self.opening());
+        ([(REFRESH, closes)], document(StatusCode::OK, speech.lang(), title, class, &body)).into_response()
     }
 
     /// A screen with its places.
@@ -198,7 +204,7 @@ impl Guest {
     /// # Errors
     /// What the API said.
     pub async fn try_post(&self, url: &Url, body: Value) -> Result<Value, ClientError> {
-        self.page.0.client.post(url, body).await
+        self.page.0.client.clone().speaking(self.speech.lang()).post(url, body).await
     }
 
     /// As [`Guest::post`], with another method and body.
@@ -214,9 +220,12 @@ impl Guest {
         let speech = &self.speech;
         let (id, why) = match error {
             ClientError::Answered(error) if error["code"] == "locked" => {
-                return Redirect::to("/open").into_response().into();
+                return Redirect::to(&self.opening()).into_response().into();
             }
-            ClientError::Answered(error) => (trouble_of(text(&error["code"])), Some(self.reason(error))),
+            ClientError::Answered(error) => {
+                // The title says all there is to say about something that is gone; the terminal's sentence would add ids.
+                (trouble_of(text(&error["code"])), (error["code"] != "not_found").then(|| self.reason(error)))
+            }
             ClientError::NotRunning if self.page.0.first.is_under_way() => {
                 return Redirect::to("/first").into_response().into();
             }
@@ -226,7 +235,7 @@ impl Guest {
         let content = html! {
             div.top { h1 { (speech.word(id)) } }
             div.note.bad role="alert" {
-                @if let Some(why) = why { p { b { (why) } } }
+                @if let Some(why) = why { p { b { (bdi(&why)) } } }
                 p { (speech.word("page-trouble-safe")) }
             }
             div.actions { a.button href="/" { (speech.word("page-back-today")) } }
@@ -282,7 +291,30 @@ pub fn company(peer: &str) -> Markup {
 /// The page of a company.
 #[must_use]
 pub fn company_path(peer: &str) -> String {
-    Url::new("/companies").part(peer).as_str().to_owned()
+    // A browser takes these two names for steps between folders. No name begins with a space, and `Named` takes it away again.
+    let name = if matches!(peer, "." | "..") { format!(" {peer}") } else { peer.to_owned() };
+    Url::new("/companies").part(&name).as_str().to_owned()
+}
+
+/// The company that an address made by [`company_path`] names.
+pub struct Named(pub String);
+
+impl FromRequestParts<Page> for Named {
+    type Rejection = PathRejection;
+
+    async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, PathRejection> {
+        Path::<String>::from_request_parts(parts, page).await.map(|name| Self(name.trim_start().to_owned()))
+    }
+}
+
+/// A form that searches the list at `path`.
+pub fn search_form(speech: &Speech, path: &str, [label, example]: [&str; 2], value: &str) -> Markup {
+    html! {
+        form.search role="search" action=(path) {
+            input type="search" name="q" value=(value) aria-label=(speech.text(label, [])) placeholder=(speech.text(example, []));
+            button { (speech.word("page-search")) }
+        }
+    }
 }
 
 /// A field to type into.
@@ -294,20 +326,34 @@ pub struct Field<'f> {
     pub value: &'f str,
 }
 
-impl Render for Field<'_> {
-    fn render(&self) -> Markup {
+impl Field<'_> {
+    /// The field; if it is wrong, with the focus and tied to the sentence `#said` that says why.
+    pub fn checked(&self, is_wrong: bool) -> Markup {
         html! {
             div.field {
                 label for=(self.name) { (self.label) }
-                input type=(self.kind) id=(self.name) name=(self.name) autocomplete=(self.complete) value=(self.value);
+                input type=(self.kind) id=(self.name) name=(self.name) autocomplete=(self.complete) value=(self.value)
+                    autofocus[is_wrong] aria-invalid=[is_wrong.then_some("true")] aria-describedby=[is_wrong.then_some("said")];
             }
         }
+    }
+}
+
+impl Render for Field<'_> {
+    fn render(&self) -> Markup {
+        self.checked(false)
     }
 }
 
 /// What a form sent.
 #[derive(Default)]
 pub struct Sent(Vec<(String, String)>);
+
+impl Drop for Sent {
+    fn drop(&mut self) {
+        self.0.iter_mut().for_each(|(_, value)| zeroize::Zeroize::zeroize(value));
+    }
+}
 
 impl From<Vec<(String, String)>> for Sent {
     fn from(pairs: Vec<(String, String)>) -> Self {
@@ -319,7 +365,25 @@ impl Sent {
     /// The value of a field; empty if it was left out.
     #[must_use]
     pub fn one(&self, name: &str) -> &str {
-        self.0.iter().find(|(known, _)| known == name).map_or("", |(_, value)| value.trim())
+        self.exact(name).trim()
+    }
+
+    /// The same with the spaces around it, which are part of a passphrase.
+    #[must_use]
+    pub fn exact(&self, name: &str) -> &str {
+        self.0.iter().find(|(known, _)| known == name).map_or("", |(_, value)| value)
+    }
+
+    /// The new passphrase that was typed twice.
+    ///
+    /// # Errors
+    /// The id of the sentence that says what is wrong.
+    pub fn new_passphrase(&self) -> Result<&str, &'static str> {
+        match self.exact("p1") {
+            "" => Err("page-passphrase-none"),
+            typed if typed != self.exact("p2") => Err("page-passphrase-differs"),
+            typed => Ok(typed),
+        }
     }
 
     /// All values of a name: what was ticked.

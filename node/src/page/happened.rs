@@ -1,6 +1,6 @@
 //! What happened: the logs that both sides keep, told in sentences.
 
-use axum::{Router, extract::Query, response::Response, routing::get};
+use axum::{Router, extract::Query, routing::get};
 use maud::{Markup, html};
 use serde::Deserialize;
 use serde_json::Value;
@@ -10,15 +10,11 @@ use super::{
     door::Guest,
     frame::{self, Room, Shown, Trouble},
     json::{number, text, texts, time},
+    overview::LATEST,
+    paging::LINES,
     speech::{Speech, bdi, marked},
     things,
 };
-use crate::{client::Url, time_text};
-
-/// Entries that a page looks at, most of which say nothing to a person.
-const ENTRIES_MAX: usize = 5_000;
-/// Days that the list of all goes back at first.
-const DAYS: u64 = 31;
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/happened", get(all))
@@ -31,16 +27,20 @@ pub struct Event {
     pub said: Markup,
 }
 
-/// The newest things that happened in so many days, newest first.
+/// The newest things that happened, newest first.
 ///
 /// # Errors
 /// The page that says what went wrong.
-pub async fn of_late(guest: &Guest, peer: Option<&str>, days: u64, most: usize) -> Result<Vec<Event>, Trouble> {
-    let since = time_text::now().before(std::time::Duration::from_secs(days * 86_400));
-    let url = Url::new("/v1/log").with("since", &time_text::rfc3339(since)).with_some("peer", peer);
-    let entries = guest.all(&url, ENTRIES_MAX).await?;
-    let told = entries.iter().rev().filter_map(|entry| Some((entry, tell(&guest.speech, entry)?)));
-    Ok(told.take(most).map(|(entry, said)| event(&guest.speech, entry, said)).collect())
+pub async fn of_late(guest: &Guest, peer: Option<&str>, most: usize) -> Result<Vec<Event>, Trouble> {
+    let entries = match peer {
+        Some(_) => guest.latest(peer, 0, LINES).await?,
+        None => guest.overview().await?.latest.clone(),
+    };
+    Ok(events(&guest.speech, &entries).take(most).collect())
+}
+
+fn events(speech: &Speech, entries: &[std::sync::Arc<Value>]) -> impl Iterator<Item = Event> {
+    entries.iter().filter_map(|entry| Some(event(speech, entry, tell(speech, entry)?)))
 }
 
 fn event(speech: &Speech, entry: &Value, said: Markup) -> Event {
@@ -99,19 +99,19 @@ fn tell(speech: &Speech, entry: &Value) -> Option<Markup> {
 #[must_use]
 pub fn mention(speech: &Speech, selectors: &[&str]) -> Markup {
     let named: Vec<Markup> = named(speech, selectors).into_iter().map(marked).collect();
-    speech.list(&named)
+    speech.some_of(&named)
 }
 
 /// The same, where no company has them.
 #[must_use]
 pub fn mention_own(speech: &Speech, selectors: &[&str]) -> Markup {
     let named: Vec<Markup> = named(speech, selectors).into_iter().map(|name| html! { (name) }).collect();
-    speech.list(&named)
+    speech.some_of(&named)
 }
 
 fn named(speech: &Speech, selectors: &[&str]) -> Vec<String> {
     let things = things::gather(speech, selectors.iter().map(|selector| (*selector, None)));
-    let own = |thing: &things::Thing| thing.selectors.iter().all(|selector| selector.starts_with(things::ME));
+    let own = |thing: &things::Thing| thing.selectors.iter().all(|selector| things::is_mine(selector));
     things
         .iter()
         .map(|thing| if own(thing) { things::yours(speech, &thing.label) } else { thing.label.clone() })
@@ -132,29 +132,44 @@ pub fn list(events: &[Event]) -> Markup {
 struct Asked {
     #[serde(default)]
     peer: String,
-    days: Option<u64>,
+    #[serde(default)]
+    q: String,
 }
 
 async fn all(guest: Guest, Query(asked): Query<Asked>) -> Shown {
     let peer = Some(asked.peer.as_str()).filter(|peer| !peer.is_empty());
-    let days = asked.days.unwrap_or(DAYS).clamp(1, 36_500);
-    let events = of_late(&guest, peer, days, ENTRIES_MAX).await?;
-    let verified = guest.get(&Url::new("/v1/verify").with_some("peer", peer)).await?;
-    Ok(show(&guest, peer, days, &events, verified["ok"] == true))
-}
-
-fn show(guest: &Guest, peer: Option<&str>, days: u64, events: &[Event], whole: bool) -> Response {
-    let speech = &guest.speech;
-    let further = Url::new("/happened").with("days", &(days * 12).to_string()).with_some("peer", peer);
+    let (speech, skipped, overview) = (&guest.speech, guest.skipped(), guest.overview().await?);
+    let words = asked.q.trim().to_lowercase();
+    let (shown, lines): (Vec<Event>, usize) = if !words.is_empty() {
+        let escaped = html! { (words) }.0;
+        let found: Vec<Event> =
+            events(speech, &overview.latest).filter(|event| without_tags(&event.said).contains(&escaped)).collect();
+        let lines = found.len();
+        (found.into_iter().skip(skipped).take(LINES).collect(), lines)
+    } else if peer.is_none() && skipped + LINES < LATEST {
+        (events(speech, guest.paged(&overview.latest)).collect(), overview.latest.len())
+    } else {
+        let entries = guest.latest(peer, skipped, LINES + 1).await?;
+        (events(speech, &entries[..entries.len().min(LINES)]).collect(), skipped + entries.len())
+    };
+    let month =
+        |event: &Event| crate::time_text::parse_rfc3339(&event.at).map(|at| speech.month(at)).unwrap_or_default();
     let content = html! {
         (peer.map_or_else(|| frame::back("/", speech.word("page-place-today")), |peer| frame::back(&frame::company_path(peer), bdi(peer))))
-        div.top {
-            h1 { (speech.word("page-happened-title")) }
-            p.lead { (speech.word(if whole { "page-happened-whole" } else { "page-happened-gaps" })) }
+        div.top { h1 { (speech.word("page-happened-title")) } p.lead { (speech.word("page-happened-same")) } }
+        (frame::search_form(speech, "/happened", ["page-happened-search", "page-happened-search-for"], &asked.q))
+        @if shown.is_empty() && words.is_empty() { p { (speech.word("page-happened-nothing")) } }
+        @else if shown.is_empty() { p { (speech.say("page-found-title", [("count", 0_u64.into()), ("words", (&asked.q).into())])) } }
+        @for of_month in shown.chunk_by(|one, next| month(one) == month(next)) {
+            section.part { h2.sentence { (month(&of_month[0])) } (list(of_month)) }
         }
-        @if events.is_empty() { p { (speech.word("page-happened-nothing")) } }
-        (list(events))
-        p { a href=(further.as_str()) { (speech.word("page-happened-before")) } }
+        (guest.pager(lines))
+        @if !words.is_empty() && overview.latest.len() == LATEST { p.soft { (speech.word("page-happened-searched")) } }
     };
-    guest.screen(Room::Today, &speech.text("page-happened-title", []), &content)
+    Ok(guest.screen(Room::Today, &speech.text("page-happened-title", []), &content))
+}
+
+/// The words of a sentence in small letters, still escaped.
+fn without_tags(sentence: &Markup) -> String {
+    sentence.0.split(['<', '>']).step_by(2).collect::<String>().to_lowercase()
 }

@@ -1,6 +1,6 @@
 //! Who has what: the grants that are in force, by company.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, sync::Arc};
 
 use allod_protocol::time::Timestamp;
 use serde_json::Value;
@@ -8,17 +8,13 @@ use serde_json::Value;
 use super::{
     door::Guest,
     frame::Trouble,
-    json::{text, texts, time},
+    json::{list, text, texts, time},
     things::parts,
 };
-use crate::client::Url;
-
-/// Grants that a page looks at.
-const GRANTS_MAX: usize = 20_000;
 
 /// What is lent to whom now.
 pub struct Lent {
-    grants: Vec<Value>,
+    grants: Vec<Arc<Value>>,
 }
 
 /// What one company has.
@@ -47,15 +43,24 @@ impl Lent {
     }
 
     async fn read(guest: &Guest, peer: Option<&str>) -> Result<Self, Trouble> {
-        let url = Url::new("/v1/grants").with("direction", "given").with_some("peer", peer);
-        let mut grants = guest.all(&url, GRANTS_MAX).await?;
+        let overview = guest.overview().await?;
+        let companies = overview.companies.iter().filter(|(name, _)| peer.is_none_or(|peer| peer == *name));
+        let mut grants: Vec<_> = companies.flat_map(|(_, company)| company.grants.iter().cloned()).collect();
         grants.retain(|grant| matches!(text(&grant["state"]), "active" | "suspended"));
         Ok(Self { grants })
     }
 
+    /// The part of it that is kept up to date: these companies get a new value, and the others keep the old one.
+    #[must_use]
+    pub fn following(&self) -> Self {
+        let follows =
+            |grant: &&Arc<Value>| grant["state"] == "active" && matches!(text(&grant["mode"]), "follow" | "reference");
+        Self { grants: self.grants.iter().filter(follows).cloned().collect() }
+    }
+
     /// The grants themselves.
     #[must_use]
-    pub fn grants(&self) -> &[Value] {
+    pub fn grants(&self) -> &[Arc<Value>] {
         &self.grants
     }
 
@@ -82,11 +87,12 @@ impl Lent {
     pub fn holders(&self, path: &str) -> Vec<(&str, Option<Timestamp>)> {
         let mut holders: Vec<(&str, Option<Timestamp>)> = Vec::new();
         for grant in &self.grants {
-            if !texts(&grant["selectors"]).iter().any(|selector| covers(selector, path)) {
+            if !list(&grant["selectors"]).iter().any(|selector| covers(text(selector), path)) {
                 continue;
             }
             let (peer, until) = (text(&grant["peer"]), time(&grant["until"]));
-            match holders.iter_mut().find(|(known, _)| *known == peer) {
+            // The grants of one company stand together.
+            match holders.last_mut().filter(|(known, _)| *known == peer) {
                 Some((_, known)) => *known = known.zip(until).map(|(a, b)| a.max(b)),
                 None => holders.push((peer, until)),
             }
@@ -98,6 +104,9 @@ impl Lent {
 /// Whether a selector covers a field.
 #[must_use]
 pub fn covers(selector: &str, path: &str) -> bool {
-    let ((kind, id, field), (path_kind, path_id, path_field)) = (parts(selector), parts(path));
-    kind == path_kind && (id == "*" || id == path_id) && field == path_field
+    selector == path
+        || selector.contains('*') && {
+            let ((kind, id, field), (path_kind, _, path_field)) = (parts(selector), parts(path));
+            (kind, id, field) == (path_kind, "*", path_field)
+        }
 }

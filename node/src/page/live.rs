@@ -1,6 +1,6 @@
 //! What happens while a page is open: the script is told that there is something new, and looks. No value goes this way.
 
-use std::{convert::Infallible, time::Duration};
+use std::convert::Infallible;
 
 use axum::{
     Router,
@@ -8,11 +8,11 @@ use axum::{
     http::HeaderMap,
     response::{
         IntoResponse, Response,
-        sse::{Event, KeepAlive, Sse},
+        sse::{Event, Sse},
     },
     routing::get,
 };
-use futures::stream;
+use futures::{StreamExt, future::ready, stream};
 
 use super::{Page, door, frame};
 
@@ -28,10 +28,10 @@ async fn live(State(page): State<Page>, headers: HeaderMap) -> Response {
         return axum::http::StatusCode::SERVICE_UNAVAILABLE.into_response();
     };
     let told = stream::unfold(events, |mut events| async move {
-        let event = events.next().await.ok()??;
+        events.next().await.ok()??;
         // One look is enough for all that came at once.
         events.forget_ready();
-        Some((Ok::<_, Infallible>(Event::default().event("news").data(event.id.unwrap_or_default())), events))
+        Some((Ok::<_, Infallible>(Event::default().event("news").data("1")), events))
     });
-    Sse::new(told).keep_alive(KeepAlive::new().interval(Duration::from_secs(20))).into_response()
+    Sse::new(told.take_while(move |_| ready(door::is_known(&page, &headers)))).into_response()
 }

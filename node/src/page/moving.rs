@@ -5,7 +5,7 @@ use axum::{
     response::{IntoResponse, Redirect},
     routing::get,
 };
-use maud::html;
+use maud::{Markup, html};
 use serde_json::Value;
 
 use super::{
@@ -15,7 +15,7 @@ use super::{
     door::Guest,
     frame::{Room, Sent, Shown, back, company},
     json::{items, text, time},
-    lent::Lent,
+    lent::{Holding, Lent},
     speech::bdi,
     things::{self, ME},
     today::{address_fields, own_details},
@@ -40,21 +40,38 @@ fn address(guest: &Guest, mine: &[Value]) -> String {
     things.into_iter().map(|thing| thing.value).next().unwrap_or_default()
 }
 
+/// The companies that have some of the address.
+fn holders(lent: &Lent) -> Vec<Holding> {
+    let paths = paths();
+    let is_held = |selector: &String| paths.iter().any(|path| super::lent::covers(selector, path));
+    lent.by_company().into_iter().filter(|holding| holding.selectors.iter().any(is_held)).collect()
+}
+
+/// Says which companies have the address and are not kept up to date.
+fn keep_the_old(guest: &Guest, lent: &Lent, following: &[Holding]) -> Markup {
+    let is_left = |holding: &&Holding| following.binary_search_by(|other| other.peer.cmp(&holding.peer)).is_err();
+    let left: Vec<Markup> = holders(lent).iter().filter(is_left).map(|holding| bdi(&holding.peer)).collect();
+    html! { @if !left.is_empty() { p { (guest.speech.say("page-move-old", [("peers", guest.speech.some_of(&left).into()), ("count", left.len().into())])) } } }
+}
+
 async fn first(guest: Guest) -> Shown {
-    let (mine, lent) = (own_details(&guest).await?, Lent::all(&guest).await?);
+    form(&guest, ["", "", ""]).await
+}
+
+async fn form(guest: &Guest, typed: [&str; 3]) -> Shown {
+    let (mine, lent) = (own_details(guest).await?, Lent::all(guest).await?);
     let speech = &guest.speech;
-    let now = address(&guest, &mine);
-    let is_held = |selector: &String| paths().iter().any(|path| super::lent::covers(selector, path));
-    let holders: Vec<_> =
-        lent.by_company().into_iter().filter(|holding| holding.selectors.iter().any(is_held)).collect();
+    let (now, holders) = (address(guest, &mine), holders(&lent.following()));
     let content = html! {
         (back("/", speech.word("page-place-today")))
-        div.top { h1 { (speech.word("page-move-title")) } p.lead { (speech.word("page-move-now")) " " @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } } } }
+        div.top { h1 { (speech.word("page-move-title")) } p.lead hidden[now.is_empty()] { (speech.word("page-move-now")) " " @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } } } }
         form.stack method="post" action=(guest.to("/move")) {
-            div.part { (address_fields(speech, ["", "", ""])) }
+            div.part { (address_fields(speech, typed)) }
             section.part {
                 h2 { (speech.say("page-move-who", [("count", holders.len().into())])) }
-                ul.ledger { @for holding in &holders { li { div.row { span { (bdi(&holding.peer)) } span.end.until { (speech.until(holding.until)) } } } } }
+                ul.ledger { @for holding in guest.paged(&holders) { li { div.row { span { (bdi(&holding.peer)) } span.end.until { (speech.until(holding.until)) } } } } }
+                (guest.pager(holders.len()))
+                (keep_the_old(guest, &lent, &holders))
                 @if let Some(holding) = holders.first() {
                     @let path = if holders.len() == 1 { take_back_path(&holding.peer, &paths()) } else { "/companies".to_owned() };
                     p { (speech.word("page-move-not-know")) " " a href=(path) { (speech.word("page-move-take-back")) } }
@@ -66,14 +83,14 @@ async fn first(guest: Guest) -> Shown {
     Ok(guest.question(Room::Today, &speech.text("page-move-title", []), &content))
 }
 
-async fn change(guest: Guest, sent: Sent) -> Shown {
+async fn change(mut guest: Guest, sent: Sent) -> Shown {
     let fields: Vec<(String, &str)> = FIELDS.iter().map(|name| (format!("{ME}/{name}"), sent.one(name))).collect();
     // Half an address would send somebody's parcel to a street in another city.
     if fields.iter().any(|(_, value)| value.is_empty()) {
-        guest.say_next(guest.speech.word("page-move-whole"));
-        return Ok(Redirect::to("/move").into_response());
+        guest.said = Some(guest.speech.word("page-move-whole"));
+        return form(&guest, FIELDS.map(|name| sent.one(name))).await;
     }
-    write(&guest, &fields).await?;
+    write(&guest, &fields, "/move/sent").await?;
     Ok(Redirect::to("/move/sent").into_response())
 }
 
@@ -81,29 +98,36 @@ async fn sent(guest: Guest) -> Shown {
     let (mine, lent) = (own_details(&guest).await?, Lent::all(&guest).await?);
     let peers = guest.get(&Url::new("/v1/peers")).await?;
     let speech = &guest.speech;
-    let is_held = |selector: &String| paths().iter().any(|path| super::lent::covers(selector, path));
-    let holders: Vec<_> =
-        lent.by_company().into_iter().filter(|holding| holding.selectors.iter().any(is_held)).collect();
-    let view = |name: &str| items(&peers).iter().find(|peer| text(&peer["peer"]) == name);
+    let mut holders = holders(&lent.following());
+    let views: std::collections::HashMap<&str, &Value> =
+        items(&peers).iter().map(|peer| (text(&peer["peer"]), peer)).collect();
+    let view = |name: &str| views.get(name);
     let has_it = |name: &str| view(name).is_some_and(|peer| peer["due"] == 0 && peer["queued"] == 0);
+    let old = keep_the_old(&guest, &lent, &holders);
+    holders.sort_by_cached_key(|holding| has_it(&holding.peer));
+    // No event tells that a company has taken a value.
+    let is_on_its_way = holders
+        .iter()
+        .any(|holding| !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| peer["online"] == true));
     let have = holders.iter().filter(|holding| has_it(&holding.peer)).count();
     let content = html! {
         div.top {
             h1 { (speech.say("page-moved-title", [("have", have.into()), ("count", holders.len().into())])) }
             p.lead { @if holders.is_empty() { span.yours { (address(&guest, &mine)) } } @else { mark.yours { (address(&guest, &mine)) } } }
         }
-        ul.ledger aria-live="polite" {
-            @for holding in &holders {
+        ul.ledger aria-live="polite" data-wait[is_on_its_way] {
+            @for holding in guest.paged(&holders) {
                 li {
                     div.row { h2.name { (company(&holding.peer)) } p.end { @if has_it(&holding.peer) { span.best { (speech.word("page-moved-has")) } } @else { (speech.word("page-moved-waits")) } } }
-                    @if !has_it(&holding.peer) {
-                        @let since = view(&holding.peer).and_then(|peer| time(&peer["last_seen"])).map(|at| speech.moment(at)).unwrap_or_default();
+                    @if !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| peer["online"] != true) {
+                        @let since = view(&holding.peer).and_then(|peer| time(&peer["last_seen"])).map(|at| speech.since(at)).unwrap_or_default();
                         p { (speech.say("page-moved-away", [("since", since.into())])) }
                     }
                 }
             }
         }
-        div.actions { a.button href="/" { (speech.word("page-back-today")) } }
+        (guest.pager(holders.len())) (old)
+        div.actions { a.button href="/" { (speech.word("page-back-today")) } @if have < holders.len() { a href="/move/sent" { (speech.word("page-look-again")) } } }
     };
     Ok(guest.question(Room::Today, &speech.text("page-move-title", []), &content))
 }

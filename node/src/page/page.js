@@ -4,46 +4,87 @@
 const main = document.querySelector("main");
 const token = () => new URL(document.querySelector("form[method=post]").action).searchParams.get("token");
 
-// Looks again, and changes what is different. Somebody who types or has opened something is left alone.
-let looking = false;
-async function look() {
-  const busy = main.contains(document.activeElement) && document.activeElement.matches("input, textarea, select");
-  if (looking || busy || main.querySelector("details[open], .dirty")) return;
-  looking = true;
-  try {
-    const answer = await fetch(location.href, { headers: { "x-by-itself": "1" } });
-    if (answer.redirected) return location.assign(answer.url);
-    const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-    const next = page.querySelector("main");
-    if (next && next.innerHTML !== main.innerHTML) {
-      main.innerHTML = next.innerHTML;
-      document.title = page.title;
+// Changes only what differs, so that the focus stays and a screen reader hears only the news.
+// A form that was touched and a drawer that is open are left alone.
+const touched = new WeakSet();
+document.addEventListener("input", (event) => event.target.form && touched.add(event.target.form));
+function patch(old, next) {
+  const shown = [...old.childNodes].filter((node) => !node.matches?.("#said, #stopped"));
+  const same = (one, other) => one.cloneNode().isEqualNode(other.cloneNode());
+  const held = (node) => touched.has(node) || node.open;
+  for (const node of [...next.childNodes]) {
+    const fits = (one) => (one.open ? node.firstChild?.isEqualNode(one.firstChild) : same(one, node));
+    const place = shown.findIndex(fits);
+    if (place < 0) {
+      old.insertBefore(node, shown[0] ?? null);
+      continue;
     }
-  } catch {
-    // The stream says it when Allod has stopped.
-  } finally {
-    looking = false;
+    shown.splice(0, place).forEach((gone) => gone.remove());
+    const kept = shown.shift();
+    if (!held(kept) && !kept.isEqualNode(node)) patch(kept, node);
   }
+  shown.forEach((gone) => gone.remove());
 }
-document.addEventListener("input", (event) => event.target.closest("form")?.classList.add("dirty"));
 
-if (main?.dataset.stopped) {
-  const live = new EventSource("/live");
-  let later;
-  live.addEventListener("news", () => {
-    clearTimeout(later);
-    later = setTimeout(look, 300);
-  });
-  live.onopen = () => document.querySelector("#stopped")?.remove();
+function warn(parent, id, text) {
+  if (document.getElementById(id)) return;
+  const note = Object.assign(document.createElement("p"), { id, className: "note bad", textContent: text });
+  note.setAttribute("role", "alert");
+  parent.prepend(note);
+}
+
+// The answer to a form can't be fetched again, and a page marked as still has nothing that changes.
+const still = new URLSearchParams(location.search).has("token") || main.querySelector("[data-still]");
+let [looking, again, leaving] = [false, false, false];
+addEventListener("beforeunload", () => {
+  leaving = true;
+  // A download does not leave the page.
+  setTimeout(() => (leaving = false), 10000);
+});
+async function look() {
+  again = true;
+  if (still || looking) return;
+  looking = true;
+  while (again) {
+    again = false;
+    try {
+      const answer = await fetch(location.href, { headers: { "x-by-itself": "1" } });
+      if (leaving) again = true;
+      else if (answer.redirected || answer.status === 403) return location.replace(answer.url);
+      else if (answer.ok) {
+        const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+        patch(main, page.querySelector("main"));
+        document.title = page.title;
+        document.body.className = page.body.className;
+      }
+      again ||= Boolean(main.querySelector("[data-wait]"));
+    } catch {
+      // The stream says it when Allod has stopped.
+    }
+    await new Promise((done) => setTimeout(done, 500));
+  }
+  looking = false;
+}
+
+// A browser has six connections for all tabs, so only a page that is in sight listens.
+let live;
+function listen() {
+  live?.close();
+  if (document.hidden) return;
+  live = new EventSource("/live");
+  live.addEventListener("news", look);
+  live.onopen = () => {
+    document.querySelector("#stopped")?.remove();
+    look();
+  };
   live.onerror = () => {
-    if (document.querySelector("#stopped")) return;
-    const note = Object.assign(document.createElement("div"), { id: "stopped", className: "note bad" });
-    note.setAttribute("role", "alert");
-    note.textContent = main.dataset.stopped;
-    main.prepend(note);
+    if (leaving) return;
+    if (live.readyState === EventSource.CLOSED) look();
+    else warn(main, "stopped", main.dataset.stopped);
   };
 }
-if (document.querySelector("[data-wait]")) setInterval(look, 1500);
+document.addEventListener("visibilitychange", listen);
+listen();
 
 // The camera: its pictures go to Allod on this computer, which reads them.
 const camera = document.querySelector("[data-camera]");
@@ -51,23 +92,30 @@ if (camera && navigator.mediaDevices?.getUserMedia) {
   const button = Object.assign(document.createElement("button"), { type: "button", className: "second", textContent: camera.dataset.camera });
   camera.append(button);
   button.addEventListener("click", async () => {
-    const video = Object.assign(document.createElement("video"), { muted: true, playsInline: true });
-    video.srcObject = await navigator.mediaDevices.getUserMedia({ video: { facingMode: "environment" } });
-    button.replaceWith(video);
-    await video.play();
+    const video = Object.assign(document.createElement("video"), { muted: true, playsInline: true, ariaLabel: button.textContent });
     const canvas = document.createElement("canvas");
-    const read = async () => {
-      [canvas.width, canvas.height] = [video.videoWidth, video.videoHeight];
-      canvas.getContext("2d").drawImage(video, 0, 0);
-      const picture = await new Promise((done) => canvas.toBlob(done, "image/jpeg", 0.8));
-      const answer = await fetch(`/connect/frame?token=${token()}`, { method: "POST", body: picture });
-      if (answer.status === 200) {
-        video.srcObject.getTracks().forEach((track) => track.stop());
-        document.querySelector("#text").value = await answer.text();
-        document.querySelector("#text").form.submit();
-      } else setTimeout(read, 250);
-    };
-    read();
+    try {
+      video.srcObject = await navigator.mediaDevices.getUserMedia({ video: { facingMode: "environment", width: 1280 } });
+      button.replaceWith(video);
+      await video.play();
+      for (;;) {
+        [canvas.width, canvas.height] = [video.videoWidth, video.videoHeight];
+        canvas.getContext("2d").drawImage(video, 0, 0);
+        const body = await new Promise((done) => canvas.toBlob(done, "image/jpeg", 0.8));
+        const answer = await fetch(`/connect/frame?token=${token()}`, { method: "POST", body, headers: { "x-by-itself": "1" } });
+        if (answer.redirected || !answer.ok) return location.reload();
+        if (answer.status === 200) {
+          document.querySelector("#text").value = await answer.text();
+          return document.querySelector("#text").form.submit();
+        }
+        await new Promise((done) => setTimeout(done, 250));
+      }
+    } catch {
+      video.replaceWith(button);
+      warn(camera, "no-camera", camera.dataset.failed);
+    } finally {
+      video.srcObject?.getTracks().forEach((track) => track.stop());
+    }
   });
 }
 // Links of companies' web sites open here, once the person has said so to the browser.

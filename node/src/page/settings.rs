@@ -3,6 +3,7 @@
 use axum::{
     Router,
     body::Body,
+    extract::Query,
     http::header::{CONTENT_DISPOSITION, CONTENT_TYPE},
     response::{IntoResponse, Redirect, Response},
     routing::{get, post},
@@ -13,7 +14,7 @@ use serde_json::{Value, json};
 
 use super::{
     Page,
-    door::{Guest, Sleeper},
+    door::{Guest, Sleeper, Then},
     frame::{self, Field, Room, Sent, Shown},
     json::{items, list, number, text},
 };
@@ -31,9 +32,10 @@ pub fn routes() -> Router<Page> {
     Router::new()
         .route("/settings", get(settings))
         .route("/settings/check", get(check))
-        .route("/settings/copy", get(copy))
+        .route("/settings/copy", post(copy))
         .route("/settings/everything", get(everything))
         .route("/settings/passphrase", post(passphrase))
+        .route("/settings/words", post(words))
         .route("/settings/language", post(language))
         .route("/lock", post(lock))
         .route("/open", get(locked).post(open))
@@ -48,19 +50,21 @@ async fn settings(guest: Guest) -> Shown {
     let began = time_text::now().before(std::time::Duration::from_secs(number(&status["uptime_s"])));
     let problem = status["last_problem"]["id"]
         .as_str()
+        // A company that is away is named under Companies.
+        .filter(|_| status["last_problem"]["peer"].is_null())
         .and_then(|id| speech.terminal(id, &Facts::of_json(&status["last_problem"]["facts"])));
     let content = html! {
         div.top {
-            h1 { (speech.word(if is_old { "page-settings-copy-first" } else { "page-settings-well" })) }
+            h1 { @if problem.is_some() { (speech.say("page-checked-title", [("count", 1_u64.into())])) } @else { (speech.word(if is_old { "page-settings-copy-first" } else { "page-settings-well" })) } }
             @if is_old {
                 p.lead { @match days { Some(days) => (speech.say("page-copy-days", [("count", days.into())])), None => (speech.word("page-copy-never")) } }
-                div.actions { a.button href="/settings/copy" { (speech.word("page-copy-do")) } }
+                form.actions method="post" action=(guest.to("/settings/copy")) { button { (speech.word("page-copy-do")) } }
             }
         }
         section.part {
             h2 { (speech.word("page-settings-doing")) }
             ul.ledger {
-                li { div.row { span { (speech.word("page-settings-runs")) } span.end { span.best { (speech.say("page-since", [("when", speech.moment(began).into())])) } } } }
+                li { div.row { span { (speech.word("page-settings-runs")) } span.end { span.best { (speech.since(began)) } } } }
                 li { div.row { span { (speech.word("page-settings-companies")) } span.end { (speech.say("page-settings-online", [("online", number(&status["peers"]["online"]).into()), ("count", number(&status["peers"]["paired"]).into())])) } } }
                 li { div.row { span { (speech.word("page-settings-copied")) } span.end.late[is_old] { @match copied { Some(at) => (speech.moment(at)), None => (speech.word("page-never")) } } } }
                 @if let Some(problem) = problem { li { p.late { (problem) } } }
@@ -74,7 +78,13 @@ async fn settings(guest: Guest) -> Shown {
                     h3 { (speech.word("page-passphrase")) } p { (speech.word("page-passphrase-what")) }
                     details { summary { (speech.word("page-change-it")) } (passphrase_form(&guest)) }
                 }
-                li { h3 { (speech.word("page-words-word")) } p { (speech.word("page-words-what")) } }
+                li {
+                    h3 { (speech.word("page-words-word")) } p { (speech.word("page-words-what")) }
+                    details {
+                        summary { (speech.word("page-words-check")) }
+                        form.opened method="post" action=(guest.to("/settings/words")) { (words_field(&guest, "", false)) div.actions { button { (speech.word("page-check")) } } }
+                    }
+                }
                 li { h3 { (speech.word("page-lock")) } p { (speech.word("page-lock-what")) } form method="post" action=(guest.to("/lock")) { button.second { (speech.word("page-lock-now")) } } }
             }
         }
@@ -90,7 +100,9 @@ async fn settings(guest: Guest) -> Shown {
             div.actions { button.second { (speech.word("page-language-use")) } }
         }
         section.part {
-            h2 { (speech.word("page-copy-title")) } p { (speech.word("page-copy-what")) } p { a href="/settings/copy" { (speech.word("page-copy-do")) } }
+            h2 { (speech.word("page-copy-title")) } p { (speech.word("page-copy-what")) } form method="post" action=(guest.to("/settings/copy")) { button.plain { (speech.word("page-copy-do")) } }
+        }
+        section.part {
             h2 { (speech.word("page-leaving")) } p { (speech.word("page-leaving-what")) } p { a href="/settings/everything" { (speech.word("page-leaving-do")) } }
         }
     };
@@ -112,13 +124,11 @@ fn passphrase_form(guest: &Guest) -> Markup {
 
 async fn passphrase(guest: Guest, sent: Sent) -> Shown {
     let speech = &guest.speech;
-    let new = sent.one("p1");
-    let said = if new.is_empty() {
-        speech.word("page-passphrase-none")
-    } else if new != sent.one("p2") {
-        speech.word("page-passphrase-differs")
+    let new = sent.exact("p1");
+    let said = if let Err(wrong) = sent.new_passphrase() {
+        html! { span.late { (speech.word(wrong)) } }
     } else {
-        let old = Some(sent.one("old")).filter(|old| !old.is_empty());
+        let old = Some(sent.exact("old")).filter(|old| !old.is_empty());
         match guest.try_post(&Url::new("/v1/passphrase"), json!({ "old": old, "new": new })).await {
             Ok(_) => html! { span.best { (speech.word("page-passphrase-changed")) } },
             Err(ClientError::Answered(error)) => html! { span.late { (guest.reason(&error)) } },
@@ -126,6 +136,25 @@ async fn passphrase(guest: Guest, sent: Sent) -> Shown {
         }
     };
     guest.say_next(said);
+    Ok(Redirect::to("/settings").into_response())
+}
+
+fn words_field(guest: &Guest, typed: &str, is_wrong: bool) -> Markup {
+    html! {
+        div.field {
+            label for="words" { (guest.speech.word("page-restore-words")) }
+            textarea #words name="words" required autocomplete="off" autocapitalize="none" spellcheck="false" lang="en" autofocus[is_wrong] aria-describedby=[is_wrong.then_some("said")] { (typed) }
+        }
+    }
+}
+
+/// The node does not keep the words, so it can only check all of them at once.
+async fn words(guest: Guest, sent: Sent) -> Shown {
+    guest.say_next(match guest.try_post(&Url::new("/v1/unlock"), json!({ "phrase": sent.one("words") })).await {
+        Ok(_) => html! { span.best { (guest.speech.word("page-words-right")) } },
+        Err(ClientError::Answered(_)) => html! { span.late { (guest.speech.word("page-locked-wrong-words")) } },
+        Err(error) => return Err(guest.trouble(&error)),
+    });
     Ok(Redirect::to("/settings").into_response())
 }
 
@@ -142,7 +171,7 @@ async fn check(guest: Guest) -> Shown {
     let bad = checks.iter().filter(|check| check["ok"] != true).count();
     let content = html! {
         (frame::back("/settings", speech.word("page-place-settings")))
-        div.top { h1 { (speech.say("page-checked-title", [("count", bad.into())])) } }
+        div.top data-still { h1 { (speech.say("page-checked-title", [("count", bad.into())])) } }
         ul.ledger {
             @for check in checks.iter().filter(|check| check["ok"] != true) {
                 li {
@@ -167,13 +196,12 @@ fn attached(name: &str, kind: &'static str, body: Body) -> Response {
 async fn copy(guest: Guest) -> Shown {
     let download =
         guest.page.0.client.download(&Url::new("/v1/backup")).await.map_err(|error| guest.trouble(&error))?;
-    guest.page.copied();
-    let pieces = stream::unfold(download, |mut download| async move {
-        match download.next().await {
-            Ok(None) => None,
-            Ok(Some(piece)) => Some((Ok(piece), download)),
-            Err(_) => Some((Err(std::io::Error::from(std::io::ErrorKind::UnexpectedEof)), download)),
-        }
+    let pieces = stream::unfold((download, guest.page), |(mut download, page)| async move {
+        let Some(piece) = download.next().await.transpose() else {
+            page.copied();
+            return None;
+        };
+        Some((piece.map_err(|_| std::io::Error::from(std::io::ErrorKind::UnexpectedEof)), (download, page)))
     });
     Ok(attached("backup", "application/octet-stream", Body::from_stream(pieces)))
 }
@@ -202,63 +230,75 @@ async fn lock(guest: Guest) -> Shown {
     Ok(Redirect::to("/open").into_response())
 }
 
-async fn locked(Sleeper(guest): Sleeper) -> Shown {
-    // A home without a passphrase opens by itself: there is nothing to ask for.
-    if guest.page.0.first.is_under_way() {
-        return Ok(Redirect::to("/first").into_response());
-    }
-    match guest.try_post(&Url::new("/v1/unlock"), json!({})).await {
-        Ok(_) => {
-            guest.wake();
-            Ok(Redirect::to("/").into_response())
-        }
-        Err(ClientError::Answered(error)) if error["code"] == "locked" => Ok(ask(&guest, None).await),
-        Err(error) => Err(guest.trouble(&error)),
+impl Guest {
+    /// Whether the home has a passphrase. This only chooses what a form shows: the node checks what is sent.
+    fn is_protected(&self) -> bool {
+        let vault = crate::daemon::vault_file::VaultFile::of(&self.page.0.home).read();
+        !vault.is_ok_and(|vault| vault.protection() == allod_crypto::ProtectionKind::None)
     }
 }
 
+async fn locked(Sleeper(guest): Sleeper, Query(then): Query<Then>) -> Shown {
+    if guest.page.0.first.is_under_way() {
+        return Ok(Redirect::to("/first").into_response());
+    }
+    Ok(ask(&guest, &then, "", None).await)
+}
+
 /// The passphrase, or the 24 words. Locked or only closed: the title says which.
-async fn ask(guest: &Guest, wrong: Option<&str>) -> Response {
+async fn ask(guest: &Guest, then: &Then, words: &str, wrong: Option<&str>) -> Response {
     let speech = &guest.speech;
     let status = guest.page.0.client.get(&Url::new("/v1/status")).await.unwrap_or_default();
     let sealed = status["vault"] != "open";
     let title = if sealed { "page-locked-title" } else { "page-closed-title" };
+    let (action, by_words) = (guest.to(Url::new("/open").with("then", &then.path()).as_str()), !words.is_empty());
+    let wrong_pass = wrong.filter(|_| !by_words);
+    let new = |name, id| Field { name, label: speech.word(id), kind: "password", complete: "new-password", value: "" };
+    let is_protected = guest.is_protected();
     let content = html! {
         div.top { h1 { (speech.word(title)) } p.lead { (speech.word(if sealed { "page-locked-lead" } else { "page-closed-lead" })) } }
-        form.part method="post" action=(guest.to("/open")) {
-            div.field {
-                label for="pass" { (speech.word("page-passphrase")) }
-                @if let Some(wrong) = wrong { p.late #wrong { (speech.word(wrong)) } }
-                input #pass type="password" name="pass" autocomplete="current-password" autofocus aria-invalid=[wrong.map(|_| "true")] aria-describedby=[wrong.map(|_| "wrong")];
+        form.part method="post" action=(action) {
+            @if is_protected {
+                div.field {
+                    label for="pass" { (speech.word("page-passphrase")) }
+                    @if let Some(wrong) = wrong_pass { p.late #said { (speech.word(wrong)) } }
+                    input #pass type="password" name="pass" autocomplete="current-password" autofocus[!by_words] aria-invalid=[wrong_pass.map(|_| "true")] aria-describedby=[wrong_pass.map(|_| "said")];
+                }
             }
             div.actions { button { (speech.word("page-open")) } }
         }
-        details {
-            summary { (speech.word("page-forgotten")) }
-            form.opened method="post" action=(guest.to("/open")) {
-                div.field { label for="words" { (speech.word("page-restore-words")) } textarea #words name="words" autocomplete="off" autocapitalize="none" spellcheck="false" lang="en" {} }
-                div.actions { button.second { (speech.word("page-open")) } }
+        @if is_protected {
+            details open[by_words] {
+                summary { (speech.word("page-forgotten")) }
+                form.opened method="post" action=(action) {
+                    @if let Some(wrong) = wrong.filter(|_| by_words) { p.late #said { (speech.word(wrong)) } }
+                    (words_field(guest, words, by_words))
+                    (new("p1", "page-passphrase-new")) (new("p2", "page-passphrase-again"))
+                    div.actions { button.second { (speech.word("page-open")) } }
+                }
             }
         }
     };
     frame::bare(speech, axum::http::StatusCode::OK, &speech.text(title, []), &content)
 }
 
-async fn open(Sleeper(guest): Sleeper, sent: Sent) -> Shown {
-    let (pass, words) = (sent.one("pass"), sent.one("words"));
-    let (body, wrong) = if words.is_empty() {
-        (json!({ "passphrase": pass }), "page-locked-wrong")
-    } else {
-        (json!({ "phrase": words }), "page-locked-wrong-words")
+async fn open(Sleeper(guest): Sleeper, Query(then): Query<Then>, sent: Sent) -> Shown {
+    let (pass, words) = (Some(sent.exact("pass")).filter(|pass| !pass.is_empty()), sent.one("words"));
+    let (body, wrong) = match sent.new_passphrase() {
+        _ if words.is_empty() => (json!({ "passphrase": pass }), "page-locked-wrong"),
+        Ok(_) => (json!({ "phrase": words }), "page-locked-wrong-words"),
+        Err(wrong) => return Ok(ask(&guest, &then, words, Some(wrong)).await),
     };
     match guest.try_post(&Url::new("/v1/unlock"), body).await {
-        Ok(_) => {
-            guest.wake();
-            Ok(Redirect::to("/").into_response())
-        }
+        Ok(_) => guest.wake(),
         Err(ClientError::Answered(error)) if matches!(text(&error["code"]), "locked" | "invalid" | "usage") => {
-            Ok(ask(&guest, Some(wrong)).await)
+            return Ok(ask(&guest, &then, words, Some(wrong)).await);
         }
-        Err(error) => Err(guest.trouble(&error)),
+        Err(error) => return Err(guest.trouble(&error)),
     }
+    if !words.is_empty() {
+        guest.post(&Url::new("/v1/passphrase"), json!({ "phrase": words, "new": sent.exact("p1") })).await?;
+        guest.say_next(html! { span.best { (guest.speech.word("page-passphrase-changed")) } });
+    }
+    Ok(Redirect::to(&then.path()).into_response())
 }

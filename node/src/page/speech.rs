@@ -140,6 +140,51 @@ impl Speech {
         }
     }
 
+    /// As [`Speech::list`], for what may be very many: "a, b, c and 26 others".
+    #[must_use]
+    pub fn some_of(&self, parts: &[Markup]) -> Markup {
+        const NAMED: usize = 4;
+        if parts.len() <= NAMED + 1 {
+            return self.list(parts);
+        }
+        self.list(&[&parts[..NAMED], &[self.say("page-others", [("count", (parts.len() - NAMED).into())])]].concat())
+    }
+
+    /// A decimal number such as `-1234.50` with the signs of the reader's language.
+    #[must_use]
+    pub fn amount(&self, written: &str) -> String {
+        let (sign, digits) = written.strip_prefix('-').map_or(("", written), |digits| ("\u{2212}", digits));
+        let (thousands, point) = if self.lang == Lang::French { ('\u{202f}', ",") } else { (',', ".") };
+        let (whole, fraction) = digits.split_at(digits.find('.').unwrap_or(digits.len()));
+        let mut shown = sign.to_owned();
+        for (place, digit) in whole.char_indices() {
+            if place > 0 && (whole.len() - place).is_multiple_of(3) {
+                shown.push(thousands);
+            }
+            shown.push(digit);
+        }
+        shown + &fraction.replace('.', point)
+    }
+
+    /// `January`, and `January 2025` in another year.
+    #[must_use]
+    pub fn month(&self, time: Timestamp) -> String {
+        let Some(local) = self.local(time) else { return String::new() };
+        let months = self.messages().word("page-months");
+        let month = months.split('|').nth(usize::from(local.month().unsigned_abs()) - 1).unwrap_or_default();
+        if local.year() == self.now.year() { month.to_owned() } else { format!("{month} {}", local.year()) }
+    }
+
+    /// `since 09:12 today`, `since 3 March`.
+    #[must_use]
+    pub fn since(&self, time: Timestamp) -> String {
+        if self.local(time).is_some_and(|time| time.date() == self.now.date()) {
+            self.text("page-since-time", [("time", self.clock(time).into())])
+        } else {
+            self.text("page-since", [("day", self.date(time).into())])
+        }
+    }
+
     fn local(&self, time: Timestamp) -> Option<ZonedDateTime> {
         let millis = i64::try_from(time.as_millis()).ok()?;
         Some(jiff::Timestamp::from_millisecond(millis).ok()?.to_zoned_datetime(self.now.time_zone().clone()))
@@ -275,6 +320,13 @@ mod tests {
             assert_eq!((english.moment(time(at)).as_str(), french.moment(time(at)).as_str()), (en, fr));
         }
         assert_eq!(english.today(), "Monday 11 January");
+    }
+
+    #[test]
+    fn amounts_have_the_signs_of_the_language() {
+        assert_eq!(speech(Lang::English).amount("-1234.50"), "\u{2212}1,234.50");
+        assert_eq!(speech(Lang::French).amount("1234567.5"), "1\u{202f}234\u{202f}567,5");
+        assert_eq!(speech(Lang::French).amount("120"), "120");
     }
 
     #[test]

@@ -39,7 +39,7 @@ async fn first(guest: Guest, RawQuery(query): RawQuery) -> Shown {
     let lent = Lent::to(&guest, peer).await?;
     let values = super::companies::values(&guest, &lent).await?;
     let speech = &guest.speech;
-    let is_taken = |selector: &str| what.is_empty() || what.contains(&selector);
+    let is_taken = |selector: &str| what.is_empty() || what.iter().any(|path| super::lent::covers(selector, path));
     let part = |taken: bool| {
         gather(
             speech,
@@ -50,6 +50,9 @@ async fn first(guest: Guest, RawQuery(query): RawQuery) -> Shown {
         )
     };
     let (taken, kept) = (part(true), part(false));
+    if taken.is_empty() {
+        return Ok(Redirect::to(&company_path(peer)).into_response());
+    }
     let (shown, selectors) =
         (bdi(peer), taken.iter().flat_map(|thing| &thing.selectors).map(String::as_str).collect::<Vec<_>>());
     let title = speech.say(
@@ -73,7 +76,7 @@ async fn first(guest: Guest, RawQuery(query): RawQuery) -> Shown {
         }
         form.actions method="post" action=(guest.to("/take-back")) {
             input type="hidden" name="from" value=(peer);
-            @for selector in &what { input type="hidden" name="what" value=(selector); }
+            @for selector in selectors.iter().filter(|_| !what.is_empty()) { input type="hidden" name="what" value=(selector); }
             button { (speech.word("page-take-back-do")) }
             a href=(company_path(peer)) { (speech.word("page-take-back-leave")) }
         }
@@ -111,7 +114,7 @@ async fn taken_back(guest: Guest, RawQuery(query): RawQuery) -> Shown {
         (true, speech.word("page-taken-you"), speech.say("page-taken-you-at", [("at", at.into())])),
         (
             heard,
-            speech.say("page-taken-heard", [("peer", shown.clone().into())]),
+            speech.say(if heard { "page-taken-heard" } else { "page-taken-unheard" }, [("peer", shown.clone().into())]),
             if heard {
                 html! {}
             } else {
@@ -143,7 +146,7 @@ async fn taken_back(guest: Guest, RawQuery(query): RawQuery) -> Shown {
                 li.now[place + 1 == done && done < steps.len()].ahead[place >= done] { b { (said) } span.soft { (more) } }
             }
         }
-        div.actions { a.button href=(company_path(peer)) { span { (speech.say("page-back-company", [("peer", shown.into())])) } } }
+        div.actions { a.button href=(company_path(peer)) { span { (speech.say("page-back-company", [("peer", shown.into())])) } } @if !dropped { a href=(guest.here.to_string()) { (speech.word("page-look-again")) } } }
     };
     Ok(guest.question(Room::Companies, &speech.text("page-take-back", []), &content))
 }

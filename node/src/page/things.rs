@@ -35,6 +35,12 @@ pub fn parts(selector: &str) -> (&str, &str, &str) {
     (parts.next().unwrap_or_default(), parts.next().unwrap_or_default(), parts.next().unwrap_or_default())
 }
 
+/// Whether this is a field of the person's own details.
+#[must_use]
+pub fn is_mine(selector: &str) -> bool {
+    selector.strip_prefix(ME).is_some_and(|rest| rest.starts_with('/'))
+}
+
 fn schema(kind: &str) -> Option<&'static Schema> {
     Schema::of(&Kind::parse(kind).ok()?)
 }
@@ -119,6 +125,7 @@ pub fn value(speech: &Speech, field: &Value) -> String {
             Ok(date) => full_date(speech, date),
             Err(_) => written.clone(),
         },
+        ("decimal", written) => speech.amount(&read(speech, written)),
         ("instant", written) => match time(written) {
             Some(at) => format!("{}, {}", speech.date(at), speech.clock(at)),
             None => plain(text(written)),
@@ -128,6 +135,12 @@ pub fn value(speech: &Speech, field: &Value) -> String {
         }
         _ => read(speech, value),
     }
+}
+
+/// The beginning of a value, for a list.
+#[must_use]
+pub fn shortened(value: &str) -> String {
+    value.char_indices().nth(200).map_or_else(|| value.to_owned(), |(end, _)| format!("{}…", &value[..end]))
 }
 
 fn read(speech: &Speech, value: &Value) -> String {

@@ -34,10 +34,8 @@ pub fn routes() -> Router<Page> {
 ///
 /// # Errors
 /// The page that says what went wrong.
-pub async fn open_asks(guest: &Guest) -> Result<Vec<Value>, frame::Trouble> {
-    let mut asks = guest.all(&Url::new("/v1/asks").with("direction", "in"), 1_000).await?;
-    asks.retain(|ask| ask["state"] == "open");
-    Ok(asks)
+pub async fn open_asks(guest: &Guest) -> Result<std::sync::Arc<[Value]>, frame::Trouble> {
+    Ok(guest.overview().await?.asks.clone())
 }
 
 /// The person's own details, by field name; empty where there are none.
@@ -56,7 +54,7 @@ async fn today(guest: Guest) -> Shown {
     let first_name = name.split_whitespace().next().unwrap_or_default().to_owned();
     let asks = open_asks(&guest).await?;
     let lent = Lent::all(&guest).await?;
-    let events = happened::of_late(&guest, None, 31, HAPPENED_SHOWN).await?;
+    let events = happened::of_late(&guest, None, HAPPENED_SHOWN).await?;
     let has_address = find("street").is_some();
     let is_new = asks.is_empty() && lent.grants().is_empty() && events.is_empty();
     if is_new {
@@ -101,7 +99,8 @@ async fn today(guest: Guest) -> Shown {
     Ok(guest.screen(Room::Today, &speech.text("page-place-today", []), &content))
 }
 
-fn needs(speech: &Speech, asks: &[Value]) -> Markup {
+/// The first asks, and a link to all of them.
+pub fn needs(speech: &Speech, asks: &[Value]) -> Markup {
     html! {
         ul.needs {
             @for (place, ask) in asks.iter().take(NEEDS_SHOWN).enumerate() {
@@ -145,7 +144,11 @@ fn begin(guest: &Guest, name: &str) -> Response {
 /// Street, postcode and city.
 #[must_use]
 pub fn address_fields(speech: &Speech, [street, postcode, city]: [&str; 3]) -> Markup {
-    let field = |name, id, complete, value| Field { name, label: speech.word(id), kind: "text", complete, value };
+    // Values are only given when a form comes back with something left out.
+    let is_back = [street, postcode, city] != [""; 3];
+    let field = |name, id, complete, value| {
+        Field { name, label: speech.word(id), kind: "text", complete, value }.checked(is_back && value.is_empty())
+    };
     html! {
         (field("street", "page-field-street", "address-line1", street))
         div.pair {

@@ -5,9 +5,9 @@ use std::{fs, os::unix::fs::PermissionsExt};
 use super::fake::{Fake, words};
 
 const SYSTEMCTL: &str = r#"#!/bin/sh
-unit="$HOME/.config/systemd/user/$4"
+unit="$HOME/.config/systemd/user/$3.service"
 case "$2" in
-enable) eval "$(sed -n 's/^ExecStart=//p' "$unit") > /dev/null 2>&1 &" ;;
+start) eval "$(sed -n 's/^ExecStart=//p' "$unit") > /dev/null 2>&1 &" ;;
 disable) eval "$(sed -n 's/^ExecStart=\(.*\) run.*/\1 stop/p' "$unit")" ;;
 esac
 "#;

@@ -184,6 +184,10 @@ impl Live {
                 let relationship = Relationship::named(tx, &peer)?;
                 Answer::Access(view::grants(tx, Some(relationship.id), |_| true, &everything())?.items)
             }
+            Command::Latest { peer, skip, limit } => Answer::Log(crate::command::Listing {
+                items: view::latest(tx, peer.as_deref(), skip, limit)?,
+                next: None,
+            }),
             Command::Log(query) => Answer::Log(view::entries(tx, &query)?),
             Command::Verify { peer } => Answer::Verified(view::verify(tx, peer.as_deref())?),
         };

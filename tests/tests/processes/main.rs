@@ -15,6 +15,7 @@ macro_rules! on_both_engines {
 mod backup;
 mod contract;
 mod denied;
+mod desktop;
 mod faults;
 mod home;
 mod lending;

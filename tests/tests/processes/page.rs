@@ -3,31 +3,22 @@
 use std::{
     io::{Read, Write},
     net::TcpStream,
-    os::unix::fs::PermissionsExt,
+    os::unix::{fs::PermissionsExt, process::CommandExt},
+    process::Command,
     time::Duration,
 };
 
-use allod_tests::process::{Engine, Node, World, pair};
+use allod_tests::process::{Engine, Node, World, has_tool, http::Http, pair, root};
 
-/// Where the screens are, each with something of the person or a way to change it.
-const SCREENS: [&str; 16] = [
-    "/",
-    "/data",
-    "/data/contact",
-    "/data/contact/me",
-    "/add",
-    "/companies",
-    "/companies/shop",
-    "/asks",
-    "/happened",
-    "/import",
-    "/move",
-    "/connect",
-    "/settings",
-    "/settings/everything",
-    "/settings/copy",
-    "/live",
-];
+/// Every route that the page's source declares, so that a new screen is tested without being named here.
+fn routes() -> Vec<String> {
+    let found =
+        Command::new("grep").args(["-rhzoP", r#"\.route\(\s*"\K[^"]+"#]).arg(root().join("node/src/page")).output();
+    let found = String::from_utf8(found.unwrap().stdout).unwrap().replace("{kind}", "contact").replace("{id}", "me");
+    let routes: Vec<String> = found.split_terminator('\0').map(|route| route.replace(['{', '}'], "")).collect();
+    assert!(routes.len() > 40, "{routes:?}");
+    routes
+}
 
 /// The page of a node as any program on this computer reaches it.
 struct Door {
@@ -93,7 +84,17 @@ fn nothing_is_seen_without_a_session_or_under_another_name() {
     let inside = door.get(&door.host, "/data/contact/me", &cookie);
     assert!(inside.contains("Lyon-canary"), "{inside}");
     let port = door.host.rsplit_once(':').unwrap().1;
-    for screen in SCREENS {
+    let landing = door.get(&door.host, "/link?to=%22%3E%3Cb%3E", &cookie);
+    assert!(
+        status(&landing) == 200 && ["canary", "token=", "<b>"].iter().all(|part| !landing.contains(part)),
+        "{landing}"
+    );
+    for screen in routes().iter().filter(|route| !["/link", "/style.css"].contains(&route.as_str())) {
+        assert_eq!(
+            status(&door.post(screen, &format!("{cookie}Origin: http://{}\r\n", door.host), "")),
+            403,
+            "{screen}"
+        );
         let outside = door.get(&door.host, screen, "");
         assert!(status(&outside) == 403 && !outside.contains("canary"), "{screen}: {outside}");
         let guessed = door.get(&door.host, screen, "Cookie: allod=00000000000000000000000000\r\n");
@@ -120,7 +121,8 @@ fn a_browser_keeps_nothing_and_loads_nothing_from_elsewhere() {
     for (path, headers) in [("/", cookie.as_str()), ("/", ""), ("/page.js", ""), ("/nowhere", cookie.as_str())] {
         let answer = door.get(&door.host, path, headers);
         for rule in [
-            "content-security-policy: default-src 'none';",
+            "content-security-policy: default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; \
+             connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'\r\n",
             "referrer-policy: no-referrer",
             "x-content-type-options: nosniff",
             "cache-control: no-store",
@@ -182,4 +184,116 @@ fn what_others_wrote_is_text_wherever_it_stands() {
         seen += usize::from(page.contains("&lt;script&gt;") || page.contains("&lt;img"));
     }
     assert!(seen >= 3, "the names and texts stand somewhere");
+}
+
+fn enter(node: &Node) -> Http {
+    Http::entering(node.does("open")["url"].as_str().unwrap())
+}
+
+#[test]
+fn another_user_is_refused_even_with_the_link_and_the_cookie() {
+    if allod_node::daemon::hygiene::own_user() != 0 {
+        return println!("skipped: only root can be another user");
+    }
+    if !has_tool("curl") {
+        return;
+    }
+    let world = World::new(Engine::Sled);
+    let alice = world.person("alice");
+    let (cookie, door) = (enter(&alice).cookie, Door::of(&alice));
+    let fetch = |user, paths: &[String]| {
+        let mut curl = Command::new("curl");
+        curl.uid(user).args(["-si", "-m", "20", "--noproxy", "*", "-b", &cookie]);
+        let output = curl.args(paths.iter().map(|path| format!("http://{}{path}", door.host))).output().unwrap();
+        String::from_utf8_lossy(&output.stdout).into_owned()
+    };
+    let answers = fetch(65_534, &[routes(), vec![door.link.clone()]].concat());
+    let statuses: Vec<u16> = answers.lines().filter(|line| line.contains("HTTP/1.1")).map(status).collect();
+    assert!(statuses.len() > 40 && statuses.iter().all(|status| *status == 403), "{answers}");
+    assert!(fetch(0, std::slice::from_ref(&door.link)).contains("set-cookie"));
+}
+
+#[test]
+fn the_address_is_kept_unless_somebody_else_took_its_port() {
+    let world = World::new(Engine::Sled);
+    let mut alice = world.person("alice");
+    let host = Door::of(&alice).host;
+    alice.crash();
+    assert_eq!(Door::of(&alice).host, host);
+    alice.kill();
+    let (name, port) = host.split_once(':').unwrap();
+    let _taken = std::net::TcpListener::bind(format!("127.0.0.1:{port}")).unwrap();
+    alice.start();
+    assert!(!Door::of(&alice).host.contains(name));
+}
+
+#[test]
+fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
+    if !has_tool("faketime") {
+        return;
+    }
+    let world = World::new(Engine::Sled);
+    let [clock, passphrase] = ["clock", "passphrase"].map(|name| world.place().join(name).display().to_string());
+    let minutes = |minutes: u32| std::fs::write(&clock, format!("+{minutes}m\n")).unwrap();
+    minutes(0);
+    std::fs::write(&passphrase, "mine").unwrap();
+    let mut alice = world.nowhere("alice");
+    alice.init(&["--passphrase-file", &passphrase]);
+    alice.run_with = vec!["--passphrase-file".to_owned(), passphrase];
+    let library = Command::new("faketime").args(["-m", "now", "printenv", "LD_PRELOAD"]).output().unwrap().stdout;
+    // Only the wall clock moves, as it does while a laptop sleeps.
+    for (name, value) in [
+        ("LD_PRELOAD", String::from_utf8_lossy(&library).trim()),
+        ("FAKETIME_TIMESTAMP_FILE", &clock),
+        ("FAKETIME_NO_CACHE", "1"),
+        ("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
+    ] {
+        alice.environment.push((name.to_owned(), value.to_owned()));
+    }
+    alice.start();
+    let (mut page, door) = (enter(&alice), Door::of(&alice));
+    assert!(page.get("/").head.contains("refresh: 1805; url=/open"));
+    minutes(25);
+    assert_eq!(page.get("/").status, 200);
+    minutes(50);
+    assert_eq!(status(&door.get(&door.host, "/", &format!("Cookie: {}\r\nX-By-Itself: 1\r\n", page.cookie))), 200);
+    minutes(56);
+    assert!(page.get("/").head.contains("location: /open") && enter(&alice).get("/").head.contains("location: /open"));
+    assert_eq!(page.get("/live").status, 403);
+    assert!(page.submit("/open", "/me", "city=Lyon").head.contains("location: /open"));
+    assert_eq!(alice.refused("get contact/me/city").code, "not_found");
+    for (form, then) in [("pass=", 303), ("pass=other", 303), ("pass=mine", 200)] {
+        page.submit("/open", "/open", form);
+        assert_eq!(page.get("/").status, then, "{form}");
+    }
+}
+
+#[test]
+fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
+    let world = World::new(Engine::Sled);
+    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let mut page = enter(&alice);
+    let mut shows = |path: &str, text: &str| {
+        let body = page.get(path).body;
+        assert!(body.contains(text), "{path} lacks {text}: {body}");
+    };
+    shows("/companies", "You lend nothing");
+    pair(&alice, &shop);
+    alice.does("set contact/me/city=Paris");
+    alice.does("grant shop contact/me/city --purpose delivery --mode once --yes");
+    shop.awaits("contact/me/city", "alice", "Paris");
+    shows("/companies", "to one company");
+    alice.does("peers rename shop baker");
+    shows("/", "You lent <mark>your city</mark> to <bdi>baker</bdi>");
+    alice.does("set contact/me/city=Lyon");
+    shows("/move/sent", "<bdi>baker</bdi> keeps the old address");
+    shows("/companies/baker", "<mark>Paris</mark>");
+    alice.does("revoke baker --yes");
+    shows("/companies", "You lend nothing");
+    let past = page.get("/happened?peer=baker").body;
+    assert!(past.find("You took back").unwrap() < past.find("You lent").unwrap(), "{past}");
+    alice.does("lock");
+    for path in ["/asks", "/happened", "/data?q=lyon"] {
+        assert!(page.get(path).head.contains("location: /open"), "{path}");
+    }
 }

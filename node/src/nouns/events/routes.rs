@@ -40,6 +40,8 @@ pub struct Ring {
     kept: Mutex<Kept>,
     /// The number of the newest.
     newest: watch::Sender<u64>,
+    /// Which relationships changed, also where no event tells of it.
+    pub changes: crate::daemon::changes::Changes,
 }
 
 #[derive(Default)]
@@ -58,7 +60,12 @@ impl Ring {
     /// An empty ring; `run` is different at each start.
     #[must_use]
     pub fn new(run: String) -> Self {
-        Self { run, kept: Mutex::new(Kept { first: 1, ..Kept::default() }), newest: watch::Sender::new(0) }
+        Self {
+            run,
+            kept: Mutex::new(Kept { first: 1, ..Kept::default() }),
+            newest: watch::Sender::new(0),
+            changes: Default::default(),
+        }
     }
 
     /// Tells all watchers.

@@ -16,11 +16,12 @@ use crate::{
         input::Parameters,
         reply::{Items, Reply, known_time},
     },
+    daemon::limits::{PAGE_DEFAULT, PAGE_MAX},
     messages::{Facts, Lang, Messages},
 };
 
 pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new().routes(routes!(log)).routes(routes!(verify))
+    OpenApiRouter::new().routes(routes!(log)).routes(routes!(latest)).routes(routes!(verify))
 }
 
 /// One entry of a log.
@@ -129,6 +130,20 @@ async fn log(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<
     match api.ask(Command::Log(LogQuery { peer, since, page })).await? {
         Answer::Log(listing) => Ok(Json(Items::of(listing))),
         _ => Err(unexpected("log")),
+    }
+}
+
+/// What happened last, newest first. Keys, values and addresses that nodes exchange by themselves are left out.
+#[utoipa::path(get, path = "/v1/latest", tag = "log",
+    params(("peer" = Option<String>, Query), ("skip" = Option<usize>, Query), ("limit" = Option<usize>, Query)),
+    responses((status = 200, body = Items<EntryJson>), (status = "default", body = ErrorJson)))]
+async fn latest(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<EntryJson>> {
+    let (peer, skip) = (parameters.one("peer")?, parameters.read("skip", "a number")?.unwrap_or(0));
+    let limit = parameters.read("limit", "a number")?.unwrap_or(PAGE_DEFAULT).min(PAGE_MAX);
+    parameters.finish()?;
+    match api.ask(Command::Latest { peer, skip, limit }).await? {
+        Answer::Log(listing) => Ok(Json(Items::of(listing))),
+        _ => Err(unexpected("latest")),
     }
 }
 

@@ -199,6 +199,8 @@ pub async fn lock(State(api): State<Api>) -> Reply<VaultJson> {
         node.lock().await?;
         api.shown().clear();
         *api.index().lock().await = None;
+        api.take_stale().await;
+        node.page().forget().await;
         Ok(())
     });
     locked.await?;

@@ -10,7 +10,7 @@ use crate::{
     api::{
         Api,
         errors::{ErrorJson, unexpected},
-        input::{Body, PathPart, selectors},
+        input::{Body, Parameters, PathPart, selectors},
         reply::{DoneJson, Items, Reply, ToldJson, known_time, time, told},
     },
     messages::{self, Facts},
@@ -20,6 +20,7 @@ use crate::{
 pub fn routes() -> OpenApiRouter<Api> {
     OpenApiRouter::new()
         .routes(routes!(peers))
+        .routes(routes!(changes))
         .routes(routes!(peer))
         .routes(routes!(rename))
         .routes(routes!(sync))
@@ -179,6 +180,24 @@ async fn peers(State(api): State<Api>) -> Reply<Items<PeerJson>> {
         Answer::Peers(peers) => Ok(Json(Items::all(peers))),
         _ => Err(unexpected("peers")),
     }
+}
+
+/// What changed.
+#[derive(Serialize, ToSchema)]
+pub struct ChangesJson {
+    /// The `after` of the next request. It counts from the start of this process.
+    revision: u64,
+    /// Their ids; `null` if any of them may have changed.
+    peers: Option<Vec<String>>,
+}
+
+/// The peers whose name, state, grants, asks or logs changed after a revision.
+#[utoipa::path(get, path = "/v1/changes", tag = "peers", params(("after" = Option<u64>, Query)),
+    responses((status = 200, body = ChangesJson), (status = "default", body = ErrorJson)))]
+async fn changes(State(api): State<Api>, mut parameters: Parameters) -> Reply<ChangesJson> {
+    let (revision, changed) = api.ring().changes.after(parameters.read("after", "a number")?);
+    parameters.finish()?;
+    Ok(Json(ChangesJson { revision, peers: changed.map(|ids| ids.iter().map(|id| id.long()).collect()) }))
 }
 
 /// One peer.

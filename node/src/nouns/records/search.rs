@@ -69,12 +69,20 @@ fn failed(error: rusqlite::Error) -> Failure {
 
 /// The index as records are now.
 async fn up_to_date(api: &Api) -> Result<MutexGuard<'_, Option<Index>>, Failure> {
+    // In a task of its own, so that the work is not lost when a caller hangs up.
+    let own = api.clone();
+    api.node().to_its_end(|_| async move { refresh(&own).await }).await?;
+    Ok(api.index().lock().await)
+}
+
+async fn refresh(api: &Api) -> Result<(), Failure> {
     let mut held = api.index().lock().await;
     if held.is_none() {
+        api.take_stale().await;
         *held = Some(filled(api).await?);
     }
     let index = held.as_mut().expect("it was filled");
-    for record in index.stale() {
+    for record in api.take_stale().await {
         let path: RecordPath = record.parse().map_err(|_| unexpected("index"))?;
         index.forget(&record).map_err(failed)?;
         let Ok(Answer::Fields(fields)) =
@@ -90,7 +98,7 @@ async fn up_to_date(api: &Api) -> Result<MutexGuard<'_, Option<Index>>, Failure>
         let fields = fields.into_iter().filter_map(named).collect();
         index.put(&[allod_protocol::command::ExportedRecord { record: path, fields, about: None }]).map_err(failed)?;
     }
-    Ok(held)
+    Ok(())
 }
 
 async fn filled(api: &Api) -> Result<Index, Failure> {
@@ -101,7 +109,8 @@ async fn filled(api: &Api) -> Result<Index, Failure> {
         let Answer::Exported(listing) = api.ask(Command::Export { kind: None, page }).await? else {
             return Err(unexpected("export"));
         };
-        index.put(&listing.items).map_err(failed)?;
+        let put = tokio::task::spawn_blocking(move || index.put(&listing.items).map(|()| index));
+        index = put.await.map_err(|_| unexpected("index"))?.map_err(failed)?;
         after = listing.next;
         if after.is_none() {
             return Ok(index);

@@ -1,0 +1,132 @@
+//! What most screens show about all companies, cached in memory: who has what, who asks, and what happened last. It holds no values.
+//!
+//! Before each use the API is asked which relationships have changed, and those are read again. So a screen is never out of date, and it
+//! does not read a thousand relationships to show five lines.
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use serde_json::Value;
+use tokio::sync::Mutex;
+
+use super::{
+    door::Guest,
+    frame::Trouble,
+    json::{number, text, texts},
+};
+use crate::client::Url;
+
+/// Entries of the logs that are kept.
+pub const LATEST: usize = 500;
+
+/// One relationship.
+#[derive(Clone)]
+pub struct Company {
+    id: String,
+    pub is_closed: bool,
+    /// What it was given, in any state.
+    pub grants: Vec<Arc<Value>>,
+}
+
+impl Company {
+    fn of(peer: &Value) -> (String, Self) {
+        let company =
+            Self { id: text(&peer["id"]).to_owned(), is_closed: peer["state"] == "closed", grants: Vec::new() };
+        (text(&peer["peer"]).to_owned(), company)
+    }
+}
+
+/// All companies at one moment.
+#[derive(Clone, Default)]
+pub struct Overview {
+    revision: u64,
+    pub companies: BTreeMap<String, Company>,
+    /// Asks that wait for the person's answer.
+    pub asks: Arc<[Value]>,
+    /// Newest first.
+    pub latest: Vec<Arc<Value>>,
+}
+
+/// The overview that was read last.
+#[derive(Default)]
+pub struct Cache(Mutex<Option<Arc<Overview>>>);
+
+impl Cache {
+    /// Drops it.
+    pub async fn clear(&self) {
+        *self.0.lock().await = None;
+    }
+}
+
+impl Guest {
+    /// All companies as they are now.
+    ///
+    /// # Errors
+    /// The page that says what went wrong.
+    pub async fn overview(&self) -> Result<Arc<Overview>, Trouble> {
+        let mut cached = self.page.0.overview.0.lock().await;
+        let after = cached.as_ref().map(|known| known.revision.to_string());
+        let changes = self.get(&Url::new("/v1/changes").with_some("after", after.as_deref())).await?;
+        let changed = texts(&changes["peers"]);
+        let updated = match cached.as_ref().filter(|_| changes["peers"].is_array()) {
+            Some(known) if changed.is_empty() => return Ok(Arc::clone(known)),
+            // A relationship that was erased can't be read; then all of them are.
+            Some(known) => Overview::clone(known).updated(self, &changed).await.ok(),
+            None => None,
+        };
+        let mut overview = match updated {
+            Some(overview) => overview,
+            None => Overview::read(self).await?,
+        };
+        let asks = self.all(&Url::new("/v1/asks").with("direction", "in"), usize::MAX).await?;
+        overview.asks = asks.into_iter().filter(|ask| ask["state"] == "open").collect();
+        overview.revision = number(&changes["revision"]);
+        Ok(Arc::clone(cached.insert(Arc::new(overview))))
+    }
+
+    /// The newest entries of all logs, or of one company's.
+    ///
+    /// # Errors
+    /// As [`Guest::overview`].
+    pub async fn latest(&self, peer: Option<&str>, skip: usize, limit: usize) -> Result<Vec<Arc<Value>>, Trouble> {
+        let url = Url::new("/v1/latest").with_some("peer", peer).with("skip", &skip.to_string());
+        match self.get(&url.with("limit", &limit.to_string())).await?["items"].take() {
+            Value::Array(entries) => Ok(entries.into_iter().map(Arc::new).collect()),
+            _ => Ok(Vec::new()),
+        }
+    }
+}
+
+impl Overview {
+    async fn read(guest: &Guest) -> Result<Self, Trouble> {
+        let peers = guest.get(&Url::new("/v1/peers")).await?;
+        let mut overview =
+            Self { companies: super::json::items(&peers).iter().map(Company::of).collect(), ..Self::default() };
+        overview.add(guest, None).await?;
+        Ok(overview)
+    }
+
+    async fn updated(mut self, guest: &Guest, changed: &[&str]) -> Result<Self, Trouble> {
+        self.companies.retain(|_, company| !changed.contains(&company.id.as_str()));
+        self.latest.retain(|entry| self.companies.contains_key(text(&entry["peer"])));
+        for id in changed {
+            self.companies.extend([Company::of(&guest.get(&Url::new("/v1/peers").part(id)).await?)]);
+            self.add(guest, Some(id)).await?;
+        }
+        // The sort is stable, so entries of one company with the same time keep their order.
+        self.latest.sort_by_cached_key(|entry| std::cmp::Reverse(text(&entry["at"]).to_owned()));
+        self.latest.truncate(LATEST);
+        Ok(self)
+    }
+
+    /// Adds the grants and the newest entries of one company, or of all.
+    async fn add(&mut self, guest: &Guest, peer: Option<&str>) -> Result<(), Trouble> {
+        let url = Url::new("/v1/grants").with("direction", "given").with_some("peer", peer);
+        for grant in guest.all(&url, usize::MAX).await? {
+            if let Some(company) = self.companies.get_mut(text(&grant["peer"])) {
+                company.grants.push(Arc::new(grant));
+            }
+        }
+        self.latest.extend(guest.latest(peer, 0, LATEST).await?);
+        Ok(())
+    }
+}

@@ -1,0 +1,40 @@
+//! Long lists, shown fifty lines at a time. The address says how many lines are skipped.
+
+use maud::{Markup, html};
+
+use super::door::Guest;
+
+/// Lines of one page: with the longest names they stay below 100 KB.
+pub const LINES: usize = 50;
+
+impl Guest {
+    fn parameters(&self) -> impl Iterator<Item = &str> {
+        self.here.query().into_iter().flat_map(|query| query.split('&'))
+    }
+
+    /// How many lines come before this page.
+    pub fn skipped(&self) -> usize {
+        self.parameters().find_map(|pair| pair.strip_prefix("skip=")?.parse::<u32>().ok()).unwrap_or(0) as usize
+    }
+
+    /// The lines of this page.
+    pub fn paged<'l, T>(&self, all: &'l [T]) -> &'l [T] {
+        let rest = all.get(self.skipped()..).unwrap_or_default();
+        &rest[..rest.len().min(LINES)]
+    }
+
+    /// Links to the pages before and after this one, in a list of at least so many lines.
+    pub fn pager(&self, lines: usize) -> Markup {
+        let skipped = self.skipped();
+        let others: String =
+            self.parameters().filter(|pair| !pair.starts_with("skip=")).flat_map(|pair| [pair, "&"]).collect();
+        html! {
+            @if skipped > 0 || lines > LINES {
+                p.actions {
+                    @if skipped > 0 { a rel="prev" href={ "?" (others) "skip=" (skipped.saturating_sub(LINES)) } { (self.speech.word("page-previous")) } }
+                    @if skipped + LINES < lines { a rel="next" href={ "?" (others) "skip=" (skipped + LINES) } { (self.speech.word("page-more")) } }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,316 @@
+//! Chromium, driven by WebDriver with the mouse or with the keyboard alone.
+//!
+//! With `ALLOD_SCREENSHOTS=DIR` a picture of each screen that is looked at is written there.
+
+use std::{
+    cell::RefCell,
+    fs,
+    path::{Path, PathBuf},
+    process::Command,
+    sync::OnceLock,
+    time::{Duration, Instant},
+};
+
+use serde_json::{Value, json};
+
+use super::{Running, has_tool, http::Http};
+
+const TAB: char = '\u{e004}';
+const ENTER: char = '\u{e007}';
+const PATIENCE: Duration = Duration::from_secs(60);
+
+/// How a person uses the page.
+#[derive(Clone, Copy, Debug)]
+pub struct Habits {
+    pub keyboard: bool,
+    pub french: bool,
+    pub narrow: bool,
+    pub dark: bool,
+    pub scripts: bool,
+}
+
+impl Habits {
+    /// One of the 32 combinations. 0 is mouse, English, wide, light, with scripts.
+    #[must_use]
+    pub const fn of(bits: u8) -> Self {
+        Self {
+            keyboard: bits & 1 != 0,
+            french: bits & 2 != 0,
+            narrow: bits & 4 != 0,
+            dark: bits & 8 != 0,
+            scripts: bits & 16 == 0,
+        }
+    }
+}
+
+/// One browser with a profile of its own.
+pub struct Browser {
+    pub habits: Habits,
+    /// Whether axe-core checks each screen. It needs scripts.
+    pub audits: bool,
+    /// The JPEG file that its camera sees.
+    pub camera: PathBuf,
+    findings: RefCell<Vec<String>>,
+    host: String,
+    session: String,
+    _driver: Running,
+}
+
+/// The source of axe-core, as `npm install -g axe-core` leaves it.
+fn axe() -> Option<&'static str> {
+    static SOURCE: OnceLock<Option<String>> = OnceLock::new();
+    let read = || {
+        let root = Command::new("npm").args(["root", "-g"]).output().ok()?.stdout;
+        fs::read_to_string(Path::new(String::from_utf8_lossy(&root).trim()).join("axe-core/axe.min.js")).ok()
+    };
+    let missing = || {
+        println!("skipped: axe-core is not installed");
+        None
+    };
+    SOURCE.get_or_init(|| read().or_else(missing)).as_deref()
+}
+
+impl Browser {
+    /// Starts one; none where Chromium is missing, which is said.
+    #[must_use]
+    pub fn start(place: &Path, habits: Habits) -> Option<Self> {
+        if !has_tool("chromium") || !has_tool("chromedriver") {
+            return None;
+        }
+        let mut driver =
+            Running::start(Command::new("chromedriver").arg("--port=0").env("TMPDIR", place).env("HOME", place));
+        let port: String = driver.line_with("successfully").chars().filter(char::is_ascii_digit).collect();
+        let camera = place.join("camera.mjpeg");
+        let options = json!({
+            "args": [
+                "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--hide-scrollbars", "--no-proxy-server",
+                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE *.localhost, EXCLUDE 127.0.0.1",
+                "--disable-features=RenderDocument,BackForwardCache", "--remote-debugging-pipe",
+                "--use-fake-ui-for-media-stream", "--use-fake-device-for-media-stream",
+                format!("--use-file-for-fake-video-capture={}", camera.display()),
+            ],
+            "prefs": {
+                "profile.managed_default_content_settings.javascript": if habits.scripts { 1 } else { 2 },
+                "credentials_enable_service": false,
+                "autofill.profile_enabled": false,
+                "download.default_directory": place,
+            },
+        });
+        let (host, session) = (format!("127.0.0.1:{port}"), "/session".to_owned());
+        let mut browser =
+            Self { habits, audits: false, camera, findings: RefCell::default(), host, session, _driver: driver };
+        let wanted = json!({ "goog:chromeOptions": options, "timeouts": { "script": 120_000 } });
+        let made = browser.order("", json!({ "capabilities": { "alwaysMatch": wanted } }));
+        browser.session = format!("/session/{}", made["sessionId"].as_str().expect("a session"));
+        browser.resize(800);
+        let features = json!([
+            { "name": "prefers-color-scheme", "value": if habits.dark { "dark" } else { "light" } },
+            { "name": "prefers-reduced-motion", "value": "reduce" },
+        ]);
+        browser.devtools("Emulation.setEmulatedMedia", json!({ "features": features }));
+        Some(browser)
+    }
+
+    fn resize(&self, height: u64) {
+        let width = if self.habits.narrow { 390 } else { 1280 };
+        self.devtools(
+            "Emulation.setDeviceMetricsOverride",
+            json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false }),
+        );
+    }
+
+    fn try_order(&self, path: &str, body: Value) -> Result<Value, String> {
+        let sent = Http::to(&self.host)
+            .and_then(|mut http| http.send("POST", &format!("{}{path}", self.session), &body.to_string()));
+        let answer = sent.map_err(|error| error.to_string())?;
+        let value = answer.json()["value"].take();
+        if answer.status == 200 { Ok(value) } else { Err(value["message"].to_string()) }
+    }
+
+    #[track_caller]
+    fn order(&self, path: &str, body: Value) -> Value {
+        self.try_order(path, body).expect("the browser does it")
+    }
+
+    fn devtools(&self, command: &str, parameters: Value) -> Value {
+        self.order("/goog/cdp/execute", json!({ "cmd": command, "params": parameters }))
+    }
+
+    /// Runs a script of the test's. This works also where the page's own scripts are off.
+    #[track_caller]
+    pub fn run(&self, script: &str) -> Value {
+        self.order("/execute/sync", json!({ "script": script, "args": [] }))
+    }
+
+    /// Waits until an expression has a value, across changes of page.
+    #[track_caller]
+    pub fn until(&self, expression: &str) -> Value {
+        let script = format!("return document.readyState == 'complete' && ({expression}) || null");
+        let began = Instant::now();
+        loop {
+            match self.try_order("/execute/sync", json!({ "script": script, "args": [] })) {
+                Ok(value) if !value.is_null() => return value,
+                last => assert!(
+                    began.elapsed() < PATIENCE,
+                    "{expression}: {last:?} {}",
+                    self.run("return [location.href, document.body.innerText]")
+                ),
+            }
+            std::thread::sleep(Duration::from_millis(50));
+        }
+    }
+
+    /// Waits for an element, and returns its address in WebDriver.
+    #[track_caller]
+    pub fn find(&self, selector: &str) -> String {
+        let found = self.until(&format!("document.querySelector({})", json!(selector)));
+        format!("/element/{}", found["element-6066-11e4-a52e-4f735466cecf"].as_str().expect("an element"))
+    }
+
+    /// The texts of all elements that fit, as soon as there is one.
+    #[track_caller]
+    pub fn texts(&self, selector: &str) -> Vec<String> {
+        self.find(selector);
+        let texts = self
+            .run(&format!("return [...document.querySelectorAll({})].map(one => one.textContent)", json!(selector)));
+        serde_json::from_value(texts).expect("texts")
+    }
+
+    /// Waits for news: with scripts it must come by itself, and without them the page is loaded again.
+    #[track_caller]
+    pub fn awaits(&self, selector: &str, text: &str) {
+        let there = format!(
+            "[...document.querySelectorAll({})].some(one => one.textContent.includes({}))",
+            json!(selector),
+            json!(text)
+        );
+        let began = Instant::now();
+        while !self.habits.scripts && self.run(&format!("return {there}")) == false && began.elapsed() < PATIENCE {
+            std::thread::sleep(Duration::from_millis(300));
+            self.order("/refresh", json!({}));
+        }
+        self.until(&there);
+    }
+
+    /// Types an address, or a path of the site that is open.
+    #[track_caller]
+    pub fn go(&self, address: &str) {
+        let url = self.run(&format!("return new URL({}, location).href", json!(address)));
+        self.order("/url", json!({ "url": url }));
+        self.until("!location.search.includes('launched')");
+    }
+
+    fn press(&self, key: char) {
+        let strokes = json!([{ "type": "keyDown", "value": key }, { "type": "keyUp", "value": key }]);
+        self.order("/actions", json!({ "actions": [{ "type": "key", "id": "keys", "actions": strokes }] }));
+    }
+
+    #[track_caller]
+    fn tab_to(&self, selector: &str) {
+        let has_focus = format!("return document.activeElement.matches({})", json!(selector));
+        for _ in 0..100 {
+            if self.run(&has_focus) == true {
+                return;
+            }
+            self.press(TAB);
+        }
+        panic!("the keyboard does not reach {selector}");
+    }
+
+    /// Ticks a box, opens a drawer or presses a button.
+    #[track_caller]
+    pub fn click(&self, selector: &str) {
+        let element = self.find(selector);
+        if self.habits.keyboard {
+            self.tab_to(selector);
+            self.press(if selector.starts_with("input") { ' ' } else { ENTER });
+        } else {
+            self.run(&format!("document.querySelector({}).scrollIntoView({{ block: 'center' }})", json!(selector)));
+            self.order(&format!("{element}/click"), json!({}));
+        }
+    }
+
+    /// Follows a link or sends a form, and waits for the next page.
+    #[track_caller]
+    pub fn follow(&self, selector: &str) {
+        self.find(selector);
+        self.run("document.left = true");
+        self.click(selector);
+        self.until("!document.left");
+    }
+
+    /// Puts a text in the place of what a field holds.
+    #[track_caller]
+    pub fn fill(&self, selector: &str, text: &str) {
+        self.find(selector);
+        if self.habits.keyboard {
+            self.tab_to(selector);
+        }
+        self.run(&format!("const field = document.querySelector({}); field.focus(); field.select()", json!(selector)));
+        self.devtools("Input.insertText", json!({ "text": text }));
+    }
+
+    /// Chooses a file in a file field.
+    #[track_caller]
+    pub fn choose(&self, file: &Path) {
+        self.order(&format!("{}/value", self.find("[type=file]")), json!({ "text": file }));
+    }
+
+    /// Drops a file on the page.
+    pub fn drop_file(&self, file: &Path) {
+        let data = json!({ "items": [], "files": [file], "dragOperationsMask": 1 });
+        for kind in ["dragEnter", "dragOver", "drop"] {
+            self.devtools("Input.dispatchDragEvent", json!({ "type": kind, "x": 200, "y": 100, "data": data }));
+        }
+    }
+
+    /// Writes what the window shows to a JPEG file.
+    pub fn photograph(&self, file: &Path) {
+        let picture = self.devtools("Page.captureScreenshot", json!({ "format": "jpeg" }));
+        let bytes = data_encoding::BASE64.decode(picture["data"].as_str().expect("a picture").as_bytes());
+        fs::write(file, bytes.expect("base64")).expect("there is room");
+    }
+
+    /// Checks the screen that is open. What is found fails the test at its end, so that one run shows all of it.
+    #[track_caller]
+    pub fn look(&self, name: &str) {
+        let mut found = self.run(
+            r"const bytes = performance.getEntries().filter(one => one.initiatorType != 'fetch').reduce((sum, one) => sum + (one.transferSize || 0), 0);
+              return [
+                document.documentElement.scrollWidth > innerWidth && 'wider than the window',
+                document.querySelectorAll('h1').length != 1 && 'not one title',
+                document.querySelector('main :is(img, script)') && 'markup that is not ours',
+                document.body.textContent.match(/page-[a-z]+|\{\$?[a-z]+\}/)?.[0],
+                bytes > 100000 && bytes + ' bytes',
+              ].filter(Boolean).join()",
+        );
+        if found == ""
+            && self.audits
+            && let Some(axe) = axe()
+        {
+            let audit = "axe.run({ resultTypes: ['violations'], preload: false }).then(all => all.violations.map(one => one.id + ' ' + one.nodes[0].html).join())";
+            let audited = self
+                .devtools("Runtime.evaluate", json!({ "expression": format!("{axe};{audit}"), "awaitPromise": true }));
+            found = audited["result"]["value"].clone();
+        }
+        if found != "" {
+            self.findings.borrow_mut().push(format!("{name}: {found}"));
+        }
+        if let Some(folder) = std::env::var_os("ALLOD_SCREENSHOTS").filter(|_| self.audits) {
+            self.resize(self.run("return document.documentElement.scrollHeight").as_u64().expect("a height"));
+            self.photograph(
+                &Path::new(&folder).join(format!("{name}{}.jpg", if self.habits.french { ".fr" } else { "" })),
+            );
+            self.resize(800);
+        }
+    }
+}
+
+impl Drop for Browser {
+    fn drop(&mut self) {
+        let _ = Http::to(&self.host).and_then(|mut http| http.send("DELETE", &self.session, ""));
+        let findings = self.findings.take();
+        findings.iter().for_each(|finding| println!("{finding}"));
+        assert!(findings.is_empty() || std::thread::panicking(), "screens are wrong for {:?}", self.habits);
+    }
+}

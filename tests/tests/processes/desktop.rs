@@ -1,0 +1,121 @@
+//! Allod on a person's computer: installed, started from the menu, and started at login.
+
+use std::{fs, path::Path, process::Command};
+
+use allod_tests::process::{Engine, World, binary, desktop::Desktop, has_tool, http::Http, root};
+
+/// What a program printed; it must succeed.
+fn output(command: &mut Command) -> String {
+    let output = command.output().unwrap();
+    assert!(output.status.success(), "{command:?}: {output:?}");
+    String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned()
+}
+
+fn enter(desktop: &Desktop) -> Http {
+    Http::entering(desktop.allod(&["open", "--print"]).trim())
+}
+
+/// The first visit as far as the 24 words.
+fn begin_first_visit(desktop: &Desktop, choices: &str) -> Vec<String> {
+    let mut page = enter(desktop);
+    page.submit("/first/name", "/first/name", "name=Ana");
+    page.submit("/first/passphrase", "/first/passphrase", &format!("p1=mine&p2=mine{choices}"));
+    page.get("/first/words").body.split("<li>").skip(1).map(|rest| rest.split('<').next().unwrap().to_owned()).collect()
+}
+
+fn end_first_visit(desktop: &Desktop, words: &[String]) {
+    let form: Vec<String> = words.iter().zip(1..).map(|(word, number)| format!("w{number}={word}")).collect();
+    let mut page = enter(desktop);
+    assert!(page.submit("/first/check", "/first/check", "").head.contains("location: /first/check"));
+    assert!(page.submit("/first/check", "/first/check", &form.join("&")).head.contains("location: /first/details"));
+}
+
+#[test]
+fn a_first_visit_survives_a_closed_browser_and_begins_again_after_a_restart() {
+    let world = World::new(Engine::Sled);
+    let desktop = Desktop::new(&world, "ana");
+    let lost = begin_first_visit(&desktop, "");
+    desktop.switch_off();
+    let words = begin_first_visit(&desktop, "");
+    assert!(words.len() == 24 && words != lost);
+    end_first_visit(&desktop, &words);
+    assert!(desktop.allod(&["service", "status", "--json"]).contains(r#""installed":true,"running":true"#));
+}
+
+#[test]
+fn the_service_is_a_hardened_unit_with_systemd_and_an_autostart_entry_without() {
+    let world = World::new(Engine::Sled);
+    let mut desktop = Desktop::new(&world, "ana's 50%");
+    desktop.node.init(&["--no-passphrase"]);
+    assert!(desktop.allod(&["service", "install", "--json"]).contains(r#""installed":true,"running":true"#));
+    if has_tool("desktop-file-validate") {
+        let entries =
+            [desktop.folder.join(".config/autostart/allod.desktop"), root().join("node/package/allod.desktop")];
+        assert_eq!(output(Command::new("desktop-file-validate").args(entries)), "");
+    }
+    assert!(desktop.allod(&["service", "remove", "--json"]).contains(r#""installed":false,"running":false"#));
+
+    desktop.program("systemctl", "echo \"$@\" >> ~/ordered");
+    desktop.node.start();
+    desktop.allod(&["service", "install"]);
+    assert!(fs::read_to_string(desktop.folder.join("ordered")).unwrap().contains("--user enable allod"));
+    let unit = desktop.folder.join(".config/systemd/user/allod.service");
+    let text = fs::read_to_string(&unit).unwrap();
+    assert!(["Type=notify", "NoNewPrivileges=yes", "run --locked"].iter().all(|line| text.contains(line)), "{text}");
+    if has_tool("systemd-analyze") {
+        let said = output(Command::new("systemd-analyze").args(["verify", "--man=no"]).arg(unit));
+        assert!(!said.contains("allod"), "{said}");
+    }
+}
+
+#[test]
+fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
+    if !has_tool("dpkg") || !has_tool("strip") {
+        return;
+    }
+    let world = World::new(Engine::Sled);
+    let (place, system) = (world.place(), world.place().join("system"));
+    let shell = |script: &str| output(Command::new("sh").args(["-ec", script]).current_dir(place).env("LC_ALL", "C"));
+    shell(&format!(
+        "mkdir -p release unpacked system/var/lib/dpkg system/home; ln -s '{}' release/allod",
+        binary().display()
+    ));
+    output(Command::new(root().join("node/package/make")).arg("--no-build").env("CARGO_TARGET_DIR", place));
+    assert_eq!(shell("cd package; sha256sum -c SHA256SUMS").matches("OK").count(), 2);
+    assert!(shell("tar -xzf package/*.tar.gz -C unpacked; unpacked/bin/allod --version").starts_with("allod"));
+
+    let dpkg = |order: &str| {
+        shell(&format!(
+            "PATH=$PATH:/usr/sbin:/sbin dpkg --root=$PWD/system --log=dpkg.log --force-depends,not-root,script-chrootless {order}"
+        ))
+    };
+    dpkg("-i package/*.deb");
+    for file in [
+        "lib/systemd/user/allod.service",
+        "share/applications/allod.desktop",
+        "share/icons/hicolor/scalable/apps/allod.svg",
+        "share/bash-completion/completions/allod",
+        "share/man/man1/allod.1.gz",
+        "share/man/man1/allod-open.1.gz",
+    ] {
+        assert!(fs::metadata(system.join("usr").join(file)).is_ok_and(|file| file.len() > 0), "{file}");
+    }
+    let (desktop, installed) = (Desktop::new(&world, "system/home/ana"), system.join("usr/bin/allod"));
+    let allod = |program: &Path, line: &str| output(desktop.command(program).args(line.split(' ')));
+    for line in ["init --name Ana --no-passphrase", "open --print", "set contact/me/city=Lyon"] {
+        allod(&installed, line);
+    }
+
+    shell(
+        "dpkg-deb -R package/*.deb newer; sed -i '/^Version/s/$/.1/' newer/DEBIAN/control; dpkg-deb -Znone -b newer newer.deb",
+    );
+    let upgraded = dpkg("-i newer.deb");
+    assert!(upgraded.contains(") over (") && !upgraded.contains("Your data"), "{upgraded}");
+    assert!(allod(&installed, "get contact/me/city").contains("Lyon"));
+    allod(&installed, "stop");
+
+    assert!(dpkg("--purge allod").contains("~/.local/share/allod"));
+    assert!(!installed.exists());
+    allod(binary(), "open --print");
+    assert_eq!(desktop.node.get("contact/me/city"), "Lyon");
+}
