@@ -14,6 +14,7 @@ pub mod machine;
 pub mod measure;
 pub mod memory;
 pub mod node;
+pub mod page;
 pub mod pair;
 pub mod prepared;
 pub mod read;
@@ -30,7 +31,7 @@ pub const ENGINES: [EngineName; 2] = [EngineName::Sled, EngineName::Redb];
 type Workload = (&'static str, fn());
 
 /// All of them, quick ones first: long imports use up the disk's allowance, and what follows would be measured on a slow disk.
-const WORKLOADS: [Workload; 10] = [
+const WORKLOADS: [Workload; 11] = [
     ("W9", bytes::run),
     ("W10", binary::run),
     ("W1", read::run),
@@ -41,6 +42,7 @@ const WORKLOADS: [Workload; 10] = [
     ("W6", memory::run),
     ("W5", import::run),
     ("W7", start::run),
+    ("PAGE", page::run),
 ];
 
 /// Runs the named workloads, or all.

@@ -38,7 +38,7 @@ pub fn run() {
 }
 
 /// The daemon that was built with this program.
-fn binary() -> Option<PathBuf> {
+pub(super) fn binary() -> Option<PathBuf> {
     let here = std::env::current_exe().ok()?;
     let binary = here.parent()?.join("allod");
     binary.exists().then_some(binary)

@@ -1,0 +1,127 @@
+//! PAGE: how long each screen takes with 1,000,000 fields and 1,000 companies, from a real daemon over one open connection.
+//!
+//! The floor is the empty page that says that there is nothing at an address. Each company has four fields and one open ask, and none is
+//! online. The page caches what it knows of companies, so the first screen and a screen after a change have lines of their own.
+
+use std::{
+    path::Path,
+    time::{Duration, Instant},
+};
+
+use allod_node::store::EngineName;
+use allod_protocol::command::{Command, Lending, Mode};
+use serde_json::json;
+
+use super::{
+    end_to_end::binary,
+    measure::{Seconds, Series, line, print, verdict},
+    node::Dir,
+    pair::{Pair, Who, column, customer, grant, item, path, petname, purpose},
+    prepared,
+};
+use crate::{process::http::Http, real::process::Node};
+
+const ROUNDS: usize = 15;
+const GOAL_SECONDS: f64 = 0.05;
+const GOAL_KB: f64 = 100.0;
+
+/// A name that is markup, as long as the protocol allows, or written from right to left; the first is a step between folders.
+fn hostile_name(number: usize) -> String {
+    match number % 3 {
+        _ if number == 0 => "..".to_owned(),
+        0 => format!("<img src=x onerror=alert({number})>&\"'"),
+        1 => format!("{number:W>64}"),
+        _ => format!("شركة الكهرباء والغاز {number}!"),
+    }
+}
+
+/// Fills a new home with companies that have hostile names, and with records of ten fields.
+pub fn crowd(home: &Path, engine: EngineName, companies: usize, records: usize) {
+    let mut pair = Pair::in_memory();
+    let own = [("name", "Ana Martin"), ("street", "8 rue des Glycines"), ("postcode", "69003"), ("city", "Lyon")];
+    let own = own.map(|(field, value)| (format!("contact/me/{field}"), value));
+    pair.person.ask(Command::Set {
+        items: own.iter().map(|(field, value)| item(path(field), value)).collect(),
+        about: Vec::new(),
+    });
+    for number in 0..companies {
+        pair.meet(number);
+        let lent = own.iter().map(|(field, _)| column(field)).collect();
+        pair.command(Who::Person, grant(&petname(number), lent, Mode::Follow)).expect("it is lent");
+        let selectors = vec![column("contact/me/phone")];
+        let lending =
+            Lending { peer: customer(number), selectors, purpose: purpose(), until: None, mode: Mode::Follow };
+        let reason = Some(format!("</p><img src=x> شركة {}", "W".repeat(300)));
+        pair.command(Who::Vendor, Command::Ask { lending, optional: Vec::new(), reason, benefit: None })
+            .expect("it is asked");
+        pair.person.ask(Command::Rename { old: petname(number), new: hostile_name(number) });
+    }
+    let mut node = pair.person.moved_to(engine, &home.join("store"));
+    for page in prepared::pages(records, 10, 40) {
+        node.ask(prepared::import(page));
+    }
+    node.keep_vault(&home.join("vault"));
+    node.close();
+}
+
+/// Measures and prints.
+pub fn run() {
+    let Some(binary) = binary() else {
+        return line("PAGE", "", format_args!("no daemon beside this program: cargo build --release -p allod-node"));
+    };
+    let (dir, engine) = (Dir::new(), EngineName::default());
+    let mut node = Node::made(&binary, &dir.at("alice"), "alice", engine.as_str());
+    crowd(&node.home, engine, 1_000, 100_000);
+    node.must_start();
+    let (api, engine, began) = (node.api().within(Duration::from_secs(600)), engine.as_str(), Instant::now());
+    api.get("/v1/kinds", &[]).expect("the index is filled");
+    let (took, size) = (Seconds(began.elapsed().as_secs_f64()), node.rss_bytes() >> 20);
+    line("PAGE search index filled", engine, format_args!("{took}, {size} MiB resident"));
+    let mut http = Http::entering(api.post("/v1/open", &json!({})).expect("a link")["url"].as_str().expect("a link"));
+    let mut load = |path: &str| {
+        let began = Instant::now();
+        let answer = http.get(path);
+        assert!(answer.status == 200 || path == "/nothing", "{path}: {answer:?}");
+        (began.elapsed(), answer.head.len() + answer.body.len())
+    };
+    line("PAGE first screen after unlocking", engine, format_args!("{}", Seconds(load("/").0.as_secs_f64())));
+    let assets: usize = ["/style.css", "/page.js", "/icon.svg"].map(|path| load(path).1).iter().sum();
+    let mut measure = |name: &str, path: &str, before: &dyn Fn()| {
+        let mut series = Series::default();
+        for _ in 0..ROUNDS {
+            before();
+            series.push(load("/nothing").0, load(path).0, 1);
+        }
+        let kb = (assets + load(path).1) as f64 / 1e3;
+        let reached = verdict(&[(series.figure().median, GOAL_SECONDS), (kb, GOAL_KB)]);
+        print(&format!("PAGE {name}"), engine, &series, format_args!("{kb:.0} KB  goal 50 ms, 100 KB: {reached}"));
+    };
+    let ask = api.get("/v1/asks", &[]).expect("asks")["items"][0]["ask"].as_str().expect("an ask").to_owned();
+    for path in [
+        "/",
+        "/asks",
+        &format!("/asks/{ask}"),
+        "/happened",
+        "/happened?q=www",
+        "/happened?skip=1000",
+        "/companies",
+        "/companies/%20..",
+        "/take-back?from=..",
+        "/connect",
+        "/move",
+        "/move/sent",
+        "/data",
+        "/data?q=lyon",
+        "/data?q=quick",
+        "/data?q=quic",
+        "/data/transaction",
+        "/data/transaction/t00050000",
+        "/data/contact/me",
+        "/import",
+        "/settings",
+    ] {
+        measure(path, path, &|| ());
+    }
+    let lend = json!({ "peer": hostile_name(1), "selectors": ["contact/me/name"], "purpose": "DeliveryOfGoods" });
+    measure("/ after a change", "/", &|| drop(api.post("/v1/grants", &lend).expect("it is lent")));
+}
