@@ -108,7 +108,7 @@ purge-not-said = { $peer } n’a pas encore dit avoir supprimé sa copie.{ $has-
  }
 purge-heard = demande reçue, sans confirmation écrite
 purge-lost = perdue à la restauration, sans confirmation
-purge-unconfirmed-heard = { $peer } a reçu la demande, mais n’a pas confirmé par écrit avoir supprimé sa copie.
+purge-unconfirmed-heard = { $peer } a reçu la demande, mais n’a pas encore dit par écrit avoir supprimé sa copie.
 purge-unconfirmed-lost = Depuis la restauration d’une sauvegarde, { $peer } n’a plus trace de ce prêt. La suppression n’est pas confirmée : une copie peut subsister ailleurs.
 purge-awaited = pas encore dite supprimée
 purge-none = {""}
