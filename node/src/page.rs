@@ -15,6 +15,7 @@ mod concerns;
 mod connect;
 mod data;
 mod door;
+mod doubts;
 mod first;
 mod frame;
 mod happened;
@@ -289,6 +290,7 @@ fn router(page: Page) -> Router {
         .merge(data::routes())
         .merge(bring::routes())
         .merge(companies::routes())
+        .merge(doubts::routes())
         .merge(taking::routes())
         .merge(asks::routes())
         .merge(connect::routes())

@@ -294,6 +294,10 @@ pub enum Command {
     Resume {
         peer: String,
     },
+    /// Lets in the restored backup of a peer that waits for our person's yes.
+    AcceptBackup {
+        peer: String,
+    },
     // Lending.
     Ask {
         lending: Lending,
@@ -485,6 +489,10 @@ pub enum Hindrance {
     OlderCopy,
     /// The peer showed two histories: nothing more is lent to it.
     Forked,
+    /// The peer was restored from a backup, and gets no values for now.
+    Paused,
+    /// Two nodes claim to be the same side.
+    Contested,
 }
 
 impl Hindrance {
@@ -497,6 +505,8 @@ impl Hindrance {
             Self::Suspended => "suspended",
             Self::OlderCopy => "older_copy",
             Self::Forked => "forked",
+            Self::Paused => "paused",
+            Self::Contested => "contested",
         }
     }
 }
@@ -697,6 +707,8 @@ pub struct PeerView {
     pub suspended: bool,
     /// It is frozen since this home is an older copy than the peer knows.
     pub knows_newer: bool,
+    /// Doubts about who one of the two sides is, after somebody restored a backup.
+    pub doubts: Vec<crate::doubts::DoubtView>,
     pub addresses: Vec<String>,
     /// Why it was not reached last: a message id of the catalogue, and when.
     pub last_problem: Option<(&'static str, Timestamp)>,
@@ -908,7 +920,7 @@ pub struct VerifiedView {
 pub struct Happening {
     pub at: Timestamp,
     /// `field_changed`, `granted`, `revoked`, `asked`, `answered`, `declined`, `withdrawn`, `purged`, `used`, `peer_online`,
-    /// `peer_offline`, `paired`, `closed`, `forked`, `pairing`, `peer_restored`, `resumed`, `notice`.
+    /// `peer_offline`, `paired`, `closed`, `forked`, `pairing`, `peer_restored`, `doubt`, `resumed`, `notice`.
     pub event: &'static str,
     pub peer: Option<String>,
     pub grant: Option<String>,

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     about,
     codec::Coded,
-    command::{Mode, PeerState},
+    command::Mode,
     grant::{FieldKeyRow, FollowerRow, Grant, Lent, send_keys},
     id::{GrantId, LogId, Pseudonym, RelationshipId},
     job::Job,
@@ -366,7 +366,7 @@ fn cut_versions(
     grant: &mut Grant,
     versions: Option<Versions>,
 ) -> Result<Option<u64>, Stop> {
-    let may_go = relationship.state == PeerState::Paired && grant.is_active(tx.wall()) && grant.mode != Mode::Reference;
+    let may_go = relationship.gets_values() && grant.is_active(tx.wall()) && grant.mode != Mode::Reference;
     // The first entry of a grant brings its keys; its cells may follow at once. After that, one at a time.
     let cells_under_way = match grant.mode {
         Mode::Follow => cells_in_flight(tx, relationship, grant)?,

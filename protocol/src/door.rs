@@ -89,6 +89,7 @@ pub enum Order {
     Rekey(Authorized<Rekey>),
     Closed(Authorized<()>),
     Resumed(Authorized<Resumed>),
+    Doubt(crate::wire::doubt::Doubt),
     /// A kind of a newer version: kept, shown, not acted upon.
     Unknown,
 }
@@ -155,6 +156,7 @@ pub fn authorize(tx: &Tx<'_>, relationship: &Relationship, verified: Verified) -
         Body::Rekey(rekey) => Some(Order::Rekey(Authorized { body: rekey, extras, at, sequence, payload })),
         Body::Closed(_) => Some(Order::Closed(Authorized { body: (), extras, at, sequence, payload })),
         Body::Resumed(resumed) => Some(Order::Resumed(Authorized { body: resumed, extras, at, sequence, payload })),
+        Body::Doubt(doubt) => Some(Order::Doubt(doubt)),
         Body::Unknown { .. } => Some(Order::Unknown),
     };
     Ok(order)

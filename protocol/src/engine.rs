@@ -12,6 +12,7 @@
 mod admit;
 mod command;
 mod first_word;
+mod former_homes;
 #[cfg(test)]
 mod hostile;
 mod links;
@@ -66,6 +67,7 @@ use crate::{
     },
 };
 use first_word::FirstWord;
+use former_homes::Probes;
 use links::{is_over, wants_contact};
 use resuming::Asking;
 use sync::Heard;
@@ -117,6 +119,7 @@ struct Live {
     heard: Vec<Heard>,
     uses: Uses,
     hints: Hints,
+    probes: Probes,
     listening: Vec<String>,
     /// When peers are told where we listen, if that changed.
     settles_at: Option<Duration>,
@@ -181,6 +184,7 @@ impl Engine {
             heard: Vec::new(),
             uses: Uses::default(),
             hints: Hints::default(),
+            probes: Probes::default(),
             listening: Vec::new(),
             settles_at: None,
             links: BTreeSet::new(),
@@ -277,7 +281,7 @@ impl Engine {
         if live.jobs || live.hints_stale || live.looked_through.is_some() {
             return Some(Duration::ZERO);
         }
-        let ends = live.ends_at.map(|at| at.since(now.wall));
+        let ends = live.ends_at.into_iter().chain(live.probes.pause_ends).map(|at| at.since(now.wall));
         let running = [
             live.contacts.next_at(),
             live.uses.due_at(),
@@ -286,6 +290,7 @@ impl Engine {
             live.next_pairing,
             live.next_renewal,
             live.settles_at,
+            live.probes.next_at,
         ];
         let running = running.into_iter().chain([Some(live.next_rekey)]);
         let others = running.into_iter().flatten().map(|at| at.saturating_sub(now.running));
@@ -393,6 +398,7 @@ impl Live {
     fn take_up(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         crate::rescope::older_home(tx)?;
         about::begin(tx, self.settings.kind)?;
+        self.probes.next_at = Some(tx.now.running);
         if Backlog::next(tx, None)?.is_some() {
             Job::Reread { after: None }.start(tx);
         }
@@ -419,6 +425,13 @@ impl Live {
                 self.listening(tx, addresses);
                 Ok(())
             }
+            Event::LinkUp { link, errand: Some(errand) } if self.probes.has(errand) => {
+                self.probe_connected(tx, link, errand)
+            }
+            Event::DialFailed { errand } | Event::Failed { errand } if self.probes.has(errand) => {
+                self.probe_ended(tx, errand, None)
+            }
+            Event::Answered { errand, bytes } if self.probes.has(errand) => self.probe_ended(tx, errand, Some(&bytes)),
             Event::LinkUp { link, errand } => self.link_up(tx, link, errand),
             Event::LinkDown { link } => {
                 self.link_down(tx, link);
@@ -472,6 +485,7 @@ impl Live {
                 }
             }
         }
+        self.look_for_former_homes(tx)?;
         if self.jobs {
             self.job(tx)?;
         }
@@ -720,6 +734,7 @@ impl Live {
                 Ok(SessionAnswer::Sealed { sealed }) => match self.sessions.open_answer(session, counter, &sealed) {
                     Ok(said) => {
                         self.said(tx, session, said, Asking::Us)?;
+                        self.note_rival(tx, session, counter)?;
                         self.part(tx, session)?;
                     }
                     Err(_) => self.drop_session(tx, session),
@@ -753,8 +768,12 @@ impl Live {
             SessionRequest::Hello { route, generation, session, noise } => {
                 let session = SessionRef { id: session, link };
                 let answer = match Relationship::routed(tx, route)?.filter(|peer| self.may_greet(link, peer.id)) {
-                    Some(relationship) => restore::keys_to_answer(tx, &relationship, generation)?
-                        .and_then(|set| self.sessions.answer_hello(tx, &relationship, link, session, &set, &noise)),
+                    Some(peer) => match restore::keys_to_answer(tx, &peer, generation)?
+                        .and_then(|set| self.sessions.answer_hello(tx, &peer, link, session, &set, &noise))
+                    {
+                        None => self.answer_former_home(tx, &peer, session, (route, generation), &noise)?,
+                        answer => answer,
+                    },
                     None => None,
                 };
                 match answer {

@@ -14,6 +14,7 @@ pub mod concern;
 pub mod contact;
 pub mod delivery;
 pub mod door;
+pub mod doubts;
 pub mod effect;
 pub mod engine;
 pub mod event;

@@ -120,3 +120,15 @@ pub const REKEY_EVERY: Duration = Duration::from_secs(30 * 86_400);
 pub const REKEYS_AHEAD_MAX: u64 = 8;
 /// One sync per relationship follows from hints in this time.
 pub const HINT_EVERY: Duration = Duration::from_secs(60);
+/// How long a peer that began anew gets no values: the true owner's node has a long weekend to show up.
+pub const RESTORE_PAUSE: Duration = Duration::from_secs(72 * 3_600);
+/// How long the keys that a peer's restore replaced are kept.
+pub const FORMER_KEYS_KEPT: Duration = Duration::from_secs(30 * 86_400);
+/// Replaced homes of one peer whose keys are kept: a hello may cost a handshake for each. Count.
+pub const FORMER_HOMES_MAX: usize = 8;
+/// An older backup needs a person's yes. Thirteen months let a yearly backup pass.
+pub const BACKUP_AGE_MAX: Duration = Duration::from_secs(396 * 86_400);
+/// How long an offer that waits for a yes keeps others out after it was last repeated. A running node repeats it every five minutes.
+pub const OFFER_KEEPS_ITS_PLACE: Duration = Duration::from_secs(3_600);
+/// A peer is told of a second node in its name at most this often.
+pub const RIVAL_TOLD_EVERY: Duration = Duration::from_secs(86_400);

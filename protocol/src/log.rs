@@ -25,6 +25,7 @@ use crate::{
         body::{Acknowledged, Body, WireBody, entry_aad},
         extras::Extras,
         header::{ENTRY_DOMAIN, Hash, Head, Header, SignedHead, WireEntry},
+        session::Offer,
     },
 };
 
@@ -402,6 +403,19 @@ pub(crate) fn reread(
     let (wire, _) = kept_body(tx, relationship, log, sequence)?.ok_or_else(their_entry_missing)?;
     let (body, extras) = Body::decode_with_extras(wire.kind, &wire.bytes).map_err(|_| Misbehaviour::Malformed)?;
     Ok(Verified { sequence, at: wire.at, body, extras, payload })
+}
+
+/// How far an offered log's first entry says that its writer had our log. Nothing is stored.
+pub(crate) fn acknowledged_by_first(
+    relationship: &Relationship,
+    offer: &Offer,
+    first: &WireEntry,
+) -> Result<Acknowledged, Misbehaviour> {
+    first.verified(&relationship.their_key()).ok_or(Misbehaviour::Forged)?;
+    let (_, key, _) = ChainValue::from_bytes(offer.chain).step(offer.log.as_bytes(), 1);
+    let aad = entry_aad(b"body", &relationship.tag, offer.log, 1, &[0; 32]);
+    let plain = open(&key, Domain::EntryBody, &aad, &first.body, Padding::Padme).map_err(|_| Misbehaviour::Forged)?;
+    Ok(WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)?.acknowledged)
 }
 
 fn keep_fork_proof(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64, second: &WireEntry) -> Result<(), StoreFault> {

@@ -279,6 +279,9 @@ refusals! {
     PairingUnheard { peer: Text } = "pairing-unheard", Unreachable;
     /// This home was put back, and its person has not said that what is lent to the peer goes on.
     PeerRestored { peer: Text } = "peer-restored", Conflict;
+    PeerPaused { peer: Text } = "peer-paused", Conflict;
+    Contested { peer: Text } = "contested", Forked;
+    NoBackupWaits { peer: Text } = "no-backup-waits", Conflict;
     /// The same, and the peer was not heard since.
     NotHeardYet { peer: Text } = "not-heard-yet", Unreachable;
     /// This home was put back, and what this peer lends may have been taken back since the backup was made.

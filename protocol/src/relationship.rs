@@ -12,6 +12,7 @@ use crate::{
     alike,
     codec::Coded,
     command::PeerState,
+    doubts::Doubts,
     grant::EndRow,
     id::{self, GrantId, LogId, Pseudonym, RelationshipId, RouteId},
     limits::{PENDING_LIFETIME, PETNAME_MAX_BYTES, UNHEARD_LIFETIME},
@@ -40,6 +41,12 @@ pub enum Freeze {
     Forked,
     /// The other side has seen more of our log than we have: this home is older than what it signed.
     WeAreOlder,
+    /// Two nodes claim to be the other side.
+    Contested,
+    /// The same, while our own restore still waited for our person's yes.
+    ContestedWhileRestored,
+    /// The other side says that a node restored from our backup has taken our place.
+    Replaced,
 }
 
 /// Which of our two sides the pairing gave us, in a form that rows can hold.
@@ -116,6 +123,7 @@ pub struct Relationship {
     pub their_domain: Option<DomainProof>,
     /// The ready sets of terms that their newest profile accepts.
     pub their_terms: AcceptedTerms,
+    pub doubts: Doubts,
 }
 
 impl Coded for Relationship {}
@@ -218,6 +226,7 @@ impl Relationship {
             their_domain: None,
             their_terms: AcceptedTerms::default(),
             pseudonym_key: StoredKey::keep(&allod_crypto::SecretKey::random(&mut *tx.dice)),
+            doubts: Doubts::default(),
         };
         relationship.save(tx);
         let end = EndRow { relationship: relationship.id, tries: 0 };
@@ -477,7 +486,24 @@ impl Relationship {
     /// What a person is told who wants to use it while it is frozen.
     pub(crate) fn why_frozen(&self) -> Refusal {
         let peer = self.petname.clone();
-        if self.frozen == Some(Freeze::WeAreOlder) { Refusal::OlderCopy { peer } } else { Refusal::Forked { peer } }
+        match self.frozen {
+            Some(Freeze::WeAreOlder) => Refusal::OlderCopy { peer },
+            Some(Freeze::Contested | Freeze::ContestedWhileRestored | Freeze::Replaced) => Refusal::Contested { peer },
+            Some(Freeze::Forked) | None => Refusal::Forked { peer },
+        }
+    }
+
+    /// Whether it is frozen because two nodes claim to be the peer.
+    #[must_use]
+    pub fn is_contested(&self) -> bool {
+        self.state == PeerState::Frozen
+            && matches!(self.frozen, Some(Freeze::Contested | Freeze::ContestedWhileRestored))
+    }
+
+    /// Whether values may go to the peer.
+    #[must_use]
+    pub fn gets_values(&self) -> bool {
+        self.state == PeerState::Paired && self.doubts.paused_until.is_none()
     }
 
     /// The keys of a generation, if they are still, or already, good for a session.

@@ -10,6 +10,8 @@
 //! an id and a chain of its own, and the two chains make the next keys. The first entry of such a log, `Resumed`, states what its writer
 //! knows to go on. What the other side does not know any more is not lent any more; nobody is asked to believe more than that.
 
+pub(crate) mod claim;
+pub(crate) mod former_keys;
 mod statement;
 
 use allod_crypto::{ChainValue, RelationshipSecret};
@@ -22,6 +24,7 @@ use crate::{
     backlog::Backlog,
     codec::Coded,
     command::{NodeKind, PeerState},
+    doubts::Doubts,
     grant::Grant,
     id::{LogId, RelationshipId, RouteId},
     limits::RESTORES_AHEAD_MAX,
@@ -124,8 +127,8 @@ impl Incarnation {
     }
 
     /// Whether the other side begins anew more often than anybody loses a home.
-    fn is_too_often(&self, tx: &Tx<'_>, relationship: &Relationship) -> bool {
-        u128::from(self.renewals) >= terms_since_pairing(tx, relationship) + u128::from(RESTORES_AHEAD_MAX)
+    fn is_too_often(&self, tx: &Tx<'_>, relationship: &Relationship, spare: u64) -> bool {
+        u128::from(self.renewals) >= terms_since_pairing(tx, relationship) + u128::from(RESTORES_AHEAD_MAX + spare)
     }
 
     /// Our log ends, and what it held of things lent is withdrawn; another one begins.
@@ -163,12 +166,17 @@ pub(crate) fn waits(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, St
     Ok(Incarnation::of(tx, relationship)?.is_some_and(|row| row.waits))
 }
 
+fn may_begin_anew(relationship: &Relationship) -> bool {
+    matches!(relationship.state, PeerState::Paired | PeerState::Restored | PeerState::Closed)
+        || relationship.is_contested()
+}
+
 /// The keys of a hello of ours. A side that was put back has no others than the first; one that is `refused` tries them too.
 ///
 /// # Errors
 /// [`StoreFault`].
 pub fn keys_to_ask(tx: &Tx<'_>, relationship: &Relationship, refused: bool) -> Result<KeySet, StoreFault> {
-    let may = matches!(relationship.state, PeerState::Paired | PeerState::Restored | PeerState::Closed);
+    let may = may_begin_anew(relationship);
     let incarnation = Incarnation::of(tx, relationship)?.filter(|row| may && (row.waits || refused));
     Ok(incarnation.map_or_else(|| relationship.speaking().duplicate(), |row| row.keys(relationship)))
 }
@@ -181,7 +189,7 @@ pub fn keys_to_ask(tx: &Tx<'_>, relationship: &Relationship, refused: bool) -> R
 pub fn keys_to_answer(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> Result<Option<KeySet>, StoreFault> {
     let incarnation = Incarnation::of(tx, relationship)?;
     if generation == RESTORE_GENERATION {
-        let may = matches!(relationship.state, PeerState::Paired | PeerState::Restored | PeerState::Closed);
+        let may = may_begin_anew(relationship);
         return Ok(incarnation.filter(|_| may).map(|row| row.keys(relationship)));
     }
     if incarnation.is_some_and(|row| row.waits) {
@@ -271,7 +279,7 @@ pub fn begin(
 }
 
 fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) -> Result<(), Stop> {
-    let older = matches!(relationship.frozen, Some(Freeze::WeAreOlder));
+    let older = matches!(relationship.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced));
     match relationship.state {
         PeerState::Pending => return Ok(relationship.erase(tx)?),
         PeerState::Frozen if !older => return Ok(()),
@@ -285,6 +293,8 @@ fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) ->
     if older {
         relationship.frozen = None;
     }
+    relationship.doubts = Doubts::default();
+    former_keys::FormerKeys::of(tx, relationship.id)?.expire(tx, relationship.id, Timestamp::NEVER);
     let known = statement(tx, relationship.id)?;
     incarnation.renew_own(tx, &relationship)?;
     incarnation.waits = true;
@@ -314,7 +324,7 @@ fn forget_what_was_told(relationship: &mut Relationship) {
 /// The other side's log begins anew, and ours too unless it did already.
 ///
 /// # Errors
-/// [`Stop::Misbehaved`] if the log is no new one, or the other side begins too often.
+/// [`Stop::Misbehaved`] if the log is no new one.
 pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &Offer) -> Result<Taken, Stop> {
     let known = log::theirs(tx, relationship)?.log == offer.log;
     if known && !waits(tx, relationship)? {
@@ -325,7 +335,7 @@ pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &
     let again = if known { Some(stated(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?) } else { None };
     if !known {
         let is_used = logs(tx, relationship)?.iter().any(|(log, _)| *log == offer.log);
-        if is_used || !incarnation.waits && incarnation.is_too_often(tx, relationship) {
+        if is_used {
             return Err(Misbehaviour::NotAllowed.into());
         }
         incarnation.renew_theirs(tx, relationship, offer)?;
@@ -335,6 +345,7 @@ pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &
         incarnation.renew_own(tx, relationship)?;
     }
     incarnation.waits = false;
+    relationship.doubts.objection = None;
     let own = log::own(tx, relationship)?.log;
     let mine = incarnation
         .offer
@@ -348,6 +359,14 @@ pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &
         resumed(tx, relationship, &statement)?;
     }
     Ok(Taken::New)
+}
+
+/// Whether an offer of the peer's present log may open a session. That log's id is in the peer's backups, so the id alone proves nothing: the
+/// offer must be the one that began the log.
+pub(crate) fn may_be_repeated(tx: &Tx<'_>, relationship: &Relationship, offer: &Offer) -> Result<bool, StoreFault> {
+    let first = log::wire_entry(tx, relationship.id.scope(offer.log), 1)?;
+    let began_it = first.is_some_and(|first| log::acknowledged_by_first(relationship, offer, &first).is_ok());
+    Ok(began_it && is_resumed(tx, relationship)?)
 }
 
 /// The keys of both new chains: all older ones go.

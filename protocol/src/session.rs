@@ -21,6 +21,7 @@ use crate::{
     tx::{Misbehaviour, Tx},
     wire::{
         body::Acknowledged,
+        doubt::Objection,
         session::{PROTOCOL, RESTORE_GENERATION, Resumption, SessionAnswer, SessionRequest, Sync},
     },
 };
@@ -83,6 +84,10 @@ pub struct Session {
     pub left_entries: bool,
     /// Reports of use that went in it or were held back, of late.
     reports: u32,
+    /// All that we say in it. Nothing that it brings is taken, and it never counts as the peer's session.
+    pub objection: Option<Objection>,
+    /// Another node offered to take this one's place. An answer to our request of this counter, or to a later one, shows that there are two.
+    challenged: Option<u64>,
 }
 
 #[derive(Debug)]
@@ -261,6 +266,8 @@ impl Sessions {
             is_doubtful: false,
             left_entries: false,
             reports: 0,
+            objection: None,
+            challenged: None,
         };
         self.live.insert(id, session);
     }
@@ -289,6 +296,45 @@ impl Sessions {
         let session = self.live.get_mut(&id)?;
         self.stirred.push(id);
         Some(session)
+    }
+
+    /// The sessions in which a peer has proved the present keys.
+    fn established(&mut self, peer: RelationshipId) -> impl Iterator<Item = (&SessionRef, &mut Session)> {
+        self.live
+            .iter_mut()
+            .filter(move |(_, session)| session.relationship == peer && session.proved && !session.resuming)
+    }
+
+    /// Whether a peer is connected under the present keys.
+    pub fn is_established(&mut self, peer: RelationshipId) -> bool {
+        self.established(peer).next().is_some()
+    }
+
+    /// Asks a connected peer for a sign of life. A session whose node is gone ends when that request fails.
+    pub fn challenge(&mut self, peer: RelationshipId) {
+        let newest = self.of(peer);
+        let Some((&id, session)) = self.established(peer).max_by_key(|(id, _)| Some(**id) == newest) else { return };
+        session.challenged.get_or_insert(session.counter);
+        session.wanted = true;
+        self.newest.insert(peer, id);
+        self.stirred.push(id);
+    }
+
+    /// Whether the answer to this request is such a sign of life.
+    pub fn meets_challenge(&mut self, id: SessionRef, counter: u64) -> bool {
+        self.live.get_mut(&id).is_some_and(|session| session.challenged.take_if(|from| *from <= counter).is_some())
+    }
+
+    /// Sets a session aside: from here on it carries only this objection.
+    pub fn object(&mut self, id: SessionRef, objection: Objection) {
+        let Some(session) = self.live.get_mut(&id) else { return };
+        (session.objection, session.proved) = (Some(objection), false);
+        let peer = session.relationship;
+        if self.of(peer) == Some(id) {
+            let other = self.established(peer).next().map(|(other, _)| *other);
+            self.newest.remove(&peer);
+            self.newest.extend(other.map(|other| (peer, other)));
+        }
     }
 
     /// The proved session of a peer.
@@ -509,7 +555,7 @@ impl Sessions {
         let mut entries = Vec::new();
         let mut bytes = 0;
         let mut sequence = session.have.max(session.sent) + 1;
-        let silent = session.resuming && !waits;
+        let silent = session.resuming && !waits || session.objection.is_some();
         let is_first_word = answers.is_none() && !session.told;
         let budget = if is_first_word { FIRST_BUDGET_BYTES } else { SYNC_BUDGET_BYTES };
         while !silent && sequence < own.next && entries.len() < ENTRIES_PER_SYNC_MAX {
@@ -539,7 +585,9 @@ impl Sessions {
             proof: log::receipt::proof(tx, &relationship, &their)?,
         };
         session.renewed = tx.now.running;
-        let plain = if restore {
+        let plain = if let Some(objection) = session.objection {
+            objection.to_bytes()
+        } else if restore {
             if waits {
                 // How far we had a log that ended says nothing.
                 sync.have.clear();
@@ -548,7 +596,7 @@ impl Sessions {
                 sync = Sync::nothing();
             }
             let offer = incarnation.and_then(|incarnation| incarnation.offer(own.log));
-            Resumption { offer: offer.filter(|_| waits || !session.resuming), sync }.encode()
+            Resumption { offer: offer.filter(|_| waits || !session.resuming), sync, objection: None }.encode()
         } else {
             sync.encode()
         };
@@ -670,10 +718,13 @@ impl Session {
     }
 
     fn decode(&self, plain: &[u8]) -> Result<Resumption, Misbehaviour> {
+        if let objection @ Some(_) = Objection::from_bytes(plain) {
+            return Ok(Resumption { offer: None, sync: Sync::nothing(), objection });
+        }
         let said = if self.generation == RESTORE_GENERATION {
             Resumption::decode(plain)
         } else {
-            Sync::decode(plain).map(|sync| Resumption { offer: None, sync })
+            Sync::decode(plain).map(|sync| Resumption { offer: None, sync, objection: None })
         };
         let said = said.map_err(|_| Misbehaviour::Malformed)?;
         if said.sync.is_within_limits() { Ok(said) } else { Err(Misbehaviour::Malformed) }

@@ -147,6 +147,8 @@ tables! {
     BacklogPayloads = b'2', Padded;
     /// What is wrong with a peer although the relationship goes on.
     Concerns = b'f', Tight;
+    /// The session keys that a peer's restore replaced.
+    FormerKeys = b'j', Tight;
 }
 
 impl Table {
@@ -354,6 +356,11 @@ impl Key {
     #[must_use]
     pub fn former_hint_key(id: RelationshipId) -> Self {
         Self::of(Table::HintKeys, &[id.as_bytes(), &[0]])
+    }
+
+    #[must_use]
+    pub fn former_keys(id: RelationshipId) -> Self {
+        Self::of(Table::FormerKeys, &[id.as_bytes()])
     }
 
     #[must_use]

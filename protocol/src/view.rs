@@ -18,6 +18,7 @@ use crate::{
     },
     contact::Contacts,
     delivery,
+    doubts::DoubtView,
     grant::{Ended, Grant, hex},
     id::{GrantId, LogId, RelationshipId},
     limits::PREVIEW_MAX_VALUES,
@@ -35,6 +36,7 @@ use crate::{
     vocabulary::Vocabulary,
     wire::{
         body::{AskEnd, Body, Paired, Profile, Purged, ServedOutcome},
+        doubt::Doubt,
         header::{ENTRY_DOMAIN, Header},
         notice::Notice,
     },
@@ -67,6 +69,20 @@ pub const LINES: &[(&str, &[&str])] = &[
     ("log-speaks", &[]),
     ("log-rekey", &[]),
     ("log-closed", &[]),
+    ("doubt-contested", &["peer"]),
+    ("doubt-backup-waits", &["peer", "at"]),
+    ("doubt-rival", &["peer", "at"]),
+    ("doubt-paused", &["peer", "at"]),
+    ("doubt-we-are-replaced", &["peer"]),
+    ("doubt-we-are-contested", &["peer"]),
+    ("doubt-we-have-a-rival", &["peer", "at"]),
+    ("doubt-we-are-paused", &["peer", "at"]),
+    ("doubt-we-are-connected", &["peer"]),
+    ("doubt-we-need-a-yes", &["peer"]),
+    ("log-doubt-lifted", &[]),
+    ("log-doubt-rival", &[]),
+    ("log-doubt-paused", &[]),
+    ("log-doubt-contested", &[]),
     ("log-unreadable", &["kind"]),
     ("log-unknown", &["kind"]),
     ("verify-missing", &["peer", "log", "seq"]),
@@ -117,6 +133,7 @@ pub fn peer(
         state: relationship.state,
         suspended: relationship.state == PeerState::Restored || suspended::any(tx, relationship.id)?,
         knows_newer: relationship.frozen == Some(Freeze::WeAreOlder),
+        doubts: doubts(relationship, tx.wall()),
         addresses: relationship.their_profile.addresses.clone(),
         concerns: crate::concern::about(tx, relationship)?,
         last_problem: contacts.problem(relationship.id).or(version_gap(tx, relationship.id)?),
@@ -127,6 +144,15 @@ pub fn peer(
 fn version_gap(tx: &Tx<'_>, id: RelationshipId) -> Result<Option<(&'static str, Timestamp)>, StoreFault> {
     let newer = Backlog::of(tx, id)?.entries.first().map(|entry| ("peer-newer", entry.received));
     Ok(newer.or(Vocabulary::of(tx, id)?.too_old.map(|at| ("peer-older", at))))
+}
+
+fn doubts(relationship: &Relationship, now: Timestamp) -> Vec<DoubtView> {
+    let frozen = match relationship.state {
+        PeerState::Closed => return Vec::new(),
+        PeerState::Frozen if relationship.frozen == Some(Freeze::Replaced) => Some("doubt-we-are-replaced"),
+        _ => relationship.is_contested().then_some("doubt-contested"),
+    };
+    frozen.map(|id| DoubtView { id, at: None }).into_iter().chain(relationship.doubts.shown(now)).collect()
 }
 
 /// A page of what is in memory already.
@@ -169,7 +195,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
             Some(relationship) => {
                 let their = log::theirs(self.tx, &relationship)?;
                 let their_heard = their.head.map(|head| (head.at, head.until));
-                let suspended = relationship.state == PeerState::Restored;
+                let suspended = relationship.state == PeerState::Restored || relationship.doubts.paused_until.is_some();
                 Some(PeerFacts { petname: relationship.petname, suspended, their_heard })
             }
             None => None,
@@ -425,6 +451,7 @@ fn concerns(body: &Body, grant: GrantId) -> bool {
         | Body::Answered(_)
         | Body::Rekey(_)
         | Body::Closed(_)
+        | Body::Doubt(_)
         | Body::Unknown { .. } => false,
         Body::Resumed(resumed) => resumed.given().iter().chain(&resumed.held()).any(|stated| stated.grant == grant),
     }
@@ -560,6 +587,10 @@ fn entry(
         Body::Greeted(_) => "log-unknown",
         Body::Rekey(_) => "log-rekey",
         Body::Closed(_) => "log-closed",
+        Body::Doubt(Doubt::Lifted) => "log-doubt-lifted",
+        Body::Doubt(Doubt::Rival) => "log-doubt-rival",
+        Body::Doubt(Doubt::Paused { .. }) => "log-doubt-paused",
+        Body::Doubt(Doubt::Contested) => "log-doubt-contested",
         Body::Resumed(_) => "log-resumed",
         Body::Unknown { kind, .. } => {
             facts.push(("kind", kind.to_string()));
@@ -630,7 +661,7 @@ pub fn verify(tx: &Tx<'_>, peer: Option<&str>) -> Result<VerifiedView, Stop> {
             }
             view.heads.push((log.long(), next - 1, hex(&last)));
         }
-        if relationship.frozen.is_some() {
+        if matches!(relationship.frozen, Some(Freeze::Forked | Freeze::WeAreOlder)) {
             view.gaps.push((
                 if relationship.frozen == Some(Freeze::WeAreOlder) { "older-copy" } else { "verify-fork" },
                 vec![

@@ -1,6 +1,7 @@
 //! What travels: the byte layouts of `docs/PROTOCOL.md`, and nothing that acts on them.
 
 pub mod body;
+pub mod doubt;
 pub mod extras;
 pub mod header;
 pub mod hint;

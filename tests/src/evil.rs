@@ -20,6 +20,7 @@ use allod_protocol::{
     tx::Tx,
     wire::{
         body::{Acknowledged, Body},
+        doubt::Objection,
         header::{ENTRY_DOMAIN, Head, Header, SignedHead, WireEntry},
         session::{Offer, PROTOCOL, Resumption, SessionAnswer, SessionRequest, Sync},
     },
@@ -49,6 +50,8 @@ pub struct Evil {
 /// What came of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Met {
+    /// The session carries nothing, for this reason.
+    Objection(Objection),
     /// It was taken, and this came back.
     Answer(Box<Sync>),
     /// The victim has no such session any more.
@@ -187,7 +190,7 @@ impl Evil {
     }
 
     /// Changes its own home behind the back of the engine that runs there.
-    fn changes<T>(&mut self, world: &mut World, change: impl FnOnce(&mut Tx<'_>, &Relationship) -> T) -> T {
+    pub fn changes<T>(&mut self, world: &mut World, change: impl FnOnce(&mut Tx<'_>, &Relationship) -> T) -> T {
         let petname = called(world, self.node, self.victim);
         let (vault, now) = (world.nodes[self.node.0].vault(), world.nodes[self.node.0].now(world.now_us));
         let SimNode { disk, .. } = &world.nodes[self.node.0];
@@ -298,7 +301,7 @@ impl Evil {
         self.counter += 1;
         let plain = if self.restored {
             let offer = self.offer.map(|(log, chain)| Offer { log, chain });
-            Resumption { offer, sync: sync.clone() }.encode()
+            Resumption { offer, sync: sync.clone(), objection: None }.encode()
         } else {
             sync.encode()
         };
@@ -322,6 +325,9 @@ impl Evil {
             Ok(SessionAnswer::Sealed { sealed }) => {
                 let plain = self.keys.open_message(counter, MessageKind::Answer, &sealed);
                 let plain = plain.expect("the victim answers under the session's keys");
+                if let Some(objection) = Objection::from_bytes(&plain) {
+                    return Met::Objection(objection);
+                }
                 let said =
                     if self.restored { Resumption::decode(&plain).map(|said| said.sync) } else { Sync::decode(&plain) };
                 Met::Answer(Box::new(said.expect("the victim is honest")))

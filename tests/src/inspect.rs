@@ -36,6 +36,8 @@ pub struct Known {
     pub state: PeerState,
     /// It was put back, and has not heard the peer since.
     pub waits: bool,
+    /// The peer began anew, and gets no values for now.
+    pub paused: bool,
     /// Entries of ours that it has not acknowledged.
     pub queued: u64,
     /// Where the peer said that it can be dialled.
@@ -91,6 +93,7 @@ impl World {
                     calls_itself: relationship.their_profile.name.clone(),
                     state: relationship.state,
                     waits: intact(Incarnation::of(tx, &relationship)).is_some_and(|row| row.waits()),
+                    paused: relationship.doubts.paused_until.is_some(),
                     addresses: relationship.their_profile.addresses.clone(),
                     queued: own.next - 1 - own.acknowledged,
                 }

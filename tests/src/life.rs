@@ -328,7 +328,11 @@ impl Life {
         }
         check_commits(&mut self.world, &mut self.model);
         for known in self.world.known_peers(node) {
-            if known.state == PeerState::Restored && self.world.runs(node) {
+            let doubts = self.world.side_of(node, &known.tag).map(|side| side.shown.doubts).unwrap_or_default();
+            if doubts.iter().any(|doubt| doubt.id == "doubt-backup-waits") && self.world.runs(node) {
+                self.world.command(node, Command::AcceptBackup { peer: known.petname.clone() });
+            }
+            if (known.state == PeerState::Restored || known.paused) && self.world.runs(node) {
                 self.world.command(node, Command::Resume { peer: known.petname });
                 self.world.note_fault("what a restore suspended goes on");
             }

@@ -25,4 +25,5 @@ mod scenarios {
     mod restoring;
     mod revoking;
     mod sizes;
+    mod stolen_backup;
 }

@@ -48,7 +48,7 @@ pub struct ToldJson {
     /// `delivered` or `queued`.
     #[schema(value_type = String)]
     state: &'static str,
-    /// Why it is queued: `offline`, `unanswered`, `suspended`, `older_copy` or `forked`. The last two never go out.
+    /// Why it is queued: `offline`, `unanswered`, `suspended`, `paused`, `contested`, `older_copy` or `forked`. The last three never go out.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     because: Option<&'static str>,

@@ -159,7 +159,7 @@ pub fn say_told(screen: &Screen, told: &Value) -> Done {
 }
 
 /// Why a peer does not get something before a person does something about it.
-const WITHHELD: [&str; 3] = ["told-suspended", "told-older-copy", "told-forked"];
+const WITHHELD: [&str; 5] = ["told-suspended", "told-paused", "told-contested", "told-older-copy", "told-forked"];
 
 /// What is so, and what to do about it.
 ///

@@ -283,6 +283,9 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
     let named = |wanted: &dyn Fn(&PeerView) -> bool| {
         peers.iter().filter(|peer| wanted(peer)).map(|peer| peer.peer.as_str()).collect::<Vec<_>>().join(", ")
     };
+    if let Some(check) = doubted(peers, |id| !id.ends_with("paused")) {
+        return check;
+    }
     let older = named(&|peer| peer.state == PeerState::Frozen && peer.knows_newer);
     if !older.is_empty() {
         return Check::bad(NAME, "doctor-peers-older").text("peers", older);
@@ -299,6 +302,9 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
     if !suspended.is_empty() {
         return Check::bad(NAME, "doctor-peers-suspended").text("peers", suspended);
     }
+    if let Some(check) = doubted(peers, |_| true) {
+        return check;
+    }
     let away = |peer: &PeerView| peer.state == PeerState::Paired && !peer.online;
     let refused = named(&|peer| away(peer) && peer.last_problem.is_some_and(|(id, _)| id == "peer-refused"));
     if !refused.is_empty() {
@@ -310,6 +316,16 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
     }
     let online = peers.iter().filter(|peer| peer.online).count();
     Check::ok(NAME, "doctor-peers-ok").number("peers", peers.len() as u64).number("online", online as u64)
+}
+
+/// The first of these doubts about who somebody is.
+fn doubted(peers: &[PeerView], wanted: impl Fn(&str) -> bool) -> Option<Check> {
+    peers.iter().find_map(|peer| {
+        let doubt = peer.doubts.iter().find(|doubt| wanted(doubt.id))?;
+        let mut check = Check::bad("peers", doubt.id).text("peer", &peer.peer);
+        check.facts.extend(doubt.at.map(|at| ("at", Fact::Time(at))));
+        Some(check)
+    })
 }
 
 fn memory() -> Check {

@@ -231,6 +231,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         state,
         suspended: state == PeerState::Restored,
         knows_newer: false,
+        doubts: Vec::new(),
         addresses: Vec::new(),
         last_problem: None,
         concerns: Vec::new(),

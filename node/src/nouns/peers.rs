@@ -1,5 +1,6 @@
 //! Paired peers: listing, renaming, forgetting, and resuming after a restore.
 
+pub mod doubts;
 pub mod routes;
 pub mod verbs;
 

@@ -110,7 +110,7 @@ async fn all(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
                     @for ask in asks.iter().filter(|ask| text(&ask["peer"]) == name).take(1) {
                         p { b { (speech.say("page-company-it-asks", [("count", super::asks::things(speech, ask, &[]).len().into())])) } " " a href={ "/asks/" (text(&ask["ask"])) } { (speech.word("page-ask-see")) } }
                     }
-                    @if let Some(state) = standing(speech, peer) { p { (state) } }
+                    @if let Some(state) = super::doubts::first(speech, peer).or_else(|| standing(speech, peer)) { p { (state) } }
                     @else if let Some(at) = last_use(name) { p { (speech.say("page-company-used", [("when", speech.moment(at).into())])) } }
                 }
             }
@@ -122,7 +122,7 @@ async fn all(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
 }
 
 /// How these companies are doing now.
-async fn views(guest: &Guest, names: &[&str]) -> Result<Vec<Value>, frame::Trouble> {
+pub async fn views(guest: &Guest, names: &[&str]) -> Result<Vec<Value>, frame::Trouble> {
     /// Requests at once; the control socket has other callers too.
     const AT_ONCE: usize = 10;
     let mut views = Vec::new();
@@ -137,6 +137,7 @@ async fn views(guest: &Guest, names: &[&str]) -> Result<Vec<Value>, frame::Troub
 fn standing(speech: &Speech, peer: &Value) -> Option<Markup> {
     let name = bdi(text(&peer["peer"]));
     match text(&peer["state"]) {
+        "frozen" if peer["doubts"].is_array() => None,
         "frozen" => Some(speech.say("page-company-frozen", [("peer", name.into())])),
         "restored" => Some(speech.say("page-company-paused", [("peer", name.into())])),
         "closed" => Some(speech.say("page-ended", [("peer", name.into())])),
@@ -177,6 +178,7 @@ async fn one(guest: Guest, Named(name): Named) -> Shown {
                 (speech.say("page-company-since", [("since", since.into()), ("heard", heard.into())]))
                 " " (speech.say("page-calls-itself", [("name", text(&peer["calls_itself"]).into())]))
             }
+            (super::doubts::notes(&guest, &peer))
             @if let Some(state) = standing(speech, &peer) { div.note { p { (state) } @if peer["state"] == "restored" { (resume_form(&guest, &name)) } } }
         }
         @if !asks.is_empty() { (super::today::needs(speech, &asks)) }

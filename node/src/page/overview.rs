@@ -23,14 +23,20 @@ pub const LATEST: usize = 500;
 pub struct Company {
     id: String,
     pub is_closed: bool,
+    /// A restore has raised a doubt that belongs on the first screen.
+    pub is_doubted: bool,
     /// What it was given, in any state.
     pub grants: Vec<Arc<Value>>,
 }
 
 impl Company {
     fn of(peer: &Value) -> (String, Self) {
-        let company =
-            Self { id: text(&peer["id"]).to_owned(), is_closed: peer["state"] == "closed", grants: Vec::new() };
+        let company = Self {
+            id: text(&peer["id"]).to_owned(),
+            is_closed: peer["state"] == "closed",
+            is_doubted: super::doubts::is_news(peer),
+            grants: Vec::new(),
+        };
         (text(&peer["peer"]).to_owned(), company)
     }
 }

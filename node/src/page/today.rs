@@ -55,8 +55,9 @@ async fn today(guest: Guest) -> Shown {
     let asks = open_asks(&guest).await?;
     let lent = Lent::all(&guest).await?;
     let events = happened::of_late(&guest, None, HAPPENED_SHOWN).await?;
+    let doubts = super::doubts::of_all(&guest).await?;
     let has_address = find("street").is_some();
-    let is_new = asks.is_empty() && lent.grants().is_empty() && events.is_empty();
+    let is_new = doubts.0.is_empty() && asks.is_empty() && lent.grants().is_empty() && events.is_empty();
     if is_new {
         return Ok(if has_address { what_now(&guest, &first_name) } else { begin(&guest, &first_name) });
     }
@@ -75,6 +76,7 @@ async fn today(guest: Guest) -> Shown {
         div.top { p.soft { (speech.today()) } h1 { (greeting) } }
         div.sides {
             div.stack {
+                (doubts)
                 @if !asks.is_empty() { (needs(speech, &asks)) }
                 section.part {
                     h2 { (speech.word("page-happened-short")) }

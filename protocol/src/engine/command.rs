@@ -97,6 +97,11 @@ impl Live {
             Command::Sync { peer } => self.sync_now(tx, peer.as_deref())?,
             Command::Forget { peer } => return self.forget(tx, ticket, &peer),
             Command::Resume { peer } => self.resume(tx, &peer)?,
+            Command::AcceptBackup { peer } => {
+                restore::claim::accept(tx, &mut Relationship::named(tx, &peer)?)?;
+                self.sync_now(tx, Some(&peer))?;
+                Answer::Done
+            }
             Command::Ask { lending, optional, reason, benefit } => {
                 let relationship = Relationship::paired(tx, &lending.peer)?;
                 let (ask, sequence) =
@@ -200,6 +205,7 @@ impl Live {
         let because = match relationship.frozen {
             // It has other entries of ours in this place, and takes no second ones.
             Some(Freeze::WeAreOlder) => Hindrance::OlderCopy,
+            Some(Freeze::Replaced) => Hindrance::Contested,
             _ => self.absence(relationship.id),
         };
         let sequence = (because == Hindrance::Unanswered).then_some(sequence);
@@ -215,7 +221,9 @@ impl Live {
         match (relationship.state, relationship.frozen) {
             (_, Some(Freeze::WeAreOlder)) => Hindrance::OlderCopy,
             (_, Some(Freeze::Forked)) => Hindrance::Forked,
+            (_, Some(Freeze::Contested | Freeze::ContestedWhileRestored | Freeze::Replaced)) => Hindrance::Contested,
             (PeerState::Restored, None) => Hindrance::Suspended,
+            _ if relationship.doubts.paused_until.is_some() => Hindrance::Paused,
             _ => self.absence(relationship.id),
         }
     }
@@ -514,9 +522,14 @@ impl Live {
         if restored && restore::waits(tx, &relationship)? {
             return Err(Refusal::NotHeardYet { peer: peer.to_owned() }.into());
         }
+        let paused = restore::claim::lift(tx, &mut relationship)?;
         let mut going = if restored { restore::go_on(tx, &mut relationship)? } else { Vec::new() };
+        if paused && !restored {
+            going = Grant::live_with(tx, relationship.id)?;
+            going.retain(|grant| grant.direction == Direction::Given && grant.is_active(tx.wall()));
+        }
         let suspended = suspended::go_on(tx, relationship.id)?;
-        if !restored && suspended.is_empty() {
+        if !restored && !paused && suspended.is_empty() {
             return Err(Refusal::NotSuspended { peer: peer.to_owned() }.into());
         }
         let relationship = Relationship::paired(tx, peer)?;
@@ -628,6 +641,9 @@ impl Live {
 
     /// Lends, and hands over what can be.
     fn lend(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Result<Grant, Stop> {
+        if relationship.doubts.paused_until.is_some() {
+            return Err(Refusal::PeerPaused { peer: relationship.petname.clone() }.into());
+        }
         let mut row = give(tx, relationship, terms)?;
         if let Some(ask) = row.ask {
             ask::answered_by(tx, relationship, ask, &row)?;

@@ -169,7 +169,7 @@ impl Live {
     }
 
     /// Closes a link over which nothing is said any more, but for what this relationship may say.
-    fn let_go(&mut self, tx: &mut Tx<'_>, link: u64, but: Option<RelationshipId>) {
+    pub(super) fn let_go(&mut self, tx: &mut Tx<'_>, link: u64, but: Option<RelationshipId>) {
         let is_used = self.sessions.is_used(link, but)
             || self.pairings.goes_on_over(link)
             || self.last_words.values().any(|other| *other == link);

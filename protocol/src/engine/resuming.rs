@@ -1,13 +1,16 @@
 //! What is said in a session under the keys of a restore: where a log goes on, and from then on all that any session carries.
 
 use crate::{
-    effect::SessionRef,
+    effect::{Channel, Effect, Message, SessionRef},
     id::RelationshipId,
     log, rekey,
     relationship::Relationship,
-    restore::{self, Taken},
+    restore::{self, Taken, claim},
     tx::{Misbehaviour, Stop, Tx},
-    wire::session::{RESTORE_GENERATION, Resumption},
+    wire::{
+        doubt::{Doubt, Objection},
+        session::{RESTORE_GENERATION, Resumption},
+    },
 };
 
 use super::{Live, sync::Heard};
@@ -28,10 +31,27 @@ impl Live {
         said: Resumption,
         asking: Asking,
     ) -> Result<(), Stop> {
-        let Resumption { offer, sync } = said;
+        let Resumption { offer, sync, objection } = said;
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         let (id, link, generation, resuming) = (known.relationship, known.link, known.generation, known.resuming);
         let Some(mut relationship) = Relationship::find(tx, id)? else { return Ok(()) };
+        if let Some(ours) = known.objection {
+            if ours == Objection::Replaced {
+                claim::contest(tx, &mut relationship)?;
+            }
+            if asking == Asking::Us {
+                self.drop_session(tx, session);
+            }
+            return Ok(());
+        }
+        if let Some(theirs) = objection {
+            // The keys of a restore are in every backup, and must not be enough to freeze us.
+            if resuming != (theirs == Objection::Replaced) {
+                claim::objected(tx, &mut relationship, theirs)?;
+            }
+            self.drop_session(tx, session);
+            return Ok(());
+        }
         if generation != RESTORE_GENERATION {
             rekey::proved(tx, &mut relationship, generation)?;
             return self.sync(tx, session, sync);
@@ -53,6 +73,9 @@ impl Live {
             return Ok(());
         };
         let begins = log::theirs(tx, &relationship)?.log != offer.log;
+        if !begins && resuming && !restore::may_be_repeated(tx, &relationship, &offer)? {
+            return Err(Misbehaviour::NotAllowed.into());
+        }
         if begins && resuming && self.leaves_entries(tx, id)? {
             // A log begins with an entry, and there is room for none: as if nothing had been offered, until there is.
             if let Some(known) = self.sessions.get_mut(session) {
@@ -60,11 +83,26 @@ impl Live {
             }
             return Ok(());
         }
+        let mut admitted = None;
+        if begins && resuming && !restore::waits(tx, &relationship)? {
+            let first = sync.entries.first().ok_or(Misbehaviour::Malformed)?;
+            match claim::judge(tx, &mut relationship, &offer, first, self.sessions.is_established(id))? {
+                Ok(offer) => admitted = Some(offer),
+                Err(objection) => {
+                    self.pass_over(tx, session, id, objection, asking);
+                    return Ok(());
+                }
+            }
+        }
         let before = log::own(tx, &relationship)?.log;
         let taken = restore::offered(tx, &mut relationship, &offer)?;
         if taken == Taken::New && !resuming {
             // A log begins once in a session.
             return Err(Misbehaviour::NotAllowed.into());
+        }
+        if let Some(admitted) = admitted {
+            admitted.taken(tx, &mut relationship);
+            self.probes.next_at = Some(tx.now.running);
         }
         let began = log::own(tx, &relationship)?.log != before;
         if began {
@@ -76,12 +114,49 @@ impl Live {
             // Nothing can be said before both logs have their first entries.
             return Err(Misbehaviour::Malformed.into());
         }
+        if let Some(until) = relationship.doubts.paused_until.filter(|_| began && claim::is_open(&relationship)) {
+            claim::say(tx, &relationship, Doubt::Paused { until })?;
+        }
         self.beginning_arrived(tx, id)?;
         if resuming {
             // Only now that all of it was in order: a message that is refused ends no session of the peer's.
             self.sessions.resumed(session, began);
             self.hints.learn(&relationship, tx);
             self.is_there(tx, session, relationship, link, false)?;
+        }
+        Ok(())
+    }
+
+    /// Takes nothing of an offer, and tells its sender why.
+    fn pass_over(&mut self, tx: &mut Tx<'_>, session: SessionRef, id: RelationshipId, why: Objection, asking: Asking) {
+        self.sessions.object(session, why);
+        if why == Objection::InUse {
+            self.sessions.challenge(id);
+        }
+        if asking == Asking::Us {
+            self.send_objection(tx, session);
+        }
+        self.dial_again_later(tx, id);
+    }
+
+    pub(super) fn send_objection(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
+        let (errand, link) = (self.errand(), session.link);
+        tx.effect(Effect::Send { errand, link, channel: Channel::Session, message: Message::Sync { session, errand } });
+    }
+
+    /// A handshake stopped our dials to a peer, and has not led to a session with it.
+    pub(super) fn dial_again_later(&mut self, tx: &mut Tx<'_>, id: RelationshipId) {
+        if !self.sessions.is_coming(id) && !self.contacts.is_dialling(id) {
+            self.contacts.lost(id, tx.now.running, &mut *tx.dice);
+        }
+    }
+
+    /// Notes that two nodes claim to be one peer, if this answer shows it.
+    pub(super) fn note_rival(&mut self, tx: &mut Tx<'_>, session: SessionRef, counter: u64) -> Result<(), Stop> {
+        if self.sessions.meets_challenge(session, counter)
+            && let Some(known) = self.sessions.get_mut(session)
+        {
+            claim::rival_seen(tx, &mut Relationship::load(tx, known.relationship)?)?;
         }
         Ok(())
     }

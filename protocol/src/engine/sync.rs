@@ -55,7 +55,7 @@ impl Live {
     /// The other side showed that it holds the session's keys.
     pub(super) fn proved(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> Result<(), Stop> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
-        if known.proved {
+        if known.proved || known.objection.is_some() {
             return Ok(());
         }
         let (id, link, resuming) = (known.relationship, known.link, known.resuming);
@@ -172,6 +172,9 @@ impl Live {
     /// The answer that goes out after this step carries what was appended in it: no request of our own is needed for that.
     pub(super) fn carried_by_answer(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> Result<(), StoreFault> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
+        if known.objection.is_some() {
+            return Ok(());
+        }
         let id = known.relationship;
         // Only the answer to a request shows that the other side has what this answer acknowledges: then the two part.
         known.wanted = std::mem::take(&mut known.is_doubtful) || is_over(tx, id)?;
@@ -399,6 +402,10 @@ impl Live {
                 Ok(())
             }
             Order::Closed(order) => self.closed_there(tx, relationship, order.at()),
+            Order::Doubt(doubt) => {
+                restore::claim::heard(tx, &mut relationship, doubt);
+                Ok(())
+            }
             Order::Resumed(order) => {
                 vocabulary::heard(tx, relationship.id, order.extras().get().unwrap_or_default())?;
                 restore::resumed(tx, &mut relationship, order.body())
@@ -481,7 +488,7 @@ impl Live {
             grant.reads = crate::grant::ReadCount { hour, served: 0, refused: 0 };
         }
         let lent = grant.lent(read.selector).filter(|lent| lent.taken_back.is_none()).cloned();
-        let lends = grant.is_active(tx.wall()) && relationship.state == PeerState::Paired;
+        let lends = grant.is_active(tx.wall()) && relationship.gets_values();
         let allowed = grant.mode == Mode::Reference && lends && lent.is_some();
         let mut payload = None;
         let outcome = if !allowed || grant.reads.served >= grant.reads_per_hour {

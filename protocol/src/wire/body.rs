@@ -25,6 +25,7 @@ use crate::{
     time::Timestamp,
     value::Value,
     wire::{
+        doubt::Doubt,
         extras::{Extras, Speaks, Spoken, WithinLimits, even_numbers},
         header::Hash,
         notice::Notice,
@@ -198,6 +199,8 @@ bodies! {
     Closed(Closed) = 20;
     /// After a restore: what the writer knows to go on. The first entry of every log but a side's first.
     Resumed(Resumed) = 21;
+    /// How the writer sees the reader, after somebody restored a backup of the reader.
+    Doubt(Doubt) = 24;
 }
 
 /// What a node says of itself.
@@ -460,6 +463,12 @@ impl WithinLimits for Asked {
             && self.purpose.is_well_formed()
             && fits(&self.reason, TEXT_MAX_BYTES)
             && fits(&self.benefit, TEXT_MAX_BYTES)
+    }
+}
+
+impl WithinLimits for Doubt {
+    fn is_within_limits(&self) -> bool {
+        true
     }
 }
 

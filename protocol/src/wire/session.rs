@@ -10,6 +10,7 @@ use crate::{
     limits::{ENTRIES_PER_SYNC_MAX, MESSAGE_MAX_BYTES},
     wire::{
         body::Acknowledged,
+        doubt::Objection,
         header::{SignedHead, WireEntry},
     },
 };
@@ -95,6 +96,9 @@ impl std::fmt::Debug for Offer {
 pub struct Resumption {
     pub offer: Option<Offer>,
     pub sync: Sync,
+    /// Set where the message was an objection instead; the other parts are empty then.
+    #[serde(skip)]
+    pub objection: Option<Objection>,
 }
 
 impl Coded for Resumption {

@@ -1,5 +1,6 @@
 //! The body of every kind of entry, every payload, and bodies beyond their limits.
 
+use allod_protocol::wire::doubt::Doubt;
 use allod_protocol::{
     codec::Coded,
     command::{Mode, NodeKind},
@@ -153,6 +154,10 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
         one("Profile, agent", Profile { kind: NodeKind::Agent, ..profile("My assistant", &[]) }, Body::Profile),
         one("Rekey", Rekey { generation: 1, step: RekeyStep::Done }, Body::Rekey),
         one("Closed", Closed {}, Body::Closed),
+        one("Doubt: lifted", Doubt::Lifted, Body::Doubt),
+        one("Doubt: rival", Doubt::Rival, Body::Doubt),
+        one("Doubt: paused", Doubt::Paused { until: at(1_795_259_200_000) }, Body::Doubt),
+        one("Doubt: contested", Doubt::Contested, Body::Doubt),
         one(
             "Resumed",
             Resumed {

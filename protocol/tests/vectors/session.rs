@@ -182,7 +182,7 @@ fn lender_was_put_back() -> Value {
     let Ok(SessionAnswer::Welcome { noise }) = SessionAnswer::decode(&welcome) else { panic!("no welcome") };
     let (keys, _) = initiator.finish(&noise).unwrap();
     let offer = Offer { log: LogId::from_bytes(bytes16("new log")), chain: bytes32("new chain") };
-    let says = Resumption { offer: Some(offer), sync: Sync::nothing() };
+    let says = Resumption { offer: Some(offer), sync: Sync::nothing(), objection: None };
     let sealed = sealed(&keys, 0, &says.encode(), "request");
     let heard = sessions.open_request(live(), 0, &sealed).unwrap();
     assert_eq!(
@@ -327,6 +327,10 @@ fn requests(log: &Log) -> Vec<Value> {
         ("17 heads", 10_004, says(10_004, &with(17, 0, 0)), "malformed"),
         ("17 acknowledgements", 10_005, says(10_005, &with(0, 17, 0)), "malformed"),
         ("257 entries", 10_006, says(10_006, &with(0, 0, 257)), "malformed"),
+        ("objection 0", 10_007, says(10_007, b"allod/objection/1\x00"), "taken"),
+        ("objection 1", 10_008, says(10_008, b"allod/objection/1\x01"), "taken"),
+        ("objection 2", 10_009, says(10_009, b"allod/objection/1\x02"), "taken"),
+        ("objection 3", 10_010, says(10_010, b"allod/objection/1\x03"), "malformed"),
     ];
     let mut shown = Vec::new();
     for (name, counter, sealed, outcome) in cases {

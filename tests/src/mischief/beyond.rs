@@ -96,6 +96,8 @@ pub(super) fn false_epochs(world: &mut World, peer: &mut Evil) {
 pub(super) fn old_home(world: &mut World, peer: &mut Evil) {
     let over = over(world, peer);
     peer.forgets_ends(world);
+    // An offer is passed over while the old session lives.
+    world.break_link(peer.link());
     let Some(mut back) = Evil::comes_back(world, peer.node, peer.victim) else { return };
     let entries = back.entries(world, 1..=back.written(world));
     let said = Sync { have: Vec::new(), ..back.message(world, entries) };

@@ -108,14 +108,9 @@ impl World {
             return;
         }
         let other = self.nodes[to.0].process();
-        let link = match self.network.between(from, other) {
-            Some(link) => link,
-            None => {
-                let link = self.network.link(from, other);
-                self.receive(to, Event::LinkUp { link, errand: None });
-                link
-            }
-        };
+        // Each dial has a key of its own, and so it is a link of its own.
+        let link = self.network.link(from, other);
+        self.receive(to, Event::LinkUp { link, errand: None });
         self.receive(from.node, Event::LinkUp { link, errand: Some(errand) });
     }
 
@@ -140,7 +135,8 @@ impl World {
         self.trace.say(self.now_us, || format!("the line between {ours} and {theirs} is cut"));
         self.network.cut(one, other);
         self.note_fault("cut line");
-        if let Some(link) = self.network.between(self.nodes[one.0].process(), self.nodes[other.0].process()) {
+        let [ours, theirs] = [one, other].map(|node| self.network.links_of(self.nodes[node.0].process()));
+        for link in ours.into_iter().filter(|link| one != other && theirs.contains(link)) {
             let wait = self.chance.between(5_000_000, 45_000_000);
             self.plan(wait, Coming::Starved { link });
         }

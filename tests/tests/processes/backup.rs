@@ -142,6 +142,7 @@ fn what_was_lent_waits_for_the_peer_and_for_its_person(engine: Engine) {
     back.does(&format!("revoke {given} --yes"));
     shop.start();
     shop.awaits_refusal("contact/me/city", &names.inviter, "revoked");
+    shop.does(&format!("resume '{}' --yes", names.inviter));
     back.awaits("offer/one/price", "shop", "9");
     until("nothing waits any more", 20, || state_of(&back, "shop") == "paired");
 }
@@ -158,6 +159,13 @@ fn a_vendor_whose_disk_died_gets_what_is_lent_to_it(engine: Engine) {
     shop.awaits("contact/me/email", from, "alice@example.org");
     let back = put_back(&world, shop, &file, engine);
     alice.does("set contact/me/city=Lyon");
+    until("alice has paused", 60, || alice.does("peers show shop")["doubts"][0]["id"] == "doubt-paused");
+    for line in ["doctor", "peers show shop", "doctor --lang fr"] {
+        assert!(alice.types(line).good().said().contains("allod resume shop"), "{line}");
+    }
+    assert_eq!(alice.refused("resume shop --backup --yes").code, "conflict");
+    assert!(alice.tries("resume shop").is_err(), "nobody said yes");
+    super::page::presses(&alice, "/", "/companies/shop/resume");
     back.awaits("contact/me/city", from, "Lyon");
     back.awaits("contact/me/email", from, "alice@example.org");
     assert_eq!(state_of(&back, from), "paired");

@@ -73,6 +73,16 @@ fn token(page: &str) -> &str {
     page.split_once("token=").unwrap_or_else(|| panic!("no form: {page}")).1.split('"').next().unwrap()
 }
 
+/// Sends the form with this address that a screen offers.
+pub fn presses(node: &Node, screen: &str, action: &str) {
+    let door = Door::of(node);
+    let (cookie, _) = door.enter();
+    let page = door.get(&door.host, screen, &cookie);
+    let form = &page[page.find(action).unwrap_or_else(|| panic!("no {action}: {page}"))..];
+    let headers = format!("{cookie}Origin: http://{}\r\n", door.host);
+    assert_eq!(status(&door.post(&format!("{action}?token={}", token(form)), &headers, "")), 303);
+}
+
 #[test]
 fn nothing_is_seen_without_a_session_or_under_another_name() {
     let world = World::new(Engine::Sled);

@@ -148,6 +148,8 @@ fn who_lost_a_grant_is_told_what_was_taken_back_of_it_too() {
     assert_eq!(world.refused(shop, alice, PHONE), Code::Revoked);
     world.put_back(shop, home);
     world.settle();
+    world.resume(alice, shop);
+    world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Paris");
     assert_eq!(world.refused(shop, alice, PHONE), Code::Revoked);
     let held = world.grants(shop, Direction::Held);
@@ -187,6 +189,8 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
     world.settle();
     // It states that it holds neither: that is no signed word that it dropped what was taken back.
     assert_eq!(world.grant_of(alice, &first).unconfirmed, Some(Unconfirmed::Lost));
+    world.resume(alice, shop);
+    world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Paris");
     world.stop(shop);
     world.settle();
@@ -232,6 +236,9 @@ fn nothing_that_was_said_in_a_log_that_ended_is_called_delivered() {
         };
         // What stood in the log that ended reached nobody; it is lent again in the new one.
         assert_eq!(granted.told[0].state, Delivery::Queued);
+        world.settle();
+        world.run_for(Duration::from_secs(800));
+        world.resume(alice, shop);
         world.settle();
         assert_eq!(world.text(shop, alice, PHONE), "0123");
     }

@@ -15,6 +15,7 @@ use allod_protocol::{
     restore::{self, Incarnation},
     wire::{
         body::{Body, Closed, KeysChanged, KeysPayload, Paired, Resumed, Stated},
+        doubt::Objection,
         session::Sync,
     },
 };
@@ -245,6 +246,8 @@ fn what_lay_ready_in_a_log_that_ended_is_withdrawn() {
     world.put_back(shop, home);
     world.run_for(Duration::from_secs(800));
     assert_eq!(ready(&world), 0);
+    world.resume(alice, shop);
+    world.settle();
     assert_eq!(world.text(shop, alice, PHONE), "1");
 }
 
@@ -340,7 +343,9 @@ fn keys_of_before_a_restore_open_no_session_after_it() {
     world.stop(alice);
     // A thief has what the machine that was lost held, and calls under the newest keys in it.
     world.nodes[alice.0].disk = lost;
-    assert!(Evil::greets(&mut world, alice, shop).is_none());
+    let mut thief = Evil::takes_over(&mut world, alice, shop);
+    let said = thief.message(&world, Vec::new());
+    assert_eq!(thief.says(&mut world, &said), Met::Objection(Objection::Replaced));
 }
 
 #[test]
@@ -451,6 +456,7 @@ fn who_claims_to_hold_what_was_taken_back_gets_nothing_of_it() {
     let said = first_words(&world, &evil);
     let Met::Answer(answer) = evil.says(&mut world, &said) else { panic!("it is taken") };
     assert!(!answer.entries.is_empty());
+    world.resume(alice, shop);
     let sent = world.inspect(alice, |tx| {
         let relationship = Relationship::named(tx, "shop").unwrap();
         let own = log::own(tx, &relationship).unwrap();
@@ -516,6 +522,7 @@ fn a_log_begins_once_in_a_session() {
     let said = first_words(&world, &again);
     evil.offer = again.offer;
     is_dropped(&mut world, alice, &mut evil, &said, "a second log in one session");
+    world.settle();
     assert!(matches!(again.says(&mut world, &said), Met::Answer(_)), "in another it may");
 }
 
@@ -531,6 +538,7 @@ fn who_states_the_last_epoch_again_and_again_leaves_us_a_log_that_reads() {
         let body = statement(Vec::new(), held.clone());
         let (mut evil, said) = begins_with(&mut world, shop, alice, None, &body).unwrap();
         assert!(matches!(evil.says(&mut world, &said), Met::Answer(_)));
+        world.break_link(evil.link());
         world.run_for(Duration::from_secs(60));
     }
     let query = LogQuery { peer: None, since: None, page: Page { limit: 1_000, after: None } };
@@ -549,7 +557,7 @@ fn a_command_that_waits_is_answered_also_if_the_peer_begins_a_log_badly() {
     let begun = begins_with(&mut world, shop, alice, None, &Body::Closed(Closed {}));
     let (mut evil, said) = begun.expect("the first keys are known");
     let waits = world.give(alice, Command::RevokeGrant { grant });
-    assert_eq!(evil.says(&mut world, &said), Met::Silence);
+    assert_eq!(evil.says(&mut world, &said), Met::Objection(Objection::InUse));
     world.run_for(Duration::from_secs(10));
     let came = world.came_of(waits);
     assert!(matches!(came, Came::Answer(Ok(Answer::Revoked(_)))), "{came:?}");
@@ -571,6 +579,7 @@ fn who_states_the_grants_of_others_moves_nothing() {
         world.nodes[shop.0].disk = home.clone();
         let (mut evil, said) = begins_with(&mut world, shop, alice, None, &body).unwrap();
         assert!(matches!(evil.says(&mut world, &said), Met::Answer(_)));
+        world.break_link(evil.link());
         world.run_for(Duration::from_secs(60));
         assert!(world.runs(alice));
         let row = &world.stored_grants(alice, Direction::Given)[0];
@@ -588,7 +597,9 @@ fn nobody_begins_anew_without_end() {
         world.nodes[shop.0].disk = home.clone();
         let mut evil = Evil::comes_back(world, shop, alice).unwrap();
         let said = first_words(world, &evil);
-        matches!(evil.says(world, &said), Met::Answer(_))
+        let met = evil.says(world, &said);
+        world.break_link(evil.link());
+        matches!(met, Met::Answer(_))
     };
     for round in 0..RESTORES_AHEAD_MAX {
         assert!(begins(&mut world), "round {round}");

@@ -154,6 +154,8 @@ fn a_holder_that_is_put_back_gets_all_that_is_lent_to_it_and_nothing_that_was_ta
     world.run_for(Duration::from_secs(800));
     assert_eq!(world.peer(shop, alice).state, PeerState::Paired, "it lends nothing, so that there is nothing to say");
     assert_eq!(world.peer(alice, shop).state, PeerState::Paired);
+    world.resume(alice, shop);
+    world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
     assert_eq!(world.text(shop, alice, "contact/me/street"), "Rue 1", "lent once: the version of then");
     assert_eq!(world.refused(shop, alice, "contact/me/phone"), Code::Revoked);
@@ -280,7 +282,8 @@ fn the_home_that_was_lost_is_refused_if_it_comes_back() {
     world.revoke(alice, &grant);
     world.settle();
     world.stop(alice);
-    // A thief starts the old machine.
+    // A thief starts the old machine, when it is too late to contest the restore.
+    world.run_for(allod_protocol::limits::FORMER_KEYS_KEPT);
     let restored = std::mem::replace(&mut world.nodes[alice.0].disk, lost);
     world.start(alice);
     world.set(alice, "contact/me/city", "Nowhere");
@@ -314,6 +317,8 @@ fn asks_go_on_or_end_on_both_sides() {
     assert_eq!(state(&mut world, shop, &before), Some(AskState::Open));
     assert_eq!(state(&mut world, alice, &after), Some(AskState::Withdrawn));
     assert_eq!(state(&mut world, shop, &declined), Some(AskState::Withdrawn));
+    world.resume(alice, shop);
+    world.settle();
     world.answer_ask(alice, &before, &[]);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/phone"), "1");
@@ -360,6 +365,8 @@ fn a_vendor_that_is_put_back_is_found_by_who_cannot_be_dialled() {
     world.set(alice, "contact/me/city", "Lyon");
     world.put_back(shop, backup);
     world.run_for(Duration::from_secs(1_500));
+    world.resume(alice, shop);
+    world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
     assert_eq!(world.grant_of(shop, &grant).state, GrantState::Active);
     for node in [alice, shop] {
@@ -401,10 +408,8 @@ fn one_that_was_put_back_is_heard_once_its_peer_has_room_and_is_blamed_for_nothi
         }
         world.room(short, false);
         world.run_for(Duration::from_secs(800));
-        if !restored_is_dialled {
-            world.resume(alice, shop);
-            world.settle();
-        }
+        world.resume(alice, shop);
+        world.settle();
         assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
         assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     }

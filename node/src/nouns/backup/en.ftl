@@ -35,7 +35,7 @@ restore-done = { $name } is back in { $home }: { $records } { $records ->
  }, as of { $at }.
 restore-removed = What was removed after that is back too; what was written after that is not.
 restore-suspended = What you lend is paused. When a company is online, type: allod resume COMPANY
-restore-old-node = Do not run Allod on the old computer any more.
+restore-old-node = Do not run Allod on the old computer any more: others would stop sharing with both. What they lend you comes back after three days.
 passphrase-changed = The vault has a new passphrase.
 passphrase-removed = The vault has no passphrase any more: whoever reads this home's files reads everything in it.
 

@@ -35,7 +35,7 @@ restore-done = { $name } est de retour dans { $home } : { $records } { $records 
  }, en date du { $at }.
 restore-removed = Ce qui a été retiré après cette date est de retour aussi ; ce qui a été écrit après ne l’est pas.
 restore-suspended = Vos prêts sont en pause. Quand une entreprise est en ligne, tapez : allod resume ENTREPRISE
-restore-old-node = Ne lancez plus Allod sur l’ancien ordinateur.
+restore-old-node = Ne lancez plus Allod sur l’ancien ordinateur : plus rien ne serait partagé avec aucun des deux. Ce qu’on vous prête revient au bout de trois jours.
 passphrase-changed = Le coffre a une nouvelle phrase de passe.
 passphrase-removed = Le coffre n’a plus de phrase de passe : qui lit les fichiers de ce répertoire lit tout ce qu’il contient.
 

@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// What a node reports. A newer node may report more; it is shown, and cannot be waited for by name.
-const EVENTS: [&str; 18] = [
+const EVENTS: [&str; 19] = [
     "field_changed",
     "granted",
     "revoked",
@@ -31,6 +31,7 @@ const EVENTS: [&str; 18] = [
     "closed",
     "forked",
     "peer_restored",
+    "doubt",
     "resumed",
     "notice",
     "pairing",

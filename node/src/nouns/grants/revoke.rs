@@ -99,6 +99,7 @@ pub fn say_heard(screen: &Screen, answer: &Value) -> Done {
         (Some("delivered"), _) if answer["purge"] == "confirmed" => screen.say("revoke-purge-confirmed", &facts),
         (Some("delivered"), _) => screen.say("revoke-heard", &facts),
         (_, Some("older_copy")) => forms::say_with_try(screen, "revoke-untold", &facts),
+        (_, Some("contested")) => forms::say_with_try(screen, "told-contested", &facts),
         (_, Some("unanswered")) => screen.say("revoke-unanswered", &facts),
         _ => screen.say("revoke-away", &facts),
     }

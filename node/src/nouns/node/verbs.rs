@@ -350,8 +350,15 @@ pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
 
 /// Whether a check found data that is not as it was written.
 fn is_damage(check: &Value) -> bool {
-    const DAMAGE: [&str; 5] =
-        ["doctor-store-damaged", "doctor-vault-bad", "doctor-logs-gaps", "doctor-peers-frozen", "doctor-peers-older"];
+    const DAMAGE: [&str; 7] = [
+        "doctor-store-damaged",
+        "doctor-vault-bad",
+        "doctor-logs-gaps",
+        "doctor-peers-frozen",
+        "doctor-peers-older",
+        "doubt-contested",
+        "doubt-we-are-replaced",
+    ];
     check["id"].as_str().is_some_and(|id| DAMAGE.contains(&id))
 }
 

@@ -1,3 +1,46 @@
+## Doubts after a restore.
+
+doubt-paused = { $peer } says it restored its data from a copy. In case that copy was stolen, it gets nothing from you until { $at }.
+    .try = wait, or ask { $peer } whether it did this, then: allod resume { $peer }
+doubt-backup-waits = A computer says it is { $peer }, restored from a copy that last heard from you on { $at }. It gets nothing unless you say yes.
+    .try = ask { $peer } whether it did this, then: allod resume { $peer } --backup
+doubt-rival = On { $at } a second computer said it was { $peer }, and was turned away. Somebody may have a copy of that data.
+    .try = ask { $peer }; if a copy was stolen: allod forget { $peer }
+doubt-contested = Two computers say they are { $peer }. Nothing more is shared with either of them.
+    .try = allod forget { $peer }, then connect again; if nothing was stolen, { $peer } can restore once more and ask for your yes
+doubt-we-are-replaced = { $peer } says that another computer has taken your place with a copy of your data. Nothing more is shared with { $peer }.
+    .try = tell { $peer } to end the connection, type allod forget { $peer }, then connect again
+doubt-we-are-contested = { $peer } has met two computers that say they are you, and shares nothing more with either.
+    .try = stop Allod on your old computer, type allod forget { $peer }, then connect again
+doubt-we-have-a-rival = On { $at } { $peer } turned away a second computer that said it was you. That computer has a copy of your data.
+    .try = if it is your new computer: allod stop; if not: allod forget { $peer }, then connect again
+doubt-we-are-paused = Because you restored your data, { $peer } lends you nothing until { $at }.
+    .try = wait, or tell { $peer } that it was you: it can end the pause
+doubt-we-are-connected = { $peer } is still connected to another computer of yours, and does not let this one in.
+    .try = allod stop on your old computer; if that one is not running, tell { $peer }
+doubt-we-need-a-yes = { $peer } has to say yes to this copy of your data: it is very old, was restored too often, or is in use elsewhere.
+    .try = tell { $peer } that it was you, and leave Allod running
+peer-paused = { $peer } says it restored its data from a copy, and gets nothing from you for now.
+    .try = allod resume { $peer }
+contested = Nothing more is shared with { $peer }: its data or yours is in use on two computers.
+    .try = allod peers show { $peer }
+no-backup-waits = No restored copy of { $peer } is waiting for your yes.
+    .try = allod peers show { $peer }
+told-paused = { $peer } gets this later: it says it restored its data from a copy, so what you lend it is paused.
+    .try = allod peers show { $peer }
+told-contested = { $peer } does not get this: its data or yours is in use on two computers.
+    .try = allod peers show { $peer }
+resume-ask-sure = Are you sure that this is { $peer }? It gets all that you lend it.
+resume-backup-done = { $peer } is let in the next time it connects.
+peer-state-paused = paused: it restored a copy
+peer-state-contested = stopped: two computers in one name
+event-doubt = a second computer says it is { $peer }, or you; allod peers show tells more
+log-doubt-lifted = ended the pause after a restore
+log-doubt-rival = turned away a second computer that used the other side's name
+log-doubt-paused = paused lending, because the other side restored a copy
+log-doubt-contested = stopped sharing, because two computers used the other side's name
+help-resume-backup = Let in a restored copy of their data that is waiting for your yes
+
 ## Errors.
 
 no-peer = No peer is called "{ $name }".{ $has-nearest ->

@@ -1,3 +1,46 @@
+## Doutes après une restauration.
+
+doubt-paused = { $peer } dit avoir restauré ses données à partir d’une copie. Au cas où cette copie aurait été volée, vos prêts sont en pause jusqu’au { $at }.
+    .try = attendez, ou vérifiez auprès de { $peer }, puis : allod resume { $peer }
+doubt-backup-waits = Un ordinateur dit être { $peer }, restauré à partir d’une copie dont le dernier échange avec vous date du { $at }. Il ne reçoit rien sans votre accord.
+    .try = vérifiez auprès de { $peer }, puis : allod resume { $peer } --backup
+doubt-rival = Le { $at }, un deuxième ordinateur a dit être { $peer } et a été refusé. Quelqu’un a peut-être une copie de ses données.
+    .try = demandez à { $peer } ; si une copie a été volée : allod forget { $peer }
+doubt-contested = Deux ordinateurs disent être { $peer }. Plus rien n’est partagé, ni avec l’un ni avec l’autre.
+    .try = allod forget { $peer }, puis reliez-vous de nouveau ; si rien n’a été volé, { $peer } peut refaire une restauration et demander votre accord
+doubt-we-are-replaced = { $peer } dit qu’un autre ordinateur a pris votre place avec une copie de vos données. Plus rien n’est partagé avec { $peer }.
+    .try = demandez à { $peer } de mettre fin à la relation, tapez allod forget { $peer }, puis reliez-vous de nouveau
+doubt-we-are-contested = { $peer } a rencontré deux ordinateurs qui disent être vous, et ne partage plus rien avec eux.
+    .try = arrêtez Allod sur votre ancien ordinateur, tapez allod forget { $peer }, puis reliez-vous de nouveau
+doubt-we-have-a-rival = Le { $at }, { $peer } a refusé un deuxième ordinateur qui disait être vous. Cet ordinateur a une copie de vos données.
+    .try = si c’est votre nouvel ordinateur : allod stop ; sinon : allod forget { $peer }, puis reliez-vous de nouveau
+doubt-we-are-paused = Comme vous avez restauré vos données, { $peer } ne vous prête rien jusqu’au { $at }.
+    .try = attendez, ou dites à { $peer } que c’était bien vous : la pause peut être levée
+doubt-we-are-connected = Un autre de vos ordinateurs est encore relié à { $peer }, qui refuse donc celui-ci.
+    .try = allod stop sur votre ancien ordinateur ; s’il est déjà arrêté, prévenez { $peer }
+doubt-we-need-a-yes = { $peer } doit accepter cette copie de vos données : elle est très ancienne, a été restaurée trop souvent, ou sert ailleurs.
+    .try = dites à { $peer } que c’était bien vous, et laissez Allod tourner
+peer-paused = { $peer } dit avoir restauré ses données à partir d’une copie, et ne reçoit rien de vous pour l’instant.
+    .try = allod resume { $peer }
+contested = Plus rien n’est partagé avec { $peer } : ses données ou les vôtres servent sur deux ordinateurs.
+    .try = allod peers show { $peer }
+no-backup-waits = Aucune copie restaurée de { $peer } n’attend votre accord.
+    .try = allod peers show { $peer }
+told-paused = { $peer } recevra ceci plus tard : vos prêts sont en pause depuis la restauration de ses données.
+    .try = allod peers show { $peer }
+told-contested = { $peer } ne reçoit pas ceci : ses données ou les vôtres servent sur deux ordinateurs.
+    .try = allod peers show { $peer }
+resume-ask-sure = Est-ce bien { $peer } ? Tout ce que vous lui prêtez lui sera envoyé.
+resume-backup-done = La copie de { $peer } sera acceptée à sa prochaine connexion.
+peer-state-paused = en pause : une copie a été restaurée
+peer-state-contested = arrêté : deux ordinateurs sous un même nom
+event-doubt = un deuxième ordinateur dit être { $peer }, ou vous ; allod peers show en dit plus
+log-doubt-lifted = a levé la pause qui suit une restauration
+log-doubt-rival = a refusé un deuxième ordinateur qui se présentait au nom de l’autre partie
+log-doubt-paused = a mis ses prêts en pause, car l’autre partie a restauré une copie
+log-doubt-contested = a cessé de partager, car deux ordinateurs se présentaient au nom de l’autre partie
+help-resume-backup = Accepter une copie restaurée de ses données qui attend votre accord
+
 ## Erreurs.
 
 no-peer = Aucune relation ne s’appelle « { $name } ».{ $has-nearest ->

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use utoipa_axum::{router::OpenApiRouter, routes};
 
+use super::doubts::DoubtJson;
 use crate::{
     api::{
         Api,
@@ -26,6 +27,7 @@ pub fn routes() -> OpenApiRouter<Api> {
         .routes(routes!(sync))
         .routes(routes!(forget))
         .routes(routes!(resume))
+        .routes(routes!(accept_backup))
         .routes(routes!(revoke))
 }
 
@@ -54,6 +56,9 @@ pub struct PeerJson {
     /// It is frozen since this home is an older copy than the peer knows.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     knows_newer: bool,
+    /// Doubts about who one of the two sides is, after somebody restored a backup.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub doubts: Vec<DoubtJson>,
     /// Entries of ours that it has not acknowledged.
     queued: u64,
     /// Fields whose newest version it does not have yet.
@@ -122,6 +127,7 @@ impl From<PeerView> for PeerJson {
             mine: PositionJson { seq: peer.mine_seq },
             state: peer.state.as_str(),
             knows_newer: peer.knows_newer,
+            doubts: peer.doubts.into_iter().map(DoubtJson::from).collect(),
             queued: peer.queued,
             due: peer.due,
             addresses: peer.addresses,
@@ -259,6 +265,14 @@ async fn resume(State(api): State<Api>, PathPart(name): PathPart) -> Reply<Resum
         }
         _ => Err(unexpected("resume")),
     }
+}
+
+/// Lets in the restored backup of a peer that waits for a yes (`doubt-backup-waits`). What is lent goes to it when it next connects.
+#[utoipa::path(post, path = "/v1/peers/{name}/accept-backup", tag = "peers", params(("name" = String, Path)),
+    responses((status = 200, body = ResumedJson), (status = "default", body = ErrorJson)))]
+async fn accept_backup(State(api): State<Api>, PathPart(name): PathPart) -> Reply<ResumedJson> {
+    api.ask(Command::AcceptBackup { peer: name.clone() }).await?;
+    Ok(Json(ResumedJson { peer: name, resumed: Vec::new() }))
 }
 
 /// Takes back what is lent to a peer, all of it or some selectors, durably, before it answers.

@@ -4,6 +4,7 @@ use allod_protocol::refusal::Refusal;
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 
+use super::doubts::{self, DoubtJson};
 use crate::{
     cli::{
         Session,
@@ -69,9 +70,13 @@ fn online(screen: &Screen, peer: &Value) -> String {
     }
 }
 
+fn doubts_of(peer: &Value) -> Vec<DoubtJson> {
+    serde_json::from_value(peer["doubts"].clone()).unwrap_or_default()
+}
+
 fn state(screen: &Screen, peer: &Value) -> String {
     let state = if peer["knows_newer"] == true { "older".to_owned() } else { forms::text(&peer["state"]) };
-    screen.term("peer-state", &state)
+    screen.term("peer-state", doubts::state(&doubts_of(peer)).unwrap_or(&state))
 }
 
 const COLUMNS: [&str; 7] = [
@@ -103,6 +108,7 @@ fn row(screen: &Screen, peer: &Value) -> [String; 7] {
 /// What the node would refuse.
 pub fn can_be_lent_to(peer: &Value) -> Done {
     let name = forms::text(&peer["peer"]);
+    doubts::allow_lending(&name, &doubts_of(peer))?;
     match peer["state"].as_str() {
         Some("pending") => Err(Refusal::PeerPending { peer: name }.into()),
         Some("closed") => Err(Refusal::PeerClosed { peer: name }.into()),
@@ -145,6 +151,7 @@ async fn show(session: &Session, name: &str) -> Done {
         ("column-addresses", forms::texts(&peer["addresses"])),
         ("column-last-problem", node::verbs::last_problem(screen, &peer["last_problem"])),
     ])?;
+    doubts::say(screen, name, &doubts_of(&peer))?;
     for concern in peer["concerns"].as_array().into_iter().flatten() {
         let facts = Facts::of_json(concern).text("peer", forms::text(&peer["peer"]));
         forms::say_with_try(screen, &forms::text(&concern["id"]), &facts)?;
@@ -217,14 +224,39 @@ pub struct ResumeArgs {
     pub peer: String,
     #[arg(long, short)]
     pub yes: bool,
+    #[arg(long)]
+    pub backup: bool,
+}
+
+/// Shows what a yes would let go, and asks for it. Where nothing waits for one nobody is asked, and the node says so.
+async fn confirm_resume(session: &Session, consent: Consent, args: &ResumeArgs) -> Done {
+    let is_suspended = !args.backup && show_suspended(session, consent, &args.peer).await?;
+    let peer = session.get(&Url::new("/v1/peers").part(&args.peer)).await?;
+    let wanted = if args.backup { doubts::BACKUP_WAITS } else { doubts::PAUSED };
+    let facts = Facts::none().text("peer", args.peer.clone());
+    match doubts_of(&peer).iter().find(|doubt| doubt.id == wanted) {
+        Some(doubt) => {
+            if consent == Consent::Asked {
+                session.screen.note(&session.screen.text(&doubt.id, &doubt.facts(&args.peer)));
+            }
+            asking::confirm_or_end(session, consent, "resume-ask-sure", &facts).await
+        }
+        // A backup that comes in this very moment must not get a yes that nobody gave.
+        None if args.backup => Err(Refusal::NoBackupWaits { peer: args.peer.clone() }.into()),
+        None if is_suspended => asking::confirm_or_end(session, consent, "resume-ask", &facts).await,
+        None => Ok(()),
+    }
 }
 
 pub async fn resume(session: &Session, args: ResumeArgs) -> Done {
     let consent = asking::consent(args.yes);
     let facts = Facts::none().text("peer", args.peer.clone());
-    // Where nothing waits for a yes, nobody is asked for one: the node says so.
-    if consent != Consent::Given && show_suspended(session, consent, &args.peer).await? {
-        asking::confirm_or_end(session, consent, "resume-ask", &facts).await?;
+    if consent != Consent::Given {
+        confirm_resume(session, consent, &args).await?;
+    }
+    if args.backup {
+        let answer = session.post(&Url::new("/v1/peers").part(&args.peer).word("accept-backup"), json!({})).await?;
+        return finish(session, &answer, "resume-backup-done", &facts);
     }
     let answer = session.post(&Url::new("/v1/peers").part(&args.peer).word("resume"), json!({})).await?;
     let screen = &session.screen;

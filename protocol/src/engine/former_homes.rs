@@ -1,0 +1,132 @@
+//! Looking for a peer's old home after a restore, and ending the pause if it is not found.
+//!
+//! A person's old node dials us by itself. A company's does not, so during the pause we probe its old addresses with its old keys every hour.
+
+use std::{collections::BTreeMap, time::Duration};
+
+use super::Live;
+use crate::{
+    codec::Coded,
+    effect::{Channel, Effect, Message, SessionRef},
+    id::{RelationshipId, RouteId},
+    relationship::{KeySet, Relationship},
+    restore::{claim, former_keys::FormerKeys},
+    table::{Key, Table},
+    time::Timestamp,
+    tx::{Stop, Tx},
+    wire::{doubt::Objection, session::SessionAnswer},
+};
+
+const PROBE_EVERY: Duration = Duration::from_secs(3_600);
+
+/// The probes that are under way, and when the next are due.
+#[derive(Default)]
+pub(super) struct Probes {
+    /// By the errand of the dial, and then by that of the hello.
+    under_way: BTreeMap<u64, (RelationshipId, KeySet)>,
+    /// In running time; none while no former keys are kept.
+    pub(super) next_at: Option<Duration>,
+    /// When the first pause ends.
+    pub(super) pause_ends: Option<Timestamp>,
+}
+
+impl Probes {
+    pub(super) fn has(&self, errand: u64) -> bool {
+        self.under_way.contains_key(&errand)
+    }
+
+    fn is_probing(&self, id: RelationshipId) -> bool {
+        self.under_way.values().any(|(probed, _)| *probed == id)
+    }
+}
+
+impl Live {
+    /// Probes for every peer that is paused, and deletes former keys whose time is over.
+    pub(super) fn look_for_former_homes(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let (now, probes) = (tx.now, &mut self.probes);
+        if probes.next_at.is_none_or(|at| now.running < at) && probes.pause_ends.is_none_or(|at| now.wall < at) {
+            return Ok(());
+        }
+        let rows = tx.scan::<FormerKeys>(&Key::table(Table::FormerKeys), None, usize::MAX)?;
+        probes.next_at = (!rows.is_empty()).then_some(now.running + PROBE_EVERY);
+        probes.pause_ends = None;
+        for (key, former) in rows {
+            let id = RelationshipId::from_bytes(key.sixteen(0));
+            let open = Relationship::find(tx, id)?.filter(claim::is_open);
+            let Some(until) = open.and_then(|relationship| relationship.doubts.paused_until) else {
+                former.expire(tx, id, now.wall);
+                continue;
+            };
+            if now.wall < until {
+                self.probes.pause_ends = Some(self.probes.pause_ends.map_or(until, |first| first.min(until)));
+            }
+            if !self.probes.is_probing(id) {
+                for mut home in former.homes.into_iter().filter(|home| !home.addresses.is_empty()) {
+                    let errand = self.errand();
+                    self.probes.under_way.insert(errand, (id, home.sets.swap_remove(0)));
+                    tx.effect(Effect::Dial { errand, addresses: home.addresses });
+                }
+                self.lift_if_due(tx, id)?;
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn probe_connected(&mut self, tx: &mut Tx<'_>, link: u64, dial: u64) -> Result<(), Stop> {
+        self.link_up(tx, link, Some(dial))?;
+        let Some((id, keys)) = self.probes.under_way.remove(&dial) else { return Ok(()) };
+        let (errand, relationship) = (self.errand(), Relationship::load(tx, id)?);
+        if let Some(bytes) = self.sessions.hello(tx, &relationship, &keys, link, errand) {
+            self.probes.under_way.insert(errand, (id, keys));
+            tx.effect(Effect::Send { errand, link, channel: Channel::Session, message: Message::Bytes(bytes) });
+        }
+        Ok(())
+    }
+
+    /// A probe's dial or hello failed, or the hello got this answer.
+    pub(super) fn probe_ended(&mut self, tx: &mut Tx<'_>, errand: u64, answer: Option<&[u8]>) -> Result<(), Stop> {
+        let Some((id, _)) = self.probes.under_way.remove(&errand) else { return Ok(()) };
+        if let Some(hello) = self.sessions.take_hello(errand) {
+            let link = hello.link();
+            if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)
+                && let Ok(session) = self.sessions.welcomed(hello, &noise, tx.now.running)
+            {
+                claim::contest(tx, &mut Relationship::load(tx, id)?)?;
+                self.sessions.object(session, Objection::Replaced);
+                self.send_objection(tx, session);
+            }
+            self.let_go(tx, link, None);
+            self.dial_again_later(tx, id);
+        }
+        self.lift_if_due(tx, id)
+    }
+
+    /// Answers a hello that was made with former keys. It may be a replay, so nothing follows before a message opens in its session.
+    pub(super) fn answer_former_home(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        session: SessionRef,
+        (route, generation): (RouteId, u32),
+        noise: &[u8],
+    ) -> Result<Option<Vec<u8>>, Stop> {
+        let former = FormerKeys::of(tx, relationship.id)?;
+        let mut sets = former.named(route, generation, tx.wall());
+        let answer =
+            sets.find_map(|set| self.sessions.answer_hello(tx, relationship, session.link, session, set, noise));
+        if answer.is_some() {
+            self.sessions.object(session, Objection::Replaced);
+        }
+        Ok(answer)
+    }
+
+    /// A pause ends when its time is over and the last probes have found nobody.
+    fn lift_if_due(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
+        let mut relationship = Relationship::load(tx, id)?;
+        let is_due = relationship.doubts.paused_until.is_some_and(|until| until <= tx.wall());
+        if is_due && !self.probes.is_probing(id) && claim::lift(tx, &mut relationship)? && self.sessions.is_live(id) {
+            self.cut_all(tx, &relationship)?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,46 @@
+//! What a node says when it doubts who the other side is, because somebody restored a backup of that side.
+
+use serde::{Deserialize, Serialize};
+
+use crate::time::Timestamp;
+
+/// An entry that tells the reader how the writer sees it. The newest one counts, and it is only shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Doubt {
+    /// The writer lends again.
+    Lifted,
+    /// A second node claimed to be the reader, and was turned away.
+    Rival,
+    /// The reader began anew, and gets no values for now.
+    Paused { until: Timestamp },
+    /// Two nodes claim to be the reader, and the writer has frozen the relationship.
+    Contested,
+}
+
+/// Why a session carries nothing. It is sealed in place of a message, since its two sides share no log to write it in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Objection {
+    /// The offer is passed over, because another node is connected under the present keys.
+    InUse = 0,
+    /// The offer waits for a person's yes.
+    NeedsYes = 1,
+    /// A restore has replaced the keys of this session.
+    Replaced = 2,
+}
+
+impl Objection {
+    const PREFIX: &[u8] = b"allod/objection/1";
+
+    /// The plaintext of its message.
+    #[must_use]
+    pub fn to_bytes(self) -> Vec<u8> {
+        [Self::PREFIX, &[self as u8]].concat()
+    }
+
+    /// Reads a plaintext, if it is an objection.
+    #[must_use]
+    pub fn from_bytes(plain: &[u8]) -> Option<Self> {
+        let code = plain.strip_prefix(Self::PREFIX)?;
+        [Self::InUse, Self::NeedsYes, Self::Replaced].into_iter().find(|objection| code == [*objection as u8])
+    }
+}
