@@ -261,7 +261,7 @@ ask-new-passphrase = New passphrase for the vault:{" "}
 ask-passphrase-again = The same again:{" "}
 ask-phrase = Recovery phrase (24 words):{" "}
 passphrase-weak = That is soon guessed by whoever has your files. A sentence of several words is safer: allod passphrase
-passphrase-file-open = Others on this computer can read the passphrase: chmod go-rwx { $path }
+passphrase-file-open = Others on this computer can read the passphrase: chmod go-rwx { SHELL($path) }
 
 ## Pairing.
 

@@ -262,7 +262,7 @@ ask-new-passphrase = Nouvelle phrase de passe du coffre :{" "}
 ask-passphrase-again = La même de nouveau :{" "}
 ask-phrase = Phrase de secours (24 mots) :{" "}
 passphrase-weak = Qui a vos fichiers la devinera vite. Une phrase de plusieurs mots est plus sûre : allod passphrase
-passphrase-file-open = D’autres utilisateurs de cet ordinateur peuvent lire la phrase de passe : chmod go-rwx { $path }
+passphrase-file-open = D’autres utilisateurs de cet ordinateur peuvent lire la phrase de passe : chmod go-rwx { SHELL($path) }
 
 ## Appairage.
 

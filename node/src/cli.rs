@@ -11,6 +11,7 @@ pub(crate) mod forms;
 mod help;
 pub(crate) mod listing;
 pub(crate) mod new_file;
+pub(crate) mod notes;
 pub(crate) mod open;
 pub(crate) mod progress;
 pub(crate) mod screen;
@@ -41,12 +42,6 @@ use crate::{
 
 /// How long a cancelled command may take to tell the node so.
 const CLEANUP_DEADLINE: Duration = Duration::from_secs(1);
-
-/// The verbs that end with a reminder if an ask waits for an answer.
-const REMINDING: [&str; 15] = [
-    "status", "unlock", "set", "get", "list", "remove", "import", "peers", "sync", "grant", "grants", "used", "revoke",
-    "access", "backup",
-];
 
 /// What a verb works with.
 pub(crate) struct Session {
@@ -146,7 +141,7 @@ fn print_ending(ending: &Ending, form: Form, lang: Lang) {
 
 /// Reads what was typed, and does it.
 fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
-    let mut command = help::command(lang);
+    let mut command = if typed.iter().any(|word| word == "--help") { help::long(lang) } else { help::command(lang) };
     let parsed = command
         .try_get_matches_from_mut(&typed)
         .and_then(|matches| Ok((Arguments::from_arg_matches(&matches)?, matches)));
@@ -192,7 +187,7 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
         }
         verb => {
             let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(no_runtime)?;
-            let tells_of_asks = matches.subcommand_name().is_some_and(|name| REMINDING.contains(&name));
+            let tells_of_asks = matches.subcommand_name().is_some_and(|name| nouns::notes(name).reminds);
             let outcome = runtime.block_on(async {
                 let work = async {
                     let outcome = verb.run(&session).await;

@@ -69,17 +69,16 @@ impl Facts {
         self
     }
 
-    /// The facts of a message in JSON. What is named like a time and reads as one is shown as one.
+    /// The facts of a message in JSON. A text in exactly the form in which the control API writes times is shown as a time.
     #[must_use]
     pub fn of_json(object: &Value) -> Self {
-        const TIMES: [&str; 6] = ["at", "heard", "ended", "until", "expires", "since"];
         let Some(object) = object.as_object() else { return Self::none() };
         object.iter().fold(Self::none(), |facts, (name, value)| match value {
             Value::Number(number) if number.as_u64().is_some() => {
                 facts.number(name.clone(), number.as_u64().unwrap_or_default())
             }
             Value::String(text) => {
-                match TIMES.contains(&name.as_str()).then(|| time_text::parse_rfc3339(text)).flatten() {
+                match time_text::parse_rfc3339(text).filter(|time| time_text::known_time(*time) == *text) {
                     Some(time) => facts.time(name.clone(), time),
                     None => facts.text(name.clone(), text.clone()),
                 }
@@ -141,6 +140,13 @@ fn source(lang: Lang) -> String {
     }
 }
 
+/// The events that a node reports: each has a sentence `event-NAME` in its noun's catalogue.
+#[must_use]
+pub fn events() -> Vec<String> {
+    let name = |line: &str| Some(line.strip_prefix("event-")?.split_once(' ')?.0.replace('-', "_"));
+    source(Lang::English).lines().filter_map(name).collect()
+}
+
 impl Messages {
     /// The catalogue of a language.
     #[must_use]
@@ -169,6 +175,12 @@ impl Messages {
                 bundle.set_transform(Some(french_spaces));
             }
         }
+        bundle
+            .add_function("SHELL", |facts, _| match facts {
+                [FluentValue::String(text)] => for_shell(text).into(),
+                _ => FluentValue::Error,
+            })
+            .expect("it is the only function");
         bundle.add_resource(resource).expect("no message stands twice, and a test reads all of them");
         Self { lang, bundle }
     }
@@ -229,7 +241,7 @@ impl Messages {
                         arguments.set(name.clone(), self.word(said));
                         continue;
                     }
-                    let typed = (attribute == Some("try") || TYPED.contains(&id)) && NAMES.contains(&name.as_ref());
+                    let typed = attribute == Some("try") && !COMMANDS.contains(&name.as_ref());
                     FluentValue::from(if typed { for_shell(&plain(text)) } else { plain(text) })
                 }
                 Fact::Number(number) if PLACES.contains(&name.as_ref()) => FluentValue::from(number.to_string()),
@@ -271,17 +283,13 @@ fn system_reason(text: &str) -> Option<&'static str> {
     SYSTEM.iter().find(|(known, _)| is_it(*known)).map(|(_, said)| *said)
 }
 
-/// Sentences that are themselves what to type next.
-const TYPED: [&str; 5] =
-    ["pairing-next", "import-more-skipped", "import-look", "demo-kept-node", "passphrase-file-open"];
 /// A fact that is itself a sentence of this family, made of the same facts: why something was left out of an import.
 const SKIP: &str = "skip";
 const SKIPS: &str = "import-skip-";
 /// Numbers that tell which one and not how many: written without anything between their thousands.
 const PLACES: [&str; 7] = ["line", "last_line", "column", "item", "process", "owner", "port"];
-/// Facts that are typed again in what to try.
-const NAMES: [&str; 11] =
-    ["peer", "name", "path", "selector", "record", "nearest", "id", "grant", "ask", "home", "file"];
+/// Facts that are command lines already. Every other text is quoted for a shell in what to try; elsewhere, `SHELL($fact)` quotes one.
+const COMMANDS: [&str; 3] = ["help", "example", "lent"];
 
 /// A name or a path as a shell takes it: quoted where it must be.
 #[must_use]
@@ -381,8 +389,8 @@ mod tests {
                 id = format!("{}.try", id.trim_end_matches(".try"));
             }
             if !id.is_empty() {
-                let facts = line.split("{ $").skip(1).map(|rest| {
-                    let end = rest.find([' ', '}']).unwrap();
+                let facts = line.split('$').skip(1).map(|rest| {
+                    let end = rest.find([' ', '}', ')']).unwrap();
                     rest[..end].strip_prefix("has-").unwrap_or(&rest[..end]).to_owned()
                 });
                 used.entry(id.clone()).or_default().extend(facts);
@@ -548,6 +556,16 @@ mod tests {
         let french = Messages::of(Lang::French);
         assert_eq!(french.text("log-asked", &facts("DeliveryOfGoods")), "a demandé contact/me/city, pour Livraison");
         assert_eq!(french.text("log-asked", &facts("OfLater")), "a demandé contact/me/city, pour OfLater");
+    }
+
+    #[test]
+    fn a_time_among_the_facts_is_shown_as_one_whatever_it_is_called() {
+        let facts =
+            Facts::of_json(&serde_json::json!({ "due": "1970-01-01T00:00:01.000Z", "cell": "1970-01-01T00:00:01Z" }));
+        assert_eq!(
+            facts,
+            Facts::none().time("due", Timestamp::from_millis(1_000)).text("cell", "1970-01-01T00:00:01Z")
+        );
     }
 
     #[test]

@@ -15,19 +15,25 @@ pub mod pairing;
 pub mod peers;
 pub mod records;
 
+use axum::Router;
 use utoipa_axum::router::OpenApiRouter;
 
 use crate::{
     api::Api,
-    cli::{Session, ending::Done},
+    cli::{Session, ending::Done, notes::Notes},
+    page::Page,
 };
 
-/// Declares a noun's verbs: `Name(its options) => its function`.
+/// Declares a noun's verbs: `Name(its options) => its function, its notes;`.
 macro_rules! verbs {
-    ($($verb:ident($options:ty) => $run:path,)+) => {
+    ($($verb:ident($options:ty) => $run:path, $notes:expr;)+) => {
         #[derive(clap::Subcommand, Debug)]
         pub enum Verb {
             $($verb($options),)+
+        }
+
+        pub fn notes(verb: &str) -> Option<$crate::cli::notes::Notes> {
+            None$(.or_else(|| verb.eq_ignore_ascii_case(stringify!($verb)).then(|| $notes)))+
         }
 
         impl Verb {
@@ -42,8 +48,9 @@ macro_rules! verbs {
 use verbs;
 
 /// Joins the nouns' verbs, routes and sentences. `allod --help` lists the verbs in this order.
+/// `NOUN + page` adds the screens of `NOUN/page.rs` to the page.
 macro_rules! nouns {
-    ($($noun:ident),+) => {
+    ($($noun:ident $(+ $page:ident)?),+) => {
         #[derive(clap::Subcommand, Debug)]
         #[allow(non_camel_case_types, reason = "each variant is named after its module")]
         pub enum Verb {
@@ -56,6 +63,15 @@ macro_rules! nouns {
                     $(Self::$noun(verb) => verb.run(session).await,)+
                 }
             }
+        }
+
+        pub fn notes(verb: &str) -> Notes {
+            let verb = verb.replace('-', "");
+            None$(.or_else(|| $noun::notes(&verb)))+.unwrap_or_default()
+        }
+
+        pub fn screens() -> Router<Page> {
+            Router::new()$($(.merge($noun::$page::routes()))?)+
         }
 
         pub fn routes() -> OpenApiRouter<Api> {

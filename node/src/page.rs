@@ -14,19 +14,19 @@ mod companies;
 mod concerns;
 mod connect;
 mod data;
-mod door;
+pub(crate) mod door;
 mod doubts;
 mod first;
-mod frame;
+pub(crate) mod frame;
 mod happened;
-mod json;
+pub(crate) mod json;
 mod lent;
 mod live;
 mod moving;
 mod overview;
 mod paging;
 mod settings;
-mod speech;
+pub(crate) mod speech;
 mod taking;
 mod things;
 mod today;
@@ -298,6 +298,7 @@ fn router(page: Page) -> Router {
         .merge(settings::routes())
         .merge(first::routes())
         .merge(live::routes())
+        .merge(crate::nouns::screens())
         .route("/in/{ticket}", get(door::enter))
         .fallback(frame::nothing_there)
         .layer(middleware::from_fn_with_state(page.clone(), door::guard))

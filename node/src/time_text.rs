@@ -6,7 +6,7 @@
 
 use std::time::Duration;
 
-use allod_protocol::time::Timestamp;
+use allod_protocol::{time::Timestamp, value::Moment};
 use jiff::{civil::Date, tz::TimeZone};
 
 use crate::messages::Lang;
@@ -116,6 +116,18 @@ fn to_jiff(time: Timestamp) -> Option<jiff::Timestamp> {
 
 fn from_jiff(time: jiff::Timestamp) -> Option<Timestamp> {
     u64::try_from(time.as_millisecond()).ok().map(Timestamp::from_millis)
+}
+
+/// A time as RFC 3339, always with three digits of a second, so that times sort as texts; `None` for a time that never comes.
+pub fn time(at: Timestamp) -> Option<String> {
+    let micros = i64::try_from(at.as_millis() / 1_000).ok()?.checked_mul(1_000_000)?;
+    let whole_second = Moment::from_micros(micros)?.to_string();
+    Some(format!("{}.{:03}Z", whole_second.strip_suffix('Z')?, at.as_millis() % 1_000))
+}
+
+/// A time that is always there. One beyond the year 9999 shows as the end of it.
+pub fn known_time(at: Timestamp) -> String {
+    time(at).unwrap_or_else(|| "9999-12-31T23:59:59.999Z".to_owned())
 }
 
 #[cfg(test)]

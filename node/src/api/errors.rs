@@ -115,5 +115,6 @@ pub(crate) fn bad_time(text: &str) -> Failure {
 /// The refusal to answer with.
 pub(crate) fn read_time(text: &str) -> Result<Timestamp, Failure> {
     let moment = allod_protocol::value::Moment::parse(text).ok_or_else(|| bad_time(text))?;
-    u64::try_from(moment.as_micros() / 1_000).map(Timestamp::from_millis).map_err(|_| bad_time(text))
+    // A time before 1970 is earlier than anything that a node knows.
+    Ok(Timestamp::from_millis(u64::try_from(moment.as_micros() / 1_000).unwrap_or(0)))
 }

@@ -1,15 +1,12 @@
 //! What many answers share: pages of a listing, times, and who was told.
 
-use allod_protocol::{
-    command::{Hindrance, Listing, Told},
-    time::Timestamp,
-    value::Moment,
-};
+use allod_protocol::command::{Hindrance, Listing, Told};
 use axum::Json;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::daemon::failure::Failure;
+pub(crate) use crate::time_text::{known_time, time};
 
 /// What a handler answers.
 pub type Reply<T> = Result<Json<T>, Failure>;
@@ -65,18 +62,6 @@ pub(crate) fn told(told: Vec<Told>) -> Vec<ToldJson> {
     told.into_iter().map(ToldJson::from).collect()
 }
 
-/// A time as RFC 3339, always with three digits of a second, so that times sort as texts; `None` for a time that never comes.
-pub(crate) fn time(at: Timestamp) -> Option<String> {
-    let micros = i64::try_from(at.as_millis() / 1_000).ok()?.checked_mul(1_000_000)?;
-    let whole_second = Moment::from_micros(micros)?.to_string();
-    Some(format!("{}.{:03}Z", whole_second.strip_suffix('Z')?, at.as_millis() % 1_000))
-}
-
-/// A time that is always there. One beyond the year 9999 shows as the end of it.
-pub(crate) fn known_time(at: Timestamp) -> String {
-    time(at).unwrap_or_else(|| "9999-12-31T23:59:59.999Z".to_owned())
-}
-
 /// A command that has nothing to say.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct DoneJson {
@@ -92,6 +77,8 @@ impl DoneJson {
 
 #[cfg(test)]
 mod tests {
+    use allod_protocol::time::Timestamp;
+
     use super::*;
 
     #[test]

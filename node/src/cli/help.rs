@@ -5,89 +5,20 @@
 
 use std::{fs, path::Path};
 
-use clap::{Arg, ArgAction, Command, CommandFactory, builder::NonEmptyStringValueParser};
+use clap::{
+    Arg, ArgAction, Command, CommandFactory,
+    builder::{NonEmptyStringValueParser, ValueParser},
+};
 
 use super::{
     Session,
     arguments::{self, Arguments},
     ending::{Done, Ending},
 };
-use crate::messages::{Facts, Lang, Messages};
-
-/// The JSON of each verb, as `CLI.md` fixes it. Never translated.
-const JSON_KEYS: &[(&str, &str)] = &[
-    ("init", r#"{"node","name","phrase":[24 words],"home"}"#),
-    ("run", r#"{"ready":true,"listen":[…],"socket"}"#),
-    (
-        "status",
-        r#"{"name","version","uptime_s","listen":[],"peers":{"paired","online"},"records","fields","grants":{"given","held"},"due","vault":"sealed"|"open","store":{"engine","bytes"},"rss_bytes"}"#,
-    ),
-    ("open", r#"{"url"}"#),
-    ("stop", r#"{"stopped":true}"#),
-    ("service", r#"{"installed","running","file"}"#),
-    ("doctor", r#"{"checks":[{"name","ok","detail","try"}]}"#),
-    ("me", r#"{"items":[{"path","value","type","version","at","source"}]}"#),
-    ("set", r#"{"written":[{"path","version"}],"told":[{"peer","state"}]}"#),
-    ("get", r#"{"items":[{"path","value","type","version","at","source","peer"?,"grant"?,"about"?}]}"#),
-    ("list", r#"{"items":[{"id","kind","fields":[…],"at","about"?}],"next"?}"#),
-    ("history", r#"{"items":[{"path","value","type","version","at","source"}],"next"?}"#),
-    ("remove", r#"{"removed":N,"told":[{"peer","state"}]}"#),
-    (
-        "import",
-        r#"{"import","format","records","new","changed","unchanged","brought":[{"record","name","state":"new"|"changed"}],"skipped":[{"where","why","id","facts"}],"held_back":[{"path","peer","now","then"}],"files"?:[{"name","state","records"}]}; --undo: {"import","removed","restored","kept","held_back":[…]}"#,
-    ),
-    ("imports", r#"{"items":[{"import","at","files":[…],"new","changed","undone"}],"next"?}"#),
-    ("export", r#"{"items":[{"record","fields":{…},"about"?}]}; --to: {"records","file"}"#),
-    ("invite", r#"{"invitation","expires"}, {"peer","words":[6],"emoji":[7],"confirmed"}"#),
-    ("accept", r#"{"peer","words":[6],"emoji":[7],"confirmed"}"#),
-    ("invitations", r#"{"items":[{"expires","state"}]}"#),
-    (
-        "peers",
-        r#"{"items":[{"id","peer","kind","calls_itself","since","online","last_seen","lease_until","theirs":{"seq"},"mine":{"seq"},"state":"paired"|"pending"|"frozen"|"closed"|"restored"}]}"#,
-    ),
-    ("forget", r#"{"peer","revoked":[…],"told":[{"peer","state"}]}"#),
-    ("resume", r#"{"peer","resumed":[{…grant}]}"#),
-    ("ask", r#"{"ask","state":"sent"|"queued"}"#),
-    (
-        "asks",
-        r#"{"items":[{"ask","peer","direction","selectors":[{"selector","required"}],"purpose","reason","mode","until","terms","state":"open"|"granted"|"partly"|"declined"|"withdrawn","grant"?}],"next"?}"#,
-    ),
-    ("answer", r#"{"grant","peer","selectors","until","lease_until","told":[{"peer","state"}]}"#),
-    ("grant", r#"{"grant","peer","selectors","until","lease_until","told":[{"peer","state"}]}"#),
-    (
-        "grants",
-        r#"{"items":[{"grant","peer","direction","selectors","purpose","mode","from","until","lease_until","state":"active"|"suspended"|"revoked"|"expired","purge":"none"|"awaited"|"confirmed","agreement"}],"next"?}"#,
-    ),
-    ("used", r#"{"items":[{"at","peer","direction","grant","path","purpose","count","from","to"}],"next"?}"#),
-    (
-        "revoke",
-        r#"{"revoked":[{"grant","selectors","at","delivered_through"}],"still_lent":[{"grant","selector"}],"told":[{"peer","state"}],"purge":"awaited"|"confirmed"}"#,
-    ),
-    ("access", r#"{"items":[{…grant,"last_delivery","last_use"}]}"#),
-    (
-        "log",
-        r#"{"items":[{"at","peer","direction","log","seq","kind","summary","grant"?,"selectors"?}],"next"?}; --follow: one object a line; --verify: {"ok","entries","gaps","heads":{…}}, exit 7 while it is not ok"#,
-    ),
-    ("backup", r#"{"file","bytes","records","at"}"#),
-    ("restore", r#"{"home","node","name","at","records","peers"}"#),
-    ("watch", r#"{"event":"field_changed"|"granted"|"revoked"|"asked"|"peer_online"|…,…}, one a line"#),
-];
-
-/// Values that name something: nothing is called "".
-const NAMES: [&str; 12] = [
-    "PATH",
-    "PREFIX",
-    "PEER",
-    "PETNAME",
-    "OLD",
-    "NEW",
-    "ASK",
-    "GRANT",
-    "SELECTOR",
-    "GRANT|PEER",
-    "PATH|PEER",
-    "PATH[:TYPE][=VALUE]",
-];
+use crate::{
+    messages::{Facts, Lang, Messages},
+    nouns,
+};
 
 /// The whole command with its texts in that language.
 #[must_use]
@@ -108,7 +39,6 @@ pub fn command(lang: Lang) -> Command {
     for verb in verbs {
         command = command.mut_subcommand(verb.clone(), |command| {
             let command = texts(command, &verb, messages);
-            let after = after_help(&verb, messages);
             let actions: Vec<String> = command.get_subcommands().map(|action| action.get_name().to_owned()).collect();
             actions
                 .into_iter()
@@ -116,11 +46,18 @@ pub fn command(lang: Lang) -> Command {
                     let id = format!("{verb}-{action}");
                     command.mut_subcommand(action, |command| texts(command, &id, messages))
                 })
-                .after_long_help(after)
                 .subcommand_help_heading(messages.word("help-heading-commands"))
         });
     }
     command
+}
+
+/// The same with what `--help` and the manual add below each verb, which takes too long to build for every command.
+pub fn long(lang: Lang) -> Command {
+    command(lang).mut_subcommands(|verb| {
+        let after = after_help(verb.get_name(), Messages::of(lang));
+        verb.after_long_help(after)
+    })
 }
 
 fn texts(command: Command, id: &str, messages: &Messages) -> Command {
@@ -152,7 +89,13 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
         let own = format!("help-{id}-{}", arg.get_id().as_str().replace('_', "-"));
         let shared = format!("help-any-{}", arg.get_id().as_str().replace('_', "-"));
         let text = messages.word(if messages.has(&own) { &own } else { &shared });
-        let names_something = arg.get_value_names().is_some_and(|names| NAMES.contains(&names[0].as_str()));
+        // Free text may be empty. Every other argument names something, and so do options that take a name.
+        let names_something = arg.get_value_parser().type_id() == ValueParser::string().type_id()
+            && arg.get_value_names().is_some_and(|names| match names[0].as_str() {
+                "PATH" | "PEER" | "PETNAME" => true,
+                "TEXT" | "LINK" => false,
+                _ => arg.is_positional(),
+            });
         let arg = if names_something { arg.value_parser(NonEmptyStringValueParser::new()) } else { arg };
         arg.help(text)
             .help_heading(heading)
@@ -164,14 +107,14 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
 
 /// What a script has to know.
 fn after_help(verb: &str, messages: &Messages) -> String {
-    let keys = JSON_KEYS.iter().find(|(known, _)| *known == verb).map(|(_, keys)| *keys);
+    let keys = nouns::notes(verb).json_keys();
     let mut text = String::new();
     let warning = format!("help-{verb}-more");
     if messages.has(&warning) {
         text.push_str(&messages.word(&warning));
         text.push_str("\n\n");
     }
-    if let Some(keys) = keys {
+    if !keys.is_empty() {
         text.push_str(&messages.text("help-json", &Facts::none().text("keys", keys)));
     }
     text.trim_end().to_owned()
@@ -196,7 +139,7 @@ pub(super) fn completions(session: &Session, args: arguments::Completions) -> Do
 /// `man`, of one verb or all of them into a directory.
 pub(super) fn man(session: &Session, args: arguments::Man) -> Done {
     let messages = Messages::of(session.screen.lang());
-    let mut all = command(session.screen.lang());
+    let mut all = long(session.screen.lang());
     all.build();
     if let Some(directory) = args.to {
         return pages(&all, &directory, "allod", messages);
@@ -278,23 +221,21 @@ mod tests {
             let after = command.get_after_long_help().or(command.get_after_help()).map(ToString::to_string);
             after.is_some_and(|after| after.contains("130") && after.contains("mean failure"))
         };
-        let all = command(Lang::English);
+        let all = long(Lang::English);
         assert!(names_codes(&all));
         for verb in all.get_subcommands() {
             let page = with_exit_codes(verb.clone(), Messages::of(Lang::English));
             assert!(!names_codes(verb) && names_codes(&page), "{}", verb.get_name());
         }
-        for (verb, keys) in JSON_KEYS {
-            let command = command(Lang::English);
-            let verb = command.find_subcommand(verb).unwrap_or_else(|| panic!("{verb} is no verb"));
+        for verb in all.get_subcommands().filter(|verb| !["demo", "completions", "man"].contains(&verb.get_name())) {
             let after = verb.get_after_long_help().unwrap().to_string();
-            assert!(after.contains(keys) && after.contains("JSON does not"), "{verb}");
+            assert!(after.contains("{\"") && after.contains("JSON does not"), "{verb}");
         }
     }
 
     #[test]
     fn helping_with_set_warns_of_the_process_list_and_the_shells_history() {
-        let command = command(Lang::English);
+        let command = long(Lang::English);
         let after = command.find_subcommand("set").unwrap().get_after_long_help().unwrap().to_string();
         assert!(after.contains("process list") && after.contains("history"), "{after}");
     }

@@ -11,7 +11,10 @@ use super::{
     ending::{Done, Ending},
     screen::{Form, Screen},
 };
-use crate::messages::{Facts, Lang};
+use crate::{
+    messages::{Facts, Lang},
+    nouns,
+};
 
 /// The arguments that are options: those before `--`.
 fn options(typed: &[OsString]) -> impl Iterator<Item = &str> {
@@ -118,37 +121,13 @@ fn explain(error: &clap::Error, help: &str) -> Ending {
     }
 }
 
-/// A whole line for each verb that cannot do without something.
-const EXAMPLES: [(&str, &str); 20] = [
-    ("set", "allod set contact/me/phone"),
-    ("get", "allod get contact/me/phone"),
-    ("history", "allod history contact/me/phone"),
-    ("remove", "allod remove contact/me/phone"),
-    ("import", "allod import contacts.vcf"),
-    ("peers", "allod peers"),
-    ("forget", "allod forget 'Corner Shop'"),
-    ("resume", "allod resume 'Corner Shop'"),
-    ("ask", "allod ask Ana contact/me/phone --purpose delivery"),
-    ("asks", "allod asks"),
-    ("answer", "allod asks --in"),
-    ("decline", "allod asks --in"),
-    ("grant", "allod grant 'Corner Shop' contact/me/phone --purpose delivery"),
-    ("grants", "allod grants"),
-    ("revoke", "allod revoke 'Corner Shop' contact/me/phone"),
-    ("access", "allod access contact/me/phone"),
-    ("backup", "allod backup allod.backup"),
-    ("restore", "allod restore allod.backup"),
-    ("service", "allod service status"),
-    ("completions", "allod completions bash"),
-];
-
 /// What a command cannot do without, as the catalogues call it, and a line that has it.
 fn missing(option: &str, facts: Facts, help: &str) -> Ending {
     // `<PATH[:TYPE][=VALUE]>`, `--purpose <PURPOSE>`, `<GRANT|PEER>`
     let named = option.split_once('<').map_or(option, |(_, value)| value);
     let what = named.split(['>', '[']).next().unwrap_or_default().to_lowercase().replace('|', "-");
     let verb = help.split(' ').nth(1).unwrap_or_default();
-    let example = EXAMPLES.iter().find(|(known, _)| *known == verb).map_or(help, |(_, example)| example);
+    let example = nouns::notes(verb).example.unwrap_or(help);
     Ending::usage(
         "cli-missing",
         facts.text("what", what).text("example", example).text("command", format!("allod {verb}")),

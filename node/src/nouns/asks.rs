@@ -4,9 +4,14 @@ pub mod alike;
 pub mod routes;
 pub mod verbs;
 
+use self::routes::{AskJson, AskedJson};
+use super::grants::routes::GrantedJson;
+use crate::{api::reply::DoneJson, cli::notes::Notes};
+
 super::verbs! {
     Ask(verbs::AskArgs) => verbs::ask,
-    Asks(verbs::AsksArgs) => verbs::asks,
-    Answer(verbs::AnswerArgs) => verbs::answer,
-    Decline(verbs::DeclineArgs) => verbs::decline,
+        Notes::json::<AskedJson>().example("allod ask Ana contact/me/phone --purpose delivery");
+    Asks(verbs::AsksArgs) => verbs::asks, Notes::items::<AskJson>().example("allod asks");
+    Answer(verbs::AnswerArgs) => verbs::answer, Notes::json::<GrantedJson>().example("allod asks --in");
+    Decline(verbs::DeclineArgs) => verbs::decline, Notes::json::<DoneJson>().example("allod asks --in");
 }

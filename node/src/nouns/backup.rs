@@ -5,8 +5,13 @@ pub mod restore;
 pub mod routes;
 pub mod verbs;
 
+use super::node::routes::ProtectionJson;
+use crate::cli::notes::Notes;
+
 super::verbs! {
     Backup(verbs::BackupArgs) => verbs::backup,
+        Notes::keys(r#"{"file","bytes","records","at"}"#).example("allod backup allod.backup").reminding();
     Restore(restore::RestoreArgs) => restore::restore,
-    Passphrase(passphrase::PassphraseArgs) => passphrase::passphrase,
+        Notes::keys(r#"{"home","node","name","at","records","peers"}"#).example("allod restore allod.backup");
+    Passphrase(passphrase::PassphraseArgs) => passphrase::passphrase, Notes::json::<ProtectionJson>();
 }

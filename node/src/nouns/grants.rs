@@ -5,10 +5,16 @@ pub mod revoke;
 pub mod routes;
 pub mod verbs;
 
+use self::routes::{GrantJson, GrantedJson, RevokedJson, UsedJson};
+use crate::cli::notes::Notes;
+
 super::verbs! {
     Grant(verbs::GrantArgs) => verbs::grant,
-    Grants(verbs::GrantsArgs) => verbs::grants,
-    Used(verbs::UsedArgs) => verbs::used,
+        Notes::json::<GrantedJson>().example("allod grant 'Corner Shop' contact/me/phone --purpose delivery").reminding();
+    Grants(verbs::GrantsArgs) => verbs::grants, Notes::items::<GrantJson>().example("allod grants").reminding();
+    Used(verbs::UsedArgs) => verbs::used, Notes::items::<UsedJson>().reminding();
     Revoke(revoke::RevokeArgs) => revoke::revoke,
+        Notes::json::<RevokedJson>().example("allod revoke 'Corner Shop' contact/me/phone").reminding();
     Access(access::AccessArgs) => access::access,
+        Notes::items::<GrantJson>().example("allod access contact/me/phone").reminding();
 }

@@ -5,8 +5,13 @@ pub mod routes;
 pub mod table_map;
 pub mod verbs;
 
+use self::routes::{ImportJson, ImportedJson, UndoneJson};
+use crate::cli::notes::Notes;
+
 super::verbs! {
     Import(verbs::ImportArgs) => table_map::import,
-    Imports(verbs::ImportsArgs) => verbs::imports,
+        Notes::json::<ImportedJson>().or::<UndoneJson>("--undo").example("allod import contacts.vcf").reminding();
+    Imports(verbs::ImportsArgs) => verbs::imports, Notes::items::<ImportJson>();
     Export(export::ExportArgs) => export::export,
+        Notes::keys(r#"{"items":[{"record","fields":{…},"about"?}]}; --to: {"records","file"}"#);
 }

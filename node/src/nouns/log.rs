@@ -3,6 +3,9 @@
 pub mod routes;
 pub mod verbs;
 
+use self::routes::{EntryJson, VerifiedJson};
+use crate::cli::notes::Notes;
+
 super::verbs! {
-    Log(verbs::LogArgs) => verbs::log,
+    Log(verbs::LogArgs) => verbs::log, Notes::items::<EntryJson>().or::<VerifiedJson>("--verify");
 }

@@ -3,8 +3,12 @@
 pub mod routes;
 pub mod verbs;
 
+use self::routes::InvitationJson;
+use crate::cli::notes::Notes;
+
 super::verbs! {
     Invite(verbs::InviteArgs) => verbs::invite,
-    Accept(verbs::AcceptArgs) => verbs::accept,
-    Invitations(verbs::InvitationsArgs) => verbs::invitations,
+        Notes::keys(r#"{"invitation","expires"}, {"peer","words":[6],"emoji":[7],"confirmed"}"#);
+    Accept(verbs::AcceptArgs) => verbs::accept, Notes::keys(r#"{"peer","words":[6],"emoji":[7],"confirmed"}"#);
+    Invitations(verbs::InvitationsArgs) => verbs::invitations, Notes::items::<InvitationJson>();
 }

@@ -7,11 +7,16 @@ pub mod routes;
 pub mod search;
 pub mod set;
 
+use self::routes::{FieldJson, RecordJson, RemovedJson, WrittenJson};
+use crate::cli::notes::Notes;
+
 super::verbs! {
-    Me(me::MeArgs) => me::me,
-    Set(set::SetArgs) => set::set,
-    Get(get::GetArgs) => get::get,
-    List(get::ListArgs) => get::list,
+    Me(me::MeArgs) => me::me, Notes::items::<FieldJson>();
+    Set(set::SetArgs) => set::set, Notes::json::<WrittenJson>().example("allod set contact/me/phone").reminding();
+    Get(get::GetArgs) => get::get, Notes::items::<FieldJson>().example("allod get contact/me/phone").reminding();
+    List(get::ListArgs) => get::list, Notes::items::<RecordJson>().reminding();
     History(get::HistoryArgs) => get::history,
+        Notes::items::<FieldJson>().example("allod history contact/me/phone");
     Remove(remove::RemoveArgs) => remove::remove,
+        Notes::json::<RemovedJson>().example("allod remove contact/me/phone").reminding();
 }

@@ -27,7 +27,7 @@ fn error_body(failure: &Failure) -> String {
             let value = match fact {
                 Fact::Text(text) => json!(text),
                 Fact::Number(number) => json!(number),
-                Fact::Time(time) => json!(allod_node::time_text::rfc3339(*time)),
+                Fact::Time(time) => json!(allod_node::time_text::known_time(*time)),
             };
             ((*name).to_owned(), value)
         })

@@ -198,9 +198,7 @@ impl Watcher {
     responses(
         (status = 200, content_type = "text/event-stream", body = String,
             description = "`id:`, `event:` and `data:`. The data is a JSON object: `event`, `at`, and `peer`, `grant`, `ask`, `selectors` and `path` \
-                where they say something. Events: `field_changed`, `granted`, `revoked`, `asked`, `answered`, `declined`, `withdrawn`, \
-                `purged`, `used`, `peer_online`, `peer_offline`, `paired`, `closed`, `forked`, `peer_restored`, `doubt`, `resumed`, `notice`, `pairing`; and \
-                `missed` with a `count` where some are no longer kept"),
+                where they say something. The event `missed` has a `count` of those that are no longer kept"),
         (status = "default", body = ErrorJson)))]
 async fn watch_all(
     State(api): State<Api>,

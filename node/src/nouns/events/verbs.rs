@@ -11,31 +11,8 @@ use crate::{
         forms,
         screen::Screen,
     },
-    messages::Facts,
+    messages::{self, Facts},
 };
-
-/// What a node reports. A newer node may report more; it is shown, and cannot be waited for by name.
-const EVENTS: [&str; 19] = [
-    "field_changed",
-    "granted",
-    "revoked",
-    "asked",
-    "answered",
-    "declined",
-    "withdrawn",
-    "purged",
-    "used",
-    "peer_online",
-    "peer_offline",
-    "paired",
-    "closed",
-    "forked",
-    "peer_restored",
-    "doubt",
-    "resumed",
-    "notice",
-    "pairing",
-];
 
 #[derive(Args, Debug)]
 pub struct WatchArgs {
@@ -44,8 +21,9 @@ pub struct WatchArgs {
 }
 
 pub async fn watch(session: &Session, args: WatchArgs) -> Done {
-    if let Some(name) = args.until.as_deref().filter(|name| !EVENTS.contains(name)) {
-        let facts = Facts::none().text("event", name).text("events", EVENTS.join(", "));
+    let known = messages::events();
+    if let Some(name) = args.until.as_ref().filter(|name| !known.contains(name)) {
+        let facts = Facts::none().text("event", name).text("events", known.join(", "));
         return Err(Ending::usage("cli-unknown-event", facts));
     }
     let screen = &session.screen;
@@ -76,13 +54,11 @@ fn sentence(screen: &Screen, event: &Value) -> String {
     let name = forms::text(&event["event"]);
     let id = format!("event-{}", name.replace('_', "-"));
     let selectors = forms::texts(&event["selectors"]);
-    let facts = Facts::none()
-        .text("peer", forms::text(&event["peer"]))
-        // What a peer lends or reads is named by its selectors.
-        .text("path", event["path"].as_str().unwrap_or(&selectors))
-        .text("selectors", &*selectors)
-        .text("grant", forms::text(&event["grant"]))
-        .text("ask", forms::text(&event["ask"]));
+    let mut told = event.clone();
+    told["selectors"] = selectors.as_str().into();
+    // What a peer lends or reads is named by its selectors.
+    let facts =
+        Facts::of_json(&told).or_text("path", selectors).or_text("peer", String::new()).or_text("grant", String::new());
     let words =
         if screen.has(&id) { screen.text(&id, &facts) } else { format!("{name} {}", forms::text(&event["peer"])) };
     match screen.time(&event["at"]) {

@@ -171,7 +171,7 @@ import-stay-removed = { $count } { $count ->
    *[other] records that you removed stay
  } removed.
 import-dry = Nothing was written.
-import-look = To look at it: allod get { $record }
+import-look = To look at it: allod get { SHELL($record) }
 import-look-at-kind = To look at them: allod list { $kind }
 import-look-at-all = To look at them: allod list
 import-left-out = { $count } { $count ->
@@ -215,7 +215,7 @@ import-kept = { $count } { $count ->
  }
 import-nothing-to-undo = This import had changed nothing, so there is nothing to undo.
 import-progress = { $percent } % read
-import-more-skipped = And { $count } more: allod import { $file } { $is_told ->
+import-more-skipped = And { $count } more: allod import { SHELL($file) } { $is_told ->
     [0] {""}
    *[other] --kind { $kind }{" "}
  }--dry-run --json

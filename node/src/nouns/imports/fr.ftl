@@ -171,7 +171,7 @@ import-stay-removed = { $count } { $count ->
    *[other] fiches que vous avez retirées restent absentes.
  }
 import-dry = Rien n’a été écrit.
-import-look = Pour voir la fiche : allod get { $record }
+import-look = Pour voir la fiche : allod get { SHELL($record) }
 import-look-at-kind = Pour voir les fiches : allod list { $kind }
 import-look-at-all = Pour voir les fiches : allod list
 import-left-out = { $count } { $count ->
@@ -215,7 +215,7 @@ import-kept = { $count } { $count ->
  }
 import-nothing-to-undo = Cet import n’avait rien changé ; il n’y a rien à annuler.
 import-progress = { $percent } % lus
-import-more-skipped = Et { $count } de plus : allod import { $file } { $is_told ->
+import-more-skipped = Et { $count } de plus : allod import { SHELL($file) } { $is_told ->
     [0] {""}
    *[other] --kind { $kind }{" "}
  }--dry-run --json

@@ -161,7 +161,7 @@ demo-log = All that passed, as { $name } keeps it; the log's chain and signature
 demo-done = { $steps } steps, each checked, in { $seconds } s.
 demo-kept = Both nodes go on. To go on by hand:
 demo-kept-page = Ana’s page, for one visit within a minute: { $link }
-demo-kept-node = allod --home { $home } status
+demo-kept-node = allod --home { SHELL($home) } status
 demo-failed = The demo stopped at "{ $step }": { $why }
     .try = allod demo --keep, then look into the homes' log directories
 

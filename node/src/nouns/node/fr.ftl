@@ -161,7 +161,7 @@ demo-log = Tout ce qui est passé, tel que { $name } le garde ; la chaîne et le
 demo-done = { $steps } étapes, chacune vérifiée, en { $seconds } s.
 demo-kept = Les deux nœuds continuent. Pour poursuivre à la main :
 demo-kept-page = La page d’Ana, pour une visite dans la minute : { $link }
-demo-kept-node = allod --home { $home } status
+demo-kept-node = allod --home { SHELL($home) } status
 demo-failed = La démonstration s’est arrêtée à « { $step } » : { $why }
     .try = allod demo --keep, puis regarder dans les répertoires log
 

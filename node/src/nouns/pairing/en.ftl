@@ -75,8 +75,8 @@ pairing-with = You are connecting with { $peer }.
 pairing-ask = Does the other screen show the same?
 pairing-waiting = Waiting until the other person has confirmed too…
 pairing-done = You are connected with { $peer }.
-pairing-next = Nothing is lent yet. To lend something: allod grant { $peer } kind/id/field --purpose PURPOSE
-    To ask for something: allod ask { $peer } kind/id/field --purpose PURPOSE
+pairing-next = Nothing is lent yet. To lend something: allod grant { SHELL($peer) } kind/id/field --purpose PURPOSE
+    To ask for something: allod ask { SHELL($peer) } kind/id/field --purpose PURPOSE
 pairing-others = { $count ->
     [one] Someone else tried this invitation once.
    *[other] Someone else tried this invitation, { $count } times.

@@ -75,8 +75,8 @@ pairing-with = Vous vous reliez à { $peer }.
 pairing-ask = L’autre écran montre-t-il les mêmes ?
 pairing-waiting = En attente de la confirmation de l’autre personne…
 pairing-done = Vous voilà en relation avec { $peer }.
-pairing-next = Rien n’est encore prêté. Pour prêter quelque chose : allod grant { $peer } genre/id/champ --purpose FINALITÉ
-    Pour demander quelque chose : allod ask { $peer } genre/id/champ --purpose FINALITÉ
+pairing-next = Rien n’est encore prêté. Pour prêter quelque chose : allod grant { SHELL($peer) } genre/id/champ --purpose FINALITÉ
+    Pour demander quelque chose : allod ask { SHELL($peer) } genre/id/champ --purpose FINALITÉ
 pairing-others = { $count ->
     [one] Quelqu’un d’autre a essayé cette invitation une fois.
    *[other] Quelqu’un d’autre a essayé cette invitation, { $count } fois.

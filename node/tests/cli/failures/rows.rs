@@ -213,7 +213,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"nothing\" is not an event. There are: field_changed, granted, revoked, asked, answered, declined, withdrawn, purged, used, peer_online, peer_offline, paired, closed, forked, peer_restored, doubt, resumed, notice, pairing.",
+            format!("\"nothing\" is not an event. There are: {}.", allod_node::messages::events().join(", ")).leak(),
             "--until with one of these",
         ),
         row(
