@@ -400,7 +400,7 @@ mod tests {
     }
 
     fn all_cases() -> impl Iterator<Item = (&'static str, &'static [&'static str])> {
-        Refusal::CASES.iter().chain(NodeRefusal::CASES).map(|(id, _, facts)| (*id, *facts))
+        Refusal::CASES.iter().chain(NodeRefusal::CASES).copied()
     }
 
     #[test]

@@ -105,46 +105,59 @@ pub enum Fact {
     Time(Timestamp),
 }
 
+/// Declares an enum whose cases are messages: each has an id in the catalogues, typed facts and, if it ends a command, a [`Code`].
+#[macro_export]
 macro_rules! refusals {
-    ($( $(#[$doc:meta])* $name:ident { $($field:ident : $kind:ident),* $(,)? } = $id:literal, $code:ident; )*) => {
-        /// Why a command was not done.
+    ($(#[$of:meta])* $type:ident: $( $(#[$doc:meta])* $name:ident { $($field:ident : $kind:ident),* } = $id:literal; )*) => {
+        $(#[$of])*
         #[derive(Clone, Debug, PartialEq, Eq)]
-        pub enum Refusal {
-            $( $(#[$doc])* $name { $($field: refusals!(@type $kind)),* }, )*
+        pub enum $type {
+            $( $(#[$doc])* $name { $($field: $crate::refusals!(@type $kind)),* }, )*
         }
 
-        impl Refusal {
-            /// Each case's message id, code and facts: what the catalogues must cover.
-            pub const CASES: &'static [(&'static str, Code, &'static [&'static str])] =
-                &[ $( ($id, Code::$code, &[$(stringify!($field)),*]), )* ];
+        impl $type {
+            /// Each case's message id and facts: what the catalogues must cover.
+            pub const CASES: &[(&str, &[&str])] = &[ $( ($id, &[$(stringify!($field)),*]), )* ];
 
-            /// The key of its two lines in the message catalogues.
+            /// The key of its message in the catalogues.
             #[must_use]
             pub fn id(&self) -> &'static str {
                 match self { $( Self::$name { .. } => $id, )* }
             }
 
-            /// Its stable code.
-            #[must_use]
-            pub fn code(&self) -> Code {
-                match self { $( Self::$name { .. } => Code::$code, )* }
-            }
-
             /// Its facts by name.
             #[must_use]
-            pub fn facts(&self) -> Vec<(&'static str, Fact)> {
+            pub fn facts(&self) -> Vec<(&'static str, $crate::refusal::Fact)> {
+                use $crate::refusal::Fact;
                 match self {
-                    $( Self::$name { $($field),* } => vec![ $( (stringify!($field), Fact::$kind($field.clone().into())) ),* ], )*
+                    $( Self::$name { $($field),* } => vec![ $( (stringify!($field), Fact::$kind($field.clone())) ),* ], )*
                 }
+            }
+        }
+    };
+    ($(#[$of:meta])* $type:ident: $( $(#[$doc:meta])* $name:ident $facts:tt = $id:literal, $code:ident; )*) => {
+        $crate::refusals! { $(#[$of])* $type: $( $(#[$doc])* $name $facts = $id; )* }
+
+        impl $type {
+            /// Each case's code.
+            pub const CODES: &[$crate::refusal::Code] = &[ $( $crate::refusal::Code::$code, )* ];
+
+            /// Its stable code.
+            #[must_use]
+            pub fn code(&self) -> $crate::refusal::Code {
+                match self { $( Self::$name { .. } => $crate::refusal::Code::$code, )* }
             }
         }
     };
     (@type Text) => { String };
     (@type Number) => { u64 };
-    (@type Time) => { Timestamp };
+    (@type Time) => { $crate::time::Timestamp };
 }
 
 refusals! {
+    /// Why a command was not done.
+    Refusal:
+
     /// The text is not a path.
     BadPath { path: Text, why: Text } = "bad-path", Usage;
     /// A field path was needed and a record path given.
@@ -346,7 +359,7 @@ mod tests {
 
     #[test]
     fn codes_read_as_they_are_written() {
-        for (_, code, _) in Refusal::CASES {
+        for code in Refusal::CODES {
             assert_eq!(Code::parse(code.as_str()), Some(*code));
         }
     }

@@ -6,39 +6,10 @@
 use allod_crypto::PhraseError;
 use allod_protocol::refusal::{Code, Fact, Refusal};
 
-macro_rules! refusals {
-    ($( $(#[$doc:meta])* $name:ident { $($field:ident : $kind:ident),* $(,)? } = $id:literal, $code:ident; )*) => {
-        /// What only the program around the engine can refuse.
-        #[derive(Clone, Debug, PartialEq, Eq)]
-        pub enum NodeRefusal {
-            $( $(#[$doc])* $name { $($field: refusals!(@type $kind)),* }, )*
-        }
+allod_protocol::refusals! {
+    /// What only the program around the engine can refuse.
+    NodeRefusal:
 
-        impl NodeRefusal {
-            /// Each case's message id, code and facts: what the catalogues must cover.
-            pub const CASES: &'static [(&'static str, Code, &'static [&'static str])] =
-                &[ $( ($id, Code::$code, &[$(stringify!($field)),*]), )* ];
-
-            fn id(&self) -> &'static str {
-                match self { $( Self::$name { .. } => $id, )* }
-            }
-
-            fn code(&self) -> Code {
-                match self { $( Self::$name { .. } => Code::$code, )* }
-            }
-
-            fn facts(self) -> Vec<(&'static str, Fact)> {
-                match self {
-                    $( Self::$name { $($field),* } => vec![ $( (stringify!($field), Fact::$kind($field)) ),* ], )*
-                }
-            }
-        }
-    };
-    (@type Text) => { String };
-    (@type Number) => { u64 };
-}
-
-refusals! {
     /// No home has been made there.
     NoHome { home: Text } = "node-no-home", NotFound;
     /// A home is there already.

@@ -50,35 +50,10 @@ impl Place {
     }
 }
 
-macro_rules! reasons {
-    ($( $(#[$doc:meta])* $name:ident { $($field:ident : $kind:ident),* $(,)? } = $id:literal; )*) => {
-        /// Why something was left out.
-        #[derive(Clone, Debug, PartialEq, Eq)]
-        pub enum Reason {
-            $( $(#[$doc])* $name { $($field: reasons!(@type $kind)),* }, )*
-        }
+allod_protocol::refusals! {
+    /// Why something was left out.
+    Reason:
 
-        impl Reason {
-            /// Each case's message id and facts: what the catalogues must cover.
-            pub const CASES: &'static [(&'static str, &'static [&'static str])] =
-                &[ $( ($id, &[$(stringify!($field)),*]), )* ];
-
-            fn id(&self) -> &'static str {
-                match self { $( Self::$name { .. } => $id, )* }
-            }
-
-            fn facts(&self) -> Vec<(&'static str, Fact)> {
-                match self {
-                    $( Self::$name { $($field),* } => vec![ $( (stringify!($field), Fact::$kind($field.clone().into())) ),* ], )*
-                }
-            }
-        }
-    };
-    (@type Text) => { String };
-    (@type Number) => { u64 };
-}
-
-reasons! {
     /// A line above the one that names the columns.
     AboveHeader { } = "import-skip-above-header";
     /// The names of the columns again.
