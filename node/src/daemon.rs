@@ -265,8 +265,7 @@ impl Daemon {
             socket: socket_path,
             socket_gone: socket.gone(),
         };
-        let behind = background.handle().clone();
-        let serving = api::server::serve(socket, hygiene::own_user(), router, Pace::default(), behind, node.stopping());
+        let serving = api::server::serve(socket, hygiene::own_user(), router, Pace::default(), node.stopping());
         let serving = tokio::spawn(serving);
         node.page.resume().await;
         node.listening.until(|addresses| addresses.len() >= listen.len(), LISTENING_WITHIN).await;

@@ -44,6 +44,10 @@ impl<T: DeserializeOwned, S: Sync> FromRequestParts<S> for Body<T> {
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Failure> {
         let Whole(bytes) = Whole::from_request_parts(parts, state).await?;
         let bytes: &[u8] = if bytes.trim_ascii().is_empty() { b"{}" } else { &bytes };
+        // Serde would also read a struct from an array.
+        if !bytes.trim_ascii().starts_with(b"{") {
+            return Err(NodeRefusal::BadBody { why: "expected an object".to_owned() }.into());
+        }
         // The reason goes to the caller that sent the body, and nowhere else.
         serde_json::from_slice(bytes).map(Self).map_err(|error| NodeRefusal::BadBody { why: error.to_string() }.into())
     }
@@ -104,7 +108,8 @@ impl Parameters {
     /// If it does not read, or stands there twice.
     pub fn read<T: FromStr>(&mut self, name: &str, expected: &str) -> Result<Option<T>, Failure> {
         let read = |text: String| text.parse().map_err(|_| bad_parameter(name, &format!("is not {expected}")));
-        self.one(name)?.map(read).transpose()
+        let empty = self.0.iter().any(|pair| pair.0 == name).then(String::new);
+        self.one(name)?.or(empty).map(read).transpose()
     }
 
     /// Which page of a listing.

@@ -3,9 +3,7 @@
 mod together;
 
 use std::{
-    fs::File,
-    io::{ErrorKind, Read, Write},
-    os::unix::net::UnixStream,
+    io::{Read, Write},
     path::Path,
     sync::Arc,
     time::Duration,
@@ -15,25 +13,15 @@ use allod_protocol::{
     command::{PeerState, PeerView},
     time::Timestamp,
 };
-use axum::{Router, routing::get};
 use http_body_util::BodyExt;
 use serde_json::{Value, json};
-use tokio::{
-    runtime::Handle,
-    sync::watch,
-    task::JoinHandle,
-    time::{sleep, timeout},
-};
+use tokio::{task::JoinHandle, time::timeout};
 
 use super::server::{Pace, Socket, serve};
 use crate::daemon::{
-    Daemon, Farewell,
-    background::Background,
-    hygiene,
-    limits::{
-        BODY_MAX_BYTES, CONNECTIONS_MAX, HEAD_MAX_BYTES, IMPORT_MAX_BYTES, RECEIVED_MAX, SAID_MAX_BYTES, WATCHERS_MAX,
-    },
-    rig::{Caller, Script, TestHome, call, is_alone, passes_alone, peer, silent},
+    Daemon, Farewell, hygiene,
+    limits::{BODY_MAX_BYTES, HEAD_MAX_BYTES, IMPORT_MAX_BYTES, WATCHERS_MAX},
+    rig::{Caller, Script, TestHome, call, peer, silent},
 };
 
 /// Far longer than anything here takes.
@@ -61,7 +49,7 @@ impl Running {
     fn serve(&self, path: &Path, owner: u32, pace: Pace) -> JoinHandle<()> {
         let node = self.daemon.node();
         let router = super::router(Arc::clone(node));
-        tokio::spawn(serve(Socket::bind(path).unwrap(), owner, router, pace, Handle::current(), node.stopping()))
+        tokio::spawn(serve(Socket::bind(path).unwrap(), owner, router, pace, node.stopping()))
     }
 
     fn second_socket(&self) -> std::path::PathBuf {
@@ -127,6 +115,8 @@ async fn what_is_not_well_formed_is_refused_with_its_reason() {
             "invalid",
             "bad-shape",
         ),
+        ("POST", "/v1/sync", json!([null]), "usage", "node-bad-body"),
+        ("GET", "/v1/records?limit=", Value::Null, "usage", "node-bad-parameter"),
         ("GET", "/v1/fields", Value::Null, "usage", "node-bad-parameter"),
         ("POST", "/v1/asks/a-1/answer", json!({ "only": [] }), "usage", "node-bad-parameter"),
         ("GET", "/v1/records?limit=1001", Value::Null, "usage", "node-bad-parameter"),
@@ -192,11 +182,11 @@ async fn another_user_is_turned_away_with_one_sentence() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn callers_that_dawdle_are_cut_off() {
+async fn slow_clients_are_cut_off() {
     let node = Running::new(None).await;
     let path = node.second_socket();
     let quick = Duration::from_millis(150);
-    let _serving = node.serve(&path, hygiene::own_user(), Pace { deadline: quick, silence: quick, ..Pace::default() });
+    let _serving = node.serve(&path, hygiene::own_user(), Pace { deadline: quick, ..Pace::default() });
     for beginning in [
         "",
         "GET /v1/st",
@@ -215,158 +205,11 @@ async fn callers_that_dawdle_are_cut_off() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_caller_that_reads_nothing_is_cut_off() {
-    let node = Running::new(None).await;
-    let path = node.second_socket();
-    let quick = Duration::from_millis(150);
-    let _serving =
-        node.serve(&path, hygiene::own_user(), Pace { deadline: PATIENCE, silence: quick, ..Pace::default() });
-    let stream = silent(&path);
-    let mut writer = stream.try_clone().unwrap();
-    // Asks for much, again and again, and reads nothing of it: at some point its writes fail, since nobody listens any more.
-    let cut = tokio::task::spawn_blocking(move || {
-        while writer.write_all(b"GET /v1/openapi.json HTTP/1.1\r\nhost: allod\r\n\r\n").is_ok() {}
-    });
-    timeout(PATIENCE, cut).await.expect("still written to").unwrap();
-    drop(stream);
-}
-
-/// Whether nobody listens to a caller any more.
-fn is_cut_off(mut stream: &UnixStream) -> bool {
-    stream.set_nonblocking(true).unwrap();
-    match stream.read(&mut [0; 1]) {
-        Ok(bytes) => bytes == 0,
-        Err(error) => error.kind() != ErrorKind::WouldBlock,
-    }
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn one_caller_in_earnest_gets_through_a_thousand_that_are_not_and_they_are_let_wait() {
-    let node = Running::new(None).await;
-    let path = node.second_socket();
-    let waiting_max = 600;
-    let pace = Pace { deadline: PATIENCE, silence: PATIENCE, waiting_max, ..Pace::default() };
-    let _serving = node.serve(&path, hygiene::own_user(), pace);
-    let set = format!("POST /v1/set HTTP/1.1\r\nhost: allod\r\ncontent-length: {BODY_MAX_BYTES}\r\n\r\n{{");
-    let beginnings = ["", "GET /v1/status HT", &set];
-    let dawdler = |number: usize| {
-        let mut stream = silent(&path);
-        // One that lost its place already has nobody to write to.
-        let _ = stream.write_all(beginnings[number % 3].as_bytes());
-        stream
-    };
-    let mut crowd: Vec<_> = (0..500).map(dawdler).collect();
-    for _ in 0..20 {
-        let (status, _) = timeout(PATIENCE, call(&path, "GET", "/v1/status", Value::Null)).await.unwrap();
-        assert_eq!(status, 200);
-    }
-    assert!(!crowd.iter().any(is_cut_off), "there is room for them, and each that is cut off comes again");
-    // The oldest give up their places to those for whom there is none.
-    crowd.extend((500..1_000).map(dawdler));
-    let (status, _) = timeout(PATIENCE, call(&path, "GET", "/v1/status", Value::Null)).await.unwrap();
-    assert_eq!(status, 200);
-    let all_gone = async {
-        while !crowd[..1_000 - waiting_max].iter().all(is_cut_off) {
-            sleep(Duration::from_millis(20)).await;
-        }
-    };
-    timeout(PATIENCE, all_gone).await.expect("the oldest are let wait still");
-    assert!(!crowd[1_000 - waiting_max + 10..].iter().any(is_cut_off), "a newer one went before an older");
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_caller_that_got_the_last_open_file_is_not_cut_off_for_nobody() {
-    if !is_alone() {
-        passes_alone("ulimit -n 256", "api::tests::a_caller_that_got_the_last_open_file_is_not_cut_off_for_nobody");
-        return;
-    }
-    let node = Running::new(None).await;
-    let path = node.second_socket();
-    let _serving = node.serve(&path, hygiene::own_user(), Pace::default());
-    let mut others: Vec<_> = std::iter::from_fn(|| File::open("/dev/null").ok()).collect();
-    // One for the caller's end, and one for the node's.
-    others.truncate(others.len() - 2);
-    let mut caller = silent(&path);
-    caller.set_read_timeout(Some(Duration::from_millis(300))).unwrap();
-    let heard = caller.read(&mut [0; 1]);
-    assert_eq!(heard.unwrap_err().kind(), ErrorKind::WouldBlock, "it is waited for");
-    caller.write_all(b"GET /v1/status HTTP/1.1\r\nhost: allod\r\nconnection: close\r\n\r\n").unwrap();
-    caller.set_read_timeout(Some(PATIENCE)).unwrap();
-    let mut answer = String::new();
-    caller.read_to_string(&mut answer).unwrap();
-    assert!(answer.starts_with("HTTP/1.1 200 "), "{answer}");
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn long_requests_that_stall_keep_out_neither_short_ones_nor_a_long_one_that_does_not() {
-    let node = Running::new(None).await;
-    let socket = node.home.socket();
-    let head = format!("POST /v1/set HTTP/1.1\r\nhost: allod\r\ncontent-length: {BODY_MAX_BYTES}\r\n\r\n");
-    let stalled = [head.as_bytes(), &vec![b' '; 2 * SAID_MAX_BYTES]].concat();
-    let _crowd: Vec<_> = (0..4 * RECEIVED_MAX)
-        .map(|_| {
-            let mut stream = silent(&socket);
-            stream.write_all(&stalled).unwrap();
-            stream
-        })
-        .collect();
-    let (status, _) = timeout(PATIENCE, node.call("GET", "/v1/status", Value::Null)).await.unwrap();
-    assert_eq!(status, 200);
-    let long = format!("{}{}", " ".repeat(BODY_MAX_BYTES / 2), city());
-    let mut caller = Caller::connect(&socket).await;
-    let (status, _) = timeout(PATIENCE, caller.try_call("POST", "/v1/set", long)).await.unwrap().unwrap();
-    assert_eq!(status, 200);
-}
-
-/// What a caller gets that says this, after a while in which it says nothing.
-async fn answer_after_a_silence(path: &Path, said: String) -> String {
-    let mut caller = silent(path);
-    let answer = tokio::task::spawn_blocking(move || {
-        std::thread::sleep(Duration::from_millis(50));
-        caller.write_all(said.as_bytes()).unwrap();
-        let mut answer = String::new();
-        caller.read_to_string(&mut answer).map(|_| answer)
-    });
-    timeout(PATIENCE, answer).await.unwrap().unwrap().unwrap()
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_crowd_is_waited_for_and_received_in_the_background_and_whole_requests_are_not_answered_there() {
-    let home = TestHome::new(None);
-    let path = home.socket();
-    let where_answered = || async { std::thread::current().name().unwrap_or_default().to_owned() };
-    let router = Router::new().route("/where", get(where_answered).post(where_answered));
-    let (_stop, stopping) = watch::channel(false);
-    let background = Background::start().unwrap();
-    let behind = background.handle().clone();
-    let socket = Socket::bind(&path).unwrap();
-    let owner = hygiene::own_user();
-    let _serving = tokio::spawn(serve(socket, owner, router, Pace::default(), behind.clone(), stopping));
-    let request = |method: &str, body: usize| {
-        let head = format!("{method} /where HTTP/1.1\r\nhost: allod\r\nconnection: close\r\n");
-        format!("{head}content-length: {body}\r\n\r\n{}", " ".repeat(body))
-    };
-
-    let few: Vec<_> = (0..CONNECTIONS_MAX / 2).map(|_| silent(&path)).collect();
-    let answer = answer_after_a_silence(&path, request("GET", 0)).await;
-    assert!(answer.starts_with("HTTP/1.1 200 ") && !answer.ends_with("background"), "{answer}");
-    assert_eq!(behind.metrics().num_alive_tasks(), 0, "few are waited for where they are answered");
-
-    let crowd: Vec<_> = (0..2 * CONNECTIONS_MAX).map(|_| silent(&path)).collect();
-    let answer = answer_after_a_silence(&path, request("GET", 0)).await;
-    assert!(answer.starts_with("HTTP/1.1 200 ") && !answer.ends_with("background"), "{answer}");
-    assert!(behind.metrics().num_alive_tasks() >= CONNECTIONS_MAX, "{:?}", behind.metrics());
-    let answer = answer_after_a_silence(&path, request("POST", 2 * SAID_MAX_BYTES)).await;
-    assert!(answer.starts_with("HTTP/1.1 200 ") && answer.ends_with("background"), "{answer}");
-    drop((few, crowd));
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_body_that_is_late_is_answered_with_that() {
     let node = Running::new(None).await;
     let path = node.second_socket();
     let quick = Duration::from_millis(150);
-    let pace = Pace { deadline: quick, silence: PATIENCE, ..Pace::default() };
+    let pace = Pace { deadline: quick, ..Pace::default() };
     let _serving = node.serve(&path, hygiene::own_user(), pace);
     let mut stream = silent(&path);
     stream.write_all(b"POST /v1/set HTTP/1.1\r\nhost: allod\r\ncontent-length: 9\r\n\r\n{").unwrap();
@@ -379,20 +222,15 @@ async fn a_body_that_is_late_is_answered_with_that() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn one_that_spoke_is_heard_before_a_crowd_that_came_after_it() {
+async fn a_connection_beyond_the_cap_is_answered_once_another_has_ended() {
     let node = Running::new(None).await;
-    let socket = node.home.socket();
-    for _ in 0..20 {
-        let mut earnest = silent(&socket);
-        earnest.write_all(b"GET /v1/status HTTP/1.1\r\nhost: allod\r\nconnection: close\r\n\r\n").unwrap();
-        let _crowd: Vec<_> = (0..4 * CONNECTIONS_MAX).map(|_| silent(&socket)).collect();
-        let answer = tokio::task::spawn_blocking(move || {
-            let mut answer = String::new();
-            earnest.read_to_string(&mut answer).map(|_| answer)
-        });
-        let answer = timeout(PATIENCE, answer).await.unwrap().unwrap().unwrap();
-        assert!(answer.starts_with("HTTP/1.1 200 "), "{answer}");
-    }
+    let path = node.second_socket();
+    let pace = Pace { deadline: Duration::from_secs(1), connections_max: 1, ..Pace::default() };
+    let _serving = node.serve(&path, hygiene::own_user(), pace);
+    let mut first = silent(&path);
+    assert_eq!(timeout(PATIENCE, call(&path, "GET", "/v1/status", Value::Null)).await.unwrap().0, 200);
+    first.set_nonblocking(true).unwrap();
+    first.read_to_end(&mut Vec::new()).expect("the first connection is closed by then");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

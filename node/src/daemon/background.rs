@@ -1,4 +1,4 @@
-//! Threads for work that strangers, and callers that dawdle, can make as much of as they like. Where there is not time for all, what the
+//! Threads for work that strangers can make as much of as they like. Where there is not time for all, what the
 //! owner asked for comes first: the system gives these threads what the others leave, and a share.
 
 use std::io;

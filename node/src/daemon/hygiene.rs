@@ -126,13 +126,6 @@ fn allow_files() -> Result<(), Failure> {
     Ok(())
 }
 
-/// How many files this process may have open.
-pub fn files_allowed() -> u64 {
-    let mut limit = libc::rlimit { rlim_cur: 0, rlim_max: 0 };
-    // SAFETY: writes to `limit`, which outlives the call.
-    if unsafe { libc::getrlimit(libc::RLIMIT_NOFILE, &raw mut limit) } == 0 { limit.rlim_cur } else { FILES_MIN }
-}
-
 /// Lets a write beyond the largest file that is allowed fail like one to a full disk, with words, instead of ending the process without.
 pub fn survive_file_limits() {
     // SAFETY: no handler of ours is replaced, and an ignored signal runs none.

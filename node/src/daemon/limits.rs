@@ -4,26 +4,9 @@ use std::time::Duration;
 
 use allod_protocol::limits::STEP_MAX_BYTES;
 
-/// Connections to the control socket at once whose request is here: a person's programs and scripts, with room. Beyond it the one
-/// that has been waited for longest is cut. Count.
-pub const CONNECTIONS_MAX: usize = 64;
-/// Connections whose first request is long and still coming: each costs up to a body. Beyond it the one that has been waited for
-/// longest is cut. Count.
-pub const RECEIVED_MAX: usize = 16;
-/// How long such a place is nobody else's: callers that stall and come again pay for it with their own time.
-pub const RECEIVED_KEPT: Duration = Duration::from_millis(100);
-/// Callers whose first request is waited for: each costs an open file and up to [`SAID_MAX_BYTES`], less than being cut off and coming
-/// again. Beyond it the one that has been waited for longest is cut. Count.
-pub const WAITING_MAX: usize = 2_048;
-/// They have at most this part of the files that the process may have open.
-pub const WAITING_FILES_SHARE: usize = 2;
-/// What a caller may have said before it gets a place, whether its first request is whole or not: most requests are shorter. Bytes.
-pub const SAID_MAX_BYTES: usize = 8 * 1024;
-/// Callers that the system keeps until they are let in: enough that a burst of others does not keep one from getting in line. Count.
-pub const CALLERS_WAITING: u32 = 1024;
-/// How long nobody is let in after somebody lost a place to a newcomer.
-pub const CROWD_PAUSE: Duration = Duration::from_millis(1);
-/// Watchers at once: each holds its connection for good, so half of them stay free for commands. Count.
+/// Connections to the control socket at once. Further ones wait in the system's backlog. Count.
+pub const CONNECTIONS_MAX: usize = 256;
+/// Watchers at once: each holds its connection for good, so most connections stay free for commands. Count.
 pub const WATCHERS_MAX: usize = 32;
 /// One request's line and headers: a few hundred paths in one `get`. Bytes.
 pub const HEAD_MAX_BYTES: usize = 64 * 1024;
@@ -33,8 +16,6 @@ pub const BODY_MAX_BYTES: usize = 1024 * 1024;
 pub const IMPORT_MAX_BYTES: usize = 256 * 1024 * 1024;
 /// How long a caller may take for its headers, and then for its body.
 pub const CALLER_DEADLINE: Duration = Duration::from_secs(10);
-/// How long a caller that sends a file may be silent, and how long one that reads an answer may read nothing.
-pub const CALLER_SILENCE_MAX: Duration = Duration::from_secs(10);
 /// How long a caller that waits for a pairing's next stage is kept: below every proxy's and client's patience.
 pub const LONG_POLL: Duration = Duration::from_secs(25);
 /// Happenings kept for a watcher that comes back. Count.

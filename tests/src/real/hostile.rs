@@ -1,15 +1,14 @@
-//! Attacks from the network and from the control socket, while an honest pair goes on.
+//! Attacks from the network, while an honest pair goes on.
 //!
 //! A vendor's node is attacked on loopback in turn by connections that say nothing, half-open handshakes and junk of every kind, by
-//! libp2p peers that open streams, announce gigabytes and leave them open, by gossip in floods and with control messages that mean
-//! harm, and by callers of its control socket that dawdle. All the while a person's node, paired with it, changes a lent field, and the
+//! libp2p peers that open streams, announce gigabytes and leave them open, and by gossip in floods and with control messages that mean
+//! harm. All the while a person's node, paired with it, changes a lent field, and the
 //! time is taken until the vendor reads it; so is the time of a call to the vendor's socket. Before and after is calm. What must hold: the
 //! node's memory stays under its bound, it neither ends nor panics, both times come back to calm in ten seconds, and nobody is let in.
 
 use std::{
     io::{Read, Write},
     net::{Ipv4Addr, SocketAddr, TcpStream, UdpSocket},
-    os::unix::net::UnixStream,
     path::Path,
     sync::{
         Arc,
@@ -204,7 +203,6 @@ const ATTACKS: &[(&str, Attack, Sources)] = &[
     ("frames from everywhere", frames, Sources::Many),
     ("gossip from everywhere", gossip, Sources::Many),
     ("gossip's control messages from everywhere", gossip_control, Sources::Many),
-    ("slow callers", slow_callers, Sources::One),
 ];
 
 /// Ten thousand, with four kinds of first words; as many as the node leaves open stay open.
@@ -393,66 +391,6 @@ fn gossip_control(target: &Target<'_>, sources: Sources) -> String {
         thread::sleep(Duration::from_millis(20));
     }
     told(&score)
-}
-
-/// A thousand callers of the control socket, each with one byte now and then, after nothing, headers, headers of a body of unknown
-/// length, or much of a body.
-fn slow_callers(target: &Target<'_>, _: Sources) -> String {
-    let count = target.form.pick(300, 1_000);
-    let socket = target.shop.api();
-    let kinds = SlowCaller::kinds();
-    // Of each kind as many; who is cut off comes again as it was.
-    let mut missing: Vec<&SlowCaller> = kinds.iter().cycle().take(count).collect();
-    let mut open: Vec<(UnixStream, &SlowCaller, usize)> = Vec::new();
-    let (mut opened, mut cut) = (0, 0);
-    let until = Instant::now() + target.lasts;
-    while Instant::now() < until {
-        while let Some(caller) = missing.pop() {
-            let Some(mut stream) = connect(socket.socket()) else {
-                missing.push(caller);
-                break;
-            };
-            let _ = stream.set_nonblocking(true);
-            let _ = stream.write(&caller.says[..caller.at_once]);
-            open.push((stream, caller, caller.at_once));
-            opened += 1;
-        }
-        open.retain_mut(|(stream, caller, at)| {
-            let byte = caller.says.get(*at..=*at).unwrap_or(b" ");
-            *at += 1;
-            let heard = stream.write(byte).is_ok();
-            missing.extend((!heard).then_some(*caller));
-            heard
-        });
-        cut += missing.len();
-        thread::sleep(Duration::from_millis(100));
-    }
-    format!("{opened} callers, {cut} cut off")
-}
-
-struct SlowCaller {
-    says: Vec<u8>,
-    /// So many bytes of it, and the others one by one.
-    at_once: usize,
-}
-
-impl SlowCaller {
-    fn kinds() -> [Self; 4] {
-        let head = |body: &str| format!("POST /v1/set HTTP/1.1\r\nhost: allod\r\n{body}\r\n\r\n").into_bytes();
-        let (known, unknown) = (head("content-length: 1000000"), head("transfer-encoding: chunked"));
-        let much = [&known[..], &[b' '; 10_000]].concat();
-        [
-            Self { at_once: 0, says: known.clone() },
-            Self { at_once: known.len(), says: known },
-            Self { at_once: unknown.len(), says: [&unknown[..], b"100000\r\n"].concat() },
-            Self { at_once: much.len(), says: much },
-        ]
-    }
-}
-
-fn connect(path: &Path) -> Option<UnixStream> {
-    // A full backlog makes a blocking connect wait: that is the attacker's own time.
-    UnixStream::connect(path).ok()
 }
 
 fn told(score: &Score) -> String {

@@ -1,6 +1,6 @@
 //! `/v1/backup`: everything as of one moment, sealed, as a file that the 24 words open.
 //!
-//! The file is whole before its first byte leaves, so that a caller who dawdles holds up nobody.
+//! The file is whole before its first byte leaves, so that a slow client holds up nobody.
 
 use axum::{
     body::{Body, Bytes},
