@@ -13,7 +13,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use tokio::sync::{Semaphore, watch::Receiver};
-use utoipa::openapi::{InfoBuilder, OpenApi, OpenApiBuilder, RefOr};
+use utoipa::openapi::{InfoBuilder, OpenApiBuilder};
 use utoipa_axum::{router::OpenApiRouter, routes};
 
 use crate::{
@@ -26,6 +26,7 @@ use crate::{
     nouns::{self, events::routes::Ring, pairing::routes::Shown, records::search},
 };
 
+pub mod document;
 pub mod errors;
 pub mod input;
 pub mod reply;
@@ -111,45 +112,27 @@ fn with_routes() -> OpenApiRouter<Api> {
         .build();
     OpenApiRouter::with_openapi(OpenApiBuilder::new().info(info).build())
         .merge(nouns::routes())
-        .routes(routes!(document))
+        .routes(routes!(this_document))
 }
 
 /// The OpenAPI document of all routes.
 #[must_use]
-pub fn openapi() -> OpenApi {
-    described(with_routes().into_openapi())
-}
-
-/// The document with a description at each response, as OpenAPI wants it; most have nothing to say beyond their schema.
-fn described(mut openapi: OpenApi) -> OpenApi {
-    const REFUSED: &str = "Why it was not done. 400 wrong usage, 403 refused, 404 not found, 409 conflict, 413 too large, 423 locked, \
-                           500 failed or damaged, 504 no live answer";
-    for item in openapi.paths.paths.values_mut() {
-        for operation in [&mut item.get, &mut item.post, &mut item.delete].into_iter().flatten() {
-            for (status, response) in &mut operation.responses.responses {
-                if let RefOr::T(response) = response
-                    && response.description.is_empty()
-                {
-                    response.description = if status == "default" { REFUSED } else { "Done" }.to_owned();
-                }
-            }
-        }
-    }
-    openapi
+pub fn openapi() -> serde_json::Value {
+    document::completed(&with_routes().into_openapi())
 }
 
 /// All routes, for this node.
 pub fn router(node: Arc<Node>) -> Router {
     let (router, openapi) = with_routes().split_for_parts();
-    let document = described(openapi).to_json().expect("the document has string keys only");
+    let document = document::completed(&openapi).to_string();
     let api = Api::new(node, document);
     tokio::spawn(search::prepare(api.clone()));
     router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api)
 }
 
 /// This document.
-#[utoipa::path(get, path = "/v1/openapi.json", tag = "node", responses((status = 200, body = Object)))]
-async fn document(State(api): State<Api>) -> Response {
+#[utoipa::path(get, path = "/v1/openapi.json", tag = "node", operation_id = "document", responses((status = 200, body = Object)))]
+async fn this_document(State(api): State<Api>) -> Response {
     ([("content-type", "application/json")], api.0.document.clone()).into_response()
 }
 
@@ -174,7 +157,7 @@ mod contract {
 
     #[test]
     fn the_document_names_every_route_of_the_contract() {
-        let document: serde_json::Value = serde_json::from_str(&openapi().to_json().unwrap()).unwrap();
+        let document = openapi();
         let paths = document["paths"].as_object().unwrap();
         let mut routes: Vec<String> = paths
             .iter()
@@ -244,7 +227,7 @@ mod contract {
 
     #[test]
     fn every_operation_has_a_name_of_its_own_and_every_response_a_description() {
-        let document: serde_json::Value = serde_json::from_str(&openapi().to_json().unwrap()).unwrap();
+        let document = openapi();
         let methods = document["paths"].as_object().unwrap().values().flat_map(|item| item.as_object().unwrap());
         let mut names = std::collections::BTreeSet::new();
         for (_, operation) in methods {
@@ -258,7 +241,7 @@ mod contract {
 
     #[test]
     fn every_schema_that_the_document_names_is_in_it() {
-        let text = openapi().to_json().unwrap();
+        let text = openapi().to_string();
         let document: serde_json::Value = serde_json::from_str(&text).unwrap();
         let schemas = document["components"]["schemas"].as_object().unwrap();
         for reference in text.split("#/components/schemas/").skip(1) {

@@ -1,0 +1,113 @@
+//! Completes the OpenAPI document with the rules for what a request may hold.
+//!
+//! A name means the same in every request, so each rule is stated once here. The readers in `input` and the engine enforce them.
+
+use allod_protocol::{
+    limits::{INVITATION_LIFETIME_MAX, LEASE_MAX, LEASE_MIN, PETNAME_MAX_BYTES, SELECTORS_MAX, TEXT_MAX_BYTES},
+    purpose::Purpose,
+    value::Type,
+};
+use serde_json::{Value, json};
+use utoipa::openapi::OpenApi;
+
+use crate::daemon::limits::{PAGE_MAX, PASSPHRASE_MAX_BYTES};
+
+const NAME: &str = "[a-z][a-z0-9_.-]{0,63}";
+const ID: &str = r"[^/*=\s\x00-\x1f\x7f-\x9f]{1,128}";
+
+const REFUSED: &str = "Why it was not done. 400 wrong usage or unusable content, 403 refused, 404 not found, 409 conflict, \
+                       413 too large, 423 locked, 500 failed or damaged, 504 no live answer";
+
+/// The rule for a member of the type `owner`, or for a parameter of the route `owner`.
+fn rule(owner: &str, name: &str) -> Value {
+    let text = |pattern: String| json!({ "pattern": format!("^{pattern}$") });
+    let selectors = |least: usize| {
+        let item = json!({ "type": "string", "pattern": format!(r"^{NAME}/(\*|{ID})/{NAME}$") });
+        json!({ "items": item, "minItems": least, "maxItems": SELECTORS_MAX })
+    };
+    let path = format!("^{NAME}/{ID}(/{NAME})?$");
+    match (owner, name) {
+        (_, "limit") => json!({ "minimum": 1, "maximum": PAGE_MAX }),
+        (_, "until" | "since") => json!({ "format": "date-time" }),
+        (_, "mode") => json!({ "enum": ["follow", "once", "reference"] }),
+        (_, "purpose") => json!({ "enum": Vec::from_iter(Purpose::all()) }),
+        (_, "reason" | "benefit") => json!({ "maxLength": TEXT_MAX_BYTES }),
+        ("GrantRequest", "selectors") | (_, "only") => selectors(1),
+        (_, "selectors" | "optional") => selectors(0),
+        (_, "lease_s") => json!({ "minimum": LEASE_MIN.as_secs(), "maximum": LEASE_MAX.as_secs() }),
+        (_, "expires_s") => json!({ "minimum": 1, "maximum": INVITATION_LIFETIME_MAX.as_secs() }),
+        ("/v1/fields", "path") => json!({ "minItems": 1, "items": { "type": "string", "pattern": path } }),
+        ("/v1/history" | "/v1/access", "path") => text(format!("{NAME}/{ID}/{NAME}")),
+        (_, "path") => json!({ "pattern": path }),
+        (_, "prefix") => text(format!("{NAME}(/{ID})?")),
+        ("/v1/import" | "/v1/export", "kind") => text(NAME.to_owned()),
+        (_, "q") => json!({ "minLength": 1 }),
+        ("/v1/grants", "direction") => json!({ "enum": ["given", "held"] }),
+        ("/v1/asks", "direction") => json!({ "enum": ["in", "out"] }),
+        (_, "seen") => json!({ "enum": ["open", "comparing", "waiting", "paired", "ended"] }),
+        ("SetItemJson", "type") => json!({ "enum": Vec::from_iter(Type::ALL.iter().map(|each| each.as_str())) }),
+        ("SetItemJson", "bytes") => json!({ "format": "byte" }),
+        ("RenameRequest", "to") | ("AcceptRequest", "name") => {
+            json!({ "minLength": 1, "maxLength": PETNAME_MAX_BYTES, "pattern": r"^[^/\x00-\x1f]+$" })
+        }
+        ("PassphraseRequest", "new") => {
+            json!({ "minLength": 1, "maxLength": PASSPHRASE_MAX_BYTES, "pattern": r"^[^\r\n]+$" })
+        }
+        _ => json!({}),
+    }
+}
+
+fn constrain(schema: &mut Value, owner: &str, name: &str) {
+    let Value::Object(rule) = rule(owner, name) else { return };
+    rule.into_iter().for_each(|(key, value)| schema[key] = value);
+    // A list of types means that `null` is one of them.
+    if schema["type"].is_array()
+        && let Some(Value::Array(words)) = schema.get_mut("enum")
+    {
+        words.push(Value::Null);
+    }
+}
+
+fn members<'a>(parent: &'a mut Value, pointer: &str) -> impl Iterator<Item = (&'a String, &'a mut Value)> {
+    parent.pointer_mut(pointer).and_then(Value::as_object_mut).into_iter().flatten()
+}
+
+/// The document that the handlers describe, with the rules above and a description for each response.
+pub(crate) fn completed(openapi: &OpenApi) -> Value {
+    let mut document = json!(openapi);
+    let mut may_be_empty = Vec::new();
+    // Only the types of requests refuse unknown members.
+    let schemas = members(&mut document, "/components/schemas");
+    for (owner, request) in schemas.filter(|(_, schema)| schema["additionalProperties"] == false) {
+        members(request, "/properties").for_each(|(name, schema)| constrain(schema, owner, name));
+        if request.get("required").is_none() {
+            may_be_empty.push(json!({ "$ref": format!("#/components/schemas/{owner}") }));
+        }
+    }
+    for (route, methods) in members(&mut document, "/paths") {
+        for (_, operation) in members(methods, "") {
+            for parameter in operation.get_mut("parameters").and_then(Value::as_array_mut).into_iter().flatten() {
+                let name = parameter["name"].as_str().unwrap_or_default().to_owned();
+                constrain(&mut parameter["schema"], route, &name);
+                if parameter["in"] == "query"
+                    && parameter["required"] != true
+                    && parameter["schema"]["type"] == "string"
+                {
+                    // An empty text counts as none.
+                    parameter["schema"] = json!({ "anyOf": [parameter["schema"], { "const": "" }] });
+                }
+            }
+            if let Some(body) = operation.get_mut("requestBody")
+                && may_be_empty.contains(&body["content"]["application/json"]["schema"])
+            {
+                body["required"] = false.into();
+            }
+            for (status, response) in members(operation, "/responses") {
+                if response["description"].as_str().is_none_or(str::is_empty) {
+                    response["description"] = if status == "default" { REFUSED } else { "Done" }.into();
+                }
+            }
+        }
+    }
+    document
+}
