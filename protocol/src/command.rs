@@ -200,6 +200,13 @@ pub struct Lending {
     pub mode: Mode,
 }
 
+/// Why a lent value is read.
+#[derive(Clone, Debug, Default)]
+pub struct Why {
+    /// Only grants for this purpose count. It may be left out where a field is lent for one purpose.
+    pub purpose: Option<Purpose>,
+}
+
 /// Which part of a log is listed.
 #[derive(Clone, Debug, Default)]
 pub struct LogQuery {
@@ -236,6 +243,7 @@ pub enum Command {
     Get {
         paths: Vec<Path>,
         from: Option<String>,
+        why: Why,
     },
     List {
         kind: Option<Kind>,
@@ -382,6 +390,12 @@ pub enum WordsAre {
 }
 
 impl Command {
+    /// A read that names no purpose.
+    #[must_use]
+    pub fn get(paths: Vec<Path>, from: Option<String>) -> Self {
+        Self::Get { paths, from, why: Why::default() }
+    }
+
     /// An import of one page that may change whatever others hold.
     #[must_use]
     pub fn import(items: Vec<ImportItem>, source: &str) -> Self {

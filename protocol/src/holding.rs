@@ -5,12 +5,14 @@
 //! `Revoked`, or when a head dated after the end confirms the end.
 
 mod at_hand;
+mod choice;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use allod_crypto::{Domain, SecretKey, open};
 
 pub use at_hand::AtHand;
+use choice::{Candidate, Choice, Question, why_not};
 
 use crate::{
     ask,
@@ -24,7 +26,8 @@ use crate::{
     limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN},
     log::{self, KnownHead},
     pairing::erase_unconfirmed,
-    path::{FieldPath, Kind, RecordId, RecordPath, Selector},
+    path::{FieldPath, Kind, RecordPath, Selector},
+    purpose::Purpose,
     refusal::Refusal,
     relationship::{PeerRef, Relationship},
     restore,
@@ -45,17 +48,18 @@ use crate::{
 struct HeldCell<'a> {
     version: u64,
     epoch: u32,
+    received: Timestamp,
     sealed: &'a [u8],
 }
 
 impl<'a> HeldCell<'a> {
     const HEAD_BYTES: usize = 20;
 
-    fn encode(&self, received: Timestamp) -> Vec<u8> {
+    fn encode(&self) -> Vec<u8> {
         let mut bytes = Vec::with_capacity(Self::HEAD_BYTES + self.sealed.len());
         bytes.extend(self.version.to_be_bytes());
         bytes.extend(self.epoch.to_be_bytes());
-        bytes.extend(received.as_millis().to_be_bytes());
+        bytes.extend(self.received.as_millis().to_be_bytes());
         bytes.extend(self.sealed);
         bytes
     }
@@ -69,7 +73,12 @@ impl<'a> HeldCell<'a> {
         let damaged = || StoreFault::Damaged { detail: "a cell cannot be read".to_owned() };
         let (head, sealed) = stored.split_at_checked(Self::HEAD_BYTES).ok_or_else(damaged)?;
         let number = |from: usize, to: usize| head[from..to].iter().fold(0u64, |n, byte| n << 8 | u64::from(*byte));
-        Ok(Self { version: number(0, 8), epoch: u32::try_from(number(8, 12)).expect("four bytes"), sealed })
+        Ok(Self {
+            version: number(0, 8),
+            epoch: u32::try_from(number(8, 12)).expect("four bytes"),
+            received: Timestamp::from_millis(number(12, 20)),
+            sealed,
+        })
     }
 }
 
@@ -280,8 +289,8 @@ pub fn cells(
         if open_cell(field_key, &bound_to, &sealed).is_none() {
             return Err(Misbehaviour::Forged.into());
         }
-        let held = HeldCell { version: cell.version, epoch: cell.epoch, sealed: &sealed };
-        tx.put_raw(&key, held.encode(tx.wall()));
+        let held = HeldCell { version: cell.version, epoch: cell.epoch, received: tx.wall(), sealed: &sealed };
+        tx.put_raw(&key, held.encode());
         if cell.record.is_none() {
             destroy_older_keys(tx, grant.scoped(), cell.selector, cell.epoch)?;
             keys.retain(|(selector, epoch), _| *selector != cell.selector || *epoch >= cell.epoch);
@@ -506,6 +515,7 @@ pub fn read(
     tx: &Tx<'_>,
     relationship: &Relationship,
     path: &FieldPath,
+    purpose: Option<&Purpose>,
     heard: Option<Timestamp>,
 ) -> Result<ReadOutcome, Stop> {
     let peer = &relationship.petname;
@@ -520,38 +530,26 @@ pub fn read(
     }
     let their = log::theirs(tx, relationship)?;
     let now = relationship_now(tx.wall(), their.head, heard);
-    let mut best: Option<(u64, FieldView, GrantId, u16)> = None;
-    let mut live = None;
-    let mut reasons = Vec::new();
-    for (grant, place, record) in candidates(tx, relationship, path)? {
-        if let Some(reason) = refusal(&grant, place, relationship, path, now, their.head) {
-            reasons.push(reason);
-            continue;
+    let found = candidates(tx, relationship, path)?;
+    let candidates = found.iter().map(|(grant, place, record)| Candidate {
+        grant,
+        scoped: grant.scoped(),
+        place: *place,
+        record: *record,
+    });
+    let question = Question { peer, path, purpose, now, head: their.head };
+    match question.choose(tx, candidates)? {
+        Choice::Stored(position, stored) => {
+            let (grant, place, record) = &found[position];
+            let view =
+                open_held(tx, relationship, grant, *place, *record, &HeldCell::read(&stored)?, path.to_string())?;
+            Ok(ReadOutcome::Value { view: Box::new(view), grant: grant.id, selector: *place })
         }
-        if grant.mode == Mode::Reference {
-            live = Some(ReadOutcome::Live { grant: Box::new(grant), selector: place, record });
-            continue;
+        Choice::Live(position) => {
+            let (grant, selector, record) = found[position].clone();
+            Ok(ReadOutcome::Live { grant: Box::new(grant), selector, record })
         }
-        let Some(stored) = tx.get_raw(&Key::cell(grant.scoped(), place, record))? else {
-            reasons.push((5, now, Refusal::NotArrived { peer: peer.clone(), path: path.to_string() }));
-            continue;
-        };
-        let cell = HeldCell::read(&stored)?;
-        if best.as_ref().is_some_and(|(version, ..)| *version >= cell.version) {
-            continue;
-        }
-        let view = open_held(tx, relationship, &grant, place, record, &cell, path.to_string())?;
-        best = Some((cell.version, view, grant.id, place));
     }
-    if let Some((_, view, grant, selector)) = best {
-        return Ok(ReadOutcome::Value { view: Box::new(view), grant, selector });
-    }
-    if let Some(live) = live {
-        return Ok(live);
-    }
-    // What was lent and taken back several times is refused with the last of them.
-    let reason = reasons.into_iter().max_by_key(|(rank, at, _)| (*rank, *at)).map(|(.., refusal)| refusal);
-    Err(reason.unwrap_or_else(|| Refusal::NoGrantFrom { peer: peer.clone(), path: path.to_string() }).into())
 }
 
 /// The grants that may cover a path: by the path itself, and by its column where the id is a pseudonym.
@@ -582,60 +580,6 @@ pub fn parse_pseudonym(text: &str) -> Option<Pseudonym> {
     // Bytes that the text begins with are all of the id only if the text is all of it.
     let bytes = (text.len() == Pseudonym::PREFIX.len() + 26).then(|| Pseudonym::beginning(text))??;
     Some(Pseudonym::from_bytes(bytes.try_into().ok()?))
-}
-
-/// Why a grant may not be read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Why {
-    NotYet { from: Timestamp },
-    TakenBack { at: Timestamp },
-    Expired { at: Timestamp },
-    LeaseOver { heard: Timestamp, ended: Timestamp },
-}
-
-/// Whether this selector of a grant may be read now: it is not taken back, its time has come and is not over, and its lease holds.
-fn why_not(grant: &Grant, place: u16, now: Timestamp, head: Option<KnownHead>) -> Option<Why> {
-    if let Some(at) = grant.lent(place).and_then(|lent| lent.taken_back) {
-        return Some(Why::TakenBack { at });
-    }
-    match grant.ended {
-        Some(Ended::Revoked { at }) => return Some(Why::TakenBack { at }),
-        Some(Ended::Expired { at }) => return Some(Why::Expired { at }),
-        None => {}
-    }
-    if let Some(at) = grant.not_after.filter(|end| now >= *end) {
-        return Some(Why::Expired { at });
-    }
-    if now.after(crate::limits::CLOCK_AHEAD_MAX) < grant.not_before {
-        return Some(Why::NotYet { from: grant.not_before });
-    }
-    if grant.lease_ms.is_some() {
-        let end = grant.lease_until(head.map(|head| (head.at, head.until)));
-        if end.is_none_or(|end| now > end) {
-            let heard = head.map_or(grant.not_before, |head| head.at);
-            return Some(Why::LeaseOver { heard, ended: end.unwrap_or(heard) });
-        }
-    }
-    None
-}
-
-/// The same in words, with how much the reason says and of when it is.
-fn refusal(
-    grant: &Grant,
-    place: u16,
-    relationship: &Relationship,
-    path: &FieldPath,
-    now: Timestamp,
-    head: Option<KnownHead>,
-) -> Option<(u8, Timestamp, Refusal)> {
-    let why = why_not(grant, place, now, head)?;
-    let (peer, path) = (relationship.petname.clone(), path.to_string());
-    Some(match why {
-        Why::NotYet { from } => (1, from, Refusal::GrantNotYet { peer, path, at: from }),
-        Why::TakenBack { at } => (2, at, Refusal::TakenBack { peer, path, at }),
-        Why::Expired { at } => (3, at, Refusal::GrantExpired { peer, path, at }),
-        Why::LeaseOver { heard, ended } => (4, ended, Refusal::LeaseOver { peer, heard, ended }),
-    })
 }
 
 fn open_held(
@@ -716,6 +660,7 @@ pub fn list(
     relationship: &Relationship,
     kind: Option<&Kind>,
     only: Option<&RecordPath>,
+    purpose: Option<&Purpose>,
     heard: Option<Timestamp>,
     page: &Page,
 ) -> Result<Listing<RecordView>, Stop> {
@@ -742,7 +687,7 @@ pub fn list(
     };
     if readable {
         for grant in Grant::live_with(tx, relationship.id)? {
-            if grant.direction != Direction::Held {
+            if grant.direction != Direction::Held || purpose.is_some_and(|purpose| *purpose != grant.purpose) {
                 continue;
             }
             for place in grant.live_selectors() {
@@ -750,8 +695,7 @@ pub fn list(
                 if kind.is_some_and(|kind| kind != selector.kind()) {
                     continue;
                 }
-                let sample = sample_path(selector);
-                if refusal(&grant, place, relationship, &sample, now, their.head).is_some() {
+                if why_not(&grant, place, now, their.head).is_some() {
                     continue;
                 }
                 let at = grant.last_delivery.unwrap_or(grant.not_before);
@@ -810,18 +754,6 @@ fn held_of_column(
     let most = if cursor.is_some() && after.is_none() { usize::MAX } else { page.limit.saturating_add(1) };
     let rows = tx.scan_raw(&Key::cells_of(grant, place), after.as_ref(), most)?;
     Ok(rows.into_iter().map(|(key, _)| Pseudonym::from_bytes(key.sixteen(18))).collect())
-}
-
-/// A path that a selector covers, for a message about it.
-fn sample_path(selector: &Selector) -> FieldPath {
-    match selector {
-        Selector::Field(path) => path.clone(),
-        Selector::Column { kind, field } => RecordPath {
-            kind: kind.clone(),
-            id: RecordId::parse(&Pseudonym::from_bytes([0; 16]).long()).expect("a pseudonym is a plain id"),
-        }
-        .field(field.clone()),
-    }
 }
 
 /// Ends that one step looks at.

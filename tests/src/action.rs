@@ -467,7 +467,7 @@ impl Actors<'_> {
             }
         };
         self.say(|world| format!("{} reads {of} of {}", world.name(reader), world.name(facts.owner)));
-        let get = Command::Get { paths: vec![path.parse().expect("a path")], from: Some(petname.clone()) };
+        let get = Command::get(vec![path.parse().expect("a path")], Some(petname.clone()));
         let done = self.command(reader, get);
         if let Some(Ok(Answer::Fields(fields))) = &done.answer {
             self.check_read((reader, facts.owner), &petname, &of, &fields[0], done.span);

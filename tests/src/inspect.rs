@@ -169,7 +169,7 @@ impl World {
     pub(crate) fn peek_named(&self, reader: NodeId, peer: &str, path: &str) -> Option<String> {
         self.inspect(reader, |tx| {
             let relationship = Relationship::named(tx, peer).ok()?;
-            match holding::read(tx, &relationship, &path.parse().ok()?, None) {
+            match holding::read(tx, &relationship, &path.parse().ok()?, None, None) {
                 Ok(ReadOutcome::Value { view, .. }) => Some(text_of(&view.value)),
                 Ok(ReadOutcome::Live { .. }) | Err(Stop::Refused(_)) => None,
                 Err(stop) => panic!("a home that nobody touched does not read: {stop:?}"),

@@ -194,7 +194,7 @@ impl World {
 
     /// What a node reads of its own.
     pub fn own(&mut self, node: NodeId, path: &str) -> String {
-        let command = Command::Get { paths: vec![parsed(path)], from: None };
+        let command = Command::get(vec![parsed(path)], None);
         match self.done(node, command) {
             Answer::Fields(fields) => text_of(&fields[0].value),
             other => panic!("a value: {other:?}"),
@@ -310,7 +310,7 @@ impl World {
     /// The command that reads what another lends.
     #[must_use]
     pub fn get_command(&self, owner: NodeId, path: &str) -> Command {
-        Command::Get { paths: vec![parsed(path)], from: Some(self.name(owner).to_owned()) }
+        Command::get(vec![parsed(path)], Some(self.name(owner).to_owned()))
     }
 
     /// The text that a node reads of what another lends it.

@@ -19,6 +19,7 @@ mod scenarios {
     mod overstepping;
     mod pairing;
     mod promises;
+    mod purposes;
     mod put_back;
     mod reading;
     mod removing;

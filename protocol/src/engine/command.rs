@@ -8,8 +8,8 @@ use crate::{
     backlog::Backlog,
     command::{
         Answer, AskState, Command, Consent, Delivery, Direction, FieldView, GrantState, Happening, Hindrance,
-        ImportPage, Mode, Page, PairingStage, PeerState, Purge, RevokedView, SetItem, StatusView, Ticket, WordsAre,
-        WrittenView,
+        ImportPage, Mode, Page, PairingStage, PeerState, Purge, RevokedView, SetItem, StatusView, Ticket, Why,
+        WordsAre, WrittenView,
     },
     delivery,
     effect::Effect,
@@ -44,14 +44,14 @@ impl Live {
             Command::Import(page) => self.import(tx, page)?,
             Command::Imports { page } => Answer::Imports(record::imports(tx, &page)?),
             Command::UndoImport { import, consent, after } => self.undo_import(tx, &import, consent, after)?,
-            Command::Get { paths, from: None } => Answer::Fields(own_fields(tx, &paths)?),
-            Command::Get { paths, from: Some(peer) } => return self.get_in_time(tx, ticket, paths, peer),
+            Command::Get { paths, from: None, .. } => Answer::Fields(own_fields(tx, &paths)?),
+            Command::Get { paths, from: Some(peer), why } => return self.get_in_time(tx, ticket, paths, peer, why),
             Command::List { kind, record, from, page } => match (from, record) {
                 (Some(peer), record) => {
                     let relationship = Relationship::named(tx, &peer)?;
                     let heard = self.sessions.time_at_least(relationship.id, tx.now.running);
                     let kind = kind.as_ref().or(record.as_ref().map(|record| &record.kind));
-                    Answer::Records(holding::list(tx, &relationship, kind, record.as_ref(), heard, &page)?)
+                    Answer::Records(holding::list(tx, &relationship, kind, record.as_ref(), None, heard, &page)?)
                 }
                 (None, Some(record)) => {
                     let items = vec![record::one(tx, &record)?];
@@ -763,8 +763,15 @@ impl Live {
     }
 
     /// Reads what a peer lends, after the peer had a chance to take it back.
-    fn get_in_time(&mut self, tx: &mut Tx<'_>, ticket: Ticket, paths: Vec<Path>, peer: String) -> Result<(), Stop> {
-        if let Some(views) = self.get_at_hand(tx, &paths, &peer)? {
+    fn get_in_time(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        paths: Vec<Path>,
+        peer: String,
+        why: Why,
+    ) -> Result<(), Stop> {
+        if let Some(views) = self.get_at_hand(tx, &paths, &peer, &why)? {
             tx.reply(ticket, Ok(Answer::Fields(views)));
             return Ok(());
         }
@@ -772,21 +779,21 @@ impl Live {
         let id = relationship.id;
         let can_be_asked = relationship.state == PeerState::Paired && !relationship.their_profile.addresses.is_empty();
         if can_be_asked && self.first_word.is_awaited(id) {
-            self.first_word.wait(ticket, id, peer, paths, tx.now.running);
+            self.first_word.wait(ticket, id, peer, paths, why, tx.now.running);
             if !self.sessions.is_live(id) {
                 self.contacts.want(id, tx.now.running);
                 self.dial(tx)?;
             }
             return Ok(());
         }
-        match self.get_from(tx, ticket, &paths, &peer) {
+        match self.get_from(tx, ticket, &paths, &peer, &why) {
             Err(Stop::Refused(refusal @ Refusal::LeaseOver { .. })) if can_be_asked && !self.sessions.is_live(id) => {
                 // Its owner may be there and have had nothing to say. Any word renews the lease.
                 self.contacts.want(id, tx.now.running);
                 self.dial(tx)?;
                 let is_called = self.contacts.is_dialling(id) || self.sessions.is_greeting(id);
                 if is_called && self.first_word.has_room() {
-                    self.first_word.wait(ticket, id, peer, paths, tx.now.running);
+                    self.first_word.wait(ticket, id, peer, paths, why, tx.now.running);
                 } else {
                     tx.reply(ticket, Err(refusal));
                 }
@@ -797,7 +804,13 @@ impl Live {
     }
 
     /// Reads fields from our own copies by what is at hand; none if any of them needs more than that.
-    fn get_at_hand(&mut self, tx: &Tx<'_>, paths: &[Path], peer: &str) -> Result<Option<Vec<FieldView>>, Stop> {
+    fn get_at_hand(
+        &mut self,
+        tx: &Tx<'_>,
+        paths: &[Path],
+        peer: &str,
+        why: &Why,
+    ) -> Result<Option<Vec<FieldView>>, Stop> {
         let Some(known) = self.at_hand.peer(tx, peer)? else { return Ok(None) };
         if known.can_be_asked && self.first_word.is_awaited(known.id) {
             return Ok(None);
@@ -806,7 +819,9 @@ impl Live {
         let mut readings = Vec::with_capacity(paths.len());
         for path in paths {
             let Path::Field(path) = path else { return Ok(None) };
-            let Some(reading) = self.at_hand.read(tx, known.id, path, heard)? else { return Ok(None) };
+            let Some(reading) = self.at_hand.read(tx, known.id, path, why.purpose.as_ref(), heard)? else {
+                return Ok(None);
+            };
             readings.push(reading);
         }
         for reading in &readings {
@@ -818,7 +833,7 @@ impl Live {
     /// A peer was heard in this run, or cannot be: reads that waited for that go on.
     pub(super) fn had_its_word(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
         for read in self.first_word.had(id) {
-            match self.get_from(tx, read.ticket, &read.paths, &read.peer) {
+            match self.get_from(tx, read.ticket, &read.paths, &read.peer, &read.why) {
                 Err(Stop::Refused(refusal)) => tx.reply(read.ticket, Err(refusal)),
                 other => other?,
             }
@@ -827,7 +842,7 @@ impl Live {
     }
 
     /// Reads what a peer lends: from our copy where there is one, live where the grant allows no copy.
-    fn get_from(&mut self, tx: &mut Tx<'_>, ticket: Ticket, paths: &[Path], peer: &str) -> Result<(), Stop> {
+    fn get_from(&mut self, tx: &mut Tx<'_>, ticket: Ticket, paths: &[Path], peer: &str, why: &Why) -> Result<(), Stop> {
         let relationship = Relationship::named(tx, peer)?;
         let heard = self.sessions.time_at_least(relationship.id, tx.now.running);
         let mut wanted: Vec<FieldPath> = Vec::new();
@@ -835,8 +850,15 @@ impl Live {
             match path {
                 Path::Field(path) => wanted.push(path.clone()),
                 Path::Record(record) => {
-                    let listed =
-                        holding::list(tx, &relationship, Some(&record.kind), Some(record), heard, &everything())?;
+                    let listed = holding::list(
+                        tx,
+                        &relationship,
+                        Some(&record.kind),
+                        Some(record),
+                        why.purpose.as_ref(),
+                        heard,
+                        &everything(),
+                    )?;
                     let fields = listed.items.into_iter().flat_map(|view| view.fields);
                     let before = wanted.len();
                     for field in fields {
@@ -854,7 +876,7 @@ impl Live {
         let mut live = Vec::new();
         let mut counted = Vec::new();
         for path in &wanted {
-            match holding::read(tx, &relationship, path, heard)? {
+            match holding::read(tx, &relationship, path, why.purpose.as_ref(), heard)? {
                 ReadOutcome::Value { view, grant, selector } => {
                     counted.push((grant, selector));
                     views.push(Some(*view));

@@ -6,7 +6,11 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
-use crate::{command::Ticket, id::RelationshipId, path::Path};
+use crate::{
+    command::{Ticket, Why},
+    id::RelationshipId,
+    path::Path,
+};
 
 /// How long a read waits for the peer's news.
 const PATIENCE: Duration = Duration::from_secs(2);
@@ -22,6 +26,7 @@ pub(super) struct WaitingRead {
     pub(super) relationship: RelationshipId,
     pub(super) peer: String,
     pub(super) paths: Vec<Path>,
+    pub(super) why: Why,
     deadline: Duration,
 }
 
@@ -50,9 +55,10 @@ impl FirstWord {
         relationship: RelationshipId,
         peer: String,
         paths: Vec<Path>,
+        why: Why,
         running: Duration,
     ) {
-        self.waiting.push(WaitingRead { ticket, relationship, peer, paths, deadline: running + PATIENCE });
+        self.waiting.push(WaitingRead { ticket, relationship, peer, paths, why, deadline: running + PATIENCE });
     }
 
     /// The peer was heard, or will not be: its reads go on.
@@ -88,7 +94,7 @@ mod tests {
         let mut first = FirstWord::default();
         for number in 0..WAITING_MAX {
             assert!(first.is_awaited(peer), "{number} wait");
-            first.wait(Ticket(number as u64), peer, String::new(), Vec::new(), Duration::ZERO);
+            first.wait(Ticket(number as u64), peer, String::new(), Vec::new(), Why::default(), Duration::ZERO);
         }
         assert!(!first.is_awaited(peer) && !first.is_awaited(other));
         assert_eq!(first.had(peer).len(), WAITING_MAX);

@@ -106,7 +106,7 @@ fn gone(version: u64) -> (CellRef, Vec<u8>) {
 
 fn reads(ours: &mut Ours, peer: &Peer) -> Result<String, Code> {
     let paths = vec![Path::Field(CITY.parse().unwrap())];
-    match ours.does(Command::Get { paths, from: Some(peer.name().to_owned()) }) {
+    match ours.does(Command::get(paths, Some(peer.name().to_owned()))) {
         Ok(Answer::Fields(views)) => Ok(views[0].value.to_string()),
         Ok(other) => panic!("{other:?}"),
         Err(refusal) => Err(refusal.code()),
@@ -158,7 +158,7 @@ fn reads_live(ours: &mut Ours, peer: &mut Peer, selector: &str, path: &str) -> [
     let live = Granted { selectors, mode: Mode::Reference, lease_ms: None, reads_per_hour: 60, ..granted };
     peer.claims(ours, &Body::Granted(live), None).unwrap();
     let paths = vec![Path::Field(path.parse().unwrap())];
-    ours.does(Command::Get { paths, from: Some(peer.name().to_owned()) }).unwrap();
+    ours.does(Command::get(paths, Some(peer.name().to_owned()))).unwrap();
     last_read(ours, peer)
 }
 

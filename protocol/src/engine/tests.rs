@@ -353,7 +353,7 @@ fn after_a_start_a_read_waits_until_all_is_there_that_its_owner_said_meanwhile()
 
     ours.starts_again();
     let paths = vec![Path::Field(CITY.parse().unwrap())];
-    ours.does(Command::Get { paths, from: Some("one".to_owned()) }).unwrap();
+    ours.does(Command::get(paths, Some("one".to_owned()))).unwrap();
     ours.greeted_by(&mut peer);
     let message = peer.message(Vec::new());
     peer.says(&mut ours, &message).unwrap();

@@ -9,20 +9,24 @@ use std::collections::{BTreeSet, HashMap, VecDeque};
 
 use allod_crypto::{Domain, ExtractedKey, SealedKey};
 
-use super::{HeldCell, content_of, field_key, held_view, opened_cell, parse_pseudonym, relationship_now, why_not};
+use super::{
+    Candidate, Choice, HeldCell, Question, content_of, field_key, held_view, opened_cell, parse_pseudonym,
+    relationship_now,
+};
 use crate::{
-    command::{Direction, FieldView, Mode, PeerState},
+    command::{Direction, FieldView, PeerState},
     delivery::{padding, record_key_of},
     grant::Grant,
-    id::{GrantId, LogId, Pseudonym, RelationshipId, Scoped},
+    id::{GrantId, LogId, RelationshipId, Scoped},
     limits::AT_HAND_MAX_BYTES,
     log::{self, KnownHead},
     path::FieldPath,
+    purpose::Purpose,
     relationship::{PeerRef, Relationship},
     store::{Batch, StoreFault},
     table::{Key, Table},
     time::Timestamp,
-    tx::Tx,
+    tx::{Stop, Tx},
     wire::{body::CellPlace, header::Hash},
 };
 
@@ -55,7 +59,7 @@ struct Peer {
     tag: Hash,
     log: LogId,
     head: Option<KnownHead>,
-    /// Live grants whose cells we may hold.
+    /// Its grants that have not ended.
     grants: Vec<Option<Held>>,
     /// Where a selector stands, by its text: what a read looks for lies together.
     places: HashMap<Box<str>, Vec<Place>>,
@@ -157,6 +161,7 @@ impl AtHand {
         tx: &Tx<'_>,
         id: RelationshipId,
         path: &FieldPath,
+        purpose: Option<&Purpose>,
         heard: Option<Timestamp>,
     ) -> Result<Option<Reading>, StoreFault> {
         let Some(peer) = self.peers.get_mut(&id) else { return Ok(None) };
@@ -171,21 +176,22 @@ impl AtHand {
         let column = column_text.as_ref().and_then(|text| peer.places.get(text.as_str()));
         let candidates = literal.into_iter().flatten().map(|at| (at, None));
         let candidates = candidates.chain(column.into_iter().flatten().map(|at| (at, record)));
-        let mut best: Option<(Vec<u8>, u64, &Place, Option<Pseudonym>)> = None;
-        for (at, record) in candidates {
-            let Some(held) = &peer.grants[at.slot] else { continue };
-            if why_not(&held.grant, at.place, now, peer.head).is_some() {
-                continue;
-            }
-            let Some(stored) = tx.get_raw(&Key::cell(held.scoped, at.place, record))? else { continue };
-            let version = HeldCell::read(&stored)?.version;
-            if best.as_ref().is_none_or(|(_, known, ..)| *known < version) {
-                best = Some((stored, version, at, record));
-            }
-        }
-        let Some((stored, _, at, record)) = best else { return Ok(None) };
+        let mut found = candidates.filter_map(|(at, record)| Some((peer.grants[at.slot].as_ref()?, at, record)));
+        let candidates = found.clone().map(|(held, at, record)| Candidate {
+            grant: &held.grant,
+            scoped: held.scoped,
+            place: at.place,
+            record,
+        });
+        let question = Question { peer: &peer.petname, path, purpose, now, head: peer.head };
+        let (position, stored) = match question.choose(tx, candidates) {
+            Ok(Choice::Stored(position, stored)) => (position, stored),
+            // Grants that ended are not cached, and one of them may explain a refusal better.
+            Ok(Choice::Live(_)) | Err(Stop::Refused(_)) => return Ok(None),
+            Err(stop) => return Err(stop.into_fault()),
+        };
+        let (held, at, record) = found.nth(position).expect("the choice is one of the candidates");
         let cell = HeldCell::read(&stored)?;
-        let Some(held) = &peer.grants[at.slot] else { return Ok(None) };
         let selector_text = column_text.as_deref().filter(|_| record.is_some()).unwrap_or(&text);
         let aad = || {
             let bound_to = CellPlace {
@@ -453,5 +459,5 @@ impl Keys {
 }
 
 fn may_be_at_hand(grant: &Grant) -> bool {
-    grant.direction == Direction::Held && grant.mode != Mode::Reference && grant.ended.is_none()
+    grant.direction == Direction::Held && grant.ended.is_none()
 }

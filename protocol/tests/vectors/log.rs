@@ -403,7 +403,7 @@ fn act(tx: &mut Tx<'_>, mut relationship: Relationship, order: Order) -> Result<
 pub fn read(home: &mut Home, now: u64, path: &str) -> Result<String, Stop> {
     let relationship = home.relationship();
     let path = path.parse().unwrap();
-    let outcome = home.step(now, &mut Stuck(STUCK), |tx| holding::read(tx, &relationship, &path, None))?;
+    let outcome = home.step(now, &mut Stuck(STUCK), |tx| holding::read(tx, &relationship, &path, None, None))?;
     match outcome {
         ReadOutcome::Value { view, .. } => Ok(view.value.to_string()),
         ReadOutcome::Live { .. } => panic!("{path} is copied"),

@@ -38,7 +38,7 @@ impl Actors<'_> {
                 set(&before.to_string(), &first),
                 Command::RevokePeer { peer: petname.clone(), selectors: Vec::new() },
                 set(&after.to_string(), &second),
-                Command::Get { paths: vec![Path::Field(after.clone())], from: None },
+                Command::get(vec![Path::Field(after.clone())], None),
             ],
         );
         let [wrote_first, took_back, wrote_second, read] = &done[..] else { return };

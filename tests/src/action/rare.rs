@@ -178,7 +178,7 @@ impl Actors<'_> {
         let Some((owner, petname)) = self.peer(reader) else { return };
         self.say(|world| format!("{} reads a record of {}", world.name(reader), world.name(owner)));
         let record: Path = "contact/me".parse().expect("a path");
-        let done = self.command(reader, Command::Get { paths: vec![record], from: Some(petname) });
+        let done = self.command(reader, Command::get(vec![record], Some(petname)));
         let Some(Ok(Answer::Fields(fields))) = done.answer else { return };
         if [reader, owner].iter().any(|node| self.model.is_tampered(*node)) {
             return;

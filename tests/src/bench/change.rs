@@ -70,7 +70,7 @@ fn measure(prepared: &Pair, engine: EngineName) {
     }
     let mut vendor = far.stop(&mut near);
     let paths = vec![Path::Field(path(FIELD))];
-    let Answer::Fields(fields) = vendor.ask(Command::Get { paths, from: Some(prepared::owner()) }) else {
+    let Answer::Fields(fields) = vendor.ask(Command::get(paths, Some(prepared::owner()))) else {
         panic!("a read yields fields")
     };
     assert_eq!(fields[0].value, Value::text(prepared::text(ITERATIONS - 1, VALUE_BYTES)), "the newest arrived");

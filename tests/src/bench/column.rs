@@ -78,7 +78,7 @@ fn check(vendor: &mut Node) {
     let allod_protocol::command::Answer::Records(listed) = vendor.ask(command) else { panic!("records are listed") };
     assert_eq!(listed.items.len(), ROWS, "the vendor holds the column");
     let path: Path = format!("{}/amount", listed.items[0].id).parse().expect("what is listed is a path");
-    vendor.ask(Command::Get { paths: vec![path], from: Some(prepared::owner()) });
+    vendor.ask(Command::get(vec![path], Some(prepared::owner())));
 }
 
 fn floor(stores: &mut [Box<dyn Store>; 2], number: usize) -> Duration {

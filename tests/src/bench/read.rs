@@ -92,7 +92,7 @@ fn read(vendor: &mut Node, paths: &[FieldPath], picks: &[usize]) -> Duration {
     let mut events: Vec<Event> = picks
         .iter()
         .map(|pick| {
-            let command = Command::Get { paths: vec![Path::Field(paths[*pick].clone())], from: Some(from.clone()) };
+            let command = Command::get(vec![Path::Field(paths[*pick].clone())], Some(from.clone()));
             vendor.event_of(command).1
         })
         .collect();

@@ -159,7 +159,7 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
     }
     let mut node = opened(engine, home.as_ref(), vault.as_ref());
     let wanted = path(&format!("{}/field3", prepared::record(RECORDS / 2)));
-    let get = Command::Get { paths: vec![FieldOrRecord::Field(wanted)], from: None };
+    let get = Command::get(vec![FieldOrRecord::Field(wanted)], None);
     let Answer::Fields(fields) = node.ask(get) else { return Err("a read yields fields".to_owned()) };
     assert_eq!(fields.len(), 1);
     println!("read");

@@ -255,7 +255,7 @@ fn each_sees_their_own_rows_after_a_restore_a_new_name_and_a_restart() {
     world.run_for(Duration::from_secs(60));
     assert_eq!(amounts(&mut world, ana, shop), ["1 again"]);
     assert_eq!(amounts(&mut world, ben, shop), ["2"]);
-    let get = Command::Get { paths: vec!["transaction/1".parse().unwrap()], from: None };
+    let get = Command::get(vec!["transaction/1".parse().unwrap()], None);
     let Answer::Fields(fields) = world.done(shop, get) else { panic!("fields") };
     assert_eq!(fields[0].about.as_deref(), Some("Ana Martin"));
 }

@@ -294,7 +294,7 @@ fn a_reference_is_read_sixty_times_an_hour_and_no_more() {
     // Two of one grant in one command count as two.
     let twice = |world: &mut World| {
         let from = Some("alice".to_owned());
-        world.outcome(shop, Command::Get { paths: vec![Path::Field("contact/me/city".parse().unwrap()); 2], from })
+        world.outcome(shop, Command::get(vec![Path::Field("contact/me/city".parse().unwrap()); 2], from))
     };
     for _ in 0..29 {
         twice(&mut world).unwrap();

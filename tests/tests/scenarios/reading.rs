@@ -256,7 +256,7 @@ fn a_record_that_is_read_of_a_peer_is_that_record_alone() {
     world.settle();
     for (record, fields) in [("contact/me", &["city"][..]), ("contact/mum", &["city", "phone"])] {
         let paths = vec![Path::Record(record.parse().unwrap())];
-        let command = Command::Get { paths, from: Some("alice".to_owned()) };
+        let command = Command::get(paths, Some("alice".to_owned()));
         let Answer::Fields(read) = world.done(shop, command) else { panic!("fields") };
         let read: Vec<&str> = read.iter().map(|view| view.path.as_str()).collect();
         let lent: Vec<String> = fields.iter().map(|field| format!("{record}/{field}")).collect();
@@ -371,7 +371,7 @@ fn of_two_grants_that_lend_a_field_the_newer_version_is_read() {
         world.settle();
         assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon", "{seed}");
         let paths = vec![Path::Record("contact/me".parse().unwrap())];
-        let whole = Command::Get { paths, from: Some("alice".to_owned()) };
+        let whole = Command::get(paths, Some("alice".to_owned()));
         let Answer::Fields(read) = world.done(shop, whole) else { panic!("fields") };
         assert_eq!(read[0].value.to_string(), "Lyon", "{seed}");
     }
@@ -445,7 +445,7 @@ fn a_record_of_a_peer_is_read_whole_when_one_of_its_fields_is_gone() {
     world.remove(alice, "contact/me/phone");
     world.settle();
     let paths = vec![Path::Record("contact/me".parse().unwrap())];
-    let whole = Command::Get { paths, from: Some("alice".to_owned()) };
+    let whole = Command::get(paths, Some("alice".to_owned()));
     let Answer::Fields(read) = world.done(shop, whole) else { panic!("fields") };
     assert_eq!(read.iter().map(|view| view.path.as_str()).collect::<Vec<_>>(), ["contact/me/city"]);
 }

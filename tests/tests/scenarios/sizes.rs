@@ -29,7 +29,7 @@ const FIELD: &str = change::FIELD;
 
 fn get(pair: &mut Pair, path: &FieldPath) -> Outcome {
     let paths = vec![Path::Field(path.clone())];
-    pair.command(Who::Vendor, Command::Get { paths, from: Some(prepared::owner()) })
+    pair.command(Who::Vendor, Command::get(paths, Some(prepared::owner())))
 }
 
 fn value(outcome: Outcome) -> Value {
@@ -172,7 +172,7 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
             assert_eq!(value(get(&mut pair, &path(FIELD))), Value::text("Lyon"));
             assert_eq!(pair.vendor.keys_at_hand(), kept, "{wide} grants of {SELECTORS_MAX} selectors");
             let paths = vec![Path::Field(path(FIELD))];
-            let refused = pair.command(Who::Vendor, Command::Get { paths, from: Some(STRANGER.to_owned()) });
+            let refused = pair.command(Who::Vendor, Command::get(paths, Some(STRANGER.to_owned())));
             assert!(matches!(refused, Err(Refusal::NoGrantFrom { .. })), "{refused:?}");
             assert_eq!(pair.vendor.keys_at_hand(), 0, "the one makes room for the other");
         }
@@ -181,7 +181,7 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
 
 /// A read of the vendor's while nothing is carried.
 fn ask_offline(pair: &mut Pair, field: &FieldPath) -> Outcome {
-    let command = Command::Get { paths: vec![Path::Field(field.clone())], from: Some(prepared::owner()) };
+    let command = Command::get(vec![Path::Field(field.clone())], Some(prepared::owner()));
     let (_, event) = pair.vendor.event_of(command);
     let reply = pair.vendor.step(event).into_iter().find_map(|effect| match effect {
         Effect::Reply { outcome, .. } => Some(outcome),

@@ -59,7 +59,7 @@ pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<
         if candidates.is_empty() {
             continue;
         }
-        let Answer::Fields(fields) = api.ask(Command::Get { paths: candidates, from: None }).await? else {
+        let Answer::Fields(fields) = api.ask(Command::get(candidates, None)).await? else {
             return Err(unexpected("get"));
         };
         let is_empty = |field: &FieldView| field.value.to_string().trim().is_empty();

@@ -293,7 +293,7 @@ fn hold_back(all: &mut Vec<HeldBackView>, more: &mut u64, page: Vec<HeldBackView
 
 /// What is known of our person; nothing at first.
 async fn own_details(api: &Api) -> Result<Vec<allod_protocol::command::FieldView>, Failure> {
-    match api.ask(Command::Get { paths: vec![path("contact/me")?], from: None }).await {
+    match api.ask(Command::get(vec![path("contact/me")?], None)).await {
         Ok(Answer::Fields(fields)) => Ok(fields),
         Ok(_) => Ok(Vec::new()),
         Err(failure) if failure.id == "no-record" => Ok(Vec::new()),

@@ -283,7 +283,7 @@ async fn fields(State(api): State<Api>, mut parameters: Parameters) -> Reply<Ite
     if paths.is_empty() {
         return Err(bad_parameter("path", "is missing"));
     }
-    match api.ask(Command::Get { paths, from }).await? {
+    match api.ask(Command::get(paths, from)).await? {
         Answer::Fields(fields) => Ok(Json(Items::all(fields))),
         _ => Err(unexpected("get")),
     }

@@ -85,9 +85,7 @@ async fn refresh(api: &Api) -> Result<(), Failure> {
     for record in api.take_stale().await {
         let path: RecordPath = record.parse().map_err(|_| unexpected("index"))?;
         index.forget(&record).map_err(failed)?;
-        let Ok(Answer::Fields(fields)) =
-            api.ask(Command::Get { paths: vec![Path::Record(path.clone())], from: None }).await
-        else {
+        let Ok(Answer::Fields(fields)) = api.ask(Command::get(vec![Path::Record(path.clone())], None)).await else {
             // It was removed.
             continue;
         };

@@ -31,7 +31,7 @@ fn is_lent(ours: &mut Ours, peer: &mut Peer, id: GrantId, selector: &str) {
 
 fn gets(ours: &mut Ours, peer: &Peer, path: &str) -> Result<String, Code> {
     let paths = vec![Path::Field(path.parse().unwrap())];
-    match ours.does(Command::Get { paths, from: Some(peer.name().to_owned()) }) {
+    match ours.does(Command::get(paths, Some(peer.name().to_owned()))) {
         Ok(Answer::Fields(views)) => Ok(views[0].value.to_string()),
         Ok(other) => panic!("{other:?}"),
         Err(refusal) => Err(refusal.code()),
@@ -283,7 +283,7 @@ fn what_is_not_handed_out_is_not_reported_as_used() {
     let (with, mut used) = (peer.ours, Vec::new());
     for outcome in [ServedOutcome::Nothing, ServedOutcome::Value { version: 1 }] {
         let paths = [CITY, street].map(|path| Path::Field(path.parse().unwrap())).to_vec();
-        ours.does(Command::Get { paths, from: Some(peer.name().to_owned()) }).unwrap();
+        ours.does(Command::get(paths, Some(peer.name().to_owned()))).unwrap();
         let nonce = last_read(&mut ours, &peer);
         let (_, cell) = cell_of(&mut peer, live, (street, None), (1, u32::MAX, 1));
         let payload = ServedPayload { key: [1; 32], cell }.encode();

@@ -98,7 +98,7 @@ fn lends(ours: &mut Ours, selector: &str, mode: Mode) {
 }
 
 fn value(ours: &mut Ours, path: &str) -> String {
-    match ours.does(Command::Get { paths: vec![path.parse().unwrap()], from: None }) {
+    match ours.does(Command::get(vec![path.parse().unwrap()], None)) {
         Ok(Answer::Fields(fields)) => fields[0].value.to_string(),
         Err(Refusal::NoField { .. } | Refusal::NoRecord { .. }) => String::new(),
         other => panic!("{other:?}"),
