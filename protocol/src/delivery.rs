@@ -2,8 +2,8 @@
 //!
 //! A change marks the field as due for each grant that follows it; cells are cut when the other side is there, newest versions only, and
 //! one `Cells` entry of a follow grant is under way at a time. A peer that is away for a year costs one mark a field. A `once` grant is cut
-//! at once, whether or not its peer is there, since it lends the versions of the moment of lending. The entries of that moment name them: what
-//! has to be cut again is one of them, whatever the clock says.
+//! at once, whether or not its peer is there, since it lends the versions of the moment of lending. Those versions are noted, so that a
+//! cell that is cut again holds the same value. A record's own versions and exact times never leave: cells carry the grant's counter and the day.
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
@@ -59,6 +59,12 @@ struct LentOnceRow {
 }
 
 impl Coded for LentOnceRow {}
+
+/// Our own version of each cell in one of those entries.
+#[derive(Debug, Default, Serialize, Deserialize)]
+struct OnceVersionsRow(Vec<((u16, Option<Pseudonym>), u64)>);
+
+impl Coded for OnceVersionsRow {}
 
 /// The versions that were lent once, by selector and record.
 type Versions = BTreeMap<(u16, Option<Pseudonym>), u64>;
@@ -310,6 +316,8 @@ struct Cut {
     fresh_keys: Vec<u16>,
     /// The only versions that may be cut, if not the present ones.
     versions: Option<Versions>,
+    /// Our own versions of the cells so far.
+    own_versions: OnceVersionsRow,
 }
 
 /// Cuts all that is lent once, in the step that lends it, and notes where its versions are named.
@@ -326,8 +334,12 @@ pub fn cut_once(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant)
     Ok(())
 }
 
-/// The versions that a grant lent once. Grants of before this was noted are looked for in the first log and in the present one.
+/// The versions that a grant lent once. Grants from earlier releases have no rows of them: their entries name our own versions.
 fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<Versions, StoreFault> {
+    let noted = tx.scan::<OnceVersionsRow>(&Key::once_versions_of(grant.id), None, usize::MAX)?;
+    if !noted.is_empty() {
+        return Ok(noted.into_iter().flat_map(|(_, row)| row.0).collect());
+    }
     let places = match tx.get::<LentOnceRow>(&Key::lent_once(grant.id))? {
         Some(row) => vec![(row.log, row.first..row.next)],
         None => [relationship.my_log, log::own(tx, relationship)?.log].map(|log| (log, 1..u64::MAX)).to_vec(),
@@ -382,6 +394,7 @@ fn cut_versions(
         keys: BTreeMap::new(),
         fresh_keys: Vec::new(),
         versions,
+        own_versions: OnceVersionsRow::default(),
     };
     let mut names_removed = false;
     for (key, row) in next_due(tx, grant)? {
@@ -415,6 +428,9 @@ fn cut_versions(
     let body = Body::Cells(Cells { grant: grant.id, cells: cut.refs });
     let sequence = log::append(tx, relationship, &body, has_cells.then_some(payload.as_slice()))?;
     note_flight(tx, relationship, grant, sequence)?;
+    if grant.mode == Mode::Once && cut.versions.is_none() {
+        tx.put(&Key::once_versions(grant.id, sequence), &cut.own_versions);
+    }
     grant.save(tx);
     Ok(Some(sequence))
 }
@@ -572,14 +588,9 @@ impl Cut {
         let is_theirs = about::whose(tx, record)?.goes_to(relationship.id, selector);
         match self.lendable(tx, relationship, (place, selector), record, None)? {
             Some(present) if is_theirs => self.value(tx, relationship, grant, place, record, present),
-            // It became another's, and its borrower may have what it was.
-            Some(present) => self.tombstone(tx, relationship, grant, place, record, gone.unwrap_or(present.version)),
-            None => {
-                if let Some(version) = gone {
-                    self.tombstone(tx, relationship, grant, place, record, version)?;
-                }
-                Ok(())
-            }
+            None if gone.is_none() => Ok(()),
+            // It was removed or became another's, and its borrower may have what it was.
+            _ => self.tombstone(tx, relationship, grant, place, record),
         }
     }
 
@@ -596,7 +607,8 @@ impl Cut {
         let key = &self.keys[&place].1;
         let selector = &grant.selectors[usize::from(place)].selector;
         let pseudonym = pseudonym(relationship, selector, record);
-        let version = present.version;
+        let version = grant.next_version();
+        self.own_versions.0.push(((place, pseudonym), present.version));
         let place_of = CellPlace {
             relationship: &relationship.tag,
             log: relationship.my_log,
@@ -607,7 +619,7 @@ impl Cut {
             version,
             agreement: &grant.agreement,
         };
-        let sealed = seal_cell(key, &place_of, present, tx);
+        let sealed = seal_cell(key, &place_of, present, grant.not_before, tx);
         self.bytes += sealed.len();
         self.payload.cells.push(serde_bytes::ByteBuf::from(sealed));
         self.refs.push(CellRef { selector: place, record: pseudonym, epoch, version, gone: false });
@@ -622,8 +634,8 @@ impl Cut {
         grant: &mut Grant,
         place: u16,
         record: &RecordPath,
-        version: u64,
     ) -> Result<(), Stop> {
+        let version = grant.next_version();
         let lent = &mut grant.selectors[usize::from(place)];
         let epoch = lent.epoch;
         let pseudonym = pseudonym(relationship, &lent.selector, record);
@@ -689,8 +701,20 @@ pub fn padding(record: Option<Pseudonym>) -> Padding {
     if record.is_some() { Padding::None } else { Padding::Padme }
 }
 
-pub(crate) fn seal_cell(key: &SecretKey, place: &CellPlace<'_>, present: Present, tx: &mut Tx<'_>) -> Vec<u8> {
-    let content = CellContent { at_s: present.at.as_millis() / 1_000, value: present.value };
+/// Seals a value with the day on which it was written, or the time of lending if that is later. Two holders who were told the same second
+/// could match their customers by it.
+pub(crate) fn seal_cell(
+    key: &SecretKey,
+    place: &CellPlace<'_>,
+    present: Present,
+    lent_at: Timestamp,
+    tx: &mut Tx<'_>,
+) -> Vec<u8> {
+    const DAY_S: u64 = 86_400;
+    // The time of a record's id is that of its oldest field, which may not be lent.
+    let written_s = if place.selector.field().is_id() { 0 } else { present.at.as_millis() / 1_000 };
+    let at_s = (written_s - written_s % DAY_S).max(lent_at.as_millis() / 1_000);
+    let content = CellContent { at_s, value: present.value };
     let plain = allod_crypto::Zeroizing::new(content.encode());
     let key = record_key(key, place.record);
     seal(&key, Domain::Cell, &place.aad(), &plain, padding(place.record), &mut *tx.dice)

@@ -58,7 +58,7 @@ pub struct Grant {
     pub backfill: Vec<(u16, Option<RecordPath>)>,
     /// Entries of ours with a payload of this grant that the peer does not have yet.
     pub unacknowledged: Vec<u64>,
-    /// The newest version of any field that was handed over.
+    /// The newest version that was handed over, as this grant counts them.
     pub delivered_through: u64,
     pub last_delivery: Option<Timestamp>,
     pub last_use: Option<Timestamp>,
@@ -286,6 +286,15 @@ impl Grant {
             None => true,
             Some(Ended::Expired { .. }) => self.purge != Purge::Confirmed,
             Some(Ended::Revoked { .. }) => false,
+        }
+    }
+
+    /// The version of the cells that are cut next. It counts this grant's deliveries: a record's own versions would show how often its
+    /// other fields changed.
+    pub(crate) fn next_version(&self) -> u64 {
+        match self.mode {
+            Mode::Follow => self.delivered_through + 1,
+            Mode::Once | Mode::Reference => self.delivered_through.max(1),
         }
     }
 
@@ -642,6 +651,9 @@ pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, place: u16) 
 /// What was due under a grant that ended is forgotten.
 fn drop_due(tx: &mut Tx<'_>, grant: GrantId) -> Result<(), StoreFault> {
     tx.delete(&Key::lent_once(grant));
+    for (key, _) in tx.scan_raw(&Key::once_versions_of(grant), None, usize::MAX)? {
+        tx.delete(&key);
+    }
     if !tx.scan_raw(&Key::due_of(grant), None, 1)?.is_empty() {
         Job::DropDue { grant }.start(tx);
     }

@@ -582,6 +582,22 @@ pub fn parse_pseudonym(text: &str) -> Option<Pseudonym> {
     Some(Pseudonym::from_bytes(bytes.try_into().ok()?))
 }
 
+/// The value of a stored cell, whether or not it may be read now. Checks from outside use this; reads go through [`read`].
+pub fn stored_value(
+    tx: &Tx<'_>,
+    grant: &Grant,
+    place: u16,
+    record: Option<Pseudonym>,
+) -> Result<Option<Value>, StoreFault> {
+    let Some(stored) = tx.get_raw(&Key::cell(grant.scoped(), place, record))? else { return Ok(None) };
+    let cell = HeldCell::read(&stored)?;
+    if field_key(tx, grant.scoped(), place, cell.epoch)?.is_none() {
+        return Ok(None);
+    }
+    let relationship = Relationship::load(tx, grant.relationship)?;
+    Ok(Some(open_held(tx, &relationship, grant, place, record, &cell, String::new())?.value))
+}
+
 fn open_held(
     tx: &Tx<'_>,
     relationship: &Relationship,

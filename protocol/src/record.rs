@@ -1,7 +1,7 @@
 //! Our own records: written, read, listed, remembered, removed.
 //!
 //! A record is one row with its present fields; each superseded version is a row of its own; values too long for a row stand apart. A
-//! version number is given once per record, also if the record is removed and made again, so that a follower can tell newer from older.
+//! version number is given once per record, also if the record is removed and made again.
 
 mod import;
 use serde::{Deserialize, Serialize};

@@ -149,6 +149,8 @@ tables! {
     Concerns = b'f', Tight;
     /// The session keys that a peer's restore replaced.
     FormerKeys = b'j', Tight;
+    /// Which of our own versions a grant lent once, one row for each entry that was cut.
+    OnceVersions = b'c', Tight;
 }
 
 impl Table {
@@ -531,6 +533,16 @@ impl Key {
     #[must_use]
     pub fn lent_once(grant: GrantId) -> Self {
         Self::of(Table::LentOnce, &[grant.as_bytes()])
+    }
+
+    #[must_use]
+    pub fn once_versions(grant: GrantId, sequence: u64) -> Self {
+        Self::of(Table::OnceVersions, &[grant.as_bytes(), &sequence.to_be_bytes()])
+    }
+
+    #[must_use]
+    pub fn once_versions_of(grant: GrantId) -> Self {
+        Self::of(Table::OnceVersions, &[grant.as_bytes()])
     }
 
     #[must_use]

@@ -247,8 +247,8 @@ impl Actors<'_> {
         let done = self.command(node, set(path, &text));
         let path: FieldPath = path.parse().expect("a field path");
         self.model.wrote(self.world, node, &path, &text, done.span, wall, done.acknowledged());
-        if let Some(Ok(Answer::Written { written, told })) = &done.answer {
-            self.check_copies(node, &path, told, Some(written[0].version));
+        if let Some(Ok(Answer::Written { told, .. })) = &done.answer {
+            self.check_copies(node, &path, told, Some(&text));
         }
     }
 
@@ -493,7 +493,7 @@ impl Actors<'_> {
         }
         let versions = self.model.history(owner, path);
         let mut known = versions.iter().chain(self.model.lost(owner, path));
-        let Some(known) = known.find(|one| one.version == read.version && one.text == text) else {
+        let Some(known) = known.find(|one| one.text == text) else {
             panic!("I5: {name} reads version {} of {path}, which its owner never wrote", read.version);
         };
         let between = |facts: &&GrantFacts| facts.owner == owner && facts.peer == reader;

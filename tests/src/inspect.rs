@@ -7,7 +7,7 @@ use allod_protocol::{
     contact::Contacts,
     grant::Grant,
     holding::{self, ReadOutcome},
-    id::{GrantId, LogId, RelationshipId, Scoped},
+    id::{GrantId, LogId, Pseudonym, RelationshipId, Scoped},
     log,
     path::{FieldPath, RecordPath, Selector},
     record,
@@ -158,6 +158,15 @@ impl World {
     #[must_use]
     pub fn stored_value(&self, id: NodeId, path: &FieldPath) -> Option<(String, u64)> {
         self.inspect(id, |tx| intact(record::present(tx, path)).map(|now| (text_of(&now.value), now.version)))
+    }
+
+    /// The text in a cell that a node holds, if it has the key too.
+    #[must_use]
+    pub fn held_text(&self, id: NodeId, grant: GrantId, place: u16, record: Option<Pseudonym>) -> Option<String> {
+        self.inspect(id, |tx| {
+            let grant = Grant::named(tx, &grant.long()).ok()?;
+            intact(holding::stored_value(tx, &grant, place, record)).as_ref().map(text_of)
+        })
     }
 
     /// What a node could read of another at this moment, without anybody being told: nothing is counted.

@@ -31,9 +31,23 @@ pub const UNDER_WAY_US: u64 = 60_000_000;
 /// Something that a commit made true.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Seen {
-    Own { log: LogId, next: u64 },
-    Their { log: LogId, next: u64, head: Option<(u64, Timestamp)> },
-    Cell { grant: GrantId, place: u16, record: Option<Pseudonym>, version: u64 },
+    Own {
+        log: LogId,
+        next: u64,
+    },
+    Their {
+        log: LogId,
+        next: u64,
+        head: Option<(u64, Timestamp)>,
+    },
+    /// `text` is what the cell holds; none if the same commit destroyed its key.
+    Cell {
+        grant: GrantId,
+        place: u16,
+        record: Option<Pseudonym>,
+        version: u64,
+        text: Option<String>,
+    },
 }
 
 impl Seen {
@@ -58,6 +72,7 @@ impl Seen {
                     place: u16::from_be_bytes(key.get(17..19)?.try_into().ok()?),
                     record: (*record.as_bytes() != [0; 16]).then_some(record),
                     version: u64::from_be_bytes(stored.get(..8)?.try_into().ok()?),
+                    text: None,
                 })
             }
             _ => None,
@@ -110,9 +125,9 @@ pub fn check_commits(world: &mut World, model: &mut Model) {
                 assert!(!backwards, "I4: a head at {} went from {known:?} to {next}, {head:?}", world.name(node));
                 *known = (next, sequence, at);
             }
-            Seen::Cell { grant, place, record, version } => {
+            Seen::Cell { grant, place, record, version, text } => {
                 if !model.is_tampered(node) {
-                    check_cell(world, model, at_us, node, grant, place, record, version);
+                    check_cell(world, model, at_us, node, grant, place, record, version, text);
                 }
             }
         }
@@ -129,6 +144,7 @@ fn check_cell(
     place: u16,
     record: Option<Pseudonym>,
     version: u64,
+    text: Option<String>,
 ) {
     let name = world.name(node).to_owned();
     let Some(facts) = model.grants.get(&grant).cloned() else {
@@ -146,15 +162,12 @@ fn check_cell(
     };
     model.abouts.check(world, &facts, place, &path, at_us);
     assert!(!model.is_suspended(world, &facts, at_us), "I1: {name} got a cell of {grant}, which is suspended");
-    if path.field.is_id() {
-        return;
-    }
+    let Some(text) = text.filter(|_| !path.field.is_id()) else { return };
     let (history, lost) = (model.history(facts.owner, &path), model.lost(facts.owner, &path));
-    // After a restore numbers are given again: what comes is what its owner has, or had.
-    let numbered = |versions: &[Version]| -> Vec<Version> {
-        versions.iter().filter(|one| one.version == version).cloned().collect()
-    };
-    let (present, lost) = (numbered(history), numbered(lost));
+    // A cell carries its grant's counter, so the owner's version is recognised by its text.
+    let matching =
+        |versions: &[Version]| -> Vec<Version> { versions.iter().filter(|one| one.text == text).cloned().collect() };
+    let (present, lost) = (matching(history), matching(lost));
     if present.is_empty() && lost.is_empty() {
         panic!("I5: {name} holds version {version} of {path}, which its owner never wrote");
     }

@@ -27,4 +27,5 @@ mod scenarios {
     mod revoking;
     mod sizes;
     mod stolen_backup;
+    mod versions;
 }

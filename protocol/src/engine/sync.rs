@@ -506,7 +506,7 @@ impl Live {
             match present_of(tx, relationship, &lent.selector, read.record)? {
                 None => ServedOutcome::Nothing,
                 Some(present) => {
-                    let version = present.version;
+                    let version = grant.next_version();
                     let key = allod_crypto::SecretKey::random(&mut *tx.dice);
                     let place = CellPlace {
                         relationship: &relationship.tag,
@@ -518,7 +518,7 @@ impl Live {
                         version,
                         agreement: &grant.agreement,
                     };
-                    let cell = delivery::seal_cell(&key, &place, present, tx);
+                    let cell = delivery::seal_cell(&key, &place, present, grant.not_before, tx);
                     let served = ServedPayload { key: *key.expose(), cell };
                     payload = Some(allod_crypto::Zeroizing::new(served.encode()));
                     ServedOutcome::Value { version }

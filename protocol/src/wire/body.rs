@@ -414,7 +414,7 @@ pub struct ServedPayload {
 /// What a cell holds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CellContent {
-    /// When the owner wrote it, in whole seconds since 1970: finer times of one value, told to two peers, would tie them together.
+    /// The start of the UTC day on which the owner wrote it, or the time of lending if that is later, in seconds since 1970.
     pub at_s: u64,
     pub value: Value,
 }

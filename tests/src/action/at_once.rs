@@ -45,18 +45,17 @@ impl Actors<'_> {
         self.took_back(owner, took_back);
         for (path, text, wrote) in [(&before, &first, wrote_first), (&after, &second, wrote_second)] {
             self.model.wrote(self.world, owner, path, text, wrote.span, wall, wrote.acknowledged());
-            if let Some(Ok(Answer::Written { written, told })) = &wrote.answer {
-                self.check_copies(owner, path, told, Some(written[0].version));
+            if let Some(Ok(Answer::Written { told, .. })) = &wrote.answer {
+                self.check_copies(owner, path, told, Some(text));
             }
         }
         if self.model.is_tampered(owner) {
             return;
         }
-        let Some(Ok(Answer::Written { written, .. })) = &wrote_second.answer else { return };
+        let Some(Ok(Answer::Written { .. })) = &wrote_second.answer else { return };
         if let Some(Ok(Answer::Fields(fields))) = &read.answer {
             assert_eq!(text_of(&fields[0].value), second, "I5: {} reads what it had before", self.world.name(owner));
         }
-        // After a restore numbers are given again.
         let as_it_was = !self.model.is_tampered(peer) && !self.model.restored_us.contains_key(&owner);
         if took_back.answer.is_none() || !as_it_was {
             return;
@@ -64,8 +63,7 @@ impl Actors<'_> {
         for facts in self.given_to(owner, &petname) {
             let places = (0..).zip(&facts.selectors).filter(|(_, one)| **one == Selector::Field(after.clone()));
             for (place, selector) in places {
-                let (held, _) = self.world.copy_of(peer, facts.id, place);
-                let late = held == Some(written[0].version);
+                let late = self.world.held_text(peer, facts.id, place, None).as_ref() == Some(&second);
                 assert!(!late, "I1: {} got {selector}, written after it was taken back", self.world.name(peer));
             }
         }

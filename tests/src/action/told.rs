@@ -12,7 +12,7 @@ use crate::{model::Span, network::NodeId};
 
 impl Actors<'_> {
     /// Whoever follows a field and was told of a change has it: this version, or none any more.
-    pub(super) fn check_copies(&self, owner: NodeId, path: &FieldPath, told: &[Told], version: Option<u64>) {
+    pub(super) fn check_copies(&self, owner: NodeId, path: &FieldPath, told: &[Told], text: Option<&str>) {
         for (peer, tag) in self.reached(owner, told) {
             let name = self.world.name(peer);
             // What is lent until some time may have ended while its owner was answered.
@@ -22,9 +22,14 @@ impl Actors<'_> {
             for facts in lent {
                 for ((place, selector), taken) in (0..).zip(&facts.selectors).zip(&facts.taken) {
                     if taken.is_none() && matches!(selector, Selector::Field(field) if field == path) {
-                        let (held, _) = self.world.copy_of(peer, facts.id, place);
-                        let version = version.filter(|_| self.world.may_have(owner, &tag, selector, path));
-                        assert_eq!(held, version, "{name} was told of {path}, and has another in {}", facts.id);
+                        let held = self.world.held_text(peer, facts.id, place, None);
+                        assert_eq!(
+                            held.is_some(),
+                            self.world.copy_of(peer, facts.id, place).0.is_some(),
+                            "{name} lacks a key"
+                        );
+                        let text = text.filter(|_| self.world.may_have(owner, &tag, selector, path));
+                        assert_eq!(held.as_deref(), text, "{name} was told of {path}, and has another in {}", facts.id);
                     }
                 }
             }

@@ -175,11 +175,18 @@ impl World {
 
     /// Notes what a commit says about heads and cells, if anybody watches.
     pub(super) fn watch(&mut self, id: NodeId, writes: &Batch) {
-        let Some(seen) = &mut self.seen else { return };
+        if self.seen.is_none() {
+            return;
+        }
         let Some(engine) = &mut self.nodes[id.0].engine else { return };
         let vault = engine.vault_mut();
         let found = writes.writes().filter_map(|(key, stored)| Seen::read(vault, writes, key, stored?));
-        seen.extend(found.map(|what| (self.now_us, id, what)));
+        for mut what in found.collect::<Vec<_>>() {
+            if let Seen::Cell { grant, place, record, text, .. } = &mut what {
+                *text = self.held_text(id, *grant, *place, *record);
+            }
+            self.seen.get_or_insert_default().push((self.now_us, id, what));
+        }
     }
 
     /// A place where a crash can hit.

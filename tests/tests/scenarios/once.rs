@@ -43,6 +43,7 @@ fn a_column_brings_the_values_and_records_that_it_had() {
     let mut world = World::seeded(901);
     let (alice, shop) = world.paired("alice", "shop");
     for record in ["1", "2", "3"] {
+        world.set(alice, &format!("transaction/{record}/amount"), "older");
         world.set(alice, &format!("transaction/{record}/amount"), "old");
     }
     world.stop(shop);
@@ -81,9 +82,9 @@ fn after_a_restore_the_version_that_was_lent_comes_again() {
 fn forgets_where_it_lent(world: &mut World, owner: NodeId) {
     let disk = &mut world.nodes[owner.0].disk;
     let mut batch = Batch::new();
-    for key in disk.rows().keys().filter(|key| Table::of(key) == Some(Table::LentOnce)) {
+    for key in disk.rows().keys().filter(|key| matches!(Table::of(key), Some(Table::LentOnce | Table::OnceVersions))) {
         batch.delete(key.clone());
     }
-    assert_eq!(batch.len(), 1);
+    assert_eq!(batch.len(), 2);
     disk.commit(&batch).unwrap();
 }

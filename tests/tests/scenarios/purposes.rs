@@ -5,7 +5,7 @@ use allod_protocol::{
     purpose::Purpose,
     refusal::{Code, Refusal},
 };
-use allod_tests::{network::NodeId, story::Terms, world::World};
+use allod_tests::{World, network::NodeId, story::Terms};
 
 const PHONE: &str = "contact/me/phone";
 const DELIVERY: &str = "DeliveryOfGoods";

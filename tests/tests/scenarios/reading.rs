@@ -451,14 +451,14 @@ fn a_record_of_a_peer_is_read_whole_when_one_of_its_fields_is_gone() {
 }
 
 #[test]
-fn a_value_is_as_old_as_its_owner_wrote_it() {
+fn a_value_from_an_earlier_day_is_as_old_as_its_grant() {
     let mut world = World::seeded(52);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let written = world.wall(alice);
     world.run_for(Duration::from_secs(86_400));
+    let lent = world.wall(alice);
     world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
     let shown = world.read(shop, alice, "contact/me/city").unwrap().at;
-    assert!(shown <= written && written.since(shown) < Duration::from_secs(2), "{shown:?}, {written:?}");
+    assert!(shown <= lent && lent.since(shown) < Duration::from_secs(2), "{shown:?}, {lent:?}");
 }
