@@ -12,6 +12,7 @@ use crate::{
     codec::Coded,
     command::{Direction, NodeKind, PeerState},
     delivery::{Followers, withdraw_removed},
+    gift,
     grant::Grant,
     id::{GrantId, RelationshipId},
     path::{FieldPath, Kind, RecordPath, Selector},
@@ -257,7 +258,11 @@ pub(crate) fn covered(
 /// [`StoreFault`].
 pub(crate) fn may_have_gone(tx: &Tx<'_>, whose: Whose, grant: &Grant, path: &FieldPath) -> Result<bool, StoreFault> {
     let selectors = grant.selectors.iter().map(|lent| &lent.selector).filter(|selector| selector.covers(path));
-    let is_theirs = selectors.into_iter().any(|selector| whose.goes_to(grant.relationship, selector));
+    let mut is_theirs = false;
+    for selector in selectors {
+        is_theirs |=
+            whose.goes_to(grant.relationship, selector) && !gift::is_withheld(tx, grant, selector, &path.record)?;
+    }
     Ok(is_theirs || rule(tx)?.is_some_and(|rule| grant.not_before < rule.since))
 }
 

@@ -186,6 +186,9 @@ pub fn ask(
 ) -> Result<(Ask, u64), Stop> {
     let all: Vec<Selector> = lending.selectors.iter().chain(optional).cloned().collect();
     check_terms(&all, lending.until, None, tx.wall())?;
+    if lending.mode == Mode::Give {
+        return Err(Refusal::GiftAsked {}.into());
+    }
     for (what, text) in [("reason", reason), ("benefit", benefit)] {
         if text.is_some_and(|text| text.len() > TEXT_MAX_BYTES) {
             return Err(Refusal::TextTooLong { what: what.to_owned(), most: TEXT_MAX_BYTES as u64 }.into());
@@ -224,6 +227,9 @@ pub fn ask(
 /// # Errors
 /// [`StoreFault`].
 pub fn asked(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<Asked>) -> Result<(), StoreFault> {
+    if order.body().mode == Mode::Give {
+        return Ok(());
+    }
     if count_open(tx, relationship.id, Direction::Given)? >= OPEN_ASKS_MAX {
         return Ok(());
     }

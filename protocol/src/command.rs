@@ -140,9 +140,17 @@ pub enum Mode {
     Once,
     /// Nothing is kept by the other side; each read is live.
     Reference,
+    /// This version and later ones become the other side's own records. Only a company gives.
+    Give,
 }
 
 impl Mode {
+    /// Whether later versions are handed over too.
+    #[must_use]
+    pub const fn follows(self) -> bool {
+        matches!(self, Self::Follow | Self::Give)
+    }
+
     /// The word on the command line and in JSON.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
@@ -150,13 +158,14 @@ impl Mode {
             Self::Follow => "follow",
             Self::Once => "once",
             Self::Reference => "reference",
+            Self::Give => "give",
         }
     }
 
     /// The mode of that word.
     #[must_use]
     pub fn parse(word: &str) -> Option<Self> {
-        [Self::Follow, Self::Once, Self::Reference].into_iter().find(|mode| mode.as_str() == word)
+        [Self::Follow, Self::Once, Self::Reference, Self::Give].into_iter().find(|mode| mode.as_str() == word)
     }
 }
 
@@ -363,6 +372,15 @@ pub enum Command {
         peer: String,
         selectors: Vec<Selector>,
     },
+    /// Ends a grant that we hold.
+    GiveBack {
+        grant: String,
+    },
+    /// Removes one page of what a grant in mode give brought, after this record.
+    RemoveGift {
+        grant: String,
+        after: Option<RecordPath>,
+    },
     AccessField {
         path: FieldPath,
     },
@@ -434,6 +452,8 @@ pub enum Answer {
     Grant { grant: Box<GrantView>, entries: Vec<EntryView>, used: Vec<UsedView> },
     Used(Listing<UsedView>),
     Revoked(RevokedView),
+    GaveBack { grant: String, told: Vec<Told> },
+    GiftRemoved { removed: u64, next: Option<RecordPath> },
     Access(Vec<GrantView>),
     Log(Listing<EntryView>),
     Verified(VerifiedView),
@@ -773,6 +793,7 @@ pub struct AskView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GrantedView {
     pub grant: String,
+    pub mode: Mode,
     pub peer: String,
     pub selectors: Vec<Selector>,
     pub until: Option<Timestamp>,
@@ -856,6 +877,8 @@ pub struct GrantView {
     pub lease_until: Option<Timestamp>,
     pub state: GrantState,
     pub ended_at: Option<Timestamp>,
+    /// Its holder ended it.
+    pub given_back: bool,
     pub purge: Purge,
     pub purged_at: Option<Timestamp>,
     pub unconfirmed: Option<Unconfirmed>,
@@ -869,6 +892,7 @@ pub struct GrantView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RevokedGrant {
     pub grant: String,
+    pub mode: Mode,
     pub selectors: Vec<Selector>,
     pub at: Timestamp,
     /// The newest version of any of its fields that was handed over, 0 if none was.
@@ -933,7 +957,7 @@ pub struct VerifiedView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Happening {
     pub at: Timestamp,
-    /// `field_changed`, `granted`, `revoked`, `asked`, `answered`, `declined`, `withdrawn`, `purged`, `used`, `peer_online`,
+    /// `field_changed`, `granted`, `revoked`, `gave_back`, `asked`, `answered`, `declined`, `withdrawn`, `purged`, `used`, `peer_online`,
     /// `peer_offline`, `paired`, `closed`, `forked`, `pairing`, `peer_restored`, `doubt`, `resumed`, `notice`.
     pub event: &'static str,
     pub peer: Option<String>,

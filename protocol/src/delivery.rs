@@ -14,6 +14,7 @@ use crate::{
     about,
     codec::Coded,
     command::Mode,
+    gift,
     grant::{FieldKeyRow, FollowerRow, Grant, Lent, send_keys},
     id::{GrantId, LogId, Pseudonym, RelationshipId},
     job::Job,
@@ -106,7 +107,7 @@ pub fn make_room_for_an_answer(
 /// Everything under this selector is due, from the moment of lending on.
 pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, place: u16) {
     let selector = grant.selectors[usize::from(place)].selector.clone();
-    if grant.mode == Mode::Follow {
+    if grant.mode.follows() {
         let follower = FollowerRow { relationship: grant.relationship, selector: place, not_after: grant.not_after };
         tx.put(&Key::follower(tx.selector_tag(&selector), grant.id), &follower);
     }
@@ -278,7 +279,16 @@ impl Followers {
         let mut found = followers(tx, &literal)?;
         found.retain(|(_, row)| concerned(row.relationship, &literal));
         let of_column = self.of_column(tx, path)?.iter();
-        found.extend(of_column.filter(|(_, row)| concerned(row.relationship, &column)));
+        let is_gift = gift::is_given(&path.record);
+        for (id, row) in of_column.filter(|(_, row)| concerned(row.relationship, &column)) {
+            if is_gift
+                && let Some(grant) = Grant::find(tx, row.relationship, *id)?
+                && gift::is_withheld(tx, &grant, &column, &path.record)?
+            {
+                continue;
+            }
+            found.push((*id, *row));
+        }
         Ok(found)
     }
 
@@ -367,7 +377,7 @@ fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<
 pub fn cut(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<Option<u64>, Stop> {
     let versions = match grant.mode {
         Mode::Once => Some(lent_once(tx, relationship, grant)?),
-        Mode::Follow | Mode::Reference => None,
+        Mode::Follow | Mode::Reference | Mode::Give => None,
     };
     cut_versions(tx, relationship, grant, versions)
 }
@@ -381,7 +391,7 @@ fn cut_versions(
     let may_go = relationship.gets_values() && grant.is_active(tx.wall()) && grant.mode != Mode::Reference;
     // The first entry of a grant brings its keys; its cells may follow at once. After that, one at a time.
     let cells_under_way = match grant.mode {
-        Mode::Follow => cells_in_flight(tx, relationship, grant)?,
+        Mode::Follow | Mode::Give => cells_in_flight(tx, relationship, grant)?,
         Mode::Once | Mode::Reference => false,
     };
     if !may_go || cells_under_way {
@@ -534,7 +544,9 @@ fn continue_columns(
                 break;
             }
             let record = RecordPath { kind: row.kind.clone(), id: row.id.clone() };
-            if let Some(present) = cut.lendable(tx, relationship, (place, &selector), &record, Some(&row))? {
+            if !gift::is_withheld(tx, grant, &selector, &record)?
+                && let Some(present) = cut.lendable(tx, relationship, (place, &selector), &record, Some(&row))?
+            {
                 cut.value(tx, relationship, grant, place, &record, present)?;
             }
             reached = Some(record);
@@ -585,7 +597,8 @@ impl Cut {
         gone: Option<u64>,
     ) -> Result<(), Stop> {
         let selector = &grant.selectors[usize::from(place)].selector;
-        let is_theirs = about::whose(tx, record)?.goes_to(relationship.id, selector);
+        let is_theirs = about::whose(tx, record)?.goes_to(relationship.id, selector)
+            && !gift::is_withheld(tx, grant, selector, record)?;
         match self.lendable(tx, relationship, (place, selector), record, None)? {
             Some(present) if is_theirs => self.value(tx, relationship, grant, place, record, present),
             None if gone.is_none() => Ok(()),

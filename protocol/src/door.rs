@@ -79,6 +79,7 @@ pub enum Order {
     Cells(Authorized<Cells>, Box<Grant>),
     Revoked(Authorized<Revoked>, Box<Grant>),
     Purged(Authorized<Purged>, Box<Grant>),
+    GaveBack(Box<Grant>),
     Read(Authorized<Read>, Box<Grant>),
     Served(Authorized<Served>, Box<Grant>),
     Used(Authorized<Used>),
@@ -143,6 +144,7 @@ pub fn authorize(tx: &Tx<'_>, relationship: &Relationship, verified: Verified) -
             };
             given(grant)?.map(|grant| Order::Purged(Authorized { body: purged, extras, at, sequence, payload }, grant))
         }
+        Body::GaveBack(back) => given(back.grant)?.map(Order::GaveBack),
         Body::Read(read) => {
             given(read.grant)?.map(|grant| Order::Read(Authorized { body: read, extras, at, sequence, payload }, grant))
         }
@@ -180,7 +182,7 @@ pub(crate) fn state_allows(
         PeerState::Pending => first || matches!(body, Body::Closed(_)),
         PeerState::Paired | PeerState::Restored => true,
         PeerState::Frozen | PeerState::Closed => match body {
-            Body::Revoked(_) | Body::Purged(_) | Body::Closed(_) => true,
+            Body::GaveBack(_) | Body::Revoked(_) | Body::Purged(_) | Body::Closed(_) => true,
             Body::Resumed(_) => relationship.state == PeerState::Closed,
             // A change of keys that was begun goes on, or what is taken back later could not be opened. None begins.
             Body::Rekey(rekey) => !matches!(rekey.step, RekeyStep::Start { .. }),

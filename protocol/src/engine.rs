@@ -816,6 +816,10 @@ impl Live {
                 self.decline_pairing(tx, link, &request);
             }
         }
+        let received = std::mem::take(&mut tx.received);
+        if !received.is_empty() {
+            self.tell_changes(tx, &received, &[])?;
+        }
         self.tell_those_who_wait(tx)?;
         self.follow_ended(tx)?;
         for id in tx.take_touched() {

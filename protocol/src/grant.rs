@@ -14,7 +14,7 @@ use crate::{
     about, agreement,
     codec::Coded,
     command::{Direction, GrantState, GrantView, Mode, Purge, RevokedGrant, Unconfirmed},
-    delivery,
+    delivery, gift,
     id::{self, AskId, GrantId, LogId, RelationshipId, Scoped},
     job::Job,
     limits::{EPOCH_MAX, LEASE_DEFAULT, LEASE_MAX, LEASE_MIN, READS_PER_HOUR, SELECTORS_MAX},
@@ -70,6 +70,10 @@ pub struct Grant {
     pub revoked_in: Option<(LogId, u64)>,
     /// Selectors that ended, and that the holder did not state after a restore: no `Purged` may ever come for them.
     pub lost: Vec<u16>,
+    /// How many deliveries of gifts had reached this node when the grant began. Its `*` covers those and no later ones.
+    pub gifts_before: u64,
+    /// Its holder ended it.
+    pub given_back: bool,
 }
 
 /// One selector of a grant.
@@ -293,7 +297,7 @@ impl Grant {
     /// other fields changed.
     pub(crate) fn next_version(&self) -> u64 {
         match self.mode {
-            Mode::Follow => self.delivered_through + 1,
+            Mode::Follow | Mode::Give => self.delivered_through + 1,
             Mode::Once | Mode::Reference => self.delivered_through.max(1),
         }
     }
@@ -340,9 +344,11 @@ impl Grant {
             lease_until: self.lease_until(heard),
             state,
             ended_at: self.ended_at().or(self.not_after.filter(|_| state == GrantState::Expired)),
-            purge: self.purge,
-            purged_at: self.purged_at,
-            unconfirmed: self.is_lost().then_some(Unconfirmed::Lost),
+            given_back: self.given_back,
+            // Of a gift only the keys are dropped, and nobody may read that as the values being gone.
+            purge: if self.mode == Mode::Give { Purge::None } else { self.purge },
+            purged_at: self.purged_at.filter(|_| self.mode != Mode::Give),
+            unconfirmed: (self.mode != Mode::Give && self.is_lost()).then_some(Unconfirmed::Lost),
             agreement: hex(&self.agreement),
             last_delivery: self.last_delivery,
             last_use: self.last_use,
@@ -359,7 +365,7 @@ impl Grant {
     /// Whether it ended and its holder said to have dropped all of it.
     #[must_use]
     pub fn is_dropped(&self) -> bool {
-        self.ended.is_some() && self.selectors.iter().all(|lent| lent.purged)
+        self.mode != Mode::Give && self.ended.is_some() && self.selectors.iter().all(|lent| lent.purged)
     }
 
     /// What `access` shows of it for one field: the grant while it lends the field; after that what its holder had, as a grant that ended,
@@ -386,7 +392,7 @@ impl Grant {
         match self.mode {
             Mode::Follow => self.lease_until(heard),
             Mode::Once => Some(self.not_after.unwrap_or(Timestamp::NEVER)),
-            Mode::Reference => None,
+            Mode::Reference | Mode::Give => None,
         }
     }
 
@@ -439,6 +445,9 @@ pub fn check_terms(
 /// [`Stop::Refused`] if the terms are not ones to lend on, or a named field is not there, or about another.
 pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Result<Grant, Stop> {
     check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
+    if terms.mode == Mode::Give && !about::is_companys(tx)? {
+        return Err(Refusal::OnlyCompaniesGive {}.into());
+    }
     for selector in &terms.selectors {
         if let Selector::Field(path) = selector {
             record::field(tx, path)?;
@@ -447,13 +456,15 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
     }
     let lease = match (terms.mode, terms.lease) {
         (Mode::Follow, lease) => Some(lease.unwrap_or(LEASE_DEFAULT)),
-        (Mode::Once | Mode::Reference, None) => None,
+        (Mode::Once | Mode::Reference | Mode::Give, None) => None,
         (mode, Some(_)) => return Err(Refusal::NoLease { mode: mode.as_str().to_owned() }.into()),
     };
     let id = GrantId::random(&mut *tx.dice);
     let mut grant = Grant {
         id,
         shown: id,
+        gifts_before: gift::count(tx)?,
+        given_back: false,
         relationship: relationship.id,
         direction: Direction::Given,
         ask: terms.ask,
@@ -526,6 +537,19 @@ pub fn take_back(
     grant: &mut Grant,
     places: &[u16],
 ) -> Result<RevokedGrant, Stop> {
+    // The entry stands before what replaces the dropped payloads, so that nothing that follows can be read as lent under it.
+    grant.revoked_in = log::own(tx, relationship).map(|own| Some((own.log, own.next)))?;
+    log::append(tx, relationship, &Body::Revoked(Revoked { grant: grant.id, selectors: places.to_vec() }), None)?;
+    stop_lending(tx, relationship, grant, places)
+}
+
+/// Ends these selectors here, and tells nobody.
+pub(crate) fn stop_lending(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    places: &[u16],
+) -> Result<RevokedGrant, Stop> {
     let at = tx.wall();
     for place in places {
         let lent = &mut grant.selectors[usize::from(*place)];
@@ -536,9 +560,6 @@ pub fn take_back(
     }
     grant.backfill.retain(|(place, _)| !places.contains(place));
     let remaining = grant.live_selectors();
-    // The entry stands before what replaces the dropped payloads, so that nothing that follows can be read as lent under it.
-    grant.revoked_in = log::own(tx, relationship).map(|own| Some((own.log, own.next)))?;
-    log::append(tx, relationship, &Body::Revoked(Revoked { grant: grant.id, selectors: places.to_vec() }), None)?;
     withdraw_flights(tx, relationship, grant, places)?;
     grant.purge = Purge::Awaited;
     if remaining.is_empty() {
@@ -548,6 +569,7 @@ pub fn take_back(
     }
     grant.save(tx);
     Ok(RevokedGrant {
+        mode: grant.mode,
         grant: grant.id.to_string(),
         selectors: places.iter().map(|place| grant.selectors[usize::from(*place)].selector.clone()).collect(),
         at,

@@ -17,9 +17,10 @@ use choice::{Candidate, Choice, Question, why_not};
 use crate::{
     ask,
     codec::Coded,
-    command::{Direction, FieldView, Happening, Listing, Mode, Page, PeerState, Purge, RecordView},
+    command::{Direction, FieldView, Happening, Listing, Mode, NodeKind, Page, PeerState, Purge, RecordView},
     delivery::{padding, record_key},
     door::Authorized,
+    gift,
     grant::{EndRow, Ended, FieldKeyRow, Grant, Lent, ReadCount, destroy_keys, forget_end},
     id::{GrantId, Pseudonym, Scoped},
     job::{Announce, Job},
@@ -88,6 +89,9 @@ impl<'a> HeldCell<'a> {
 /// [`Stop`].
 pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<Granted>) -> Result<(), Stop> {
     let body = order.body();
+    if body.mode == Mode::Give && relationship.their_profile.kind != NodeKind::Vendor {
+        return Ok(());
+    }
     let lease = body.lease_ms.map(|lease| {
         lease.clamp(
             u64::try_from(LEASE_MIN.as_millis()).expect("a short time"),
@@ -97,6 +101,8 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
     let grant = Grant {
         id: body.grant,
         shown: GrantId::from_bytes(shown::enter(tx, Table::GrantIds, relationship.id, body.grant.into())?),
+        gifts_before: 0,
+        given_back: false,
         relationship: relationship.id,
         direction: Direction::Held,
         ask: body.ask,
@@ -243,6 +249,7 @@ pub fn cells(
     let mut sealed = payload.into_iter();
     let mut keys: BTreeMap<(u16, u32), Option<SecretKey>> = BTreeMap::new();
     let mut gone = Vec::new();
+    let mut given = Vec::new();
     for cell in &order.body().cells {
         let arrived = if cell.gone { None } else { sealed.next().map(serde_bytes::ByteBuf::into_vec) };
         let Some(lent) = grant.lent(cell.selector).filter(|lent| lent.taken_back.is_none()) else { continue };
@@ -286,17 +293,21 @@ pub fn cells(
             version: cell.version,
             agreement: &grant.agreement,
         };
-        if open_cell(field_key, &bound_to, &sealed).is_none() {
-            return Err(Misbehaviour::Forged.into());
+        let content = open_cell(field_key, &bound_to, &sealed).ok_or(Misbehaviour::Forged)?;
+        if grant.mode == Mode::Give {
+            // No cell is stored, so nothing that drops cells can take a gift away.
+            given.push((gift::path_of(relationship, &selector, cell.record), content.value));
+        } else {
+            let held = HeldCell { version: cell.version, epoch: cell.epoch, received: tx.wall(), sealed: &sealed };
+            tx.put_raw(&key, held.encode());
         }
-        let held = HeldCell { version: cell.version, epoch: cell.epoch, received: tx.wall(), sealed: &sealed };
-        tx.put_raw(&key, held.encode());
         if cell.record.is_none() {
             destroy_older_keys(tx, grant.scoped(), cell.selector, cell.epoch)?;
             keys.retain(|(selector, epoch), _| *selector != cell.selector || *epoch >= cell.epoch);
         }
         grant.delivered_through = grant.delivered_through.max(cell.version);
     }
+    gift::keep(tx, relationship, grant, given)?;
     grant.last_delivery = Some(order.at());
     grant.save(tx);
     if !gone.is_empty() {

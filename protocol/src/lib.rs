@@ -18,6 +18,8 @@ pub mod doubts;
 pub mod effect;
 pub mod engine;
 pub mod event;
+pub mod gift;
+pub mod give_back;
 pub mod grant;
 pub mod hints;
 pub mod holding;

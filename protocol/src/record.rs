@@ -50,7 +50,7 @@ pub(crate) struct FieldRow {
     value: Kept,
     pub(crate) version: u64,
     pub(crate) at: Timestamp,
-    source: String,
+    pub(crate) source: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -170,7 +170,7 @@ fn add(tx: &mut Tx<'_>, added: Counts) -> Result<(), StoreFault> {
     })
 }
 
-fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &str) -> Result<Written, Stop> {
+pub(crate) fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &str) -> Result<Written, Stop> {
     let mut writing = Writing::begin(tx, &path.record, Graves::Some)?;
     let written = writing.write(tx, &path.field, value, source)?;
     let added = writing.finish(tx);

@@ -220,6 +220,16 @@ refusals! {
     NothingLent { peer: Text, selector: Text } = "nothing-lent", NotFound;
     /// The peer took it back.
     TakenBack { peer: Text, path: Text, at: Time } = "taken-back", Revoked;
+    /// We gave it back.
+    GivenBack { peer: Text, path: Text, at: Time } = "given-back", Revoked;
+    /// The peer gives this field: its values stand among our own records of that kind.
+    IsGift { peer: Text, path: Text, kind: Text } = "is-gift", NoGrant;
+    /// Mode give on a node that is not a company's.
+    OnlyCompaniesGive { } = "only-companies-give", Usage;
+    /// Mode give in an ask.
+    GiftAsked { } = "gift-asked", Usage;
+    /// The grant is one that we gave, so we cannot give it back.
+    OwnGrant { id: Text } = "own-grant", Usage;
     /// The grant was ended before.
     GrantIsOver { id: Text, state: Text } = "grant-is-over", Conflict;
     /// The grant ended as agreed.

@@ -18,7 +18,7 @@ use allod_crypto::{RelationshipSecret, SecretKey, XWingSecret, xwing};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    command::{Direction, Mode, PeerState},
+    command::{Direction, PeerState},
     grant::{Grant, next_epoch},
     id::RouteId,
     limits::{REKEY_EVERY, REKEYS_AHEAD_MAX},
@@ -324,7 +324,7 @@ pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generatio
 /// [`Stop::Fault`].
 pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
     for mut grant in Grant::live_with(tx, relationship.id)? {
-        let follows = grant.direction == Direction::Given && grant.mode == Mode::Follow && grant.is_active(tx.wall());
+        let follows = grant.direction == Direction::Given && grant.mode.follows() && grant.is_active(tx.wall());
         if !follows {
             continue;
         }

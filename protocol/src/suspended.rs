@@ -124,7 +124,7 @@ pub(crate) fn end(
         tx.put(&key(grant), &SuspendedRow(left));
     }
     let delivered_through = grant.delivered_through;
-    let ended = RevokedGrant { grant: grant.id.to_string(), selectors, at, delivered_through };
+    let ended = RevokedGrant { mode: grant.mode, grant: grant.id.to_string(), selectors, at, delivered_through };
     Ok((!ended.selectors.is_empty()).then_some(ended))
 }
 

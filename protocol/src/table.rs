@@ -151,6 +151,8 @@ tables! {
     FormerKeys = b'j', Tight;
     /// Which of our own versions a grant lent once, one row for each entry that was cut.
     OnceVersions = b'c', Tight;
+    /// The fields of our records that a company gave.
+    Gifts = b'y', Tight;
 }
 
 impl Table {
@@ -280,6 +282,11 @@ impl Key {
     #[must_use]
     pub fn brought(record: [u8; 16]) -> Self {
         Self::of(Table::Brought, &[&record])
+    }
+
+    #[must_use]
+    pub fn gift(record: [u8; 16], field: [u8; 8]) -> Self {
+        Self::of(Table::Gifts, &[&record, &field])
     }
 
     #[must_use]

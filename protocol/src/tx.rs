@@ -17,6 +17,7 @@ use crate::{
     effect::Effect,
     id::RelationshipId,
     path::{FieldName, Kind, RecordPath, Selector},
+    record::Written,
     refusal::Refusal,
     store::{Batch, Overlay, StoreFault, View},
     table::{Key, Sealing, Table},
@@ -90,6 +91,8 @@ pub struct Tx<'a> {
     touched: BTreeSet<RelationshipId>,
     erased: Vec<RelationshipId>,
     started_job: bool,
+    /// Fields of ours that a peer's entry changed. Their followers are told at the end of the step.
+    pub(crate) received: Vec<Written>,
     /// Rows as they stand that were read.
     stood: InClear,
     /// Rows as they were put.
@@ -135,6 +138,7 @@ impl<'a> Tx<'a> {
             batch: Batch::new(),
             effects: Vec::new(),
             touched: BTreeSet::new(),
+            received: Vec::new(),
             erased: Vec::new(),
             started_job: false,
             stood: InClear::default(),

@@ -55,6 +55,11 @@ pub const LINES: &[(&str, &[&str])] = &[
     ("log-keys", &["selectors"]),
     ("log-cells", &["selectors", "count", "gone"]),
     ("log-revoked", &["selectors"]),
+    ("log-gave-back", &["selectors"]),
+    ("log-gift", &["selectors"]),
+    ("log-gift-stopped", &["selectors"]),
+    ("log-gift-refused", &["selectors"]),
+    ("log-gift-ended", &["selectors"]),
     ("log-purged", &["selectors"]),
     ("log-purged-cells", &["selectors", "count"]),
     ("log-read", &["selectors"]),
@@ -438,6 +443,7 @@ fn concerns(body: &Body, grant: GrantId) -> bool {
         Body::Cells(cells) => cells.grant == grant,
         Body::Revoked(revoked) => revoked.grant == grant,
         Body::Purged(Purged::Selectors { grant: named, .. } | Purged::Cells { grant: named, .. }) => *named == grant,
+        Body::GaveBack(back) => back.grant == grant,
         Body::Read(read) => read.grant == grant,
         Body::Served(served) => served.grant == grant,
         Body::Used(used) => used.lines.iter().any(|line| line.grant == grant),
@@ -585,6 +591,10 @@ fn entry(
         Body::Speaks(_) => "log-speaks",
         #[cfg(test)]
         Body::Greeted(_) => "log-unknown",
+        Body::GaveBack(back) => {
+            selectors = named(back.grant, (0..).take(crate::limits::SELECTORS_MAX).collect())?;
+            "log-gave-back"
+        }
         Body::Rekey(_) => "log-rekey",
         Body::Closed(_) => "log-closed",
         Body::Doubt(Doubt::Lifted) => "log-doubt-lifted",
@@ -602,6 +612,8 @@ fn entry(
     {
         *id = grant.shown;
     }
+    let row = grant_id.map(|grant| Grant::find(tx, relationship.id, grant)).transpose()?.flatten();
+    let id = row.map_or(id, |row| crate::gift::log_line(&row, id));
     facts.push(("selectors", selectors.join(", ")));
     Ok(EntryView {
         at,

@@ -1,6 +1,7 @@
 //! What people and vendors do in a life: each action is a command or a few, and the model is told what came of it.
 
 mod at_once;
+mod giving;
 mod rare;
 mod told;
 
@@ -507,6 +508,7 @@ impl Actors<'_> {
             // Lent to its end: a reader that hears nothing reads on.
             Mode::Once => None,
             Mode::Reference => Some(LIVE_READ_US),
+            Mode::Give => panic!("{name} reads the gift {path} as a loan"),
         };
         let covers = facts.selectors.iter().zip(&facts.taken).filter(|(selector, _)| selector.covers(path));
         let lent = covers.map(|(_, taken)| *taken).any(|taken| match (taken, still) {

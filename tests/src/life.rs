@@ -4,6 +4,7 @@
 //! back is gone at the other side, which said so, and then nobody says anything any more.
 
 mod alike;
+mod gifts;
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -67,6 +68,7 @@ pub struct Life {
     restores: BTreeMap<NodeId, u64>,
     rare_dice: Dice,
     about_dice: Dice,
+    gift_dice: Dice,
     actions: u64,
 }
 
@@ -106,6 +108,7 @@ impl Life {
             restores: BTreeMap::new(),
             rare_dice: Dice::stream(seed, "rare"),
             about_dice: Dice::stream(seed, "about"),
+            gift_dice: Dice::stream(seed, "gift"),
             actions: 0,
         }
     }
@@ -194,6 +197,12 @@ impl Life {
             std::mem::swap(&mut self.dice, &mut self.about_dice);
             self.actors().say_whom();
             std::mem::swap(&mut self.dice, &mut self.about_dice);
+            check_commits(&mut self.world, &mut self.model);
+        }
+        if self.gift_dice.below(8) == 0 {
+            std::mem::swap(&mut self.dice, &mut self.gift_dice);
+            self.actors().give_or_give_back();
+            std::mem::swap(&mut self.dice, &mut self.gift_dice);
             check_commits(&mut self.world, &mut self.model);
         }
         // Who crashed comes back some time later.
@@ -400,6 +409,7 @@ impl Life {
         check_commits(&mut self.world, &mut self.model);
         for id in self.ids() {
             check_home(&self.world, &self.model, id);
+            self.check_gifts_stay(id);
         }
     }
 
@@ -563,6 +573,8 @@ impl Life {
                 assert!(!revoked || cells == 0, "{peer} kept {cells} cells of {selector}, which {owner} took back");
             } else if facts.mode == Mode::Follow && given.is_active(self.world.wall(facts.owner)) && !closed {
                 self.check_followed(facts, &at_peer.petname, selector, cells);
+            } else if facts.mode == Mode::Give && given.is_active(self.world.wall(facts.owner)) && !closed {
+                self.check_given(facts, selector);
             }
         }
         if let Some(given) = given.filter(|given| matches!(given.ended, Some(Ended::Revoked { .. }))) {

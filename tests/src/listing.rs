@@ -4,7 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use allod_protocol::{
-    command::{Direction, ExportedRecord, GrantView, Page, Purge},
+    command::{Direction, ExportedRecord, GrantView, Mode, Page, Purge},
+    gift,
     path::{FieldPath, Kind, RecordPath, Selector},
     record,
     relationship::Relationship,
@@ -49,7 +50,9 @@ fn exported(tx: &Tx<'_>, kind: Option<&Kind>) -> Values {
     let mut page = Page { limit: 7, after: None };
     loop {
         let listing = record::export(tx, kind, &page).expect("a home that nobody touched reads");
-        for ExportedRecord { record, fields, .. } in listing.items {
+        for ExportedRecord { record, fields, .. } in
+            listing.items.into_iter().filter(|one| !gift::is_given(&one.record))
+        {
             let values =
                 fields.into_iter().map(|(field, view)| (record.field(field), (text_of(&view.value), view.version)));
             found.extend(values);
@@ -79,7 +82,7 @@ fn versions(tx: &Tx<'_>, path: &FieldPath) -> Vec<(String, u64)> {
 fn check_access(world: &World, node: NodeId, present: &Values) {
     let (name, now) = (world.name(node), world.wall(node));
     for grant in world.stored_grants(node, Direction::Given) {
-        let dropped = grant.ended.is_some() && grant.purge == Purge::Confirmed;
+        let dropped = grant.mode != Mode::Give && grant.ended.is_some() && grant.purge == Purge::Confirmed;
         let Some(tag) = world.inspect(node, |tx| Some(Relationship::find(tx, grant.relationship).ok()??.tag)) else {
             continue;
         };

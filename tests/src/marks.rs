@@ -63,7 +63,7 @@ fn keys_of_what_is_over(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
 
 /// Whatever is lent to be followed has its follower, and nothing else has one.
 fn followers(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
-    let follows = |grant: &&Grant| (grant.direction, grant.mode) == (Direction::Given, Mode::Follow);
+    let follows = |grant: &&Grant| grant.direction == Direction::Given && grant.mode.follows();
     let mut wanted = BTreeSet::new();
     for grant in grants.iter().filter(follows).filter(|grant| grant.ended.is_none()) {
         for place in grant.live_selectors() {

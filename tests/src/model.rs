@@ -112,6 +112,10 @@ pub struct Model {
     pub abouts: Abouts,
     /// The newest version that ever was in its holder's home, by grant.
     pub held_through: BTreeMap<GrantId, u64>,
+    /// Grants that their holder was told to give back.
+    pub given_back: BTreeSet<GrantId>,
+    /// Given fields that were seen in each home since its last restore.
+    pub gifts: BTreeMap<NodeId, BTreeSet<FieldPath>>,
 }
 
 impl Model {
@@ -185,6 +189,7 @@ impl Model {
         let now = Span { begun_us: world.now_us, done_us: world.now_us };
         self.restored_us.insert(node, world.now_us);
         self.abouts.restored(world, node);
+        self.gifts.remove(&node);
         for ((_, path), field) in self.fields.iter_mut().filter(|((owner, _), _)| *owner == node) {
             let old = backup.fields.get(path).cloned().unwrap_or_default();
             let same = |one: &Version| {

@@ -272,6 +272,11 @@ impl World {
         }
     }
 
+    /// Ends a grant that a node holds.
+    pub fn give_back(&mut self, holder: NodeId, grant: &str) {
+        self.done(holder, Command::GiveBack { grant: grant.to_owned() });
+    }
+
     /// Takes back some selectors, whatever grants they stand in.
     pub fn revoke_fields(&mut self, owner: NodeId, vendor: NodeId, selectors: &[&str]) -> RevokedView {
         let selectors = selectors.iter().map(|selector| selector.parse().expect("a selector")).collect();

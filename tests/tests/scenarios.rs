@@ -7,6 +7,8 @@ mod scenarios {
     mod companies;
     mod corpus;
     mod crashing;
+    mod giving;
+    mod giving_back;
     mod going_on;
     mod hostile;
     mod importing;

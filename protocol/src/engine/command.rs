@@ -13,6 +13,7 @@ use crate::{
     },
     delivery,
     effect::Effect,
+    gift, give_back,
     grant::{self, Ended, Grant, Terms, give, still_lent, take_back},
     holding::{self, ReadOutcome, drop_all},
     id::{GrantId, RelationshipId},
@@ -184,6 +185,13 @@ impl Live {
                 return self.revoke_grant(tx, ticket, grant);
             }
             Command::RevokePeer { peer, selectors } => return self.revoke_peer(tx, ticket, &peer, &selectors),
+            Command::GiveBack { grant } => return self.give_back(tx, ticket, &grant),
+            Command::RemoveGift { grant, after } => {
+                let (gone, next) = gift::remove(tx, &give_back::held(tx, &grant)?, after.as_ref())?;
+                let removed = gone.iter().map(|gone| gone.fields.len() as u64).sum();
+                self.withdraw(tx, gone)?;
+                Answer::GiftRemoved { removed, next }
+            }
             Command::AccessField { path } => Answer::Access(view::access(tx, &path)?),
             Command::AccessPeer { peer } => {
                 let relationship = Relationship::named(tx, &peer)?;
@@ -319,7 +327,7 @@ impl Live {
     }
 
     /// Changed fields are due to whoever follows them, and cut at once for who is there. So are those of records that are about others now.
-    fn tell_changes(
+    pub(super) fn tell_changes(
         &mut self,
         tx: &mut Tx<'_>,
         written: &[Written],
@@ -627,6 +635,7 @@ impl Live {
             row.not_after.map_or(end, |not_after| end.min(not_after))
         });
         let view = crate::command::GrantedView {
+            mode: row.mode,
             grant: row.id.to_string(),
             peer: relationship.petname.clone(),
             selectors: row.selectors.iter().map(|lent| lent.selector.clone()).collect(),
@@ -663,6 +672,25 @@ impl Live {
         self.look_at_ends(tx);
         holding::tell(tx, relationship, "granted", Some(&row), tx.wall());
         Ok(row)
+    }
+
+    fn give_back(&mut self, tx: &mut Tx<'_>, ticket: Ticket, id: &str) -> Result<(), Stop> {
+        let grant = give_back::held(tx, id)?;
+        if grant.ended.is_some() {
+            let state = if grant.given_back { "given_back" } else { grant.state(tx.wall()).as_str() };
+            return Err(Refusal::GrantIsOver { id: grant.shown.to_string(), state: state.to_owned() }.into());
+        }
+        let relationship = Relationship::load(tx, grant.relationship)?;
+        if relationship.state == PeerState::Paired {
+            // Uses stand in the log before the end. Reporting them changes the grant's row, so it is read again below.
+            self.write_uses(tx)?;
+            usage::report(tx, &relationship)?;
+        }
+        let sequence = give_back::end(tx, &relationship, &mut give_back::held(tx, id)?)?;
+        self.wait_for(tx, &relationship)?;
+        let telling = vec![self.telling(&relationship, sequence)];
+        self.waits.tell(tx, ticket, Answer::GaveBack { grant: grant.shown.to_string(), told: Vec::new() }, telling);
+        Ok(())
     }
 
     fn revoke_grant(&mut self, tx: &mut Tx<'_>, ticket: Ticket, mut grant: Grant) -> Result<(), Stop> {

@@ -8,6 +8,7 @@ use crate::{
     delivery,
     door::{Authorized, Order},
     effect::{Effect, SessionRef},
+    gift, give_back,
     grant::{Ended, Grant, take_back},
     holding::{self, drop_all},
     id::RelationshipId,
@@ -375,6 +376,7 @@ impl Live {
             Order::Cells(order, mut grant) => holding::cells(tx, &relationship, &mut grant, &order),
             Order::Revoked(order, mut grant) => holding::revoked(tx, &relationship, &mut grant, &order),
             Order::Purged(order, grant) => self.purged(tx, &relationship, *grant, &order),
+            Order::GaveBack(mut grant) => give_back::received(tx, &relationship, &mut grant),
             Order::Read(order, grant) => self.read_asked(tx, &relationship, *grant, &order),
             Order::Served(order, grant) => self.read_served(&relationship, &grant, &order),
             Order::Used(order) => usage::reported(tx, &relationship, &order),
@@ -470,7 +472,9 @@ impl Live {
         if let Purged::Selectors { selectors, .. } = order.body() {
             grant.purged(tx, selectors);
         }
-        holding::tell(tx, relationship, "purged", Some(&grant), order.at());
+        if grant.mode != Mode::Give {
+            holding::tell(tx, relationship, "purged", Some(&grant), order.at());
+        }
         Ok(())
     }
 
@@ -503,7 +507,7 @@ impl Live {
         } else {
             grant.reads.served += 1;
             let lent = lent.ok_or(Misbehaviour::Malformed)?;
-            match present_of(tx, relationship, &lent.selector, read.record)? {
+            match present_of(tx, relationship, &grant, &lent.selector, read.record)? {
                 None => ServedOutcome::Nothing,
                 Some(present) => {
                     let version = grant.next_version();
@@ -639,6 +643,7 @@ impl Live {
 fn present_of(
     tx: &Tx<'_>,
     relationship: &Relationship,
+    grant: &Grant,
     selector: &crate::path::Selector,
     record: Option<crate::id::Pseudonym>,
 ) -> Result<Option<record::Present>, Stop> {
@@ -653,7 +658,7 @@ fn present_of(
                 let rows = about::covered(tx, Some(relationship.id), kind, after.as_ref(), 500)?;
                 for row in &rows {
                     let path = crate::path::RecordPath { kind: row.kind.clone(), id: row.id.clone() };
-                    if relationship.pseudonym(&path) == wanted {
+                    if relationship.pseudonym(&path) == wanted && !gift::is_withheld(tx, grant, selector, &path)? {
                         return Ok(record::present_in(tx, row, field)?);
                     }
                 }

@@ -104,7 +104,9 @@ impl Question<'_> {
         let counting = candidates.clone().filter(|candidate| self.counts(candidate));
         match counting.filter_map(|candidate| self.barred(&candidate)).max() {
             Some(Barred::NotYet { from }) => Refusal::GrantNotYet { peer, path, at: from },
-            Some(Barred::TakenBack { at }) => Refusal::TakenBack { peer, path, at },
+            Some(Barred::Gift) => Refusal::IsGift { peer, path, kind: self.path.record.kind.to_string() },
+            Some(Barred::TakenBack { at, by_us: true }) => Refusal::GivenBack { peer, path, at },
+            Some(Barred::TakenBack { at, by_us: false }) => Refusal::TakenBack { peer, path, at },
             Some(Barred::Expired { at }) => Refusal::GrantExpired { peer, path, at },
             Some(Barred::LeaseOver { heard, ended }) => Refusal::LeaseOver { peer, heard, ended },
             None => match (self.purpose, self.purposes(candidates).join(", ")) {
@@ -120,19 +122,23 @@ impl Question<'_> {
 /// Why a grant may not be read. If several grants refuse, the greatest reason is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Barred {
+    Gift,
     NotYet { from: Timestamp },
-    TakenBack { at: Timestamp },
+    TakenBack { at: Timestamp, by_us: bool },
     Expired { at: Timestamp },
     LeaseOver { ended: Timestamp, heard: Timestamp },
 }
 
 /// Whether this selector of a grant may be read now: it is not taken back, its time has come and is not over, and its lease holds.
 pub(super) fn why_not(grant: &Grant, place: u16, now: Timestamp, head: Option<KnownHead>) -> Option<Barred> {
+    if grant.mode == Mode::Give {
+        return Some(Barred::Gift);
+    }
     if let Some(at) = grant.lent(place).and_then(|lent| lent.taken_back) {
-        return Some(Barred::TakenBack { at });
+        return Some(Barred::TakenBack { at, by_us: grant.given_back && grant.ended_at() == Some(at) });
     }
     match grant.ended {
-        Some(Ended::Revoked { at }) => return Some(Barred::TakenBack { at }),
+        Some(Ended::Revoked { at }) => return Some(Barred::TakenBack { at, by_us: grant.given_back }),
         Some(Ended::Expired { at }) => return Some(Barred::Expired { at }),
         None => {}
     }

@@ -7,7 +7,7 @@ use allod_crypto::SecretKey;
 use crate::{
     ask::Ask,
     command::{AskState, Direction, Mode, PeerState, Purge},
-    delivery,
+    delivery, give_back,
     grant::{Grant, next_epoch, sealed_keys, take_back},
     holding,
     id::{AskId, RelationshipId},
@@ -116,6 +116,11 @@ pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &R
         }
         for (mut grant, _) in known {
             lend_on(tx, relationship, &mut grant)?;
+        }
+    }
+    for stated in said.given() {
+        if let Some(grant) = Grant::find(tx, relationship.id, stated.grant)? {
+            give_back::repeat(tx, relationship, &grant)?;
         }
     }
     asks_go_on(tx, relationship, said, put_back)?;

@@ -15,6 +15,7 @@ pub use super::statement::{Resumed, Stated};
 use crate::{
     codec::{self, Coded, DecodeError},
     command::{Mode, NodeKind},
+    give_back::GaveBack,
     id::{AskId, GrantId, LogId, Pseudonym, RouteId},
     limits::{
         ADDRESS_MAX_BYTES, ADDRESSES_MAX, CELLS_PER_ENTRY_MAX, ENTRY_MAX_BYTES, EPOCH_MAX, PETNAME_MAX_BYTES,
@@ -199,6 +200,8 @@ bodies! {
     Closed(Closed) = 20;
     /// After a restore: what the writer knows to go on. The first entry of every log but a side's first.
     Resumed(Resumed) = 21;
+    /// The holder ends a grant.
+    GaveBack(GaveBack) = 23;
     /// How the writer sees the reader, after somebody restored a backup of the reader.
     Doubt(Doubt) = 24;
 }
@@ -539,6 +542,12 @@ impl WithinLimits for Rekey {
             RekeyStep::Finish { ciphertext } => is_ciphertext(ciphertext),
             RekeyStep::Done => true,
         }
+    }
+}
+
+impl WithinLimits for GaveBack {
+    fn is_within_limits(&self) -> bool {
+        true
     }
 }
 

@@ -4,6 +4,7 @@ use allod_protocol::wire::doubt::Doubt;
 use allod_protocol::{
     codec::Coded,
     command::{Mode, NodeKind},
+    give_back::GaveBack,
     id::{AskId, GrantId, LogId, Pseudonym, RouteId},
     limits::EPOCH_MAX,
     path::Selector,
@@ -124,6 +125,8 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
             },
             Body::Granted,
         ),
+        one("Granted, give", granted(&["invoice/*/total"], Mode::Give, None), Body::Granted),
+        one("GaveBack", GaveBack { grant: grant() }, Body::GaveBack),
         one("Keys", KeysChanged { grant: grant(), keys: vec![(0, 1), (255, 70_000)] }, Body::Keys),
         one(
             "Cells",

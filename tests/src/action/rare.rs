@@ -262,7 +262,8 @@ impl Actors<'_> {
             let done = self.command(node, command);
             match done.answer {
                 Some(Ok(Answer::Status(status))) if !self.model.is_tampered(node) => {
-                    let there = self.model.present(node).filter(|(_, present)| present.is_some()).count();
+                    let there = self.model.present(node).filter(|(_, present)| present.is_some()).count()
+                        + self.world.gifts(node).len();
                     assert_eq!(status.fields, there as u64, "I5: {} counts other fields than it has", status.name);
                 }
                 Some(Err(refusal)) => panic!("{} refused {words}: {refusal:?}", self.world.name(node)),

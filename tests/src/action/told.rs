@@ -19,7 +19,7 @@ impl Actors<'_> {
             let lent = self.model.grants.values().filter(|facts| {
                 (facts.owner, facts.tag, facts.mode) == (owner, tag, Mode::Follow) && facts.not_after.is_none()
             });
-            for facts in lent {
+            for facts in lent.filter(|facts| !self.model.given_back.contains(&facts.id)) {
                 for ((place, selector), taken) in (0..).zip(&facts.selectors).zip(&facts.taken) {
                     if taken.is_none() && matches!(selector, Selector::Field(field) if field == path) {
                         let held = self.world.held_text(peer, facts.id, place, None);

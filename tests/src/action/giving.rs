@@ -1,0 +1,54 @@
+//! Companies give invoices, and holders give grants back.
+
+use allod_protocol::{
+    command::{Command, Direction, Lending, Mode, NodeKind},
+    path::RecordPath,
+};
+
+use super::{Actors, purpose};
+use crate::network::NodeId;
+
+impl Actors<'_> {
+    /// Does one of the two.
+    pub fn give_or_give_back(&mut self) {
+        let Some(actor) = self.someone() else { return };
+        if self.world.nodes[actor.0].kind == NodeKind::Vendor && self.dice.below(5) > 0 {
+            self.give(actor);
+        } else if self.dice.below(3) == 0 {
+            self.give_back(actor);
+        }
+    }
+
+    /// Writes an invoice about a peer, and half of the time gives it or all of that peer's invoices.
+    fn give(&mut self, vendor: NodeId) {
+        let Some((peer, petname)) = self.peer(vendor) else { return };
+        let record: RecordPath = format!("invoice/r{}", self.dice.below(4)).parse().expect("a record");
+        self.write(vendor, &format!("{record}/total"));
+        let done =
+            self.command(vendor, Command::Set { items: Vec::new(), about: vec![(record.clone(), petname.clone())] });
+        self.model.abouts.look(self.world, vendor, &record, done.span);
+        let selector = match self.dice.below(4) {
+            0 => format!("{record}/total"),
+            1 => "invoice/*/total".to_owned(),
+            _ => return,
+        };
+        self.say(|world| format!("{} gives {selector} to {}", world.name(vendor), world.name(peer)));
+        let selectors = vec![selector.parse().expect("a selector")];
+        let lending = Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Give };
+        let done = self.command(vendor, Command::Grant { lending, lease: None });
+        self.gave(vendor, &done);
+    }
+
+    fn give_back(&mut self, holder: NodeId) {
+        let mut held = self.world.stored_grants(holder, Direction::Held);
+        held.retain(|grant| grant.ended.is_none());
+        let Some(grant) = self.dice.pick(&held) else { return };
+        self.say(|world| format!("{} gives back {}", world.name(holder), grant.id));
+        self.model.given_back.insert(grant.id);
+        let done = self.long_job("giving back cut off", holder, Command::GiveBack { grant: grant.shown.long() });
+        if matches!(done.answer, Some(Ok(_))) {
+            let kept = grant.live_selectors().into_iter().any(|place| self.world.has_key(holder, grant.shown, place));
+            assert!(!kept, "I2: {} gave back {} and has a key of it", self.world.name(holder), grant.id);
+        }
+    }
+}
