@@ -70,6 +70,8 @@ pub(super) struct Driver {
     last_answer: Option<Instant>,
     last_exchange: u64,
     sweep_at: Option<Instant>,
+    /// Links that are closed as soon as their last answer has had time to arrive.
+    closing: HashMap<Link, Instant>,
 }
 
 /// How far the addresses reach that we were told to listen on.
@@ -129,6 +131,7 @@ impl Driver {
             last_answer: None,
             last_exchange: 0,
             sweep_at: None,
+            closing: HashMap::new(),
         };
         driver.subscribe(&[]);
         Ok(driver)
@@ -155,12 +158,17 @@ impl Driver {
         if self.sweep_at.is_none() && self.links.need_a_sweep() {
             self.sweep_at = Some(Instant::now() + (self.pacing.stranger_idle / 4).min(Duration::from_secs(5)));
         }
-        self.sweep_at.into_iter().chain(self.dialling.next_at()).min()
+        self.sweep_at.into_iter().chain(self.dialling.next_at()).chain(self.closing.values().copied()).min()
     }
 
     fn on_clock(&mut self) {
         let now = Instant::now();
         self.dial_due(now);
+        for (link, _) in self.closing.extract_if(|_, at| *at <= now) {
+            if let Some((peer, _)) = self.links.of_link(link) {
+                let _ = self.swarm.disconnect_peer_id(peer);
+            }
+        }
         if self.sweep_at.is_some_and(|at| at <= now) {
             self.sweep_at = None;
             let (strangers, heard) = self.links.sweep(now, self.pacing.stranger_idle);
@@ -194,7 +202,10 @@ impl Driver {
             NetworkCommand::Answer { exchange, bytes } => self.answer(exchange, bytes),
             NetworkCommand::Refuse { exchange } => drop(self.close_exchange(exchange)),
             NetworkCommand::Close { link } => {
-                if let Some((peer, _)) = self.links.of_link(link) {
+                let Some((peer, state)) = self.links.of_link(link) else { return };
+                if let Some(until) = state.lingers_until.filter(|until| Instant::now() < *until) {
+                    self.closing.entry(link).or_insert(until);
+                } else {
                     let _ = self.swarm.disconnect_peer_id(peer);
                 }
             }
@@ -289,6 +300,12 @@ impl Driver {
         if self.exchanges(open.channel).answer(open.reply, bytes) {
             self.flushing.insert((open.channel, open.request));
             self.last_answer = Some(Instant::now());
+            // A session repeats what a closed connection lost. A pairing cannot.
+            if open.channel == Channel::Pair
+                && let Some((_, state)) = self.links.of_link(open.link)
+            {
+                state.lingers_until = Some(Instant::now() + limits::SHUTDOWN_LINGER);
+            }
         }
     }
 

@@ -133,7 +133,7 @@ pub const DIAL_STAGGER: Duration = Duration::from_millis(300);
 pub const COMMANDS_WAITING: usize = 256;
 /// Events the driver keeps when the engine does not take them; past it no stranger is let in.
 pub const EVENTS_KEPT: usize = 4096;
-/// How long a connection stays after its last answer when we shut down: what it takes to cross a slow line's buffers.
+/// How long a connection stays after its last answer when we shut down or a pairing ends: what it takes to cross a slow line's buffers.
 pub const SHUTDOWN_LINGER: Duration = Duration::from_millis(300);
 /// Time to flush answers and say goodbye, the lingering included.
 pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(2);

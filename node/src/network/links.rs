@@ -22,6 +22,8 @@ pub(super) struct LinkState {
     /// Its requests without our answer.
     pub(super) exchanges: usize,
     pub(super) used: Instant,
+    /// Our last answer in a pairing may be on its way until then.
+    pub(super) lingers_until: Option<Instant>,
     pub(super) hints: Bucket,
     pub(super) asks: Bucket,
     /// A protected peer that floods is not heard until then.
@@ -55,6 +57,7 @@ impl Links {
             requests: 0,
             exchanges: 0,
             used: now,
+            lingers_until: None,
             hints: Bucket::full(limits::HINTS_BURST, limits::HINTS_PER_SECOND, now),
             asks: Bucket::full(limits::STRANGER_REQUESTS_BURST, limits::STRANGER_REQUESTS_PER_SECOND, now),
             silent_until: None,

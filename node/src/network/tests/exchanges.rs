@@ -20,3 +20,16 @@ async fn a_pairing_and_a_session_request_are_answered_over_tcp_and_over_quic() {
         assert_eq!(shop.result(errand).await, Ok(vec![3]), "and in the other direction over the same link");
     }
 }
+
+#[tokio::test]
+async fn the_last_answer_of_a_pairing_arrives_although_the_link_is_closed_at_once() {
+    for transport in [TCP, QUIC] {
+        let (mut alice, out, mut shop, back) = linked(transport).await;
+        let errand = alice.request(out, Channel::Pair, vec![1]).await;
+        let (_, exchange, _, _) = shop.asked().await;
+        shop.answer(exchange, vec![2]).await;
+        shop.send(NetworkCommand::Close { link: back }).await;
+        assert_eq!(alice.result(errand).await, Ok(vec![2]), "{transport}");
+        alice.link_down(out).await;
+    }
+}
