@@ -78,6 +78,8 @@ pub enum Order {
     Keys(Authorized<KeysChanged>, Box<Grant>),
     Cells(Authorized<Cells>, Box<Grant>),
     Revoked(Authorized<Revoked>, Box<Grant>),
+    /// Its `Granted` came after we closed, so nothing of it was ever held.
+    RevokedUnheld(Authorized<Revoked>),
     Purged(Authorized<Purged>, Box<Grant>),
     GaveBack(Box<Grant>),
     Read(Authorized<Read>, Box<Grant>),
@@ -136,6 +138,12 @@ pub fn authorize(tx: &Tx<'_>, relationship: &Relationship, verified: Verified) -
         }
         Body::Cells(cells) => held(cells.grant)?
             .map(|grant| Order::Cells(Authorized { body: cells, extras, at, sequence, payload }, grant)),
+        Body::Revoked(revoked)
+            if relationship.state == PeerState::Closed
+                && Grant::find(tx, relationship.id, revoked.grant)?.is_none() =>
+        {
+            Some(Order::RevokedUnheld(Authorized { body: revoked, extras, at, sequence, payload }))
+        }
         Body::Revoked(revoked) => held(revoked.grant)?
             .map(|grant| Order::Revoked(Authorized { body: revoked, extras, at, sequence, payload }, grant)),
         Body::Purged(purged) => {

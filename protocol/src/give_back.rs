@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    command::{Direction, PeerState},
+    command::Direction,
     grant::{Ended, Grant, stop_lending},
     holding,
     id::GrantId,
@@ -54,15 +54,12 @@ pub(crate) fn received(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) 
     Ok(())
 }
 
-/// After a restore the lender states a grant as open. If it has ended here, the entries that said so were lost, and are written again.
+/// After a restore the lender states a grant as open. If we gave it back, the entries that said so were lost, and are written again.
 pub(crate) fn repeat(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> Result<(), Stop> {
-    let ended_here = grant.given_back || peer.state == PeerState::Closed;
-    if grant.direction != Direction::Held || grant.ended.is_none() || !ended_here {
+    if grant.direction != Direction::Held || !grant.given_back {
         return Ok(());
     }
-    if grant.given_back {
-        log::append(tx, peer, &Body::GaveBack(GaveBack { grant: grant.id }), None)?;
-    }
+    log::append(tx, peer, &Body::GaveBack(GaveBack { grant: grant.id }), None)?;
     let selectors = (0..).take(grant.selectors.len()).collect();
     Job::Purge { relationship: peer.id, grant: grant.id, selectors, announce: Announce::Tell }.start(tx);
     Ok(())

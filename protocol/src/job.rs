@@ -52,7 +52,7 @@ pub enum ResealStage {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Announce {
     Tell,
-    /// The relationship is closed: its own entry says it.
+    /// Found only in jobs that an earlier release stored.
     Silent,
 }
 

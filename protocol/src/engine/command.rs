@@ -589,7 +589,7 @@ impl Live {
                     revoked.push(grant.shown.to_string());
                 }
                 Direction::Held => {
-                    drop_all(tx, &relationship, &mut grant, Ended::Revoked { at }, Announce::Silent)?;
+                    drop_all(tx, &relationship, &mut grant, Ended::Revoked { at }, Announce::Tell)?;
                 }
             }
         }

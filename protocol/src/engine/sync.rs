@@ -30,7 +30,7 @@ use crate::{
     usage,
     vocabulary::{self, Vocabulary},
     wire::{
-        body::{Body, CellPlace, Paired, Profile, Purged, Read, Served, ServedOutcome, ServedPayload},
+        body::{Body, CellPlace, Paired, Profile, Purged, Read, Revoked, Served, ServedOutcome, ServedPayload},
         notice::Notice,
         session::Sync,
     },
@@ -375,6 +375,10 @@ impl Live {
             Order::Keys(order, mut grant) => holding::keys(tx, &mut grant, &order),
             Order::Cells(order, mut grant) => holding::cells(tx, &relationship, &mut grant, &order),
             Order::Revoked(order, mut grant) => holding::revoked(tx, &relationship, &mut grant, &order),
+            Order::RevokedUnheld(order) => {
+                let Revoked { grant, selectors } = order.body().clone();
+                log::append(tx, &relationship, &Body::Purged(Purged::Selectors { grant, selectors }), None).map(drop)
+            }
             Order::Purged(order, grant) => self.purged(tx, &relationship, *grant, &order),
             Order::GaveBack(mut grant) => give_back::received(tx, &relationship, &mut grant),
             Order::Read(order, grant) => self.read_asked(tx, &relationship, *grant, &order),
@@ -619,12 +623,11 @@ impl Live {
                 Direction::Held => {}
                 Direction::Given => {
                     let places = grant.live_selectors();
-                    if grant.ended.is_none() {
+                    if grant.can_be_taken_back() {
                         take_back(tx, &relationship, &mut grant, &places)?;
                     }
-                    // Who closes drops all that it held, also what it had not heard of, and says so with this entry alone.
-                    let all: Vec<u16> = (0..).take(grant.selectors.len()).collect();
-                    grant.purged(tx, &all);
+                    // `Closed` confirms nothing, but the holder's `Purged` may have come before it.
+                    grant.purged(tx, &[]);
                 }
             }
         }

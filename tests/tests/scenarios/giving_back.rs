@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    command::{Command, Direction, GrantState, Purge},
+    command::{Answer, Command, Direction, GrantState, Purge},
     give_back::GaveBack,
     refusal::Refusal,
     table::Table,
-    wire::body::Body,
+    wire::body::{Body, Closed},
 };
 use allod_tests::{World, evil::Evil, network::NodeId};
 
@@ -67,4 +67,29 @@ fn only_its_holder_gives_a_grant_back() {
         Evil::takes_over(&mut world, liar, victim).tells(&mut world, &body, None);
         assert_eq!(world.grant_of(victim, &grant).state, GrantState::Active);
     }
+}
+
+#[test]
+fn a_holder_that_forgets_says_what_it_dropped_and_what_it_never_took() {
+    let (mut world, alice, shop, held) = lent(1_743);
+    world.cut(alice, shop);
+    let crossed = world.grant(alice, shop, [CITY]);
+    world.forget(shop, alice);
+    world.heal();
+    world.run_for(A_WHILE);
+    for grant in [held, crossed] {
+        let Answer::Grant { grant, entries, .. } = world.done(alice, Command::GrantDetail { grant }) else {
+            panic!("a grant")
+        };
+        assert_eq!(entries.iter().filter(|entry| entry.kind == "Purged").count(), 1, "{entries:?}");
+        assert_eq!(grant.purge, Purge::Confirmed);
+    }
+}
+
+#[test]
+fn closing_alone_confirms_no_purge() {
+    let (mut world, alice, shop, grant) = lent(1_744);
+    Evil::takes_over(&mut world, shop, alice).tells(&mut world, &Body::Closed(Closed {}), None);
+    let view = world.grant_of(alice, &grant);
+    assert_eq!((view.state, view.purge), (GrantState::Revoked, Purge::Awaited));
 }
