@@ -18,6 +18,7 @@ pub(crate) mod door;
 mod doubts;
 mod first;
 pub(crate) mod frame;
+mod giving;
 mod happened;
 pub(crate) mod json;
 mod lent;
@@ -292,6 +293,7 @@ fn router(page: Page) -> Router {
         .merge(companies::routes())
         .merge(doubts::routes())
         .merge(taking::routes())
+        .merge(giving::routes())
         .merge(asks::routes())
         .merge(connect::routes())
         .merge(moving::routes())

@@ -210,8 +210,8 @@ refusals! {
     TooManyAsks { peer: Text, most: Number } = "too-many-asks", Conflict;
     /// The peer lends nothing there.
     NoGrantFrom { peer: Text, path: Text } = "no-grant", NoGrant;
-    /// The field is lent for several purposes, and the read names none. `first` is the first of `purposes`.
-    SeveralPurposes { peer: Text, path: Text, purposes: Text, first: Text } = "several-purposes", NoGrant;
+    /// The field is lent for several purposes, and the read names none.
+    SeveralPurposes { peer: Text, path: Text, purposes: Text } = "several-purposes", NoGrant;
     /// The field is lent for `purposes`, and the read names another.
     OtherPurpose { peer: Text, path: Text, purpose: Text, purposes: Text } = "other-purpose", NoGrant;
     /// The peer lends nothing of that record.

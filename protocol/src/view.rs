@@ -217,7 +217,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
             Direction::Given => self.given_heard(grant)?,
         };
         let mut view = grant.view(&facts.petname, self.tx.wall(), heard);
-        if let Some((log, sequence)) = grant.revoked_in.filter(|_| grant.purge == Purge::Awaited && !grant.is_lost()) {
+        if let Some((log, sequence)) = grant.revoked_in.filter(|_| view.purge == Purge::Awaited && !grant.is_lost()) {
             let own: Option<log::OwnLog> = self.tx.get(&Key::own_log(grant.relationship))?;
             let is_heard = own.is_some_and(|own| own.log == log && own.acknowledged >= sequence);
             let expired = matches!(grant.ended, Some(Ended::Expired { .. }));

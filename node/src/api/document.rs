@@ -29,7 +29,8 @@ fn rule(owner: &str, name: &str) -> Value {
     match (owner, name) {
         (_, "limit") => json!({ "minimum": 1, "maximum": PAGE_MAX }),
         (_, "until" | "since") => json!({ "format": "date-time" }),
-        (_, "mode") => json!({ "enum": ["follow", "once", "reference"] }),
+        ("AskRequest", "mode") => json!({ "enum": ["follow", "once", "reference"] }),
+        (_, "mode") => json!({ "enum": ["follow", "once", "reference", "give"] }),
         (_, "purpose") => json!({ "enum": Vec::from_iter(Purpose::all()) }),
         (_, "reason" | "benefit") => json!({ "maxLength": TEXT_MAX_BYTES }),
         ("GrantRequest", "selectors") | (_, "only") => selectors(1),

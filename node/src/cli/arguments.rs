@@ -85,6 +85,7 @@ pub enum ModeWord {
     Follow,
     Once,
     Reference,
+    Give,
 }
 
 #[derive(Args, Debug)]

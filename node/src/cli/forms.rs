@@ -186,6 +186,7 @@ pub const fn mode(word: ModeWord) -> &'static str {
         ModeWord::Follow => "follow",
         ModeWord::Once => "once",
         ModeWord::Reference => "reference",
+        ModeWord::Give => "give",
     }
 }
 

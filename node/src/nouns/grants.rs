@@ -1,6 +1,7 @@
 //! Grants: lending, taking back, and who has or used what.
 
 pub mod access;
+pub mod give_back;
 pub mod revoke;
 pub mod routes;
 pub mod verbs;
@@ -15,6 +16,8 @@ super::verbs! {
     Used(verbs::UsedArgs) => verbs::used, Notes::items::<UsedJson>().reminding();
     Revoke(revoke::RevokeArgs) => revoke::revoke,
         Notes::json::<RevokedJson>().example("allod revoke 'Corner Shop' contact/me/phone").reminding();
+    GiveBack(give_back::GiveBackArgs) => give_back::give_back,
+        Notes::json::<routes::GaveBackJson>().example("allod give-back g-27znhewh");
     Access(access::AccessArgs) => access::access,
         Notes::items::<GrantJson>().example("allod access contact/me/phone").reminding();
 }

@@ -198,6 +198,7 @@ async fn one(guest: Guest, Named(name): Named) -> Shown {
                 }
             }
         }
+        (super::giving::held(speech, &held))
         @if !events.is_empty() {
             section.part {
                 h2 { (speech.word("page-happened-short")) }
@@ -369,7 +370,8 @@ fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
 
 /// What the company lends us.
 async fn told_us(guest: &Guest, peer: &str, held: &[Value]) -> Result<Vec<things::Thing>, frame::Trouble> {
-    let active = held.iter().filter(|grant| grant["state"] == "active" && grant["mode"] != "reference");
+    let active =
+        held.iter().filter(|grant| grant["state"] == "active" && matches!(text(&grant["mode"]), "follow" | "once"));
     let records = active.flat_map(|grant| texts(&grant["selectors"])).filter(|selector| !selector.contains("/*/"));
     let paths: Vec<&str> = records.take(50).collect();
     let mut told = Vec::new();

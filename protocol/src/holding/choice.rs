@@ -60,8 +60,7 @@ impl Question<'_> {
             let Candidate { grant, scoped, place, record } = candidate;
             if purpose.replace(&grant.purpose).is_some_and(|other| *other != grant.purpose) {
                 let (peer, path, purposes) = (self.peer.to_owned(), self.path.to_string(), self.purposes(candidates));
-                let (first, purposes) = (purposes[0].to_owned(), purposes.join(", "));
-                return Err(Refusal::SeveralPurposes { peer, path, purposes, first }.into());
+                return Err(Refusal::SeveralPurposes { peer, path, purposes }.into());
             }
             if grant.mode == Mode::Reference {
                 live = Some(Choice::Live(position));
@@ -93,9 +92,10 @@ impl Question<'_> {
     }
 
     /// The purposes for which the field may be read now, in alphabetical order.
-    fn purposes<'a>(&self, candidates: impl Iterator<Item = Candidate<'a>>) -> Vec<&'a str> {
+    fn purposes<'a>(&self, candidates: impl Iterator<Item = Candidate<'a>>) -> String {
         let readable = candidates.filter(|candidate| self.barred(candidate).is_none());
-        readable.map(|candidate| candidate.grant.purpose.as_str()).collect::<BTreeSet<_>>().into_iter().collect()
+        let purposes: BTreeSet<&str> = readable.map(|candidate| candidate.grant.purpose.as_str()).collect();
+        Vec::from_iter(purposes).join(", ")
     }
 
     /// Explains why no candidate may be read.
@@ -109,7 +109,7 @@ impl Question<'_> {
             Some(Barred::TakenBack { at, by_us: false }) => Refusal::TakenBack { peer, path, at },
             Some(Barred::Expired { at }) => Refusal::GrantExpired { peer, path, at },
             Some(Barred::LeaseOver { heard, ended }) => Refusal::LeaseOver { peer, heard, ended },
-            None => match (self.purpose, self.purposes(candidates).join(", ")) {
+            None => match (self.purpose, self.purposes(candidates)) {
                 (Some(purpose), purposes) if !purposes.is_empty() => {
                     Refusal::OtherPurpose { peer, path, purpose: purpose.to_string(), purposes }
                 }

@@ -4,6 +4,7 @@ use allod_crypto::{Domain, Padding};
 use allod_protocol::{
     codec::Coded,
     command::Mode,
+    give_back::GaveBack,
     id::AskId,
     value::{Scalar, Value},
     wire::{
@@ -279,6 +280,14 @@ pub fn odd(log: &Log) -> Vec<Case> {
     says("an older cell", 4, cells(vec![older.reference(0)]), sealed(&[older.sealed("older")]), "taken");
     says("an older cell that does not even open", 4, cells(vec![older.reference(0)]), sealed(&[vec![0; 64]]), "taken");
     says("an older removal", 4, cells(vec![CellRef { gone: true, ..older.reference(0) }]), None, "taken");
+    says(
+        "a removal where no cell is held",
+        2,
+        cells(vec![CellRef { gone: true, ..older.reference(0) }]),
+        None,
+        "taken",
+    );
+    says("given back by its lender", 4, Body::GaveBack(GaveBack { grant: grant() }), None, "kept");
     let unknown = Cell { epoch: 5, ..city.clone() };
     says(
         "a cell of an epoch without a key",

@@ -172,6 +172,28 @@ fn another_site_changes_nothing_with_the_persons_own_cookie() {
 }
 
 #[test]
+fn a_gift_is_refused_and_then_removed_on_the_page() {
+    let world = World::new(Engine::Sled);
+    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    pair(&alice, &shop);
+    shop.does("set invoice/7/total=42 --about alice");
+    let given = shop.does("grant alice 'invoice/*/total' --purpose care --mode give --yes");
+    allod_tests::process::until("the gift is there", 20, || alice.items("list invoice").len() == 1);
+    let door = Door::of(&alice);
+    let (cookie, _) = door.enter();
+    let path = format!("/give-back/{}", given["grant"].as_str().unwrap());
+    for (title, form, left) in [("Refuse what", "", 1), ("Remove what", "remove=yes", 0)] {
+        assert!(door.get(&door.host, "/companies/shop", &cookie).contains(&path));
+        let page = door.get(&door.host, &path, &cookie);
+        assert!(page.contains(title), "{page}");
+        let headers = format!("{cookie}Origin: http://{}\r\n", door.host);
+        let done = door.post(&format!("{path}?token={}", token(&page)), &headers, form);
+        assert_eq!((status(&done), alice.items("list invoice").len()), (303, left), "{done}");
+    }
+    allod_tests::process::until("the shop knows", 20, || shop.items("grants")[0]["given_back"] == true);
+}
+
+#[test]
 fn what_others_wrote_is_text_wherever_it_stands() {
     let world = World::new(Engine::Sled);
     let (alice, mut shop) = (world.person("alice"), world.nowhere("shop"));

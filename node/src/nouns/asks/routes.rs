@@ -162,7 +162,7 @@ pub fn read_purpose(word: &str) -> Result<Purpose, Failure> {
 
 pub fn read_mode(word: Option<&str>) -> Result<Mode, Failure> {
     let Some(word) = word else { return Ok(Mode::Follow) };
-    Mode::parse(word).ok_or_else(|| bad_parameter("mode", "is not follow, once or reference"))
+    Mode::parse(word).ok_or_else(|| bad_parameter("mode", "is not follow, once, reference or give"))
 }
 
 /// Asks a peer to lend.

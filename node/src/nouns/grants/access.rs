@@ -52,7 +52,8 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
         screen.print(&format!("{} {who}", sentence(screen, path, grant)))?;
         if has(grant) && grant["direction"] != "held" {
             let facts = Facts::none().text("grant", forms::text(&grant["grant"]));
-            screen.print(&format!("    {}", screen.text("grant-take-back", &facts)))?;
+            let id = if grant["mode"] == "give" { "gift-stop" } else { "grant-take-back" };
+            screen.print(&format!("    {}", screen.text(id, &facts)))?;
         }
     }
     if all.is_empty() {
@@ -69,6 +70,8 @@ fn sentence(screen: &Screen, path: &str, grant: &Value) -> String {
         .text("ended", screen.time(&grant["ended_at"]))
         .text("readable", screen.time(&grant["lease_until"]));
     let id = match (grant["direction"].as_str(), grant["state"].as_str()) {
+        (Some("held"), _) if grant["mode"] == "give" => "access-given-to-us",
+        _ if grant["mode"] == "give" => "access-given",
         (Some("held"), _) => "access-held",
         (_, Some("active")) => "access-has",
         (_, Some("suspended")) => "access-suspended",
@@ -82,12 +85,12 @@ async fn of_peer(session: &Session, args: AccessArgs) -> Done {
     let row = |screen: &Screen, grant: &Value| {
         [
             forms::text(&grant["peer"]),
-            screen.term("direction", &forms::text(&grant["direction"])),
+            verbs::direction(screen, grant),
             forms::texts(&grant["selectors"]),
             forms::texts(&grant["taken_back"]),
             screen.purpose(&forms::text(&grant["purpose"])),
             forms::until(screen, &grant["until"]),
-            screen.term("grant-state", &forms::text(&grant["state"])),
+            verbs::state(screen, grant),
             verbs::copy(screen, grant),
             screen.time(&grant["last_delivery"]),
             screen.time(&grant["last_use"]),

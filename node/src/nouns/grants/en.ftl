@@ -11,10 +11,25 @@ nothing-lent = { $has-selector ->
     .try = allod access { $peer }
 taken-back = { $peer } took back { $path } on { $at }.
     .try = allod grants --held { $peer }
+several-purposes = { $peer } lends you { $path } for several purposes: { $purposes }. Say which one you read it for.
+    .try = allod get { $path } --from { $peer } --purpose PURPOSE
+other-purpose = { $peer } lends you { $path } for { $purposes }, not for { $purpose }.
+    .try = allod ask { $peer } { $path } --purpose { $purpose }
+given-back = You gave { $path } back to { $peer } on { $at }.
+    .try = allod ask { $peer } { $path } --purpose PURPOSE
+is-gift = { $peer } gave you { $path } to keep, so it is among your own records.
+    .try = allod list { $kind }
+only-companies-give = Only a company gives data away for good. You lend yours, and can take it back.
+    .try = the same without --mode give
+gift-asked = You can only ask to borrow data, not to keep it.
+    .try = the same without --mode give
+own-grant = { $id } comes from you, so you can't give it back.
+    .try = allod revoke { $id }
 no-grant-of-record = { $peer } lends you nothing of { $record }.
     .try = allod list --from { $peer }
 grant-is-over = The grant { $id } is over: { $state ->
     [revoked] it was taken back
+    [given_back] it was given back
     [expired] it ended as agreed
    *[other] it ended
  }.
@@ -36,6 +51,7 @@ bad-end = That date is in the past.
 bad-lease = A lease lasts from { $least_s } to { $most_s } seconds.
     .try = --lease 7d
 no-lease = { $mode ->
+    [give] What is given is theirs to keep, and has no lease.
     [once] What is lent once may be read until the grant ends, and has no lease.
    *[reference] What is read live is not kept, and has no lease.
  }
@@ -65,6 +81,30 @@ grant-ask = Lend this to { $peer }?
 grant-done = Lent to { $peer } until you take it back: { $selectors } ({ $grant }).
 grant-done-until = Lent to { $peer } until { $until }: { $selectors } ({ $grant }).
 grant-take-back = To take it back: allod revoke { $grant }
+leaving-mode-give = { $peer } keeps these for good and gets later changes too. You can stop the changes, but take nothing back.
+gift-no-end = until: you stop it
+gift-ask = Give this to { $peer } for good?
+gift-done = Given to { $peer } to keep: { $selectors } ({ $grant }).
+gift-stop = To stop later changes: allod revoke { $grant }
+gift-stopped = { $peer } gets no more changes of { $things }, and keeps what has arrived.
+gift-refused = You no longer get { $things } from { $peer }.
+gift-stays = What has arrived stays yours. To remove it too: allod give-back { $grant } --remove
+gift-removed = { $count ->
+    [0] Nothing of it was left to remove.
+    [1] 1 value was removed.
+   *[other] { $count } values were removed.
+ }
+give-back-done = You gave { $things } back to { $peer }, and can no longer read it.
+give-back-told = { $peer } has been told.
+give-back-queued = { $peer } will be told as soon as possible.
+access-given = You gave { $thing } to { $peer } to keep.
+access-given-to-us = { $peer } gave you { $thing } to keep.
+gift-direction-given = we give
+gift-direction-held = they give
+grant-state-returned = given back
+grant-state-refused = refused
+grant-state-stopped = stopped
+mode-give = to keep, with later changes
 revoke-ask = Take all of this back from { $peer }?
 revoke-done = { $peer } no longer gets { $things }.
 revoke-done-undelivered = { $peer } does not get { $things }: nothing of it had been sent.
@@ -132,6 +172,7 @@ mode-reference = read here each time
 
 event-granted = lent between you and { $peer }: { $selectors } ({ $grant })
 event-revoked = taken back between you and { $peer }: { $selectors } ({ $grant })
+event-gave-back = given back between you and { $peer }: { $selectors } ({ $grant })
 event-purged = { $peer } says that it dropped what was lent ({ $grant })
 event-used = { $peer } read { $path } ({ $grant })
 log-granted = lent { $selectors }, for { $purpose }, { $mode ->
@@ -148,6 +189,11 @@ log-cells = { $count } { $count ->
    *[other] {" "}({ $gone } removed)
  }
 log-revoked = took back { $selectors }
+log-gave-back = gave back { $selectors }
+log-gift = gave { $selectors } to keep
+log-gift-stopped = stopped sending changes of { $selectors }
+log-gift-refused = refused any more of { $selectors }
+log-gift-ended = expects no more changes of { $selectors }
 log-purged = dropped keys and copies of { $selectors }
 log-purged-cells = dropped what was removed of { $selectors }
 log-read = asked to read { $selectors }
@@ -172,5 +218,8 @@ help-used = Uses that peers reported
 help-revoke = Takes back a grant, some selectors of a peer, or all that it holds
 help-revoke-target = A grant's id, or a peer's name
 help-revoke-more = It is durable before it is answered. It stops what comes next: what was read before may be remembered.
+help-grant-mode = follow (later versions too), once (this version), reference (each reading asks), give (from a company, to keep) [else follow]
+help-give-back = Gives back what you were lent, or refuses what a company gives
+help-give-back-remove = Also remove the values that were given, except those you changed
 help-access = Who holds a field, or what passes between us and a peer
 help-access-target = kind/id/field, or a peer's name

@@ -11,10 +11,25 @@ nothing-lent = { $has-selector ->
     .try = allod access { $peer }
 taken-back = { $peer } a repris { $path } le { $at }.
     .try = allod grants --held { $peer }
+several-purposes = { $peer } vous prête { $path } pour plusieurs finalités : { $purposes }. Précisez celle de votre lecture.
+    .try = allod get { $path } --from { $peer } --purpose FINALITÉ
+other-purpose = { $peer } vous prête { $path } pour { $purposes }, pas pour { $purpose }.
+    .try = allod ask { $peer } { $path } --purpose { $purpose }
+given-back = Vous avez rendu { $path } à { $peer } le { $at }.
+    .try = allod ask { $peer } { $path } --purpose FINALITÉ
+is-gift = { $peer } vous a donné { $path } : cela se trouve dans vos propres fiches.
+    .try = allod list { $kind }
+only-companies-give = Seule une entreprise peut donner des informations pour de bon. Vous prêtez les vôtres, et pouvez les reprendre.
+    .try = la même chose sans --mode give
+gift-asked = On peut demander à emprunter des informations, pas à les garder.
+    .try = la même chose sans --mode give
+own-grant = { $id } vient de vous : vous ne pouvez pas le rendre.
+    .try = allod revoke { $id }
 no-grant-of-record = { $peer } ne vous prête rien de { $record }.
     .try = allod list --from { $peer }
 grant-is-over = Le prêt { $id } est terminé : { $state ->
     [revoked] il a été repris
+    [given_back] il a été rendu
     [expired] il a pris fin comme convenu
    *[other] il a pris fin
  }.
@@ -36,6 +51,7 @@ bad-end = Cette date est déjà passée.
 bad-lease = Un délai dure de { $least_s } à { $most_s } secondes.
     .try = --lease 7d
 no-lease = { $mode ->
+    [give] Ce qui est donné l’est pour de bon, et n’a pas de délai.
     [once] Ce qui est prêté une fois se lit jusqu’à la fin du prêt, et n’a pas de délai.
    *[reference] Ce qui se lit en direct n’est pas gardé, et n’a pas de délai.
  }
@@ -65,6 +81,30 @@ grant-ask = Prêter ceci à { $peer } ?
 grant-done = Prêté à { $peer } jusqu’à ce que vous le repreniez : { $selectors } ({ $grant }).
 grant-done-until = Prêté à { $peer } jusqu’au { $until } : { $selectors } ({ $grant }).
 grant-take-back = Pour le reprendre : allod revoke { $grant }
+leaving-mode-give = { $peer } les garde pour de bon et reçoit aussi les changements. Vous pourrez arrêter les mises à jour, mais rien reprendre.
+gift-no-end = jusqu’à ce que vous l’arrêtiez
+gift-ask = Donner ceci à { $peer } pour de bon ?
+gift-done = Donné à { $peer } pour de bon : { $selectors } ({ $grant }).
+gift-stop = Pour arrêter les mises à jour : allod revoke { $grant }
+gift-stopped = { $peer } ne reçoit plus les changements de { $things }, et garde ce qui est arrivé.
+gift-refused = Vous ne recevez plus { $things } de { $peer }.
+gift-stays = Ce qui est arrivé reste à vous. Pour le supprimer aussi : allod give-back { $grant } --remove
+gift-removed = { $count ->
+    [0] Il n’en restait rien à supprimer.
+    [1] 1 valeur a été supprimée.
+   *[other] { $count } valeurs ont été supprimées.
+ }
+give-back-done = Vous avez rendu { $things } à { $peer } et n’y avez plus accès.
+give-back-told = { $peer } est au courant.
+give-back-queued = { $peer } l’apprendra dès que possible.
+access-given = Vous avez donné { $thing } à { $peer } pour de bon.
+access-given-to-us = { $peer } vous a donné { $thing } pour de bon.
+gift-direction-given = nous donnons
+gift-direction-held = ils donnent
+grant-state-returned = rendu
+grant-state-refused = refusé
+grant-state-stopped = arrêté
+mode-give = pour de bon, avec les changements à venir
 revoke-ask = Reprendre tout ceci à { $peer } ?
 revoke-done = { $peer } ne reçoit plus { $things }.
 revoke-done-undelivered = { $peer } ne reçoit pas { $things } : rien n’était encore parti.
@@ -126,6 +166,7 @@ mode-reference = lu ici à chaque fois
 
 event-granted = prêté entre vous et { $peer } : { $selectors } ({ $grant })
 event-revoked = repris entre vous et { $peer } : { $selectors } ({ $grant })
+event-gave-back = rendu entre vous et { $peer } : { $selectors } ({ $grant })
 event-purged = { $peer } dit avoir abandonné ce qui était prêté ({ $grant })
 event-used = { $peer } a lu { $path } ({ $grant })
 log-granted = a prêté { $selectors }, pour { $purpose }, { $mode ->
@@ -143,6 +184,11 @@ log-cells = { $count } { $count ->
    *[other] {" "}({ $gone } retirées)
  }
 log-revoked = a repris { $selectors }
+log-gave-back = a rendu { $selectors }
+log-gift = a donné { $selectors } pour de bon
+log-gift-stopped = n’envoie plus les changements de { $selectors }
+log-gift-refused = ne veut plus recevoir { $selectors }
+log-gift-ended = n’attend plus de changements de { $selectors }
 log-purged = a abandonné les clés et les copies de { $selectors }
 log-purged-cells = a abandonné ce qui était retiré de { $selectors }
 log-read = a demandé à lire { $selectors }
@@ -164,5 +210,8 @@ help-used = Les usages signalés par les relations
 help-revoke = Reprend un prêt, des sélecteurs d’une relation, ou tout ce qu’elle a
 help-revoke-target = L’id d’un prêt, ou le nom d’une relation
 help-revoke-more = « Revoke », c’est reprendre. C’est durable avant d’être confirmé. Cela arrête la suite : ce qui a été lu avant peut rester en mémoire.
+help-grant-mode = follow (versions suivantes aussi), once (cette version), reference (chaque lecture interroge), give (d’une entreprise, pour de bon) [sinon follow]
+help-give-back = Rend ce qu’on vous a prêté, ou refuse ce qu’une entreprise vous donne
+help-give-back-remove = Supprimer aussi les valeurs données, sauf celles que vous avez modifiées
 help-access = Qui a un champ, ou ce qui passe entre nous et une relation
 help-access-target = genre/id/champ, ou le nom d’une relation

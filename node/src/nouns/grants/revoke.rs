@@ -72,7 +72,8 @@ fn say(screen: &Screen, answer: &Value) -> Done {
         let gone: Vec<&Value> = selectors.filter(|selector| !is_still_lent(answer, selector)).collect();
         if !gone.is_empty() {
             let facts = peer.clone().text("things", forms::things(screen, &json!(gone)));
-            screen.say(if had(one) { "revoke-done" } else { "revoke-done-undelivered" }, &facts)?;
+            let done = if one["mode"] == "give" { "gift-stopped" } else { "revoke-done" };
+            screen.say(if had(one) { done } else { "revoke-done-undelivered" }, &facts)?;
         }
     }
     for lent in answer["still_lent"].as_array().into_iter().flatten() {
@@ -82,7 +83,7 @@ fn say(screen: &Screen, answer: &Value) -> Done {
             .text("thing", forms::thing(screen, &forms::text(&lent["selector"])));
         forms::say_with_try(screen, "revoke-still-lent", &facts)?;
     }
-    if !revoked.iter().any(had) {
+    if !revoked.iter().any(|one| had(one) && one["mode"] != "give") {
         return Ok(());
     }
     say_heard(screen, answer)?;

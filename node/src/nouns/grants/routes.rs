@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    command::{Answer, Command, Direction, GrantView, Lending, RevokedGrant, UsedView},
+    command::{Answer, Command, Direction, GrantState, GrantView, Lending, Mode, RevokedGrant, UsedView},
     path::Selector,
     view::Missing,
 };
@@ -32,6 +32,7 @@ pub fn routes() -> OpenApiRouter<Api> {
         .routes(routes!(preview))
         .routes(routes!(detail))
         .routes(routes!(revoke))
+        .routes(routes!(give_back))
         .routes(routes!(used))
         .routes(routes!(access))
 }
@@ -55,6 +56,8 @@ pub struct GrantRequest {
 #[derive(Serialize, ToSchema)]
 pub struct GrantedJson {
     grant: String,
+    #[schema(value_type = String)]
+    mode: &'static str,
     peer: String,
     selectors: Vec<String>,
     until: Option<String>,
@@ -83,6 +86,8 @@ pub struct GrantJson {
     #[schema(value_type = String)]
     state: &'static str,
     ended_at: Option<String>,
+    /// Its holder ended it.
+    given_back: bool,
     /// `none`, `awaited` or `confirmed`: whether the holder said that it dropped keys and values.
     #[schema(value_type = String)]
     purge: &'static str,
@@ -112,6 +117,7 @@ impl From<GrantView> for GrantJson {
             lease_until: grant.lease_until.and_then(time),
             state: grant.state.as_str(),
             ended_at: grant.ended_at.and_then(time),
+            given_back: grant.given_back,
             purge: grant.purge.as_str(),
             purged_at: grant.purged_at.and_then(time),
             unconfirmed: grant.unconfirmed.map(|why| why.as_str().to_owned()),
@@ -199,6 +205,8 @@ pub struct RevokedJson {
 #[derive(Serialize, ToSchema)]
 pub struct RevokedGrantJson {
     grant: String,
+    #[schema(value_type = String)]
+    mode: &'static str,
     selectors: Vec<String>,
     at: String,
     /// The newest version that was handed over; 0 if none was.
@@ -216,6 +224,7 @@ impl From<RevokedGrant> for RevokedGrantJson {
     fn from(revoked: RevokedGrant) -> Self {
         Self {
             grant: revoked.grant,
+            mode: revoked.mode.as_str(),
             selectors: texts(&revoked.selectors),
             at: known_time(revoked.at),
             delivered_through: revoked.delivered_through,
@@ -239,6 +248,7 @@ pub fn granted(answer: Answer) -> Reply<GrantedJson> {
     let Answer::Granted(granted) = answer else { return Err(unexpected("grant")) };
     Ok(Json(GrantedJson {
         grant: granted.grant,
+        mode: granted.mode.as_str(),
         peer: granted.peer,
         selectors: texts(&granted.selectors),
         until: granted.until.and_then(time),
@@ -320,6 +330,59 @@ async fn detail(State(api): State<Api>, PathPart(id): PathPart) -> Reply<GrantDe
         })),
         _ => Err(unexpected("grant detail")),
     }
+}
+
+/// What `POST /v1/grants/{id}/give-back` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct GiveBackRequest {
+    /// Also removes the values that a grant in mode `give` brought. This works after its end too.
+    #[serde(default)]
+    remove: bool,
+}
+
+/// A grant that its holder ended.
+#[derive(Serialize, ToSchema)]
+pub struct GaveBackJson {
+    grant: String,
+    told: Vec<ToldJson>,
+    /// How many values were removed, if that was asked for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    removed: Option<u64>,
+}
+
+/// Ends a grant that we hold: gives back what was lent, or refuses what a company gives.
+#[utoipa::path(post, path = "/v1/grants/{id}/give-back", tag = "grants", params(("id" = String, Path)), request_body = GiveBackRequest,
+    responses((status = 200, body = GaveBackJson), (status = "default", body = ErrorJson)))]
+async fn give_back(
+    State(api): State<Api>,
+    PathPart(id): PathPart,
+    Body(request): Body<GiveBackRequest>,
+) -> Reply<GaveBackJson> {
+    let Answer::Grant { grant, .. } = api.ask(Command::GrantDetail { grant: id.clone() }).await? else {
+        return Err(unexpected("grant detail"));
+    };
+    let removes = request.remove && grant.mode == Mode::Give;
+    let mut answer = GaveBackJson { grant: grant.grant, told: Vec::new(), removed: removes.then_some(0) };
+    if !removes || grant.state == GrantState::Active {
+        let Answer::GaveBack { told: peers, .. } = api.ask(Command::GiveBack { grant: id.clone() }).await? else {
+            return Err(unexpected("give back"));
+        };
+        answer.told = told(peers);
+    }
+    let mut after = None;
+    while let Some(sum) = &mut answer.removed {
+        let Answer::GiftRemoved { removed, next } = api.ask(Command::RemoveGift { grant: id.clone(), after }).await?
+        else {
+            return Err(unexpected("remove gift"));
+        };
+        *sum += removed;
+        after = next;
+        if after.is_none() {
+            break;
+        }
+    }
+    Ok(Json(answer))
 }
 
 /// Takes a grant back, durably, before it answers.

@@ -80,7 +80,8 @@ pub async fn grant(session: &Session, args: GrantArgs) -> Done {
         let until = until.map_or(Value::Null, Value::from);
         show_leaving(screen, whom, listing::items(&preview), &request["purpose"], &until, mode, consent)?;
     }
-    asking::confirm_or_end(session, consent, "grant-ask", &Facts::none().text("peer", args.peer.clone())).await?;
+    let question = if mode == Some("give") { "gift-ask" } else { "grant-ask" };
+    asking::confirm_or_end(session, consent, question, &Facts::none().text("peer", args.peer.clone())).await?;
     let answer = session.post(&Url::new("/v1/grants"), request).await?;
     say_granted(session, &answer)
 }
@@ -119,6 +120,7 @@ pub fn show_leaving(
     }
     lines.push(screen.text("leaving-purpose", &Facts::none().text("purpose", screen.purpose(&forms::text(purpose)))));
     lines.push(match until {
+        Value::Null if mode == Some("give") => screen.word("gift-no-end"),
         Value::Null => screen.word("leaving-no-end"),
         until => screen.text("leaving-until", &Facts::none().text("until", screen.time(until))),
     });
@@ -144,12 +146,14 @@ pub fn say_granted(session: &Session, answer: &Value) -> Done {
         .text("peer", forms::text(&answer["peer"]))
         .text("grant", forms::text(&answer["grant"]))
         .text("selectors", forms::texts(&answer["selectors"]));
+    let is_gift = answer["mode"] == "give";
     match &answer["until"] {
+        _ if is_gift => screen.say("gift-done", &facts)?,
         Value::Null => screen.say("grant-done", &facts)?,
         until => screen.say("grant-done-until", &facts.clone().text("until", screen.time(until)))?,
     }
     forms::say_told(screen, &answer["told"])?;
-    screen.say("grant-take-back", &facts)
+    screen.say(if is_gift { "gift-stop" } else { "grant-take-back" }, &facts)
 }
 
 pub const COLUMNS: [&str; 9] = [
@@ -168,14 +172,31 @@ pub fn row(screen: &Screen, grant: &Value) -> [String; 9] {
     [
         forms::text(&grant["grant"]),
         forms::text(&grant["peer"]),
-        screen.term("direction", &forms::text(&grant["direction"])),
+        direction(screen, grant),
         forms::texts(&grant["selectors"]),
         screen.purpose(&forms::text(&grant["purpose"])),
         forms::until(screen, &grant["until"]),
-        screen.term("grant-state", &forms::text(&grant["state"])),
+        state(screen, grant),
         copy(screen, grant),
         screen.time(&grant["last_use"]),
     ]
+}
+
+/// Who lends or gives.
+pub fn direction(screen: &Screen, grant: &Value) -> String {
+    screen.term(if grant["mode"] == "give" { "gift-direction" } else { "direction" }, &forms::text(&grant["direction"]))
+}
+
+/// Where a grant stands, and which side ended it.
+pub fn state(screen: &Screen, grant: &Value) -> String {
+    let state =
+        match (grant["state"].as_str().unwrap_or_default(), grant["mode"] == "give", grant["given_back"] == true) {
+            ("revoked", true, true) => "refused",
+            ("revoked", true, false) => "stopped",
+            ("revoked", false, true) => "returned",
+            (state, ..) => state,
+        };
+    screen.term("grant-state", state)
 }
 
 /// Whether the holder said that it dropped what it held: never more than that.
@@ -257,7 +278,7 @@ async fn show(session: &Session, id: &str) -> Done {
     screen.properties(&[
         ("column-grant", forms::text(&grant["grant"])),
         ("column-peer", forms::text(&grant["peer"])),
-        ("column-direction", screen.term("direction", &forms::text(&grant["direction"]))),
+        ("column-direction", direction(screen, &grant)),
         ("column-selectors", forms::texts(&grant["selectors"])),
         ("column-taken-back", forms::texts(&grant["taken_back"])),
         ("column-purpose", screen.purpose(&forms::text(&grant["purpose"]))),
@@ -268,7 +289,7 @@ async fn show(session: &Session, id: &str) -> Done {
             if grant["direction"] == "held" { "column-readable" } else { "column-lease" },
             screen.time(&grant["lease_until"]),
         ),
-        ("column-state", screen.term("grant-state", &forms::text(&grant["state"]))),
+        ("column-state", state(screen, &grant)),
         ("column-ended", screen.time(&grant["ended_at"])),
         ("column-purge", purge(screen, &grant)),
         ("column-last-delivery", screen.time(&grant["last_delivery"])),

@@ -94,6 +94,7 @@ no-records = There are no records.
 nothing-lent-here = Nothing is lent to you there.
 no-versions = There are no versions.
 source-typed = typed here
+source-given-by = given by { $name }
 source-import-of = import of { $name }
 fields-more = { $fields } and { $count } more
 type-text = text
@@ -122,6 +123,7 @@ help-set-about = On a company's node: the only peer who can get the record, ever
 help-set-fields = PATH[:TYPE]=VALUE, PATH=@FILE, or PATH alone (asks for the value, or reads stdin)
 help-set-more = A value in an argument shows in the process list and in the shell's history: give PATH alone and type the value, or send it on stdin. One PATH takes all of stdin, several take a line each; one last line end is dropped. A value that begins with @ is written with two. TYPE is text, integer, decimal, boolean, date, instant, bytes, list or map; without it the kind's schema decides, else the field's present type, else it is text.
 help-get = Own values, or those that a peer lends
+help-get-purpose = What you read it for; needed if it is lent for several purposes
 help-get-more = One field alone is printed as its value and nothing else.
 help-list = Records and their fields, without values
 help-list-prefix = kind, or kind/id

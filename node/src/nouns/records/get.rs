@@ -36,10 +36,13 @@ pub struct GetArgs {
     pub paths: Vec<String>,
     #[arg(long, value_name = "PEER")]
     pub from: Option<String>,
+    #[arg(long, value_name = "PURPOSE", requires = "from")]
+    pub purpose: Option<String>,
 }
 
 pub async fn get(session: &Session, args: GetArgs) -> Done {
     let url = args.paths.iter().fold(Url::new("/v1/fields"), |url, path| url.with("path", path));
+    let url = url.with_some("purpose", args.purpose.as_deref());
     let answer = session.get(&url.with_some("from", args.from.as_deref())).await?;
     let screen = &session.screen;
     if screen.is_json() {
@@ -107,6 +110,7 @@ fn source(screen: &Screen, value: &Value) -> String {
     let source = forms::text(value);
     match source.split_once(':') {
         Some(("peer", name)) => name.to_owned(),
+        Some(("given", name)) => screen.text("source-given-by", &Facts::none().text("name", name)),
         Some(("import", name)) => screen.text("source-import-of", &Facts::none().text("name", name)),
         _ => screen.term("source", &source),
     }

@@ -1,7 +1,7 @@
 //! `/v1/set`, `/v1/fields`, `/v1/records`, `/v1/history`, `/v1/remove`, `/v1/export`: the node's own records, and those lent to it.
 
 use allod_protocol::{
-    command::{Answer, Command, ExportedRecord, FieldView, Input, RecordView, SetItem, WrittenView},
+    command::{Answer, Command, ExportedRecord, FieldView, Input, RecordView, SetItem, Why, WrittenView},
     path::{FieldPath, Kind, Path},
     refusal::Refusal,
     schema::Schema,
@@ -28,6 +28,7 @@ use crate::{
     daemon::failure::Failure,
     export, json,
     messages::Lang,
+    nouns::asks::routes::read_purpose,
     typed,
 };
 
@@ -274,16 +275,18 @@ fn from_bytes(path: &FieldPath, expected: Option<Type>, bytes: Vec<u8>, lang: La
 #[utoipa::path(get, path = "/v1/fields", tag = "records",
     params(
         ("path" = Vec<String>, Query, description = "A field or record; may stand there several times"),
-        ("from" = Option<String>, Query, description = "The peer that lends")),
+        ("from" = Option<String>, Query, description = "The peer that lends"),
+        ("purpose" = Option<String>, Query, description = "With `from`: only grants for this purpose count")),
     responses((status = 200, body = Items<FieldJson>), (status = "default", body = ErrorJson)))]
 async fn fields(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<FieldJson>> {
     let paths = parameters.all("path").iter().map(|text| path(text)).collect::<Result<Vec<_>, _>>()?;
     let from = parameters.one("from")?;
+    let why = Why { purpose: parameters.one("purpose")?.as_deref().map(read_purpose).transpose()? };
     parameters.finish()?;
     if paths.is_empty() {
         return Err(bad_parameter("path", "is missing"));
     }
-    match api.ask(Command::get(paths, from)).await? {
+    match api.ask(Command::Get { paths, from, why }).await? {
         Answer::Fields(fields) => Ok(Json(Items::all(fields))),
         _ => Err(unexpected("get")),
     }
