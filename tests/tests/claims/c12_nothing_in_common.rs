@@ -94,7 +94,8 @@ fn tags(world: &World, vendor: NodeId) -> HashSet<Vec<u8>> {
 /// The same life in each world but for what is drawn.
 fn live(seed: u64) -> (World, [(NodeId, Vault); 2]) {
     let mut world = World::seeded(seed);
-    let person = world.node("ana", NodeKind::Person, Reach::Nobody);
+    // Only a node that can be dialled sends hints. Its address is the same in every world.
+    let person = world.node("ana", NodeKind::Person, Reach::Anyone);
     let vendors = ["shop", "bank"].map(|name| world.vendor(name));
     for vendor in vendors {
         world.expose(vendor);
@@ -149,6 +150,9 @@ fn what_two_vendors_have_of_one_person_they_also_have_of_any_other() {
         vendors.map(|(vendor, vault)| pool(&world, vendor, vault))
     };
     let anybody: Windows = (12_001..=12_006).flat_map(pools).flatten().collect();
+    // One random byte beside fifteen that everybody has is the same at two vendors once in 256 times, and names nobody.
+    let constants: HashSet<&[u8]> = anybody.iter().flat_map(|window| window.windows(15)).collect();
+    let links = |window: &&[u8; 16]| !window.windows(15).any(|part| constants.contains(part));
     // Where two vendors were told one mailbox, or drew one, by chance, that is a byte beside her name: it has a test of its own.
     let seeds: Vec<u64> = (12_010..12_030)
         .filter(|seed| {
@@ -163,7 +167,7 @@ fn what_two_vendors_have_of_one_person_they_also_have_of_any_other() {
     for seed in seeds {
         let [one, other] = pools(seed);
         let common: Vec<&[u8; 16]> = one.intersection(&other).collect();
-        let linking: Vec<&[u8; 16]> = common.iter().copied().filter(|window| !anybody.contains(*window)).collect();
+        let linking: Vec<&[u8; 16]> = common.iter().copied().filter(links).collect();
         println!("{} and {} strings, {} in common, {} that link", one.len(), other.len(), common.len(), linking.len());
         for window in linking.iter().take(20) {
             println!("  {window:02x?} {:?}", String::from_utf8_lossy(*window));
