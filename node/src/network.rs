@@ -238,6 +238,8 @@ pub struct NetworkConfig {
     pub listen: Vec<String>,
     /// Dial addresses of this machine alone also where others reach us. Else a peer could send us to programs that trust their neighbours.
     pub dials_itself: bool,
+    /// Listen even where another program has the port. Only a relay that stands in front of a node wants that.
+    pub shares_ports: bool,
     /// Subscribe to all mailbox topics and pass hints on for those who listen to one.
     pub carry_for_others: bool,
     /// Resident memory of the process over which no connection is made or taken.
@@ -250,6 +252,7 @@ impl Default for NetworkConfig {
         Self {
             listen: Vec::new(),
             dials_itself: false,
+            shares_ports: false,
             carry_for_others: false,
             memory_max_bytes: limits::MEMORY_MAX_BYTES,
             pacing: Pacing::default(),

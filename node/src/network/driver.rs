@@ -109,7 +109,7 @@ impl Driver {
         let hints = Bucket::full(seats.hints.burst, seats.hints.per_second, Instant::now());
         let mut swarm =
             behaviour::swarm(&config, seats, subscribed.clone()).map_err(|reason| StartError::Setup { reason })?;
-        let listens = listen(&mut swarm, &config.listen)?;
+        let listens = listen(&mut swarm, &config.listen, config.shares_ports)?;
         let mut driver = Self {
             swarm,
             outbox: Outbox::new(events),
@@ -245,7 +245,7 @@ impl Driver {
             return Ok(());
         }
         let former: HashSet<ListenerId> = self.listening.iter().map(|(listener, _)| *listener).collect();
-        let listens = listen(&mut self.swarm, addresses)?;
+        let listens = listen(&mut self.swarm, addresses, false)?;
         self.listens = listens;
         for listener in former {
             self.swarm.remove_listener(listener);
@@ -376,13 +376,13 @@ impl Driver {
 }
 
 /// Listens at all of these addresses, or at none of them.
-fn listen(swarm: &mut Swarm<Behaviour>, addresses: &[String]) -> Result<Listens, StartError> {
+fn listen(swarm: &mut Swarm<Behaviour>, addresses: &[String], shares_ports: bool) -> Result<Listens, StartError> {
     let bad = |address: &String| StartError::BadAddress { address: address.clone() };
     let parsed = addresses.iter().map(|address| address.parse::<Multiaddr>().map_err(|_| bad(address)));
     let parsed = parsed.collect::<Result<Vec<_>, _>>()?;
     // All before the first: each would be in the way of its own kind.
     for (address, parsed) in addresses.iter().zip(&parsed) {
-        if let Some(port) = ports::taken(parsed) {
+        if !shares_ports && let Some(port) = ports::taken(parsed) {
             return Err(StartError::PortTaken { address: address.clone(), port });
         }
     }

@@ -149,7 +149,12 @@ impl Middle {
     /// Why it can't listen.
     pub async fn begin(listen: &[String], dial: &str, seen: &Arc<Seen>, dice: Dice) -> Result<Self, String> {
         let (told, events) = mpsc::channel(512);
-        let config = NetworkConfig { listen: listen.to_vec(), dials_itself: true, ..NetworkConfig::default() };
+        let config = NetworkConfig {
+            listen: listen.to_vec(),
+            dials_itself: true,
+            shares_ports: true,
+            ..NetworkConfig::default()
+        };
         let network = network::start(config, told).map_err(|error| error.to_string())?;
         let (stop, stopped) = oneshot::channel();
         let dial = dial.to_owned();
