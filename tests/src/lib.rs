@@ -27,7 +27,6 @@ pub mod planted;
 pub mod process;
 pub mod real;
 pub mod story;
-pub mod timing;
 pub mod trace;
 pub mod whose;
 pub mod world;
