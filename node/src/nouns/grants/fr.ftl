@@ -91,8 +91,8 @@ gift-refused = Vous ne recevez plus { $things } de { $peer }.
 gift-stays = Ce qui est arrivé reste à vous. Pour le supprimer aussi : allod give-back { $grant } --remove
 gift-removed = { $count ->
     [0] Il n’en restait rien à supprimer.
-    [1] 1 valeur a été supprimée.
-   *[other] { $count } valeurs ont été supprimées.
+    [1] 1 valeur a été retirée.
+   *[other] { $count } valeurs ont été retirées.
  }
 give-back-done = Vous avez rendu { $things } à { $peer } et n’y avez plus accès.
 give-back-told = { $peer } est au courant.
