@@ -36,21 +36,10 @@ mod streams;
 #[cfg(test)]
 mod tests;
 
+pub use allod_protocol::id::{Errand, Exchange, Link};
 pub use backoff::Backoff;
 pub use codec::Received;
 pub use reach::only_here;
-
-/// One connected peer, from its first connection to the end of its last. Never used again within a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub struct Link(pub u64);
-
-/// One request from a peer that waits for our answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub struct Exchange(pub u64);
-
-/// One request or dial of ours. The engine chooses the number, and never one that is still under way.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub struct Errand(pub u64);
 
 /// The protocol of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -13,7 +13,7 @@ use rand_core::CryptoRng;
 
 use crate::{
     command::NodeKind,
-    id::RelationshipId,
+    id::{Errand, RelationshipId},
     time::{Now, Timestamp},
 };
 
@@ -55,7 +55,7 @@ struct Contact {
 #[derive(Debug, Default)]
 pub struct Contacts {
     wanted: BTreeMap<RelationshipId, Contact>,
-    dials: BTreeMap<u64, RelationshipId>,
+    dials: BTreeMap<Errand, RelationshipId>,
     /// Whether peers make room for others: a vendor's do. A person has few, and keeps them.
     takes_turns: bool,
     /// When to look in the store whose turn is next; none if all that wait are kept in mind.
@@ -174,7 +174,7 @@ impl Contacts {
     }
 
     /// A dial is under way.
-    pub fn dialling(&mut self, errand: u64, peer: RelationshipId) {
+    pub fn dialling(&mut self, errand: Errand, peer: RelationshipId) {
         self.dials.insert(errand, peer);
         if let Some(contact) = self.wanted.get_mut(&peer) {
             contact.calls = contact.calls.saturating_add(1);
@@ -195,7 +195,7 @@ impl Contacts {
     }
 
     /// Whose dial this was; it is over.
-    pub fn dialled(&mut self, errand: u64) -> Option<RelationshipId> {
+    pub fn dialled(&mut self, errand: Errand) -> Option<RelationshipId> {
         self.dials.remove(&errand)
     }
 
@@ -439,11 +439,11 @@ mod tests {
         let mut calls = 0;
         while let Some(peer) = contacts.take_due(Duration::ZERO) {
             calls += 1;
-            contacts.dialling(calls, peer);
+            contacts.dialling(Errand(calls), peer);
         }
         assert_eq!(calls, DIALS_MAX as u64);
         assert_eq!(contacts.next_at(), None);
-        contacts.dialled(1);
+        contacts.dialled(Errand(1));
         assert!(contacts.take_due(Duration::ZERO).is_some());
     }
 

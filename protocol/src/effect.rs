@@ -1,6 +1,9 @@
 //! What the engine wants done in the world, once what it depends on is durable.
 
-use crate::command::{Happening, Outcome, Ticket};
+use crate::{
+    command::{Happening, Outcome, Ticket},
+    id::{Errand, Exchange, Link},
+};
 
 /// Which of the two request-response protocols.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -17,7 +20,7 @@ pub enum Message {
     /// Bytes that no log holds: handshakes.
     Bytes(Vec<u8>),
     /// What this session's peer does not have yet, as the request of this errand.
-    Sync { session: SessionRef, errand: u64 },
+    Sync { session: SessionRef, errand: Errand },
     /// The same, as the answer to the request with this counter.
     SyncAnswer { session: SessionRef, counter: u64 },
 }
@@ -30,7 +33,7 @@ pub struct SessionId(pub [u8; 16]);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SessionRef {
     pub id: SessionId,
-    pub link: u64,
+    pub link: Link,
 }
 
 /// Something to do after the commit.
@@ -41,17 +44,17 @@ pub enum Effect {
     /// Tell whoever watches.
     Happened(Happening),
     /// Try these addresses once.
-    Dial { errand: u64, addresses: Vec<String> },
+    Dial { errand: Errand, addresses: Vec<String> },
     /// Cut a link.
-    Close { link: u64 },
+    Close { link: Link },
     /// The peer at this link proved a relationship: keep the link.
-    Protect { link: u64 },
+    Protect { link: Link },
     /// Send a request; its answer or failure names the errand.
-    Send { errand: u64, link: u64, channel: Channel, message: Message },
+    Send { errand: Errand, link: Link, channel: Channel, message: Message },
     /// Answer a request.
-    Answer { exchange: u64, message: Message },
+    Answer { exchange: Exchange, message: Message },
     /// Refuse a request without a word.
-    Refuse { exchange: u64 },
+    Refuse { exchange: Exchange },
     /// Gossip to one of the mailbox topics.
     Publish { topic: u8, bytes: Vec<u8> },
     /// Listen to these mailbox topics, and no others.

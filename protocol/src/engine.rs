@@ -44,7 +44,7 @@ use crate::{
     event::Event,
     hints::Hints,
     holding::{self, AtHand},
-    id::RelationshipId,
+    id::{Errand, Exchange, Link, RelationshipId},
     job::{Job, ResealStage},
     limits::ADDRESSES_MAX,
     pairing::{PairingWork, Pairings, erase_unconfirmed},
@@ -123,11 +123,11 @@ struct Live {
     listening: Vec<String>,
     /// When peers are told where we listen, if that changed.
     settles_at: Option<Duration>,
-    links: BTreeSet<u64>,
+    links: BTreeSet<Link>,
     /// The links that we opened, and the peers that we greeted over each.
-    dialled: BTreeMap<u64, BTreeSet<RelationshipId>>,
+    dialled: BTreeMap<Link, BTreeSet<RelationshipId>>,
     /// Errands that end a pairing, and their links.
-    last_words: BTreeMap<u64, u64>,
+    last_words: BTreeMap<Errand, Link>,
     next_errand: u64,
     /// The network has said where we listen.
     is_network_up: bool,
@@ -351,8 +351,8 @@ impl Engine {
 /// Whom an event came from, to answer them if it comes to nothing.
 enum Blame {
     Caller(Ticket),
-    Request { link: u64, exchange: u64 },
-    Answer { link: u64 },
+    Request { link: Link, exchange: Exchange },
+    Answer { link: Link },
     Nobody,
 }
 
@@ -368,7 +368,7 @@ impl Blame {
         }
     }
 
-    fn link(&self) -> Option<u64> {
+    fn link(&self) -> Option<Link> {
         match self {
             Self::Request { link, .. } | Self::Answer { link } => Some(*link),
             Self::Caller(_) | Self::Nobody => None,
@@ -453,9 +453,9 @@ impl Live {
         }
     }
 
-    fn errand(&mut self) -> u64 {
+    fn errand(&mut self) -> Errand {
         self.next_errand += 1;
-        self.next_errand
+        Errand(self.next_errand)
     }
 
     fn tick(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
@@ -649,7 +649,7 @@ impl Live {
         Profile { name: self.settings.name.clone(), kind: self.settings.kind, addresses: self.reachable(), mailbox }
     }
 
-    fn dial_failed(&mut self, tx: &mut Tx<'_>, errand: u64) -> Result<(), Stop> {
+    fn dial_failed(&mut self, tx: &mut Tx<'_>, errand: Errand) -> Result<(), Stop> {
         if let Some(id) = self.contacts.dialled(errand) {
             self.contacts.failed(id, "peer-unreachable", tx.now, &mut *tx.dice);
             self.had_its_word(tx, id)?;
@@ -673,7 +673,7 @@ impl Live {
         Ok(())
     }
 
-    fn pair_request(&mut self, tx: &mut Tx<'_>, link: u64, exchange: u64, bytes: &[u8]) -> Result<(), Stop> {
+    fn pair_request(&mut self, tx: &mut Tx<'_>, link: Link, exchange: Exchange, bytes: &[u8]) -> Result<(), Stop> {
         let Ok(request) = PairRequest::decode(bytes) else {
             tx.effect(Effect::Refuse { exchange });
             return Ok(());
@@ -706,7 +706,7 @@ impl Live {
         self.look_at_ends(tx);
     }
 
-    fn answered(&mut self, tx: &mut Tx<'_>, errand: u64, bytes: &[u8]) -> Result<(), Stop> {
+    fn answered(&mut self, tx: &mut Tx<'_>, errand: Errand, bytes: &[u8]) -> Result<(), Stop> {
         if self.said_its_last(tx, errand) {
             return Ok(());
         }
@@ -745,7 +745,7 @@ impl Live {
         Ok(())
     }
 
-    fn failed(&mut self, tx: &mut Tx<'_>, errand: u64) -> Result<(), Stop> {
+    fn failed(&mut self, tx: &mut Tx<'_>, errand: Errand) -> Result<(), Stop> {
         if self.said_its_last(tx, errand) {
             return Ok(());
         }
@@ -759,7 +759,7 @@ impl Live {
         Ok(())
     }
 
-    fn session_request(&mut self, tx: &mut Tx<'_>, link: u64, exchange: u64, bytes: &[u8]) -> Result<(), Stop> {
+    fn session_request(&mut self, tx: &mut Tx<'_>, link: Link, exchange: Exchange, bytes: &[u8]) -> Result<(), Stop> {
         let Ok(request) = SessionRequest::decode(bytes) else {
             tx.effect(Effect::Refuse { exchange });
             return Ok(());

@@ -3,6 +3,7 @@
 use crate::{
     command::{Command, Ticket},
     effect::Channel,
+    id::{Errand, Exchange, Link},
 };
 
 /// One thing that happened to the node.
@@ -15,17 +16,17 @@ pub enum Event {
     /// All addresses that this node listens on.
     Listening { addresses: Vec<String> },
     /// A node is connected; `errand` is the dial that led to it.
-    LinkUp { link: u64, errand: Option<u64> },
+    LinkUp { link: Link, errand: Option<Errand> },
     /// It is gone.
-    LinkDown { link: u64 },
+    LinkDown { link: Link },
     /// A dial that led nowhere.
-    DialFailed { errand: u64 },
+    DialFailed { errand: Errand },
     /// A request from another node.
-    Request { link: u64, exchange: u64, channel: Channel, bytes: Vec<u8> },
+    Request { link: Link, exchange: Exchange, channel: Channel, bytes: Vec<u8> },
     /// The answer to a request of ours.
-    Answered { errand: u64, bytes: Vec<u8> },
+    Answered { errand: Errand, bytes: Vec<u8> },
     /// No answer to a request of ours: whether the other side acted is not known.
-    Failed { errand: u64 },
+    Failed { errand: Errand },
     /// A gossip message of a mailbox topic.
     Hint { topic: u8, bytes: Vec<u8> },
     /// Whether the disk is nearly full: while it is, each peer is held to a small quota. It begins with room.

@@ -95,6 +95,30 @@ id!(
     /// A record of a lent column, as the other side sees it.
     Pseudonym, "p-");
 
+macro_rules! number {
+    ($(#[$doc:meta])* $name:ident) => {
+        $(#[$doc])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        pub struct $name(pub u64);
+
+        impl std::fmt::Display for $name {
+            fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+                self.0.fmt(f)
+            }
+        }
+    };
+}
+
+number!(
+    /// A connection to another node. The network numbers them, and uses no number twice within a run.
+    Link);
+number!(
+    /// A request from another node that waits for our answer. The network numbers them.
+    Exchange);
+number!(
+    /// A request or a dial of ours. The engine numbers them.
+    Errand);
+
 /// An id within one relationship, as keys of the store hold it.
 ///
 /// A peer chooses the ids of its logs and grants, and two peers can agree on the same ones. If their rows met, the two would learn that they

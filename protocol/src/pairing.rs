@@ -28,7 +28,7 @@ use crate::{
     codec::Coded,
     command::{EmojiView, InvitationView, PairingStage, PairingView, Ticket},
     effect::Effect,
-    id::{InvitationId, LogId, RelationshipId, RouteId},
+    id::{Errand, Exchange, InvitationId, Link, LogId, RelationshipId, RouteId},
     limits::{INVITATIONS_MAX, PENDING_LIFETIME, PENDING_MAX, SHORT_TEXT_MAX_BYTES},
     refusal::Refusal,
     relationship::{NewRelationship, Relationship, Side, free_petname},
@@ -103,7 +103,7 @@ struct Pairing {
     role: Role,
     handshake: Handshake,
     attempt: Option<Attempt>,
-    link: Option<u64>,
+    link: Option<Link>,
     relationship: Option<RelationshipId>,
     peer: Option<String>,
     wished_petname: Option<String>,
@@ -123,7 +123,7 @@ pub enum PairingWork {
     Nothing,
     /// Send this over the pairing channel, and report the answer as belonging to this pairing.
     Send {
-        link: u64,
+        link: Link,
         request: PairRequest,
     },
     /// Answer the request.
@@ -138,15 +138,15 @@ pub enum PairingWork {
 #[derive(Default)]
 pub struct Pairings {
     pairings: BTreeMap<InvitationId, Pairing>,
-    errands: BTreeMap<u64, InvitationId>,
+    errands: BTreeMap<Errand, InvitationId>,
     firsts: Pace,
     more: Pace,
     /// Links over which a first message came.
-    tried: BTreeSet<u64>,
+    tried: BTreeSet<Link>,
     /// Whom to tell that nobody confirmed in time.
-    late: Vec<(u64, PairRequest)>,
+    late: Vec<(Link, PairRequest)>,
     /// Links of pairings that were over since that was last asked, and had come to words.
-    compared: Vec<u64>,
+    compared: Vec<Link>,
 }
 
 /// How many came in the second that began then.
@@ -328,12 +328,12 @@ impl Pairings {
     }
 
     /// An errand (a dial or a request) serves this pairing.
-    pub fn on_errand(&mut self, errand: u64, id: InvitationId) {
+    pub fn on_errand(&mut self, errand: Errand, id: InvitationId) {
         self.errands.insert(errand, id);
     }
 
     /// Whose errand this was; it is over.
-    pub fn take_errand(&mut self, errand: u64) -> Option<InvitationId> {
+    pub fn take_errand(&mut self, errand: Errand) -> Option<InvitationId> {
         self.errands.remove(&errand)
     }
 
@@ -341,7 +341,7 @@ impl Pairings {
     ///
     /// # Errors
     /// [`StoreFault`].
-    pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: u64) -> Result<PairingWork, StoreFault> {
+    pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> Result<PairingWork, StoreFault> {
         let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(PairingWork::Nothing) };
         match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
             Handshake::ScannerDials { secrets, invitation } => {
@@ -372,7 +372,7 @@ impl Pairings {
     pub fn request(
         &mut self,
         tx: &mut Tx<'_>,
-        link: u64,
+        link: Link,
         request: PairRequest,
         profile: &Profile,
     ) -> Result<PairingWork, Stop> {
@@ -430,7 +430,7 @@ impl Pairings {
         }
     }
 
-    fn attempt(&self, link: u64, attempt: Attempt) -> Option<InvitationId> {
+    fn attempt(&self, link: Link, attempt: Attempt) -> Option<InvitationId> {
         let found =
             self.pairings.iter().find(|(_, pairing)| pairing.attempt == Some(attempt) && pairing.link == Some(link));
         found.map(|(id, _)| *id)
@@ -443,7 +443,7 @@ impl Pairings {
     }
 
     /// The one place where an invitation is used up.
-    fn first(&mut self, tx: &mut Tx<'_>, link: u64, noise: &[u8]) -> Result<PairingWork, Stop> {
+    fn first(&mut self, tx: &mut Tx<'_>, link: Link, noise: &[u8]) -> Result<PairingWork, Stop> {
         let pace = if self.tried.insert(link) { &mut self.firsts } else { &mut self.more };
         if !pace.allows(tx.now.running) {
             return Ok(PairingWork::Refuse);
@@ -496,7 +496,7 @@ impl Pairings {
     }
 
     /// A link is gone.
-    pub fn link_down(&mut self, link: u64) {
+    pub fn link_down(&mut self, link: Link) {
         self.tried.remove(&link);
     }
 
@@ -704,7 +704,7 @@ impl Pairings {
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
-    ) -> Result<Option<(RelationshipId, Option<u64>)>, Stop> {
+    ) -> Result<Option<(RelationshipId, Option<Link>)>, Stop> {
         let pairing = self.pairings.get_mut(&id).ok_or(Refusal::NoSuchPairing {})?;
         if pairing.stage != PairingStage::Comparing {
             return Ok(None);
@@ -720,7 +720,7 @@ impl Pairings {
     ///
     /// # Errors
     /// [`Refusal::NoSuchPairing`].
-    pub fn differs(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<(u64, PairRequest)>, Stop> {
+    pub fn differs(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<(Link, PairRequest)>, Stop> {
         let pairing = self.pairings.get(&id).ok_or(Refusal::NoSuchPairing {})?;
         if pairing.stage == PairingStage::Paired {
             // Too late: the other side is paired too, or about to be, and this would leave us alone.
@@ -738,7 +738,7 @@ impl Pairings {
     }
 
     /// Our person wants no more of a relationship that is not confirmed. Returns what to tell the other side.
-    pub fn forgotten(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) -> Option<(u64, PairRequest)> {
+    pub fn forgotten(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) -> Option<(Link, PairRequest)> {
         let id = self.of(relationship)?;
         let tell = self.pairings.get(&id).and_then(|pairing| pairing.link.zip(pairing.attempt));
         self.end(tx, id, Refusal::PairingCancelled {});
@@ -762,12 +762,12 @@ impl Pairings {
     }
 
     /// What to tell the other sides of pairings that nobody confirmed in time: link and request.
-    pub fn take_late(&mut self) -> Vec<(u64, PairRequest)> {
+    pub fn take_late(&mut self) -> Vec<(Link, PairRequest)> {
         std::mem::take(&mut self.late)
     }
 
     /// The links of pairings that are over, and had come to words. Each may carry nothing more.
-    pub fn take_compared(&mut self) -> Vec<u64> {
+    pub fn take_compared(&mut self) -> Vec<Link> {
         std::mem::take(&mut self.compared)
     }
 
@@ -778,13 +778,13 @@ impl Pairings {
 
     /// Whether a pairing goes on over this link.
     #[must_use]
-    pub fn goes_on_over(&self, link: u64) -> bool {
+    pub fn goes_on_over(&self, link: Link) -> bool {
         self.pairings.values().any(|pairing| pairing.link == Some(link) && pairing.is_under_way())
     }
 
     /// Whether a relationship came of a pairing over this link.
     #[must_use]
-    pub fn began_over(&self, link: u64, relationship: RelationshipId) -> bool {
+    pub fn began_over(&self, link: Link, relationship: RelationshipId) -> bool {
         self.pairings.values().any(|pairing| pairing.link == Some(link) && pairing.relationship == Some(relationship))
     }
 
@@ -1032,7 +1032,7 @@ mod tests {
         let invitation = Invitation::parse(&text).unwrap();
         let (_, noise) = Scanner::start(&invitation, BundleSecrets::generate(&mut dice), &mut dice).unwrap();
         let bytes = PairRequest::First { noise }.encode();
-        ours.takes(Event::Request { link: 1, exchange: 1, channel: Channel::Pair, bytes });
+        ours.takes(Event::Request { link: Link(1), exchange: Exchange(1), channel: Channel::Pair, bytes });
         assert_eq!(secrets(&mut ours), 0);
     }
 

@@ -14,7 +14,7 @@ use crate::{
     effect::{Channel, Effect, Message, SessionId},
     engine::{Engine, Settings, Step},
     event::Event,
-    id::{LogId, RelationshipId, RouteId},
+    id::{Errand, Exchange, Link, LogId, RelationshipId, RouteId},
     log,
     refusal::Refusal,
     rekey,
@@ -161,7 +161,7 @@ pub struct Ours {
     /// What watchers were told: the event, and of whom.
     pub happened: Vec<(&'static str, String)>,
     /// The links that are up, and whether the network was told that their peer is no stranger.
-    pub lines: BTreeMap<u64, bool>,
+    pub lines: BTreeMap<Link, bool>,
     /// How many hints were gossiped.
     pub hints: usize,
 }
@@ -174,7 +174,7 @@ pub struct Peer {
     dice: Dice,
     pub relationship: RelationshipId,
     pub ours: RelationshipId,
-    pub link: u64,
+    pub link: Link,
     session: SessionId,
     keys: Option<SessionKeys>,
     counter: u64,
@@ -269,7 +269,7 @@ impl Ours {
     }
 
     /// Puts together the requests that a step sends. Returns their errands.
-    pub fn sends(&mut self, step: Step) -> Vec<u64> {
+    pub fn sends(&mut self, step: Step) -> Vec<Errand> {
         let now = self.now();
         let mut errands = Vec::new();
         for effect in step.effects {
@@ -317,9 +317,9 @@ impl Ours {
         look(&mut Tx::new(&self.memory, self.engine.vault_mut(), &mut dice, now))
     }
 
-    fn asked(&mut self, link: u64, request: &SessionRequest) -> Option<SessionAnswer> {
+    fn asked(&mut self, link: Link, request: &SessionRequest) -> Option<SessionAnswer> {
         let (bytes, now) = (request.encode(), self.now());
-        let step = self.takes(Event::Request { link, exchange: 1, channel: Channel::Session, bytes });
+        let step = self.takes(Event::Request { link, exchange: Exchange(1), channel: Channel::Session, bytes });
         let mut answer = None;
         for effect in step.effects {
             let message = match effect {
@@ -350,7 +350,7 @@ impl Ours {
     }
 
     /// It calls a peer that can be dialled: over which link, and what it says.
-    pub fn calls(&mut self) -> (u64, u64, SessionRequest) {
+    pub fn calls(&mut self) -> (Link, Errand, SessionRequest) {
         // However long it waits after a failure.
         self.late += Duration::from_secs(600);
         let dialled = self.takes(Event::Tick).effects.into_iter().find_map(|effect| match effect {
@@ -358,7 +358,7 @@ impl Ours {
             _ => None,
         });
         self.links += 1;
-        let link = self.links;
+        let link = Link(self.links);
         let step = self.takes(Event::LinkUp { link, errand: Some(dialled.expect("it dials")) });
         let said = step.effects.into_iter().find_map(|effect| match effect {
             Effect::Send { errand, message: Message::Bytes(bytes), .. } => Some((errand, bytes)),
@@ -386,7 +386,7 @@ impl Ours {
     /// The same, under a session id that is made from this name.
     pub fn is_welcome_as(&mut self, peer: &mut Peer, session: &str) -> bool {
         self.links += 1;
-        peer.link = self.links;
+        peer.link = Link(self.links);
         self.lines.insert(peer.link, false);
         self.takes(Event::LinkUp { link: peer.link, errand: None });
         self.greeted(peer, session)
@@ -425,7 +425,7 @@ impl Peer {
             dice,
             relationship,
             ours,
-            link: 0,
+            link: Link(0),
             session,
             keys: None,
             counter: 0,

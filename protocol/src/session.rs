@@ -11,7 +11,7 @@ use crate::{
     codec::Coded,
     command::PeerState,
     effect::{SessionId, SessionRef},
-    id::{RelationshipId, RouteId},
+    id::{Errand, Link, RelationshipId, RouteId},
     limits::{ENTRIES_PER_SYNC_MAX, LEASE_MAX, MESSAGE_MAX_BYTES, SESSIONS_MAX, USED_REPORTS_AT_ONCE},
     log, promise,
     relationship::{KeySet, Relationship},
@@ -52,7 +52,7 @@ pub struct Session {
     pub relationship: RelationshipId,
     /// Of the keys that it was made with.
     pub generation: u32,
-    pub link: u64,
+    pub link: Link,
     keys: SessionKeys,
     counter: u64,
     window: ReplayWindow,
@@ -93,7 +93,7 @@ pub struct Session {
 #[derive(Debug)]
 struct Hello {
     relationship: RelationshipId,
-    link: u64,
+    link: Link,
     session: SessionRef,
     generation: u32,
     initiator: SessionInitiator,
@@ -104,8 +104,8 @@ struct Hello {
 pub struct Sessions {
     live: BTreeMap<SessionRef, Session>,
     newest: BTreeMap<RelationshipId, SessionRef>,
-    hellos: BTreeMap<u64, Hello>,
-    requests: BTreeMap<u64, (SessionRef, u64)>,
+    hellos: BTreeMap<Errand, Hello>,
+    requests: BTreeMap<Errand, (SessionRef, u64)>,
     /// The newest signed time of each peer that was heard in this run, and when it came. It outlives sessions, so that a clock that is
     /// turned back lengthens no lease by cutting a line.
     heard: BTreeMap<RelationshipId, (Timestamp, Duration)>,
@@ -132,8 +132,8 @@ impl Sessions {
         tx: &mut Tx<'_>,
         relationship: &Relationship,
         keys: &KeySet,
-        link: u64,
-        errand: u64,
+        link: Link,
+        errand: Errand,
     ) -> Option<Vec<u8>> {
         let prologue = prologue(keys.their_route, keys.my_route, relationship.side.role(), keys.generation);
         let (initiator, noise) = SessionInitiator::start(
@@ -161,7 +161,7 @@ impl Sessions {
     }
 
     /// The errand was a hello: whose, and over which link. It is taken out.
-    pub fn take_hello(&mut self, errand: u64) -> Option<TakenHello> {
+    pub fn take_hello(&mut self, errand: Errand) -> Option<TakenHello> {
         self.hellos.remove(&errand).map(|hello| TakenHello { hello })
     }
 
@@ -181,7 +181,7 @@ impl Sessions {
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
-        link: u64,
+        link: Link,
         session: SessionRef,
         set: &KeySet,
         noise: &[u8],
@@ -214,7 +214,7 @@ impl Sessions {
         &mut self,
         id: SessionRef,
         whose: (RelationshipId, u32),
-        link: u64,
+        link: Link,
         keys: SessionKeys,
         running: Duration,
     ) {
@@ -379,7 +379,7 @@ impl Sessions {
 
     /// The links of those in which entries came that were not taken. The other side says them again over a new one only.
     #[must_use]
-    pub fn with_entries_left(&self) -> Vec<u64> {
+    pub fn with_entries_left(&self) -> Vec<Link> {
         self.live.values().filter(|session| session.left_entries).map(|session| session.link).collect()
     }
 
@@ -408,7 +408,7 @@ impl Sessions {
     }
 
     /// A link is gone, and all sessions over it. Returns the peers that had not answered our hello.
-    pub fn link_down(&mut self, link: u64) -> Vec<RelationshipId> {
+    pub fn link_down(&mut self, link: Link) -> Vec<RelationshipId> {
         let hellos = self.hellos.values().filter(|hello| hello.link == link).map(|hello| hello.relationship);
         let mut unreached: Vec<RelationshipId> = hellos.collect();
         self.hellos.retain(|_, hello| hello.link != link);
@@ -420,7 +420,7 @@ impl Sessions {
 
     /// Whether a link carries a session or a hello of any relationship, but for this one.
     #[must_use]
-    pub fn is_used(&self, link: u64, but: Option<RelationshipId>) -> bool {
+    pub fn is_used(&self, link: Link, but: Option<RelationshipId>) -> bool {
         let sessions = self.live.values().map(|session| (session.link, session.relationship));
         let mut all = sessions.chain(self.hellos.values().map(|hello| (hello.link, hello.relationship)));
         all.any(|(its, relationship)| its == link && Some(relationship) != but)
@@ -444,7 +444,7 @@ impl Sessions {
     }
 
     /// Sync requests that are to go out now: (errand to give, session, link). Each session has one under way at most.
-    pub fn take_wanted(&mut self) -> Vec<(SessionRef, RelationshipId, u64)> {
+    pub fn take_wanted(&mut self) -> Vec<(SessionRef, RelationshipId, Link)> {
         let mut stirred = std::mem::take(&mut self.stirred);
         stirred.sort_unstable();
         stirred.dedup();
@@ -464,7 +464,7 @@ impl Sessions {
     }
 
     /// The errand was a sync request: its session and counter. It is taken out.
-    pub fn take_request(&mut self, errand: u64) -> Option<(SessionRef, u64)> {
+    pub fn take_request(&mut self, errand: Errand) -> Option<(SessionRef, u64)> {
         let (id, counter) = self.requests.remove(&errand)?;
         if let Some(session) = self.live.get_mut(&id) {
             session.under_way = false;
@@ -475,14 +475,14 @@ impl Sessions {
 
     /// Whose session this link carries. Nobody's, as long as none on it was proved.
     #[must_use]
-    pub fn at_link(&self, link: u64) -> Option<RelationshipId> {
+    pub fn at_link(&self, link: Link) -> Option<RelationshipId> {
         let proved = |session: &&Session| session.link == link && session.proved;
         self.live.values().find(proved).map(|session| session.relationship)
     }
 
     /// The link over which this errand's request went.
     #[must_use]
-    pub fn link_of(&self, errand: u64) -> Option<u64> {
+    pub fn link_of(&self, errand: Errand) -> Option<Link> {
         let (id, _) = self.requests.get(&errand)?;
         self.live.get(id).map(|session| session.link)
     }
@@ -543,7 +543,7 @@ impl Sessions {
         tx: &mut Tx<'_>,
         id: SessionRef,
         answers: Option<u64>,
-        errand: Option<u64>,
+        errand: Option<Errand>,
     ) -> Result<Option<Vec<u8>>, StoreFault> {
         let Some(session) = self.live.get_mut(&id) else { return Ok(None) };
         let Some(relationship) = Relationship::find(tx, session.relationship)? else { return Ok(None) };
@@ -687,7 +687,7 @@ impl Sessions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ended {
     /// It went over this link.
-    pub link: u64,
+    pub link: Link,
     /// The peer, if it was its last: it is not there any more.
     pub gone: Option<RelationshipId>,
 }
@@ -707,7 +707,7 @@ impl TakenHello {
 
     /// Over which link.
     #[must_use]
-    pub fn link(&self) -> u64 {
+    pub fn link(&self) -> Link {
         self.hello.link
     }
 }

@@ -11,7 +11,7 @@ use allod_protocol::{
     command::Direction,
     effect::{Channel, SessionId},
     grant::Grant,
-    id::LogId,
+    id::{Exchange, Link, LogId},
     log,
     relationship::Relationship,
     restore::{self, Incarnation},
@@ -37,7 +37,7 @@ use crate::{
 pub struct Evil {
     pub node: NodeId,
     pub victim: NodeId,
-    link: u64,
+    link: Link,
     session: SessionId,
     keys: SessionKeys,
     counter: u64,
@@ -138,7 +138,7 @@ impl Evil {
 
     /// The link that it says hello over.
     #[must_use]
-    pub fn link(&self) -> u64 {
+    pub fn link(&self) -> Link {
         self.link
     }
 
@@ -367,17 +367,17 @@ fn called(world: &World, node: NodeId, other: NodeId) -> String {
 
 /// Answers to requests that nobody in the world sent.
 #[derive(Default)]
-pub struct Strays(BTreeMap<u64, Option<Vec<u8>>>);
+pub struct Strays(BTreeMap<Exchange, Option<Vec<u8>>>);
 
 impl Strays {
-    pub(crate) fn keep(&mut self, exchange: u64, bytes: Option<Vec<u8>>) {
+    pub(crate) fn keep(&mut self, exchange: Exchange, bytes: Option<Vec<u8>>) {
         self.0.insert(exchange, bytes);
     }
 }
 
 impl World {
     /// A link to a node from outside this world.
-    pub fn stranger(&mut self, to: NodeId) -> u64 {
+    pub fn stranger(&mut self, to: NodeId) -> Link {
         let process = self.nodes[to.0].process();
         let link = self.network.link(Process { node: to, boot: u32::MAX }, process);
         self.link_from_outside(to, link);
@@ -385,7 +385,7 @@ impl World {
     }
 
     /// Sends a request from outside and waits a few seconds for the answer.
-    pub fn requests(&mut self, to: NodeId, link: u64, channel: Channel, bytes: Vec<u8>) -> Option<Vec<u8>> {
+    pub fn requests(&mut self, to: NodeId, link: Link, channel: Channel, bytes: Vec<u8>) -> Option<Vec<u8>> {
         let exchange = self.inject_over(to, link, channel, bytes);
         self.run_for(std::time::Duration::from_secs(3));
         self.strays.0.remove(&exchange).flatten()

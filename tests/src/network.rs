@@ -5,6 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use allod_protocol::id::{Errand, Exchange, Link};
+
 use crate::dice::Dice;
 
 /// One node of a world, whether it runs or not.
@@ -50,11 +52,11 @@ impl Lines {
 
 /// A connection between two processes. It is there as long as it is up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Link {
+pub struct Connection {
     pub ends: [Process; 2],
 }
 
-impl Link {
+impl Connection {
     /// The other end.
     #[must_use]
     pub fn other(&self, end: Process) -> Process {
@@ -64,16 +66,16 @@ impl Link {
 
 /// A request that its receiver has not answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Exchange {
-    pub link: u64,
+pub struct OpenRequest {
+    pub link: Link,
     pub asker: Process,
-    pub errand: u64,
+    pub errand: Errand,
 }
 
 /// A request that its sender waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Waiting {
-    pub link: u64,
+    pub link: Link,
     /// The place in the world's queue of the moment when it is given up.
     pub given_up: (u64, u64),
 }
@@ -82,9 +84,9 @@ pub struct Waiting {
 #[derive(Debug)]
 pub struct Network {
     pub lines: Lines,
-    pub links: BTreeMap<u64, Link>,
-    pub exchanges: BTreeMap<u64, Exchange>,
-    pub waiting: BTreeMap<(Process, u64), Waiting>,
+    pub links: BTreeMap<Link, Connection>,
+    pub exchanges: BTreeMap<Exchange, OpenRequest>,
+    pub waiting: BTreeMap<(Process, Errand), Waiting>,
     cut: BTreeSet<(NodeId, NodeId)>,
     next: u64,
 }
@@ -111,21 +113,21 @@ impl Network {
 
     /// The link between two processes, if there is one.
     #[must_use]
-    pub fn between(&self, one: Process, other: Process) -> Option<u64> {
-        let linked = |link: &Link| link.ends.contains(&one) && link.ends.contains(&other);
+    pub fn between(&self, one: Process, other: Process) -> Option<Link> {
+        let linked = |link: &Connection| link.ends.contains(&one) && link.ends.contains(&other);
         self.links.iter().find(|(_, link)| linked(link)).map(|(number, _)| *number)
     }
 
     /// Links two processes.
-    pub fn link(&mut self, one: Process, other: Process) -> u64 {
-        let number = self.number();
-        self.links.insert(number, Link { ends: [one, other] });
+    pub fn link(&mut self, one: Process, other: Process) -> Link {
+        let number = Link(self.number());
+        self.links.insert(number, Connection { ends: [one, other] });
         number
     }
 
     /// All links of a process.
     #[must_use]
-    pub fn links_of(&self, process: Process) -> Vec<u64> {
+    pub fn links_of(&self, process: Process) -> Vec<Link> {
         let its = self.links.iter().filter(|(_, link)| link.ends.contains(&process));
         its.map(|(number, _)| *number).collect()
     }

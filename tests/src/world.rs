@@ -17,6 +17,7 @@ use allod_protocol::{
     effect::Channel,
     engine::Engine,
     event::Event,
+    id::{Errand, Exchange, Link},
     restore,
     store::StoreFault,
 };
@@ -26,7 +27,7 @@ use crate::{
     disk::{Mood, SimDisk},
     evil::Strays,
     invariant::Seen,
-    network::{Exchange, Link, Network, NodeId, Process},
+    network::{Connection, Network, NodeId, OpenRequest, Process},
     node::{Reach, SimNode},
     trace::Trace,
 };
@@ -42,25 +43,25 @@ enum Coming {
     Dialled {
         from: Process,
         to: Option<NodeId>,
-        errand: u64,
+        errand: Errand,
     },
     Request {
-        link: u64,
+        link: Link,
         to: Process,
         asker: Process,
-        errand: u64,
+        errand: Errand,
         channel: Channel,
         bytes: Vec<u8>,
     },
     /// None: refused.
     Answer {
         to: Process,
-        errand: u64,
+        errand: Errand,
         bytes: Option<Vec<u8>>,
     },
     GivenUp {
         to: Process,
-        errand: u64,
+        errand: Errand,
     },
     Notice {
         to: Process,
@@ -68,7 +69,7 @@ enum Coming {
     },
     /// A link over a cut line, or to a process that is gone, is found to be dead, unless the line was healed.
     Starved {
-        link: u64,
+        link: Link,
     },
     Start(NodeId),
     /// As the daemon does every thirty seconds at least, a process looks at its clocks, and ticks only if it would not sleep.
@@ -415,8 +416,8 @@ impl World {
             Coming::Request { link, to, asker, errand, channel, bytes } => {
                 let up = self.network.links.contains_key(&link);
                 if up && self.is_there(to) && !self.network.is_cut(to.node, asker.node) {
-                    let exchange = self.network.number();
-                    self.network.exchanges.insert(exchange, Exchange { link, asker, errand });
+                    let exchange = Exchange(self.network.number());
+                    self.network.exchanges.insert(exchange, OpenRequest { link, asker, errand });
                     self.receive(to.node, Event::Request { link, exchange, channel, bytes });
                 }
             }
@@ -428,7 +429,7 @@ impl World {
                 }
             }
             Coming::Starved { link } => {
-                let is_dead = self.network.links.get(&link).is_some_and(|Link { ends: [one, other] }| {
+                let is_dead = self.network.links.get(&link).is_some_and(|Connection { ends: [one, other] }| {
                     self.network.is_cut(one.node, other.node) || !self.is_there(*one) || !self.is_there(*other)
                 });
                 if is_dead {

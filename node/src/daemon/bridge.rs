@@ -75,15 +75,15 @@ impl Bridge {
             }
             NetworkEvent::LinkUp { link, dialled } => {
                 if !engine_runs {
-                    self.close(link.0);
+                    self.close(link);
                     return None;
                 }
                 self.links.insert(link);
-                Event::LinkUp { link: link.0, errand: dialled.and_then(|errand| self.ours(errand)) }
+                Event::LinkUp { link, errand: dialled.and_then(|errand| self.ours(errand)) }
             }
             NetworkEvent::LinkDown { link } => {
                 self.links.remove(&link);
-                Event::LinkDown { link: link.0 }
+                Event::LinkDown { link }
             }
             NetworkEvent::DialFailed { errand, reason } => {
                 tracing::debug!(?reason, "a dial came to nothing");
@@ -91,14 +91,14 @@ impl Bridge {
             }
             NetworkEvent::Request { link, exchange, channel, bytes } => {
                 if !engine_runs {
-                    self.refuse(exchange.0);
+                    self.refuse(exchange);
                     return None;
                 }
                 let channel = match channel {
                     network::Channel::Pair => Channel::Pair,
                     network::Channel::Session => Channel::Session,
                 };
-                Event::Request { link: link.0, exchange: exchange.0, channel, bytes: bytes.into_bytes() }
+                Event::Request { link, exchange, channel, bytes: bytes.into_bytes() }
             }
             NetworkEvent::TooLarge { channel, announced_bytes, .. } => {
                 if let Some(times) = self.too_large.count() {
@@ -123,32 +123,32 @@ impl Bridge {
         engine_runs.then_some(event)
     }
 
-    pub fn dial(&self, errand: u64, addresses: Vec<String>) {
+    pub fn dial(&self, errand: Errand, addresses: Vec<String>) {
         self.tell(NetworkCommand::Dial { errand: self.numbered(errand), addresses });
     }
 
-    pub fn request(&self, errand: u64, link: u64, channel: Channel, bytes: Vec<u8>) {
+    pub fn request(&self, errand: Errand, link: Link, channel: Channel, bytes: Vec<u8>) {
         let channel = match channel {
             Channel::Pair => network::Channel::Pair,
             Channel::Session => network::Channel::Session,
         };
-        self.tell(NetworkCommand::Request { errand: self.numbered(errand), link: Link(link), channel, bytes });
+        self.tell(NetworkCommand::Request { errand: self.numbered(errand), link, channel, bytes });
     }
 
-    pub fn answer(&self, exchange: u64, bytes: Vec<u8>) {
-        self.tell(NetworkCommand::Answer { exchange: Exchange(exchange), bytes });
+    pub fn answer(&self, exchange: Exchange, bytes: Vec<u8>) {
+        self.tell(NetworkCommand::Answer { exchange, bytes });
     }
 
-    pub fn refuse(&self, exchange: u64) {
-        self.tell(NetworkCommand::Refuse { exchange: Exchange(exchange) });
+    pub fn refuse(&self, exchange: Exchange) {
+        self.tell(NetworkCommand::Refuse { exchange });
     }
 
-    pub fn close(&self, link: u64) {
-        self.tell(NetworkCommand::Close { link: Link(link) });
+    pub fn close(&self, link: Link) {
+        self.tell(NetworkCommand::Close { link });
     }
 
-    pub fn protect(&self, link: u64) {
-        self.tell(NetworkCommand::Protect { link: Link(link), protected: true });
+    pub fn protect(&self, link: Link) {
+        self.tell(NetworkCommand::Protect { link, protected: true });
     }
 
     pub fn publish(&self, topic: u8, bytes: Vec<u8>) {
@@ -162,18 +162,18 @@ impl Bridge {
     /// Ends every link, and listens for no hints: the engine is gone.
     pub fn close_all(&mut self) {
         for link in std::mem::take(&mut self.links) {
-            self.close(link.0);
+            self.close(link);
         }
         self.subscribe(Vec::new());
         self.engine += 1;
     }
 
-    fn numbered(&self, errand: u64) -> Errand {
-        Errand(self.engine << ERRAND_BITS | errand & ERRAND_MASK)
+    fn numbered(&self, errand: Errand) -> Errand {
+        Errand(self.engine << ERRAND_BITS | errand.0 & ERRAND_MASK)
     }
 
-    fn ours(&self, errand: Errand) -> Option<u64> {
-        (errand.0 >> ERRAND_BITS == self.engine).then_some(errand.0 & ERRAND_MASK)
+    fn ours(&self, errand: Errand) -> Option<Errand> {
+        (errand.0 >> ERRAND_BITS == self.engine).then_some(Errand(errand.0 & ERRAND_MASK))
     }
 
     /// Waits while the swarm is behind, which never waits for us. One that is gone shows as the end of its events.

@@ -17,7 +17,7 @@ use allod_protocol::{
     effect::{Effect, Message},
     engine::Step,
     event::Event,
-    id::RelationshipId,
+    id::{Errand, RelationshipId},
     refusal::Refusal,
     store::{StoreFault, View},
     time::{Now, Timestamp},
@@ -127,7 +127,8 @@ impl Puppet {
             Command::List { .. } => Ok(Answer::Records(Listing { items: Vec::new(), next: None })),
             Command::Peer { name } => Err(Refusal::NoPeer { name, nearest: String::new() }),
             Command::Sync { .. } => {
-                step.effects.push(Effect::Dial { errand: 5, addresses: vec!["/ip4/192.0.2.1/tcp/1".to_owned()] });
+                step.effects
+                    .push(Effect::Dial { errand: Errand(5), addresses: vec!["/ip4/192.0.2.1/tcp/1".to_owned()] });
                 Ok(Answer::Done)
             }
             Command::Remove { .. } => {

@@ -8,7 +8,7 @@ use super::Live;
 use crate::{
     codec::Coded,
     effect::{Channel, Effect, Message, SessionRef},
-    id::{RelationshipId, RouteId},
+    id::{Errand, Link, RelationshipId, RouteId},
     relationship::{KeySet, Relationship},
     restore::{claim, former_keys::FormerKeys},
     table::{Key, Table},
@@ -23,7 +23,7 @@ const PROBE_EVERY: Duration = Duration::from_secs(3_600);
 #[derive(Default)]
 pub(super) struct Probes {
     /// By the errand of the dial, and then by that of the hello.
-    under_way: BTreeMap<u64, (RelationshipId, KeySet)>,
+    under_way: BTreeMap<Errand, (RelationshipId, KeySet)>,
     /// In running time; none while no former keys are kept.
     pub(super) next_at: Option<Duration>,
     /// When the first pause ends.
@@ -31,7 +31,7 @@ pub(super) struct Probes {
 }
 
 impl Probes {
-    pub(super) fn has(&self, errand: u64) -> bool {
+    pub(super) fn has(&self, errand: Errand) -> bool {
         self.under_way.contains_key(&errand)
     }
 
@@ -72,7 +72,7 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn probe_connected(&mut self, tx: &mut Tx<'_>, link: u64, dial: u64) -> Result<(), Stop> {
+    pub(super) fn probe_connected(&mut self, tx: &mut Tx<'_>, link: Link, dial: Errand) -> Result<(), Stop> {
         self.link_up(tx, link, Some(dial))?;
         let Some((id, keys)) = self.probes.under_way.remove(&dial) else { return Ok(()) };
         let (errand, relationship) = (self.errand(), Relationship::load(tx, id)?);
@@ -84,7 +84,7 @@ impl Live {
     }
 
     /// A probe's dial or hello failed, or the hello got this answer.
-    pub(super) fn probe_ended(&mut self, tx: &mut Tx<'_>, errand: u64, answer: Option<&[u8]>) -> Result<(), Stop> {
+    pub(super) fn probe_ended(&mut self, tx: &mut Tx<'_>, errand: Errand, answer: Option<&[u8]>) -> Result<(), Stop> {
         let Some((id, _)) = self.probes.under_way.remove(&errand) else { return Ok(()) };
         if let Some(hello) = self.sessions.take_hello(errand) {
             let link = hello.link();

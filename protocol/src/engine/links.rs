@@ -10,7 +10,7 @@ use crate::{
     command::{NodeKind, PeerState, Purge},
     effect::{Channel, Effect, Message, SessionRef},
     grant::Grant,
-    id::RelationshipId,
+    id::{Errand, Link, RelationshipId},
     log,
     relationship::Relationship,
     restore,
@@ -28,7 +28,7 @@ const DISOWNED_AFTER: Duration = Duration::from_secs(7 * 86_400);
 const DISOWNED_CALLS: u32 = 500;
 
 impl Live {
-    pub(super) fn link_up(&mut self, tx: &mut Tx<'_>, link: u64, errand: Option<u64>) -> Result<(), Stop> {
+    pub(super) fn link_up(&mut self, tx: &mut Tx<'_>, link: Link, errand: Option<Errand>) -> Result<(), Stop> {
         let is_new = self.links.insert(link);
         let Some(errand) = errand else { return Ok(()) };
         if is_new {
@@ -45,7 +45,7 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn hello(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, link: u64) -> Result<(), StoreFault> {
+    pub(super) fn hello(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, link: Link) -> Result<(), StoreFault> {
         let errand = self.errand();
         if let Some(greeted) = self.dialled.get_mut(&link) {
             greeted.insert(relationship.id);
@@ -61,13 +61,13 @@ impl Live {
 
     /// Whether a hello of this relationship is answered over this link. A company that we dialled could otherwise pass on the hello of another
     /// company, and learn from the answer that we are that one's customer too. Who a company is, is no secret.
-    pub(super) fn may_greet(&self, link: u64, id: RelationshipId) -> bool {
+    pub(super) fn may_greet(&self, link: Link, id: RelationshipId) -> bool {
         self.settings.kind == NodeKind::Vendor
             || self.dialled.get(&link).is_none_or(|greeted| greeted.contains(&id))
             || self.pairings.began_over(link, id)
     }
 
-    pub(super) fn link_down(&mut self, tx: &mut Tx<'_>, link: u64) {
+    pub(super) fn link_down(&mut self, tx: &mut Tx<'_>, link: Link) {
         self.links.remove(&link);
         self.dialled.remove(&link);
         self.pairings.link_down(link);
@@ -77,7 +77,7 @@ impl Live {
     }
 
     /// A hello came to nothing.
-    pub(super) fn not_welcome(&mut self, tx: &mut Tx<'_>, id: RelationshipId, link: u64) -> Result<(), Stop> {
+    pub(super) fn not_welcome(&mut self, tx: &mut Tx<'_>, id: RelationshipId, link: Link) -> Result<(), Stop> {
         self.contacts.refused(id, tx.now, &mut *tx.dice);
         self.let_go(tx, link, Some(id));
         if self.contacts.refused_for(id, tx.now.running) >= DISOWNED_AFTER
@@ -108,7 +108,7 @@ impl Live {
     }
 
     /// Tells the other side of a pairing that it ends, over a link that stays until it knows.
-    pub(super) fn decline_pairing(&mut self, tx: &mut Tx<'_>, link: u64, request: &PairRequest) {
+    pub(super) fn decline_pairing(&mut self, tx: &mut Tx<'_>, link: Link, request: &PairRequest) {
         let errand = self.errand();
         self.last_words.insert(errand, link);
         let message = Message::Bytes(request.encode());
@@ -116,7 +116,7 @@ impl Live {
     }
 
     /// Whether the errand was such a last word: it arrived, or never will.
-    pub(super) fn said_its_last(&mut self, tx: &mut Tx<'_>, errand: u64) -> bool {
+    pub(super) fn said_its_last(&mut self, tx: &mut Tx<'_>, errand: Errand) -> bool {
         let link = self.last_words.remove(&errand);
         if let Some(link) = link {
             self.let_go(tx, link, None);
@@ -169,7 +169,7 @@ impl Live {
     }
 
     /// Closes a link over which nothing is said any more, but for what this relationship may say.
-    pub(super) fn let_go(&mut self, tx: &mut Tx<'_>, link: u64, but: Option<RelationshipId>) {
+    pub(super) fn let_go(&mut self, tx: &mut Tx<'_>, link: Link, but: Option<RelationshipId>) {
         let is_used = self.sessions.is_used(link, but)
             || self.pairings.goes_on_over(link)
             || self.last_words.values().any(|other| *other == link);
@@ -179,7 +179,7 @@ impl Live {
     }
 
     /// Closes a link, whatever it carries. All of that comes back by itself.
-    pub(super) fn close(&mut self, tx: &mut Tx<'_>, link: u64) {
+    pub(super) fn close(&mut self, tx: &mut Tx<'_>, link: Link) {
         if self.links.remove(&link) {
             tx.effect(Effect::Close { link });
         }

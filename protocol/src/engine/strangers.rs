@@ -13,7 +13,7 @@ use crate::{
     command::{Answer, Command, NodeKind, PairingStage, PeerState, Ticket, WordsAre},
     effect::{Channel, Effect, Message},
     event::Event,
-    id::{InvitationId, LogId},
+    id::{Errand, Exchange, InvitationId, Link, LogId},
     log,
     pairing::dial_address,
     relationship::{Relationship, Side},
@@ -29,7 +29,7 @@ use super::Step;
 
 /// Somebody at the other end of a pairing: over which link, and what it is called by.
 struct Stranger {
-    link: u64,
+    link: Link,
     dice: Dice,
     secrets: BundleSecrets,
 }
@@ -43,10 +43,10 @@ struct Last {
 
 impl Stranger {
     /// It names its log as it likes.
-    fn at(link: u64, log: Option<LogId>) -> Self {
+    fn at(link: Link, log: Option<LogId>) -> Self {
         let mut dice = Dice::default();
         // Each link its own dice.
-        for _ in 0..link {
+        for _ in 0..link.0 {
             BundleSecrets::generate(&mut dice);
         }
         let mut bytes = BundleSecrets::generate(&mut dice).to_bytes().to_vec();
@@ -83,7 +83,7 @@ fn told(paired: Paired, role: Role, dice: &mut Dice) -> Vec<u8> {
 }
 
 /// What we say on the pairing channel.
-fn said(step: Step) -> (u64, PairRequest) {
+fn said(step: Step) -> (Errand, PairRequest) {
     let sent = step.effects.into_iter().find_map(|effect| match effect {
         Effect::Send { errand, message: Message::Bytes(bytes), .. } => Some((errand, bytes)),
         _ => None,
@@ -105,9 +105,9 @@ fn invites(ours: &mut Ours) -> (InvitationId, Invitation) {
 }
 
 /// None if it was met with silence.
-fn asks(ours: &mut Ours, link: u64, request: &PairRequest) -> Option<PairAnswer> {
+fn asks(ours: &mut Ours, link: Link, request: &PairRequest) -> Option<PairAnswer> {
     let bytes = request.encode();
-    let step = ours.takes(Event::Request { link, exchange: 1, channel: Channel::Pair, bytes });
+    let step = ours.takes(Event::Request { link, exchange: Exchange(1), channel: Channel::Pair, bytes });
     step.effects.into_iter().find_map(|effect| match effect {
         Effect::Answer { message: Message::Bytes(bytes), .. } => Some(PairAnswer::decode(&bytes).unwrap()),
         _ => None,
@@ -133,9 +133,9 @@ fn a_scanner_pairs_under_the_log_id_of_another_relationship_and_touches_nothing_
     let id = known[0].ours;
     let taken = ours.sees(|tx| Relationship::load(tx, id).unwrap().my_log);
     let (_, invitation) = invites(&mut ours);
-    let last = Stranger::at(77, Some(taken)).scans(&mut ours, &invitation);
-    let met = asks(&mut ours, 77, &last.fifth);
-    asks(&mut ours, 77, &PairRequest::Declined { attempt: last.attempt });
+    let last = Stranger::at(Link(77), Some(taken)).scans(&mut ours, &invitation);
+    let met = asks(&mut ours, Link(77), &last.fifth);
+    asks(&mut ours, Link(77), &PairRequest::Declined { attempt: last.attempt });
     assert!(
         ours.sees(|tx| log::wire_entry(tx, id.scope(taken), 1).unwrap()).is_some(),
         "a stranger's leaving takes it along"
@@ -149,11 +149,14 @@ fn a_scanner_pairs_under_the_log_id_of_another_relationship_and_touches_nothing_
 fn our_log_begins_although_somebody_took_its_id_meanwhile() {
     let mut ours = nobody();
     let (_, first) = invites(&mut ours);
-    let held_back = Stranger::at(77, None).scans(&mut ours, &first);
+    let held_back = Stranger::at(Link(77), None).scans(&mut ours, &first);
     let (_, second) = invites(&mut ours);
-    let last = Stranger::at(78, Some(held_back.our_log)).scans(&mut ours, &second);
-    assert!(matches!(asks(&mut ours, 78, &last.fifth), Some(PairAnswer::Done { .. })), "nobody has that name yet");
-    assert!(matches!(asks(&mut ours, 77, &held_back.fifth), Some(PairAnswer::Done { .. })));
+    let last = Stranger::at(Link(78), Some(held_back.our_log)).scans(&mut ours, &second);
+    assert!(
+        matches!(asks(&mut ours, Link(78), &last.fifth), Some(PairAnswer::Done { .. })),
+        "nobody has that name yet"
+    );
+    assert!(matches!(asks(&mut ours, Link(77), &held_back.fifth), Some(PairAnswer::Done { .. })));
     assert_eq!(peers(&mut ours), 2);
 }
 
@@ -162,12 +165,12 @@ fn a_pairing_that_failed_is_not_finished_behind_its_persons_back() {
     for confirmed in [false, true] {
         let mut ours = nobody();
         let (id, invitation) = invites(&mut ours);
-        let last = Stranger::at(77, None).scans(&mut ours, &invitation);
-        assert!(matches!(asks(&mut ours, 77, &last.fifth), Some(PairAnswer::Done { .. })));
+        let last = Stranger::at(Link(77), None).scans(&mut ours, &invitation);
+        assert!(matches!(asks(&mut ours, Link(77), &last.fifth), Some(PairAnswer::Done { .. })));
         if confirmed {
             ours.does(Command::Confirm { id, words: WordsAre::TheSame }).unwrap();
         }
-        assert_eq!(asks(&mut ours, 77, &last.fifth), Some(PairAnswer::Failed));
+        assert_eq!(asks(&mut ours, Link(77), &last.fifth), Some(PairAnswer::Failed));
         assert_eq!((stage(&mut ours, id), peers(&mut ours)), (PairingStage::Ended, 0), "confirmed: {confirmed}");
     }
 }
@@ -179,7 +182,7 @@ fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
         let (mut ours, known) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
         let id = known[0].ours;
         let taken = ours.sees(|tx| Relationship::load(tx, id).unwrap().their_log);
-        let Stranger { mut dice, secrets, .. } = Stranger::at(77, is_known.then_some(taken));
+        let Stranger { mut dice, secrets, .. } = Stranger::at(Link(77), is_known.then_some(taken));
         let address = dial_address("/ip4/192.0.2.9/tcp/4001").unwrap();
         let expires = ours.now().wall.as_millis() / 1_000 + 60;
         let invitation = Invitation::new(secrets.bundle().hash(), vec![address], expires, &mut dice).unwrap();
@@ -189,7 +192,7 @@ fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
             Effect::Dial { errand, .. } => Some(*errand),
             _ => None,
         });
-        let (errand, first) = said(ours.takes(Event::LinkUp { link: 77, errand }));
+        let (errand, first) = said(ours.takes(Event::LinkUp { link: Link(77), errand }));
         let PairRequest::First { noise } = first else { panic!("the first message") };
         let (state, noise) = Inviter::begin(&invitation, secrets, &mut dice).unwrap().on_first(&noise).unwrap();
         let bytes = PairAnswer::Second { attempt: [1; 16], noise }.encode();
@@ -210,13 +213,13 @@ fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
 fn who_stops_in_the_middle_of_a_pairing_holds_it_up_for_half_a_minute() {
     let mut ours = nobody();
     let (id, invitation) = invites(&mut ours);
-    let last = Stranger::at(77, None).scans(&mut ours, &invitation);
+    let last = Stranger::at(Link(77), None).scans(&mut ours, &invitation);
     for (seconds, then) in [(29, PairingStage::Open), (31, PairingStage::Ended)] {
         ours.late = Duration::from_secs(seconds);
         ours.takes(Event::Tick);
         assert_eq!(stage(&mut ours, id), then, "after {seconds} s");
     }
-    assert_eq!(asks(&mut ours, 77, &last.fifth), Some(PairAnswer::Failed));
+    assert_eq!(asks(&mut ours, Link(77), &last.fifth), Some(PairAnswer::Failed));
     assert_eq!(peers(&mut ours), 0, "it is over for whoever goes on");
 }
 
@@ -224,13 +227,13 @@ fn who_stops_in_the_middle_of_a_pairing_holds_it_up_for_half_a_minute() {
 fn the_line_is_kept_while_two_people_compare_and_goes_with_the_pairing() {
     let mut ours = nobody();
     let (_, invitation) = invites(&mut ours);
-    ours.lines.insert(77, false);
-    ours.takes(Event::LinkUp { link: 77, errand: None });
-    let last = Stranger::at(77, None).scans(&mut ours, &invitation);
-    assert_eq!(ours.lines.get(&77), Some(&false));
-    asks(&mut ours, 77, &last.fifth);
-    assert_eq!(ours.lines.get(&77), Some(&true), "or it would be closed after a minute without a word");
-    asks(&mut ours, 77, &PairRequest::Declined { attempt: last.attempt });
+    ours.lines.insert(Link(77), false);
+    ours.takes(Event::LinkUp { link: Link(77), errand: None });
+    let last = Stranger::at(Link(77), None).scans(&mut ours, &invitation);
+    assert_eq!(ours.lines.get(&Link(77)), Some(&false));
+    asks(&mut ours, Link(77), &last.fifth);
+    assert_eq!(ours.lines.get(&Link(77)), Some(&true), "or it would be closed after a minute without a word");
+    asks(&mut ours, Link(77), &PairRequest::Declined { attempt: last.attempt });
     assert!(ours.lines.is_empty());
 }
 
@@ -239,8 +242,8 @@ fn a_stranger_that_was_turned_away_leaves_nothing_behind() {
     let mut ours = nobody();
     let (id, invitation) = invites(&mut ours);
     let before: Vec<_> = ours.memory.0.keys().cloned().collect();
-    let last = Stranger::at(77, None).scans(&mut ours, &invitation);
-    asks(&mut ours, 77, &last.fifth);
+    let last = Stranger::at(Link(77), None).scans(&mut ours, &invitation);
+    asks(&mut ours, Link(77), &last.fifth);
     assert_eq!(peers(&mut ours), 1);
     ours.does(Command::Confirm { id, words: WordsAre::Different }).unwrap();
     let left = ours.memory.0.keys().filter(|key| !before.contains(key)).map(|key| Table::of(key));
@@ -268,10 +271,10 @@ fn who_says_first_words_without_end_keeps_nobody_else_from_being_heard() {
     let mut ours = nobody();
     let (_, invitation) = invites(&mut ours);
     for _ in 0..1_000 {
-        assert_eq!(asks(&mut ours, 66, &PairRequest::First { noise: vec![7; 80] }), None);
+        assert_eq!(asks(&mut ours, Link(66), &PairRequest::First { noise: vec![7; 80] }), None);
     }
     let mut dice = Dice::default();
     let (_, noise) = Scanner::start(&invitation, BundleSecrets::generate(&mut dice), &mut dice).unwrap();
-    assert_eq!(asks(&mut ours, 66, &PairRequest::First { noise: noise.clone() }), None, "it said too many");
-    assert!(matches!(asks(&mut ours, 77, &PairRequest::First { noise }), Some(PairAnswer::Second { .. })));
+    assert_eq!(asks(&mut ours, Link(66), &PairRequest::First { noise: noise.clone() }), None, "it said too many");
+    assert!(matches!(asks(&mut ours, Link(77), &PairRequest::First { noise }), Some(PairAnswer::Second { .. })));
 }

@@ -11,7 +11,7 @@ use crate::{
     gift, give_back,
     grant::{Ended, Grant, take_back},
     holding::{self, drop_all},
-    id::RelationshipId,
+    id::{Link, RelationshipId},
     job::Announce,
     limits::{ALL_QUOTAS_BYTES, QUOTA_BYTES},
     log::{
@@ -84,7 +84,7 @@ impl Live {
         tx: &mut Tx<'_>,
         session: SessionRef,
         relationship: Relationship,
-        link: u64,
+        link: Link,
         was_live: bool,
     ) -> Result<(), Stop> {
         let id = relationship.id;

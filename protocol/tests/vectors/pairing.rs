@@ -8,6 +8,7 @@ use allod_crypto::{
 };
 use allod_protocol::{
     codec::Coded,
+    id::Link,
     pairing::{PairingWork, Pairings},
     relationship::Side,
     wire::{
@@ -27,7 +28,7 @@ use crate::{
 };
 
 const ADDRESS: &str = "/ip4/192.0.2.7/udp/4001/quic-v1";
-const LINK: u64 = 1;
+const LINK: Link = Link(1);
 
 fn sealed_profile(key: &SecretKey, tag: &[u8; 32], role: u8, plain: &[u8], padding: Padding) -> Vec<u8> {
     let aad = Aad::new(b"pairing-profile").hash(tag).u8(role).finish();
@@ -144,7 +145,7 @@ impl Invited {
     }
 
     /// What the engine answers at that time, over that link; none if it refuses.
-    fn ask(&mut self, now: u64, link: u64, request: PairRequest) -> Option<PairAnswer> {
+    fn ask(&mut self, now: u64, link: Link, request: PairRequest) -> Option<PairAnswer> {
         let request = PairRequest::decode(&request.encode()).unwrap();
         let profile = profile("Alice", &[]);
         let pairings = &mut self.pairings;
@@ -207,7 +208,7 @@ fn an_inviter_answers_each_first_message_as_the_document_says() {
 
 #[test]
 fn an_attempt_is_named_and_keeps_to_its_link() {
-    for (name, link, attempt) in [("another link", 2, None), ("another attempt", LINK, Some([0; 16]))] {
+    for (name, link, attempt) in [("another link", Link(2), None), ("another attempt", LINK, Some([0; 16]))] {
         let mut invited = Invited::new();
         let (scanner, first) = invited.first();
         let Some(PairAnswer::Second { attempt: drawn, noise }) = invited.ask(T0, LINK, first) else {

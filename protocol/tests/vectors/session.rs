@@ -5,7 +5,7 @@ use allod_crypto::{MessageKind, Role, SecretKey, SessionInitiator, SessionKeys, 
 use allod_protocol::{
     codec::Coded,
     effect::{SessionId, SessionRef},
-    id::LogId,
+    id::{Errand, Link, LogId},
     relationship::Side,
     restore,
     session::Sessions,
@@ -24,7 +24,7 @@ use crate::{
     shown, word,
 };
 
-const LINK: u64 = 1;
+const LINK: Link = Link(1);
 const NOW: u64 = T0 + 20_000;
 
 fn prologue(asked: &Identity, asks: &Identity, role: Role, generation: u32) -> Vec<u8> {
@@ -205,7 +205,7 @@ fn holder_asks() -> Value {
     let drawn = [dice("hello of the holder").as_slice(), &bytes16("session of the holder")].concat();
     let keys = relationship.speaking();
     let hello = home
-        .step(NOW, &mut Dice::given(&drawn), |tx| Ok(sessions.hello(tx, &relationship, keys, LINK, 9)))
+        .step(NOW, &mut Dice::given(&drawn), |tx| Ok(sessions.hello(tx, &relationship, keys, LINK, Errand(9))))
         .unwrap()
         .unwrap();
     let Ok(SessionRequest::Hello { noise, session, route, generation: 0 }) = SessionRequest::decode(&hello) else {
@@ -217,11 +217,11 @@ fn holder_asks() -> Value {
     let theirs = holder.agreement.public();
     let mut drawn = Dice::named("welcome of the lender");
     let (noise, keys) = session::answer(&lender.agreement, &theirs, &psk, &prologue, &noise, &[], &mut drawn).unwrap();
-    let taken = sessions.take_hello(9).unwrap();
+    let taken = sessions.take_hello(Errand(9)).unwrap();
     assert_eq!(sessions.welcomed(taken, &noise, std::time::Duration::ZERO), Ok(SessionRef { id: session, link: LINK }));
     let request = home
         .step(NOW, &mut Dice::named("request of the holder"), |tx| {
-            Ok(sessions.message(tx, SessionRef { id: session, link: LINK }, None, Some(10))?)
+            Ok(sessions.message(tx, SessionRef { id: session, link: LINK }, None, Some(Errand(10)))?)
         })
         .unwrap()
         .unwrap();

@@ -10,6 +10,7 @@ use allod_protocol::{
     command::{Answer, Command, Input, Lending, Mode, NodeKind, Outcome, PairingStage, SetItem, WordsAre},
     effect::{Channel, Effect},
     event::Event,
+    id::{Errand, Exchange, Link},
     path::{FieldPath, Selector},
     purpose::Purpose,
     value::Value,
@@ -46,7 +47,7 @@ pub struct Pair {
     pub vendor: Node,
     links: u64,
     /// The exchanges that wait for an answer: who asked, the errand, the link.
-    exchanges: Vec<(u64, Who, u64)>,
+    exchanges: Vec<(Exchange, Who, Errand)>,
     next_exchange: u64,
     inbox: VecDeque<(Who, Event)>,
     wire: Wire,
@@ -214,7 +215,7 @@ impl Pair {
 
     /// Cuts the link that is newest.
     pub fn cut(&mut self) {
-        let link = self.links;
+        let link = Link(self.links);
         for who in [Who::Person, Who::Vendor] {
             self.inbox.push_back((who, Event::LinkDown { link }));
         }
@@ -225,7 +226,7 @@ impl Pair {
             Effect::Reply { ticket, outcome } => self.node(who).keep_reply(ticket, outcome),
             Effect::Dial { errand, .. } => {
                 self.links += 1;
-                let link = self.links;
+                let link = Link(self.links);
                 self.inbox.push_back((who.other(), Event::LinkUp { link, errand: None }));
                 self.inbox.push_back((who, Event::LinkUp { link, errand: Some(errand) }));
             }
@@ -237,7 +238,7 @@ impl Pair {
                 if let Some(bytes) = self.node(who).bytes_of(message) {
                     self.count(channel, &bytes);
                     self.next_exchange += 1;
-                    let exchange = self.next_exchange;
+                    let exchange = Exchange(self.next_exchange);
                     self.exchanges.push((exchange, who, errand));
                     self.inbox.push_back((who.other(), Event::Request { link, exchange, channel, bytes }));
                 }
@@ -264,12 +265,12 @@ impl Pair {
         }
     }
 
-    fn refuse(&mut self, exchange: u64) {
+    fn refuse(&mut self, exchange: Exchange) {
         let (asker, errand) = self.take_exchange(exchange);
         self.inbox.push_back((asker, Event::Failed { errand }));
     }
 
-    fn take_exchange(&mut self, exchange: u64) -> (Who, u64) {
+    fn take_exchange(&mut self, exchange: Exchange) -> (Who, Errand) {
         let place = self.exchanges.iter().position(|(id, _, _)| *id == exchange).expect("each is answered once");
         let (_, asker, errand) = self.exchanges.swap_remove(place);
         (asker, errand)

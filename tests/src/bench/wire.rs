@@ -14,13 +14,14 @@ use allod_protocol::{
     command::{Command, Outcome, Ticket},
     effect::{Channel, Effect},
     event::Event,
+    id::{Errand, Exchange, Link},
     store::Batch,
 };
 
 use super::node::{Node, Rows};
 
 /// The one link that there is.
-const LINK: u64 = 1;
+const LINK: Link = Link(1);
 /// The longest frame that either side sends. Bytes.
 const FRAME_MAX_BYTES: usize = 4 * 1024 * 1024;
 
@@ -50,7 +51,7 @@ impl Kind {
 
 struct Frame {
     kind: Kind,
-    exchange: u64,
+    exchange: Exchange,
     bytes: Vec<u8>,
 }
 
@@ -59,7 +60,7 @@ pub struct End {
     pub node: Node,
     stream: TcpStream,
     /// Requests of ours without an answer yet: exchange and errand.
-    waiting: Vec<(u64, u64)>,
+    waiting: Vec<(Exchange, Errand)>,
     next_exchange: u64,
     dialled: bool,
     pub sent_bytes: usize,
@@ -124,7 +125,7 @@ impl Far {
 
     /// Ends the far thread and gives its node back.
     pub fn stop(self, near: &mut End) -> Node {
-        near.send(Kind::Stop, 0, &[]);
+        near.send(Kind::Stop, Exchange(0), &[]);
         self.thread.join().expect("the far thread ended in order")
     }
 }
@@ -171,7 +172,7 @@ impl End {
         let mut batch = Batch::new();
         batch.put(key.to_vec(), value.to_vec());
         self.node.commit(&batch);
-        self.send(Kind::Row, 0, value);
+        self.send(Kind::Row, Exchange(0), value);
         let stamp = far.stamp();
         let frame = self.receive().expect("the far side answers");
         assert_eq!(frame.kind, Kind::Kept, "nothing else is under way");
@@ -196,7 +197,7 @@ impl End {
                     batch.put(super::floor_key(rows % 1_000), frame.bytes);
                     self.node.commit(&batch);
                     self.note(note, commits);
-                    self.send(Kind::Kept, 0, &[]);
+                    self.send(Kind::Kept, Exchange(0), &[]);
                 }
                 _ => {
                     let event = self.event_of(frame);
@@ -233,7 +234,7 @@ impl End {
         }
     }
 
-    fn take(&mut self, exchange: u64) -> u64 {
+    fn take(&mut self, exchange: Exchange) -> Errand {
         let place = self.waiting.iter().position(|(id, _)| *id == exchange).expect("each is answered once");
         self.waiting.swap_remove(place).1
     }
@@ -245,14 +246,14 @@ impl End {
                 Effect::Dial { errand, .. } => {
                     assert!(!self.dialled, "one connection is all there is");
                     self.dialled = true;
-                    self.send(Kind::LinkUp, 0, &[]);
+                    self.send(Kind::LinkUp, Exchange(0), &[]);
                     self.step(Event::LinkUp { link: LINK, errand: Some(errand) });
                 }
                 Effect::Send { errand, message, .. } => {
                     if let Some(bytes) = self.node.bytes_of(message) {
                         self.next_exchange += 1;
-                        self.waiting.push((self.next_exchange, errand));
-                        self.send(Kind::Request, self.next_exchange, &bytes);
+                        self.waiting.push((Exchange(self.next_exchange), errand));
+                        self.send(Kind::Request, Exchange(self.next_exchange), &bytes);
                     }
                 }
                 Effect::Answer { exchange, message } => match self.node.bytes_of(message) {
@@ -267,9 +268,9 @@ impl End {
         }
     }
 
-    fn send(&mut self, kind: Kind, exchange: u64, bytes: &[u8]) {
+    fn send(&mut self, kind: Kind, exchange: Exchange, bytes: &[u8]) {
         let length = u32::try_from(bytes.len()).expect("frames are capped far below 4 GiB");
-        let frame = [&[kind.byte()], exchange.to_be_bytes().as_slice(), &length.to_be_bytes(), bytes].concat();
+        let frame = [&[kind.byte()], exchange.0.to_be_bytes().as_slice(), &length.to_be_bytes(), bytes].concat();
         self.sent_bytes += frame.len();
         self.stream.write_all(&frame).expect("the other side reads");
     }
@@ -282,6 +283,6 @@ impl End {
         assert!(length <= FRAME_MAX_BYTES, "a frame of {length} bytes");
         let mut bytes = vec![0; length];
         self.stream.read_exact(&mut bytes)?;
-        Ok(Frame { kind: Kind::ALL[usize::from(head[0])], exchange: number(&head[1..9]), bytes })
+        Ok(Frame { kind: Kind::ALL[usize::from(head[0])], exchange: Exchange(number(&head[1..9])), bytes })
     }
 }

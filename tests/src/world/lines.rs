@@ -2,16 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use allod_protocol::{effect::Channel, event::Event};
+use allod_protocol::{
+    effect::Channel,
+    event::Event,
+    id::{Errand, Exchange, Link},
+};
 
 use super::{Coming, Frame, World};
-use crate::network::{Exchange, NodeId, Process, Waiting};
+use crate::network::{NodeId, OpenRequest, Process, Waiting};
 
 /// As in the network driver: a request without an answer fails after this.
 const REQUEST_TIMEOUT_US: u64 = 30_000_000;
 
 impl World {
-    pub(super) fn send(&mut self, from: Process, errand: u64, link: u64, channel: Channel, bytes: Vec<u8>) {
+    pub(super) fn send(&mut self, from: Process, errand: Errand, link: Link, channel: Channel, bytes: Vec<u8>) {
         let given_up = self.plan(REQUEST_TIMEOUT_US, Coming::GivenUp { to: from, errand });
         self.network.waiting.insert((from, errand), Waiting { link, given_up });
         let Some(known) = self.network.links.get(&link).copied() else {
@@ -47,7 +51,7 @@ impl World {
         lost
     }
 
-    pub(super) fn answer(&mut self, from: Process, exchange: u64, bytes: Option<Vec<u8>>) {
+    pub(super) fn answer(&mut self, from: Process, exchange: Exchange, bytes: Option<Vec<u8>>) {
         let Some(known) = self.network.exchanges.remove(&exchange) else { return };
         if let Some(bytes) = &bytes {
             self.tap(from.node, known.asker.node, Channel::Session, true, bytes);
@@ -64,7 +68,7 @@ impl World {
         self.plan(wait, Coming::Answer { to: known.asker, errand: known.errand, bytes });
     }
 
-    pub(super) fn answer_arrives(&mut self, to: Process, errand: u64, bytes: Option<Vec<u8>>) {
+    pub(super) fn answer_arrives(&mut self, to: Process, errand: Errand, bytes: Option<Vec<u8>>) {
         match bytes {
             None => self.fail_errand(to, errand),
             Some(bytes) => {
@@ -76,7 +80,7 @@ impl World {
         }
     }
 
-    pub(super) fn fail_errand(&mut self, to: Process, errand: u64) {
+    pub(super) fn fail_errand(&mut self, to: Process, errand: Errand) {
         if let Some(waiting) = self.network.waiting.remove(&(to, errand)) {
             self.queue.remove(&waiting.given_up);
             if self.is_there(to) {
@@ -93,7 +97,7 @@ impl World {
 
     // Links.
 
-    pub(super) fn dialled(&mut self, from: Process, to: Option<NodeId>, errand: u64) {
+    pub(super) fn dialled(&mut self, from: Process, to: Option<NodeId>, errand: Errand) {
         if !self.is_there(from) {
             return;
         }
@@ -115,13 +119,13 @@ impl World {
     }
 
     /// A link breaks: both ends hear of it, and their requests over it fail.
-    pub fn break_link(&mut self, link: u64) {
+    pub fn break_link(&mut self, link: Link) {
         let Some(ends) = self.network.links.remove(&link).map(|known| known.ends) else { return };
         for end in ends {
             let wait = self.chance.between(100, 2_000_000);
             self.plan(wait, Coming::Notice { to: end, event: Event::LinkDown { link } });
             let waiting = self.network.waiting.iter().filter(|((asker, _), one)| *asker == end && one.link == link);
-            let errands: Vec<u64> = waiting.map(|((_, errand), _)| *errand).collect();
+            let errands: Vec<Errand> = waiting.map(|((_, errand), _)| *errand).collect();
             for errand in errands {
                 let wait = self.chance.between(100, 2_000_000);
                 self.plan(wait, Coming::GivenUp { to: end, errand });
@@ -203,15 +207,15 @@ impl World {
         self.inject_over(to, link, channel, bytes);
     }
 
-    pub(crate) fn link_from_outside(&mut self, to: NodeId, link: u64) {
+    pub(crate) fn link_from_outside(&mut self, to: NodeId, link: Link) {
         self.receive(to, Event::LinkUp { link, errand: None });
     }
 
     /// The same over a link that is there. Returns the exchange.
-    pub fn inject_over(&mut self, to: NodeId, link: u64, channel: Channel, bytes: Vec<u8>) -> u64 {
-        let exchange = self.network.number();
+    pub fn inject_over(&mut self, to: NodeId, link: Link, channel: Channel, bytes: Vec<u8>) -> Exchange {
+        let exchange = Exchange(self.network.number());
         let asker = Process { node: to, boot: u32::MAX };
-        self.network.exchanges.insert(exchange, Exchange { link, asker, errand: 0 });
+        self.network.exchanges.insert(exchange, OpenRequest { link, asker, errand: Errand(0) });
         self.receive(to, Event::Request { link, exchange, channel, bytes });
         exchange
     }

@@ -5,6 +5,7 @@ use std::time::Duration;
 use allod_protocol::{
     codec::Coded,
     command::{Command, Mode, PairingStage, Purge, WordsAre},
+    id::Link,
     refusal::Code,
     wire::session::SessionRequest,
 };
@@ -21,7 +22,7 @@ fn lent(seed: u64) -> (World, NodeId, NodeId, String) {
     (world, alice, shop, grant)
 }
 
-fn line(world: &World, one: NodeId, other: NodeId) -> Option<u64> {
+fn line(world: &World, one: NodeId, other: NodeId) -> Option<Link> {
     world.network.between(world.nodes[one.0].process(), world.nodes[other.0].process())
 }
 

@@ -322,11 +322,11 @@ async fn the_network_does_what_the_engine_wants_of_it() {
     let mut rig = Rig::locked();
     let script = Arc::clone(&rig.script);
     let wanted = vec![
-        Effect::Protect { link: 1 },
-        Effect::Close { link: 2 },
-        Effect::Refuse { exchange: 3 },
+        Effect::Protect { link: Link(1) },
+        Effect::Close { link: Link(2) },
+        Effect::Refuse { exchange: Exchange(3) },
         // There is nothing to say to this one any more.
-        Effect::Answer { exchange: 4, message: Message::Bytes(row_key(9)) },
+        Effect::Answer { exchange: Exchange(4), message: Message::Bytes(row_key(9)) },
         Effect::Publish { topic: 5, bytes: vec![0; 8] },
         Effect::Subscribe { topics: vec![6] },
     ];
@@ -496,7 +496,7 @@ async fn what_an_errand_of_a_former_engine_brings_is_dropped() {
     rig.door.ask(Command::Status).await.unwrap();
     let answered: Vec<_> = rig.script.seen().into_iter().filter(|seen| seen.starts_with("Answered")).collect();
     assert_eq!(answered.len(), 1);
-    assert!(answered[0].starts_with("Answered { errand: 5,"));
+    assert!(answered[0].starts_with("Answered { errand: Errand(5),"));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

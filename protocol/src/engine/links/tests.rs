@@ -4,7 +4,7 @@ use crate::{
     command::{Command, PeerState, Ticket},
     effect::Effect,
     event::Event,
-    id::RelationshipId,
+    id::{Link, RelationshipId},
     limits::SESSIONS_MAX,
     relationship::{PeerRef, Relationship, Side},
     rig::{Ours, Peer},
@@ -13,7 +13,7 @@ use crate::{
 };
 
 /// It says hello over a new link, and shows with its first word that it holds the keys.
-fn comes(ours: &mut Ours, peer: &mut Peer) -> u64 {
+fn comes(ours: &mut Ours, peer: &mut Peer) -> Link {
     ours.greeted_by(peer);
     says_a_word(ours, peer);
     *ours.lines.last_key_value().unwrap().0
@@ -71,8 +71,8 @@ fn a_peer_whose_session_made_room_for_another_counts_as_gone_and_is_called_again
     let found = Profile { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()], ..profile };
     peers[0].claims(&mut ours, &Body::Profile(found), None).unwrap();
     // It is lost and called, and comes by itself.
-    ours.takes(Event::LinkDown { link: 1 });
-    ours.lines.remove(&1);
+    ours.takes(Event::LinkDown { link: Link(1) });
+    ours.lines.remove(&Link(1));
     assert_eq!(dials(&mut ours), 1);
     comes(&mut ours, &mut peers[0]);
     ours.late = Duration::from_secs(600);
