@@ -6,14 +6,16 @@
 
 use std::{collections::HashSet, time::Duration};
 
+use serde::{Deserialize, Serialize};
+
 use crate::{
     id::{ImportId, InvitationId, RelationshipId},
+    limits::CLOCK_AHEAD_MAX,
     path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
     purpose::Purpose,
     refusal::Refusal,
     time::Timestamp,
     value::{Type, Value},
-    view::Missing,
 };
 
 /// Which answer belongs to which command.
@@ -746,7 +748,7 @@ pub struct PeerView {
     pub addresses: Vec<String>,
     /// Why it was not reached last: a message id of the catalogue, and when.
     pub last_problem: Option<(&'static str, Timestamp)>,
-    pub concerns: Vec<crate::concern::Concern>,
+    pub concerns: Vec<Concern>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
@@ -965,6 +967,64 @@ pub struct Happening {
     pub ask: Option<String>,
     pub selectors: Vec<String>,
     pub path: Option<String>,
+}
+
+/// What a preview does with a field that is not there.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Missing {
+    Refused,
+    Skipped,
+}
+
+/// One thing to tell a person about a peer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Concern {
+    ClockAhead {
+        minutes: u64,
+    },
+    ClockBehind {
+        minutes: u64,
+    },
+    /// It claimed to have an entry that we never wrote, and could not show our signature.
+    FalseClaim,
+    OldKeys {
+        days: u64,
+    },
+    /// The disk is nearly full, and its entries wait until there is room.
+    OverQuota,
+}
+
+impl Concern {
+    /// Its id in the catalogues, and the number that its sentence names.
+    #[must_use]
+    pub const fn line(self) -> (&'static str, u64) {
+        match self {
+            Self::ClockAhead { minutes } => ("concern-clock-ahead", minutes),
+            Self::ClockBehind { minutes } => ("concern-clock-behind", minutes),
+            Self::FalseClaim => ("concern-false-claim", 0),
+            Self::OldKeys { days } => ("concern-old-keys", days),
+            Self::OverQuota => ("concern-over-quota", 0),
+        }
+    }
+
+    /// Compares the time that a peer has just signed with our own.
+    pub(crate) fn of_clock(theirs: Timestamp, ours: Timestamp) -> Option<Self> {
+        let apart = theirs.since(ours).max(ours.since(theirs));
+        let minutes = (apart.as_secs() + 30) / 60;
+        let concern = if theirs > ours { Self::ClockAhead { minutes } } else { Self::ClockBehind { minutes } };
+        (apart > CLOCK_AHEAD_MAX).then_some(concern)
+    }
+}
+
+/// A write that changed something.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Written {
+    pub path: FieldPath,
+    pub version: u64,
+    /// The same value as before: no new version, and nothing to tell anyone.
+    pub unchanged: bool,
+    /// The record was not there before this field, whether or not it ever was.
+    pub made_record: bool,
 }
 
 #[cfg(test)]

@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     codec::Coded,
-    command::PeerState,
+    command::{Concern, PeerState},
     id::RelationshipId,
-    limits::{CLOCK_AHEAD_MAX, FALSE_CLAIM_SHOWN_FOR, KEYS_OLD_AFTER},
+    limits::{FALSE_CLAIM_SHOWN_FOR, KEYS_OLD_AFTER},
     log,
     relationship::Relationship,
     store::StoreFault,
@@ -18,46 +18,6 @@ use crate::{
     time::Timestamp,
     tx::Tx,
 };
-
-/// One thing to tell a person about a peer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Concern {
-    ClockAhead {
-        minutes: u64,
-    },
-    ClockBehind {
-        minutes: u64,
-    },
-    /// It claimed to have an entry that we never wrote, and could not show our signature.
-    FalseClaim,
-    OldKeys {
-        days: u64,
-    },
-    /// The disk is nearly full, and its entries wait until there is room.
-    OverQuota,
-}
-
-impl Concern {
-    /// Its id in the catalogues, and the number that its sentence names.
-    #[must_use]
-    pub const fn line(self) -> (&'static str, u64) {
-        match self {
-            Self::ClockAhead { minutes } => ("concern-clock-ahead", minutes),
-            Self::ClockBehind { minutes } => ("concern-clock-behind", minutes),
-            Self::FalseClaim => ("concern-false-claim", 0),
-            Self::OldKeys { days } => ("concern-old-keys", days),
-            Self::OverQuota => ("concern-over-quota", 0),
-        }
-    }
-
-    /// Compares the time that a peer has just signed with our own.
-    pub(crate) fn of_clock(theirs: Timestamp, ours: Timestamp) -> Option<Self> {
-        let apart = theirs.since(ours).max(ours.since(theirs));
-        let minutes = (apart.as_secs() + 30) / 60;
-        let concern = if theirs > ours { Self::ClockAhead { minutes } } else { Self::ClockBehind { minutes } };
-        (apart > CLOCK_AHEAD_MAX).then_some(concern)
-    }
-}
 
 /// What a peer's messages showed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -7,18 +7,21 @@
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
-use allod_crypto::{Domain, ExtractedKey, Padding, SecretKey, seal};
+use allod_crypto::SecretKey;
 use serde::{Deserialize, Serialize};
 
 use crate::{
     about,
+    cell::seal_cell,
     codec::Coded,
     command::Mode,
+    field_keys::{FieldKeyRow, send_keys},
+    flight::{FlightRow, note_flight},
     gift,
-    grant::{FieldKeyRow, FollowerRow, Grant, Lent, send_keys},
+    grant::{FollowerRow, Grant, Lent},
     id::{GrantId, LogId, Pseudonym, RelationshipId},
     job::Job,
-    limits::{CELLS_PER_ENTRY_MAX, STEP_MAX_BYTES, UNFETCHED_ANSWERS_MAX},
+    limits::{CELLS_PER_ENTRY_MAX, STEP_MAX_BYTES},
     log,
     path::{FieldName, FieldPath, Kind, RecordPath, Selector},
     record::{self, Present, Removed},
@@ -28,7 +31,7 @@ use crate::{
     table::{Key, Table},
     time::Timestamp,
     tx::{Stop, Tx},
-    wire::body::{Body, CellContent, CellPlace, CellRef, Cells, CellsPayload},
+    wire::body::{Body, CellPlace, CellRef, Cells, CellsPayload},
 };
 
 /// How many cells one step cuts: each takes a few writes, and a step has a thousand.
@@ -43,13 +46,6 @@ struct DueRow {
 }
 
 impl Coded for DueRow {}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct FlightRow {
-    pub(crate) grant: GrantId,
-}
-
-impl Coded for FlightRow {}
 
 /// The entries of our log that were cut when something was lent once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -69,40 +65,6 @@ impl Coded for OnceVersionsRow {}
 
 /// The versions that were lent once, by selector and record.
 type Versions = BTreeMap<(u16, Option<Pseudonym>), u64>;
-
-/// Notes that an entry carries a payload of this grant, until the peer has it.
-///
-/// # Errors
-/// [`StoreFault`].
-pub fn note_flight(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-    sequence: u64,
-) -> Result<(), StoreFault> {
-    grant.unacknowledged.push(sequence);
-    let log = log::own(tx, relationship)?.log;
-    tx.put(&Key::flight(log, sequence), &FlightRow { grant: grant.id });
-    Ok(())
-}
-
-/// Answers to live reads that their reader did not fetch make room for another one, oldest first: it waits for none of them any more.
-///
-/// # Errors
-/// [`StoreFault`].
-pub fn make_room_for_an_answer(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-) -> Result<(), StoreFault> {
-    let log = log::own(tx, relationship)?.log;
-    let too_many = (grant.unacknowledged.len() + 1).saturating_sub(UNFETCHED_ANSWERS_MAX);
-    for sequence in grant.unacknowledged.drain(..too_many) {
-        log::drop_payload(tx, relationship.id.scope(log), sequence);
-        tx.delete(&Key::flight(log, sequence));
-    }
-    Ok(())
-}
 
 /// Everything under this selector is due, from the moment of lending on.
 pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, place: u16) {
@@ -534,7 +496,7 @@ fn continue_columns(
         }
         let selector = grant.selectors[usize::from(place)].selector.clone();
         let wanted = CELLS_PER_STEP - cut.refs.len();
-        let rows = about::covered(tx, Some(relationship.id), selector.kind(), cursor.as_ref(), wanted)?;
+        let rows = record::covered(tx, Some(relationship.id), selector.kind(), cursor.as_ref(), wanted)?;
         let was_last = rows.len() < wanted;
         let mut reached = cursor;
         let mut stopped = false;
@@ -653,7 +615,7 @@ impl Cut {
         let epoch = lent.epoch;
         let pseudonym = pseudonym(relationship, &lent.selector, record);
         if matches!(lent.selector, Selector::Field(_)) {
-            crate::grant::destroy_keys(tx, grant.scoped(), place)?;
+            crate::field_keys::destroy_keys(tx, grant.scoped(), place)?;
         }
         self.refs.push(CellRef { selector: place, record: pseudonym, epoch, version, gone: true });
         Ok(())
@@ -664,18 +626,15 @@ impl Cut {
         if let Some((epoch, _)) = self.keys.get(&place) {
             return Ok(*epoch);
         }
+        let scoped = grant.scoped();
         let lent = &mut grant.selectors[usize::from(place)];
-        let stored: Option<FieldKeyRow> =
-            tx.get(&Key::field_key(grant.relationship.scope(grant.id), place, lent.epoch))?;
+        let stored: Option<FieldKeyRow> = tx.get(&Key::field_key(scoped, place, lent.epoch))?;
         let key = match stored {
             Some(row) => row.0.key(),
             None => {
                 lent.begin_epoch();
                 let key = SecretKey::random(&mut *tx.dice);
-                tx.put(
-                    &Key::field_key(grant.relationship.scope(grant.id), place, lent.epoch),
-                    &FieldKeyRow(StoredKey::keep(&key)),
-                );
+                tx.put(&Key::field_key(scoped, place, lent.epoch), &FieldKeyRow(StoredKey::keep(&key)));
                 self.fresh_keys.push(place);
                 key
             }
@@ -691,46 +650,6 @@ pub(crate) fn pseudonym(relationship: &Relationship, selector: &Selector, record
         Selector::Field(_) => None,
         Selector::Column { .. } => Some(relationship.pseudonym(record)),
     }
-}
-
-/// The key of one record's cells under a column's key.
-#[must_use]
-pub fn record_key(field_key: &SecretKey, record: Option<Pseudonym>) -> SecretKey {
-    match record {
-        None => field_key.duplicate(),
-        Some(record) => record_key_of(&field_key.extracted(), record),
-    }
-}
-
-/// The same, from a column's key that serves many records.
-#[must_use]
-pub fn record_key_of(column_key: &ExtractedKey, record: Pseudonym) -> SecretKey {
-    column_key.derive_parts(&[b"allod/record-key/1", record.as_bytes()])
-}
-
-/// How a cell's length is hidden: a single field pads its own; the cells of a column share their entry's padding.
-#[must_use]
-pub fn padding(record: Option<Pseudonym>) -> Padding {
-    if record.is_some() { Padding::None } else { Padding::Padme }
-}
-
-/// Seals a value with the day on which it was written, or the time of lending if that is later. Two holders who were told the same second
-/// could match their customers by it.
-pub(crate) fn seal_cell(
-    key: &SecretKey,
-    place: &CellPlace<'_>,
-    present: Present,
-    lent_at: Timestamp,
-    tx: &mut Tx<'_>,
-) -> Vec<u8> {
-    const DAY_S: u64 = 86_400;
-    // The time of a record's id is that of its oldest field, which may not be lent.
-    let written_s = if place.selector.field().is_id() { 0 } else { present.at.as_millis() / 1_000 };
-    let at_s = (written_s - written_s % DAY_S).max(lent_at.as_millis() / 1_000);
-    let content = CellContent { at_s, value: present.value };
-    let plain = allod_crypto::Zeroizing::new(content.encode());
-    let key = record_key(key, place.record);
-    seal(&key, Domain::Cell, &place.aad(), &plain, padding(place.record), &mut *tx.dice)
 }
 
 /// The peer has our entries up to here: their payloads are gone, and what was waiting for them can go on. Returns the grants concerned.

@@ -9,17 +9,17 @@ use crate::{
     ask::Ask,
     command::{AskState, Direction, PeerState},
     grant::Grant,
+    incarnation,
     log::Verified,
     relationship::Relationship,
-    restore,
     store::StoreFault,
     time::Timestamp,
     tx::Tx,
-    wire::body::{
-        Answered, AskEnd, Asked, Body, Cells, Granted, KeysChanged, Profile, Purged, Read, Rekey, RekeyStep, Resumed,
-        Revoked, Served, Used,
-    },
     wire::{
+        body::{
+            Answered, AskEnd, Asked, Body, Cells, Granted, KeysChanged, Profile, Purged, Read, Rekey, RekeyStep,
+            Resumed, Revoked, Served, Used,
+        },
         extras::{Extras, Speaks},
         notice::Notice,
     },
@@ -183,7 +183,7 @@ pub(crate) fn state_allows(
     if first != (sequence == 1) {
         return Ok(false);
     }
-    if first && matches!(body, Body::Resumed(_)) != restore::is_resumed(tx, relationship)? {
+    if first && matches!(body, Body::Resumed(_)) != incarnation::is_resumed(tx, relationship)? {
         return Ok(false);
     }
     Ok(match relationship.state {

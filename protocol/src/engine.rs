@@ -10,14 +10,17 @@
 //! This type routes. Pairing, sessions, grants, holdings, asks and jobs each have a module of their own.
 
 mod admit;
+mod blame;
 mod command;
 mod first_word;
 mod former_homes;
 #[cfg(test)]
 mod hostile;
+mod jobs;
 mod links;
 #[cfg(test)]
 mod new_keys;
+mod presence;
 mod resuming;
 #[cfg(test)]
 mod strangers;
@@ -35,22 +38,22 @@ use allod_crypto::Vault;
 use rand_core::CryptoRng;
 
 use crate::{
-    about,
     backlog::Backlog,
     codec::Coded,
     command::{Command, NodeKind, PeerState, Ticket},
-    contact::{Contacts, TURNS_MAX},
+    dialler::{Dialler, TURNS_MAX},
     effect::{Channel, Effect, Message, SessionRef},
+    engine::blame::Blame,
     event::Event,
+    happening,
     hints::Hints,
-    holding::{self, AtHand},
+    holding,
     id::{Errand, Exchange, Link, RelationshipId},
     job::{Job, ResealStage},
-    limits::ADDRESSES_MAX,
     pairing::{PairingWork, Pairings, erase_unconfirmed},
     promise,
-    refusal::Refusal,
-    rekey,
+    reading::ReadCache,
+    reassign, rekey,
     relationship::{PeerRef, Relationship},
     restore,
     session::Sessions,
@@ -60,7 +63,6 @@ use crate::{
     tx::{Stop, Tx},
     usage::{self, Uses},
     wire::{
-        body::Profile,
         hint::MAILBOXES,
         pair::{PairAnswer, PairRequest},
         session::{SessionAnswer, SessionRequest},
@@ -72,11 +74,6 @@ use links::{is_over, wants_contact};
 use resuming::Asking;
 use sync::Heard;
 use waits::Waits;
-
-/// Relationships that are looked at in one step after a move, so that others wait little.
-const PEERS_AT_ONCE: usize = 250;
-/// How long our addresses have to stay as they are before peers are told, or called: they come and go one by one.
-const ADDRESSES_SETTLE: Duration = Duration::from_secs(1);
 
 /// What a step writes, and what is done once that is durable.
 #[derive(Debug, Default)]
@@ -110,11 +107,11 @@ impl std::fmt::Debug for Engine {
 struct Live {
     settings: Settings,
     sessions: Sessions,
-    contacts: Contacts,
+    dialler: Dialler,
     pairings: Pairings,
     waits: Waits,
     first_word: FirstWord,
-    at_hand: AtHand,
+    cache: ReadCache,
     /// What this step heard, for those who wait for it.
     heard: Vec<Heard>,
     uses: Uses,
@@ -172,15 +169,15 @@ impl Engine {
         now: Now,
         dice: &mut dyn CryptoRng,
     ) -> Result<(Self, Step), StoreFault> {
-        let contacts = Contacts::of(settings.kind, now.running);
+        let dialler = Dialler::of(settings.kind, now.running);
         let live = Live {
             settings,
             sessions: Sessions::default(),
-            contacts,
+            dialler,
             pairings: Pairings::default(),
             waits: Waits::default(),
             first_word: FirstWord::default(),
-            at_hand: AtHand::default(),
+            cache: ReadCache::default(),
             heard: Vec::new(),
             uses: Uses::default(),
             hints: Hints::default(),
@@ -236,14 +233,14 @@ impl Engine {
                 self.live.jobs |= tx.started_job();
                 promise::hold(&tx)?;
                 let (writes, effects) = tx.finish();
-                self.live.at_hand.forget(&writes);
+                self.live.cache.forget(&writes);
                 Ok(Step { writes, effects })
             }
             Err(Stop::Fault(fault)) => Err(fault),
             Err(Stop::Refused(refusal)) => Ok(Step { writes: Batch::new(), effects: blame.refused(refusal) }),
             Err(Stop::Misbehaved(_)) => {
                 if let Some(peer) = blame.link().and_then(|link| self.live.sessions.at_link(link)) {
-                    self.live.contacts.failed(peer, "peer-misbehaved", now, dice);
+                    self.live.dialler.failed(peer, "peer-misbehaved", now, dice);
                 }
                 Ok(Step { writes: Batch::new(), effects: blame.misbehaved() })
             }
@@ -283,7 +280,7 @@ impl Engine {
         }
         let ends = live.ends_at.into_iter().chain(live.probes.pause_ends).map(|at| at.since(now.wall));
         let running = [
-            live.contacts.next_at(),
+            live.dialler.next_at(),
             live.uses.due_at(),
             live.waits.next_at(),
             live.first_word.next_at(),
@@ -299,8 +296,8 @@ impl Engine {
 
     /// How many keys of what is lent to us are kept unwrapped, ready for the next read.
     #[must_use]
-    pub fn keys_at_hand(&self) -> usize {
-        self.live.at_hand.keys()
+    pub fn cached_keys(&self) -> usize {
+        self.live.cache.keys()
     }
 
     /// The vault file as it should stand on the disk.
@@ -348,56 +345,11 @@ impl Engine {
     }
 }
 
-/// Whom an event came from, to answer them if it comes to nothing.
-enum Blame {
-    Caller(Ticket),
-    Request { link: Link, exchange: Exchange },
-    Answer { link: Link },
-    Nobody,
-}
-
-impl Blame {
-    fn of(event: &Event, sessions: &Sessions) -> Self {
-        match event {
-            Event::Command { ticket, .. } => Self::Caller(*ticket),
-            Event::Request { link, exchange, .. } => Self::Request { link: *link, exchange: *exchange },
-            Event::Answered { errand, .. } => {
-                sessions.link_of(*errand).map_or(Self::Nobody, |link| Self::Answer { link })
-            }
-            _ => Self::Nobody,
-        }
-    }
-
-    fn link(&self) -> Option<Link> {
-        match self {
-            Self::Request { link, .. } | Self::Answer { link } => Some(*link),
-            Self::Caller(_) | Self::Nobody => None,
-        }
-    }
-
-    fn refused(self, refusal: Refusal) -> Vec<Effect> {
-        match self {
-            Self::Caller(ticket) => vec![Effect::Reply { ticket, outcome: Err(refusal) }],
-            Self::Request { exchange, .. } => vec![Effect::Refuse { exchange }],
-            Self::Answer { .. } | Self::Nobody => Vec::new(),
-        }
-    }
-
-    /// The other side hears nothing of what it did wrong.
-    fn misbehaved(self) -> Vec<Effect> {
-        match self {
-            Self::Request { link, exchange } => vec![Effect::Refuse { exchange }, Effect::Close { link }],
-            Self::Answer { link } => vec![Effect::Close { link }],
-            Self::Caller(_) | Self::Nobody => Vec::new(),
-        }
-    }
-}
-
 impl Live {
     /// Takes up what an earlier run left. For whom a vendor has something is looked up when it dials.
     fn take_up(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         crate::rescope::older_home(tx)?;
-        about::begin(tx, self.settings.kind)?;
+        reassign::adopt_rule(tx, self.settings.kind)?;
         self.probes.next_at = Some(tx.now.running);
         if Backlog::next(tx, None)?.is_some() {
             Job::Reread { after: None }.start(tx);
@@ -409,7 +361,7 @@ impl Live {
                     continue;
                 }
                 if !relationship.their_profile.addresses.is_empty() && wants_contact(tx, &relationship)? {
-                    self.contacts.want(relationship.id, tx.now.running);
+                    self.dialler.want(relationship.id, tx.now.running);
                 }
             }
         }
@@ -498,21 +450,6 @@ impl Live {
         self.dial(tx)
     }
 
-    /// One step of the job whose turn it is.
-    fn job(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
-        match Job::next(tx, self.last_job.as_ref())? {
-            None => self.jobs = false,
-            Some((key, job)) => {
-                match job {
-                    Job::Reread { after } => self.reread(tx, &key, after)?,
-                    job => job.step(tx, &key)?,
-                }
-                self.last_job = Some(key);
-            }
-        }
-        Ok(())
-    }
-
     fn write_uses(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         for id in self.uses.write(tx)? {
             if self.sessions.takes_report(id)
@@ -526,14 +463,14 @@ impl Live {
     }
 
     fn dial(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
-        if let Some(last) = self.contacts.turn(tx.now.running) {
+        if let Some(last) = self.dialler.turn(tx.now.running) {
             let rows = tx.scan::<PeerRef>(&Key::table(Table::Waiting), last.map(Key::waiting).as_ref(), TURNS_MAX)?;
             let next: Vec<RelationshipId> = rows.into_iter().map(|(_, PeerRef(id))| id).collect();
-            self.contacts.take_turn(&next, tx.now.running);
+            self.dialler.take_turn(&next, tx.now.running);
         }
-        while let Some(id) = self.contacts.take_due(tx.now.running) {
+        while let Some(id) = self.dialler.take_due(tx.now.running) {
             if self.sessions.is_coming(id) {
-                self.contacts.connected(id);
+                self.dialler.connected(id);
                 continue;
             }
             let is_over = is_over(tx, id)?;
@@ -542,71 +479,18 @@ impl Live {
             }
             let addresses = Relationship::find(tx, id)?.map(|relationship| relationship.their_profile.addresses);
             let Some(mut addresses) = addresses.filter(|addresses| !is_over && !addresses.is_empty()) else {
-                self.contacts.forget(id);
+                self.dialler.forget(id);
                 self.had_its_word(tx, id)?;
                 continue;
             };
             // The first that answers is taken, and may be another node: the address of a private network is somebody else's in the next.
-            let first = self.contacts.first_of(id, addresses.len());
+            let first = self.dialler.first_of(id, addresses.len());
             addresses.rotate_left(first);
             let errand = self.errand();
-            self.contacts.dialling(errand, id);
+            self.dialler.dialling(errand, id);
             tx.effect(Effect::Dial { errand, addresses });
         }
         Ok(())
-    }
-
-    fn listening(&mut self, tx: &mut Tx<'_>, addresses: Vec<String>) {
-        if self.listening != addresses {
-            self.settles_at = Some(tx.now.running + ADDRESSES_SETTLE);
-        }
-        let is_elsewhere = addresses.iter().any(|address| !self.listening.contains(address));
-        self.listening = addresses;
-        self.subscribe(tx);
-        if is_elsewhere {
-            self.contacts.hurry_all(tx.now.running, &mut *tx.dice);
-        }
-    }
-
-    fn tell_where_we_are(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
-        for id in self.sessions.relationships() {
-            if let Some(relationship) = Relationship::find(tx, id)? {
-                self.tell_profile(tx, relationship)?;
-            }
-        }
-        self.dial_who_cannot_find_us(tx, None)
-    }
-
-    /// Who was told an address that is ours no more, and is not there, dials where we are no more. A person dials its peers anyway. This looks
-    /// at some of them, and the next tick goes on.
-    fn dial_who_cannot_find_us(&mut self, tx: &mut Tx<'_>, after: Option<RelationshipId>) -> Result<(), Stop> {
-        self.looked_through = None;
-        if self.settings.kind == NodeKind::Person || self.reachable().is_empty() {
-            return Ok(());
-        }
-        let page = Relationship::page(tx, after, PEERS_AT_ONCE)?;
-        if page.len() == PEERS_AT_ONCE {
-            self.looked_through = page.last().map(|last| last.id);
-        }
-        for relationship in page {
-            let looks_elsewhere = relationship.told_profile.as_ref().is_some_and(|told| {
-                let is_left = |address: &String| !self.listening.contains(address);
-                !self.is_cut_off_from(told) && (told.addresses.is_empty() || told.addresses.iter().any(is_left))
-            });
-            let there = self.sessions.is_live(relationship.id);
-            if looks_elsewhere && !there && relationship.state == PeerState::Paired {
-                self.wait_for(tx, &relationship)?;
-                self.contacts.look_for_more(tx.now.running);
-            }
-        }
-        Ok(())
-    }
-
-    /// Whether only this machine reaches us, where others did: its network is down, and a peer that was told so would not find us again.
-    fn is_cut_off_from(&self, told: &Profile) -> bool {
-        !self.listening.is_empty()
-            && self.reachable().iter().all(|address| is_loopback(address))
-            && told.addresses.iter().any(|address| !is_loopback(address))
     }
 
     /// Subscribes to all mailboxes or to none, since any other set would identify this node. A person dials every peer anyway and needs none.
@@ -617,41 +501,9 @@ impl Live {
         }
     }
 
-    /// Where others can dial us: what we listen on, without loopback if there is anything else.
-    fn reachable(&self) -> Vec<String> {
-        // IPv6 addresses of one line say nothing without the name of an interface, and some hold the number of its hardware.
-        let nobodys = ["/ip4/0.0.0.0/", "/ip6/::/", "/ip6/fe80:"];
-        let is_nobodys = |address: &&String| nobodys.iter().any(|beginning| address.starts_with(*beginning));
-        let all: Vec<&String> = self.listening.iter().filter(|address| !is_nobodys(address)).collect();
-        let outside: Vec<&String> = all.iter().copied().filter(|address| !is_loopback(address)).collect();
-        let chosen = if outside.is_empty() { all } else { outside };
-        chosen.into_iter().take(ADDRESSES_MAX).cloned().collect()
-    }
-
-    /// What we tell this peer of ourselves. No two peers are told one mailbox but by chance: it would tell them that we are the same.
-    fn profile(&self, relationship: &Relationship) -> Profile {
-        let mut profile = self.profile_with(relationship.mailbox);
-        // Who is on another machine can do nothing with an address of this one alone, and companies could compare its port.
-        if relationship.their_profile.addresses.iter().any(|address| !is_loopback(address)) {
-            profile.addresses.retain(|address| !is_loopback(address));
-        }
-        profile
-    }
-
-    /// What a stranger is told who pairs: nobody hints before both sides confirmed, and then it hears of its mailbox.
-    fn first_profile(&self, tx: &mut Tx<'_>) -> Profile {
-        let mut mailbox = [0];
-        tx.dice.fill_bytes(&mut mailbox);
-        self.profile_with(mailbox[0] % MAILBOXES)
-    }
-
-    fn profile_with(&self, mailbox: u8) -> Profile {
-        Profile { name: self.settings.name.clone(), kind: self.settings.kind, addresses: self.reachable(), mailbox }
-    }
-
     fn dial_failed(&mut self, tx: &mut Tx<'_>, errand: Errand) -> Result<(), Stop> {
-        if let Some(id) = self.contacts.dialled(errand) {
-            self.contacts.failed(id, "peer-unreachable", tx.now, &mut *tx.dice);
+        if let Some(id) = self.dialler.dialled(errand) {
+            self.dialler.failed(id, "peer-unreachable", tx.now, &mut *tx.dice);
             self.had_its_word(tx, id)?;
         } else if let Some(id) = self.pairings.take_errand(errand) {
             self.pairings.unanswered(tx, id);
@@ -666,7 +518,7 @@ impl Live {
         match self.sessions.of(id).and_then(|session| self.sessions.get_mut(session)) {
             Some(session) => session.wanted = true,
             None => {
-                self.contacts.hurry(id, tx.now.running);
+                self.dialler.hurry(id, tx.now.running);
                 self.dial(tx)?;
             }
         }
@@ -808,7 +660,7 @@ impl Live {
     fn follow_up(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         for id in tx.take_erased() {
             self.sessions.drop_peer(id);
-            self.contacts.forget(id);
+            self.dialler.forget(id);
             self.pairings.erased(tx, id);
         }
         for (link, request) in self.pairings.take_late() {
@@ -831,7 +683,7 @@ impl Live {
             }
             let Some(relationship) = Relationship::find(tx, id)? else { continue };
             if !relationship.their_profile.addresses.is_empty() {
-                self.contacts.hurry(id, tx.now.running);
+                self.dialler.hurry(id, tx.now.running);
                 self.wait_for(tx, &relationship)?;
             }
             if relationship.state == PeerState::Paired
@@ -854,12 +706,8 @@ impl Live {
     }
 }
 
-fn is_loopback(address: &str) -> bool {
-    address.starts_with("/ip4/127.") || address.starts_with("/ip6/::1/")
-}
-
 fn happened(tx: &mut Tx<'_>, relationship: &Relationship, event: &'static str) {
-    holding::tell(tx, relationship, event, None, tx.wall());
+    happening::tell(tx, relationship, event, None, tx.wall());
 }
 
 /// A command as the engine's front door takes it.

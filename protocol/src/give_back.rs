@@ -2,27 +2,19 @@
 //!
 //! `GaveBack` ends the grant on both sides. `Purged` follows once the holder's keys and cells are gone, as after a revocation.
 
-use serde::{Deserialize, Serialize};
-
 use crate::{
     command::Direction,
-    grant::{Ended, Grant, stop_lending},
-    holding,
-    id::GrantId,
+    grant::{Ended, Grant},
+    happening, holding,
     job::{Announce, Job},
+    lending::stop_lending,
     log,
     refusal::Refusal,
     relationship::Relationship,
     suspended,
     tx::{Stop, Tx},
-    wire::body::Body,
+    wire::body::{Body, GaveBack},
 };
-
-/// The holder wants nothing more under this grant.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct GaveBack {
-    pub grant: GrantId,
-}
 
 /// The grant that the beginning of an id names, if we are its holder.
 pub(crate) fn held(tx: &Tx<'_>, beginning: &str) -> Result<Grant, Stop> {
@@ -38,7 +30,7 @@ pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Re
     let at = tx.wall();
     grant.given_back = true;
     holding::drop_all(tx, peer, grant, Ended::Revoked { at }, Announce::Tell)?;
-    holding::tell(tx, peer, "gave_back", Some(grant), at);
+    happening::tell(tx, peer, "gave_back", Some(grant), at);
     log::append(tx, peer, &Body::GaveBack(GaveBack { grant: grant.id }), None)
 }
 
@@ -49,7 +41,7 @@ pub(crate) fn received(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) 
         let places = grant.live_selectors();
         grant.given_back = true;
         stop_lending(tx, peer, grant, &places)?;
-        holding::tell(tx, peer, "gave_back", Some(grant), tx.wall());
+        happening::tell(tx, peer, "gave_back", Some(grant), tx.wall());
     }
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! A grant, from its first entry to its end: what we lend, and how it is taken back.
+//! A grant's row, which is the same for lender and holder. Their acts are in [`crate::lending`] and [`crate::holding`].
 //!
 //! `Active -> Expired | Revoked`, and no grant goes on after either: lending again is a new grant with fresh keys. `Expired -> Revoked` too
 //! as long as the holder did not say that it dropped what it had: by its own clock the end may not have come. Revoking stops what comes
@@ -6,34 +6,22 @@
 
 use std::time::Duration;
 
-use allod_crypto::SecretKey;
 use serde::{Deserialize, Serialize};
-use zeroize::Zeroize;
 
 use crate::{
-    about, agreement,
     codec::Coded,
-    command::{Direction, GrantState, GrantView, Mode, Purge, RevokedGrant, Unconfirmed},
-    delivery, gift,
+    command::{Direction, GrantState, GrantView, Mode, Purge, Unconfirmed},
     id::{self, AskId, GrantId, LogId, RelationshipId, Scoped},
-    job::Job,
-    limits::{EPOCH_MAX, LEASE_DEFAULT, LEASE_MAX, LEASE_MIN, READS_PER_HOUR, SELECTORS_MAX},
-    log,
+    limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN, SELECTORS_MAX},
     path::{FieldPath, RecordPath, Selector},
     purpose::Purpose,
-    record,
     refusal::Refusal,
-    relationship::Relationship,
-    secret::StoredKey,
     shown::ShownRow,
     store::StoreFault,
     table::{Key, Table},
     time::Timestamp,
     tx::{Stop, Tx},
-    wire::{
-        body::{Body, Granted, KeysChanged, KeysPayload, Revoked},
-        header::Hash,
-    },
+    wire::{body::Granted, header::Hash},
 };
 
 /// One grant's row, the same on both sides.
@@ -112,11 +100,6 @@ pub struct ReadCount {
 
 impl Coded for Grant {}
 
-#[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct FieldKeyRow(pub(crate) StoredKey);
-
-impl Coded for FieldKeyRow {}
-
 /// Who follows a selector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FollowerRow {
@@ -135,17 +118,6 @@ pub(crate) struct EndRow {
 }
 
 impl Coded for EndRow {}
-
-/// What a new grant is to be.
-#[derive(Clone, Debug)]
-pub struct Terms {
-    pub selectors: Vec<Selector>,
-    pub purpose: Purpose,
-    pub mode: Mode,
-    pub until: Option<Timestamp>,
-    pub lease: Option<Duration>,
-    pub ask: Option<AskId>,
-}
 
 impl Grant {
     /// The id under which its keys and cells are stored.
@@ -439,278 +411,11 @@ pub fn check_terms(
     Ok(())
 }
 
-/// Lends: the grant's rows, its entry with the field keys, and what is due under it. Nothing is handed over here.
-///
-/// # Errors
-/// [`Stop::Refused`] if the terms are not ones to lend on, or a named field is not there, or about another.
-pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Result<Grant, Stop> {
-    check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
-    if terms.mode == Mode::Give && !about::is_companys(tx)? {
-        return Err(Refusal::OnlyCompaniesGive {}.into());
-    }
-    for selector in &terms.selectors {
-        if let Selector::Field(path) = selector {
-            record::field(tx, path)?;
-            about::refuse_another(tx, Some(relationship.id), path)?;
-        }
-    }
-    let lease = match (terms.mode, terms.lease) {
-        (Mode::Follow, lease) => Some(lease.unwrap_or(LEASE_DEFAULT)),
-        (Mode::Once | Mode::Reference | Mode::Give, None) => None,
-        (mode, Some(_)) => return Err(Refusal::NoLease { mode: mode.as_str().to_owned() }.into()),
-    };
-    let id = GrantId::random(&mut *tx.dice);
-    let mut grant = Grant {
-        id,
-        shown: id,
-        gifts_before: gift::count(tx)?,
-        given_back: false,
-        relationship: relationship.id,
-        direction: Direction::Given,
-        ask: terms.ask,
-        selectors: terms
-            .selectors
-            .into_iter()
-            .map(|selector| Lent { selector, taken_back: None, purged: false, epoch: 0 })
-            .collect(),
-        purpose: terms.purpose,
-        mode: terms.mode,
-        not_before: tx.wall(),
-        not_after: terms.until,
-        lease_ms: lease.map(|lease| u64::try_from(lease.as_millis()).expect("leases are capped")),
-        reads_per_hour: if terms.mode == Mode::Reference { READS_PER_HOUR } else { 0 },
-        agreement: agreement::built_in(),
-        ended: None,
-        purge: Purge::None,
-        purged_at: None,
-        backfill: Vec::new(),
-        unacknowledged: Vec::new(),
-        delivered_through: 0,
-        last_delivery: None,
-        last_use: None,
-        uses: 0,
-        reads: ReadCount::default(),
-        revoked_in: None,
-        lost: Vec::new(),
-    };
-    let places = grant.live_selectors();
-    let payload = (grant.mode != Mode::Reference).then(|| {
-        let mut keys = Vec::with_capacity(places.len());
-        for place in &places {
-            let key = SecretKey::random(&mut *tx.dice);
-            tx.put(&Key::field_key(grant.scoped(), *place, 0), &FieldKeyRow(StoredKey::keep(&key)));
-            keys.push(*key.expose());
-        }
-        sealed_keys(keys)
-    });
-    let body = Body::Granted(grant.said());
-    let sequence = log::append(tx, relationship, &body, payload.as_ref().map(|payload| payload.as_slice()))?;
-    if payload.is_some() {
-        delivery::note_flight(tx, relationship, &mut grant, sequence)?;
-        for place in places {
-            delivery::due_from_the_start(tx, &mut grant, place);
-        }
-    }
-    tx.put(&Key::grant_id(grant.id), &ShownRow { relationship: relationship.id, id: id.into() });
-    if let Some(end) = grant.not_after {
-        tx.put(&Key::end(end, grant.relationship, grant.id), &EndRow { relationship: relationship.id, tries: 0 });
-    }
-    grant.save(tx);
-    Ok(grant)
-}
-
-/// The bytes of a payload of keys; the keys themselves are wiped.
-pub(crate) fn sealed_keys(keys: Vec<[u8; 32]>) -> allod_crypto::Zeroizing<Vec<u8>> {
-    let mut payload = KeysPayload { keys };
-    let bytes = allod_crypto::Zeroizing::new(payload.encode());
-    payload.keys.zeroize();
-    bytes
-}
-
-/// Takes back selectors of one grant: keys destroyed, unsent payloads dropped, the entry appended. All of it is one step.
-///
-/// # Errors
-/// [`Stop`].
-pub fn take_back(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-    places: &[u16],
-) -> Result<RevokedGrant, Stop> {
-    // The entry stands before what replaces the dropped payloads, so that nothing that follows can be read as lent under it.
-    grant.revoked_in = log::own(tx, relationship).map(|own| Some((own.log, own.next)))?;
-    log::append(tx, relationship, &Body::Revoked(Revoked { grant: grant.id, selectors: places.to_vec() }), None)?;
-    stop_lending(tx, relationship, grant, places)
-}
-
-/// Ends these selectors here, and tells nobody.
-pub(crate) fn stop_lending(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-    places: &[u16],
-) -> Result<RevokedGrant, Stop> {
-    let at = tx.wall();
-    for place in places {
-        let lent = &mut grant.selectors[usize::from(*place)];
-        lent.taken_back = Some(at);
-        let selector = lent.selector.clone();
-        destroy_keys(tx, grant.scoped(), *place)?;
-        tx.delete(&Key::follower(tx.selector_tag(&selector), grant.id));
-    }
-    grant.backfill.retain(|(place, _)| !places.contains(place));
-    let remaining = grant.live_selectors();
-    withdraw_flights(tx, relationship, grant, places)?;
-    grant.purge = Purge::Awaited;
-    if remaining.is_empty() {
-        grant.ended = Some(Ended::Revoked { at });
-        forget_end(tx, grant);
-        drop_due(tx, grant.id)?;
-    }
-    grant.save(tx);
-    Ok(RevokedGrant {
-        mode: grant.mode,
-        grant: grant.id.to_string(),
-        selectors: places.iter().map(|place| grant.selectors[usize::from(*place)].selector.clone()).collect(),
-        at,
-        delivered_through: grant.delivered_through,
-    })
-}
-
-/// Drops the payloads of this grant that the peer does not have. What they held of other selectors becomes due again, and keys that they
-/// brought serve nothing more: the next cells come under fresh ones.
-fn withdraw_flights(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-    places: &[u16],
-) -> Result<(), Stop> {
-    let log = log::own(tx, relationship)?.log;
-    for sequence in std::mem::take(&mut grant.unacknowledged) {
-        log::drop_payload(tx, relationship.id.scope(log), sequence);
-        tx.delete(&Key::flight(log, sequence));
-        let Some((_, body)) = log::kept_body(tx, relationship, log, sequence)? else { continue };
-        match body {
-            Body::Cells(cells) => {
-                for cell in cells.cells.iter().filter(|cell| !places.contains(&cell.selector)) {
-                    delivery::due_again(tx, grant, cell)?;
-                }
-            }
-            Body::Granted(_) => {
-                for place in grant.live_selectors() {
-                    destroy_keys(tx, grant.scoped(), place)?;
-                }
-            }
-            Body::Keys(keys) => {
-                for (place, _) in keys.keys {
-                    destroy_keys(tx, grant.scoped(), place)?;
-                }
-            }
-            _ => {}
-        }
-    }
-    Ok(())
-}
-
-/// Sends the newest keys of these selectors.
-///
-/// # Errors
-/// [`Stop`].
-pub(crate) fn send_keys(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-    places: &[u16],
-) -> Result<(), Stop> {
-    let (mut names, mut keys) = (Vec::new(), Vec::new());
-    for place in places {
-        let epoch = grant.selectors[usize::from(*place)].epoch;
-        if let Some(row) = tx.get::<FieldKeyRow>(&Key::field_key(grant.scoped(), *place, epoch))? {
-            names.push((*place, epoch));
-            keys.push(*row.0.bytes());
-        }
-    }
-    if names.is_empty() {
-        return Ok(());
-    }
-    let body = Body::Keys(KeysChanged { grant: grant.id, keys: names });
-    let payload = sealed_keys(keys);
-    let sequence = log::append(tx, relationship, &body, Some(&payload))?;
-    Ok(delivery::note_flight(tx, relationship, grant, sequence)?)
-}
-
-/// What a follow or once grant still lends goes under fresh random keys from now on: the next epoch, sent in one entry. Returns the selectors.
-///
-/// # Errors
-/// [`Stop`].
-pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<Vec<u16>, Stop> {
-    let places = grant.live_selectors();
-    for place in &places {
-        destroy_keys(tx, grant.scoped(), *place)?;
-        let lent = &mut grant.selectors[usize::from(*place)];
-        lent.begin_epoch();
-        let key = SecretKey::random(&mut *tx.dice);
-        tx.put(
-            &Key::field_key(grant.relationship.scope(grant.id), *place, lent.epoch),
-            &FieldKeyRow(StoredKey::keep(&key)),
-        );
-    }
-    send_keys(tx, relationship, grant, &places)?;
-    Ok(places)
-}
-
-/// Destroys all keys of one selector.
-///
-/// # Errors
-/// [`StoreFault`].
-pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, place: u16) -> Result<(), StoreFault> {
-    for (key, _) in tx.scan_raw(&Key::field_keys_of(grant, place), None, usize::MAX)? {
-        tx.delete(&key);
-    }
-    Ok(())
-}
-
-/// What was due under a grant that ended is forgotten.
-fn drop_due(tx: &mut Tx<'_>, grant: GrantId) -> Result<(), StoreFault> {
-    tx.delete(&Key::lent_once(grant));
-    for (key, _) in tx.scan_raw(&Key::once_versions_of(grant), None, usize::MAX)? {
-        tx.delete(&key);
-    }
-    if !tx.scan_raw(&Key::due_of(grant), None, 1)?.is_empty() {
-        Job::DropDue { grant }.start(tx);
-    }
-    Ok(())
-}
-
 pub(crate) fn forget_end(tx: &mut Tx<'_>, grant: &Grant) {
     if let Some(end) = grant.not_after {
         tx.delete(&Key::end(end, grant.relationship, grant.id));
         tx.delete(&Key::overdue(grant.relationship, end, grant.id));
     }
-}
-
-/// What else lends these selectors to the same peer: (grant, selector).
-///
-/// # Errors
-/// [`StoreFault`].
-pub fn still_lent(
-    tx: &Tx<'_>,
-    relationship: RelationshipId,
-    selectors: &[Selector],
-) -> Result<Vec<(String, Selector)>, StoreFault> {
-    let mut found = Vec::new();
-    for grant in Grant::live_with(tx, relationship)? {
-        if grant.direction != Direction::Given || !grant.is_active(tx.wall()) {
-            continue;
-        }
-        for place in grant.live_selectors() {
-            let lent = &grant.selectors[usize::from(place)].selector;
-            if selectors.iter().any(|selector| overlap(lent, selector)) {
-                found.push((grant.id.to_string(), lent.clone()));
-            }
-        }
-    }
-    Ok(found)
 }
 
 /// Whether two selectors have a field in common.
@@ -756,30 +461,4 @@ impl Grant {
         }
         self.save(tx);
     }
-}
-
-/// Our grant's time is over: its keys are destroyed, what the peer did not fetch in time stays here, and nothing more follows.
-///
-/// # Errors
-/// [`Stop`].
-pub(crate) fn close_expired(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-    end: Timestamp,
-) -> Result<(), Stop> {
-    let places = grant.live_selectors();
-    grant.ended = Some(Ended::Expired { at: end });
-    withdraw_flights(tx, relationship, grant, &places)?;
-    for place in places {
-        destroy_keys(tx, grant.scoped(), place)?;
-        let selector = grant.selectors[usize::from(place)].selector.clone();
-        tx.delete(&Key::follower(tx.selector_tag(&selector), grant.id));
-    }
-    grant.backfill.clear();
-    grant.purge = Purge::Awaited;
-    drop_due(tx, grant.id)?;
-    // Its holder may have been faster, and says it once.
-    grant.purged(tx, &[]);
-    Ok(())
 }

@@ -6,21 +6,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     codec::Coded,
-    delivery,
-    grant::Grant,
-    holding,
     id::{GrantId, RelationshipId, Scoped},
-    limits::SELECTORS_MAX,
-    log,
-    relationship::Relationship,
     store::StoreFault,
-    table::{Key, Sealing, Table},
-    tx::{Stop, Tx},
-    wire::body::{Body, Purged},
+    table::{Key, Table},
+    tx::Tx,
 };
-
-/// Rows that one step of a job touches.
-const ROWS_PER_STEP: usize = 900;
 
 /// Work that one step cannot hold.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -99,106 +89,4 @@ impl Job {
         }
         Ok(next.pop())
     }
-
-    /// Does one step's worth.
-    ///
-    /// # Errors
-    /// [`Stop::Fault`].
-    pub fn step(self, tx: &mut Tx<'_>, key: &Key) -> Result<(), Stop> {
-        match self {
-            Self::Reread { .. } => unreachable!("the engine acts on entries itself"),
-            Self::DropDue { grant } => {
-                if !delivery::drop_marks(tx, grant, ROWS_PER_STEP)? {
-                    tx.delete(key);
-                }
-            }
-            Self::Purge { relationship, grant, selectors, announce } => {
-                let mut left = ROWS_PER_STEP;
-                for selector in &selectors {
-                    let rows = tx.scan_raw(&Key::cells_of(relationship.scope(grant), *selector), None, left)?;
-                    left -= rows.len();
-                    for (row, _) in &rows {
-                        tx.delete(row);
-                    }
-                }
-                if left > 0 {
-                    let relationship = Relationship::load(tx, relationship)?;
-                    // Old bytes hold the keys that went: under the grant's bucket, and in the chain values of the peer's log.
-                    Self::reseal(tx, grant.as_bytes()[0])?;
-                    Self::reseal(tx, relationship.id.as_bytes()[0])?;
-                    if let Some(mut row) = Grant::find(tx, relationship.id, grant)? {
-                        holding::mark_purged(tx, &mut row);
-                    }
-                    if announce == Announce::Tell {
-                        // However many there are: a job whose entry is refused would be tried again without end.
-                        for some in selectors.chunks(SELECTORS_MAX) {
-                            let body = Body::Purged(Purged::Selectors { grant, selectors: some.to_vec() });
-                            log::append(tx, &relationship, &body, None)?;
-                        }
-                    }
-                    // It may have been the last that kept the two in touch.
-                    tx.touch(relationship.id);
-                    tx.delete(key);
-                }
-            }
-            Self::DropOlder { grant, mut below, after } => {
-                let Some((place, epoch)) = below.first().copied() else {
-                    tx.delete(key);
-                    return Ok(Self::reseal(tx, grant.as_bytes()[0])?);
-                };
-                let start = after.map(Key::from_stored);
-                let rows = tx.scan_raw(&Key::cells_of(grant, place), start.as_ref(), ROWS_PER_STEP)?;
-                for (row, stored) in &rows {
-                    if holding::is_older(stored, epoch)? {
-                        tx.delete(row);
-                    }
-                }
-                let after = if rows.len() < ROWS_PER_STEP {
-                    holding::destroy_older_keys(tx, grant, place, epoch)?;
-                    below.remove(0);
-                    None
-                } else {
-                    rows.last().map(|(row, _)| row.as_bytes().to_vec())
-                };
-                tx.put(key, &Self::DropOlder { grant, below, after });
-            }
-            Self::Reseal { bucket, stage: ResealStage::Waiting, again } => {
-                let stage = ResealStage::Rows { table: 0, after: None };
-                tx.put(key, &Self::Reseal { bucket, stage, again });
-            }
-            Self::Reseal { bucket, stage: ResealStage::Rows { table, after }, again } => {
-                let stage = reseal_rows(tx, bucket, table, after)?;
-                tx.put(key, &Self::Reseal { bucket, stage, again });
-            }
-            Self::Reseal { bucket, stage: ResealStage::Finished, again } => {
-                tx.delete(key);
-                if again {
-                    Self::reseal(tx, bucket)?;
-                }
-            }
-        }
-        Ok(())
-    }
-}
-
-/// Goes on through the tables as long as the step has room: most hold nothing in this bucket, and each step is a commit of its own.
-fn reseal_rows(tx: &mut Tx<'_>, bucket: u8, mut table: u8, mut after: Option<Vec<u8>>) -> Result<ResealStage, Stop> {
-    const ROWS_AT_ONCE: usize = ROWS_PER_STEP / 4;
-    let mut left = ROWS_AT_ONCE;
-    while let Some(present) = Table::ALL.get(usize::from(table)).copied() {
-        if present.sealing() != Sealing::Raw {
-            let start = after.take().map(Key::from_stored);
-            let rows = tx.scan_raw(&Key::bucket_prefix(present, bucket), start.as_ref(), left)?;
-            for (row, stored) in &rows {
-                tx.reseal(row, stored)?;
-            }
-            left -= rows.len();
-            if left == 0 {
-                let after = rows.last().map(|(row, _)| row.as_bytes().to_vec());
-                return Ok(ResealStage::Rows { table, after });
-            }
-        }
-        table += 1;
-    }
-    Ok(ResealStage::Finished)
 }

@@ -4,35 +4,45 @@
 //! [`command`] for what can be wanted, at [`store`] for what is asked of a disk.
 
 pub mod about;
+pub mod address;
 pub mod agreement;
 mod alike;
 pub mod ask;
 mod backlog;
+pub mod cell;
 pub mod codec;
 pub mod command;
 pub mod concern;
-pub mod contact;
 pub mod delivery;
+pub mod dialler;
 pub mod door;
 pub mod doubts;
 pub mod effect;
 pub mod engine;
 pub mod event;
+mod field_keys;
+pub mod flight;
 pub mod gift;
 pub mod give_back;
 pub mod grant;
+mod happening;
 pub mod hints;
 pub mod holding;
 pub mod id;
+pub mod incarnation;
 pub mod job;
+pub mod lending;
 pub mod limits;
 pub mod log;
 #[cfg(test)]
 mod made_up;
 pub mod pairing;
 pub mod path;
+pub mod petname;
 pub mod promise;
 pub mod purpose;
+pub mod reading;
+mod reassign;
 pub mod record;
 pub mod refusal;
 pub mod rekey;

@@ -78,7 +78,7 @@ pub const EPOCH_MAX: u32 = 1 << 31;
 /// Times that a peer may begin anew beyond one in [`REKEY_EVERY`] since the pairing. Count.
 pub const RESTORES_AHEAD_MAX: u64 = 8;
 /// What reading keeps at hand of grants and keys: some 30,000 peers, or 75,000 single fields. Bytes.
-pub const AT_HAND_MAX_BYTES: usize = 32 * 1024 * 1024;
+pub const READ_CACHE_MAX_BYTES: usize = 32 * 1024 * 1024;
 /// Live sessions kept in memory; the longest unused is dropped, with its connection: a vendor has more customers than there are connections, and each
 /// has to be heard some time. Count.
 pub const SESSIONS_MAX: usize = 448;

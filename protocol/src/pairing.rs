@@ -8,6 +8,10 @@
 //! `Paired` entry was verified, and is erased after ten minutes otherwise. One that our person confirmed stays longer: the other side may have
 //! taken our word and be paired, and would stand alone.
 
+pub mod invitation;
+mod inviter;
+mod scanner;
+
 use std::{
     collections::{BTreeMap, BTreeSet},
     time::Duration,
@@ -16,29 +20,28 @@ use std::{
 use allod_crypto::{
     Aad, Domain, KeySchedule, Padding, Role, SecretKey, open,
     pairing::{
-        Bundle, BundleSecrets, DialAddress, Host, Invitation, InvitationError, Inviter, InviterAwaitsFifth,
-        InviterAwaitsThird, Paired, Sas, Scanner, ScannerAwaitsFourth, ScannerAwaitsSecond, Transport,
-        first_message_is_genuine,
+        Bundle, BundleSecrets, Invitation, InviterAwaitsFifth, InviterAwaitsThird, Paired, Sas, ScannerAwaitsFourth,
+        ScannerAwaitsSecond,
     },
     seal,
 };
-use serde::{Deserialize, Serialize};
 
 use crate::{
-    codec::Coded,
-    command::{EmojiView, InvitationView, PairingStage, PairingView, Ticket},
+    command::{EmojiView, PairingStage, PairingView, Ticket},
     effect::Effect,
-    id::{Errand, Exchange, InvitationId, Link, LogId, RelationshipId, RouteId},
-    limits::{INVITATIONS_MAX, PENDING_LIFETIME, PENDING_MAX, SHORT_TEXT_MAX_BYTES},
+    id::{Errand, InvitationId, Link, LogId, RelationshipId, RouteId},
+    limits::PENDING_LIFETIME,
+    pairing::invitation::{InvitationRow, cancel},
+    petname::free_petname,
     refusal::Refusal,
-    relationship::{NewRelationship, Relationship, Side, free_petname},
+    relationship::{Relationship, Side, life::NewRelationship},
     store::StoreFault,
     table::{Key, Table},
-    time::{Now, Timestamp},
+    time::Now,
     tx::{Misbehaviour, Stop, Tx},
     wire::{
         body::{Body, Profile},
-        extras::{Account, Extras, WithinLimits},
+        extras::{Account, Extras},
         pair::{Attempt, PairAnswer, PairRequest},
     },
 };
@@ -48,35 +51,6 @@ const STEP_DEADLINE: Duration = Duration::from_secs(30);
 /// First messages that are checked in a second; more are dropped unread. So many of those that are their link's first, and so many others:
 /// strangers do not connect that often, so that who says many over one link keeps nobody else's from being looked at.
 const FIRSTS_PER_SECOND: u32 = 100;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum InvitationState {
-    Open,
-    Used,
-    Cancelled,
-}
-
-#[derive(Serialize, Deserialize)]
-struct InvitationRow {
-    state: InvitationState,
-    expires: Timestamp,
-    #[serde(with = "serde_bytes")]
-    raw: Vec<u8>,
-    /// Gone once the invitation was used.
-    #[serde(with = "serde_bytes")]
-    secrets: Vec<u8>,
-    account: Option<Account>,
-}
-
-impl Coded for InvitationRow {}
-
-impl Drop for InvitationRow {
-    fn drop(&mut self) {
-        use zeroize::Zeroize;
-        self.raw.zeroize();
-        self.secrets.zeroize();
-    }
-}
 
 /// Where a handshake stands.
 enum Handshake {
@@ -182,147 +156,7 @@ fn open_profile(
     }
 }
 
-/// The invitation that a text is.
-///
-/// # Errors
-/// The refusal for each way in which it is none.
-pub fn read_invitation(text: &str) -> Result<Invitation, Refusal> {
-    Invitation::parse(text).map_err(|error| match error {
-        InvitationError::NotAnInvitation { begins } => Refusal::NotAnInvitation { begins },
-        InvitationError::CutShort => Refusal::InvitationCut {},
-        InvitationError::Damaged => Refusal::InvitationDamaged {},
-        InvitationError::Newer { version } => Refusal::InvitationNewer { version: u64::from(version) },
-        InvitationError::TooLong => Refusal::NotAnInvitation { begins: text.trim().chars().take(12).collect() },
-    })
-}
-
-/// A dialable address of an invitation, from a multiaddr; none for what cannot stand in one.
-#[must_use]
-pub fn dial_address(multiaddr: &str) -> Option<DialAddress> {
-    let parts: Vec<&str> = multiaddr.split('/').collect();
-    let (host, rest) = match parts[..] {
-        ["", "ip4", ip, ref rest @ ..] => (Host::Ip4(ip.parse().ok()?), rest.to_vec()),
-        ["", "ip6", ip, ref rest @ ..] => (Host::Ip6(ip.parse().ok()?), rest.to_vec()),
-        ["", "dns4" | "dns6" | "dns", name, ref rest @ ..] => (Host::Dns(name.to_ascii_lowercase()), rest.to_vec()),
-        _ => return None,
-    };
-    let (transport, port) = match rest[..] {
-        ["tcp", port] => (Transport::Tcp, port),
-        ["udp", port, "quic-v1"] => (Transport::Quic, port),
-        _ => return None,
-    };
-    let address = DialAddress { host, transport, port: port.parse().ok()? };
-    address.check().ok().map(|()| address)
-}
-
-/// The multiaddr of an invitation's address.
-#[must_use]
-pub fn multiaddr(address: &DialAddress) -> String {
-    let host = match &address.host {
-        Host::Ip4(ip) => format!("/ip4/{ip}"),
-        Host::Ip6(ip) => format!("/ip6/{ip}"),
-        Host::Dns(name) => format!("/dns/{name}"),
-    };
-    match address.transport {
-        Transport::Tcp => format!("{host}/tcp/{}", address.port),
-        Transport::Quic => format!("{host}/udp/{}/quic-v1", address.port),
-    }
-}
-
 impl Pairings {
-    /// Opens an invitation.
-    ///
-    /// # Errors
-    /// [`Refusal::TooManyOpen`] or [`Refusal::NoAddress`].
-    pub fn invite(
-        &mut self,
-        tx: &mut Tx<'_>,
-        addresses: &[String],
-        lifetime: Duration,
-        account: Option<String>,
-    ) -> Result<(InvitationId, String, Timestamp), Stop> {
-        let account = account.map(Account);
-        if account.as_ref().is_some_and(|account| !account.is_within_limits()) {
-            return Err(Refusal::TextTooLong { what: "account".to_owned(), most: SHORT_TEXT_MAX_BYTES as u64 }.into());
-        }
-        self.forget_old(tx)?;
-        let known = tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)?;
-        // One that was used stays for a while, so that a second attempt is noticed. It takes nobody's place.
-        let is_open = |row: &InvitationRow| row.state == InvitationState::Open && row.expires > tx.wall();
-        let open = known.iter().filter(|(_, row)| is_open(row)).count();
-        if open >= INVITATIONS_MAX || self.under_way() >= PENDING_MAX {
-            return Err(Refusal::TooManyOpen { most: INVITATIONS_MAX as u64 }.into());
-        }
-        // QUIC first: its handshake is hybrid. One of each kind, so that one that is blocked does no harm.
-        let dialable: Vec<DialAddress> = addresses.iter().filter_map(|text| dial_address(text)).collect();
-        let quic = dialable.iter().find(|address| address.transport == Transport::Quic).cloned();
-        let tcp = dialable.iter().find(|address| address.transport == Transport::Tcp).cloned();
-        let chosen: Vec<DialAddress> = match (quic, tcp) {
-            (Some(quic), Some(tcp)) => vec![quic, tcp],
-            _ => dialable.into_iter().take(2).collect(),
-        };
-        if chosen.is_empty() {
-            return Err(Refusal::NoAddress {}.into());
-        }
-        let secrets = BundleSecrets::generate(&mut *tx.dice);
-        let expires_s = tx.wall().after(lifetime).as_millis() / 1_000;
-        let expires = Timestamp::from_millis(expires_s * 1_000);
-        let invitation = Invitation::new(secrets.bundle().hash(), chosen, expires_s, &mut *tx.dice)
-            .map_err(|_| Refusal::NoAddress {})?;
-        let id = InvitationId::random(&mut *tx.dice);
-        let row = InvitationRow {
-            state: InvitationState::Open,
-            expires,
-            raw: invitation.to_bytes().to_vec(),
-            secrets: secrets.to_bytes().to_vec(),
-            account,
-        };
-        tx.put(&Key::invitation(id), &row);
-        self.pairings.insert(id, Pairing::new(Role::Inviter, tx.now.running + lifetime));
-        Ok((id, invitation.to_text().to_string(), expires))
-    }
-
-    /// Begins the other side. Returns the addresses to dial. `connected_at` says who is connected with us now that can be dialled at one of them.
-    ///
-    /// # Errors
-    /// [`Stop::Refused`] for each way in which a text is not an invitation to use.
-    pub fn accept(
-        &mut self,
-        tx: &mut Tx<'_>,
-        text: &str,
-        petname: Option<String>,
-        connected_at: impl FnOnce(&Tx<'_>, &[String]) -> Result<Option<String>, StoreFault>,
-    ) -> Result<(InvitationId, Vec<String>), Stop> {
-        self.forget_old(tx)?;
-        let invitation = read_invitation(text)?;
-        let now_s = tx.wall().as_millis() / 1_000;
-        let raw = invitation.to_bytes();
-        for (_, row) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
-            if row.raw == *raw {
-                return Err(Refusal::InvitationOwn {}.into());
-            }
-        }
-        if invitation.expires_unix_s() <= now_s {
-            return Err(Refusal::InvitationExpired { seconds: now_s - invitation.expires_unix_s() }.into());
-        }
-        if self.under_way() >= PENDING_MAX {
-            return Err(Refusal::TooManyOpen { most: PENDING_MAX as u64 }.into());
-        }
-        let addresses: Vec<String> = invitation.addresses().iter().map(multiaddr).collect();
-        let id = InvitationId::random(&mut *tx.dice);
-        let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
-        // A name of its own says that this is another one, behind the same address.
-        pairing.connected_as =
-            connected_at(tx, &addresses)?.filter(|known| petname.as_ref().is_none_or(|wished| wished == known));
-        pairing.wished_petname = petname;
-        pairing.handshake = Handshake::ScannerDials {
-            secrets: Box::new(BundleSecrets::generate(&mut *tx.dice)),
-            invitation: Box::new(invitation),
-        };
-        self.pairings.insert(id, pairing);
-        Ok((id, addresses))
-    }
-
     fn under_way(&self) -> usize {
         self.pairings.values().filter(|pairing| pairing.is_under_way()).count()
     }
@@ -337,233 +171,9 @@ impl Pairings {
         self.errands.remove(&errand)
     }
 
-    /// The inviter's node is connected: the first message.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> Result<PairingWork, StoreFault> {
-        let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(PairingWork::Nothing) };
-        match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
-            Handshake::ScannerDials { secrets, invitation } => {
-                pairing.link = Some(link);
-                pairing.deadline = tx.now.running + STEP_DEADLINE;
-                match Scanner::start(&invitation, *secrets, &mut *tx.dice) {
-                    Ok((state, noise)) => {
-                        pairing.handshake = Handshake::ScannerAwaitsSecond(Box::new(state));
-                        Ok(PairingWork::Send { link, request: PairRequest::First { noise } })
-                    }
-                    Err(_) => {
-                        self.end(tx, id, Refusal::PairingFailed {});
-                        Ok(PairingWork::Nothing)
-                    }
-                }
-            }
-            other => {
-                pairing.handshake = other;
-                Ok(PairingWork::Nothing)
-            }
-        }
-    }
-
-    /// A request on the pairing channel.
-    ///
-    /// # Errors
-    /// [`Stop::Fault`].
-    pub fn request(
-        &mut self,
-        tx: &mut Tx<'_>,
-        link: Link,
-        request: PairRequest,
-        profile: &Profile,
-    ) -> Result<PairingWork, Stop> {
-        match request {
-            PairRequest::First { noise } => self.first(tx, link, &noise),
-            PairRequest::Third { attempt, noise } => {
-                let Some(id) = self.attempt(link, attempt) else { return Ok(PairingWork::Answer(PairAnswer::Failed)) };
-                let pairing = self.pairings.get_mut(&id).expect("found by its attempt");
-                let Handshake::InviterAwaitsThird(state) = std::mem::replace(&mut pairing.handshake, Handshake::Idle)
-                else {
-                    return self.broken(tx, id);
-                };
-                match state.on_third(&noise, &mut *tx.dice) {
-                    Ok((next, noise)) => {
-                        pairing.handshake = Handshake::InviterAwaitsFifth(Box::new(next));
-                        pairing.deadline = tx.now.running + STEP_DEADLINE;
-                        Ok(PairingWork::Answer(PairAnswer::Fourth { noise }))
-                    }
-                    Err(_) => self.broken(tx, id),
-                }
-            }
-            PairRequest::Fifth { attempt, noise, profile: theirs } => {
-                let Some(id) = self.attempt(link, attempt) else { return Ok(PairingWork::Answer(PairAnswer::Failed)) };
-                let pairing = self.pairings.get_mut(&id).expect("found by its attempt");
-                let Handshake::InviterAwaitsFifth(state) = std::mem::replace(&mut pairing.handshake, Handshake::Idle)
-                else {
-                    return self.broken(tx, id);
-                };
-                let ours = Extras::of(pairing.account.as_ref()).behind(profile.encode());
-                let Ok(paired) = state.on_fifth(&noise) else { return self.broken(tx, id) };
-                let (keys, rest) = take_keys(paired);
-                let Ok(theirs) = open_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &theirs) else {
-                    return self.broken(tx, id);
-                };
-                let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &ours, tx);
-                self.compare(tx, id, keys, rest, theirs)?;
-                Ok(PairingWork::Answer(PairAnswer::Done { profile: sealed }))
-            }
-            PairRequest::Declined { attempt } => {
-                if let Some(id) = self.attempt(link, attempt) {
-                    let pairing = &self.pairings[&id];
-                    // Its clock may be a moment ahead of ours.
-                    let late = pairing.deadline <= tx.now.running + 2 * STEP_DEADLINE;
-                    let is_over = pairing.stage == PairingStage::Waiting && late;
-                    let why = match pairing.stage {
-                        PairingStage::Open => Refusal::BrokenOff {},
-                        _ if is_over => Refusal::PairingTimedOut {},
-                        _ => Refusal::OtherDeclined {},
-                    };
-                    self.broken_off(tx, id)?;
-                    self.abandon(tx, id, why)?;
-                }
-                Ok(PairingWork::Answer(PairAnswer::Failed))
-            }
-        }
-    }
-
-    fn attempt(&self, link: Link, attempt: Attempt) -> Option<InvitationId> {
-        let found =
-            self.pairings.iter().find(|(_, pairing)| pairing.attempt == Some(attempt) && pairing.link == Some(link));
-        found.map(|(id, _)| *id)
-    }
-
-    /// What it left goes too: it would be paired later, after our person was told that it failed.
-    fn broken(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<PairingWork, Stop> {
-        self.abandon(tx, id, Refusal::PairingFailed {})?;
-        Ok(PairingWork::Answer(PairAnswer::Failed))
-    }
-
-    /// The one place where an invitation is used up.
-    fn first(&mut self, tx: &mut Tx<'_>, link: Link, noise: &[u8]) -> Result<PairingWork, Stop> {
-        let pace = if self.tried.insert(link) { &mut self.firsts } else { &mut self.more };
-        if !pace.allows(tx.now.running) {
-            return Ok(PairingWork::Refuse);
-        }
-        for (key, mut row) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
-            let Ok(invitation) = Invitation::from_bytes(&row.raw) else { continue };
-            if !first_message_is_genuine(&invitation, noise) {
-                continue;
-            }
-            let id = InvitationId::from_bytes(key.sixteen(0));
-            if row.state == InvitationState::Cancelled {
-                return Ok(PairingWork::Answer(PairAnswer::Expired));
-            }
-            if row.state != InvitationState::Open {
-                if let Some(pairing) = self.pairings.get_mut(&id) {
-                    pairing.others_tried += 1;
-                }
-                return Ok(PairingWork::Answer(PairAnswer::Used));
-            }
-            if row.expires <= tx.wall() {
-                return Ok(PairingWork::Answer(PairAnswer::Expired));
-            }
-            let secrets = BundleSecrets::from_bytes(&row.secrets);
-            row.state = InvitationState::Used;
-            row.secrets.clear();
-            tx.put(&key, &row);
-            let mut attempt = [0; 16];
-            tx.dice.fill_bytes(&mut attempt);
-            let deadline = tx.now.running + STEP_DEADLINE;
-            let pairing = self.pairings.entry(id).or_insert_with(|| Pairing::new(Role::Inviter, deadline));
-            pairing.attempt = Some(attempt);
-            pairing.link = Some(link);
-            pairing.deadline = deadline;
-            pairing.account.clone_from(&row.account);
-            let begun = secrets
-                .map_err(|_| Misbehaviour::Malformed)
-                .and_then(|secrets| {
-                    Inviter::begin(&invitation, secrets, &mut *tx.dice).map_err(|_| Misbehaviour::Forged)
-                })
-                .and_then(|inviter| inviter.on_first(noise).map_err(|_| Misbehaviour::Forged));
-            return match begun {
-                Ok((state, noise)) => {
-                    pairing.handshake = Handshake::InviterAwaitsThird(Box::new(state));
-                    Ok(PairingWork::Answer(PairAnswer::Second { attempt, noise }))
-                }
-                Err(_) => self.broken(tx, id),
-            };
-        }
-        Ok(PairingWork::Refuse)
-    }
-
     /// A link is gone.
     pub fn link_down(&mut self, link: Link) {
         self.tried.remove(&link);
-    }
-
-    /// The answer to a request of ours.
-    ///
-    /// # Errors
-    /// [`Stop::Fault`].
-    pub fn answered(
-        &mut self,
-        tx: &mut Tx<'_>,
-        id: InvitationId,
-        answer: PairAnswer,
-        profile: &Profile,
-    ) -> Result<PairingWork, Stop> {
-        let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(PairingWork::Nothing) };
-        let Some(link) = pairing.link else { return Ok(PairingWork::Nothing) };
-        pairing.deadline = tx.now.running + STEP_DEADLINE;
-        match (std::mem::replace(&mut pairing.handshake, Handshake::Idle), answer) {
-            (Handshake::ScannerAwaitsSecond(_), PairAnswer::Second { attempt, .. })
-                if pairing.connected_as.is_some() =>
-            {
-                let peer = pairing.connected_as.clone().unwrap_or_default();
-                self.end(tx, id, Refusal::ConnectedAlready { peer });
-                Ok(PairingWork::Send { link, request: PairRequest::Declined { attempt } })
-            }
-            (Handshake::ScannerAwaitsSecond(state), PairAnswer::Second { attempt, noise }) => {
-                match state.on_second(&noise, &mut *tx.dice) {
-                    Ok((next, noise)) => {
-                        pairing.attempt = Some(attempt);
-                        pairing.handshake = Handshake::ScannerAwaitsFourth { state: Box::new(next) };
-                        Ok(PairingWork::Send { link, request: PairRequest::Third { attempt, noise } })
-                    }
-                    Err(_) => self.failed(tx, id),
-                }
-            }
-            (Handshake::ScannerAwaitsFourth { state }, PairAnswer::Fourth { noise }) => {
-                let Some(attempt) = pairing.attempt else { return self.failed(tx, id) };
-                match state.on_fourth(&noise, &mut *tx.dice) {
-                    Ok((paired, noise)) => {
-                        let (keys, rest) = take_keys(paired);
-                        let sealed =
-                            seal_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &profile.encode(), tx);
-                        pairing.handshake = Handshake::ScannerAwaitsDone { keys: Box::new(keys), rest: Box::new(rest) };
-                        Ok(PairingWork::Send { link, request: PairRequest::Fifth { attempt, noise, profile: sealed } })
-                    }
-                    Err(_) => self.failed(tx, id),
-                }
-            }
-            (Handshake::ScannerAwaitsDone { keys, rest }, PairAnswer::Done { profile: theirs }) => {
-                match open_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &theirs) {
-                    Ok(theirs) => {
-                        self.compare(tx, id, *keys, *rest, theirs)?;
-                        Ok(PairingWork::Compare)
-                    }
-                    Err(_) => self.failed(tx, id),
-                }
-            }
-            (_, PairAnswer::Used) => {
-                self.end(tx, id, Refusal::InvitationUsed {});
-                Ok(PairingWork::Nothing)
-            }
-            (_, PairAnswer::Expired) => {
-                self.end(tx, id, Refusal::InvitationExpired { seconds: 0 });
-                Ok(PairingWork::Nothing)
-            }
-            _ => self.failed(tx, id),
-        }
     }
 
     fn failed(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<PairingWork, Stop> {
@@ -806,41 +416,6 @@ impl Pairings {
         Ok(self.pairings.get(&id).ok_or(Refusal::NoSuchPairing {})?.view(id))
     }
 
-    /// All invitations that are known.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub fn invitations(&self, tx: &Tx<'_>) -> Result<Vec<InvitationView>, StoreFault> {
-        let rows = tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)?;
-        let view = |(key, row): (Key, InvitationRow)| InvitationView {
-            id: InvitationId::from_bytes(key.sixteen(0)),
-            expires: row.expires,
-            state: match row.state {
-                InvitationState::Used => "used",
-                InvitationState::Cancelled => "cancelled",
-                InvitationState::Open if row.expires <= tx.wall() => "expired",
-                InvitationState::Open => "open",
-            },
-        };
-        let mut views: Vec<InvitationView> = rows.into_iter().map(view).collect();
-        views.sort_by_key(|view| view.expires);
-        Ok(views)
-    }
-
-    /// Closes all open invitations.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub fn cancel_all(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
-        for (key, _) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
-            let id = InvitationId::from_bytes(key.sixteen(0));
-            if cancel(tx, id)? {
-                self.end(tx, id, Refusal::PairingCancelled {});
-            }
-        }
-        Ok(())
-    }
-
     /// Ends what took too long, and forgets what ended long ago. Returns when to look again.
     ///
     /// # Errors
@@ -939,18 +514,6 @@ impl Pairing {
     }
 }
 
-/// Takes an invitation back, if it was not used. Returns whether it was open.
-fn cancel(tx: &mut Tx<'_>, id: InvitationId) -> Result<bool, StoreFault> {
-    let key = Key::invitation(id);
-    let Some(mut row) = tx.get::<InvitationRow>(&key)?.filter(|row| row.state == InvitationState::Open) else {
-        return Ok(false);
-    };
-    row.state = InvitationState::Cancelled;
-    row.secrets.clear();
-    tx.put(&key, &row);
-    Ok(true)
-}
-
 /// What is left of a finished handshake once its secret was turned into keys.
 struct PairedRest {
     role: Role,
@@ -983,8 +546,13 @@ pub fn erase_unconfirmed(tx: &mut Tx<'_>, row: &Relationship, now: Now) -> Resul
 
 #[cfg(test)]
 mod tests {
+    use allod_crypto::pairing::Scanner;
+
     use super::*;
-    use crate::limits::{ADDRESSES_MAX, PETNAME_MAX_BYTES};
+    use crate::{
+        codec::Coded,
+        limits::{ADDRESSES_MAX, PETNAME_MAX_BYTES},
+    };
 
     #[test]
     fn a_profile_beyond_its_limits_ends_a_pairing() {
@@ -1014,6 +582,7 @@ mod tests {
             command::{Answer, Command},
             effect::Channel,
             event::Event,
+            id::Exchange,
             rig::{Dice, Ours},
         };
         let (mut ours, _) = Ours::with(Side::Inviter, &[], crate::command::PeerState::Paired);

@@ -8,12 +8,12 @@
 
 use crate::{
     command::Direction,
-    delivery::FlightRow,
+    flight::FlightRow,
     grant::{Ended, Grant},
     id::{GrantId, LogId, RelationshipId},
+    incarnation::Incarnation,
     log::{OwnLog, TheirLog},
     relationship::Relationship,
-    restore::Incarnation,
     shown::ShownRow,
     store::StoreFault,
     table::{EntryPart, Key, Table},

@@ -3,17 +3,19 @@
 //! A record is one row with its present fields; each superseded version is a row of its own; values too long for a row stand apart. A
 //! version number is given once per record, also if the record is removed and made again.
 
-mod import;
+mod brought;
+pub mod import;
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
-use import::{Brought, Graves};
-pub use import::{Import, ImportOutcome, Imported, Undone, list as imports, undo};
+use brought::Brought;
 
 use crate::{
-    about::{self, Whose},
+    about::{self, AmongRow, Whose, is_companys},
     alike,
     codec::Coded,
-    command::{ExportedRecord, FieldView, Input, Listing, Page, RecordView, SetItem},
+    command::{ExportedRecord, FieldView, Input, Listing, Page, RecordView, SetItem, Written},
     id::RelationshipId,
     limits::FIELDS_PER_RECORD_MAX,
     path::{FieldName, FieldPath, ID_FIELD, Kind, RecordId, RecordPath},
@@ -86,17 +88,6 @@ pub struct Present {
     pub value: Value,
     pub version: u64,
     pub at: Timestamp,
-}
-
-/// A write that changed something.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Written {
-    pub path: FieldPath,
-    pub version: u64,
-    /// The same value as before: no new version, and nothing to tell anyone.
-    pub unchanged: bool,
-    /// The record was not there before this field, whether or not it ever was.
-    pub made_record: bool,
 }
 
 /// The counts of the store.
@@ -518,7 +509,7 @@ fn next_cursor(rows: &[RecordRow], page: &Page) -> Option<String> {
     })
 }
 
-/// Records of a kind, after this one. Which of them a `*` covers for a peer is said by [`about::covered`].
+/// Records of a kind, after this one. Which of them a `*` covers for a peer is said by [`covered`].
 pub(crate) fn chunk(
     tx: &Tx<'_>,
     kind: &Kind,
@@ -547,7 +538,7 @@ pub fn columns(
     let mut columns: Vec<Vec<FieldView>> = vec![Vec::new(); fields.len()];
     let mut after = None;
     loop {
-        let rows = about::covered(tx, peer, kind, after.as_ref(), ROWS_AT_ONCE)?;
+        let rows = covered(tx, peer, kind, after.as_ref(), ROWS_AT_ONCE)?;
         for row in &rows {
             for (name, views) in fields.iter().copied().zip(&mut columns) {
                 let may_have_it = name.is_id() || row.fields.iter().any(|field| field.name == *name);
@@ -736,4 +727,37 @@ pub fn recount(tx: &Tx<'_>) -> Result<Counts, StoreFault> {
             _ => return Ok(counts),
         }
     }
+}
+
+/// The records of a kind that a `*` covers for a peer, after this one. Where no peer is named it is what anybody may have.
+///
+/// # Errors
+/// [`Stop`].
+pub(crate) fn covered(
+    tx: &Tx<'_>,
+    peer: Option<RelationshipId>,
+    kind: &Kind,
+    after: Option<&RecordPath>,
+    limit: usize,
+) -> Result<Vec<RecordRow>, Stop> {
+    if !is_companys(tx)? {
+        return chunk(tx, kind, after, limit);
+    }
+    let (kind, after) = (tx.kind_tag(kind), after.map(|record| tx.record_tag(record)));
+    let mut tags = BTreeSet::new();
+    for about in std::iter::once(None).chain(peer.map(Some)) {
+        let start = after.map(|record| Key::among(about, kind, record));
+        let rows = tx.scan::<AmongRow>(&Key::kind_among(about, kind), start.as_ref(), limit)?;
+        tags.extend(rows.iter().map(|(key, _)| key.sixteen(24)));
+    }
+    let missing = || StoreFault::Damaged { detail: "a record about somebody is missing".to_owned() };
+    let rows = tags.into_iter().take(limit).map(|tag| tx.get(&Key::record(kind, tag))?.ok_or_else(missing));
+    Ok(rows.collect::<Result<_, _>>()?)
+}
+
+/// Whether any record was ever removed: where none was, nobody looks for one that was.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Graves {
+    None,
+    Some,
 }

@@ -15,16 +15,16 @@
 use std::time::Duration;
 
 use allod_crypto::{RelationshipSecret, SecretKey, XWingSecret, xwing};
-use serde::{Deserialize, Serialize};
 
 use crate::{
     command::{Direction, PeerState},
-    grant::{Grant, next_epoch},
+    field_keys::next_epoch,
+    grant::Grant,
     id::RouteId,
+    incarnation,
     limits::{REKEY_EVERY, REKEYS_AHEAD_MAX},
     log,
-    relationship::{KeySet, PeerRef, Relationship, ReservedKeys, Side},
-    restore,
+    relationship::{KeySet, PeerRef, Rekey, RekeyStage, Relationship, ReservedKeys, Side, terms_since_pairing},
     secret::StoredKey,
     store::StoreFault,
     table::Key,
@@ -34,28 +34,6 @@ use crate::{
 
 /// How often a session looks whether it is time.
 pub(crate) const LOOK_EVERY: Duration = Duration::from_secs(3_600);
-
-/// Where a change of keys stands on our side.
-#[derive(Debug, Serialize, Deserialize)]
-pub struct Rekey {
-    generation: u32,
-    my_route: RouteId,
-    /// All that was said so far, byte for byte: both sides bind the new secret to it.
-    said: Vec<u8>,
-    stage: Stage,
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-enum Stage {
-    /// We are the inviter, and wait for `Reply`.
-    Started { secret: StoredKey },
-    /// We are the scanner, and wait for `Finish`.
-    Replied { secret: StoredKey, for_inviter: StoredKey, their_route: RouteId },
-    /// We are the inviter, and wait for `Done`.
-    Finished { their_chain: StoredKey },
-    /// We are the scanner, and were asked too early: we reply when it is time.
-    Early { public: Vec<u8>, their_route: RouteId },
-}
 
 /// Whether the new keys are in use on our side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -85,7 +63,7 @@ pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
         generation,
         my_route: route,
         said,
-        stage: Stage::Started { secret: StoredKey::from_bytes(&secret.to_bytes()) },
+        stage: RekeyStage::Started { secret: StoredKey::from_bytes(&secret.to_bytes()) },
     });
     relationship.save(tx);
     Ok(())
@@ -117,7 +95,7 @@ pub(crate) fn received(
                     generation: heard.generation,
                     my_route: RouteId::random(&mut *tx.dice),
                     said: bytes,
-                    stage: Stage::Early { public: public.clone(), their_route: *route },
+                    stage: RekeyStage::Early { public: public.clone(), their_route: *route },
                 });
                 relationship.save(tx);
             } else {
@@ -137,7 +115,7 @@ pub(crate) fn received(
             Ok(Progress::TakenUp)
         }
         (RekeyStep::Done, Some(rekey), false) if heard.generation == rekey.generation => {
-            let Stage::Finished { their_chain } = rekey.stage else { return Err(Misbehaviour::NotAllowed.into()) };
+            let RekeyStage::Finished { their_chain } = rekey.stage else { return Err(Misbehaviour::NotAllowed.into()) };
             log::change_their_chain(tx, relationship, their_chain)?;
             relationship.speaks = rekey.generation;
             relationship.rekeyed_at = tx.wall();
@@ -153,22 +131,17 @@ fn is_early(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> bool {
     u128::from(generation) > terms_since_pairing(tx, relationship) + u128::from(REKEYS_AHEAD_MAX)
 }
 
-/// How often thirty days have passed since the pairing: as often, and a few times more, a peer may call for new keys.
-pub(crate) fn terms_since_pairing(tx: &Tx<'_>, relationship: &Relationship) -> u128 {
-    tx.wall().since(relationship.since).as_millis() / REKEY_EVERY.as_millis()
-}
-
 /// Replies to a change of keys that came too early, if its time has come.
 ///
 /// # Errors
 /// [`Stop::Fault`].
 pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
-    let early = relationship.rekey.as_ref().filter(|rekey| matches!(rekey.stage, Stage::Early { .. }));
+    let early = relationship.rekey.as_ref().filter(|rekey| matches!(rekey.stage, RekeyStage::Early { .. }));
     let due = early.is_some_and(|rekey| !is_early(tx, relationship, rekey.generation));
     if !due || relationship.state != PeerState::Paired {
         return Ok(());
     }
-    if let Some(Rekey { generation, my_route, said, stage: Stage::Early { public, their_route } }) =
+    if let Some(Rekey { generation, my_route, said, stage: RekeyStage::Early { public, their_route } }) =
         relationship.rekey.take()
     {
         reply(tx, relationship, generation, &public, (my_route, their_route), said)?;
@@ -205,7 +178,7 @@ fn reply(
         generation,
         my_route,
         said,
-        stage: Stage::Replied {
+        stage: RekeyStage::Replied {
             secret: StoredKey::from_bytes(&secret.to_bytes()),
             for_inviter: StoredKey::keep(&for_inviter),
             their_route,
@@ -225,7 +198,7 @@ fn finish(
     their_route: RouteId,
     heard: &[u8],
 ) -> Result<(), Stop> {
-    let Stage::Started { secret } = &rekey.stage else { return Err(Misbehaviour::NotAllowed.into()) };
+    let RekeyStage::Started { secret } = &rekey.stage else { return Err(Misbehaviour::NotAllowed.into()) };
     let for_inviter = decapsulate(secret, ciphertext)?;
     let (ciphertext, for_scanner) = encapsulate(tx, public)?;
     let finish = say(tx, relationship, rekey.generation, RekeyStep::Finish { ciphertext })?;
@@ -237,7 +210,7 @@ fn finish(
         generation: rekey.generation,
         my_route: rekey.my_route,
         said: Vec::new(),
-        stage: Stage::Finished { their_chain: keys.theirs },
+        stage: RekeyStage::Finished { their_chain: keys.theirs },
     });
     relationship.save(tx);
     Ok(())
@@ -251,7 +224,7 @@ fn done(
     ciphertext: &[u8],
     heard: &[u8],
 ) -> Result<(), Stop> {
-    let Stage::Replied { secret, for_inviter, their_route } = &rekey.stage else {
+    let RekeyStage::Replied { secret, for_inviter, their_route } = &rekey.stage else {
         return Err(Misbehaviour::NotAllowed.into());
     };
     let for_scanner = decapsulate(secret, ciphertext)?;
@@ -283,12 +256,12 @@ fn take_up(
     for_scanner: SecretKey,
     said: &[u8],
 ) -> Result<NewChains, StoreFault> {
-    restore::keep_first_routes(tx, relationship)?;
+    incarnation::keep_first_routes(tx, relationship)?;
     let next = RelationshipSecret::next(&relationship.rekey_key.key(), for_inviter, for_scanner, said);
     let keys = next.schedule();
     let role = relationship.side.role();
     // Both sides speak the generation before this one by now. A session can outlive many changes: what is older goes here too.
-    restore::forget_routes(tx, relationship, relationship.speaks)?;
+    incarnation::forget_routes(tx, relationship, relationship.speaks)?;
     relationship.key_sets.retain(|set| set.generation >= relationship.speaks);
     relationship.key_sets.push(KeySet { generation, my_route, their_route, psk: StoredKey::keep(&keys.session_psk) });
     relationship.rekey_key = StoredKey::keep(&keys.rekey_key);
@@ -310,7 +283,7 @@ pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generatio
     if relationship.key_sets.iter().all(|set| set.generation >= generation) {
         return Ok(());
     }
-    restore::forget_routes(tx, relationship, generation)?;
+    incarnation::forget_routes(tx, relationship, generation)?;
     relationship.key_sets.retain(|set| set.generation >= generation);
     relationship.speaks = relationship.speaks.max(generation);
     relationship.forget_former_hint_key(tx);
@@ -360,7 +333,7 @@ mod tests {
         };
         let keys = ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
-            let Some(Rekey { said, stage: Stage::Replied { secret, for_inviter, .. }, .. }) = &relationship.rekey
+            let Some(Rekey { said, stage: RekeyStage::Replied { secret, for_inviter, .. }, .. }) = &relationship.rekey
             else {
                 panic!("it replied")
             };

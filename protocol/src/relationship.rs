@@ -3,22 +3,21 @@
 //! `Pending -> Paired -> Closed`, and `Frozen` where the other side showed two histories. Pending grants nothing and is erased when nobody
 //! confirmed in time. Closed is final: meeting again is a new pairing with new keys.
 
+pub mod life;
+
 use allod_crypto::{AgreementIdentity, Role, SigningIdentity, VerifyKey, hmac16};
 use serde::{Deserialize, Serialize};
-use unicode_normalization::{UnicodeNormalization, is_nfc};
 
 use crate::{
-    about::{self, EVERYBODY, NOBODY},
     alike,
     codec::Coded,
     command::PeerState,
     doubts::Doubts,
-    grant::EndRow,
-    id::{self, GrantId, LogId, Pseudonym, RelationshipId, RouteId},
-    limits::{PENDING_LIFETIME, PETNAME_MAX_BYTES, UNHEARD_LIFETIME},
+    id::{self, LogId, Pseudonym, RelationshipId, RouteId},
+    limits::{PENDING_LIFETIME, REKEY_EVERY, UNHEARD_LIFETIME},
     path::RecordPath,
+    petname::is_petname,
     refusal::Refusal,
-    rekey::Rekey,
     secret::StoredKey,
     store::StoreFault,
     table::{Key, Table},
@@ -165,81 +164,7 @@ impl KeySet {
     }
 }
 
-/// What pairing leaves, before there is a row.
-pub struct NewRelationship {
-    pub side: Side,
-    pub petname: String,
-    pub their_profile: Profile,
-    pub tag: Hash,
-    pub my_route: RouteId,
-    pub their_route: RouteId,
-    pub my_log: LogId,
-    pub their_log: LogId,
-    pub signing: SigningIdentity,
-    pub agreement: AgreementIdentity,
-    pub their_verify: [u8; 32],
-    pub their_static: [u8; 32],
-    pub keys: allod_crypto::KeySchedule,
-}
-
 impl Relationship {
-    /// Makes the rows of a pending relationship.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub fn create(tx: &mut Tx<'_>, new: NewRelationship, pending_until: Timestamp) -> Result<Self, StoreFault> {
-        let mut mailbox = [0];
-        tx.dice.fill_bytes(&mut mailbox);
-        let relationship = Self {
-            id: RelationshipId::random(&mut *tx.dice),
-            side: new.side,
-            state: PeerState::Pending,
-            frozen: None,
-            petname: new.petname,
-            since: tx.wall(),
-            pending_until,
-            confirmed_here: false,
-            confirmed_there: false,
-            their_profile: new.their_profile,
-            told_profile: None,
-            mailbox: mailbox[0] % crate::wire::hint::MAILBOXES,
-            tag: new.tag,
-            key_sets: vec![KeySet {
-                generation: 0,
-                my_route: new.my_route,
-                their_route: new.their_route,
-                psk: StoredKey::keep(&new.keys.session_psk),
-            }],
-            speaks: 0,
-            rekey: None,
-            rekeyed_at: tx.wall(),
-            my_log: new.my_log,
-            their_log: new.their_log,
-            signing_seed: StoredKey::from_bytes(&new.signing.to_bytes()),
-            static_seed: StoredKey::from_bytes(&new.agreement.to_bytes()),
-            their_verify: new.their_verify,
-            their_static: new.their_static,
-            rekey_key: StoredKey::keep(&new.keys.rekey_key),
-            hint_key: StoredKey::keep(&new.keys.hint_key),
-            restore_psk: StoredKey::keep(&new.keys.restore_psk),
-            reserved_keys: Some(ReservedKeys::of(&new.keys)),
-            their_domain: None,
-            their_terms: AcceptedTerms::default(),
-            pseudonym_key: StoredKey::keep(&allod_crypto::SecretKey::random(&mut *tx.dice)),
-            doubts: Doubts::default(),
-        };
-        relationship.save(tx);
-        let end = EndRow { relationship: relationship.id, tries: 0 };
-        tx.put(&Key::end(pending_until, relationship.id, GrantId::from_bytes(*relationship.id.as_bytes())), &end);
-        relationship.save_hint_key(tx);
-        tx.put(&Key::petname(tx.petname_tag(&relationship.petname)), &PeerRef(relationship.id));
-        tx.put(&Key::route(new.my_route), &PeerRef(relationship.id));
-        let mine = new.keys.chain_of(new.side.role()).to_bytes();
-        let theirs = new.keys.chain_of(new.side.role().other()).to_bytes();
-        crate::log::create(tx, &relationship, StoredKey::from_bytes(&mine), StoredKey::from_bytes(&theirs));
-        Ok(relationship)
-    }
-
     /// Our person said that the words are the same, and `profile` is what the other side is told. It may take that and be paired before it
     /// is heard: what it relies on stays for longer than what nobody confirmed.
     pub(crate) fn confirm(&mut self, tx: &mut Tx<'_>, profile: Profile) {
@@ -252,18 +177,6 @@ impl Relationship {
     /// Whether the other side's person could have confirmed by now, and its node would know us if so.
     pub(crate) fn is_unheard(&self, now: Timestamp) -> bool {
         self.state == PeerState::Pending && self.since.after(PENDING_LIFETIME) <= now
-    }
-
-    /// Whether we may be paired with nobody: the other side never showed that it has our `Paired`, and nothing else was said in either log. Its
-    /// person can have broken off in the moment in which ours confirmed.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub(crate) fn may_stand_alone(&self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
-        let (own, their) = (crate::log::own(tx, self)?, crate::log::theirs(tx, self)?);
-        // Logs that began after a restore have others before them.
-        let is_first = own.log == self.my_log && their.log == self.their_log;
-        Ok(self.state == PeerState::Paired && is_first && own.acknowledged == 0 && (own.next, their.next) == (2, 2))
     }
 
     /// Takes the peer's profile and its extras in place of the ones before.
@@ -451,29 +364,6 @@ impl Relationship {
         Ok(())
     }
 
-    /// Erases a relationship that was never confirmed, or by our side alone.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub fn erase(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
-        if self.state == PeerState::Paired {
-            crate::holding::tell(tx, self, "closed", None, tx.wall());
-        }
-        tx.delete(&Key::petname(tx.petname_tag(&self.petname)));
-        for set in &self.key_sets {
-            tx.delete(&Key::route(set.my_route));
-        }
-        crate::log::erase(tx, self)?;
-        about::forget(tx, self.id)?;
-        self.forget_hint_keys(tx);
-        tx.delete(&Key::waiting(self.id));
-        tx.delete(&Key::concerns(self.id));
-        tx.delete(&Key::incarnation(self.id));
-        tx.delete(&Key::relationship(self.id));
-        tx.erased(self.id);
-        Ok(())
-    }
-
     /// Freezes it: nothing more is lent, asked or read, and revoking still works.
     pub fn freeze(&mut self, tx: &mut Tx<'_>, why: Freeze) {
         if matches!(self.state, PeerState::Paired | PeerState::Pending | PeerState::Restored) {
@@ -572,99 +462,41 @@ pub struct PeerRef(pub RelationshipId);
 
 impl Coded for PeerRef {}
 
-/// Whether a text can name a peer: no `/`, no control characters, like neither an id nor an option of a command, and no word for all or none.
-#[must_use]
-pub fn is_petname(text: &str) -> bool {
-    let like_an_id = text.len() > 2 && text.as_bytes()[1] == b'-' && b"acgiklnoprstv".contains(&text.as_bytes()[0]);
-    (1..=PETNAME_MAX_BYTES).contains(&text.len())
-        && text.trim() == text
-        && !like_an_id
-        && ![EVERYBODY, NOBODY].iter().any(|word| text.eq_ignore_ascii_case(word))
-        && !text.starts_with('-')
-        && is_nfc(text)
-        && !text.chars().any(|c| c.is_control() || c == '/' || is_unseen(c))
+/// Where a change of keys stands on our side.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Rekey {
+    pub(crate) generation: u32,
+    pub(crate) my_route: RouteId,
+    /// All that was said so far, byte for byte: both sides bind the new secret to it.
+    pub(crate) said: Vec<u8>,
+    pub(crate) stage: RekeyStage,
 }
 
-/// Whether a node can call itself so, and is called so by whoever meets it: also by one that knows another of that name.
-#[must_use]
-pub fn is_own_name(text: &str) -> bool {
-    is_petname(text) && is_petname(&numbered(text, 2))
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) enum RekeyStage {
+    /// We are the inviter, and wait for `Reply`.
+    Started { secret: StoredKey },
+    /// We are the scanner, and wait for `Finish`.
+    Replied { secret: StoredKey, for_inviter: StoredKey, their_route: RouteId },
+    /// We are the inviter, and wait for `Done`.
+    Finished { their_chain: StoredKey },
+    /// We are the scanner, and were asked too early: we reply when it is time.
+    Early { public: Vec<u8>, their_route: RouteId },
 }
 
-/// The name of one more who calls itself so.
-fn numbered(base: &str, number: u64) -> String {
-    format!("{base}-{number}")
-}
-
-/// What turns text around or is not seen: two names that differ by it alone look the same on a screen.
-fn is_unseen(character: char) -> bool {
-    matches!(character, '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}'
-        | '\u{180b}'..='\u{180f}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}'
-        | '\u{3164}' | '\u{feff}' | '\u{ffa0}' | '\u{fff0}'..='\u{fffb}' | '\u{e0000}'..='\u{e0fff}')
-}
-
-/// What somebody calls himself, without what could pass for our own word about him: signs like a tick, and words that speak of proof. Whether
-/// a name is proven is said beside it, and never by it.
-#[must_use]
-pub fn unadorned(name: &str) -> String {
-    /// In small letters, without accents and the endings of French.
-    const CLAIMS: [&str; 12] = [
-        "proven",
-        "unproven",
-        "verified",
-        "unverified",
-        "checked",
-        "unchecked",
-        "certified",
-        "authenticated",
-        "prouv",
-        "verifi",
-        "certifi",
-        "authentifi",
-    ];
-    let is_sign = |c: char| matches!(c, '\u{a9}' | '\u{ae}' | '\u{2122}' | '\u{2190}'..='\u{2bff}' | '\u{fe00}'..='\u{fe0f}' | '\u{1f000}'..='\u{1faff}');
-    let is_claim = |word: &str| {
-        let plain = word.nfkd().filter(|c| c.is_alphanumeric()).collect::<String>().to_lowercase();
-        CLAIMS.contains(&plain.trim_end_matches('s').trim_end_matches('e'))
-    };
-    let seen: String = name.chars().map(|c| if is_sign(c) { ' ' } else { c }).collect();
-    let words: Vec<&str> = seen.split_whitespace().filter(|word| !is_claim(word)).collect();
-    let mut rest = words.join(" ");
-    if rest.matches('(').count() != rest.matches(')').count() {
-        rest.retain(|c| c != '(' && c != ')');
-    }
-    rest
-}
-
-/// A petname from what a peer calls itself: cleaned, and numbered if it is taken.
-///
-/// # Errors
-/// [`StoreFault`].
-pub fn free_petname(tx: &Tx<'_>, wished: &str) -> Result<String, StoreFault> {
-    let is_seen = |c: &char| !c.is_control() && !is_unseen(*c);
-    let clean: String = unadorned(wished).chars().filter(is_seen).nfc().collect();
-    let clean = clean.replace('/', "-");
-    let mut base = clean.trim_start_matches(|c: char| c == '-' || c.is_whitespace()).trim_end().to_owned();
-    while base.len() > PETNAME_MAX_BYTES - 8 {
-        base.pop();
-    }
-    // One letter is a name, and looks like the beginning of an id with a number behind it.
-    if !is_own_name(&base) {
-        base = "peer".to_owned();
-    }
-    let mut name = base.clone();
-    let mut number = 2u64;
-    while tx.has(&Key::petname(tx.petname_tag(&name)))? {
-        name = numbered(&base, number);
-        number += 1;
-    }
-    Ok(name)
+/// How often thirty days have passed since the pairing: as often, and a few times more, a peer may call for new keys.
+pub(crate) fn terms_since_pairing(tx: &Tx<'_>, relationship: &Relationship) -> u128 {
+    tx.wall().since(relationship.since).as_millis() / REKEY_EVERY.as_millis()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{command::Command, rig::Ours};
+    use crate::{
+        command::Command,
+        petname::{free_petname, unadorned},
+        rig::Ours,
+    };
 
     #[test]
     fn who_calls_himself_like_a_known_peer_gets_another_name_also_with_letters_that_nobody_sees() {

@@ -15,22 +15,20 @@ pub(crate) mod former_keys;
 mod statement;
 
 use allod_crypto::{ChainValue, RelationshipSecret};
-use serde::{Deserialize, Serialize};
 
 pub(crate) use statement::{go_on, has_begun, resumed};
 use statement::{stated, statement};
 
 use crate::{
     backlog::Backlog,
-    codec::Coded,
     command::{NodeKind, PeerState},
     doubts::Doubts,
     grant::Grant,
-    id::{LogId, RelationshipId, RouteId},
+    id::{LogId, RelationshipId},
+    incarnation::{FormerLog, Incarnation, forget_routes, is_resumed, logs, waits},
     limits::RESTORES_AHEAD_MAX,
     log,
-    rekey::terms_since_pairing,
-    relationship::{Freeze, KeySet, PeerRef, Relationship, ReservedKeys, Side},
+    relationship::{Freeze, KeySet, PeerRef, Relationship, ReservedKeys, Side, terms_since_pairing},
     secret::StoredKey,
     speaks,
     store::{Batch, StoreFault, View},
@@ -39,38 +37,9 @@ use crate::{
     tx::{Misbehaviour, Stop, Tx},
     wire::{
         body::{Body, Closed},
-        header::Hash,
         session::{Offer, RESTORE_GENERATION},
     },
 };
-
-/// What a relationship keeps of its beginnings.
-#[derive(Debug, Serialize, Deserialize)]
-pub struct Incarnation {
-    /// By which routes the two sides found each other when they paired: each backup has these.
-    my_route: RouteId,
-    their_route: RouteId,
-    /// The logs that ended, oldest first.
-    pub former: Vec<FormerLog>,
-    /// Where the chain of our log began, until the other side has its first entry.
-    offer: Option<StoredKey>,
-    /// We were put back, and have not heard where the other side's log goes on.
-    waits: bool,
-    /// How often the other side began anew.
-    renewals: u64,
-}
-
-/// A log that ended, and where.
-#[derive(Debug, Serialize, Deserialize)]
-pub struct FormerLog {
-    pub log: LogId,
-    /// Ours.
-    pub sent: bool,
-    pub next: u64,
-    pub last: Hash,
-}
-
-impl Coded for Incarnation {}
 
 /// What became of an offer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,50 +51,6 @@ pub(crate) enum Taken {
 }
 
 impl Incarnation {
-    /// What is kept of a relationship's beginnings; none if its first keys went before that was kept.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub fn of(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<Self>, StoreFault> {
-        if let Some(row) = tx.get(&Key::incarnation(relationship.id))? {
-            return Ok(Some(row));
-        }
-        Ok(relationship.key_set(0).map(|first| Self {
-            my_route: first.my_route,
-            their_route: first.their_route,
-            former: Vec::new(),
-            offer: None,
-            waits: false,
-            renewals: 0,
-        }))
-    }
-
-    /// Whether this side was put back and has not heard the other since.
-    #[must_use]
-    pub fn waits(&self) -> bool {
-        self.waits
-    }
-
-    /// Our log's beginning, as long as the other side does not have it.
-    #[must_use]
-    pub fn offer(&self, own: LogId) -> Option<Offer> {
-        self.offer.as_ref().map(|chain| Offer { log: own, chain: *chain.bytes() })
-    }
-
-    /// The keys under which the two sides find each other after a restore.
-    pub(crate) fn keys(&self, relationship: &Relationship) -> KeySet {
-        KeySet {
-            generation: RESTORE_GENERATION,
-            my_route: self.my_route,
-            their_route: self.their_route,
-            psk: relationship.restore_psk(),
-        }
-    }
-
-    fn save(&self, tx: &mut Tx<'_>, id: RelationshipId) {
-        tx.put(&Key::incarnation(id), self);
-    }
-
     /// Whether the other side begins anew more often than anybody loses a home.
     fn is_too_often(&self, tx: &Tx<'_>, relationship: &Relationship, spare: u64) -> bool {
         u128::from(self.renewals) >= terms_since_pairing(tx, relationship) + u128::from(RESTORES_AHEAD_MAX + spare)
@@ -158,14 +83,6 @@ impl Incarnation {
     }
 }
 
-/// Whether this side was put back and has not heard the other since.
-///
-/// # Errors
-/// [`StoreFault`].
-pub(crate) fn waits(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
-    Ok(Incarnation::of(tx, relationship)?.is_some_and(|row| row.waits))
-}
-
 fn may_begin_anew(relationship: &Relationship) -> bool {
     matches!(relationship.state, PeerState::Paired | PeerState::Restored | PeerState::Closed)
         || relationship.is_contested()
@@ -196,55 +113,6 @@ pub fn keys_to_answer(tx: &Tx<'_>, relationship: &Relationship, generation: u32)
         return Ok(None);
     }
     Ok(relationship.key_set(generation).map(KeySet::duplicate))
-}
-
-/// Keeps the first routes while they are still known: the first change of keys takes them away.
-///
-/// # Errors
-/// [`StoreFault`].
-pub(crate) fn keep_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
-    if !tx.has(&Key::incarnation(relationship.id))?
-        && let Some(row) = Incarnation::of(tx, relationship)?
-    {
-        row.save(tx, relationship.id);
-    }
-    Ok(())
-}
-
-/// Routes of generations below this one lead here no more, except the first one: a side that is put back knows no other.
-///
-/// # Errors
-/// [`StoreFault`].
-pub(crate) fn forget_routes(tx: &mut Tx<'_>, relationship: &Relationship, below: u32) -> Result<(), StoreFault> {
-    let first = Incarnation::of(tx, relationship)?;
-    for old in relationship.key_sets.iter().filter(|set| set.generation < below) {
-        if first.as_ref().is_none_or(|first| first.my_route != old.my_route) {
-            tx.delete(&Key::route(old.my_route));
-        }
-    }
-    Ok(())
-}
-
-/// The logs of a relationship that ended, oldest first.
-///
-/// # Errors
-/// [`StoreFault`].
-pub(crate) fn former(tx: &Tx<'_>, relationship: &Relationship) -> Result<Vec<FormerLog>, StoreFault> {
-    let row = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?;
-    Ok(row.map(|row| row.former).unwrap_or_default())
-}
-
-/// All logs of a relationship, those that ended first: (log, `sent` or `received`).
-///
-/// # Errors
-/// [`StoreFault`].
-pub fn logs(tx: &Tx<'_>, relationship: &Relationship) -> Result<Vec<(LogId, &'static str)>, StoreFault> {
-    let word = |sent| if sent { "sent" } else { "received" };
-    let former = former(tx, relationship)?;
-    let mut logs: Vec<_> = former.iter().map(|former| (former.log, word(former.sent))).collect();
-    logs.push((log::own(tx, relationship)?.log, word(true)));
-    logs.push((log::theirs(tx, relationship)?.log, word(false)));
-    Ok(logs)
 }
 
 /// Makes a step of what a home that was put back has to do before anybody is heard: a page of relationships, and where the next begins.
@@ -420,21 +288,12 @@ pub(crate) fn arrived(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<()
     Ok(())
 }
 
-/// Whether the other side's log is one that follows another.
-///
-/// # Errors
-/// [`StoreFault`].
-pub(crate) fn is_resumed(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
-    let row = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?;
-    Ok(row.is_some_and(|row| row.former.iter().any(|former| !former.sent)))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::{
         command::Mode,
-        grant::{Terms, give},
+        lending::{Terms, give},
         limits::STATED_MAX,
         purpose::Purpose,
         rekey,

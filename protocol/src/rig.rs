@@ -18,7 +18,7 @@ use crate::{
     log,
     refusal::Refusal,
     rekey,
-    relationship::{NewRelationship, Relationship, Side},
+    relationship::{Relationship, Side, life::NewRelationship},
     store::{Batch, Row, StoreFault, View},
     time::{Now, Timestamp},
     tx::Tx,

@@ -12,10 +12,10 @@ use crate::{
     command::PeerState,
     effect::{SessionId, SessionRef},
     id::{Errand, Link, RelationshipId, RouteId},
+    incarnation::Incarnation,
     limits::{ENTRIES_PER_SYNC_MAX, LEASE_MAX, MESSAGE_MAX_BYTES, SESSIONS_MAX, USED_REPORTS_AT_ONCE},
     log, promise,
     relationship::{KeySet, Relationship},
-    restore::Incarnation,
     store::StoreFault,
     time::Timestamp,
     tx::{Misbehaviour, Tx},
@@ -112,7 +112,7 @@ pub struct Sessions {
     /// Sessions that may want a request since they were last asked: the others are not looked at.
     stirred: Vec<SessionRef>,
     /// Those that were dropped since that was last asked.
-    ended: Vec<Ended>,
+    ended: Vec<EndedSession>,
 }
 
 /// `name ‖ route of whoever answers ‖ route of whoever asks ‖ role of whoever asks ‖ generation`.
@@ -399,11 +399,11 @@ impl Sessions {
             }
         }
         let gone = (was_newest && !self.is_live(relationship)).then_some(relationship);
-        self.ended.push(Ended { link, gone });
+        self.ended.push(EndedSession { link, gone });
     }
 
     /// The sessions that ended since this was last asked. Each of their links may carry nothing more.
-    pub fn take_ended(&mut self) -> Vec<Ended> {
+    pub fn take_ended(&mut self) -> Vec<EndedSession> {
         std::mem::take(&mut self.ended)
     }
 
@@ -685,7 +685,7 @@ impl Sessions {
 
 /// What a session leaves when it ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Ended {
+pub struct EndedSession {
     /// It went over this link.
     pub link: Link,
     /// The peer, if it was its last: it is not there any more.

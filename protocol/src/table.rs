@@ -5,7 +5,6 @@
 //! [`Scoped`], or stands beside that of its relationship.
 
 use crate::{
-    effect::SessionId,
     id::{AskId, GrantId, ImportId, InvitationId, LogId, Pseudonym, RelationshipId, RouteId, Scoped},
     time::Timestamp,
 };
@@ -641,14 +640,6 @@ pub enum EntryPart {
     Body = 1,
     /// Sealed payload, or its key.
     Payload = 2,
-}
-
-impl SessionId {
-    /// Its bytes.
-    #[must_use]
-    pub const fn as_bytes(&self) -> &[u8; 16] {
-        &self.0
-    }
 }
 
 #[cfg(test)]

@@ -13,11 +13,10 @@ use rand_core::CryptoRng;
 
 use crate::{
     codec::Coded,
-    command::{Happening, Outcome, Ticket},
+    command::{Happening, Outcome, Ticket, Written},
     effect::Effect,
     id::RelationshipId,
     path::{FieldName, Kind, RecordPath, Selector},
-    record::Written,
     refusal::Refusal,
     store::{Batch, Overlay, StoreFault, View},
     table::{Key, Sealing, Table},

@@ -15,7 +15,7 @@ use crate::{
     command::{Direction, UsedView},
     door::Authorized,
     grant::Grant,
-    holding::tell_of,
+    happening::tell_of,
     id::{GrantId, LogId, RelationshipId},
     limits::{SELECTORS_MAX, USED_REPORT_EVERY},
     log,

@@ -2,42 +2,41 @@
 //!
 //! Nothing here changes anything. A listing reads what it shows and no more of the store than that.
 
+pub mod check;
 mod latest;
 
 use std::collections::BTreeMap;
 
-use allod_crypto::sha256;
-
 pub use self::latest::latest;
 use crate::{
-    about,
+    about::{self, Whose, rule},
     backlog::Backlog,
     command::{
-        AskView, Direction, EntryView, FieldView, GrantState, GrantView, Listing, LogQuery, Page, PeerState, PeerView,
-        Purge, Unconfirmed, VerifiedView,
+        AskView, Direction, EntryView, FieldView, GrantState, GrantView, Listing, LogQuery, Missing, Page, PeerState,
+        PeerView, Purge, Unconfirmed,
     },
-    contact::Contacts,
     delivery,
+    dialler::Dialler,
     doubts::DoubtView,
+    gift,
     grant::{Ended, Grant, hex},
     id::{GrantId, LogId, RelationshipId},
+    incarnation,
     limits::PREVIEW_MAX_VALUES,
     log,
     path::{FieldName, FieldPath, Kind, Selector},
     record,
     relationship::{Freeze, Relationship},
-    restore,
     session::Sessions,
     store::StoreFault,
     suspended,
-    table::{EntryPart, Key, Table},
+    table::{Key, Table},
     time::Timestamp,
     tx::{Stop, Tx},
     vocabulary::Vocabulary,
     wire::{
         body::{AskEnd, Body, Paired, Profile, Purged, ServedOutcome},
         doubt::Doubt,
-        header::{ENTRY_DOMAIN, Header},
         notice::Notice,
     },
 };
@@ -112,7 +111,7 @@ pub fn peer(
     tx: &Tx<'_>,
     relationship: &Relationship,
     sessions: &Sessions,
-    contacts: &Contacts,
+    dialler: &Dialler,
 ) -> Result<PeerView, StoreFault> {
     let own = log::own(tx, relationship)?;
     let their = log::theirs(tx, relationship)?;
@@ -141,7 +140,7 @@ pub fn peer(
         doubts: doubts(relationship, tx.wall()),
         addresses: relationship.their_profile.addresses.clone(),
         concerns: crate::concern::about(tx, relationship)?,
-        last_problem: contacts.problem(relationship.id).or(version_gap(tx, relationship.id)?),
+        last_problem: dialler.problem(relationship.id).or(version_gap(tx, relationship.id)?),
     })
 }
 
@@ -275,7 +274,7 @@ pub fn access(tx: &Tx<'_>, path: &FieldPath) -> Result<Vec<GrantView>, StoreFaul
     let whose = about::whose(tx, &path.record)?;
     let mut all = Vec::new();
     for grant in Grant::all(tx)?.iter().filter_map(|grant| grant.as_holding(path, tx.wall())) {
-        if grant.direction == Direction::Held || about::may_have_gone(tx, whose, &grant, path)? {
+        if grant.direction == Direction::Held || may_have_gone(tx, whose, &grant, path)? {
             all.push(grant);
         }
     }
@@ -359,13 +358,6 @@ fn column_of<'a>(selector: &'a Selector, of: &Kind) -> Option<&'a FieldName> {
     }
 }
 
-/// What a preview does with a field that is not there.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Missing {
-    Refused,
-    Skipped,
-}
-
 /// All that passed, oldest first.
 ///
 /// # Errors
@@ -377,7 +369,7 @@ pub fn entries(tx: &Tx<'_>, query: &LogQuery) -> Result<Listing<EntryView>, Stop
     };
     let mut views = Vec::new();
     for relationship in &relationships {
-        for (log, direction) in restore::logs(tx, relationship)? {
+        for (log, direction) in incarnation::logs(tx, relationship)? {
             views.extend(log_entries(tx, relationship, log, direction, |at, _| {
                 query.since.is_none_or(|since| at >= since)
             })?);
@@ -428,7 +420,7 @@ fn log_entries(
 /// [`StoreFault`].
 pub fn entries_of(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<Vec<EntryView>, StoreFault> {
     let mut views = Vec::new();
-    for (log, direction) in restore::logs(tx, relationship)? {
+    for (log, direction) in incarnation::logs(tx, relationship)? {
         views.extend(log_entries(tx, relationship, log, direction, |_, body| concerns(body, grant.id))?);
     }
     views.sort_by_key(|view| view.at);
@@ -628,113 +620,6 @@ fn entry(
     })
 }
 
-/// Checks logs entry by entry: chain, signatures, hashes, bodies, and where the rows say that they stand.
-///
-/// # Errors
-/// [`Stop`].
-pub fn verify(tx: &Tx<'_>, peer: Option<&str>) -> Result<VerifiedView, Stop> {
-    let relationships = match peer {
-        Some(peer) => vec![Relationship::named(tx, peer)?],
-        None => Relationship::all(tx)?,
-    };
-    let mut view = VerifiedView { ok: true, entries: 0, gaps: Vec::new(), heads: Vec::new() };
-    for relationship in &relationships {
-        let own = log::own(tx, relationship)?;
-        let their = log::theirs(tx, relationship)?;
-        let key = |sent| if sent { relationship.my_key() } else { relationship.their_key() };
-        let former = restore::former(tx, relationship)?;
-        let former = former.iter().map(|former| (former.log, former.next, former.last, key(former.sent)));
-        let sides =
-            former.chain([(own.log, own.next, own.last, key(true)), (their.log, their.next, their.last, key(false))]);
-        for (log, next, last, key) in sides {
-            let mut previous = [0; 32];
-            for sequence in 1..next {
-                if let Some(problem) = check_entry(tx, relationship, log, sequence, &mut previous, &key) {
-                    view.gaps.push((
-                        problem,
-                        vec![
-                            ("peer", relationship.petname.clone()),
-                            ("log", log.to_string()),
-                            ("seq", sequence.to_string()),
-                        ],
-                    ));
-                }
-                view.entries += 1;
-            }
-            if previous != last {
-                view.gaps.push((
-                    "verify-head",
-                    vec![
-                        ("peer", relationship.petname.clone()),
-                        ("log", log.to_string()),
-                        ("seq", (next - 1).to_string()),
-                    ],
-                ));
-            }
-            view.heads.push((log.long(), next - 1, hex(&last)));
-        }
-        if matches!(relationship.frozen, Some(Freeze::Forked | Freeze::WeAreOlder)) {
-            view.gaps.push((
-                if relationship.frozen == Some(Freeze::WeAreOlder) { "older-copy" } else { "verify-fork" },
-                vec![
-                    ("peer", relationship.petname.clone()),
-                    ("log", their.log.to_string()),
-                    ("seq", (their.next - 1).to_string()),
-                ],
-            ));
-        }
-    }
-    if peer.is_none() {
-        let (kept, counted) = (record::counts(tx)?, record::recount(tx)?);
-        if kept != counted {
-            view.gaps.push((
-                "verify-counts",
-                vec![
-                    ("peer", String::new()),
-                    ("log", String::new()),
-                    ("seq", format!("{}/{}", counted.records, kept.records)),
-                ],
-            ));
-        }
-    }
-    view.ok = view.gaps.is_empty();
-    Ok(view)
-}
-
-fn check_entry(
-    tx: &Tx<'_>,
-    relationship: &Relationship,
-    log: LogId,
-    sequence: u64,
-    previous: &mut [u8; 32],
-    key: &allod_crypto::VerifyKey,
-) -> Option<&'static str> {
-    let stored = match tx.get_raw(&Key::entry(relationship.id.scope(log), sequence, EntryPart::Header)) {
-        Ok(Some(stored)) if stored.len() == Header::BYTES + 64 => stored,
-        _ => return Some("verify-missing"),
-    };
-    let (bytes, signature) = stored.split_at(Header::BYTES);
-    let bytes: &[u8; Header::BYTES] = bytes.try_into().ok()?;
-    let signature: &[u8; 64] = signature.try_into().ok()?;
-    let Some(header) = Header::from_bytes(bytes) else { return Some("verify-missing") };
-    if key.verify(ENTRY_DOMAIN, bytes, signature).is_err() {
-        return Some("verify-signature");
-    }
-    let follows = header.previous == *previous && header.sequence == sequence && header.log == log;
-    *previous = header.hash();
-    if !follows {
-        return Some("verify-broken");
-    }
-    let body = tx
-        .get_raw(&Key::entry(relationship.id.scope(log), sequence, EntryPart::Body))
-        .ok()
-        .flatten()
-        .unwrap_or_default();
-    let intact =
-        sha256(&[&body]) == header.body_hash && matches!(log::kept_body(tx, relationship, log, sequence), Ok(Some(_)));
-    (!intact).then_some("verify-body")
-}
-
 /// How many peers are paired, and which of them know more of this home than it does itself.
 ///
 /// # Errors
@@ -749,4 +634,18 @@ pub fn paired(tx: &Tx<'_>) -> Result<(u64, Vec<String>), StoreFault> {
     }
     older_than.sort();
     Ok((paired, older_than))
+}
+
+/// Whether a grant may have given a field to its borrower. What was lent by a `*` before this home kept to its rule went to whoever had it.
+///
+/// # Errors
+/// [`StoreFault`].
+pub(crate) fn may_have_gone(tx: &Tx<'_>, whose: Whose, grant: &Grant, path: &FieldPath) -> Result<bool, StoreFault> {
+    let selectors = grant.selectors.iter().map(|lent| &lent.selector).filter(|selector| selector.covers(path));
+    let mut is_theirs = false;
+    for selector in selectors {
+        is_theirs |=
+            whose.goes_to(grant.relationship, selector) && !gift::is_withheld(tx, grant, selector, &path.record)?;
+    }
+    Ok(is_theirs || rule(tx)?.is_some_and(|rule| grant.not_before < rule.since))
 }

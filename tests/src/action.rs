@@ -8,12 +8,12 @@ mod told;
 use std::{collections::BTreeSet, time::Duration};
 
 use allod_protocol::{
-    about::{EVERYBODY, NOBODY},
     command::{
         Answer, AskState, Command, Consent, Direction, FieldView, ImportItem, ImportPage, Lending, Mode, NodeKind,
         PairingStage, PeerState, Ticket, WordsAre,
     },
     path::{FieldPath, Path, RecordPath, Selector},
+    petname::{EVERYBODY, NOBODY},
     purpose::Purpose,
     refusal::Refusal,
     time::Timestamp,

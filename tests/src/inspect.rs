@@ -4,15 +4,15 @@ use allod_protocol::{
     about::{self, Whose},
     ask::Ask,
     command::{AskState, Direction, PeerState, PeerView},
-    contact::Contacts,
+    dialler::Dialler,
     grant::Grant,
-    holding::{self, ReadOutcome},
     id::{GrantId, LogId, Pseudonym, RelationshipId, Scoped},
+    incarnation::Incarnation,
     log,
     path::{FieldPath, RecordPath, Selector},
+    reading::{self, ReadOutcome},
     record,
     relationship::Relationship,
-    restore::Incarnation,
     session::Sessions,
     shown::ShownRow,
     store::StoreFault,
@@ -165,7 +165,7 @@ impl World {
     pub fn held_text(&self, id: NodeId, grant: GrantId, place: u16, record: Option<Pseudonym>) -> Option<String> {
         self.inspect(id, |tx| {
             let grant = Grant::named(tx, &grant.long()).ok()?;
-            intact(holding::stored_value(tx, &grant, place, record)).as_ref().map(text_of)
+            intact(reading::stored_value(tx, &grant, place, record)).as_ref().map(text_of)
         })
     }
 
@@ -178,7 +178,7 @@ impl World {
     pub(crate) fn peek_named(&self, reader: NodeId, peer: &str, path: &str) -> Option<String> {
         self.inspect(reader, |tx| {
             let relationship = Relationship::named(tx, peer).ok()?;
-            match holding::read(tx, &relationship, &path.parse().ok()?, None, None) {
+            match reading::read(tx, &relationship, &path.parse().ok()?, None, None) {
                 Ok(ReadOutcome::Value { view, .. }) => Some(text_of(&view.value)),
                 Ok(ReadOutcome::Live { .. }) | Err(Stop::Refused(_)) => None,
                 Err(stop) => panic!("a home that nobody touched does not read: {stop:?}"),
@@ -289,7 +289,7 @@ impl World {
                 theirs: (their.log, their.next, their.last),
                 grants: intact(Grant::with(tx, relationship.id)),
                 asks: asks.filter(|ask| ask.relationship == relationship.id).collect(),
-                shown: intact(view::peer(tx, &relationship, &Sessions::default(), &Contacts::default())),
+                shown: intact(view::peer(tx, &relationship, &Sessions::default(), &Dialler::default())),
             })
         })
     }

@@ -9,9 +9,8 @@ use allod_protocol::{
     command::{Direction, Mode, NodeKind},
     grant::Grant,
     id::GrantId,
-    log,
+    incarnation, log,
     relationship::Relationship,
-    restore,
     table::{Key, Table},
     tx::Tx,
     wire::body::Body,
@@ -137,7 +136,7 @@ fn on_their_way(tx: &Tx<'_>, relationship: &Relationship, grants: &[Grant]) -> O
 /// A vendor dials whom it has to tell that something was taken back, also after its next start: that is noted until the peer has all of its log.
 fn untold(tx: &Tx<'_>, relationship: &Relationship) -> Option<String> {
     // After a restore both sides state what goes on: nothing is taken back by an entry alone.
-    let began_anew = intact(restore::logs(tx, relationship)).len() > 2;
+    let began_anew = intact(incarnation::logs(tx, relationship)).len() > 2;
     let can_be_called = !relationship.their_profile.addresses.is_empty();
     if began_anew || !can_be_called || intact(tx.has(&Key::waiting(relationship.id))) {
         return None;

@@ -260,8 +260,8 @@ impl World {
 
     /// How many keys of what is lent to it a node keeps unwrapped.
     #[must_use]
-    pub fn keys_at_hand(&self, node: NodeId) -> usize {
-        self.nodes[node.0].engine.as_ref().expect("it runs").keys_at_hand()
+    pub fn cached_keys(&self, node: NodeId) -> usize {
+        self.nodes[node.0].engine.as_ref().expect("it runs").cached_keys()
     }
 
     /// Takes back a whole grant.

@@ -3,11 +3,10 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    about::EVERYBODY,
     path::{FieldPath, Path},
+    petname::{EVERYBODY, unadorned},
     purpose::Purpose,
     refusal::Refusal,
-    relationship::unadorned,
     schema::Schema,
     time::Timestamp,
     value::Type,

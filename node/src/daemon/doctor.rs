@@ -7,8 +7,7 @@ use std::{
 };
 
 use allod_protocol::{
-    command::{Answer, Command, PeerState, PeerView},
-    concern::Concern,
+    command::{Answer, Command, Concern, PeerState, PeerView},
     refusal::{Code, Fact},
     store::StoreFault,
 };

@@ -11,7 +11,7 @@ use std::{
 };
 
 use allod_crypto::{Protection, Vault};
-use allod_protocol::{command::NodeKind, limits::PETNAME_MAX_BYTES, relationship::is_own_name};
+use allod_protocol::{command::NodeKind, limits::PETNAME_MAX_BYTES, petname::is_own_name};
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 

@@ -224,8 +224,7 @@ async fn name(guest: Guest) -> Response {
 }
 
 async fn named(guest: Guest, sent: Sent) -> Response {
-    let typed =
-        crate::config::own_name(sent.one("name")).filter(|name| allod_protocol::relationship::is_own_name(name));
+    let typed = crate::config::own_name(sent.one("name")).filter(|name| allod_protocol::petname::is_own_name(name));
     match (&mut *guest.first().stage(), typed) {
         (Stage::Asking { name, .. }, Some(typed)) => *name = typed,
         (Stage::Asking { .. }, None) => {

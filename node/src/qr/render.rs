@@ -193,7 +193,7 @@ impl fmt::Debug for Code {
 #[cfg(test)]
 mod tests {
     use allod_crypto::pairing::Invitation;
-    use allod_protocol::pairing::dial_address;
+    use allod_protocol::address::dial_address;
     use image::{GenericImageView, GrayImage};
 
     use super::*;

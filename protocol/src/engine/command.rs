@@ -1,37 +1,41 @@
 //! Commands: what our side wants, carried out in one step, and answered after the commit.
 
+mod reads;
+mod revoking;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     about::{self, Whose},
     ask::{self, Ask},
-    backlog::Backlog,
     command::{
         Answer, AskState, Command, Consent, Delivery, Direction, FieldView, GrantState, Happening, Hindrance,
-        ImportPage, Mode, Page, PairingStage, PeerState, Purge, RevokedView, SetItem, StatusView, Ticket, Why,
-        WordsAre, WrittenView,
+        ImportPage, Missing, Mode, Page, PairingStage, PeerState, SetItem, StatusView, Ticket, WordsAre, Written,
+        WrittenView,
     },
     delivery,
     effect::Effect,
     gift, give_back,
-    grant::{self, Ended, Grant, Terms, give, still_lent, take_back},
-    holding::{self, ReadOutcome, drop_all},
+    grant::{self, Grant},
+    happening,
     id::{GrantId, RelationshipId},
-    job::{Announce, Job},
-    limits::{INVITATION_LIFETIME_MAX, SELECTORS_MAX},
+    incarnation,
+    job::Job,
+    lending::{Terms, give},
+    limits::INVITATION_LIFETIME_MAX,
     log,
-    path::{FieldName, FieldPath, Path, RecordPath, Selector},
+    path::{FieldName, Path, RecordPath, Selector},
     purpose::Purpose,
-    record::{self, Gone, Removed, Written},
+    reading, reassign,
+    record::{self, Gone, Removed},
     refusal::Refusal,
     rekey,
     relationship::{Freeze, Relationship},
     restore, suspended,
-    time::Timestamp,
     tx::{Stop, Tx},
-    usage, view,
-    view::Missing,
-    wire::body::{AskEnd, Body, Closed, Read},
+    usage,
+    view::{self, check},
+    wire::body::AskEnd,
 };
 
 use super::{Live, waits::Telling};
@@ -43,7 +47,7 @@ impl Live {
             Command::Set { items, about } => return self.set(tx, ticket, &items, about),
             Command::Unknown { names } => Answer::Unknown(unknown(tx, names)?),
             Command::Import(page) => self.import(tx, page)?,
-            Command::Imports { page } => Answer::Imports(record::imports(tx, &page)?),
+            Command::Imports { page } => Answer::Imports(record::import::list(tx, &page)?),
             Command::UndoImport { import, consent, after } => self.undo_import(tx, &import, consent, after)?,
             Command::Get { paths, from: None, .. } => Answer::Fields(own_fields(tx, &paths)?),
             Command::Get { paths, from: Some(peer), why } => return self.get_in_time(tx, ticket, paths, peer, why),
@@ -52,7 +56,7 @@ impl Live {
                     let relationship = Relationship::named(tx, &peer)?;
                     let heard = self.sessions.time_at_least(relationship.id, tx.now.running);
                     let kind = kind.as_ref().or(record.as_ref().map(|record| &record.kind));
-                    Answer::Records(holding::list(tx, &relationship, kind, record.as_ref(), None, heard, &page)?)
+                    Answer::Records(reading::list(tx, &relationship, kind, record.as_ref(), None, heard, &page)?)
                 }
                 (None, Some(record)) => {
                     let items = vec![record::one(tx, &record)?];
@@ -82,14 +86,14 @@ impl Live {
             Command::Peers => {
                 let mut peers = Vec::new();
                 for relationship in Relationship::all(tx)? {
-                    peers.push(view::peer(tx, &relationship, &self.sessions, &self.contacts)?);
+                    peers.push(view::peer(tx, &relationship, &self.sessions, &self.dialler)?);
                 }
                 peers.sort_by(|one, other| one.peer.cmp(&other.peer));
                 Answer::Peers(peers)
             }
             Command::Peer { name } => {
                 let relationship = Relationship::named(tx, &name)?;
-                Answer::Peer(Box::new(view::peer(tx, &relationship, &self.sessions, &self.contacts)?))
+                Answer::Peer(Box::new(view::peer(tx, &relationship, &self.sessions, &self.dialler)?))
             }
             Command::Rename { old, new } => {
                 Relationship::named(tx, &old)?.rename(tx, &new)?;
@@ -202,7 +206,7 @@ impl Live {
                 next: None,
             }),
             Command::Log(query) => Answer::Log(view::entries(tx, &query)?),
-            Command::Verify { peer } => Answer::Verified(view::verify(tx, peer.as_deref())?),
+            Command::Verify { peer } => Answer::Verified(check::verify(tx, peer.as_deref())?),
         };
         tx.reply(ticket, Ok(answer));
         Ok(())
@@ -281,19 +285,21 @@ impl Live {
         let items = std::mem::take(&mut page.items);
         let dry_run = page.dry_run;
         let mut about = Vec::new();
-        let mut import = record::Import::begin(tx, page)?;
+        let mut import = record::import::Import::begin(tx, page)?;
         for item in items {
             let whose = item.about.as_ref().map(|name| about::read(tx, name)).transpose()?;
             let mut taken = import.take(tx, item)?;
             if let Some(whose) = whose {
-                if taken.outcome == record::ImportOutcome::Unchanged && about::whose(tx, &taken.record)? != whose {
-                    taken.outcome = record::ImportOutcome::Changed;
+                if taken.outcome == record::import::ImportOutcome::Unchanged
+                    && about::whose(tx, &taken.record)? != whose
+                {
+                    taken.outcome = record::import::ImportOutcome::Changed;
                 }
                 about.extend((!dry_run).then(|| (taken.record.clone(), whose)));
             }
             import.count(taken);
         }
-        let record::Imported { view, written, gone } = import.finish(tx)?;
+        let record::import::Imported { view, written, gone } = import.finish(tx)?;
         self.tell_changes(tx, &written, &about)?;
         self.tell_gone(tx, &gone)?;
         Ok(Answer::Imported(view))
@@ -306,7 +312,7 @@ impl Live {
         consent: Consent,
         after: Option<u32>,
     ) -> Result<Answer, Stop> {
-        let record::Undone { view, written, gone } = record::undo(tx, import, consent, after)?;
+        let record::import::Undone { view, written, gone } = record::import::undo(tx, import, consent, after)?;
         self.tell_changes(tx, &written, &[])?;
         self.withdraw(tx, gone)?;
         Ok(Answer::Undone(view))
@@ -333,7 +339,7 @@ impl Live {
         written: &[Written],
         about: &[(RecordPath, Whose)],
     ) -> Result<Vec<Telling>, Stop> {
-        let mut marked = about::change(tx, about)?;
+        let mut marked = reassign::records(tx, about)?;
         self.wait_for_all(tx, &marked)?;
         let mut followers = delivery::Followers::of(tx)?;
         for one in written.iter().filter(|one| !one.unchanged) {
@@ -450,7 +456,7 @@ impl Live {
     }
 
     fn accept(&mut self, tx: &mut Tx<'_>, ticket: Ticket, text: &str, petname: Option<String>) -> Result<(), Stop> {
-        if let Some(name) = petname.as_ref().filter(|name| !crate::relationship::is_petname(name)) {
+        if let Some(name) = petname.as_ref().filter(|name| !crate::petname::is_petname(name)) {
             return Err(Refusal::BadPetname { name: name.clone() }.into());
         }
         let sessions = &self.sessions;
@@ -515,9 +521,9 @@ impl Live {
             match self.sessions.of(relationship.id).and_then(|id| self.sessions.get_mut(id)) {
                 Some(session) => session.wanted = true,
                 None if relationship.their_profile.addresses.is_empty() => {}
-                None => self.contacts.hurry(relationship.id, tx.now.running),
+                None => self.dialler.hurry(relationship.id, tx.now.running),
             }
-            peers.push(view::peer(tx, &relationship, &self.sessions, &self.contacts)?);
+            peers.push(view::peer(tx, &relationship, &self.sessions, &self.dialler)?);
         }
         self.dial(tx)?;
         Ok(Answer::Peers(peers))
@@ -527,7 +533,7 @@ impl Live {
     fn resume(&mut self, tx: &mut Tx<'_>, peer: &str) -> Result<Answer, Stop> {
         let mut relationship = Relationship::named(tx, peer)?;
         let restored = relationship.state == PeerState::Restored;
-        if restored && restore::waits(tx, &relationship)? {
+        if restored && incarnation::waits(tx, &relationship)? {
             return Err(Refusal::NotHeardYet { peer: peer.to_owned() }.into());
         }
         let paused = restore::claim::lift(tx, &mut relationship)?;
@@ -554,55 +560,6 @@ impl Live {
         }
         tx.touch(relationship.id);
         Ok(Answer::Resumed(views))
-    }
-
-    /// Ends a relationship: takes back all that we lent, drops all that we hold, and says so.
-    fn forget(&mut self, tx: &mut Tx<'_>, ticket: Ticket, peer: &str) -> Result<(), Stop> {
-        let mut relationship = Relationship::named(tx, peer)?;
-        if relationship.state == PeerState::Pending {
-            if let Some((link, request)) = self.pairings.forgotten(tx, relationship.id) {
-                self.decline_pairing(tx, link, &request);
-            }
-            relationship.erase(tx)?;
-            let answer = Answer::Forgotten { peer: peer.to_owned(), revoked: Vec::new(), told: Vec::new() };
-            self.waits.tell(tx, ticket, answer, Vec::new());
-            return Ok(());
-        }
-        if relationship.state == PeerState::Closed {
-            return Err(Refusal::PeerClosed { peer: peer.to_owned() }.into());
-        }
-        if relationship.state == PeerState::Paired {
-            // What was held back of use is told now or never.
-            self.write_uses(tx)?;
-            usage::report(tx, &relationship)?;
-        }
-        let mut revoked = Vec::new();
-        let at = tx.wall();
-        for mut grant in Grant::live_with(tx, relationship.id)? {
-            if grant.ended.is_some() {
-                continue;
-            }
-            match grant.direction {
-                Direction::Given => {
-                    let places = grant.live_selectors();
-                    take_back(tx, &relationship, &mut grant, &places)?;
-                    revoked.push(grant.shown.to_string());
-                }
-                Direction::Held => {
-                    drop_all(tx, &relationship, &mut grant, Ended::Revoked { at }, Announce::Tell)?;
-                }
-            }
-        }
-        Backlog::of(tx, relationship.id)?.shred_payloads(tx)?;
-        suspended::forget(tx, relationship.id)?;
-        let sequence = log::append(tx, &relationship, &Body::Closed(Closed {}), None)?;
-        self.wait_for(tx, &relationship)?;
-        relationship.state = PeerState::Closed;
-        relationship.save(tx);
-        let telling = vec![self.telling(&relationship, sequence)];
-        let answer = Answer::Forgotten { peer: peer.to_owned(), revoked, told: Vec::new() };
-        self.waits.tell(tx, ticket, answer, telling);
-        Ok(())
     }
 
     fn end_ask(
@@ -670,284 +627,8 @@ impl Live {
         }
         self.plan_renewal(tx, relationship)?;
         self.look_at_ends(tx);
-        holding::tell(tx, relationship, "granted", Some(&row), tx.wall());
+        happening::tell(tx, relationship, "granted", Some(&row), tx.wall());
         Ok(row)
-    }
-
-    fn give_back(&mut self, tx: &mut Tx<'_>, ticket: Ticket, id: &str) -> Result<(), Stop> {
-        let grant = give_back::held(tx, id)?;
-        if grant.ended.is_some() {
-            let state = if grant.given_back { "given_back" } else { grant.state(tx.wall()).as_str() };
-            return Err(Refusal::GrantIsOver { id: grant.shown.to_string(), state: state.to_owned() }.into());
-        }
-        let relationship = Relationship::load(tx, grant.relationship)?;
-        if relationship.state == PeerState::Paired {
-            // Uses stand in the log before the end. Reporting them changes the grant's row, so it is read again below.
-            self.write_uses(tx)?;
-            usage::report(tx, &relationship)?;
-        }
-        let sequence = give_back::end(tx, &relationship, &mut give_back::held(tx, id)?)?;
-        self.wait_for(tx, &relationship)?;
-        let telling = vec![self.telling(&relationship, sequence)];
-        self.waits.tell(tx, ticket, Answer::GaveBack { grant: grant.shown.to_string(), told: Vec::new() }, telling);
-        Ok(())
-    }
-
-    fn revoke_grant(&mut self, tx: &mut Tx<'_>, ticket: Ticket, mut grant: Grant) -> Result<(), Stop> {
-        if let Some(revoked) = suspended::end(tx, &grant, |_| true)? {
-            let relationship = Relationship::load(tx, grant.relationship)?;
-            return self.revoked(tx, ticket, &relationship, vec![(grant, revoked)]);
-        }
-        if !grant.can_be_taken_back() {
-            let state = grant.state(tx.wall()).as_str().to_owned();
-            return Err(Refusal::GrantIsOver { id: grant.shown.to_string(), state }.into());
-        }
-        let relationship = Relationship::load(tx, grant.relationship)?;
-        let places = grant.live_selectors();
-        let revoked = take_back(tx, &relationship, &mut grant, &places)?;
-        self.revoked(tx, ticket, &relationship, vec![(grant, revoked)])
-    }
-
-    fn revoke_peer(&mut self, tx: &mut Tx<'_>, ticket: Ticket, peer: &str, selectors: &[Selector]) -> Result<(), Stop> {
-        if selectors.len() > SELECTORS_MAX {
-            return Err(Refusal::BadSelection { most: SELECTORS_MAX as u64 }.into());
-        }
-        let relationship = Relationship::named(tx, peer)?;
-        let mut revoked = Vec::new();
-        let mut missed: Vec<&Selector> = selectors.iter().collect();
-        for mut grant in Grant::with(tx, relationship.id)? {
-            if let Some(one) = suspended::end(tx, &grant, |lent| selectors.is_empty() || selectors.contains(lent))? {
-                missed.retain(|selector| !one.selectors.contains(selector));
-                revoked.push((grant, one));
-                continue;
-            }
-            if grant.direction != Direction::Given || !grant.can_be_taken_back() {
-                continue;
-            }
-            let places: Vec<u16> = grant
-                .live_selectors()
-                .into_iter()
-                .filter(|place| {
-                    let lent = &grant.selectors[usize::from(*place)].selector;
-                    missed.retain(|selector| *selector != lent);
-                    selectors.is_empty() || selectors.contains(lent)
-                })
-                .collect();
-            if !places.is_empty() {
-                let one = take_back(tx, &relationship, &mut grant, &places)?;
-                revoked.push((grant, one));
-            }
-        }
-        if let Some(selector) = missed.first() {
-            return Err(Refusal::nothing_lent(peer, selector).into());
-        }
-        if revoked.is_empty() && selectors.is_empty() {
-            return Err(Refusal::NothingLent { peer: peer.to_owned(), selector: String::new() }.into());
-        }
-        self.revoked(tx, ticket, &relationship, revoked)
-    }
-
-    fn revoked(
-        &mut self,
-        tx: &mut Tx<'_>,
-        ticket: Ticket,
-        relationship: &Relationship,
-        mut revoked: Vec<(Grant, crate::command::RevokedGrant)>,
-    ) -> Result<(), Stop> {
-        let selectors: Vec<Selector> = revoked.iter().flat_map(|(_, one)| one.selectors.clone()).collect();
-        let still = still_lent(tx, relationship.id, &selectors)?;
-        let their = log::theirs(tx, relationship)?;
-        let seen = if self.sessions.is_live(relationship.id) { Some(tx.wall()) } else { their.last_seen };
-        let heard = seen.map(|at| (at, Timestamp::NEVER));
-        let lease_until = revoked.iter().filter_map(|(grant, _)| grant.readable_until(heard)).max();
-        let lease_until = lease_until.filter(|end| *end != Timestamp::NEVER);
-        for (grant, one) in &revoked {
-            // A grant names each selector once.
-            let taken = |lent: &grant::Lent| one.selectors.contains(&lent.selector);
-            let places = grant.selectors.iter().enumerate().filter(|(_, lent)| taken(lent)).map(|(place, _)| place);
-            holding::tell_of(tx, relationship, "revoked", Some(grant), &places.collect(), tx.wall());
-        }
-        // What was withdrawn together with other selectors' cells goes out again.
-        if self.sessions.is_live(relationship.id) {
-            for (grant, _) in &mut revoked {
-                if grant.ended.is_none() && delivery::is_due(tx, grant)? {
-                    delivery::cut(tx, relationship, grant)?;
-                }
-            }
-        }
-        self.plan_renewal(tx, relationship)?;
-        self.wait_for(tx, relationship)?;
-        let sequence = log::own(tx, relationship)?.next - 1;
-        let answer = Answer::Revoked(RevokedView {
-            revoked: revoked.into_iter().map(|(_, one)| one).collect(),
-            still_lent: still,
-            told: Vec::new(),
-            purge: Purge::Awaited,
-            lease_until,
-        });
-        let telling = vec![self.telling(relationship, sequence)];
-        self.waits.tell(tx, ticket, answer, telling);
-        Ok(())
-    }
-
-    /// Reads what a peer lends, after the peer had a chance to take it back.
-    fn get_in_time(
-        &mut self,
-        tx: &mut Tx<'_>,
-        ticket: Ticket,
-        paths: Vec<Path>,
-        peer: String,
-        why: Why,
-    ) -> Result<(), Stop> {
-        if let Some(views) = self.get_at_hand(tx, &paths, &peer, &why)? {
-            tx.reply(ticket, Ok(Answer::Fields(views)));
-            return Ok(());
-        }
-        let relationship = Relationship::named(tx, &peer)?;
-        let id = relationship.id;
-        let can_be_asked = relationship.state == PeerState::Paired && !relationship.their_profile.addresses.is_empty();
-        if can_be_asked && self.first_word.is_awaited(id) {
-            self.first_word.wait(ticket, id, peer, paths, why, tx.now.running);
-            if !self.sessions.is_live(id) {
-                self.contacts.want(id, tx.now.running);
-                self.dial(tx)?;
-            }
-            return Ok(());
-        }
-        match self.get_from(tx, ticket, &paths, &peer, &why) {
-            Err(Stop::Refused(refusal @ Refusal::LeaseOver { .. })) if can_be_asked && !self.sessions.is_live(id) => {
-                // Its owner may be there and have had nothing to say. Any word renews the lease.
-                self.contacts.want(id, tx.now.running);
-                self.dial(tx)?;
-                let is_called = self.contacts.is_dialling(id) || self.sessions.is_greeting(id);
-                if is_called && self.first_word.has_room() {
-                    self.first_word.wait(ticket, id, peer, paths, why, tx.now.running);
-                } else {
-                    tx.reply(ticket, Err(refusal));
-                }
-                Ok(())
-            }
-            other => other,
-        }
-    }
-
-    /// Reads fields from our own copies by what is at hand; none if any of them needs more than that.
-    fn get_at_hand(
-        &mut self,
-        tx: &Tx<'_>,
-        paths: &[Path],
-        peer: &str,
-        why: &Why,
-    ) -> Result<Option<Vec<FieldView>>, Stop> {
-        let Some(known) = self.at_hand.peer(tx, peer)? else { return Ok(None) };
-        if known.can_be_asked && self.first_word.is_awaited(known.id) {
-            return Ok(None);
-        }
-        let heard = self.sessions.time_at_least(known.id, tx.now.running);
-        let mut readings = Vec::with_capacity(paths.len());
-        for path in paths {
-            let Path::Field(path) = path else { return Ok(None) };
-            let Some(reading) = self.at_hand.read(tx, known.id, path, why.purpose.as_ref(), heard)? else {
-                return Ok(None);
-            };
-            readings.push(reading);
-        }
-        for reading in &readings {
-            self.uses.count(known.id, reading.grant, reading.selector, "", tx.now);
-        }
-        Ok(Some(readings.into_iter().map(|reading| reading.view).collect()))
-    }
-
-    /// A peer was heard in this run, or cannot be: reads that waited for that go on.
-    pub(super) fn had_its_word(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
-        for read in self.first_word.had(id) {
-            match self.get_from(tx, read.ticket, &read.paths, &read.peer, &read.why) {
-                Err(Stop::Refused(refusal)) => tx.reply(read.ticket, Err(refusal)),
-                other => other?,
-            }
-        }
-        Ok(())
-    }
-
-    /// Reads what a peer lends: from our copy where there is one, live where the grant allows no copy.
-    fn get_from(&mut self, tx: &mut Tx<'_>, ticket: Ticket, paths: &[Path], peer: &str, why: &Why) -> Result<(), Stop> {
-        let relationship = Relationship::named(tx, peer)?;
-        let heard = self.sessions.time_at_least(relationship.id, tx.now.running);
-        let mut wanted: Vec<FieldPath> = Vec::new();
-        for path in paths {
-            match path {
-                Path::Field(path) => wanted.push(path.clone()),
-                Path::Record(record) => {
-                    let listed = holding::list(
-                        tx,
-                        &relationship,
-                        Some(&record.kind),
-                        Some(record),
-                        why.purpose.as_ref(),
-                        heard,
-                        &everything(),
-                    )?;
-                    let fields = listed.items.into_iter().flat_map(|view| view.fields);
-                    let before = wanted.len();
-                    for field in fields {
-                        let field = FieldName::parse(&field).map_err(|error| Refusal::bad_path(&field, &error))?;
-                        wanted.push(record.field(field));
-                    }
-                    if wanted.len() == before {
-                        let (peer, record) = (peer.to_owned(), record.to_string());
-                        return Err(Refusal::NothingOfRecord { peer, record }.into());
-                    }
-                }
-            }
-        }
-        let mut views: Vec<Option<FieldView>> = Vec::with_capacity(wanted.len());
-        let mut live = Vec::new();
-        let mut counted = Vec::new();
-        for path in &wanted {
-            match holding::read(tx, &relationship, path, why.purpose.as_ref(), heard)? {
-                ReadOutcome::Value { view, grant, selector } => {
-                    counted.push((grant, selector));
-                    views.push(Some(*view));
-                }
-                ReadOutcome::Live { grant, selector, record } => {
-                    live.push((views.len(), *grant, selector, record, path.to_string()));
-                    views.push(None);
-                }
-            }
-        }
-        if live.is_empty() {
-            for (grant, selector) in counted {
-                self.uses.count(relationship.id, grant, selector, "", tx.now);
-            }
-            tx.reply(ticket, Ok(Answer::Fields(views.into_iter().flatten().collect())));
-            return Ok(());
-        }
-        if !self.sessions.is_live(relationship.id) {
-            return Err(Refusal::NoLiveAnswer { peer: peer.to_owned() }.into());
-        }
-        let hour = tx.wall().as_millis() / 3_600_000;
-        for (place, (_, grant, _, _, path)) in live.iter().enumerate() {
-            let earlier = live[..place].iter().filter(|(_, other, ..)| other.id == grant.id).count();
-            let served = if grant.reads.hour == hour { grant.reads.served as usize } else { 0 };
-            if served + earlier >= grant.reads_per_hour as usize {
-                let most = u64::from(grant.reads_per_hour);
-                return Err(Refusal::TooManyReads { peer: peer.to_owned(), path: path.clone(), most }.into());
-            }
-        }
-        let get = self.waits.start_get(tx, ticket, views, counted, peer);
-        for (index, grant, selector, record, path) in live {
-            let mut grant = Grant::find(tx, relationship.id, grant.id)?.unwrap_or(grant);
-            if grant.reads.hour != hour {
-                grant.reads = grant::ReadCount { hour, served: 0, refused: 0 };
-            }
-            grant.reads.served += 1;
-            grant.save(tx);
-            let mut nonce = [0; 16];
-            tx.dice.fill_bytes(&mut nonce);
-            log::append(tx, &relationship, &Body::Read(Read { grant: grant.id, selector, record, nonce }), None)?;
-            self.waits.start_read(nonce, get, index, relationship.id, grant.id, selector, record, path);
-        }
-        Ok(())
     }
 }
 

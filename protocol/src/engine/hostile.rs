@@ -10,17 +10,17 @@ use std::time::Duration;
 use allod_crypto::{Domain, seal};
 
 use crate::{
-    about::EVERYBODY,
     agreement,
+    cell::{padding, record_key},
     codec::Coded,
     command::{Answer, Command, ImportItem, Input, Lending, LogQuery, Mode, Page, PeerState, SetItem},
-    delivery::{padding, record_key},
     event::Event,
     grant::Grant,
     id::{AskId, GrantId, Pseudonym, RelationshipId},
     limits::{ENTRY_MAX_BYTES, EPOCH_MAX, FIELDS_PER_RECORD_MAX, REKEY_EVERY, REKEYS_AHEAD_MAX, TEXT_MAX_BYTES},
     log,
     path::{FieldName, FieldPath, Path},
+    petname::EVERYBODY,
     purpose::Purpose,
     refusal::{Code, Refusal},
     rekey,

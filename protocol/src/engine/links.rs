@@ -34,7 +34,7 @@ impl Live {
         if is_new {
             self.dialled.entry(link).or_default();
         }
-        if let Some(id) = self.contacts.dialled(errand) {
+        if let Some(id) = self.dialler.dialled(errand) {
             if let Some(relationship) = Relationship::find(tx, id)? {
                 self.hello(tx, &relationship, link)?;
             }
@@ -51,7 +51,7 @@ impl Live {
             greeted.insert(relationship.id);
         }
         // One that refuses us may have been put back, and know no keys but the first: each other time it is called by these.
-        let refused = self.contacts.refusals(relationship.id) % 2 == 1;
+        let refused = self.dialler.refusals(relationship.id) % 2 == 1;
         let keys = restore::keys_to_ask(tx, relationship, refused)?;
         if let Some(bytes) = self.sessions.hello(tx, relationship, &keys, link, errand) {
             tx.effect(Effect::Send { errand, link, channel: Channel::Session, message: Message::Bytes(bytes) });
@@ -72,16 +72,16 @@ impl Live {
         self.dialled.remove(&link);
         self.pairings.link_down(link);
         for id in self.sessions.link_down(link) {
-            self.contacts.lost(id, tx.now.running, &mut *tx.dice);
+            self.dialler.lost(id, tx.now.running, &mut *tx.dice);
         }
     }
 
     /// A hello came to nothing.
     pub(super) fn not_welcome(&mut self, tx: &mut Tx<'_>, id: RelationshipId, link: Link) -> Result<(), Stop> {
-        self.contacts.refused(id, tx.now, &mut *tx.dice);
+        self.dialler.refused(id, tx.now, &mut *tx.dice);
         self.let_go(tx, link, Some(id));
-        if self.contacts.refused_for(id, tx.now.running) >= DISOWNED_AFTER
-            && self.contacts.refusals(id) >= DISOWNED_CALLS
+        if self.dialler.refused_for(id, tx.now.running) >= DISOWNED_AFTER
+            && self.dialler.refusals(id) >= DISOWNED_CALLS
             && let Some(relationship) = Relationship::find(tx, id)?
             && (relationship.is_unheard(tx.wall()) || relationship.may_stand_alone(tx)?)
         {
@@ -140,16 +140,16 @@ impl Live {
 
     fn offline(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
         self.waits.gone(tx, id);
-        self.contacts.lost(id, tx.now.running, &mut *tx.dice);
+        self.dialler.lost(id, tx.now.running, &mut *tx.dice);
         if let Some(relationship) = Relationship::find(tx, id)? {
             let own = log::own(tx, &relationship)?;
             if own.acknowledged + 1 < own.next && !relationship.their_profile.addresses.is_empty() {
                 // It did not get all that there is for it, and may not know where we are now.
-                self.contacts.want(id, tx.now.running);
+                self.dialler.want(id, tx.now.running);
                 self.wait_for(tx, &relationship)?;
             }
             if !wants_contact(tx, &relationship)? {
-                self.contacts.forget(id);
+                self.dialler.forget(id);
             }
             log::heard(tx, &relationship)?;
             happened(tx, &relationship, "peer_offline");

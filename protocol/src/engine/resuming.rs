@@ -3,7 +3,7 @@
 use crate::{
     effect::{Channel, Effect, Message, SessionRef},
     id::RelationshipId,
-    log, rekey,
+    incarnation, log, rekey,
     relationship::Relationship,
     restore::{self, Taken, claim},
     tx::{Misbehaviour, Stop, Tx},
@@ -64,10 +64,10 @@ impl Live {
             if !sync.is_nothing() {
                 return Err(Misbehaviour::Malformed.into());
             }
-            let waits = restore::waits(tx, &relationship)?;
+            let waits = incarnation::waits(tx, &relationship)?;
             if asking == Asking::Us && !waits {
                 // Neither of us was put back: whatever it refused, it was not that.
-                self.contacts.refused(id, tx.now, &mut *tx.dice);
+                self.dialler.refused(id, tx.now, &mut *tx.dice);
                 self.drop_session(tx, session);
             }
             return Ok(());
@@ -76,7 +76,7 @@ impl Live {
         if !begins && resuming && !restore::may_be_repeated(tx, &relationship, &offer)? {
             return Err(Misbehaviour::NotAllowed.into());
         }
-        if begins && resuming && self.leaves_entries(tx, id)? {
+        if begins && resuming && self.has_quota(tx, id)? {
             // A log begins with an entry, and there is room for none: as if nothing had been offered, until there is.
             if let Some(known) = self.sessions.get_mut(session) {
                 known.left_entries = true;
@@ -84,7 +84,7 @@ impl Live {
             return Ok(());
         }
         let mut admitted = None;
-        if begins && resuming && !restore::waits(tx, &relationship)? {
+        if begins && resuming && !incarnation::waits(tx, &relationship)? {
             let first = sync.entries.first().ok_or(Misbehaviour::Malformed)?;
             match claim::judge(tx, &mut relationship, &offer, first, self.sessions.is_established(id))? {
                 Ok(offer) => admitted = Some(offer),
@@ -146,8 +146,8 @@ impl Live {
 
     /// A handshake stopped our dials to a peer, and has not led to a session with it.
     pub(super) fn dial_again_later(&mut self, tx: &mut Tx<'_>, id: RelationshipId) {
-        if !self.sessions.is_coming(id) && !self.contacts.is_dialling(id) {
-            self.contacts.lost(id, tx.now.running, &mut *tx.dice);
+        if !self.sessions.is_coming(id) && !self.dialler.is_dialling(id) {
+            self.dialler.lost(id, tx.now.running, &mut *tx.dice);
         }
     }
 

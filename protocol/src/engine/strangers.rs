@@ -9,13 +9,13 @@ use allod_crypto::{
 };
 
 use crate::{
+    address::dial_address,
     codec::Coded,
     command::{Answer, Command, NodeKind, PairingStage, PeerState, Ticket, WordsAre},
     effect::{Channel, Effect, Message},
     event::Event,
     id::{Errand, Exchange, InvitationId, Link, LogId},
     log,
-    pairing::dial_address,
     relationship::{Relationship, Side},
     rig::{Dice, Ours},
     table::Table,

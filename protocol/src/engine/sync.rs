@@ -1,24 +1,26 @@
 //! Sync: what the other side has, says and may say, and what our side then hands over.
 
 use crate::{
-    about, ask,
+    about, ask, cell,
     codec::Coded,
-    command::{Direction, FieldView, Mode, NodeKind, PeerState},
-    concern::{Concern, Noted, Quota},
+    command::{Concern, Direction, FieldView, Mode, NodeKind, PeerState},
+    concern::{Noted, Quota},
     delivery,
     door::{Authorized, Order},
     effect::{Effect, SessionRef},
-    gift, give_back,
-    grant::{Ended, Grant, take_back},
+    flight, gift, give_back,
+    grant::{Ended, Grant},
+    happening,
     holding::{self, drop_all},
     id::{Link, RelationshipId},
     job::Announce,
+    lending::take_back,
     limits::{ALL_QUOTAS_BYTES, QUOTA_BYTES},
     log::{
         self, HeadReceived, Received,
         receipt::{self, Claim},
     },
-    record,
+    reading, record,
     refusal::Refusal,
     rekey,
     relationship::{Freeze, PeerRef, Relationship},
@@ -67,7 +69,7 @@ impl Live {
         if resuming {
             // Nothing is known of it but that it holds the first keys.
             self.sessions.prove(session, own.acknowledged);
-            self.contacts.connected(id);
+            self.dialler.connected(id);
             if let Some(session) = self.sessions.get_mut(session) {
                 session.wanted = true;
             }
@@ -89,7 +91,7 @@ impl Live {
     ) -> Result<(), Stop> {
         let id = relationship.id;
         tx.effect(Effect::Protect { link });
-        self.contacts.connected(id);
+        self.dialler.connected(id);
         log::heard(tx, &relationship)?;
         if !was_live {
             happened(tx, &relationship, "peer_online");
@@ -201,7 +203,7 @@ impl Live {
 
     /// Whether this peer is held to its quota: it could fill the disk otherwise, and our own side could take nothing back any more. Of
     /// a pairing that nobody confirmed there is one at most.
-    pub(super) fn leaves_entries(&self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, Stop> {
+    pub(super) fn has_quota(&self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, Stop> {
         if !self.is_short_of_room {
             return Ok(false);
         }
@@ -216,7 +218,7 @@ impl Live {
         let noted_before = Noted::of(tx, id)?;
         let mut noted = noted_before;
         let claims = self.judge_have(tx, id, &sync, &mut noted)?;
-        let has_quota = self.leaves_entries(tx, id)?;
+        let has_quota = self.has_quota(tx, id)?;
         if !has_quota {
             noted.quota = Quota::default();
         }
@@ -284,7 +286,7 @@ impl Live {
         }
         noted.save(tx, &relationship, &noted_before);
         self.quotas_used_bytes += noted.quota.used_bytes.saturating_sub(noted_before.quota.used_bytes);
-        self.contacts.reached(id, tx.now.running);
+        self.dialler.reached(id, tx.now.running);
         let newest = self.sessions.of(id).unwrap_or(session);
         if let Some(known) = self.sessions.get_mut(newest) {
             known.wanted |= wanted;
@@ -462,7 +464,7 @@ impl Live {
     /// Persons dial.
     fn keep_in_touch(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
         if self.settings.kind == NodeKind::Person && !relationship.their_profile.addresses.is_empty() {
-            self.contacts.want(relationship.id, tx.now.running);
+            self.dialler.want(relationship.id, tx.now.running);
         }
     }
 
@@ -477,7 +479,7 @@ impl Live {
             grant.purged(tx, selectors);
         }
         if grant.mode != Mode::Give {
-            holding::tell(tx, relationship, "purged", Some(&grant), order.at());
+            happening::tell(tx, relationship, "purged", Some(&grant), order.at());
         }
         Ok(())
     }
@@ -526,7 +528,7 @@ impl Live {
                         version,
                         agreement: &grant.agreement,
                     };
-                    let cell = delivery::seal_cell(&key, &place, present, grant.not_before, tx);
+                    let cell = cell::seal_cell(&key, &place, present, grant.not_before, tx);
                     let served = ServedPayload { key: *key.expose(), cell };
                     payload = Some(allod_crypto::Zeroizing::new(served.encode()));
                     ServedOutcome::Value { version }
@@ -542,8 +544,8 @@ impl Live {
         });
         let sequence = log::append(tx, relationship, &body, payload.as_ref().map(|payload| payload.as_slice()))?;
         if let ServedOutcome::Value { version } = outcome {
-            delivery::make_room_for_an_answer(tx, relationship, &mut grant)?;
-            delivery::note_flight(tx, relationship, &mut grant, sequence)?;
+            flight::make_room_for_an_answer(tx, relationship, &mut grant)?;
+            flight::note_flight(tx, relationship, &mut grant, sequence)?;
             grant.delivered_through = grant.delivered_through.max(version);
             grant.last_use = Some(tx.wall());
             // What the peer said that it used is in the sum too, and may be any number.
@@ -570,7 +572,7 @@ impl Live {
         let answer = match body.outcome {
             // What was taken back or removed meanwhile was withdrawn.
             ServedOutcome::Value { .. } if order.payload().is_none() => Err(Refusal::NoLiveAnswer { peer }),
-            ServedOutcome::Value { version } => Ok(holding::served(relationship, grant, path, order, version)?),
+            ServedOutcome::Value { version } => Ok(reading::served(relationship, grant, path, order, version)?),
             ServedOutcome::Nothing => Err(Refusal::NotArrived { peer, path }),
             ServedOutcome::Refused => Err(Refusal::NoGrantFrom { peer, path }),
             ServedOutcome::TooMany { .. } => {
@@ -658,7 +660,7 @@ fn present_of(
         (Selector::Column { kind, field }, Some(wanted)) => {
             let mut after = None;
             loop {
-                let rows = about::covered(tx, Some(relationship.id), kind, after.as_ref(), 500)?;
+                let rows = record::covered(tx, Some(relationship.id), kind, after.as_ref(), 500)?;
                 for row in &rows {
                     let path = crate::path::RecordPath { kind: row.kind.clone(), id: row.id.clone() };
                     if relationship.pseudonym(&path) == wanted && !gift::is_withheld(tx, grant, selector, &path)? {

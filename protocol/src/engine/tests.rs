@@ -6,6 +6,7 @@ use allod_crypto::pairing::Invitation;
 
 use super::hostile::{CITY, begins_a_change, cell, cells, granted, lends, sets};
 use crate::{
+    address::multiaddr,
     command::{Answer, Command, NodeKind, Page, PeerState, PeerView, Purge},
     delivery,
     effect::Effect,
@@ -14,7 +15,6 @@ use crate::{
     id::{GrantId, RelationshipId},
     limits::ADDRESSES_MAX,
     log,
-    pairing::multiaddr,
     path::Path,
     refusal::Code,
     relationship::{PeerRef, Relationship, Side},

@@ -4,7 +4,6 @@
 //! from the values that are there ([`places`]). A value that the last import brought too is no news: what a person made of it since stays
 //! ([`brought`]). Where news would reach somebody who has the field, it waits until our person says yes ([`holders`]).
 
-mod brought;
 mod holders;
 mod places;
 #[cfg(test)]
@@ -14,7 +13,6 @@ mod who;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(super) use brought::Brought;
 pub use undo::{Undone, list, undo};
 
 use holders::Holders;
@@ -22,12 +20,13 @@ use places::{Former, Place, Slot};
 use undo::{FieldChange, ImportRow, Wrote};
 use who::{Circumstances, Who};
 
-use super::{Counts, Removed, SOURCE_TYPED, Writing, Written, add};
+use super::{Counts, Removed, SOURCE_TYPED, Writing, add};
 use crate::{
-    command::{BroughtView, Consent, HeldBackView, ImportItem, ImportPage, ImportSoFar, ImportedView},
+    command::{BroughtView, Consent, HeldBackView, ImportItem, ImportPage, ImportSoFar, ImportedView, Written},
     id::ImportId,
     limits::{HELD_BACK_MAX, SOURCE_MAX_BYTES},
     path::{FieldName, Kind, RecordId, RecordPath},
+    record::{Graves, brought::Brought},
     refusal::Refusal,
     schema::Schema,
     store::StoreFault,
@@ -360,11 +359,4 @@ impl Writing<'_> {
         let brought = self.brought.as_ref().and_then(|brought| brought.of(tx, name));
         FieldChange { field: tx.field_tag(name), before, brought, gone: false }
     }
-}
-
-/// Whether any record was ever removed: where none was, nobody looks for one that was.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Graves {
-    None,
-    Some,
 }

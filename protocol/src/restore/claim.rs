@@ -5,14 +5,12 @@
 //! - After an offer is taken, the peer gets no values for 72 hours, unless our person says yes.
 //! - If the old home shows up within 30 days, the relationship is frozen and both claimants are told.
 
-use super::{
-    Incarnation,
-    former_keys::{FormerHome, FormerKeys},
-};
+use super::former_keys::{FormerHome, FormerKeys};
 use crate::{
     command::PeerState,
     doubts::{Doubts, WaitingOffer},
-    holding,
+    happening,
+    incarnation::Incarnation,
     limits::{BACKUP_AGE_MAX, OFFER_KEEPS_ITS_PLACE, RESTORE_PAUSE, RESTORES_AHEAD_MAX, RIVAL_TOLD_EVERY},
     log,
     refusal::Refusal,
@@ -134,7 +132,7 @@ pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<b
     relationship.save(tx);
     say(tx, relationship, Doubt::Lifted)?;
     if relationship.state == PeerState::Paired {
-        holding::tell(tx, relationship, "resumed", None, tx.wall());
+        happening::tell(tx, relationship, "resumed", None, tx.wall());
     }
     Ok(true)
 }
@@ -207,5 +205,5 @@ pub(crate) fn is_open(relationship: &Relationship) -> bool {
 }
 
 fn announce(tx: &mut Tx<'_>, relationship: &Relationship) {
-    holding::tell(tx, relationship, "doubt", None, tx.wall());
+    happening::tell(tx, relationship, "doubt", None, tx.wall());
 }

@@ -7,10 +7,13 @@ use allod_crypto::SecretKey;
 use crate::{
     ask::Ask,
     command::{AskState, Direction, Mode, PeerState, Purge},
-    delivery, give_back,
-    grant::{Grant, next_epoch, sealed_keys, take_back},
-    holding,
+    delivery,
+    field_keys::{keys_payload, next_epoch},
+    flight, give_back,
+    grant::Grant,
+    happening, holding,
     id::{AskId, RelationshipId},
+    lending::take_back,
     limits::EPOCH_MAX,
     log,
     relationship::Relationship,
@@ -129,7 +132,7 @@ pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &R
         log::append(tx, relationship, &Body::Closed(Closed {}), None)?;
     }
     if begins {
-        holding::tell(tx, relationship, "peer_restored", None, at);
+        happening::tell(tx, relationship, "peer_restored", None, at);
     }
     if put_back && !lends(tx, relationship)? {
         relationship.state = PeerState::Paired;
@@ -158,7 +161,7 @@ pub(crate) fn go_on(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<
             going.push(grant);
         }
     }
-    holding::tell(tx, relationship, "resumed", None, tx.wall());
+    happening::tell(tx, relationship, "resumed", None, tx.wall());
     Ok(going)
 }
 
@@ -169,12 +172,12 @@ fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -
     }
     let payload = (grant.mode != Mode::Reference).then(|| {
         let keys = grant.selectors.iter().map(|_| *SecretKey::random(&mut *tx.dice).expose()).collect();
-        sealed_keys(keys)
+        keys_payload(keys)
     });
     let body = Body::Granted(grant.said());
     let sequence = log::append(tx, relationship, &body, payload.as_ref().map(|payload| payload.as_slice()))?;
     if payload.is_some() {
-        delivery::note_flight(tx, relationship, grant, sequence)?;
+        flight::note_flight(tx, relationship, grant, sequence)?;
     }
     let live = grant.live_selectors();
     let places = (0..).take(grant.selectors.len());

@@ -4,9 +4,8 @@ use std::collections::BinaryHeap;
 
 use crate::{
     command::EntryView,
-    log,
+    incarnation, log,
     relationship::Relationship,
-    restore,
     tx::{Stop, Tx},
 };
 
@@ -25,7 +24,7 @@ pub fn latest(tx: &Tx<'_>, peer: Option<&str>, mut skip: usize, limit: usize) ->
     let mut logs = Vec::new();
     for relationship in &relationships {
         let (own, theirs) = (log::own(tx, relationship)?, log::theirs(tx, relationship)?);
-        let former = restore::former(tx, relationship)?;
+        let former = incarnation::former(tx, relationship)?;
         logs.extend(former.iter().map(|former| (relationship, former.log, former.sent, former.next)));
         logs.extend([(relationship, own.log, true, own.next), (relationship, theirs.log, false, theirs.next)]);
     }

@@ -15,7 +15,6 @@ pub use super::statement::{Resumed, Stated};
 use crate::{
     codec::{self, Coded, DecodeError},
     command::{Mode, NodeKind},
-    give_back::GaveBack,
     id::{AskId, GrantId, LogId, Pseudonym, RouteId},
     limits::{
         ADDRESS_MAX_BYTES, ADDRESSES_MAX, CELLS_PER_ENTRY_MAX, ENTRY_MAX_BYTES, EPOCH_MAX, PETNAME_MAX_BYTES,
@@ -600,6 +599,12 @@ impl CellPlace<'_> {
 #[must_use]
 pub fn entry_aad(part: &'static [u8], relationship: &Hash, log: LogId, sequence: u64, previous: &Hash) -> Vec<u8> {
     Aad::new(part).hash(relationship).id(log.as_bytes()).u64(sequence).hash(previous).finish()
+}
+
+/// The holder wants nothing more under this grant.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GaveBack {
+    pub grant: GrantId,
 }
 
 #[cfg(test)]

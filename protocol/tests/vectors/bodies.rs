@@ -1,22 +1,24 @@
 //! The body of every kind of entry, every payload, and bodies beyond their limits.
 
-use allod_protocol::wire::doubt::Doubt;
 use allod_protocol::{
     codec::Coded,
     command::{Mode, NodeKind},
-    give_back::GaveBack,
     id::{AskId, GrantId, LogId, Pseudonym, RouteId},
     limits::EPOCH_MAX,
     path::Selector,
     purpose::Purpose,
     time::Timestamp,
     value::Value,
-    wire::body::{
-        Acknowledged, Answered, AskEnd, Asked, Body, CellContent, CellRef, Cells, CellsPayload, Closed, Granted,
-        KeysChanged, KeysPayload, Paired, Profile, Purged, Read, Rekey, RekeyStep, Resumed, Revoked, Served,
-        ServedOutcome, ServedPayload, Stated, UseLine, Used, WireBody,
+    wire::{
+        body::{
+            Acknowledged, Answered, AskEnd, Asked, Body, CellContent, CellRef, Cells, CellsPayload, Closed, GaveBack,
+            Granted, KeysChanged, KeysPayload, Paired, Profile, Purged, Read, Rekey, RekeyStep, Resumed, Revoked,
+            Served, ServedOutcome, ServedPayload, Stated, UseLine, Used, WireBody,
+        },
+        doubt::Doubt,
+        notice::Notice,
+        statement::Open,
     },
-    wire::{notice::Notice, statement::Open},
 };
 use serde_json::{Value as Json, json};
 

@@ -4,12 +4,12 @@ use allod_crypto::{Domain, Padding};
 use allod_protocol::{
     codec::Coded,
     command::Mode,
-    give_back::GaveBack,
     id::AskId,
     value::{Scalar, Value},
     wire::{
         body::{
-            Asked, Body, CellContent, CellRef, Cells, CellsPayload, Closed, KeysChanged, Paired, Revoked, WireBody,
+            Asked, Body, CellContent, CellRef, Cells, CellsPayload, Closed, GaveBack, KeysChanged, Paired, Revoked,
+            WireBody,
         },
         header::{ENTRY_DOMAIN, HEAD_DOMAIN, WireEntry},
     },

@@ -3,8 +3,8 @@
 use allod_crypto::{Domain, open};
 use allod_protocol::{
     agreement,
+    cell::{padding, record_key},
     codec::Coded,
-    delivery::{padding, record_key},
     id::Pseudonym,
     path::RecordPath,
     relationship::Side,
@@ -82,7 +82,7 @@ fn cells_and_pseudonyms_keep_to_their_vectors() {
         }));
     }
     let highest = Pseudonym::from_bytes([0xff; 16]);
-    assert_eq!(allod_protocol::holding::parse_pseudonym(&highest.long()), Some(highest));
+    assert_eq!(allod_protocol::reading::parse_pseudonym(&highest.long()), Some(highest));
     let mut unreadable = Vec::new();
     for (name, text) in [
         ("a letter that is not of the alphabet", format!("p-{}u", &highest.long()[2..27])),
@@ -91,7 +91,7 @@ fn cells_and_pseudonyms_keep_to_their_vectors() {
         ("a letter short", highest.long()[..27].to_owned()),
         ("another prefix", grant().long()),
     ] {
-        assert_eq!(allod_protocol::holding::parse_pseudonym(&text), None, "{name}");
+        assert_eq!(allod_protocol::reading::parse_pseudonym(&text), None, "{name}");
         unreadable.push(json!({ "name": name, "text": text }));
     }
     check(

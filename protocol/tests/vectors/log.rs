@@ -2,13 +2,14 @@
 
 use allod_crypto::{ChainValue, Domain, Padding, SecretKey, SigningIdentity, seal, sha256};
 use allod_protocol::{
+    cell::{padding, record_key},
     codec::Coded,
     command::{Mode, PeerState},
-    delivery::{padding, record_key},
     door::{Order, authorize},
-    holding::{self, ReadOutcome},
+    holding,
     id::{GrantId, LogId, Pseudonym},
     log::{self, Received},
+    reading::{self, ReadOutcome},
     relationship::{Relationship, Side},
     time::Timestamp,
     tx::{Stop, Tx},
@@ -387,7 +388,7 @@ fn act(tx: &mut Tx<'_>, mut relationship: Relationship, order: Order) -> Result<
         Order::Revoked(order, mut grant) => holding::revoked(tx, &relationship, &mut grant, &order)?,
         Order::Served(order, grant) => {
             let ServedOutcome::Value { version } = order.body().outcome else { return Ok(None) };
-            let view = holding::served(&relationship, &grant, "email".into(), &order, version)?;
+            let view = reading::served(&relationship, &grant, "email".into(), &order, version)?;
             return Ok(Some(view.value.to_string()));
         }
         Order::Closed(_) => {
@@ -403,7 +404,7 @@ fn act(tx: &mut Tx<'_>, mut relationship: Relationship, order: Order) -> Result<
 pub fn read(home: &mut Home, now: u64, path: &str) -> Result<String, Stop> {
     let relationship = home.relationship();
     let path = path.parse().unwrap();
-    let outcome = home.step(now, &mut Stuck(STUCK), |tx| holding::read(tx, &relationship, &path, None, None))?;
+    let outcome = home.step(now, &mut Stuck(STUCK), |tx| reading::read(tx, &relationship, &path, None, None))?;
     match outcome {
         ReadOutcome::Value { view, .. } => Ok(view.value.to_string()),
         ReadOutcome::Live { .. } => panic!("{path} is copied"),

@@ -230,8 +230,8 @@ impl Node {
     }
 
     /// How many keys it keeps ready for the next read.
-    pub fn keys_at_hand(&self) -> usize {
-        self.engine.keys_at_hand()
+    pub fn cached_keys(&self) -> usize {
+        self.engine.cached_keys()
     }
 
     /// What the last commit wrote.

@@ -7,7 +7,7 @@ use allod_protocol::{
     command::{Command, ImportItem, Mode, NodeKind, PeerState},
     id::{LogId, RouteId},
     path::{FieldName, RecordPath},
-    relationship::{NewRelationship, Relationship, Side},
+    relationship::{Relationship, Side, life::NewRelationship},
     store::Batch,
     tx::Tx,
     value::Value,

@@ -6,7 +6,6 @@ use allod_crypto::Vault;
 use allod_protocol::{
     codec::Coded,
     command::{Command, GrantState, PeerState},
-    id::LogId,
     log::{self, HeadReceived, Received},
     refusal::Code,
     relationship::Relationship,
@@ -285,8 +284,8 @@ fn proofs(world: &mut World, node: NodeId) -> (allod_crypto::VerifyKey, Vec<Vec<
     let tx = Tx::new(&node.disk, &vault, &mut dice, now);
     let relationship = Relationship::named(&tx, "alice").unwrap();
     let rows = tx.scan_raw(&Key::table(Table::ForkProofs), None, 10).unwrap();
-    let logs: BTreeSet<LogId> = rows.iter().map(|(key, _)| LogId::from_bytes(key.sixteen(0))).collect();
-    assert_eq!(logs, BTreeSet::from([relationship.their_log]));
+    let logs: BTreeSet<_> = rows.iter().map(|(key, _)| key.sixteen(0)).collect();
+    assert_eq!(logs, BTreeSet::from([*relationship.id.scope(relationship.their_log).as_bytes()]));
     (relationship.their_key(), rows.into_iter().map(|(_, proof)| proof).collect())
 }
 

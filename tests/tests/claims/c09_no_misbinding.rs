@@ -50,7 +50,7 @@ fn handshake(invitation: &Invitation, inviter: BundleSecrets, dice: &mut Dice) -
 
 fn invitation(dice: &mut Dice) -> (Invitation, BundleSecrets) {
     let secrets = BundleSecrets::generate(dice);
-    let address = allod_protocol::pairing::dial_address("/ip4/192.0.2.1/tcp/4433").unwrap();
+    let address = allod_protocol::address::dial_address("/ip4/192.0.2.1/tcp/4433").unwrap();
     (Invitation::new(secrets.bundle().hash(), vec![address], 1_800_000_000, dice).unwrap(), secrets)
 }
 

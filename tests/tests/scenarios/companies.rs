@@ -3,11 +3,10 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    command::{Answer, Command, FieldView, GrantState, ImportItem, Mode, NodeKind, PeerState, Purge},
+    command::{Answer, Command, FieldView, GrantState, ImportItem, Missing, Mode, NodeKind, PeerState, Purge},
     path::{FieldName, Selector},
     refusal::{Code, Refusal},
     value::Value,
-    view::Missing,
 };
 use allod_tests::{
     World,

@@ -4,10 +4,9 @@ use std::time::Duration;
 
 use allod_protocol::{
     command::{Answer, Command, Direction, GrantState, Purge},
-    give_back::GaveBack,
     refusal::Refusal,
     table::Table,
-    wire::body::{Body, Closed},
+    wire::body::{Body, Closed, GaveBack},
 };
 use allod_tests::{World, evil::Evil, network::NodeId};
 

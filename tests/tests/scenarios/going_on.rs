@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use allod_protocol::{
     command::{Answer, Command, Delivery, Direction, GrantState, PeerState, Purge, Unconfirmed},
+    incarnation,
     refusal::Code,
     relationship::{Freeze, Relationship},
-    restore,
     wire::body::{Body, Closed, Resumed},
 };
 use allod_tests::{World, evil::Evil, network::NodeId, story::Terms, world::Came};
@@ -22,7 +22,7 @@ const MONTH: Duration = Duration::from_secs(31 * 86_400);
 fn logs(world: &World, node: NodeId, peer: &str) -> usize {
     world.inspect(node, |tx| {
         let relationship = Relationship::named(tx, peer).unwrap();
-        restore::logs(tx, &relationship).unwrap().len()
+        incarnation::logs(tx, &relationship).unwrap().len()
     })
 }
 

@@ -4,8 +4,7 @@ use std::{collections::BTreeSet, time::Duration};
 
 use allod_protocol::{
     codec::Coded,
-    command::{Answer, Command, Direction, Hindrance, PeerState, Purge},
-    concern::Concern,
+    command::{Answer, Command, Concern, Direction, Hindrance, PeerState, Purge},
     effect::{Channel, SessionId},
     refusal::Code,
     wire::session::SessionRequest,

@@ -4,12 +4,12 @@ use allod_crypto::{Domain, Padding, open, seal};
 use allod_protocol::{
     codec::Coded,
     command::{Answer, Command, Page},
+    incarnation,
     limits::{FIELDS_PER_RECORD_MAX, VALUE_MAX_BYTES},
     log::{self, OwnLog},
     path::RecordPath,
     refusal::Refusal,
     relationship::Relationship,
-    restore,
     secret::StoredKey,
     table::{EntryPart, Key},
     tx::Tx,
@@ -159,7 +159,7 @@ fn a_check_goes_through_the_logs_of_before_a_restore_too() {
     let (vault, now) = (node.vault(), node.now(now_us));
     let mut tx = Tx::new(&node.disk, &vault, &mut node.dice, now);
     let relationship = Relationship::named(&tx, "shop").unwrap();
-    let logs = restore::logs(&tx, &relationship).unwrap();
+    let logs = incarnation::logs(&tx, &relationship).unwrap();
     assert_eq!(logs.len(), 4, "two ended");
     for (former, _) in &logs[..2] {
         tx.delete(&Key::entry(relationship.id.scope(*former), 1, EntryPart::Header));

@@ -3,13 +3,14 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    command::{Answer, Command, Consent, Delivery, Direction, GrantState, ImportItem, ImportPage, Mode, Purge},
+    command::{
+        Answer, Command, Consent, Delivery, Direction, GrantState, ImportItem, ImportPage, Missing, Mode, Purge,
+    },
     limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES, SELECTORS_MAX},
     path::{FieldName, Path, RecordPath},
     refusal::{Code, Refusal},
     table::Table,
     value::Value,
-    view::Missing,
 };
 use allod_tests::{
     World,

@@ -3,12 +3,12 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use allod_protocol::{
+    address::{dial_address, multiaddr},
     codec::Coded,
     command::{Answer, Command, PairingStage, PeerState, WordsAre},
     effect::Channel,
     id::InvitationId,
     limits::{INVITATION_LIFETIME_MAX, INVITATIONS_MAX, PENDING_MAX},
-    pairing::{dial_address, multiaddr},
     refusal::{Code, Refusal},
     wire::pair::{PairAnswer, PairRequest},
 };

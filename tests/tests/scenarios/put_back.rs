@@ -8,11 +8,11 @@ use allod_protocol::{
         Answer, Command, Direction, GrantState, LogQuery, Mode, Page, PairingStage, PeerState, Purge, Unconfirmed,
     },
     id::{GrantId, LogId},
+    incarnation::{self, Incarnation},
     limits::{EPOCH_MAX, RESTORES_AHEAD_MAX, STATED_MAX},
     log,
     refusal::Code,
     relationship::Relationship,
-    restore::{self, Incarnation},
     wire::{
         body::{Body, Closed, KeysChanged, KeysPayload, Paired, Resumed, Stated},
         doubt::Objection,
@@ -37,7 +37,7 @@ const MONTH: Duration = Duration::from_secs(31 * 86_400);
 fn logs(world: &World, node: NodeId, peer: &str) -> Vec<LogId> {
     world.inspect(node, |tx| {
         let relationship = Relationship::named(tx, peer).unwrap();
-        restore::logs(tx, &relationship).unwrap().into_iter().map(|(log, _)| log).collect()
+        incarnation::logs(tx, &relationship).unwrap().into_iter().map(|(log, _)| log).collect()
     })
 }
 

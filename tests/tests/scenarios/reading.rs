@@ -221,7 +221,7 @@ fn keys_that_are_kept_for_the_next_read_go_in_the_step_that_takes_back() {
     };
     let all = [paths[0], paths[1], paths[2], &in_column];
     read_all(&mut world, &all, "of old");
-    assert_eq!(world.keys_at_hand(shop), 4);
+    assert_eq!(world.cached_keys(shop), 4);
 
     // A value that changed has another key: what was kept for the former one opens nothing.
     world.set(alice, paths[1], "newer");
@@ -236,13 +236,13 @@ fn keys_that_are_kept_for_the_next_read_go_in_the_step_that_takes_back() {
     for path in [paths[0], paths[1], &in_column] {
         assert_eq!(world.refused(shop, alice, path), Code::Revoked);
     }
-    assert_eq!(world.keys_at_hand(shop), 0);
+    assert_eq!(world.cached_keys(shop), 0);
 
     read_all(&mut world, &[paths[2]], "of old");
-    assert_eq!(world.keys_at_hand(shop), 1);
+    assert_eq!(world.cached_keys(shop), 1);
     world.remove(alice, paths[2]);
     world.settle();
-    assert_eq!(world.keys_at_hand(shop), 0);
+    assert_eq!(world.cached_keys(shop), 0);
 }
 
 #[test]

@@ -170,11 +170,11 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
         pair.vendor.commit(&copies);
         for _ in 0..2 {
             assert_eq!(value(get(&mut pair, &path(FIELD))), Value::text("Lyon"));
-            assert_eq!(pair.vendor.keys_at_hand(), kept, "{wide} grants of {SELECTORS_MAX} selectors");
+            assert_eq!(pair.vendor.cached_keys(), kept, "{wide} grants of {SELECTORS_MAX} selectors");
             let paths = vec![Path::Field(path(FIELD))];
             let refused = pair.command(Who::Vendor, Command::get(paths, Some(STRANGER.to_owned())));
             assert!(matches!(refused, Err(Refusal::NoGrantFrom { .. })), "{refused:?}");
-            assert_eq!(pair.vendor.keys_at_hand(), 0, "the one makes room for the other");
+            assert_eq!(pair.vendor.cached_keys(), 0, "the one makes room for the other");
         }
     }
 }

@@ -3,9 +3,8 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    command::{Answer, Command, Direction, GrantState, GrantView, Lending, Mode, RevokedGrant, UsedView},
+    command::{Answer, Command, Direction, GrantState, GrantView, Lending, Missing, Mode, RevokedGrant, UsedView},
     path::Selector,
-    view::Missing,
 };
 use axum::{Json, extract::State};
 use serde::{Deserialize, Serialize};

@@ -11,10 +11,10 @@ use std::{
 
 use allod_crypto::pairing::Invitation;
 use allod_protocol::{
+    address::multiaddr,
     command::{Answer, Command, EmojiView, InvitationView, PairingStage, PairingView, WordsAre},
     id::InvitationId,
     limits::INVITATION_LIFETIME,
-    pairing::multiaddr,
     refusal::Refusal,
 };
 use axum::{Json, extract::State};

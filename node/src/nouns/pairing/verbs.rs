@@ -12,7 +12,7 @@ use std::{
 };
 
 use allod_protocol::{
-    pairing::read_invitation,
+    pairing::invitation::read_invitation,
     refusal::{Code, Refusal},
 };
 use clap::{Args, Subcommand};

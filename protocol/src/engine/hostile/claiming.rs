@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::{
-    command::{GrantView, Purge, Unconfirmed},
-    concern::{self, Concern},
+    command::{Concern, GrantView, Purge, Unconfirmed},
+    concern,
     id::LogId,
     limits::KEYS_OLD_AFTER,
     log::TheirLog,

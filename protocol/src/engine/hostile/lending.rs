@@ -2,13 +2,13 @@
 
 use super::*;
 use crate::{
-    about::EVERYBODY,
     command::{GrantState, Purge},
     effect::Effect,
     holding,
     job::{Announce, Job},
     limits::{SELECTORS_MAX, UNFETCHED_ANSWERS_MAX, USED_REPORTS_AT_ONCE},
     path::{Kind, RecordPath},
+    petname::EVERYBODY,
     refusal::Refusal,
     table::EntryPart,
     wire::body::Purged,

@@ -6,15 +6,15 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Brought, hold_back, holders::Holders};
+use super::{hold_back, holders::Holders};
 use crate::{
     about,
     codec::Coded,
-    command::{Consent, HeldBackView, ImportCounts, ImportView, ImportedView, Listing, Page, UndoneView},
+    command::{Consent, HeldBackView, ImportCounts, ImportView, ImportedView, Listing, Page, UndoneView, Written},
     id::{ImportId, told_apart},
     limits::{HELD_BACK_MAX, IMPORT_SOURCES_MAX},
     path::{FieldName, RecordPath},
-    record::{FieldRow, Gone, Graves, RecordRow, VersionRow, Writing, Written, add, load, take_out},
+    record::{FieldRow, Gone, Graves, RecordRow, VersionRow, Writing, add, brought::Brought, load, take_out},
     refusal::Refusal,
     store::StoreFault,
     table::{Key, Table},

@@ -7,13 +7,13 @@ use std::cmp::Reverse;
 
 use serde::{Deserialize, Serialize};
 
-use super::{brought::Brought, places::Place};
+use super::places::Place;
 use crate::{
     codec::Coded,
     command::{Identity, ImportItem},
     grant::hex,
     path::{RecordId, RecordPath},
-    record::{RecordRow, load, row_of},
+    record::{RecordRow, brought::Brought, load, row_of},
     relationship::Relationship,
     schema::Schema,
     store::StoreFault,

@@ -34,7 +34,7 @@ const BRIEF: Duration = Duration::from_secs(10);
 const DIALS_MAX: usize = 15;
 
 #[derive(Debug)]
-struct Contact {
+struct Wanted {
     failures: u32,
     /// Hellos that it refused, one after the other.
     refusals: u32,
@@ -53,8 +53,8 @@ struct Contact {
 
 /// The peers that this node wants to be connected to.
 #[derive(Debug, Default)]
-pub struct Contacts {
-    wanted: BTreeMap<RelationshipId, Contact>,
+pub struct Dialler {
+    wanted: BTreeMap<RelationshipId, Wanted>,
     dials: BTreeMap<Errand, RelationshipId>,
     /// Whether peers make room for others: a vendor's do. A person has few, and keeps them.
     takes_turns: bool,
@@ -66,7 +66,7 @@ pub struct Contacts {
     rounds: u32,
 }
 
-impl Contacts {
+impl Dialler {
     /// Knows nobody yet. Those who wait for a vendor's call stand in the store.
     #[must_use]
     pub fn of(kind: NodeKind, running: Duration) -> Self {
@@ -83,7 +83,7 @@ impl Contacts {
                 return;
             }
         }
-        self.wanted.entry(peer).or_insert(Contact {
+        self.wanted.entry(peer).or_insert(Wanted {
             failures: 0,
             refusals: 0,
             refused_since: None,
@@ -137,7 +137,7 @@ impl Contacts {
     /// Lets go of whoever was reached, or was called in vain. The store says for whom there is something still.
     fn make_room(&mut self) {
         if self.takes_turns {
-            let had_its_turn = |contact: &Contact| contact.next.is_some() && contact.failures >= CALLS_A_TURN;
+            let had_its_turn = |contact: &Wanted| contact.next.is_some() && contact.failures >= CALLS_A_TURN;
             self.wanted.retain(|_, contact| contact.reached.is_none() && !had_its_turn(contact));
         }
     }
@@ -288,7 +288,7 @@ impl Contacts {
     }
 }
 
-impl Contact {
+impl Wanted {
     /// The interval starts over, with a dial at this time. One that is due within a second stays as it is: whoever hurries without end makes
     /// no more dials than that.
     fn start_over(&mut self, running: Duration, at: Duration) {
@@ -352,51 +352,51 @@ mod tests {
             assert!((least..=most).contains(&wait), "{failures} failures: {wait} ms");
         }
         let peer = RelationshipId::from_bytes([1; 16]);
-        let mut contacts = Contacts::default();
-        contacts.want(peer, Duration::ZERO);
+        let mut dialler = Dialler::default();
+        dialler.want(peer, Duration::ZERO);
         for _ in 0..6 {
             let now = Now { wall: Timestamp::default(), running: Duration::ZERO };
-            contacts.failed(peer, "peer-unreachable", now, &mut dice);
+            dialler.failed(peer, "peer-unreachable", now, &mut dice);
         }
-        assert!(contacts.next_at().unwrap() >= Duration::from_secs(16));
+        assert!(dialler.next_at().unwrap() >= Duration::from_secs(16));
         for in_order in [false, true] {
-            contacts.reached(peer, Duration::ZERO);
-            assert_eq!(contacts.next_at(), None, "connected");
-            contacts.lost(peer, BRIEF, &mut dice);
-            assert!(contacts.next_at().unwrap() <= BRIEF + Duration::from_millis(250));
+            dialler.reached(peer, Duration::ZERO);
+            assert_eq!(dialler.next_at(), None, "connected");
+            dialler.lost(peer, BRIEF, &mut dice);
+            assert!(dialler.next_at().unwrap() <= BRIEF + Duration::from_millis(250));
             for _ in 0..6 {
-                contacts.connected(peer);
+                dialler.connected(peer);
                 if in_order {
-                    contacts.reached(peer, Duration::ZERO);
+                    dialler.reached(peer, Duration::ZERO);
                 }
-                contacts.lost(peer, Duration::ZERO, &mut dice);
+                dialler.lost(peer, Duration::ZERO, &mut dice);
             }
-            assert!(contacts.next_at().unwrap() >= Duration::from_secs(4), "lost again and again, in order {in_order}");
+            assert!(dialler.next_at().unwrap() >= Duration::from_secs(4), "lost again and again, in order {in_order}");
         }
     }
 
     #[test]
     fn whoever_hurries_calls_at_once_and_then_as_often_as_one_who_just_began() {
         let (mut dice, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
-        let mut contacts = Contacts::default();
-        contacts.want(peer, Duration::ZERO);
-        let mut fails = |contacts: &mut Contacts, running| {
-            assert_eq!(contacts.take_due(running), Some(peer));
-            contacts.failed(peer, "peer-unreachable", Now { wall: Timestamp::default(), running }, &mut dice);
-            contacts.next_at().unwrap() - running
+        let mut dialler = Dialler::default();
+        dialler.want(peer, Duration::ZERO);
+        let mut fails = |dialler: &mut Dialler, running| {
+            assert_eq!(dialler.take_due(running), Some(peer));
+            dialler.failed(peer, "peer-unreachable", Now { wall: Timestamp::default(), running }, &mut dice);
+            dialler.next_at().unwrap() - running
         };
         let (mut now, mut wait) = (Duration::ZERO, Duration::ZERO);
         for _ in 0..12 {
             now += wait;
-            wait = fails(&mut contacts, now);
+            wait = fails(&mut dialler, now);
         }
         assert!(wait >= LONGEST / 2);
         now += FIRST;
-        contacts.hurry(peer, now);
+        dialler.hurry(peer, now);
         for _ in 0..12 {
-            let wait = fails(&mut contacts, now);
+            let wait = fails(&mut dialler, now);
             assert!((FIRST / 2..=FIRST).contains(&wait), "{wait:?}");
-            contacts.hurry(peer, now);
+            dialler.hurry(peer, now);
             now += wait;
         }
     }
@@ -404,11 +404,11 @@ mod tests {
     #[test]
     fn a_dial_under_way_is_not_made_twice() {
         let peer = RelationshipId::from_bytes([1; 16]);
-        let mut contacts = Contacts::default();
-        contacts.want(peer, Duration::ZERO);
-        assert_eq!(contacts.take_due(Duration::ZERO), Some(peer));
-        contacts.hurry(peer, Duration::ZERO);
-        assert_eq!(contacts.take_due(Duration::ZERO), None);
+        let mut dialler = Dialler::default();
+        dialler.want(peer, Duration::ZERO);
+        assert_eq!(dialler.take_due(Duration::ZERO), Some(peer));
+        dialler.hurry(peer, Duration::ZERO);
+        assert_eq!(dialler.take_due(Duration::ZERO), None);
     }
 
     #[test]
@@ -421,42 +421,42 @@ mod tests {
     #[test]
     fn whoever_waits_longest_is_called_first() {
         let peer = |number| RelationshipId::from_bytes([number; 16]);
-        let mut contacts = Contacts::default();
+        let mut dialler = Dialler::default();
         for number in 1..=5 {
-            contacts.want(peer(number), Duration::from_secs(60 - u64::from(number)));
+            dialler.want(peer(number), Duration::from_secs(60 - u64::from(number)));
         }
         for number in (1..=5).rev() {
-            assert_eq!(contacts.take_due(Duration::from_secs(60)), Some(peer(number)));
+            assert_eq!(dialler.take_due(Duration::from_secs(60)), Some(peer(number)));
         }
     }
 
     #[test]
     fn so_many_are_called_at_once_and_the_next_one_when_a_call_is_over() {
-        let mut contacts = Contacts::default();
+        let mut dialler = Dialler::default();
         for number in 1..=20 {
-            contacts.want(RelationshipId::from_bytes([number; 16]), Duration::ZERO);
+            dialler.want(RelationshipId::from_bytes([number; 16]), Duration::ZERO);
         }
         let mut calls = 0;
-        while let Some(peer) = contacts.take_due(Duration::ZERO) {
+        while let Some(peer) = dialler.take_due(Duration::ZERO) {
             calls += 1;
-            contacts.dialling(Errand(calls), peer);
+            dialler.dialling(Errand(calls), peer);
         }
         assert_eq!(calls, DIALS_MAX as u64);
-        assert_eq!(contacts.next_at(), None);
-        contacts.dialled(Errand(1));
-        assert!(contacts.take_due(Duration::ZERO).is_some());
+        assert_eq!(dialler.next_at(), None);
+        dialler.dialled(Errand(1));
+        assert!(dialler.take_due(Duration::ZERO).is_some());
     }
 
     #[test]
     fn a_vendor_that_reached_as_many_as_it_keeps_in_mind_calls_the_next_one_and_a_person_keeps_its_own() {
         for (kind, most) in [(NodeKind::Vendor, CONTACTS_MAX + 1), (NodeKind::Person, CONTACTS_MAX)] {
-            let mut contacts = Contacts::of(kind, Duration::ZERO);
+            let mut dialler = Dialler::of(kind, Duration::ZERO);
             let mut calls = 0;
             for number in 0..=CONTACTS_MAX as u128 {
                 let peer = RelationshipId::from_bytes(number.to_be_bytes());
-                contacts.want(peer, Duration::ZERO);
-                calls += usize::from(contacts.take_due(Duration::ZERO).is_some());
-                contacts.reached(peer, Duration::ZERO);
+                dialler.want(peer, Duration::ZERO);
+                calls += usize::from(dialler.take_due(Duration::ZERO).is_some());
+                dialler.reached(peer, Duration::ZERO);
             }
             assert_eq!(calls, most, "{kind:?}");
         }
@@ -466,27 +466,27 @@ mod tests {
     fn who_was_called_in_vain_is_called_at_another_address_first_in_its_next_turn() {
         let (mut dice, now) = (Counting(0), Now { wall: Timestamp::default(), running: Duration::ZERO });
         let peers: Vec<_> = (0..=TURNS_MAX as u128).map(|one| RelationshipId::from_bytes(one.to_be_bytes())).collect();
-        let mut contacts = Contacts::of(NodeKind::Vendor, Duration::ZERO);
+        let mut dialler = Dialler::of(NodeKind::Vendor, Duration::ZERO);
         for first in [0, 1] {
-            contacts.take_turn(&peers[..TURNS_MAX], Duration::ZERO);
-            assert_eq!(contacts.first_of(peers[0], 2), first);
+            dialler.take_turn(&peers[..TURNS_MAX], Duration::ZERO);
+            assert_eq!(dialler.first_of(peers[0], 2), first);
             for peer in &peers[..TURNS_MAX] {
-                contacts.failed(*peer, "peer-unreachable", now, &mut dice);
-                contacts.failed(*peer, "peer-unreachable", now, &mut dice);
+                dialler.failed(*peer, "peer-unreachable", now, &mut dice);
+                dialler.failed(*peer, "peer-unreachable", now, &mut dice);
             }
-            contacts.take_turn(&peers[TURNS_MAX..], Duration::ZERO);
+            dialler.take_turn(&peers[TURNS_MAX..], Duration::ZERO);
         }
     }
 
     #[test]
     fn a_problem_is_over_once_the_peer_was_reached() {
         let (mut dice, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
-        let mut contacts = Contacts::default();
-        contacts.want(peer, Duration::ZERO);
+        let mut dialler = Dialler::default();
+        dialler.want(peer, Duration::ZERO);
         let now = Now { wall: Timestamp::default(), running: Duration::ZERO };
-        contacts.failed(peer, "peer-unreachable", now, &mut dice);
-        assert!(contacts.problem(peer).is_some());
-        contacts.reached(peer, Duration::ZERO);
-        assert_eq!(contacts.problem(peer), None);
+        dialler.failed(peer, "peer-unreachable", now, &mut dice);
+        assert!(dialler.problem(peer).is_some());
+        dialler.reached(peer, Duration::ZERO);
+        assert_eq!(dialler.problem(peer), None);
     }
 }

@@ -5,8 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use super::HeldCell;
 use crate::{
+    cell::HeldCell,
     command::Mode,
     grant::{Ended, Grant},
     id::{GrantId, Pseudonym, Scoped},

@@ -15,7 +15,7 @@ impl Coded for BroughtRow {}
 
 /// The digests of one record.
 #[derive(Debug)]
-pub(in crate::record) struct Brought {
+pub(super) struct Brought {
     key: Key,
     row: BroughtRow,
     stood: bool,
@@ -24,11 +24,11 @@ pub(in crate::record) struct Brought {
 
 impl Brought {
     /// Those of a record of which no import knows anything.
-    pub(in crate::record) fn none(record: [u8; 16]) -> Self {
+    pub(super) fn none(record: [u8; 16]) -> Self {
         Self { key: Key::brought(record), row: BroughtRow::default(), stood: false, changed: false }
     }
 
-    pub(in crate::record) fn load(tx: &Tx<'_>, record: [u8; 16]) -> Result<Self, StoreFault> {
+    pub(super) fn load(tx: &Tx<'_>, record: [u8; 16]) -> Result<Self, StoreFault> {
         let key = Key::brought(record);
         let row: Option<BroughtRow> = tx.get(&key)?;
         Ok(Self { key, stood: row.is_some(), row: row.unwrap_or_default(), changed: false })
@@ -52,12 +52,12 @@ impl Brought {
         self.row.0.iter().any(|(_, known)| *known == digest)
     }
 
-    pub(in crate::record) fn note(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
+    pub(super) fn note(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
         self.put(tx.field_tag(name), Some(tx.value_tag(value)));
     }
 
     /// Notes a digest again, or that there is none.
-    pub(in crate::record) fn put(&mut self, field: [u8; 8], digest: Option<[u8; 8]>) {
+    pub(super) fn put(&mut self, field: [u8; 8], digest: Option<[u8; 8]>) {
         let before = self.row.0.len();
         self.row.0.retain(|(known, _)| *known != field);
         self.changed |= digest.is_some() || self.row.0.len() != before;
@@ -69,7 +69,7 @@ impl Brought {
         self.row.0.clear();
     }
 
-    pub(in crate::record) fn save(self, tx: &mut Tx<'_>) {
+    pub(super) fn save(self, tx: &mut Tx<'_>) {
         if !self.changed {
             return;
         }

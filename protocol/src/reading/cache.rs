@@ -1,7 +1,7 @@
 //! What reading needs, kept unwrapped: who lends what, on which terms, under which key. Never a value.
 //!
 //! A read checks selector, grant, time and lease and opens its cell each time; only the rows that it checks against are kept here, as they
-//! stand in the store. Each step's writes pass through [`AtHand::forget`] before anything else is read, so that a grant that ends, a key
+//! stand in the store. Each step's writes pass through [`ReadCache::forget`] before anything else is read, so that a grant that ends, a key
 //! that is destroyed or a head that is renewed is gone from here in the step that says so, and keys are wiped with it. What is not held, or
 //! may not be read, is left to [`super::read`], which says why.
 
@@ -10,15 +10,16 @@ use std::collections::{BTreeSet, HashMap, VecDeque};
 use allod_crypto::{Domain, ExtractedKey, SealedKey};
 
 use super::{
-    Candidate, Choice, HeldCell, Question, content_of, field_key, held_view, opened_cell, parse_pseudonym,
-    relationship_now,
+    choice::{Candidate, Choice, Question},
+    held_view, parse_pseudonym, relationship_now,
 };
 use crate::{
+    cell::{HeldCell, content_of, opened_cell, padding, record_key_of},
     command::{Direction, FieldView, PeerState},
-    delivery::{padding, record_key_of},
+    field_keys::field_key,
     grant::Grant,
     id::{GrantId, LogId, RelationshipId, Scoped},
-    limits::AT_HAND_MAX_BYTES,
+    limits::READ_CACHE_MAX_BYTES,
     log::{self, KnownHead},
     path::FieldPath,
     purpose::Purpose,
@@ -36,22 +37,22 @@ const SELECTOR_BYTES: usize = 448;
 
 /// Bounded: the peers that were taken up longest ago make room.
 #[derive(Default)]
-pub struct AtHand {
+pub struct ReadCache {
     names: HashMap<String, RelationshipId>,
-    peers: HashMap<RelationshipId, Peer>,
+    peers: HashMap<RelationshipId, Lender>,
     grants: HashMap<Scoped<GrantId>, (RelationshipId, GrantId)>,
     order: VecDeque<RelationshipId>,
     size_bytes: usize,
 }
 
-impl std::fmt::Debug for AtHand {
+impl std::fmt::Debug for ReadCache {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "AtHand({} peers)", self.peers.len())
+        write!(f, "ReadCache({} peers)", self.peers.len())
     }
 }
 
 /// One peer that lends to us.
-struct Peer {
+struct Lender {
     petname: String,
     state: PeerState,
     /// Whether it has addresses that we could dial.
@@ -62,7 +63,7 @@ struct Peer {
     /// Its grants that have not ended.
     grants: Vec<Option<Held>>,
     /// Where a selector stands, by its text: what a read looks for lies together.
-    places: HashMap<Box<str>, Vec<Place>>,
+    places: HashMap<Box<str>, Vec<CachedSelector>>,
     /// Rows that changed since.
     stale: Stale,
     size_bytes: usize,
@@ -82,7 +83,7 @@ struct Held {
 }
 
 /// One selector of one grant, and its keys.
-struct Place {
+struct CachedSelector {
     slot: usize,
     place: u16,
     keys: Keys,
@@ -106,20 +107,20 @@ pub struct Reading {
     pub selector: u16,
 }
 
-/// What is asked of [`AtHand::peer`].
+/// What is asked of [`ReadCache::peer`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PeerAtHand {
+pub struct CachedPeer {
     pub id: RelationshipId,
     /// It is paired and has addresses: news can be asked for.
     pub can_be_asked: bool,
 }
 
-impl AtHand {
+impl ReadCache {
     /// The peer of this name, taken up if there is room. `None` leaves the read to the store.
     ///
     /// # Errors
     /// [`StoreFault`].
-    pub fn peer(&mut self, tx: &Tx<'_>, petname: &str) -> Result<Option<PeerAtHand>, StoreFault> {
+    pub fn peer(&mut self, tx: &Tx<'_>, petname: &str) -> Result<Option<CachedPeer>, StoreFault> {
         if let Some(id) = self.names.get(petname)
             && let Some(peer) = self.peers.get(id)
             && peer.stale.is_nothing()
@@ -272,7 +273,7 @@ impl AtHand {
         }
     }
 
-    fn stale(&mut self, id: [u8; 16], change: impl FnOnce(&mut Peer)) {
+    fn stale(&mut self, id: [u8; 16], change: impl FnOnce(&mut Lender)) {
         if let Some(peer) = self.peers.get_mut(&RelationshipId::from_bytes(id)) {
             self.size_bytes -= peer.size_bytes;
             change(peer);
@@ -297,7 +298,7 @@ impl AtHand {
         }
         let before = peer.size_bytes;
         for grant in std::mem::take(&mut peer.stale.grants) {
-            match tx.get::<Grant>(&Key::grant(id, grant))?.filter(may_be_at_hand) {
+            match tx.get::<Grant>(&Key::grant(id, grant))?.filter(may_be_cached) {
                 Some(row) => {
                     peer.add(row);
                     self.grants.insert(id.scope(grant), (id, grant));
@@ -315,7 +316,7 @@ impl AtHand {
     fn take_up(&mut self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, StoreFault> {
         let Some(relationship) = Relationship::find(tx, id)? else { return Ok(false) };
         let head = log::theirs(tx, &relationship)?.head;
-        let mut peer = Peer {
+        let mut peer = Lender {
             petname: relationship.petname.clone(),
             state: relationship.state,
             dialable: !relationship.their_profile.addresses.is_empty(),
@@ -328,7 +329,7 @@ impl AtHand {
             size_bytes: PEER_BYTES,
         };
         for grant in Grant::live_with(tx, id)? {
-            if may_be_at_hand(&grant) {
+            if may_be_cached(&grant) {
                 self.grants.insert(grant.scoped(), (id, grant.id));
                 peer.add(grant);
             }
@@ -336,7 +337,7 @@ impl AtHand {
         self.size_bytes += peer.size_bytes;
         self.order.push_back(id);
         self.peers.insert(id, peer);
-        while self.size_bytes > AT_HAND_MAX_BYTES {
+        while self.size_bytes > READ_CACHE_MAX_BYTES {
             let Some(oldest) = self.order.front().copied() else { break };
             self.let_go(oldest);
         }
@@ -366,9 +367,9 @@ impl Stale {
     }
 }
 
-impl Peer {
-    fn as_asked(&self, id: RelationshipId) -> PeerAtHand {
-        PeerAtHand { id, can_be_asked: self.state == PeerState::Paired && self.dialable }
+impl Lender {
+    fn as_asked(&self, id: RelationshipId) -> CachedPeer {
+        CachedPeer { id, can_be_asked: self.state == PeerState::Paired && self.dialable }
     }
 
     fn add(&mut self, grant: Grant) {
@@ -377,7 +378,7 @@ impl Peer {
             let text = grant.selectors[usize::from(place)].selector.text().into_boxed_str();
             let here = self.places.entry(text).or_default();
             here.reserve_exact(1);
-            here.push(Place { slot, place, keys: Keys::None });
+            here.push(CachedSelector { slot, place, keys: Keys::None });
         }
         self.size_bytes += grant.selectors.len() * SELECTOR_BYTES;
         let held = Held { scoped: grant.scoped(), shown: grant.shown.to_string(), grant };
@@ -458,6 +459,6 @@ impl Keys {
     }
 }
 
-fn may_be_at_hand(grant: &Grant) -> bool {
+fn may_be_cached(grant: &Grant) -> bool {
     grant.direction == Direction::Held && grant.ended.is_none()
 }

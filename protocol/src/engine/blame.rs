@@ -1,0 +1,55 @@
+//! Who gets the answer when a step is refused.
+
+use crate::{
+    command::Ticket,
+    effect::Effect,
+    event::Event,
+    id::{Exchange, Link},
+    refusal::Refusal,
+    session::Sessions,
+};
+
+/// Whom an event came from, to answer them if it comes to nothing.
+pub(super) enum Blame {
+    Caller(Ticket),
+    Request { link: Link, exchange: Exchange },
+    Answer { link: Link },
+    Nobody,
+}
+
+impl Blame {
+    pub(super) fn of(event: &Event, sessions: &Sessions) -> Self {
+        match event {
+            Event::Command { ticket, .. } => Self::Caller(*ticket),
+            Event::Request { link, exchange, .. } => Self::Request { link: *link, exchange: *exchange },
+            Event::Answered { errand, .. } => {
+                sessions.link_of(*errand).map_or(Self::Nobody, |link| Self::Answer { link })
+            }
+            _ => Self::Nobody,
+        }
+    }
+
+    pub(super) fn link(&self) -> Option<Link> {
+        match self {
+            Self::Request { link, .. } | Self::Answer { link } => Some(*link),
+            Self::Caller(_) | Self::Nobody => None,
+        }
+    }
+
+    pub(super) fn refused(self, refusal: Refusal) -> Vec<Effect> {
+        match self {
+            Self::Caller(ticket) => vec![Effect::Reply { ticket, outcome: Err(refusal) }],
+            Self::Request { exchange, .. } => vec![Effect::Refuse { exchange }],
+            Self::Answer { .. } | Self::Nobody => Vec::new(),
+        }
+    }
+
+    /// The other side hears nothing of what it did wrong.
+    pub(super) fn misbehaved(self) -> Vec<Effect> {
+        match self {
+            Self::Request { link, exchange } => vec![Effect::Refuse { exchange }, Effect::Close { link }],
+            Self::Answer { link } => vec![Effect::Close { link }],
+            Self::Caller(_) | Self::Nobody => Vec::new(),
+        }
+    }
+}

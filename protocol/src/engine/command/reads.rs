@@ -1,0 +1,178 @@
+//! Commands that read what a peer lends.
+
+use super::everything;
+use crate::{
+    command::{Answer, FieldView, PeerState, Ticket, Why},
+    engine::Live,
+    grant::{self, Grant},
+    id::RelationshipId,
+    log,
+    path::{FieldName, FieldPath, Path},
+    reading::{self, ReadOutcome},
+    refusal::Refusal,
+    relationship::Relationship,
+    tx::{Stop, Tx},
+    wire::body::{Body, Read},
+};
+
+impl Live {
+    /// Reads what a peer lends, after the peer had a chance to take it back.
+    pub(super) fn get_in_time(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        paths: Vec<Path>,
+        peer: String,
+        why: Why,
+    ) -> Result<(), Stop> {
+        if let Some(views) = self.get_cached(tx, &paths, &peer, &why)? {
+            tx.reply(ticket, Ok(Answer::Fields(views)));
+            return Ok(());
+        }
+        let relationship = Relationship::named(tx, &peer)?;
+        let id = relationship.id;
+        let can_be_asked = relationship.state == PeerState::Paired && !relationship.their_profile.addresses.is_empty();
+        if can_be_asked && self.first_word.is_awaited(id) {
+            self.first_word.wait(ticket, id, peer, paths, why, tx.now.running);
+            if !self.sessions.is_live(id) {
+                self.dialler.want(id, tx.now.running);
+                self.dial(tx)?;
+            }
+            return Ok(());
+        }
+        match self.get_from(tx, ticket, &paths, &peer, &why) {
+            Err(Stop::Refused(refusal @ Refusal::LeaseOver { .. })) if can_be_asked && !self.sessions.is_live(id) => {
+                // Its owner may be there and have had nothing to say. Any word renews the lease.
+                self.dialler.want(id, tx.now.running);
+                self.dial(tx)?;
+                let is_called = self.dialler.is_dialling(id) || self.sessions.is_greeting(id);
+                if is_called && self.first_word.has_room() {
+                    self.first_word.wait(ticket, id, peer, paths, why, tx.now.running);
+                } else {
+                    tx.reply(ticket, Err(refusal));
+                }
+                Ok(())
+            }
+            other => other,
+        }
+    }
+
+    /// Reads fields from our own copies by what is at hand; none if any of them needs more than that.
+    fn get_cached(
+        &mut self,
+        tx: &Tx<'_>,
+        paths: &[Path],
+        peer: &str,
+        why: &Why,
+    ) -> Result<Option<Vec<FieldView>>, Stop> {
+        let Some(known) = self.cache.peer(tx, peer)? else { return Ok(None) };
+        if known.can_be_asked && self.first_word.is_awaited(known.id) {
+            return Ok(None);
+        }
+        let heard = self.sessions.time_at_least(known.id, tx.now.running);
+        let mut readings = Vec::with_capacity(paths.len());
+        for path in paths {
+            let Path::Field(path) = path else { return Ok(None) };
+            let Some(reading) = self.cache.read(tx, known.id, path, why.purpose.as_ref(), heard)? else {
+                return Ok(None);
+            };
+            readings.push(reading);
+        }
+        for reading in &readings {
+            self.uses.count(known.id, reading.grant, reading.selector, "", tx.now);
+        }
+        Ok(Some(readings.into_iter().map(|reading| reading.view).collect()))
+    }
+
+    /// A peer was heard in this run, or cannot be: reads that waited for that go on.
+    pub(in crate::engine) fn had_its_word(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
+        for read in self.first_word.had(id) {
+            match self.get_from(tx, read.ticket, &read.paths, &read.peer, &read.why) {
+                Err(Stop::Refused(refusal)) => tx.reply(read.ticket, Err(refusal)),
+                other => other?,
+            }
+        }
+        Ok(())
+    }
+
+    /// Reads what a peer lends: from our copy where there is one, live where the grant allows no copy.
+    fn get_from(&mut self, tx: &mut Tx<'_>, ticket: Ticket, paths: &[Path], peer: &str, why: &Why) -> Result<(), Stop> {
+        let relationship = Relationship::named(tx, peer)?;
+        let heard = self.sessions.time_at_least(relationship.id, tx.now.running);
+        let mut wanted: Vec<FieldPath> = Vec::new();
+        for path in paths {
+            match path {
+                Path::Field(path) => wanted.push(path.clone()),
+                Path::Record(record) => {
+                    let listed = reading::list(
+                        tx,
+                        &relationship,
+                        Some(&record.kind),
+                        Some(record),
+                        why.purpose.as_ref(),
+                        heard,
+                        &everything(),
+                    )?;
+                    let fields = listed.items.into_iter().flat_map(|view| view.fields);
+                    let before = wanted.len();
+                    for field in fields {
+                        let field = FieldName::parse(&field).map_err(|error| Refusal::bad_path(&field, &error))?;
+                        wanted.push(record.field(field));
+                    }
+                    if wanted.len() == before {
+                        let (peer, record) = (peer.to_owned(), record.to_string());
+                        return Err(Refusal::NothingOfRecord { peer, record }.into());
+                    }
+                }
+            }
+        }
+        let mut views: Vec<Option<FieldView>> = Vec::with_capacity(wanted.len());
+        let mut live = Vec::new();
+        let mut counted = Vec::new();
+        for path in &wanted {
+            match reading::read(tx, &relationship, path, why.purpose.as_ref(), heard)? {
+                ReadOutcome::Value { view, grant, selector } => {
+                    counted.push((grant, selector));
+                    views.push(Some(*view));
+                }
+                ReadOutcome::Live { grant, selector, record } => {
+                    live.push((views.len(), *grant, selector, record, path.to_string()));
+                    views.push(None);
+                }
+            }
+        }
+        if live.is_empty() {
+            for (grant, selector) in counted {
+                self.uses.count(relationship.id, grant, selector, "", tx.now);
+            }
+            tx.reply(ticket, Ok(Answer::Fields(views.into_iter().flatten().collect())));
+            return Ok(());
+        }
+        if !self.sessions.is_live(relationship.id) {
+            return Err(Refusal::NoLiveAnswer { peer: peer.to_owned() }.into());
+        }
+        let hour = tx.wall().as_millis() / 3_600_000;
+        for (place, (_, grant, _, _, path)) in live.iter().enumerate() {
+            let earlier = live[..place].iter().filter(|(_, other, ..)| other.id == grant.id).count();
+            let served = if grant.reads.hour == hour { grant.reads.served as usize } else { 0 };
+            if served + earlier >= grant.reads_per_hour as usize {
+                let most = u64::from(grant.reads_per_hour);
+                return Err(Refusal::TooManyReads { peer: peer.to_owned(), path: path.clone(), most }.into());
+            }
+        }
+        let get = self.waits.start_get(tx, ticket, views, counted, peer);
+        for (index, grant, selector, record, path) in live {
+            let mut grant = Grant::find(tx, relationship.id, grant.id)?.unwrap_or(grant);
+            if grant.reads.hour != hour {
+                grant.reads = grant::ReadCount { hour, served: 0, refused: 0 };
+            }
+            grant.reads.served += 1;
+            grant.save(tx);
+            let mut nonce = [0; 16];
+            tx.dice.fill_bytes(&mut nonce);
+            log::append(tx, &relationship, &Body::Read(Read { grant: grant.id, selector, record, nonce }), None)?;
+            self.waits.start_read(nonce, get, index, relationship.id, grant.id, selector, record, path);
+        }
+        Ok(())
+    }
+}

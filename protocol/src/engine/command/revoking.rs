@@ -1,0 +1,197 @@
+//! Commands that end grants, or a whole relationship.
+
+use crate::{
+    backlog::Backlog,
+    command::{Answer, Direction, PeerState, Purge, RevokedView, Ticket},
+    delivery,
+    engine::Live,
+    give_back,
+    grant::{self, Ended, Grant},
+    happening,
+    holding::drop_all,
+    job::Announce,
+    lending::{still_lent, take_back},
+    limits::SELECTORS_MAX,
+    log,
+    path::Selector,
+    refusal::Refusal,
+    relationship::Relationship,
+    suspended,
+    time::Timestamp,
+    tx::{Stop, Tx},
+    usage,
+    wire::body::{Body, Closed},
+};
+
+impl Live {
+    pub(super) fn give_back(&mut self, tx: &mut Tx<'_>, ticket: Ticket, id: &str) -> Result<(), Stop> {
+        let grant = give_back::held(tx, id)?;
+        if grant.ended.is_some() {
+            let state = if grant.given_back { "given_back" } else { grant.state(tx.wall()).as_str() };
+            return Err(Refusal::GrantIsOver { id: grant.shown.to_string(), state: state.to_owned() }.into());
+        }
+        let relationship = Relationship::load(tx, grant.relationship)?;
+        if relationship.state == PeerState::Paired {
+            // Uses stand in the log before the end. Reporting them changes the grant's row, so it is read again below.
+            self.write_uses(tx)?;
+            usage::report(tx, &relationship)?;
+        }
+        let sequence = give_back::end(tx, &relationship, &mut give_back::held(tx, id)?)?;
+        self.wait_for(tx, &relationship)?;
+        let telling = vec![self.telling(&relationship, sequence)];
+        self.waits.tell(tx, ticket, Answer::GaveBack { grant: grant.shown.to_string(), told: Vec::new() }, telling);
+        Ok(())
+    }
+
+    pub(super) fn revoke_grant(&mut self, tx: &mut Tx<'_>, ticket: Ticket, mut grant: Grant) -> Result<(), Stop> {
+        if let Some(revoked) = suspended::end(tx, &grant, |_| true)? {
+            let relationship = Relationship::load(tx, grant.relationship)?;
+            return self.revoked(tx, ticket, &relationship, vec![(grant, revoked)]);
+        }
+        if !grant.can_be_taken_back() {
+            let state = grant.state(tx.wall()).as_str().to_owned();
+            return Err(Refusal::GrantIsOver { id: grant.shown.to_string(), state }.into());
+        }
+        let relationship = Relationship::load(tx, grant.relationship)?;
+        let places = grant.live_selectors();
+        let revoked = take_back(tx, &relationship, &mut grant, &places)?;
+        self.revoked(tx, ticket, &relationship, vec![(grant, revoked)])
+    }
+
+    pub(super) fn revoke_peer(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        peer: &str,
+        selectors: &[Selector],
+    ) -> Result<(), Stop> {
+        if selectors.len() > SELECTORS_MAX {
+            return Err(Refusal::BadSelection { most: SELECTORS_MAX as u64 }.into());
+        }
+        let relationship = Relationship::named(tx, peer)?;
+        let mut revoked = Vec::new();
+        let mut missed: Vec<&Selector> = selectors.iter().collect();
+        for mut grant in Grant::with(tx, relationship.id)? {
+            if let Some(one) = suspended::end(tx, &grant, |lent| selectors.is_empty() || selectors.contains(lent))? {
+                missed.retain(|selector| !one.selectors.contains(selector));
+                revoked.push((grant, one));
+                continue;
+            }
+            if grant.direction != Direction::Given || !grant.can_be_taken_back() {
+                continue;
+            }
+            let places: Vec<u16> = grant
+                .live_selectors()
+                .into_iter()
+                .filter(|place| {
+                    let lent = &grant.selectors[usize::from(*place)].selector;
+                    missed.retain(|selector| *selector != lent);
+                    selectors.is_empty() || selectors.contains(lent)
+                })
+                .collect();
+            if !places.is_empty() {
+                let one = take_back(tx, &relationship, &mut grant, &places)?;
+                revoked.push((grant, one));
+            }
+        }
+        if let Some(selector) = missed.first() {
+            return Err(Refusal::nothing_lent(peer, selector).into());
+        }
+        if revoked.is_empty() && selectors.is_empty() {
+            return Err(Refusal::NothingLent { peer: peer.to_owned(), selector: String::new() }.into());
+        }
+        self.revoked(tx, ticket, &relationship, revoked)
+    }
+
+    fn revoked(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        relationship: &Relationship,
+        mut revoked: Vec<(Grant, crate::command::RevokedGrant)>,
+    ) -> Result<(), Stop> {
+        let selectors: Vec<Selector> = revoked.iter().flat_map(|(_, one)| one.selectors.clone()).collect();
+        let still = still_lent(tx, relationship.id, &selectors)?;
+        let their = log::theirs(tx, relationship)?;
+        let seen = if self.sessions.is_live(relationship.id) { Some(tx.wall()) } else { their.last_seen };
+        let heard = seen.map(|at| (at, Timestamp::NEVER));
+        let lease_until = revoked.iter().filter_map(|(grant, _)| grant.readable_until(heard)).max();
+        let lease_until = lease_until.filter(|end| *end != Timestamp::NEVER);
+        for (grant, one) in &revoked {
+            // A grant names each selector once.
+            let taken = |lent: &grant::Lent| one.selectors.contains(&lent.selector);
+            let places = grant.selectors.iter().enumerate().filter(|(_, lent)| taken(lent)).map(|(place, _)| place);
+            happening::tell_of(tx, relationship, "revoked", Some(grant), &places.collect(), tx.wall());
+        }
+        // What was withdrawn together with other selectors' cells goes out again.
+        if self.sessions.is_live(relationship.id) {
+            for (grant, _) in &mut revoked {
+                if grant.ended.is_none() && delivery::is_due(tx, grant)? {
+                    delivery::cut(tx, relationship, grant)?;
+                }
+            }
+        }
+        self.plan_renewal(tx, relationship)?;
+        self.wait_for(tx, relationship)?;
+        let sequence = log::own(tx, relationship)?.next - 1;
+        let answer = Answer::Revoked(RevokedView {
+            revoked: revoked.into_iter().map(|(_, one)| one).collect(),
+            still_lent: still,
+            told: Vec::new(),
+            purge: Purge::Awaited,
+            lease_until,
+        });
+        let telling = vec![self.telling(relationship, sequence)];
+        self.waits.tell(tx, ticket, answer, telling);
+        Ok(())
+    }
+
+    /// Ends a relationship: takes back all that we lent, drops all that we hold, and says so.
+    pub(super) fn forget(&mut self, tx: &mut Tx<'_>, ticket: Ticket, peer: &str) -> Result<(), Stop> {
+        let mut relationship = Relationship::named(tx, peer)?;
+        if relationship.state == PeerState::Pending {
+            if let Some((link, request)) = self.pairings.forgotten(tx, relationship.id) {
+                self.decline_pairing(tx, link, &request);
+            }
+            relationship.erase(tx)?;
+            let answer = Answer::Forgotten { peer: peer.to_owned(), revoked: Vec::new(), told: Vec::new() };
+            self.waits.tell(tx, ticket, answer, Vec::new());
+            return Ok(());
+        }
+        if relationship.state == PeerState::Closed {
+            return Err(Refusal::PeerClosed { peer: peer.to_owned() }.into());
+        }
+        if relationship.state == PeerState::Paired {
+            // What was held back of use is told now or never.
+            self.write_uses(tx)?;
+            usage::report(tx, &relationship)?;
+        }
+        let mut revoked = Vec::new();
+        let at = tx.wall();
+        for mut grant in Grant::live_with(tx, relationship.id)? {
+            if grant.ended.is_some() {
+                continue;
+            }
+            match grant.direction {
+                Direction::Given => {
+                    let places = grant.live_selectors();
+                    take_back(tx, &relationship, &mut grant, &places)?;
+                    revoked.push(grant.shown.to_string());
+                }
+                Direction::Held => {
+                    drop_all(tx, &relationship, &mut grant, Ended::Revoked { at }, Announce::Tell)?;
+                }
+            }
+        }
+        Backlog::of(tx, relationship.id)?.shred_payloads(tx)?;
+        suspended::forget(tx, relationship.id)?;
+        let sequence = log::append(tx, &relationship, &Body::Closed(Closed {}), None)?;
+        self.wait_for(tx, &relationship)?;
+        relationship.state = PeerState::Closed;
+        relationship.save(tx);
+        let telling = vec![self.telling(&relationship, sequence)];
+        let answer = Answer::Forgotten { peer: peer.to_owned(), revoked, told: Vec::new() };
+        self.waits.tell(tx, ticket, answer, telling);
+        Ok(())
+    }
+}

@@ -1,0 +1,114 @@
+//! Where this node listens, and what it tells each peer about that.
+
+use std::time::Duration;
+
+use super::Live;
+use crate::{
+    command::{NodeKind, PeerState},
+    id::RelationshipId,
+    limits::ADDRESSES_MAX,
+    relationship::Relationship,
+    tx::{Stop, Tx},
+    wire::{body::Profile, hint::MAILBOXES},
+};
+
+/// Relationships that are looked at in one step after a move, so that others wait little.
+const PEERS_AT_ONCE: usize = 250;
+
+/// How long our addresses have to stay as they are before peers are told, or called: they come and go one by one.
+const ADDRESSES_SETTLE: Duration = Duration::from_secs(1);
+
+fn is_loopback(address: &str) -> bool {
+    address.starts_with("/ip4/127.") || address.starts_with("/ip6/::1/")
+}
+
+impl Live {
+    pub(super) fn listening(&mut self, tx: &mut Tx<'_>, addresses: Vec<String>) {
+        if self.listening != addresses {
+            self.settles_at = Some(tx.now.running + ADDRESSES_SETTLE);
+        }
+        let is_elsewhere = addresses.iter().any(|address| !self.listening.contains(address));
+        self.listening = addresses;
+        self.subscribe(tx);
+        if is_elsewhere {
+            self.dialler.hurry_all(tx.now.running, &mut *tx.dice);
+        }
+    }
+
+    pub(super) fn tell_where_we_are(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        for id in self.sessions.relationships() {
+            if let Some(relationship) = Relationship::find(tx, id)? {
+                self.tell_profile(tx, relationship)?;
+            }
+        }
+        self.dial_who_cannot_find_us(tx, None)
+    }
+
+    /// Who was told an address that is ours no more, and is not there, dials where we are no more. A person dials its peers anyway. This looks
+    /// at some of them, and the next tick goes on.
+    pub(super) fn dial_who_cannot_find_us(
+        &mut self,
+        tx: &mut Tx<'_>,
+        after: Option<RelationshipId>,
+    ) -> Result<(), Stop> {
+        self.looked_through = None;
+        if self.settings.kind == NodeKind::Person || self.reachable().is_empty() {
+            return Ok(());
+        }
+        let page = Relationship::page(tx, after, PEERS_AT_ONCE)?;
+        if page.len() == PEERS_AT_ONCE {
+            self.looked_through = page.last().map(|last| last.id);
+        }
+        for relationship in page {
+            let looks_elsewhere = relationship.told_profile.as_ref().is_some_and(|told| {
+                let is_left = |address: &String| !self.listening.contains(address);
+                !self.is_cut_off_from(told) && (told.addresses.is_empty() || told.addresses.iter().any(is_left))
+            });
+            let there = self.sessions.is_live(relationship.id);
+            if looks_elsewhere && !there && relationship.state == PeerState::Paired {
+                self.wait_for(tx, &relationship)?;
+                self.dialler.look_for_more(tx.now.running);
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether only this machine reaches us, where others did: its network is down, and a peer that was told so would not find us again.
+    pub(super) fn is_cut_off_from(&self, told: &Profile) -> bool {
+        !self.listening.is_empty()
+            && self.reachable().iter().all(|address| is_loopback(address))
+            && told.addresses.iter().any(|address| !is_loopback(address))
+    }
+
+    /// Where others can dial us: what we listen on, without loopback if there is anything else.
+    pub(super) fn reachable(&self) -> Vec<String> {
+        // IPv6 addresses of one line say nothing without the name of an interface, and some hold the number of its hardware.
+        let nobodys = ["/ip4/0.0.0.0/", "/ip6/::/", "/ip6/fe80:"];
+        let is_nobodys = |address: &&String| nobodys.iter().any(|beginning| address.starts_with(*beginning));
+        let all: Vec<&String> = self.listening.iter().filter(|address| !is_nobodys(address)).collect();
+        let outside: Vec<&String> = all.iter().copied().filter(|address| !is_loopback(address)).collect();
+        let chosen = if outside.is_empty() { all } else { outside };
+        chosen.into_iter().take(ADDRESSES_MAX).cloned().collect()
+    }
+
+    /// What we tell this peer of ourselves. No two peers are told one mailbox but by chance: it would tell them that we are the same.
+    pub(super) fn profile(&self, relationship: &Relationship) -> Profile {
+        let mut profile = self.profile_with(relationship.mailbox);
+        // Who is on another machine can do nothing with an address of this one alone, and companies could compare its port.
+        if relationship.their_profile.addresses.iter().any(|address| !is_loopback(address)) {
+            profile.addresses.retain(|address| !is_loopback(address));
+        }
+        profile
+    }
+
+    /// What a stranger is told who pairs: nobody hints before both sides confirmed, and then it hears of its mailbox.
+    pub(super) fn first_profile(&self, tx: &mut Tx<'_>) -> Profile {
+        let mut mailbox = [0];
+        tx.dice.fill_bytes(&mut mailbox);
+        self.profile_with(mailbox[0] % MAILBOXES)
+    }
+
+    fn profile_with(&self, mailbox: u8) -> Profile {
+        Profile { name: self.settings.name.clone(), kind: self.settings.kind, addresses: self.reachable(), mailbox }
+    }
+}

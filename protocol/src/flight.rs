@@ -1,0 +1,49 @@
+//! Entries of ours that carry keys or values of a grant, and that the peer has not acknowledged yet.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    codec::Coded, grant::Grant, id::GrantId, limits::UNFETCHED_ANSWERS_MAX, log, relationship::Relationship,
+    store::StoreFault, table::Key, tx::Tx,
+};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct FlightRow {
+    pub(crate) grant: GrantId,
+}
+
+impl Coded for FlightRow {}
+
+/// Notes that an entry carries a payload of this grant, until the peer has it.
+///
+/// # Errors
+/// [`StoreFault`].
+pub fn note_flight(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    sequence: u64,
+) -> Result<(), StoreFault> {
+    grant.unacknowledged.push(sequence);
+    let log = log::own(tx, relationship)?.log;
+    tx.put(&Key::flight(log, sequence), &FlightRow { grant: grant.id });
+    Ok(())
+}
+
+/// Answers to live reads that their reader did not fetch make room for another one, oldest first: it waits for none of them any more.
+///
+/// # Errors
+/// [`StoreFault`].
+pub fn make_room_for_an_answer(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+) -> Result<(), StoreFault> {
+    let log = log::own(tx, relationship)?.log;
+    let too_many = (grant.unacknowledged.len() + 1).saturating_sub(UNFETCHED_ANSWERS_MAX);
+    for sequence in grant.unacknowledged.drain(..too_many) {
+        log::drop_payload(tx, relationship.id.scope(log), sequence);
+        tx.delete(&Key::flight(log, sequence));
+    }
+    Ok(())
+}

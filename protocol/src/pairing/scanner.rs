@@ -1,0 +1,160 @@
+//! The scanner's side of a pairing: it dials the inviter and sends messages 1, 3 and 5.
+
+use allod_crypto::{
+    Role,
+    pairing::{BundleSecrets, Scanner},
+};
+
+use super::{Handshake, Pairing, PairingWork, Pairings, STEP_DEADLINE, open_profile, seal_profile, take_keys};
+use crate::{
+    address::multiaddr,
+    codec::Coded,
+    id::{InvitationId, Link},
+    limits::PENDING_MAX,
+    pairing::invitation::{InvitationRow, read_invitation},
+    refusal::Refusal,
+    store::StoreFault,
+    table::{Key, Table},
+    tx::{Stop, Tx},
+    wire::{
+        body::Profile,
+        pair::{PairAnswer, PairRequest},
+    },
+};
+
+impl Pairings {
+    /// Begins the other side. Returns the addresses to dial. `connected_at` says who is connected with us now that can be dialled at one of them.
+    ///
+    /// # Errors
+    /// [`Stop::Refused`] for each way in which a text is not an invitation to use.
+    pub fn accept(
+        &mut self,
+        tx: &mut Tx<'_>,
+        text: &str,
+        petname: Option<String>,
+        connected_at: impl FnOnce(&Tx<'_>, &[String]) -> Result<Option<String>, StoreFault>,
+    ) -> Result<(InvitationId, Vec<String>), Stop> {
+        self.forget_old(tx)?;
+        let invitation = read_invitation(text)?;
+        let now_s = tx.wall().as_millis() / 1_000;
+        let raw = invitation.to_bytes();
+        for (_, row) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
+            if row.raw == *raw {
+                return Err(Refusal::InvitationOwn {}.into());
+            }
+        }
+        if invitation.expires_unix_s() <= now_s {
+            return Err(Refusal::InvitationExpired { seconds: now_s - invitation.expires_unix_s() }.into());
+        }
+        if self.under_way() >= PENDING_MAX {
+            return Err(Refusal::TooManyOpen { most: PENDING_MAX as u64 }.into());
+        }
+        let addresses: Vec<String> = invitation.addresses().iter().map(multiaddr).collect();
+        let id = InvitationId::random(&mut *tx.dice);
+        let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
+        // A name of its own says that this is another one, behind the same address.
+        pairing.connected_as =
+            connected_at(tx, &addresses)?.filter(|known| petname.as_ref().is_none_or(|wished| wished == known));
+        pairing.wished_petname = petname;
+        pairing.handshake = Handshake::ScannerDials {
+            secrets: Box::new(BundleSecrets::generate(&mut *tx.dice)),
+            invitation: Box::new(invitation),
+        };
+        self.pairings.insert(id, pairing);
+        Ok((id, addresses))
+    }
+
+    /// The inviter's node is connected: the first message.
+    ///
+    /// # Errors
+    /// [`StoreFault`].
+    pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> Result<PairingWork, StoreFault> {
+        let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(PairingWork::Nothing) };
+        match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
+            Handshake::ScannerDials { secrets, invitation } => {
+                pairing.link = Some(link);
+                pairing.deadline = tx.now.running + STEP_DEADLINE;
+                match Scanner::start(&invitation, *secrets, &mut *tx.dice) {
+                    Ok((state, noise)) => {
+                        pairing.handshake = Handshake::ScannerAwaitsSecond(Box::new(state));
+                        Ok(PairingWork::Send { link, request: PairRequest::First { noise } })
+                    }
+                    Err(_) => {
+                        self.end(tx, id, Refusal::PairingFailed {});
+                        Ok(PairingWork::Nothing)
+                    }
+                }
+            }
+            other => {
+                pairing.handshake = other;
+                Ok(PairingWork::Nothing)
+            }
+        }
+    }
+
+    /// The answer to a request of ours.
+    ///
+    /// # Errors
+    /// [`Stop::Fault`].
+    pub fn answered(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        answer: PairAnswer,
+        profile: &Profile,
+    ) -> Result<PairingWork, Stop> {
+        let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(PairingWork::Nothing) };
+        let Some(link) = pairing.link else { return Ok(PairingWork::Nothing) };
+        pairing.deadline = tx.now.running + STEP_DEADLINE;
+        match (std::mem::replace(&mut pairing.handshake, Handshake::Idle), answer) {
+            (Handshake::ScannerAwaitsSecond(_), PairAnswer::Second { attempt, .. })
+                if pairing.connected_as.is_some() =>
+            {
+                let peer = pairing.connected_as.clone().unwrap_or_default();
+                self.end(tx, id, Refusal::ConnectedAlready { peer });
+                Ok(PairingWork::Send { link, request: PairRequest::Declined { attempt } })
+            }
+            (Handshake::ScannerAwaitsSecond(state), PairAnswer::Second { attempt, noise }) => {
+                match state.on_second(&noise, &mut *tx.dice) {
+                    Ok((next, noise)) => {
+                        pairing.attempt = Some(attempt);
+                        pairing.handshake = Handshake::ScannerAwaitsFourth { state: Box::new(next) };
+                        Ok(PairingWork::Send { link, request: PairRequest::Third { attempt, noise } })
+                    }
+                    Err(_) => self.failed(tx, id),
+                }
+            }
+            (Handshake::ScannerAwaitsFourth { state }, PairAnswer::Fourth { noise }) => {
+                let Some(attempt) = pairing.attempt else { return self.failed(tx, id) };
+                match state.on_fourth(&noise, &mut *tx.dice) {
+                    Ok((paired, noise)) => {
+                        let (keys, rest) = take_keys(paired);
+                        let sealed =
+                            seal_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &profile.encode(), tx);
+                        pairing.handshake = Handshake::ScannerAwaitsDone { keys: Box::new(keys), rest: Box::new(rest) };
+                        Ok(PairingWork::Send { link, request: PairRequest::Fifth { attempt, noise, profile: sealed } })
+                    }
+                    Err(_) => self.failed(tx, id),
+                }
+            }
+            (Handshake::ScannerAwaitsDone { keys, rest }, PairAnswer::Done { profile: theirs }) => {
+                match open_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &theirs) {
+                    Ok(theirs) => {
+                        self.compare(tx, id, *keys, *rest, theirs)?;
+                        Ok(PairingWork::Compare)
+                    }
+                    Err(_) => self.failed(tx, id),
+                }
+            }
+            (_, PairAnswer::Used) => {
+                self.end(tx, id, Refusal::InvitationUsed {});
+                Ok(PairingWork::Nothing)
+            }
+            (_, PairAnswer::Expired) => {
+                self.end(tx, id, Refusal::InvitationExpired { seconds: 0 });
+                Ok(PairingWork::Nothing)
+            }
+            _ => self.failed(tx, id),
+        }
+    }
+}

@@ -1,0 +1,62 @@
+//! What follows for grants when records come to be about somebody else, or when a home changes between a person's rule and a company's.
+
+use std::collections::BTreeSet;
+
+use crate::{
+    about::{RuleRow, Whose, note, rule, whose},
+    command::{Direction, NodeKind},
+    delivery::{Followers, withdraw_removed},
+    grant::Grant,
+    id::{GrantId, RelationshipId},
+    path::{RecordPath, Selector},
+    record, suspended,
+    table::Key,
+    tx::{Stop, Tx},
+};
+
+/// Records become about others. Who may not have one any more is told that it is gone, as at a removal, and who may have it now gets it. Returns
+/// which grants have something to say, and of whom they are.
+///
+/// # Errors
+/// [`Refusal::NoRecord`].
+pub(crate) fn records(
+    tx: &mut Tx<'_>,
+    records: &[(RecordPath, Whose)],
+) -> Result<BTreeSet<(RelationshipId, GrantId)>, Stop> {
+    let mut marked = BTreeSet::new();
+    if records.is_empty() {
+        return Ok(marked);
+    }
+    let mut followers = Followers::of(tx)?;
+    let mut under_way = Grant::all_live(tx)?;
+    under_way.retain(|grant| grant.direction == Direction::Given && !grant.unacknowledged.is_empty());
+    for (record, now) in records {
+        let (before, all) = (whose(tx, record)?, record::all_of(tx, record)?);
+        if before == *now {
+            continue;
+        }
+        note(tx, record, *now)?;
+        let loses = |peer, selector: &Selector| before.goes_to(peer, selector) && !now.goes_to(peer, selector);
+        let gains = |peer, selector: &Selector| !before.goes_to(peer, selector) && now.goes_to(peer, selector);
+        marked.extend(withdraw_removed(tx, &mut under_way, record, &all, loses)?);
+        for one in &all {
+            marked.extend(followers.mark(tx, &one.path, Some(one.version), loses)?);
+            marked.extend(followers.mark(tx, &one.path, None, gains)?);
+        }
+    }
+    Ok(marked)
+}
+
+/// A home begins to lend by the rule of its kind. What is lent by a `*` covers something else from then on: it is suspended until our person
+/// has seen what that is, also where the home is older than the rule.
+///
+/// # Errors
+/// [`Stop`].
+pub(crate) fn adopt_rule(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), Stop> {
+    let companys = kind == NodeKind::Vendor;
+    if rule(tx)?.is_some_and(|rule| rule.companys) != companys {
+        suspended::columns(tx, kind)?;
+        tx.put(&Key::meta("about"), &RuleRow { companys, since: tx.wall() });
+    }
+    Ok(())
+}

@@ -1,0 +1,121 @@
+//! The check of whole logs, for `log --verify` and `doctor`.
+
+use allod_crypto::sha256;
+
+use crate::{
+    command::VerifiedView,
+    grant::hex,
+    id::LogId,
+    incarnation, log, record,
+    relationship::{Freeze, Relationship},
+    table::{EntryPart, Key},
+    tx::{Stop, Tx},
+    wire::header::{ENTRY_DOMAIN, Header},
+};
+
+/// Checks logs entry by entry: chain, signatures, hashes, bodies, and where the rows say that they stand.
+///
+/// # Errors
+/// [`Stop`].
+pub fn verify(tx: &Tx<'_>, peer: Option<&str>) -> Result<VerifiedView, Stop> {
+    let relationships = match peer {
+        Some(peer) => vec![Relationship::named(tx, peer)?],
+        None => Relationship::all(tx)?,
+    };
+    let mut view = VerifiedView { ok: true, entries: 0, gaps: Vec::new(), heads: Vec::new() };
+    for relationship in &relationships {
+        let own = log::own(tx, relationship)?;
+        let their = log::theirs(tx, relationship)?;
+        let key = |sent| if sent { relationship.my_key() } else { relationship.their_key() };
+        let former = incarnation::former(tx, relationship)?;
+        let former = former.iter().map(|former| (former.log, former.next, former.last, key(former.sent)));
+        let sides =
+            former.chain([(own.log, own.next, own.last, key(true)), (their.log, their.next, their.last, key(false))]);
+        for (log, next, last, key) in sides {
+            let mut previous = [0; 32];
+            for sequence in 1..next {
+                if let Some(problem) = check_entry(tx, relationship, log, sequence, &mut previous, &key) {
+                    view.gaps.push((
+                        problem,
+                        vec![
+                            ("peer", relationship.petname.clone()),
+                            ("log", log.to_string()),
+                            ("seq", sequence.to_string()),
+                        ],
+                    ));
+                }
+                view.entries += 1;
+            }
+            if previous != last {
+                view.gaps.push((
+                    "verify-head",
+                    vec![
+                        ("peer", relationship.petname.clone()),
+                        ("log", log.to_string()),
+                        ("seq", (next - 1).to_string()),
+                    ],
+                ));
+            }
+            view.heads.push((log.long(), next - 1, hex(&last)));
+        }
+        if matches!(relationship.frozen, Some(Freeze::Forked | Freeze::WeAreOlder)) {
+            view.gaps.push((
+                if relationship.frozen == Some(Freeze::WeAreOlder) { "older-copy" } else { "verify-fork" },
+                vec![
+                    ("peer", relationship.petname.clone()),
+                    ("log", their.log.to_string()),
+                    ("seq", (their.next - 1).to_string()),
+                ],
+            ));
+        }
+    }
+    if peer.is_none() {
+        let (kept, counted) = (record::counts(tx)?, record::recount(tx)?);
+        if kept != counted {
+            view.gaps.push((
+                "verify-counts",
+                vec![
+                    ("peer", String::new()),
+                    ("log", String::new()),
+                    ("seq", format!("{}/{}", counted.records, kept.records)),
+                ],
+            ));
+        }
+    }
+    view.ok = view.gaps.is_empty();
+    Ok(view)
+}
+
+fn check_entry(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    log: LogId,
+    sequence: u64,
+    previous: &mut [u8; 32],
+    key: &allod_crypto::VerifyKey,
+) -> Option<&'static str> {
+    let stored = match tx.get_raw(&Key::entry(relationship.id.scope(log), sequence, EntryPart::Header)) {
+        Ok(Some(stored)) if stored.len() == Header::BYTES + 64 => stored,
+        _ => return Some("verify-missing"),
+    };
+    let (bytes, signature) = stored.split_at(Header::BYTES);
+    let bytes: &[u8; Header::BYTES] = bytes.try_into().ok()?;
+    let signature: &[u8; 64] = signature.try_into().ok()?;
+    let Some(header) = Header::from_bytes(bytes) else { return Some("verify-missing") };
+    if key.verify(ENTRY_DOMAIN, bytes, signature).is_err() {
+        return Some("verify-signature");
+    }
+    let follows = header.previous == *previous && header.sequence == sequence && header.log == log;
+    *previous = header.hash();
+    if !follows {
+        return Some("verify-broken");
+    }
+    let body = tx
+        .get_raw(&Key::entry(relationship.id.scope(log), sequence, EntryPart::Body))
+        .ok()
+        .flatten()
+        .unwrap_or_default();
+    let intact =
+        sha256(&[&body]) == header.body_hash && matches!(log::kept_body(tx, relationship, log, sequence), Ok(Some(_)));
+    (!intact).then_some("verify-body")
+}
