@@ -27,6 +27,7 @@ mod strangers;
 mod sync;
 #[cfg(test)]
 mod tests;
+mod timers;
 mod waits;
 
 use std::{
@@ -47,7 +48,6 @@ use crate::{
     event::Event,
     happening,
     hints::Hints,
-    holding,
     id::{Errand, Exchange, Link, RelationshipId},
     job::{Job, ResealStage},
     pairing::{PairingWork, Pairings, erase_unconfirmed},
@@ -271,27 +271,10 @@ impl Engine {
     /// How long the engine can sleep if nothing comes in.
     #[must_use]
     pub fn wake_in(&self, now: Now) -> Option<Duration> {
-        let live = &self.live;
-        if live.rotation == Rotation::Replacing {
+        if self.live.rotation == Rotation::Replacing {
             return None;
         }
-        if live.jobs || live.hints_stale || live.looked_through.is_some() {
-            return Some(Duration::ZERO);
-        }
-        let ends = live.ends_at.into_iter().chain(live.probes.pause_ends).map(|at| at.since(now.wall));
-        let running = [
-            live.dialler.next_at(),
-            live.uses.due_at(),
-            live.waits.next_at(),
-            live.first_word.next_at(),
-            live.next_pairing,
-            live.next_renewal,
-            live.settles_at,
-            live.probes.next_at,
-        ];
-        let running = running.into_iter().chain([Some(live.next_rekey)]);
-        let others = running.into_iter().flatten().map(|at| at.saturating_sub(now.running));
-        others.chain(ends).min()
+        self.live.next_timer(now)
     }
 
     /// How many keys of what is lent to us are kept unwrapped, ready for the next read.
@@ -408,46 +391,6 @@ impl Live {
     fn errand(&mut self) -> Errand {
         self.next_errand += 1;
         Errand(self.next_errand)
-    }
-
-    fn tick(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
-        self.next_pairing = self.pairings.tick(tx)?;
-        self.waits.tick(tx);
-        for id in self.first_word.late(tx.now.running) {
-            self.had_its_word(tx, id)?;
-        }
-        self.next_renewal = self.sessions.renew(tx.now.running);
-        if self.uses.due_at().is_some_and(|due| due <= tx.now.running) {
-            self.write_uses(tx)?;
-        }
-        if self.ends_at.is_some_and(|at| at <= tx.wall()) {
-            self.ends_at = holding::end_what_is_over(tx)?;
-        }
-        self.hints_stale = self.hints.refresh(tx)?;
-        if self.next_rekey <= tx.now.running {
-            self.next_rekey = tx.now.running + rekey::LOOK_EVERY;
-            for id in self.sessions.relationships() {
-                if let Some(mut relationship) = Relationship::find(tx, id)? {
-                    self.sessions.count_reports_anew(id);
-                    if relationship.state == PeerState::Paired {
-                        usage::report(tx, &relationship)?;
-                    }
-                    rekey::start_if_due(tx, &mut relationship)?;
-                    rekey::reply_if_due(tx, &mut relationship)?;
-                }
-            }
-        }
-        self.look_for_former_homes(tx)?;
-        if self.jobs {
-            self.job(tx)?;
-        }
-        if self.settles_at.is_some_and(|at| at <= tx.now.running) {
-            self.settles_at = None;
-            self.tell_where_we_are(tx)?;
-        } else if let Some(last) = self.looked_through {
-            self.dial_who_cannot_find_us(tx, Some(last))?;
-        }
-        self.dial(tx)
     }
 
     fn write_uses(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {

@@ -44,9 +44,6 @@ impl Live {
     /// Probes for every peer that is paused, and deletes former keys whose time is over.
     pub(super) fn look_for_former_homes(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         let (now, probes) = (tx.now, &mut self.probes);
-        if probes.next_at.is_none_or(|at| now.running < at) && probes.pause_ends.is_none_or(|at| now.wall < at) {
-            return Ok(());
-        }
         let rows = tx.scan::<FormerKeys>(&Key::table(Table::FormerKeys), None, usize::MAX)?;
         probes.next_at = (!rows.is_empty()).then_some(now.running + PROBE_EVERY);
         probes.pause_ends = None;

@@ -1,0 +1,133 @@
+//! The one table of timers. Both how long the engine sleeps and what a tick does are read from it, so a timer cannot be missing in either.
+
+use std::time::Duration;
+
+use super::Live;
+use crate::{
+    command::PeerState,
+    holding, rekey,
+    relationship::Relationship,
+    time::{Now, Timestamp},
+    tx::{Stop, Tx},
+    usage,
+};
+
+/// How long it is until a timer is due; none while it is not set.
+type Left = fn(&Live, Now) -> Option<Duration>;
+type Work = fn(&mut Live, &mut Tx<'_>) -> Result<(), Stop>;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Runs {
+    WhenDue,
+    /// The work finds out for itself what is due. The timer only makes sure of a tick by then.
+    EveryTick,
+}
+
+/// A tick goes through these in order. Dialling is last, since the others can give it something to do.
+const TIMERS: &[(Runs, Left, Work)] = &[
+    (Runs::EveryTick, |live, now| running(live.next_pairing, now), Live::expire_pairings),
+    (Runs::EveryTick, |live, now| running(live.waits.next_at(), now), Live::expire_waits),
+    (Runs::EveryTick, |live, now| running(live.first_word.next_at(), now), Live::release_reads),
+    (Runs::EveryTick, |live, now| running(live.next_renewal, now), Live::renew_heads),
+    (Runs::WhenDue, |live, now| running(live.uses.due_at(), now), Live::write_uses),
+    (Runs::WhenDue, |live, now| wall(live.ends_at, now), Live::meet_deadlines),
+    (Runs::EveryTick, |live, _| at_once(live.hints_stale), Live::refresh_hints),
+    (Runs::WhenDue, |live, now| running(Some(live.next_rekey), now), Live::rekey_and_report),
+    (Runs::WhenDue, |live, now| running(live.probes.next_at, now), Live::look_for_former_homes),
+    (Runs::WhenDue, |live, now| wall(live.probes.pause_ends, now), Live::look_for_former_homes),
+    (Runs::WhenDue, |live, _| at_once(live.jobs), Live::job),
+    (
+        Runs::WhenDue,
+        |live, now| at_once(live.looked_through.is_some()).or(running(live.settles_at, now)),
+        Live::announce,
+    ),
+    (Runs::EveryTick, |live, now| running(live.dialler.next_at(), now), Live::dial),
+];
+
+fn running(at: Option<Duration>, now: Now) -> Option<Duration> {
+    at.map(|at| at.saturating_sub(now.running))
+}
+
+fn wall(at: Option<Timestamp>, now: Now) -> Option<Duration> {
+    at.map(|at| at.since(now.wall))
+}
+
+fn at_once(has_work: bool) -> Option<Duration> {
+    has_work.then_some(Duration::ZERO)
+}
+
+impl Live {
+    /// How long it is until the first timer is due.
+    pub(super) fn next_timer(&self, now: Now) -> Option<Duration> {
+        TIMERS.iter().filter_map(|(_, left, _)| left(self, now)).min()
+    }
+
+    pub(super) fn tick(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        for (runs, left, work) in TIMERS {
+            if *runs == Runs::EveryTick || left(self, tx.now) == Some(Duration::ZERO) {
+                work(self, tx)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn expire_pairings(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        self.next_pairing = self.pairings.tick(tx)?;
+        Ok(())
+    }
+
+    fn expire_waits(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        self.waits.tick(tx);
+        Ok(())
+    }
+
+    /// Answers the reads that have waited long enough for news from their lender.
+    fn release_reads(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        for id in self.first_word.late(tx.now.running) {
+            self.had_its_word(tx, id)?;
+        }
+        Ok(())
+    }
+
+    fn renew_heads(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        self.next_renewal = self.sessions.renew(tx.now.running);
+        Ok(())
+    }
+
+    fn meet_deadlines(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        self.ends_at = holding::end_what_is_over(tx)?;
+        Ok(())
+    }
+
+    fn refresh_hints(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        self.hints_stale = self.hints.refresh(tx)?;
+        Ok(())
+    }
+
+    /// For each connected peer, changes keys if that is due and sends the reports of use that were held back.
+    fn rekey_and_report(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        self.next_rekey = tx.now.running + rekey::LOOK_EVERY;
+        for id in self.sessions.relationships() {
+            if let Some(mut relationship) = Relationship::find(tx, id)? {
+                self.sessions.count_reports_anew(id);
+                if relationship.state == PeerState::Paired {
+                    usage::report(tx, &relationship)?;
+                }
+                rekey::start_if_due(tx, &mut relationship)?;
+                rekey::reply_if_due(tx, &mut relationship)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Tells peers our addresses once these have settled, a page of peers at a time.
+    fn announce(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        if self.settles_at.is_some_and(|at| at <= tx.now.running) {
+            self.settles_at = None;
+            self.tell_where_we_are(tx)?;
+        } else if let Some(last) = self.looked_through {
+            self.dial_who_cannot_find_us(tx, Some(last))?;
+        }
+        Ok(())
+    }
+}
