@@ -216,6 +216,8 @@ pub struct Lending {
 pub struct Why {
     /// Only grants for this purpose count. It may be left out where a field is lent for one purpose.
     pub purpose: Option<Purpose>,
+    /// A few words that the lender sees with the count; empty if there are none.
+    pub reason: String,
 }
 
 /// Which part of a log is listed.

@@ -245,3 +245,23 @@ pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Re
     views.sort_by_key(|view| view.at);
     Ok(views)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{command::PeerState, relationship::Side, rig::Ours};
+
+    #[test]
+    fn reads_with_ever_new_reasons_are_all_counted_and_fit_one_report() {
+        let (mut ours, peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
+        let waiting = ours.sees(|tx| {
+            let mut uses = Uses::default();
+            for order in 0..300 {
+                uses.count(peers[0].ours, GrantId::from_bytes([1; 16]), 0, &format!("order {order}"), tx.now);
+            }
+            uses.write(tx).unwrap();
+            tx.scan::<Count>(&Key::uses_of(peers[0].ours), None, SELECTORS_MAX).unwrap()
+        });
+        assert_eq!(waiting.iter().map(|(_, row)| row.count).sum::<u64>(), 300);
+    }
+}

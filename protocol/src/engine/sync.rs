@@ -592,8 +592,8 @@ impl Live {
                 Heard::Served { nonce, answer } => match *answer {
                     Ok(view) => {
                         let Some((peer, copies)) = self.waits.served(tx, &nonce, view) else { continue };
-                        for (grant, selector) in copies {
-                            self.uses.count(peer, grant, selector, "", tx.now);
+                        for (grant, selector) in copies.counted {
+                            self.uses.count(peer, grant, selector, &copies.reason, tx.now);
                         }
                     }
                     Err(refusal) => self.waits.refused(tx, &nonce, refusal),

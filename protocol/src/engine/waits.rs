@@ -33,11 +33,16 @@ struct Wait {
     deadline: Duration,
 }
 
+/// The values of our own copies that are handed out together with live ones: their grants and selectors, and why they are read.
+pub struct Copies {
+    pub counted: Vec<(GrantId, u16)>,
+    pub reason: String,
+}
+
 struct Get {
     ticket: Ticket,
     views: Vec<Option<FieldView>>,
-    /// Of which grants and selectors there are values of our own copies among them.
-    copies: Vec<(GrantId, u16)>,
+    copies: Copies,
     peer: String,
     deadline: Duration,
 }
@@ -132,7 +137,7 @@ impl Waits {
         tx: &Tx<'_>,
         ticket: Ticket,
         views: Vec<Option<FieldView>>,
-        copies: Vec<(GrantId, u16)>,
+        copies: Copies,
         peer: &str,
     ) -> u64 {
         let id = self.next_get;
@@ -166,12 +171,7 @@ impl Waits {
 
     /// A live read was answered with a value. Returns which values of our own copies were handed out with it, and of whom: what is not
     /// handed out is not used.
-    pub fn served(
-        &mut self,
-        tx: &mut Tx<'_>,
-        nonce: &[u8; 16],
-        view: FieldView,
-    ) -> Option<(RelationshipId, Vec<(GrantId, u16)>)> {
+    pub fn served(&mut self, tx: &mut Tx<'_>, nonce: &[u8; 16], view: FieldView) -> Option<(RelationshipId, Copies)> {
         let read = self.reads.remove(nonce)?;
         let get = self.gets.get_mut(&read.get)?;
         get.views[read.index] = Some(view);

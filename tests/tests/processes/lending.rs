@@ -8,6 +8,7 @@ use serde_json::Value;
 
 on_both_engines![
     the_three_modes_differ,
+    a_person_sees_the_account_when_pairing_and_the_reason_of_each_read,
     what_is_read_live_leaves_no_cell_at_the_vendor,
     once_keeps_its_version_when_the_vendor_was_away_at_lending,
     three_reads_are_reported_as_three_and_none_as_none,
@@ -324,4 +325,26 @@ fn a_large_value_arrives_whole(engine: Engine) {
     alice.types_with("set document/scan/text", &text).good();
     alice.does("grant shop document/scan/text --purpose care --yes");
     shop.awaits("document/scan/text", &names.inviter, &text);
+}
+
+fn a_person_sees_the_account_when_pairing_and_the_reason_of_each_read(engine: Engine) {
+    let world = World::new(engine);
+    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let mut inviting = shop.begins("invite --yes --json --account ana@example.org");
+    let invitation = inviting.next_json()["invitation"].as_str().unwrap().to_owned();
+    assert_eq!(alice.does(&format!("accept {invitation} --yes"))["account"], "ana@example.org");
+    inviting.next_json();
+    alice.does("set contact/me/city=Paris contact/me/email=ana@example.org");
+    alice.does("grant shop contact/me/city --purpose delivery --yes");
+    alice.does("grant shop contact/me/email --purpose delivery --mode reference --yes");
+    until("both grants are there", 20, || shop.items("grants").len() == 2);
+    shop.does("get contact/me/city --from alice --reason 'order 7'");
+    shop.does("get contact/me/city contact/me/email --from alice --reason 'order 8'");
+    until("all reads are reported", 20, || alice.items("used").len() == 3);
+    let used = alice.items("used");
+    for (path, reason) in
+        [("contact/me/city", "order 7"), ("contact/me/city", "order 8"), ("contact/me/email", "order 8")]
+    {
+        assert!(used.iter().any(|line| line["path"] == path && line["reason"] == reason), "{used:?}");
+    }
 }

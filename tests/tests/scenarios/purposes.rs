@@ -22,7 +22,7 @@ fn lend_for_selling(world: &mut World, (alice, shop): (NodeId, NodeId), selector
 
 /// The grant under which each value was read.
 fn read(world: &mut World, shop: NodeId, path: &str, purpose: Option<&str>) -> Result<Vec<String>, Refusal> {
-    let why = Why { purpose: purpose.map(|word| Purpose::parse(word).unwrap()) };
+    let why = Why { purpose: purpose.map(|word| Purpose::parse(word).unwrap()), ..Why::default() };
     let get = Command::Get { paths: vec![path.parse().unwrap()], from: Some("alice".to_owned()), why };
     let Answer::Fields(fields) = world.outcome(shop, get)? else { panic!("fields") };
     Ok(fields.into_iter().filter_map(|field| field.grant).collect())

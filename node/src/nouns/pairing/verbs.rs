@@ -302,9 +302,13 @@ async fn compare(session: &Session, id: &str, mut view: Value, consent: Consent)
     }
     if screen.is_json() {
         let emoji: Vec<&Value> = view["emoji"].as_array().into_iter().flatten().map(|each| &each["emoji"]).collect();
-        return screen.json(&json!({
+        let mut paired = json!({
             "peer": view["peer"], "words": view["words"], "emoji": emoji, "confirmed": view["confirmed"],
-        }));
+        });
+        if view["account"].is_string() {
+            paired["account"] = view["account"].clone();
+        }
+        return screen.json(&paired);
     }
     let peer = Facts::none().text("peer", forms::text(&view["peer"]));
     screen.print(&introduced(session, "pairing-done", &view).await)?;

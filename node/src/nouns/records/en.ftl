@@ -124,6 +124,7 @@ help-set-fields = PATH[:TYPE]=VALUE, PATH=@FILE, or PATH alone (asks for the val
 help-set-more = A value in an argument shows in the process list and in the shell's history: give PATH alone and type the value, or send it on stdin. One PATH takes all of stdin, several take a line each; one last line end is dropped. A value that begins with @ is written with two. TYPE is text, integer, decimal, boolean, date, instant, bytes, list or map; without it the kind's schema decides, else the field's present type, else it is text.
 help-get = Own values, or those that a peer lends
 help-get-purpose = What you read it for; needed if it is lent for several purposes
+help-get-reason = A few words that the lender will see, such as "order 7"
 help-get-more = One field alone is printed as its value and nothing else.
 help-list = Records and their fields, without values
 help-list-prefix = kind, or kind/id

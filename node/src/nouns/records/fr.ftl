@@ -124,6 +124,7 @@ help-set-fields = CHEMIN[:TYPE]=VALEUR, CHEMIN=@FICHIER, ou CHEMIN seul (demande
 help-set-more = Une valeur dans un argument se voit dans la liste des processus et dans l’historique du shell : donnez CHEMIN seul et tapez la valeur, ou envoyez-la sur l’entrée standard. Un seul CHEMIN prend toute l’entrée, plusieurs en prennent une ligne chacun ; une dernière fin de ligne est enlevée. Une valeur qui commence par @ s’écrit avec deux. TYPE est text, integer, decimal, boolean, date, instant, bytes, list ou map ; sans lui, le schéma du genre décide, sinon le type présent du champ, sinon c’est du texte.
 help-get = Ses propres valeurs, ou celles que prête une relation
 help-get-purpose = La finalité de la lecture ; nécessaire si c’est prêté pour plusieurs finalités
+help-get-reason = Quelques mots que verra la personne qui prête, par exemple « commande 7 »
 help-get-more = Un champ seul est montré par sa valeur et rien d’autre.
 help-list = Les fiches et leurs champs, sans valeurs
 help-list-prefix = genre, ou genre/id

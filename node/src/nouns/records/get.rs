@@ -38,11 +38,13 @@ pub struct GetArgs {
     pub from: Option<String>,
     #[arg(long, value_name = "PURPOSE", requires = "from")]
     pub purpose: Option<String>,
+    #[arg(long, value_name = "TEXT", requires = "from")]
+    pub reason: Option<String>,
 }
 
 pub async fn get(session: &Session, args: GetArgs) -> Done {
     let url = args.paths.iter().fold(Url::new("/v1/fields"), |url, path| url.with("path", path));
-    let url = url.with_some("purpose", args.purpose.as_deref());
+    let url = url.with_some("purpose", args.purpose.as_deref()).with_some("reason", args.reason.as_deref());
     let answer = session.get(&url.with_some("from", args.from.as_deref())).await?;
     let screen = &session.screen;
     if screen.is_json() {

@@ -276,12 +276,16 @@ fn from_bytes(path: &FieldPath, expected: Option<Type>, bytes: Vec<u8>, lang: La
     params(
         ("path" = Vec<String>, Query, description = "A field or record; may stand there several times"),
         ("from" = Option<String>, Query, description = "The peer that lends"),
-        ("purpose" = Option<String>, Query, description = "With `from`: only grants for this purpose count")),
+        ("purpose" = Option<String>, Query, description = "With `from`: only grants for this purpose count"),
+        ("reason" = Option<String>, Query, description = "With `from`: a few words for the lender, 128 bytes at most")),
     responses((status = 200, body = Items<FieldJson>), (status = "default", body = ErrorJson)))]
 async fn fields(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<FieldJson>> {
     let paths = parameters.all("path").iter().map(|text| path(text)).collect::<Result<Vec<_>, _>>()?;
     let from = parameters.one("from")?;
-    let why = Why { purpose: parameters.one("purpose")?.as_deref().map(read_purpose).transpose()? };
+    let why = Why {
+        purpose: parameters.one("purpose")?.as_deref().map(read_purpose).transpose()?,
+        reason: parameters.one("reason")?.unwrap_or_default(),
+    };
     parameters.finish()?;
     if paths.is_empty() {
         return Err(bad_parameter("path", "is missing"));

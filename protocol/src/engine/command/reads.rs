@@ -3,16 +3,20 @@
 use super::everything;
 use crate::{
     command::{Answer, FieldView, PeerState, Ticket, Why},
-    engine::Live,
+    engine::{Live, waits::Copies},
     grant::{self, Grant},
     id::RelationshipId,
+    limits::SHORT_TEXT_MAX_BYTES,
     log,
     path::{FieldName, FieldPath, Path},
     reading::{self, ReadOutcome},
     refusal::Refusal,
     relationship::Relationship,
     tx::{Stop, Tx},
-    wire::body::{Body, Read},
+    wire::{
+        body::{Body, Read},
+        extras::{Extras, ReadReason},
+    },
 };
 
 impl Live {
@@ -25,6 +29,9 @@ impl Live {
         peer: String,
         why: Why,
     ) -> Result<(), Stop> {
+        if why.reason.len() > SHORT_TEXT_MAX_BYTES {
+            return Err(Refusal::TextTooLong { what: "reason".to_owned(), most: SHORT_TEXT_MAX_BYTES as u64 }.into());
+        }
         if let Some(views) = self.get_cached(tx, &paths, &peer, &why)? {
             tx.reply(ticket, Ok(Answer::Fields(views)));
             return Ok(());
@@ -79,7 +86,7 @@ impl Live {
             readings.push(reading);
         }
         for reading in &readings {
-            self.uses.count(known.id, reading.grant, reading.selector, "", tx.now);
+            self.uses.count(known.id, reading.grant, reading.selector, &why.reason, tx.now);
         }
         Ok(Some(readings.into_iter().map(|reading| reading.view).collect()))
     }
@@ -143,7 +150,7 @@ impl Live {
         }
         if live.is_empty() {
             for (grant, selector) in counted {
-                self.uses.count(relationship.id, grant, selector, "", tx.now);
+                self.uses.count(relationship.id, grant, selector, &why.reason, tx.now);
             }
             tx.reply(ticket, Ok(Answer::Fields(views.into_iter().flatten().collect())));
             return Ok(());
@@ -160,7 +167,8 @@ impl Live {
                 return Err(Refusal::TooManyReads { peer: peer.to_owned(), path: path.clone(), most }.into());
             }
         }
-        let get = self.waits.start_get(tx, ticket, views, counted, peer);
+        let get = self.waits.start_get(tx, ticket, views, Copies { counted, reason: why.reason.clone() }, peer);
+        let extras = Extras::of((!why.reason.is_empty()).then(|| ReadReason(why.reason.clone())).as_ref());
         for (index, grant, selector, record, path) in live {
             let mut grant = Grant::find(tx, relationship.id, grant.id)?.unwrap_or(grant);
             if grant.reads.hour != hour {
@@ -170,7 +178,13 @@ impl Live {
             grant.save(tx);
             let mut nonce = [0; 16];
             tx.dice.fill_bytes(&mut nonce);
-            log::append(tx, &relationship, &Body::Read(Read { grant: grant.id, selector, record, nonce }), None)?;
+            log::append_with(
+                tx,
+                &relationship,
+                &Body::Read(Read { grant: grant.id, selector, record, nonce }),
+                &extras,
+                None,
+            )?;
             self.waits.start_read(nonce, get, index, relationship.id, grant.id, selector, record, path);
         }
         Ok(())
