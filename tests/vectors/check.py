@@ -3,8 +3,9 @@
 
     check.py [--only NAME.json] [--slow] [FOLDER…]
 
-Python 3.9 or newer and its standard library. Exits 1 if anything differs. A folder is named CRATE/vectors. `--slow` also computes Argon2id
-at its default cost, which takes a minute here; without it the passphrase key is taken from the opened vault.
+Python 3.9 or newer and its standard library. Exits 1 if anything differs, and if a file or a section of one is not checked.
+A folder is named CRATE/vectors. `--slow` also computes Argon2id at its default cost, which takes a minute; without it the
+passphrase key is taken from the opened vault.
 """
 
 import argparse
@@ -17,9 +18,10 @@ sys.dont_write_bytecode = True
 
 import pairing
 from codec import (BODIES, CAPS, CELL_CONTENT, PAIR_ANSWER, PAIR_REQUEST, PROFILE, RESUMPTION, SELECTOR, SESSION_ANSWER, SESSION_REQUEST,
-                   SYNC, WIRE_BODY, Reader, decode, encode, is_canonical, raw, read_body, selector_text)
-from holder import (CROCKFORD, GRANT_KIND, SERVED, Holder, Window, answer_hello, cell_aad, entry_aad, head_layout, header_hash, hint_tag,
-                    open_cell, pseudonym, record_key, shown_pseudonym, take_request, takes_hint)
+                   SYNC, WIRE_BODY, Reader, decode, encode, is_canonical, raw, read_body, selector_text, write_body)
+from holder import (CROCKFORD, GRANT_KIND, HOUR_MS, SERVED, Holder, Window, answer_hello, cell_aad, entry_aad, head_layout, header_hash,
+                    header_layout, hint_layout, hint_tag, open_cell, open_request, pseudonym, read_message, record_key, shown_pseudonym,
+                    takes_hint)
 from pairing import Dice, ephemeral, paired, read_invitation
 from primitives import (Noise, Refused, argon2id, decrypt, derive, hkdf, sha256, sign, verify_key, verifies, x25519,
                         xwing_decapsulate, xwing_encapsulate, xwing_expand)
@@ -31,6 +33,18 @@ PAGE = (ROOT / "docs/PROTOCOL.md").read_text(encoding="utf-8")
 
 class Differs(Exception):
     pass
+
+
+class Sections(dict):
+    """A file of vectors that remembers which of its sections nobody has looked at."""
+
+    def __init__(self, path):
+        super().__init__(json.loads(path.read_text(encoding="utf-8")))
+        self.unread = set(self) - {"about", "source"}
+
+    def __getitem__(self, name):
+        self.unread.discard(name)
+        return super().__getitem__(name)
 
 
 class Check:
@@ -236,6 +250,8 @@ def crypto_vault(check, file, slow):
     if slow:
         made = argon2id(file["passphrase"].encode(), cost[12:], memory, passes, lanes)
         check.same("passphrase key", made, passphrase_key.hex())
+    else:
+        print(f"crypto/vault.json: Argon2id of {file['passphrase']!r} is computed only with --slow")
     check.same("default cost", (memory, passes, lanes), (65_536, 3, 1))
     buckets = [plain[98 + 73 * n:98 + 73 * (n + 1)] for n in range(256)]
     check.same("index key", plain[32:64], file["index_key"])
@@ -249,7 +265,7 @@ def crypto_vault(check, file, slow):
 def crypto_backup(check, file, _):
     data = bytes.fromhex(file["file"])
     check.same("magic, version, sum", (data[:10], sha256(data[:101])), (b"ALLODBAK\1\0", data[101:133]))
-    vault = json.loads((check.folder / "vault.json").read_text(encoding="utf-8"))
+    vault = Sections(check.folder / "vault.json")
     key, ident = bytes.fromhex(vault["backup_key"]), data[10:26]
     check.same("header", unseal(key, "allod/backup/1", aad(b"backup-header", ident), data[26:101], "none"), "")
     rest, parts = data[133:], []
@@ -290,7 +306,7 @@ def protocol_bodies(check, file, _):
     for case in file["vectors"]:
         made = encode(BODIES[case["kind"]], case["body"])
         check.same(case["name"], made, case["bytes"])
-        check.same(case["name"], encode(BODIES[case["kind"]], read_body(case["kind"], made)), case["bytes"])
+        check.same(case["name"], write_body(case["kind"], *read_body(case["kind"], made)), case["bytes"])
     for case in file["parts"]:
         kind = CAPS[case["type"]][0]
         made = encode(kind, case["value"])
@@ -298,6 +314,26 @@ def protocol_bodies(check, file, _):
         check.same(case["type"], encode(kind, decode(kind, made)), case["bytes"])
     for case in file["refused"]:
         check.refused(case["name"], case["refusal"], read_body, case["kind"], un(case["bytes"]))
+
+
+def protocol_extras(check, file, _):
+    def read(case):
+        read_body(case["kind"], un(case["bytes"]))
+        return "read"
+
+    bodies = {case["name"]: case["body"] for case in Sections(check.folder / "bodies.json")["vectors"]}
+    for case in file["extras"]:
+        name, kind, extra = f"extra {case['number']} on {case['body']}", case["kind"], case["extra"]
+        made = write_body(kind, bodies[case["body"]], {case["number"]: extra})
+        check.same(name, made, case["bytes"])
+        check.refused(name, case["outcome"], read, case)
+        if case["outcome"] == "read":
+            check.same(name, write_body(kind, *read_body(kind, made)), case["bytes"])
+        if case["outcome"] == "read" and case["number"] == 3:
+            signed = extra["domain"].encode() + un(file["tag"]) + b"\1" + u64(extra["until"])
+            check.same(name, verifies(un(extra["key"]), b"allod/domain/1", signed, un(extra["signature"])), True)
+    for case in file["cases"]:
+        check.refused(case["name"], case["outcome"], read, case)
 
 
 def _place(case):
@@ -341,14 +377,11 @@ def protocol_cells(check, file, _):
 def protocol_hints(check, file, _):
     key = un(file["hint_key"])
     for case in file["tags"]:
-        check.same("tag", hint_tag(key, case["day"], case["from"]), case["tag"])
-    today = file["now"] // 86_400_000
-    made = b"\1\0" + hint_tag(key, today, 1) + u64(file["now"] + 300_000) + un(file["nonce"]) + bytes(470)
+        check.same("tag", hint_tag(key, case["hour"], case["from"]), case["tag"])
+    made = hint_layout(key, file["now"] // HOUR_MS, 1, file["now"] + 300_000)
     check.same("hint", made, file["cases"][0]["hint"])
     for case in file["cases"]:
-        day = case["now"] // 86_400_000
-        tags = {hint_tag(key, day + offset, 1) for offset in (-1, 0, 1)}
-        taken = takes_hint(un(case["hint"]), case["now"], tags)
+        taken = takes_hint(key, 1, un(case["hint"]), case["now"])
         check.same(case["name"], "taken" if taken else "dropped", case["outcome"])
 
 
@@ -362,7 +395,8 @@ def _identities(check, file):
 def _holder(file):
     between = file["relationship"]
     lender = between["lender"]
-    return Holder(un(between["tag"]), un(lender["verify_key"]), un(lender["log"]), un(between["chain_of_lender"]))
+    return Holder(un(between["tag"]), un(lender["verify_key"]), un(lender["log"]), un(between["chain_of_lender"]),
+                  un(between["holder"]["log"]))
 
 
 def _shown(value):
@@ -405,8 +439,7 @@ def protocol_log(check, file, _):
         if case["payload_plain"] is not None:
             payload = sealed_with(vector_dice(f"{name} payload"), payload_key, "allod/entry-payload/1",
                                   entry_aad(b"payload", *place), un(case["payload_plain"]), "padme")
-        header = b"\1\0" + log + u64(sequence) + previous + sha256(body) + u32(len(body))
-        header += (sha256(payload) if payload else bytes(32)) + u32(len(payload))
+        header = header_layout(log, sequence, previous, body, payload)
         made = {"header": header, "signature": sign(seed, b"allod/entry/1", header), "body": body, "payload": payload}
         for part, data in made.items():
             check.same(f"{name}: {part}", data, raw(case["entry"][part]).hex())
@@ -447,7 +480,7 @@ def _check_cells(check, file, case):
 
 def protocol_heads(check, file, _):
     _identities(check, file)
-    log = json.loads((check.folder / "log.json").read_text(encoding="utf-8"))
+    log = Sections(check.folder / "log.json")
     layout = file["layout"]
     check.same("layout", head_layout(layout["head"]["head"]), layout["signed"])
     seed = un(file["relationship"]["lender"]["signing_seed"])
@@ -469,6 +502,10 @@ def protocol_heads(check, file, _):
         holder = received()
         holder.receive_head(file["known_at"], head(holder, file["known_at"]))
         check.refused(case["name"], case["outcome"], holder.receive_head, case["now"], case["head"])
+    holder, case, entry = received(), file["after_the_next_entry"], log["entries"][file["after"]]
+    holder.receive_head(file["known_at"], head(holder, file["known_at"]))
+    holder.receive(entry["now"], entry["entry"])
+    check.refused("after the next entry", case["outcome"], holder.receive_head, case["now"], case["head"])
     for case in file["reads"]:
         holder = received()
         if case["head_at"] is not None:
@@ -501,7 +538,7 @@ def _session(check, file, part, asks, asked, role, generation=0, psk="session_ps
 
 def _said(key, h, kind, counter, plain, fresh):
     bound_to = aad(b"session-message", h, bytes([kind]), u64(counter))
-    return sealed_with(fresh, key, "allod/session-message/1", bound_to, plain, "padme").hex()
+    return sealed_with(fresh, key, "allod/session-message/1", bound_to, plain, "steps").hex()
 
 
 def protocol_session(check, file, _):
@@ -517,6 +554,9 @@ def protocol_session(check, file, _):
         for head in said["heads"]:
             key, layout = un(file["relationship"][side]["verify_key"]), head_layout(head["head"])
             check.same("head", verifies(key, b"allod/head/1", layout, raw(head["signature"])), True)
+    entry = part["request_sync"]["entries"][-1]
+    check.same("proof", entry["header"] + entry["signature"], part["answer_sync"]["proof"])
+    check.same("have", header_hash(un(entry["header"])), part["answer_sync"]["have"][0]["hash"])
 
     part = file["lender_was_put_back"]
     (mine, _), h_restored, session = _session(check, file, part, "lender", "holder", 1, 0xFFFFFFFF, "restore_psk")
@@ -528,13 +568,18 @@ def protocol_session(check, file, _):
         check.refused(case["name"], case["refusal"], _hello, file, case["generation"], un(case["noise"]))
     window = Window()
     for case in file["requests"]:
-        check.refused(case["name"], case["outcome"], take_request, window, ours, h, case["counter"], un(case["sealed"]))
+        check.refused(case["name"], case["outcome"], _request, window, ours, h, case["counter"], un(case["sealed"]))
 
     part = file["holder_asks"]
     (ours, theirs), h, session = _session(check, file, part, "holder", "lender", 2)
     sealed = _said(ours, h, 1, 0, encode(SYNC, part["request_sync"]), vector_dice("request of the holder"))
     made = encode(SESSION_REQUEST, {"Sealed": {"session": session, "counter": 0, "sealed": sealed}})
     check.same("request", made, part["request"])
+
+
+def _request(*arguments):
+    read_message(open_request(*arguments))
+    return "taken"
 
 
 def _hello(file, generation, noise):
@@ -587,7 +632,7 @@ def protocol_pairing(check, file, _):
 
 
 def protocol_rekey(check, file, _):
-    part = {name: un(value) for name, value in file.items() if isinstance(value, str) and name != "about"}
+    part = {name: un(file[name]) for name, value in file.items() if isinstance(value, str) and name != "about"}
     publics = [xwing_expand(part[f"{side}_seed"])[0] for side in ("inviter", "scanner")]
     ciphertexts = []
     for side, public in zip(("inviter", "scanner"), publics):
@@ -603,7 +648,7 @@ def protocol_rekey(check, file, _):
     said = [encode(BODIES[18], {"generation": 1, "step": step}) for step in steps]
     for body, step in zip(said, file["steps"]):
         check.same("body", body, step["bytes"])
-        check.same("body", encode(BODIES[18], read_body(18, body)), step["bytes"])
+        check.same("body", write_body(18, *read_body(18, body)), step["bytes"])
         check.same("body", encode(BODIES[18], step["body"]), step["bytes"])
     context = b"".join(said[:3])
     check.same("context", sha256(context), file["context_sha256"])
@@ -639,7 +684,10 @@ def main():
         try:
             if act is None:
                 raise Differs("this file is not known here")
-            act(check, json.loads(path.read_text(encoding="utf-8")), arguments.slow)
+            file = Sections(path)
+            act(check, file, arguments.slow)
+            if file.unread:
+                raise Differs(f"nothing checks {', '.join(sorted(file.unread))}")
         except Differs as difference:
             failed += 1
             print(f"{name}: DIFFERS: {difference}")

@@ -1,8 +1,9 @@
-"""Sections 2, 4, 8 and 9.3 of docs/PROTOCOL.md: the codec, and every type that is written with it.
+"""Sections 2, 4, 8, 9.3, 9.6 and 9.7 of docs/PROTOCOL.md: the codec, and every type that is written with it.
 
 A type knows how to write a JSON value of a vector, and how to read one back. What must not pass raises Refused with the page's word.
 """
 
+import collections
 import datetime
 import unicodedata
 
@@ -163,6 +164,10 @@ class Struct:
         return {name: part.read(reader) for name, part in self.parts.items()}
 
 
+class UnknownCase(Refused):
+    """An unknown case of an enum. It makes a body unreadable, and anything else malformed."""
+
+
 class Enum:
     """Cases by name, in order; None where a case has no parts."""
 
@@ -177,13 +182,29 @@ class Enum:
     def read(self, reader):
         number = Unsigned(32).read(reader)
         if number >= len(self.cases):
-            raise Refused("malformed")
+            raise UnknownCase("malformed")
         name, inner = list(self.cases.items())[number]
         return {name: inner.read(reader)} if inner else name
 
 
 def encode(kind, value):
     return VERSION + kind.write(value)
+
+
+def _read_canonical(kind, reader):
+    start = reader.place
+    value = kind.read(reader)
+    if kind.write(value) != reader.data[start:reader.place]:
+        raise Refused("malformed")
+    return value
+
+
+def _read_whole(kind, data):
+    reader = Reader(data)
+    value = _read_canonical(kind, reader)
+    if reader.place != len(data):
+        raise Refused("malformed")
+    return value
 
 
 def decode(kind, data, cap=512 * 1024):
@@ -193,11 +214,7 @@ def decode(kind, data, cap=512 * 1024):
         raise Refused("malformed")
     if data[:2] != VERSION:
         raise Refused("newer")
-    reader = Reader(data[2:])
-    value = kind.read(reader)
-    if reader.place != len(reader.data) or encode(kind, value) != data:
-        raise Refused("malformed")
-    return value
+    return _read_whole(kind, data[2:])
 
 
 U8, U16, U32, U64 = Unsigned(8), Unsigned(16), Unsigned(32), Unsigned(64)
@@ -266,12 +283,12 @@ def is_canonical(value):
 
 # 8, 9. Messages and bodies
 
-NODE = Enum(Person=None, Vendor=None)
-MODE = Enum(Follow=None, Once=None, Reference=None)
+NODE = Enum(Person=None, Vendor=None, Agent=None)
+MODE = Enum(Follow=None, Once=None, Reference=None, Give=None)
 ACKNOWLEDGED = Struct(log=ID, sequence=U64, hash=HASH)
 HEAD = Struct(head=Struct(log=ID, sequence=U64, hash=HASH, at=U64, until=U64), signature=OPEN)
 ENTRY = Struct(header=OPEN, signature=OPEN, body=OPEN, payload=OPEN)
-SYNC = Struct(heads=Many(HEAD), have=Many(ACKNOWLEDGED), entries=Many(ENTRY))
+SYNC = Struct(heads=Many(HEAD), have=Many(ACKNOWLEDGED), entries=Many(ENTRY), proof=OPEN)
 PAIR_REQUEST = Enum(First=Struct(noise=OPEN), Third=Struct(attempt=ID, noise=OPEN),
                     Fifth=Struct(attempt=ID, noise=OPEN, profile=OPEN), Declined=Struct(attempt=ID))
 PAIR_ANSWER = Enum(Second=Struct(attempt=ID, noise=OPEN), Fourth=Struct(noise=OPEN), Done=Struct(profile=OPEN),
@@ -288,7 +305,7 @@ SERVED_PAYLOAD = Struct(key=HASH, cell=OPEN)
 CELL_CONTENT = Struct(at_s=U64, value=VALUE)
 GRANTED = Struct(grant=ID, ask=Maybe(ID), selectors=Many(SELECTOR), purpose=STRING, mode=MODE, not_before=U64,
                  not_after=Maybe(U64), lease_ms=Maybe(U64), reads_per_hour=U32, agreement=HASH)
-STATED = Many(Struct(grant=ID, live=Many(Tuple(U16, U32))))
+SPEAKS = Struct(kinds=Many(Struct(kind=U16, version=U16, extras=Many(U16))))
 RESUMPTION = Struct(offer=Maybe(Struct(log=ID, chain=HASH)), sync=SYNC)
 MIB = 1 << 20
 CAPS = {"PairRequest": (PAIR_REQUEST, 16_384), "PairAnswer": (PAIR_ANSWER, 16_384), "Sync": (SYNC, MIB),
@@ -314,11 +331,38 @@ BODIES = {
     13: Struct(grant=ID, selector=U16, record=Maybe(ID), nonce=ID,
                outcome=Enum(Value=Struct(version=U64), Nothing=None, Refused=None, TooMany=Struct(refused=U32))),
     14: Struct(lines=Many(Struct(grant=ID, selector=U16, purpose=STRING, count=U64, **{"from": U64}, to=U64))),
+    17: Enum(TooOld=Struct(sequence=U64, kind=U16), Breach=Struct(touched=Many(Tuple(ID, U16)), since=Maybe(U64), text=STRING),
+             Dropped=Struct(sequence=U64, kind=U16)),
     18: Struct(generation=U32, step=Enum(Start=Struct(public=OPEN, route=ID), Reply=Struct(ciphertext=OPEN, public=OPEN, route=ID),
                                          Finish=Struct(ciphertext=OPEN), Done=None)),
     20: Struct(),
-    21: Struct(given=STATED, held=STATED, asked=Many(ID), asked_of=Many(ID)),
+    21: Struct(open=Many(Struct(case=U16, id=ID, mine=Bool(), state=Many(Tuple(U16, U32))))),
+    22: SPEAKS,
+    23: Struct(grant=ID),
+    24: Enum(Lifted=None, Rival=None, Paused=Struct(until=U64), Contested=None),
 }
+
+
+def _fits(text, most):
+    return len(text.encode()) <= most
+
+
+def _ascends(items):
+    return all(a < b for a, b in zip(items, items[1:]))
+
+
+def _is_speaks(speaks):
+    kinds = speaks["kinds"]
+    return len(kinds) <= 256 and _ascends([one["kind"] for one in kinds]) and all(len(one["extras"]) <= 32 for one in kinds)
+
+
+def _is_statement(items):
+    groups = {}
+    for item in items:
+        groups.setdefault((item["case"], item["mine"]), []).append(len(item["state"]))
+    grants = [item["state"] for item in items if item["case"] == 1]
+    return (len(items) <= 8192 and all(grants) and all(epoch <= 1 << 31 for state in grants for _, epoch in state)
+            and all(len(pairs) <= 1024 and max(pairs) <= 256 and sum(pairs) <= 16_384 for pairs in groups.values()))
 
 
 def _is_purpose(text):
@@ -358,26 +402,82 @@ def _within_limits(kind, body):
         return 1 <= len(parts["selectors"]) <= 256 if case == "Selectors" else 1 <= len(parts["cells"]) <= 1000
     if kind == 14:
         return 1 <= len(body["lines"]) <= 256 and all(_is_purpose(line["purpose"]) for line in body["lines"])
+    if kind == 17 and "Breach" in body:
+        return len(body["Breach"]["touched"]) <= 256 and _fits(body["Breach"]["text"], 2048)
     if kind == 18 and body["step"] != "Done":
         (_, parts), = body["step"].items()
         return len(parts.get("public", bytes(1216))) == 1216 and len(parts.get("ciphertext", bytes(1120))) == 1120
     if kind == 21:
-        few = all(len(body[name]) <= 1024 for name in ("given", "held", "asked", "asked_of"))
-        lists = [[grant["live"] for grant in body[name]] for name in ("given", "held")]
-        some = all(1 <= len(live) <= 256 for lives in lists for live in lives)
-        within = all(sum(map(len, lives)) <= 16_384 for lives in lists)
-        return few and some and within and all(epoch <= 1 << 31 for lives in lists for live in lives for _, epoch in live)
+        return _is_statement(body["open"])
+    if kind == 22:
+        return _is_speaks(body)
     return True
 
 
+# 9.6, 9.7. Extras, and bodies that cannot be read
+
+
+def _is_domain_proof(proof):
+    letters = set("abcdefghijklmnopqrstuvwxyz0123456789-.")
+    return 1 <= len(proof["domain"]) <= 253 and set(proof["domain"]) <= letters and len(proof["signature"]) == 64
+
+
+def _is_clause(clause):
+    sentences = clause["sentences"]
+    return (_fits(clause["machine"], 2048) and 1 <= len(sentences) <= 32
+            and _ascends([language.encode() for language, _ in sentences])
+            and all(_fits(language, 64) and _fits(sentence, 2048) for language, sentence in sentences))
+
+
+Extra = collections.namedtuple("Extra", "on type within_limits")
+EXTRA = Tuple(U16, OPEN)
+EXTRAS = {
+    1: Extra((1, 21), SPEAKS, _is_speaks),
+    3: Extra((1, 2), Struct(domain=STRING, key=HASH, until=U64, signature=OPEN), _is_domain_proof),
+    5: Extra((1, 2), Many(STRING), lambda codes: len(codes) <= 64 and all(_fits(code, 64) for code in codes)),
+    7: Extra((2,), STRING, lambda account: _fits(account, 128)),
+    9: Extra((5,), Struct(salt=ID, clauses=Many(Struct(machine=STRING, sentences=Many(Tuple(STRING, STRING))))),
+             lambda terms: 1 <= len(terms["clauses"]) <= 64 and all(map(_is_clause, terms["clauses"]))),
+    11: Extra((12,), STRING, lambda reason: _fits(reason, 128)),
+    13: Extra((14,), Many(Struct(reason=STRING, kept=Bool())),
+              lambda notes: len(notes) <= 256 and all(_fits(note["reason"], 128) for note in notes)),
+}
+
+
+class Unreadable(Refused):
+    """A body that a newer version wrote. In a log it is no fault."""
+
+    def __init__(self):
+        super().__init__("unreadable")
+
+
+def write_body(kind, body, extras=None):
+    written = (EXTRA.write((number, EXTRAS[number].type.write(extra))) for number, extra in sorted((extras or {}).items()))
+    return encode(BODIES[kind], body) + b"".join(written)
+
+
 def read_body(kind, data):
-    """A body of a known kind, or None for one of a newer version."""
+    """Returns a body and its known extras by number, after the five steps of section 9.7."""
     if kind not in BODIES:
-        return None
-    try:
-        body = decode(BODIES[kind], data)
-    except Refused:
-        raise Refused("malformed") from None
-    if not _within_limits(kind, body):
+        raise Unreadable
+    if len(data) < 2 or data[:2] == b"\0\0":
         raise Refused("malformed")
-    return body
+    if data[:2] != VERSION:
+        raise Unreadable
+    reader, listed = Reader(data[2:]), []
+    try:
+        body = _read_canonical(BODIES[kind], reader)
+    except UnknownCase:
+        raise Unreadable from None
+    while reader.place < len(reader.data):
+        listed.append(_read_canonical(EXTRA, reader))
+    numbers = [number for number, _ in listed]
+    if len(numbers) > 32 or not _ascends(numbers):
+        raise Refused("malformed")
+    known = {number: extra for number, extra in EXTRAS.items() if kind in extra.on}
+    if any(number % 2 == 0 and number not in known for number in numbers):
+        raise Unreadable
+    extras = {number: _read_whole(known[number].type, content) for number, content in listed if number in known}
+    if not _within_limits(kind, body) or not all(known[number].within_limits(extra) for number, extra in extras.items()):
+        raise Refused("malformed")
+    return body, extras

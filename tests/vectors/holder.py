@@ -1,11 +1,13 @@
 """Sections 8, 9, 10, 12 and 17 of docs/PROTOCOL.md: sessions, what a holder keeps of a lender's log, and hints."""
 
-from codec import (CELL_CONTENT, CELLS_PAYLOAD, KEYS_PAYLOAD, MIB, SERVED_PAYLOAD, SYNC, VERSION, WIRE_BODY, decode,
+from codec import (CELL_CONTENT, CELLS_PAYLOAD, KEYS_PAYLOAD, MIB, SERVED_PAYLOAD, SYNC, VERSION, WIRE_BODY, Unreadable, decode,
                    is_canonical, raw, read_body, selector_text)
 from primitives import Refused, derive, hmac, sha256, verifies
 from sealing import aad, chain_step, u32, u64, unseal
 
-PAIRED, GRANT_KIND, KEYS, CELLS, REVOKED, PURGED, SERVED, CLOSED = 1, 7, 8, 9, 10, 11, 13, 20
+PAIRED, GRANT_KIND, KEYS, CELLS, REVOKED, PURGED, READ, SERVED = 1, 7, 8, 9, 10, 11, 12, 13
+NOTICE, CLOSED, RESUMED, SPEAKS_KIND, GAVE_BACK = 17, 20, 21, 22, 23
+
 # 9. Logs: the holder's side of one relationship, with what 10 and 12 say of cells and leases
 
 AHEAD_MS = 120_000
@@ -13,6 +15,17 @@ AHEAD_MS = 120_000
 
 def header_hash(header):
     return sha256(b"allod/header/1", header)
+
+
+def hash_at(headers, sequence):
+    """The hash that names a log at this sequence, or None beyond its end."""
+    if sequence > len(headers):
+        return None
+    return header_hash(headers[sequence - 1]) if sequence else bytes(32)
+
+
+def header_layout(log, sequence, previous, body, payload):
+    return b"\2\0" + log + u64(sequence) + previous + sha256(body) + u32(len(body)) + bytes(32) + u32(len(payload))
 
 
 def entry_aad(kind, tag, log, sequence, previous):
@@ -42,13 +55,16 @@ def open_cell(field_key, bound_to, record, sealed):
 class Holder:
     """What a holder keeps of a lender's log."""
 
-    def __init__(self, tag, verify_key, log, chain):
+    def __init__(self, tag, verify_key, log, chain, own_log):
         self.tag, self.key, self.log, self.chain = tag, verify_key, log, chain
         self.headers, self.grants, self.head, self.state = [], {}, None, "paired"
-        self.live = None
+        self.own_log, self.own_headers, self.acknowledged = own_log, [], 0
+        self.live, self.proof, self.speaks, self.notices = None, b"", [], []
+        # The (kind, body) of each entry that we owe in answer to what was received.
+        self.owed = []
 
     def last(self):
-        return header_hash(self.headers[-1]) if self.headers else bytes(32)
+        return hash_at(self.headers, len(self.headers))
 
     def receive(self, now, entry):
         """What becomes of an entry; nothing is kept of one that is refused."""
@@ -57,11 +73,14 @@ class Holder:
             raise Refused("forged")
         sequence = int.from_bytes(header[18:26], "little")
         body_bytes, payload_bytes = (int.from_bytes(header[at:at + 4], "little") for at in (90, 126))
-        if header[:2] != VERSION or sequence == 0 or body_bytes + payload_bytes > 524_288:
+        version = int.from_bytes(header[:2], "little")
+        if version not in (1, 2) or (version == 2 and any(header[94:126])):
+            raise Refused("forged")
+        if sequence == 0 or body_bytes + payload_bytes > 524_288:
             raise Refused("forged")
         if len(body) != body_bytes or sha256(body) != header[58:90]:
             raise Refused("forged")
-        if payload and (len(payload) != payload_bytes or sha256(payload) != header[94:126]):
+        if payload and (len(payload) != payload_bytes or (version == 1 and sha256(payload) != header[94:126])):
             raise Refused("forged")
         if header[2:18] != self.log:
             raise Refused("not_allowed")
@@ -78,19 +97,43 @@ class Holder:
             wire = decode(WIRE_BODY, plain)
         except Refused:
             raise Refused("malformed") from None
-        said = read_body(wire["kind"], wire["bytes"])
+        try:
+            said, extras = read_body(wire["kind"], wire["bytes"])
+        except Unreadable:
+            said, extras = None, {}
         if payload:
             payload = unseal(payload_key, "allod/entry-payload/1", entry_aad(b"payload", *place), payload, "padme")
-        outcome = self._act(sequence, wire["kind"], said, wire["at"], payload or None)
+        receipt = wire["acknowledged"]
+        if not self.is_ours(receipt) or receipt["sequence"] < self.acknowledged:
+            raise Refused("forged")
+        outcome = self._act(sequence, wire["kind"], said, extras, payload or None)
         self.headers.append(header)
-        self.chain = chain
+        self.chain, self.acknowledged, self.proof = chain, receipt["sequence"], header + signature
         return outcome
 
-    def _act(self, sequence, kind, said, at, payload):
-        if (kind == PAIRED) != (sequence == 1) or said is None:
+    def is_ours(self, acknowledged):
+        """Whether an acknowledgement names what we really wrote."""
+        return acknowledged["log"] == self.own_log and acknowledged["hash"] == hash_at(self.own_headers, acknowledged["sequence"])
+
+    def _act(self, sequence, kind, said, extras, payload):
+        if said is None:
+            if kind != NOTICE:
+                self.owed.append((NOTICE, {"TooOld": {"sequence": sequence, "kind": kind}}))
             return "kept"
-        if self.state == "closed" and kind not in (REVOKED, PURGED, CLOSED):
+        # This side lends nothing, and follows no restore.
+        if (kind == PAIRED) != (sequence == 1) or kind in (PURGED, READ, GAVE_BACK, RESUMED):
             return "kept"
+        if self.state == "closed" and kind not in (REVOKED, CLOSED, NOTICE, SPEAKS_KIND):
+            return "kept"
+        if kind == PAIRED and 1 in extras:
+            self.speaks = extras[1]["kinds"]
+        if kind == NOTICE:
+            self.notices.append(said)
+        if kind == SPEAKS_KIND:
+            self.speaks = said["kinds"]
+        if kind == REVOKED and self.state == "closed" and said["grant"] not in self.grants:
+            self.owed.append((PURGED, {"Selectors": said}))
+            return "taken"
         if kind == GRANT_KIND:
             return self._granted(said, payload)
         if kind == CLOSED:
@@ -126,7 +169,7 @@ class Holder:
         for (place, epoch), key in zip(said["keys"], brought):
             if place not in grant["gone"] and epoch >= grant["epochs"][place]:
                 grant["epochs"][place] = epoch
-                grant["keys"][place, epoch] = key
+                grant["keys"].setdefault((place, epoch), key)
 
     def _cells(self, grant, said, payload):
         if len(grant["gone"]) == len(grant["texts"]):
@@ -138,7 +181,7 @@ class Holder:
                 raise Refused("malformed")
             brought = iter(cells)
         # Nothing of the entry is kept if one cell of it is forged.
-        keys, held_cells = dict(grant["keys"]), dict(grant["cells"])
+        keys, held_cells, dropped = dict(grant["keys"]), dict(grant["cells"]), []
         for cell in said["cells"]:
             sealed = None if cell["gone"] else next(brought, None)
             place, record, epoch = cell["selector"], cell["record"], cell["epoch"]
@@ -148,13 +191,14 @@ class Holder:
                 continue
             held, age = held_cells.get((place, record)), (epoch, cell["version"])
             if cell["gone"]:
-                if held is None or held[0] <= age:
-                    held_cells.pop((place, record), None)
+                if held is not None and held[0] <= age:
+                    del held_cells[place, record]
+                    dropped.append(cell)
                     if record is None:
                         keys = {name: key for name, key in keys.items() if name[0] != place}
                 continue
             newer = held is None or held[0][0] < epoch or (grant["mode"] == "Follow" and held[0] < age)
-            if sealed is None or not newer or (place, epoch) not in keys:
+            if sealed is None or not newer or epoch < grant["epochs"][place] or (place, epoch) not in keys:
                 continue
             bound_to = cell_aad(self.tag, self.log, grant["grant"], grant["texts"][place], record, epoch,
                                 cell["version"], grant["agreement"])
@@ -162,17 +206,24 @@ class Holder:
             if record is None:
                 keys = {name: key for name, key in keys.items() if name[0] != place or name[1] >= epoch}
         grant["keys"], grant["cells"] = keys, held_cells
+        if dropped:
+            self.owed.append((PURGED, {"Cells": {"grant": grant["grant"], "cells": dropped}}))
 
     def _revoked(self, grant, said, _):
         places = [place for place in said["selectors"] if place < len(grant["texts"])]
         if not places:
             raise Refused("malformed")
+        fresh = sorted(set(places) - grant["gone"])
+        if fresh:
+            self.owed.append((PURGED, {"Selectors": {"grant": grant["grant"], "selectors": fresh}}))
         grant["gone"].update(places)
         for kept in ("keys", "cells"):
             grant[kept] = {name: value for name, value in grant[kept].items() if name[0] not in places}
 
     def _served(self, grant, said, payload):
-        if payload is None or said["selector"] >= len(grant["texts"]):
+        if payload is None:
+            return
+        if said["selector"] >= len(grant["texts"]):
             raise Refused("malformed")
         brought = _payload(SERVED_PAYLOAD, payload)
         bound_to = cell_aad(self.tag, self.log, grant["grant"], grant["texts"][said["selector"]], said["record"],
@@ -185,16 +236,15 @@ class Holder:
         layout = head_layout(head)
         if not verifies(self.key, b"allod/head/1", layout, raw(signed["signature"])):
             raise Refused("forged")
-        if head["at"] > now + AHEAD_MS:
-            raise Refused("from_the_future")
         if log != self.log:
             raise Refused("not_allowed")
         if head["sequence"] > len(self.headers):
             return "ahead"
-        ours = header_hash(self.headers[head["sequence"] - 1]) if head["sequence"] else bytes(32)
-        if ours != digest:
+        if hash_at(self.headers, head["sequence"]) != digest:
             return "fork"
-        age = [(one["at"], one["sequence"], one["until"]) for one in (head, self.head) if one]
+        if head["at"] > now + AHEAD_MS:
+            return "from_the_future"
+        age = [(one["sequence"], one["at"], one["until"]) for one in (head, self.head) if one]
         if head["sequence"] < len(self.headers) or (self.head and age[0] <= age[1]):
             return "old"
         self.head = head
@@ -248,14 +298,23 @@ def shown_pseudonym(data):
     return "p-" + "".join(CROCKFORD[number >> 5 * place & 31] for place in range(25, -1, -1))
 
 
-def hint_tag(key, day, from_inviter):
-    return hmac(key, b"allod/hint/1", u64(day), bytes([from_inviter]))[:16]
+HOUR_MS = 3_600_000
 
 
-def takes_hint(hint, now, tags):
+def hint_tag(key, hour, from_inviter):
+    return hmac(key, b"allod/hint/1", u64(hour), bytes([from_inviter]))[:16]
+
+
+def hint_layout(key, hour, from_inviter, expires):
+    proved = hint_tag(key, hour, from_inviter) + u64(expires)
+    return VERSION + proved + hmac(key, b"allod/hint-proof/1", proved)[:16] + bytes(470)
+
+
+def takes_hint(key, from_inviter, hint, now):
+    """Whether a side that has taken no hint yet takes this one."""
     expires = int.from_bytes(hint[18:26], "little")
-    whole = len(hint) == 512 and hint[:2] == VERSION and not any(hint[42:])
-    return whole and now < expires <= now + 600_000 and hint[2:18] in tags
+    right = [hint_layout(key, now // HOUR_MS + offset, from_inviter, expires) for offset in (-1, 0, 1)]
+    return now < expires <= now + 600_000 and hint in right
 
 
 # 8. Sessions
@@ -286,15 +345,25 @@ def answer_hello(noise, generation, first):
     return "welcome"
 
 
-def take_request(window, key, h, counter, sealed):
+def open_request(window, key, h, counter, sealed):
     bound_to = aad(b"session-message", h, b"\1", u64(counter))
-    plain = unseal(key, "allod/session-message/1", bound_to, sealed, "padme")
+    plain = unseal(key, "allod/session-message/1", bound_to, sealed, "steps")
     if not window.accept(counter):
         raise Refused("forged")
+    return plain
+
+
+OBJECTIONS = {b"allod/objection/1" + bytes([code]): name for code, name in enumerate(("InUse", "NeedsYes", "Replaced"))}
+
+
+def read_message(plain):
+    """Returns a Sync, or the name of an objection (section 7.3)."""
+    if plain in OBJECTIONS:
+        return OBJECTIONS[plain]
     try:
         sync = decode(SYNC, plain, MIB)
     except Refused:
         raise Refused("malformed") from None
     if len(sync["heads"]) > 16 or len(sync["have"]) > 16 or len(sync["entries"]) > 256:
         raise Refused("malformed")
-    return "taken"
+    return sync

@@ -18,6 +18,12 @@ def _padded(plaintext):
     return body + bytes(max(256, padme(len(body))) - len(body))
 
 
+def _stepped(plaintext):
+    body = u32(len(plaintext)) + plaintext
+    size = next((size for size in (4096, 16_384, 57_344, 262_144) if size >= len(body)), padme(len(body)))
+    return body.ljust(size, b"\0")
+
+
 def hedged_nonce(key, aad, plaintext, fresh):
     return hmac(derive(key, b"allod/hedge/1"), fresh, sha256(aad), sha256(plaintext))[:24]
 
@@ -30,7 +36,7 @@ def _committed(key, domain, suite, nonce, aad):
 
 
 def seal(key, domain, aad, plaintext, padding, nonce):
-    body = _padded(plaintext) if padding == "padme" else plaintext
+    body = {"none": bytes, "padme": _padded, "steps": _stepped}[padding](plaintext)
     suite = 2 if len(body) <= 65_536 else 3
     cipher_key, commitment = _committed(key, domain, suite, nonce, aad)
     head = b"\1" + suite.to_bytes(2, "little") + nonce + commitment
@@ -67,7 +73,9 @@ def unseal(key, domain, aad, sealed, padding):
     if padding == "none":
         return body
     length = int.from_bytes(body[:4], "little")
-    if len(body) < 4 or length > len(body) - 4 or _padded(body[4:4 + length]) != body:
+    if len(body) < 4 or length > len(body) - 4 or any(body[4 + length:]):
+        raise Refused("forged")
+    if padding == "padme" and _padded(body[4:4 + length]) != body:
         raise Refused("forged")
     return body[4:4 + length]
 
@@ -98,7 +106,7 @@ def chain_step(chain, log, sequence):
 
 SCHEDULE = {"session_psk": "session-psk", "rekey_key": "rekey", "chain_inviter": "chain-inviter",
             "chain_scanner": "chain-scanner", "hint_key": "hint", "restore_psk": "restore-psk", "profile_key": "profile",
-            "confirm_inviter": "confirm-inviter", "confirm_scanner": "confirm-scanner"}
+            "rights_key": "rights", "forward_key": "forward", "confirm_inviter": "confirm-inviter", "confirm_scanner": "confirm-scanner"}
 
 
 def schedule(rs):

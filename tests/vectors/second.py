@@ -19,9 +19,9 @@ import time
 
 sys.dont_write_bytecode = True
 
-from codec import (BODIES, MIB, PAIR_ANSWER, PAIR_REQUEST, PROFILE, SESSION_ANSWER, SESSION_REQUEST, SYNC, WIRE_BODY, decode,
-                   encode)
-from holder import Holder, entry_aad, head_layout, header_hash
+from codec import (EXTRA, MIB, PAIR_ANSWER, PAIR_REQUEST, PROFILE, SESSION_ANSWER, SESSION_REQUEST, SYNC, WIRE_BODY, decode, encode,
+                   read_body, write_body)
+from holder import PAIRED, Holder, Window, entry_aad, hash_at, head_layout, header_layout, open_request, read_message
 from libp2p import Connection
 from pairing import BUNDLE_BYTES, compared, is_usable_bundle, read_invitation
 from primitives import (Noise, derive, hkdf, hmac, sha256, sign, verifies, verify_key, x25519, xwing_decapsulate,
@@ -93,11 +93,11 @@ class Vendor:
         ours = sealed(*self.profile_place(SCANNER), encode(PROFILE, self.profile), "padme")
         fifth = {"attempt": second["attempt"], "noise": sealed(*last(5), proof, "none"), "profile": ours}
         done = self.pairs("Fifth", **fifth)["Done"]["profile"]
-        their_profile = decode(PROFILE, unseal(*self.profile_place(INVITER), done, "padme"))
+        their_profile, _ = read_body(2, unseal(*self.profile_place(INVITER), done, "padme"))
 
         self.their_static, self.their_route, self.their_log = theirs[33:65], theirs[1281:1297], theirs[1297:]
         self.chain = self.keys["chain_scanner"]
-        self.holder = Holder(self.tag, theirs[1:33], self.their_log, self.keys["chain_inviter"])
+        self.holder = Holder(self.tag, theirs[1:33], self.their_log, self.keys["chain_inviter"], self.log)
         return compared(nonce, their_nonce, theirs, mine)[1], their_profile["name"]
 
     def pairs(self, case, **parts):
@@ -109,18 +109,22 @@ class Vendor:
     # 9. Our log
 
     def last_hash(self):
-        return header_hash(self.entries[-1]["header"]) if self.entries else bytes(32)
+        return hash_at(self.holder.own_headers, len(self.entries))
 
     def acknowledged(self):
         return {"log": self.their_log, "sequence": len(self.holder.headers), "hash": self.holder.last()}
 
     def append(self, kind, said):
+        self.append_bytes(kind, write_body(kind, said))
+
+    def append_bytes(self, kind, data):
         sequence, previous = len(self.entries) + 1, self.last_hash()
         self.chain, body_key, _ = chain_step(self.chain, self.log, sequence)
-        wire = {"kind": kind, "at": now_ms(), "acknowledged": self.acknowledged(), "bytes": encode(BODIES[kind], said)}
+        wire = {"kind": kind, "at": now_ms(), "acknowledged": self.acknowledged(), "bytes": data}
         place = entry_aad(b"body", self.tag, self.log, sequence, previous)
         body = sealed(body_key, "allod/entry-body/1", place, encode(WIRE_BODY, wire), "padme")
-        header = b"\1\0" + self.log + u64(sequence) + previous + sha256(body) + u32(len(body)) + bytes(32) + u32(0)
+        header = header_layout(self.log, sequence, previous, body, b"")
+        self.holder.own_headers.append(header)
         signature = sign(self.seed, b"allod/entry/1", header)
         self.entries.append({"header": header, "signature": signature, "body": body, "payload": b""})
 
@@ -134,7 +138,7 @@ class Vendor:
     def keep(self, session, noise):
         keys = [derive(split, b"allod/session/1" + noise.h) for split in noise.split()]
         mine, theirs = keys if noise.turn == 0 else keys[::-1]
-        self.sessions[session] = (noise.h, mine, theirs)
+        self.sessions[session] = (noise.h, mine, theirs, Window())
 
     def hello(self):
         noise, self.ours = self.session(0, SCANNER, self.their_route, self.route), secrets.token_bytes(16)
@@ -144,13 +148,13 @@ class Vendor:
         self.keep(self.ours, noise)
 
     def request(self):
-        h, mine, theirs = self.sessions[self.ours]
+        h, mine, theirs, _ = self.sessions[self.ours]
         with self.lock:
             counter, self.counter = self.counter, self.counter + 1
-            said = sealed(mine, *self.message_place(h, 1, counter), encode(SYNC, self.sync()), "padme")
+            said = sealed(mine, *self.message_place(h, 1, counter), encode(SYNC, self.sync()), "steps")
         request = {"Sealed": {"session": self.ours, "counter": counter, "sealed": said}}
         answer = decode(SESSION_ANSWER, self.connection.ask(SESSION, encode(SESSION_REQUEST, request)), MIB)
-        self.take(unseal(theirs, *self.message_place(h, 2, counter), answer["Sealed"]["sealed"], "padme"))
+        self.take(unseal(theirs, *self.message_place(h, 2, counter), answer["Sealed"]["sealed"], "steps"))
 
     @staticmethod
     def message_place(h, kind, counter):
@@ -168,30 +172,31 @@ class Vendor:
             return encode(SESSION_ANSWER, {"Welcome": {"noise": welcome}})
         if said["session"] not in self.sessions:
             return encode(SESSION_ANSWER, "Unknown")
-        h, mine, theirs = self.sessions[said["session"]]
-        plain = unseal(theirs, *self.message_place(h, 1, said["counter"]), said["sealed"], "padme")
+        h, mine, theirs, window = self.sessions[said["session"]]
         with self.lock:
-            self.take(plain)
-            answer = sealed(mine, *self.message_place(h, 2, said["counter"]), encode(SYNC, self.sync()), "padme")
+            self.take(open_request(window, theirs, h, said["counter"], said["sealed"]))
+            answer = sealed(mine, *self.message_place(h, 2, said["counter"]), encode(SYNC, self.sync()), "steps")
         return encode(SESSION_ANSWER, {"Sealed": {"sealed": answer}})
 
     def sync(self):
         head = {"log": self.log, "sequence": len(self.entries), "hash": self.last_hash(), "at": now_ms()}
-        head["until"] = head["at"] + LEASE_MAX_MS
+        head["until"] = head["at"] + (LEASE_MAX_MS if self.holder.headers and self.holder.state == "paired" else 0)
         signature = sign(self.seed, b"allod/head/1", head_layout(head))
         return {"heads": [{"head": head, "signature": signature}], "have": [self.acknowledged()],
-                "entries": self.entries[self.have:]}
+                "entries": self.entries[self.have:], "proof": self.holder.proof}
 
     def take(self, plain):
-        sync = decode(SYNC, plain, MIB)
+        sync = read_message(plain)
+        require("they have no objection", isinstance(sync, dict))
         with self.lock:
+            for have in sync["have"]:
+                require("they acknowledge what we wrote", self.holder.is_ours(have))
+                named = self.entries[have["sequence"] - 1] if have["sequence"] else None
+                require("they prove it", sync["proof"] == (named["header"] + named["signature"] if named else b""))
             for entry in sync["entries"]:
-                before = {name: set(grant["gone"]) for name, grant in self.holder.grants.items()}
                 self.holder.receive(now_ms(), entry)
-                for name, grant in self.holder.grants.items():
-                    gone = sorted(grant["gone"] - before.get(name, set()))
-                    if gone:
-                        self.append(11, {"Selectors": {"grant": name, "selectors": gone}})
+                while self.holder.owed:
+                    self.append(*self.holder.owed.pop(0))
             self.have = max([self.have] + [have["sequence"] for have in sync["have"]])
             for head in sync["heads"]:
                 self.holder.receive_head(now_ms(), head)
@@ -240,7 +245,7 @@ def main(program):
         places, name = vendor.pair()
         require("their profile is theirs", name == "Alice")
         with vendor.lock:
-            vendor.append(1, {"profile": vendor.profile})
+            vendor.append(PAIRED, {"profile": vendor.profile})
         vendor.hello()
         vendor.request()
         require("both are paired", vendor.waits_for(lambda: vendor.holder.headers and vendor.have))
@@ -260,6 +265,19 @@ def main(program):
         allod("set", "contact/me/city=Lyon")
         require("the newer one arrives", vendor.waits_for(lambda: vendor.holder.reads(*city) == {"Scalar": {"Text": "Lyon"}}))
         print("granted: read Paris, then Lyon, and two amounts of a column")
+
+        require("they say what they read", {"kind": 10, "version": 1, "extras": []} in vendor.holder.speaks)
+        profile = write_body(2, vendor.profile)
+        unreadable = [(4242, b"\1\0"), (2, b"\2\0"), (2, profile + EXTRA.write((98, b""))), (2, b"\1\0\0\x4d\0\0")]
+        with vendor.lock:
+            vendor.append_bytes(2, profile + EXTRA.write((99, b"")))
+            notices = []
+            for kind, data in unreadable:
+                vendor.append_bytes(kind, data)
+                notices.append({"TooOld": {"sequence": len(vendor.entries), "kind": kind}})
+        vendor.request()
+        require("they name what they cannot read", vendor.waits_for(lambda: vendor.holder.notices == notices))
+        print("newer: an odd extra is skipped; a new kind, version, even extra and case of an enum each get a notice")
 
         allod("revoke", "Second", "--yes")
         require("the revocation arrives", vendor.waits_for(lambda: not grant["keys"] and not grant["cells"]))
