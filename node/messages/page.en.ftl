@@ -115,10 +115,10 @@ page-company-asks = { $peer } asks for { $count } { $count ->
         [one] thing
        *[other] things
     } about you
-page-ask-why-short = { $needed ->
-        [0] It asks { $purpose }, and needs none of it.
-        [one] It asks { $purpose }, and says that it needs one of them.
-       *[other] It asks { $purpose }, and says that it needs { $needed } of them.
+page-ask-why-short = It wants this { $purpose }. { $needed ->
+        [0] All of it is your choice.
+        [one] It says that it needs one thing.
+       *[other] It says that it needs { $needed } things.
     }
 page-ask-see = See what it asks
 page-asks-all = See all { $count }
@@ -187,6 +187,14 @@ page-about-me = About me
 page-records = { $count } { $count ->
         [one] record
        *[other] records
+    }
+page-records-transaction = { $count ->
+        [one] 1 payment
+       *[other] { $count } payments
+    }
+page-records-contact = { $count ->
+        [one] 1 person
+       *[other] { $count } people
     }
 page-have-some = { $count ->
         [0] only you
@@ -285,7 +293,7 @@ page-import-held = { $count ->
         [one] One value waits for you.
        *[other] { $count } values wait for you.
     }
-page-import-held-how = The file says something else than what companies have. Until you choose, nothing changes.
+page-import-held-how = The file differs from what companies have. Until you choose, nothing changes.
 page-import-held-by = ({ $peer } has it)
 page-import-held-see = See what waits
 page-import-unnamed = a file
@@ -293,7 +301,7 @@ page-held-title = This file would change what { $peers } { $count ->
         [one] has
        *[other] have
     }
-page-held-lead = { $file } says something else than you. Choose what is right. Only what is marked is kept, and companies have it.
+page-held-lead = { $file } differs from what you have here. Choose what is right. Only what is marked is kept, and companies have it.
 page-held-now = As it is now
 page-held-file = From { $file }
 page-held-have = { $peers } { $count ->
@@ -376,7 +384,7 @@ page-resumed = { $peer } has it again.
 page-company-title = { $count ->
         [0] { $peer } has nothing of yours
         [one] { $peer } has one thing of yours
-       *[other] { $peer } has { $count } things of yours
+       *[other] { $peer } has { $count } things of yours
     }
 page-company-why = { $until }, { $purposes }.
 page-company-since = Connected since { $since }. Last heard from: { $heard }.
@@ -416,6 +424,10 @@ page-used-month = { $count ->
        *[other] Used { $count } times this month
     }
 page-used-chart = Uses each month
+page-used-unusual = <b>More than usual.</b> Until now it was about { $count ->
+        [one] once
+       *[other] { $count } times
+    } a month.
 page-used-counted = { $peer } counts this itself and signs it.
 page-used-see = See when and why
 page-used-caption = Uses in { $month }
@@ -462,7 +474,7 @@ page-taken-until = Usually within minutes. If it doesn’t answer, it may read i
 
 page-ask-title-plain = { $peer } asks
 page-ask-reason = Why: “{ $reason }”
-page-ask-purpose = It asks { $purpose }.
+page-ask-purpose = It wants this { $purpose }.
 page-ask-words = You compared the six words with it on { $day }.
 page-ask-over = This question is answered already
 page-ask-exactly = Exactly this would go to { $peer }
@@ -472,7 +484,7 @@ page-ask-choice = your choice
 page-ask-stays-needed = <b>Stays with you.</b> { $peer } says that it needs this.
 page-ask-stays = <b>Stays with you</b> unless you tick it.
 page-ask-benefit = In return, { $peer } offers: “{ $benefit }”.
-page-ask-missing = Write down { $things } first
+page-ask-missing = Add { $things }, if you like
 page-ask-until = Until when?
 page-ask-until-asked = { $peer } asks for this day.
 page-ask-until-taken = Until I take it back
@@ -648,7 +660,7 @@ page-first-passphrase = Choose your passphrase
 page-first-passphrase-how = Four or five words that only you would put together. They open Allod on this computer.
 page-restart-title = When this computer restarts
 page-restart-what = Allod stays locked until you type your passphrase. Until then companies can’t reach you, and what they ask waits.
-page-first-words = Write these 24 words on paper
+page-first-words = Write these 24 words on paper
 page-first-words-why = They open Allod when you forget your passphrase or lose this computer.
 page-first-words-once = You can’t see them again later
 page-first-words-care = Allod shows them until you have typed three of them back, then it forgets them. Whoever reads them can open all that you have here, so no photo and no mail.
@@ -657,7 +669,7 @@ page-first-words-again = See the words again
 page-first-check = What are words { $one }, { $two } and { $three }?
 page-first-check-why = So you know that your paper is right.
 page-first-check-wrong = <b>Not all three are right.</b> Look at your paper, or see the words again.
-page-first-check-right = All three are right. Keep the paper where you keep your passport.
+page-first-check-right = <span class="best">All three are right.</span> Keep the paper where you keep your passport.
 page-first-word = Word { $number }
 page-first-details = Write your details down once
 page-first-details-why = They stay on this computer until you lend them. Leave out what you like.

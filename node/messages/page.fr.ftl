@@ -114,10 +114,10 @@ page-company-asks = { $peer } vous demande { $count } { $count ->
         [one] information
        *[other] informations
     }
-page-ask-why-short = { $needed ->
-        [0] Elle demande cela { $purpose }, et rien ne lui est nécessaire.
-        [one] Elle demande cela { $purpose }, et dit qu’une information lui est nécessaire.
-       *[other] Elle demande cela { $purpose }, et dit que { $needed } lui sont nécessaires.
+page-ask-why-short = Elle demande cela { $purpose }. { $needed ->
+        [0] Tout est au choix.
+        [one] Elle dit avoir besoin d’une information.
+       *[other] Elle dit avoir besoin de { $needed } informations.
     }
 page-ask-see = Voir ce qu’elle demande
 page-asks-all = Voir les { $count }
@@ -186,6 +186,14 @@ page-about-me = Sur moi
 page-records = { $count } { $count ->
         [one] fiche
        *[other] fiches
+    }
+page-records-transaction = { $count ->
+        [one] 1 paiement
+       *[other] { $count } paiements
+    }
+page-records-contact = { $count ->
+        [one] 1 personne
+       *[other] { $count } personnes
     }
 page-have-some = { $count ->
         [0] personne d’autre
@@ -415,6 +423,7 @@ page-used-month = { $count ->
        *[other] { $count } utilisations ce mois-ci
     }
 page-used-chart = Utilisations par mois
+page-used-unusual = <b>Plus que d’habitude.</b> Jusqu’ici, c’était environ { $count } fois par mois.
 page-used-counted = { $peer } compte elle-même, et signe.
 page-used-see = Voir quand et pourquoi
 page-used-caption = Utilisations en { $month }
@@ -471,7 +480,7 @@ page-ask-choice = au choix
 page-ask-stays-needed = <b>Reste chez vous.</b> { $peer } dit en avoir besoin.
 page-ask-stays = <b>Reste chez vous</b> si vous ne le cochez pas.
 page-ask-benefit = En échange, { $peer } propose : « { $benefit } ».
-page-ask-missing = Noter d’abord { $things }
+page-ask-missing = Ajouter { $things }, si vous voulez
 page-ask-until = Jusqu’à quand ?
 page-ask-until-asked = { $peer } demande ce jour.
 page-ask-until-taken = Jusqu’à ce que je le reprenne
@@ -656,7 +665,7 @@ page-first-words-again = Revoir les mots
 page-first-check = Quels sont les mots { $one }, { $two } et { $three } ?
 page-first-check-why = Pour savoir que votre papier est juste.
 page-first-check-wrong = <b>Les trois ne sont pas justes.</b> Regardez votre papier, ou revoyez les mots.
-page-first-check-right = Les trois sont justes. Gardez le papier là où vous gardez votre passeport.
+page-first-check-right = <span class="best">Les trois sont justes.</span> Gardez le papier là où vous gardez votre passeport.
 page-first-word = Mot { $number }
 page-first-details = Notez vos coordonnées une seule fois
 page-first-details-why = Elles restent sur cet ordinateur tant que vous ne les prêtez pas. Laissez vide ce que vous voulez.

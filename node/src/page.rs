@@ -31,6 +31,7 @@ pub(crate) mod speech;
 mod taking;
 mod things;
 mod today;
+mod usual;
 
 use std::{
     io,

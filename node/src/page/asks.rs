@@ -149,7 +149,7 @@ fn item(speech: &Speech, ask: &Value, peer: &str, place: usize, thing: &Thing, n
         div.item {
             input type="checkbox" id=(id) name="lend" value=(thing.selectors.join(" ")) checked[needed && !thing.value.is_empty()];
             label for=(id) {
-                span.what { (thing.label) " " @if needed { b { (speech.word("page-ask-needed")) } } @else { span { (speech.word("page-ask-choice")) } } }
+                span.what { (bdi(&thing.label)) " " @if needed { b { (speech.word("page-ask-needed")) } } @else { span { (speech.word("page-ask-choice")) } } }
                 " " span.value { @if thing.value.is_empty() { span.soft { (speech.word("page-value-none")) } } @else { (marked(&thing.value)) } }
                 " " span.stays {
                     @if needed { (speech.say("page-ask-stays-needed", [("peer", bdi(peer).into())])) } @else { (speech.word("page-ask-stays")) }
@@ -172,7 +172,7 @@ fn write_down(guest: &Guest, id: &str, missing: &[&Thing]) -> Markup {
     }
     html! {
         details {
-            summary.button.second { (speech.say("page-ask-missing", [("things", mention_own(speech, &fields.iter().map(|field| field.as_str()).collect::<Vec<_>>()).into())])) }
+            summary { (speech.say("page-ask-missing", [("things", mention_own(speech, &fields.iter().map(|field| field.as_str()).collect::<Vec<_>>()).into())])) }
             form.opened method="post" action=(guest.to(&format!("/me?then=/asks/{id}"))) {
                 @for field in fields {
                     @let (kind, _, name) = parts(field);
@@ -273,11 +273,10 @@ async fn lent(guest: Guest, Path(id): Path<String>) -> Shown {
         }
         dl.record {
             @for (thing, _) in things(speech, &ask, values).iter().filter(|(thing, _)| is_lent(thing)) {
-                div { dt { (thing.label) } dd.value { (marked(&thing.value)) } }
+                div { dt { (bdi(&thing.label)) } dd.value { (marked(&thing.value)) } }
             }
         }
-        @if !stayed.is_empty() { p { (speech.say("page-lent-stayed", [("things", mention_own(speech, &stayed).into())])) } }
-        p { (speech.word("page-lent-see")) }
+        p { @if !stayed.is_empty() { (speech.say("page-lent-stayed", [("things", mention_own(speech, &stayed).into())])) " " } (speech.word("page-lent-see")) }
         div.actions { a.button href="/" { (speech.word("page-back-today")) } a href=(take_back_path(peer, &[])) { (speech.word("page-lent-take-back")) } }
     };
     Ok(guest.question(Room::Companies, peer, &content))

@@ -241,7 +241,7 @@ fn choice(
         div.item {
             input type="radio" id=(id) name=(path) value=(if is_now { "now" } else { "then" }) checked[is_now];
             label for=(id) {
-                span.what { (what) } " "
+                span.what { span { (what) } } " "
                 span.value { @if shown.is_empty() { span.soft { (speech.word("page-value-none")) } } @else { (marked(&shown)) } } " "
                 span.small { (who) }
             }
@@ -306,7 +306,16 @@ async fn done(guest: Guest) -> Shown {
 fn file(speech: &Speech, answer: &Value) -> Markup {
     let skipped = list(&answer["skipped"]);
     let held = list(&answer["held_back"]).iter().map(|held| text(&held["path"])).collect::<BTreeSet<_>>().len();
-    let line = |id: &str, count: u64| html! { @if count > 0 { li { div.row { h3.name { (speech.word(id)) } p.end { (speech.amount(&count.to_string())) } } } } };
+    let names = |state: &str, count: u64| {
+        let brought = list(&answer["brought"]).iter().filter(|record| record["state"] == state);
+        let mut names: Vec<Markup> =
+            brought.filter_map(|record| record["name"].as_str()).take(if count > 4 { 3 } else { 4 }).map(bdi).collect();
+        if count > 4 && !names.is_empty() {
+            names.push(speech.say("page-others", [("count", (count - names.len() as u64).into())]));
+        }
+        html! { @if !names.is_empty() { p.yours { (speech.list(&names)) } } }
+    };
+    let line = |id: &str, state: &str| html! { @let count = number(&answer[state]); @if count > 0 { li { div.row { h3.name { (speech.word(id)) } p.end { (speech.amount(&count.to_string())) } } (names(state, count)) } } };
     html! {
         @if held > 0 {
             div.note {
@@ -315,9 +324,9 @@ fn file(speech: &Speech, answer: &Value) -> Markup {
             }
         }
         ul.ledger {
-            (line("page-import-is-new", number(&answer["new"])))
-            (line("page-import-changed", number(&answer["changed"])))
-            (line("page-import-before", number(&answer["unchanged"])))
+            (line("page-import-is-new", "new"))
+            (line("page-import-changed", "changed"))
+            (line("page-import-before", "unchanged"))
             @if !skipped.is_empty() {
                 li {
                     div.row { h3.name { (speech.word("page-import-left-out")) } p.end { (skipped.len()) } }

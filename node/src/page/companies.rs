@@ -21,6 +21,7 @@ use super::{
     paging::LINES,
     speech::{Speech, bdi, marked},
     things::{self, gather},
+    usual,
 };
 use crate::client::Url;
 
@@ -284,7 +285,7 @@ fn values_list(speech: &Speech, peer: &str, values: &[(String, Option<Value>)], 
                     .filter(|used| text(&used["at"]).get(..7) == month.get(..7) && super::lent::covers(selector, text(&used["path"])))
                     .map(|used| number(&used["count"])).fold(0, u64::saturating_add)).max().unwrap_or(0);
                 div {
-                    dt { (thing.label) }
+                    dt { (bdi(&thing.label)) }
                     dd.value { @if thing.value.is_empty() { span.soft { (speech.word("page-value-none")) } } @else { (marked(&thing.value)) } }
                     dd.row.small {
                         span.soft { (speech.say("page-used-month", [("count", times.into())])) }
@@ -307,18 +308,13 @@ pub fn take_back_path(peer: &str, selectors: &[String]) -> String {
 
 /// How often it used what it has, month by month, and this month's uses in a table.
 fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
-    // A company may report any number, and the sums must not overflow.
-    let count = |use_of: &Value| number(&use_of["count"]).min(u32::MAX.into());
-    let mut months: BTreeMap<&str, u64> = BTreeMap::new();
-    for use_of in used {
-        *months.entry(text(&use_of["at"]).get(..7).unwrap_or_default()).or_default() += count(use_of);
-    }
+    let months = usual::by_month(used);
     let Some((newest, times)) = months.iter().next_back().map(|(month, times)| ((*month).to_owned(), *times)) else {
         return html! {};
     };
     let mut rows: BTreeMap<(&str, &str), u64> = BTreeMap::new();
     for use_of in used.iter().filter(|used| text(&used["at"]).starts_with(&newest)) {
-        *rows.entry((text(&use_of["path"]), text(&use_of["purpose"]))).or_default() += count(use_of);
+        *rows.entry((text(&use_of["path"]), text(&use_of["purpose"]))).or_default() += usual::count(use_of);
     }
     let names = speech.text("page-months", []);
     let month_name = |month: &str| {
@@ -332,6 +328,7 @@ fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
     html! {
         section.part #used {
             h2 { (title) }
+            @if let Some(usual) = usual::exceeded(&months) { p { (speech.say("page-used-unusual", [("count", usual.into())])) } }
             @if shown.len() > 1 {
                 figure.chart {
                     svg height="150" role="img" aria-label=(speech.text("page-used-chart", [])) {
@@ -339,6 +336,7 @@ fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
                             @let height = (*times * 100).div_ceil(most);
                             @let x = step * (place + 11 - shown.len()) as f64;
                             rect.bar.now[place + 1 == shown.len()] x=(format!("{:.2}%", x + 1.5)) y=(126 - height) width="6%" height=(height) rx="2" {}
+                            text.say x=(format!("{:.2}%", x + 4.5)) y=(120 - height) { (times) }
                             text x=(format!("{:.2}%", x + 4.5)) y="145" { (month_name(month).chars().take(3).collect::<String>()) }
                         }
                         line.axis x1="0" x2="100%" y1="126" y2="126" {}

@@ -117,7 +117,8 @@ async fn all(guest: Guest, Query(asked): Query<Asked>) -> Shown {
                 @if others > 0 {
                     li {
                         div.row { h2.name { a href={ "/data/" (name) } { (kind_label(speech, name)) } } (who_has_some(speech, &lent, |path| parts(path).0 == name && !things::is_mine(path))) }
-                        p.yours { (speech.say("page-records", [("count", others.into())])) }
+                        @let counted = format!("page-records-{name}");
+                        p.yours { (speech.say(if speech.has(&counted) { &counted } else { "page-records" }, [("count", others.into())])) }
                     }
                 }
             }
@@ -224,7 +225,8 @@ fn name_of(speech: &Speech, record: &Value) -> String {
 /// What stands beside its name: an amount with its day, or how to reach a person.
 fn beside(speech: &Speech, fields: &Value) -> String {
     let one = |name: &str| things::value(speech, &fields[name]);
-    let amount = format!("{}\u{a0}{}{}", one("amount"), one("currency"), one("unit")).trim().to_owned();
+    let amount = if fields["unit"].is_null() { things::money(speech, &fields["amount"]) } else { one("amount") };
+    let amount = format!("{amount}\u{a0}{}{}", one("currency"), one("unit")).trim().to_owned();
     let parts = [amount, one("date"), one("phone"), one("city")];
     parts.into_iter().filter(|part| !part.is_empty()).take(3).collect::<Vec<_>>().join(", ")
 }

@@ -13,7 +13,7 @@ use super::{
     overview::LATEST,
     paging::LINES,
     speech::{Speech, bdi, marked},
-    things,
+    things, usual,
 };
 
 pub fn routes() -> Router<Page> {
@@ -25,6 +25,8 @@ pub struct Event {
     pub at: String,
     pub when: String,
     pub said: Markup,
+    /// The company, if this tells that it used something.
+    used_by: Option<String>,
 }
 
 /// The newest things that happened, newest first.
@@ -36,7 +38,22 @@ pub async fn of_late(guest: &Guest, peer: Option<&str>, most: usize) -> Result<V
         Some(_) => guest.latest(peer, 0, LINES).await?,
         None => guest.overview().await?.latest.clone(),
     };
-    Ok(events(&guest.speech, &entries).take(most).collect())
+    let speech = &guest.speech;
+    let mut events: Vec<Event> = events(speech, &entries).take(most).collect();
+    // A company's own page says it beside its chart.
+    let mut judged: Vec<String> = peer.map(str::to_owned).into_iter().collect();
+    for event in &mut events {
+        let Some(peer) = event.used_by.take().filter(|peer| !judged.contains(peer)) else { continue };
+        let used = guest.all(&crate::client::Url::new("/v1/used").with("peer", &peer), usize::MAX).await?;
+        if let Some(usual) = usual::exceeded(&usual::by_month(&used)) {
+            event.said = html! {
+                (event.said) br;
+                span.small { (speech.say("page-used-unusual", [("count", usual.into())])) " " a href={ (frame::company_path(&peer)) "#used" } { (speech.word("page-used-see")) } }
+            };
+        }
+        judged.push(peer);
+    }
+    Ok(events)
 }
 
 fn events(speech: &Speech, entries: &[std::sync::Arc<Value>]) -> impl Iterator<Item = Event> {
@@ -45,7 +62,8 @@ fn events(speech: &Speech, entries: &[std::sync::Arc<Value>]) -> impl Iterator<I
 
 fn event(speech: &Speech, entry: &Value, said: Markup) -> Event {
     let when = time(&entry["at"]).map(|at| speech.moment(at)).unwrap_or_default();
-    Event { at: text(&entry["at"]).to_owned(), when, said }
+    let is_use = entry["summary_of"]["id"] == "log-used";
+    Event { at: text(&entry["at"]).to_owned(), when, said, used_by: is_use.then(|| text(&entry["peer"]).to_owned()) }
 }
 
 /// An entry as a sentence; nothing for what only machines say to each other.
@@ -86,7 +104,8 @@ fn tell(speech: &Speech, entry: &Value) -> Option<Markup> {
     let things = if is_held { mention(speech, &selectors) } else { mention_own(speech, &selectors) };
     let purpose = format!("page-for-{}", text(&facts["purpose"]));
     let purpose = if speech.has(&purpose) { speech.text(&purpose, []) } else { String::new() };
-    let count = number(&facts["count"]).max(1);
+    // A report counts each field, and one look at an address is one use.
+    let count = (number(&facts["count"]) / selectors.len().max(1) as u64).max(1);
     let peer = bdi(text(&entry["peer"]));
     Some(speech.say(
         id,
@@ -110,16 +129,21 @@ pub fn mention(speech: &Speech, selectors: &[&str]) -> Markup {
 /// The same, where no company has them.
 #[must_use]
 pub fn mention_own(speech: &Speech, selectors: &[&str]) -> Markup {
-    let named: Vec<Markup> = named(speech, selectors).into_iter().map(|name| html! { (name) }).collect();
-    speech.some_of(&named)
+    speech.some_of(&named(speech, selectors))
 }
 
-fn named(speech: &Speech, selectors: &[&str]) -> Vec<String> {
+fn named(speech: &Speech, selectors: &[&str]) -> Vec<Markup> {
     let things = things::gather(speech, selectors.iter().map(|selector| (*selector, None)));
     let own = |thing: &things::Thing| thing.selectors.iter().all(|selector| things::is_mine(selector));
     things
         .iter()
-        .map(|thing| if own(thing) { things::yours(speech, &thing.label) } else { thing.label.clone() })
+        .map(|thing| {
+            if own(thing) {
+                html! { (things::yours(speech, &thing.label)) }
+            } else {
+                bdi(&thing.label)
+            }
+        })
         .collect()
 }
 

@@ -90,6 +90,11 @@ pub fn kind_label(speech: &Speech, kind: &str) -> String {
     }
 }
 
+/// `chloé-besson` as `Chloé Besson`.
+fn as_name(id: &str) -> String {
+    id.split('-').map(as_words).collect::<Vec<_>>().join(" ")
+}
+
 fn as_words(name: &str) -> String {
     let words = name.replace(['_', '-', '.'], " ");
     let mut letters = words.chars();
@@ -104,7 +109,7 @@ pub fn selector_label(speech: &Speech, selector: &str) -> String {
     match id {
         _ if format!("{kind}/{id}") == ME => label,
         "*" => speech.text("page-thing-all", [("thing", label.into()), ("kind", kind_label(speech, kind).into())]),
-        _ => speech.text("page-thing-of", [("thing", label.into()), ("record", as_words(id).into())]),
+        _ => speech.text("page-thing-of", [("thing", label.into()), ("record", as_name(id).into())]),
     }
 }
 
@@ -125,6 +130,11 @@ pub fn value(speech: &Speech, field: &Value) -> String {
             Ok(date) => full_date(speech, date),
             Err(_) => written.clone(),
         },
+        ("decimal", _)
+            if matches!(parts(text(&field["path"])), ("transaction" | "document", _, "amount" | "balance")) =>
+        {
+            money(speech, field)
+        }
         ("decimal", written) => speech.amount(&read(speech, written)),
         ("instant", written) => match time(written) {
             Some(at) => format!("{}, {}", speech.date(at), speech.clock(at)),
@@ -135,6 +145,17 @@ pub fn value(speech: &Speech, field: &Value) -> String {
         }
         _ => read(speech, value),
     }
+}
+
+/// An amount of money: with both digits of its cents, if it has any.
+#[must_use]
+pub fn money(speech: &Speech, field: &Value) -> String {
+    if field["type"] != "decimal" {
+        return value(speech, field);
+    }
+    let written = read(speech, &field["value"]);
+    let is_short = written.split_once('.').is_some_and(|(_, cents)| cents.len() == 1);
+    speech.amount(&if is_short { written + "0" } else { written })
 }
 
 /// The beginning of a value, for a list.
@@ -212,7 +233,7 @@ fn address(speech: &Speech, group: &str, thing: Thing, mut lines: Vec<(usize, St
     let label = if own {
         label
     } else {
-        speech.text("page-thing-of", [("thing", label.into()), ("record", as_words(id).into())])
+        speech.text("page-thing-of", [("thing", label.into()), ("record", as_name(id).into())])
     };
     Thing { label, value: written, ..thing }
 }

@@ -51,7 +51,8 @@ async fn today(guest: Guest) -> Shown {
     let mine = own_details(&guest).await?;
     let find = |name: &str| mine.iter().find(|field| text(&field["path"]) == format!("{ME}/{name}"));
     let name = find("given_name").or_else(|| find("name")).map(|field| text(&field["value"])).unwrap_or_default();
-    let first_name = name.split_whitespace().next().unwrap_or_default().to_owned();
+    let status = if name.is_empty() { guest.get(&Url::new("/v1/status")).await? } else { Value::Null };
+    let first_name = status["name"].as_str().unwrap_or(name).split_whitespace().next().unwrap_or_default().to_owned();
     let asks = open_asks(&guest).await?;
     let lent = Lent::all(&guest).await?;
     let events = happened::of_late(&guest, None, HAPPENED_SHOWN).await?;
