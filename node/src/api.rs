@@ -175,6 +175,7 @@ mod contract {
             "post /v1/open",
             "get /v1/search",
             "get /v1/kinds",
+            "get /v1/kinds/{kind}",
             "get /v1/doctor",
             "get /v1/openapi.json",
             "get /v1/watch",

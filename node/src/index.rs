@@ -10,6 +10,7 @@ use allod_protocol::{
 };
 use rusqlite::{Connection, params};
 use serde_json::Value as Json;
+use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 use crate::{api::reply::known_time, json};
 
@@ -21,8 +22,8 @@ const RANKED_MAX: i64 = 2_000;
 
 const TABLES: &str = "
     PRAGMA temp_store = MEMORY;
-    CREATE TABLE records (record TEXT PRIMARY KEY, kind TEXT NOT NULL, name TEXT) WITHOUT ROWID;
-    CREATE INDEX by_kind ON records (kind);
+    CREATE TABLE records (record TEXT PRIMARY KEY, kind TEXT NOT NULL, name TEXT, day TEXT, sorted TEXT) WITHOUT ROWID;
+    CREATE INDEX by_kind ON records (kind, day DESC, sorted);
     CREATE TABLE fields (id INTEGER PRIMARY KEY, record TEXT NOT NULL, field TEXT NOT NULL, type TEXT NOT NULL, value TEXT NOT NULL,
         text TEXT NOT NULL, at TEXT NOT NULL, source TEXT NOT NULL);
     CREATE INDEX by_record ON fields (record);
@@ -69,7 +70,7 @@ impl Index {
         }
         let step = self.tables.transaction()?;
         {
-            let mut row = step.prepare_cached("INSERT INTO records VALUES (?1, ?2, ?3)")?;
+            let mut row = step.prepare_cached("INSERT INTO records VALUES (?1, ?2, ?3, ?4, ?5)")?;
             let mut field_row = step.prepare_cached(
                 "INSERT INTO fields (record, field, type, value, text, at, source) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
             )?;
@@ -78,7 +79,11 @@ impl Index {
                 let record = exported.record.to_string();
                 let named = |name: &&str| exported.fields.iter().find(|(field, _)| field.as_str() == *name);
                 let name = NAMES.iter().find_map(named).map(|(_, view)| text_of(&view.value));
-                row.execute(params![record, exported.record.kind.to_string(), name])?;
+                let day = named(&"date").map(|(_, view)| text_of(&view.value));
+                let sorted = name.as_ref().map(|name| {
+                    name.to_lowercase().nfd().filter(|letter| !is_combining_mark(*letter)).take(32).collect::<String>()
+                });
+                row.execute(params![record, exported.record.kind.to_string(), name, day, sorted])?;
                 for (field, view) in &exported.fields {
                     let FieldView { value, at, source, .. } = view;
                     if value.kind_of() == Type::Bytes {
@@ -118,6 +123,21 @@ impl Index {
     pub fn kinds(&self) -> rusqlite::Result<Vec<(String, u64)>> {
         let mut query = self.tables.prepare_cached("SELECT kind, count(*) FROM records GROUP BY kind")?;
         query.query_map([], |row| Ok((row.get(0)?, row.get::<_, i64>(1)?.unsigned_abs())))?.collect()
+    }
+
+    /// Some records of a kind, newest first and then by name, each with `{"value","type"}` by field name.
+    ///
+    /// # Errors
+    /// There is no memory for it.
+    pub fn records(&self, kind: &str, skip: u32, limit: u32) -> rusqlite::Result<Vec<(String, Json)>> {
+        let mut query = self.tables.prepare_cached(
+            "SELECT record, (SELECT json_group_object(field, json_object('value', json(value), 'type', type)) FROM fields
+             WHERE fields.record = records.record) FROM records WHERE kind = ?1 ORDER BY day DESC, sorted LIMIT ?2 OFFSET ?3",
+)?;
+        let read = |row: &rusqlite::Row<'_>| {
+            Ok((row.get(0)?, serde_json::from_str(&row.get::<_, String>(1)?).unwrap_or_default()))
+        };
+        query.query_map(params![kind, limit, skip], read)?.collect()
     }
 
     /// Fields in which all of these words begin a word, shortest first. Whole words are enough where they fill the answer.

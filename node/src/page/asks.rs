@@ -108,20 +108,21 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
     let shown = bdi(&peer);
     let missing: Vec<&Thing> =
         things.iter().filter(|(thing, _)| thing.value.is_empty()).map(|(thing, _)| thing).collect();
+    let mine = super::today::own_details(&guest).await?;
     let connected = time(&view["since"]).map(|at| speech.date(at)).unwrap_or_default();
     let content = html! {
         (back("/", speech.word("page-place-today")))
         div.top {
             h1 { (asks_title(speech, &ask)) }
             p.lead {
-                @if let Some(reason) = ask["reason"].as_str().filter(|reason| !reason.is_empty()) {
-                    (speech.say("page-ask-reason", [("reason", reason.into())])) " "
-                }
                 (speech.say("page-ask-purpose", [("purpose", purpose(speech, &ask).into())]))
+                @if let Some(reason) = ask["reason"].as_str().filter(|reason| !reason.is_empty()) {
+                    br; (speech.say("page-ask-reason", [("reason", reason.into())]))
+                }
             }
             p.soft { (speech.say("page-calls-itself", [("name", text(&view["calls_itself"]).into())])) " " (speech.say("page-ask-words", [("day", connected.into())])) }
         }
-        @if !missing.is_empty() { (write_down(&guest, &id, &missing)) }
+        @if !missing.is_empty() { (write_down(&guest, &id, &missing, &ask, &mine)) }
         form.stack method="post" action=(guest.to(&format!("/asks/{id}"))) {
             fieldset.part {
                 legend { (speech.say("page-ask-exactly", [("peer", shown.clone().into())])) }
@@ -162,21 +163,30 @@ fn item(speech: &Speech, ask: &Value, peer: &str, place: usize, thing: &Thing, n
     }
 }
 
-/// What is asked for and not there yet can be written down here: it stays at home until it is lent.
-fn write_down(guest: &Guest, id: &str, missing: &[&Thing]) -> Markup {
+/// What is asked for and not there yet can be written down here: it stays at home until it is lent. Where something like it
+/// is kept under another name, that is filled in.
+fn write_down(guest: &Guest, id: &str, missing: &[&Thing], ask: &Value, mine: &[Value]) -> Markup {
     let speech = &guest.speech;
-    let fields = missing.iter().flat_map(|thing| &thing.selectors).filter(|selector| super::things::is_mine(selector));
+    let fields = missing.iter().flat_map(|thing| &thing.selectors).filter(|selector| !selector.contains("/*/"));
     let fields: Vec<&String> = fields.collect();
     if fields.is_empty() {
         return html! {};
     }
+    let is_needed = |field: &&String| {
+        list(&ask["selectors"]).iter().any(|asked| asked["selector"] == **field && asked["required"] == true)
+    };
+    let like = |field: &str| {
+        let (kind, _, name) = parts(field);
+        let own_address = || mine.iter().find(|own| kind == "address" && parts(text(&own["path"])).2 == name);
+        list(&ask["alike"]).iter().find(|like| like["selector"] == field).or_else(own_address)
+    };
     html! {
-        details {
-            summary { (speech.say("page-ask-missing", [("things", mention_own(speech, &fields.iter().map(|field| field.as_str()).collect::<Vec<_>>()).into())])) }
-            form.opened method="post" action=(guest.to(&format!("/me?then=/asks/{id}"))) {
+        details open[fields.iter().any(is_needed)] {
+            summary { span { (speech.say("page-ask-missing", [("things", mention_own(speech, &fields.iter().map(|field| field.as_str()).collect::<Vec<_>>()).into())])) } }
+            form.opened method="post" action=(guest.to(&format!("/set/again?then=/asks/{id}"))) {
                 @for field in fields {
-                    @let (kind, _, name) = parts(field);
-                    (Field { name, label: html! { (super::things::field_label(speech, kind, name)) }, kind: "text", complete: "on", value: "" })
+                    @let value = like(field).map_or("", |like| text(&like["value"]));
+                    (Field { name: field, label: bdi(&super::things::selector_label(speech, field)), kind: "text", complete: "off", value })
                 }
                 div.actions { button { (speech.word("page-keep")) } }
             }

@@ -204,7 +204,13 @@ async fn poll(guest: &Guest, id: &str, seen: Option<&str>) -> Result<Value, Trou
     }
 }
 
-async fn stage(guest: Guest, Path(id): Path<String>) -> Shown {
+/// The name that the person gave the company. A pairing only knows the one that it began with.
+#[derive(Deserialize)]
+struct Renamed {
+    name: Option<String>,
+}
+
+async fn stage(guest: Guest, Path(id): Path<String>, Query(renamed): Query<Renamed>) -> Shown {
     let mut view = poll(&guest, &id, None).await?;
     if view["stage"] == "waiting" {
         view = match poll(&guest, &id, Some("waiting")).await? {
@@ -213,11 +219,11 @@ async fn stage(guest: Guest, Path(id): Path<String>) -> Shown {
         };
     }
     let speech = &guest.speech;
-    let peer = text(&view["peer"]);
+    let peer = renamed.name.as_deref().unwrap_or_else(|| text(&view["peer"]));
     let title = speech.text("page-connect-title", []);
     Ok(match text(&view["stage"]) {
         "comparing" => guest.question(Room::Companies, &title, &compare(&guest, &id, &view)),
-        "waiting" => guest.question(Room::Companies, &title, &waiting(speech, &id, peer)),
+        "waiting" => guest.question(Room::Companies, &title, &waiting(speech, &guest.here.to_string(), peer)),
         "paired" => {
             guest.say_next(html! { span.best { (speech.say("page-connected", [("peer", peer.into())])) } });
             Redirect::to(&company_path(peer)).into_response()
@@ -264,14 +270,14 @@ async fn words(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
     }
     let view = answer.map_err(|error| guest.trouble(&error))?;
     let (known, wanted) = (text(&view["peer"]), sent.one("name"));
-    if !wanted.is_empty() && !known.is_empty() && wanted != known {
-        // A name that can't be had is no reason not to be connected: it can be changed on the company's page.
-        let _ = guest.try_post(&Url::new("/v1/peers").part(known).word("rename"), json!({ "to": wanted })).await;
-    }
-    Ok(Redirect::to(&format!("/connect/{id}")).into_response())
+    // A name that can't be had is no reason not to be connected: it can be changed on the company's page.
+    let rename = Url::new("/v1/peers").part(known).word("rename");
+    let is_renamed = wanted != known && guest.try_post(&rename, json!({ "to": wanted })).await.is_ok();
+    Ok(Redirect::to(Url::new("/connect").part(&id).with_some("name", is_renamed.then_some(wanted)).as_str())
+        .into_response())
 }
 
-fn waiting(speech: &Speech, id: &str, peer: &str) -> Markup {
+fn waiting(speech: &Speech, here: &str, peer: &str) -> Markup {
     let shown = bdi(peer);
     html! {
         div.top { h1 { (speech.say("page-waiting-title", [("peer", shown.clone().into())])) } p.lead { (speech.word("page-waiting-how")) } }
@@ -280,7 +286,7 @@ fn waiting(speech: &Speech, id: &str, peer: &str) -> Markup {
             li.now { b { (speech.say("page-waiting-them", [("peer", shown.into())])) } span.soft { (speech.word("page-waiting-open")) } }
             li.ahead { b { (speech.word("page-waiting-then")) } span.soft { (speech.word("page-waiting-nothing")) } }
         }
-        div.actions { a.button href={ "/connect/" (id) } { (speech.word("page-look-again")) } a href="/companies" { (speech.word("page-later")) } }
+        div.actions { a.button href=(here) { (speech.word("page-look-again")) } a href="/companies" { (speech.word("page-later")) } }
     }
 }
 

@@ -24,7 +24,7 @@ use super::{
 use crate::client::{ClientError, Url};
 
 /// Records of a kind on one page.
-const RECORDS_SHOWN: usize = 50;
+const RECORDS_SHOWN: usize = super::paging::LINES;
 /// Companies that are named under one value.
 const HOLDERS_SHOWN: usize = 5;
 /// How long a page waits for the search index.
@@ -63,7 +63,6 @@ pub fn places(speech: &Speech, here: &str) -> Markup {
 struct Asked {
     #[serde(default)]
     q: String,
-    after: Option<String>,
 }
 
 /// The page of a record.
@@ -157,10 +156,10 @@ async fn found(guest: &Guest, words: &str) -> Shown {
                 @let holders = lent.holders(path).len();
                 li {
                     div.row {
-                        a.yours href=(record_path(path)) { (hits(&things::value(speech, field), words)) }
+                        a.yours href=(record_path(path)) { @let shown = hits(&things::value(speech, field), words); @if holders > 0 { (marked(shown)) } @else { (shown) } }
                         p.end.until { (speech.say("page-have", [("count", holders.into())])) }
                     }
-                    p.small.soft { (kind_label(speech, kind)) ", " (field_label(speech, kind, name)) @if let Some(of) = field["record"].as_str() { ", " (bdi(of)) } }
+                    p.small.soft { @if things::is_mine(path) { (speech.word("page-about-me")) } @else { (kind_label(speech, kind)) } ", " (field_label(speech, kind, name)) @if let Some(of) = field["record"].as_str() { ", " (bdi(of)) } }
                 }
             }
         }
@@ -184,22 +183,25 @@ fn hits(value: &str, words: &str) -> Markup {
     }
 }
 
-async fn of_kind(guest: Guest, Path(kind): Path<String>, Query(asked): Query<Asked>) -> Shown {
-    let url = Url::new("/v1/export").with("kind", &kind).with("limit", &RECORDS_SHOWN.to_string());
-    let answer = guest.get(&url.with_some("after", asked.after.as_deref())).await?;
+async fn of_kind(guest: Guest, Path(kind): Path<String>) -> Shown {
+    let url = Url::new("/v1/kinds").part(&kind).with("skip", &guest.skipped().to_string());
+    let listed = indexed(&guest, &url.with("limit", &(RECORDS_SHOWN + 1).to_string())).await?;
+    let records = items(&listed);
+    if records.is_empty() {
+        guest.said.iter().for_each(|said| guest.say_next(said.clone()));
+        return Ok(Redirect::to("/data").into_response());
+    }
     let speech = &guest.speech;
     let content = html! {
         (back("/data", speech.word("page-place-data")))
         div.top { h1 { (kind_label(speech, &kind)) } }
         (search_box(speech, ""))
         ul.ledger {
-            @for record in items(&answer).iter().filter(|record| text(&record["record"]) != ME) {
+            @for record in records.iter().take(RECORDS_SHOWN).filter(|record| text(&record["record"]) != ME) {
                 li { div.row { h2.name { a href=(record_path(text(&record["record"]))) { (bdi(&name_of(speech, record))) } } p.end.soft { (beside(speech, &record["fields"])) } } }
             }
         }
-        @if let Some(next) = answer["next"].as_str() {
-            p { a href=(Url::new("/data").part(&kind).with("after", next).as_str()) { (speech.word("page-more")) } }
-        }
+        (guest.pager(guest.skipped() + records.len()))
     };
     Ok(guest.screen(Room::Data, &kind_label(speech, &kind), &content))
 }
@@ -340,8 +342,8 @@ fn one_field(guest: &Guest, [lent, following]: [&Lent; 2], place: usize, field: 
                     summary { (source(speech, field)) }
                     div.opened {
                         ul.happened {
-                            @for version in versions.iter().rev() {
-                                li { time { (time(&version["at"]).map(|at| speech.moment(at)).unwrap_or_default()) } p { span.yours { (things::value(speech, version)) } ", " (source(speech, version)) } }
+                            @for version in versions {
+                                li { time { (time(&version["at"]).map(|at| speech.moment(at)).unwrap_or_default()) } p { span.yours { (things::value(speech, version)) } br; span.small.soft { (source(speech, version)) } } }
                             }
                         }
                     }
@@ -509,8 +511,13 @@ async fn free_id(guest: &Guest, kind: &str, like: &str) -> Result<String, Troubl
     let base = crate::import::record_name(like);
     for number in 1..1_000 {
         let id = if number == 1 { base.clone() } else { format!("{base}-{number}") };
-        let taken = guest.get(&Url::new("/v1/records").with("prefix", &format!("{kind}/{id}"))).await?;
-        if items(&taken).is_empty() && format!("{kind}/{id}") != ME {
+        let is_free = match guest.page.0.client.get(&Url::new("/v1/fields").with("path", &format!("{kind}/{id}"))).await
+        {
+            Ok(_) => false,
+            Err(ClientError::Answered(error)) if error["code"] == "not_found" => true,
+            Err(error) => return Err(guest.trouble(&error)),
+        };
+        if is_free && format!("{kind}/{id}") != ME {
             return Ok(id);
         }
     }
@@ -567,8 +574,10 @@ async fn remove(guest: Guest, sent: Sent) -> Shown {
     let path = sent.one("path");
     guest.post(&Url::new("/v1/remove"), json!({ "path": path })).await?;
     guest.say_next(html! { span.best { (guest.speech.word("page-removed")) } });
-    let (kind, _, name) = parts(path);
-    Ok(Redirect::to(&if name.is_empty() { format!("/data/{kind}") } else { record_path(path) }).into_response())
+    let (kind, id, name) = parts(path);
+    let is_gone = guest.page.0.client.get(&Url::new("/v1/fields").with("path", &format!("{kind}/{id}"))).await.is_err();
+    Ok(Redirect::to(&if name.is_empty() || is_gone { format!("/data/{kind}") } else { record_path(path) })
+        .into_response())
 }
 
 /// The person's own details, from whichever form they were written in.

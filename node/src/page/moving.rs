@@ -33,6 +33,16 @@ fn paths() -> [String; 3] {
     FIELDS.map(|field| format!("{ME}/{field}"))
 }
 
+/// The fields that a move changes: the person's own, and those of `address/home` while that is the same address.
+async fn moved(guest: &Guest, mine: &[Value]) -> Vec<String> {
+    let home = guest.page.0.client.get(&Url::new("/v1/fields").with("path", "address/home")).await.unwrap_or_default();
+    let name = |field: &Value| things::parts(text(&field["path"])).2.to_owned();
+    let lines = items(&home).iter().filter(|line| FIELDS.contains(&name(line).as_str()));
+    let is_same =
+        lines.clone().all(|line| mine.iter().any(|own| name(own) == name(line) && own["value"] == line["value"]));
+    paths().into_iter().chain(lines.filter(|_| is_same).map(|line| text(&line["path"]).to_owned())).collect()
+}
+
 /// The address as one line.
 fn address(guest: &Guest, mine: &[Value]) -> String {
     let fields = mine.iter().filter(|field| paths().iter().any(|path| path == text(&field["path"])));
@@ -41,16 +51,15 @@ fn address(guest: &Guest, mine: &[Value]) -> String {
 }
 
 /// The companies that have some of the address.
-fn holders(lent: &Lent) -> Vec<Holding> {
-    let paths = paths();
+fn holders(lent: &Lent, paths: &[String]) -> Vec<Holding> {
     let is_held = |selector: &String| paths.iter().any(|path| super::lent::covers(selector, path));
     lent.by_company().into_iter().filter(|holding| holding.selectors.iter().any(is_held)).collect()
 }
 
 /// Says which companies have the address and are not kept up to date.
-fn keep_the_old(guest: &Guest, lent: &Lent, following: &[Holding]) -> Markup {
+fn keep_the_old(guest: &Guest, lent: &Lent, paths: &[String], following: &[Holding]) -> Markup {
     let is_left = |holding: &&Holding| following.binary_search_by(|other| other.peer.cmp(&holding.peer)).is_err();
-    let left: Vec<Markup> = holders(lent).iter().filter(is_left).map(|holding| bdi(&holding.peer)).collect();
+    let left: Vec<Markup> = holders(lent, paths).iter().filter(is_left).map(|holding| bdi(&holding.peer)).collect();
     html! { @if !left.is_empty() { p { (guest.speech.say("page-move-old", [("peers", guest.speech.some_of(&left).into()), ("count", left.len().into())])) } } }
 }
 
@@ -61,7 +70,8 @@ async fn first(guest: Guest) -> Shown {
 async fn form(guest: &Guest, typed: [&str; 3]) -> Shown {
     let (mine, lent) = (own_details(guest).await?, Lent::all(guest).await?);
     let speech = &guest.speech;
-    let (now, holders) = (address(guest, &mine), holders(&lent.following()));
+    let paths = moved(guest, &mine).await;
+    let (now, holders) = (address(guest, &mine), holders(&lent.following(), &paths));
     let content = html! {
         (back("/", speech.word("page-place-today")))
         div.top { h1 { (speech.word("page-move-title")) } p.lead hidden[now.is_empty()] { (speech.word("page-move-now")) " " @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } } } }
@@ -71,9 +81,9 @@ async fn form(guest: &Guest, typed: [&str; 3]) -> Shown {
                 h2 { (speech.say("page-move-who", [("count", holders.len().into())])) }
                 ul.ledger { @for holding in guest.paged(&holders) { li { div.row { span { (bdi(&holding.peer)) } span.end.until { (speech.until(holding.until)) } } } } }
                 (guest.pager(holders.len()))
-                (keep_the_old(guest, &lent, &holders))
+                (keep_the_old(guest, &lent, &paths, &holders))
                 @if let Some(holding) = holders.first() {
-                    @let path = if holders.len() == 1 { take_back_path(&holding.peer, &paths()) } else { "/companies".to_owned() };
+                    @let path = if holders.len() == 1 { take_back_path(&holding.peer, &paths) } else { "/companies".to_owned() };
                     p { (speech.word("page-move-not-know")) " " a href=(path) { (speech.word("page-move-take-back")) } }
                 }
             }
@@ -84,7 +94,9 @@ async fn form(guest: &Guest, typed: [&str; 3]) -> Shown {
 }
 
 async fn change(mut guest: Guest, sent: Sent) -> Shown {
-    let fields: Vec<(String, &str)> = FIELDS.iter().map(|name| (format!("{ME}/{name}"), sent.one(name))).collect();
+    let paths = moved(&guest, &own_details(&guest).await?).await;
+    let fields: Vec<(String, &str)> =
+        paths.iter().map(|path| (path.clone(), sent.one(things::parts(path).2))).collect();
     // Half an address would send somebody's parcel to a street in another city.
     if fields.iter().any(|(_, value)| value.is_empty()) {
         guest.said = Some(guest.speech.word("page-move-whole"));
@@ -98,12 +110,13 @@ async fn sent(guest: Guest) -> Shown {
     let (mine, lent) = (own_details(&guest).await?, Lent::all(&guest).await?);
     let peers = guest.get(&Url::new("/v1/peers")).await?;
     let speech = &guest.speech;
-    let mut holders = holders(&lent.following());
+    let paths = moved(&guest, &mine).await;
+    let mut holders = holders(&lent.following(), &paths);
     let views: std::collections::HashMap<&str, &Value> =
         items(&peers).iter().map(|peer| (text(&peer["peer"]), peer)).collect();
     let view = |name: &str| views.get(name);
     let has_it = |name: &str| view(name).is_some_and(|peer| peer["due"] == 0 && peer["queued"] == 0);
-    let old = keep_the_old(&guest, &lent, &holders);
+    let old = keep_the_old(&guest, &lent, &paths, &holders);
     holders.sort_by_cached_key(|holding| has_it(&holding.peer));
     // No event tells that a company has taken a value.
     let is_on_its_way = holders

@@ -329,3 +329,14 @@ fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
         assert!(page.get(path).head.contains("location: /open"), "{path}");
     }
 }
+
+#[test]
+fn a_move_changes_the_home_address_only_while_it_is_the_same() {
+    let world = World::new(Engine::Sled);
+    let alice = world.person("alice");
+    for (home, then) in [("Paris", "Lyon"), ("Brest", "Brest")] {
+        alice.does(&format!("set contact/me/city=Paris address/home/city={home}"));
+        enter(&alice).submit("/move", "/move", "street=Quai&postcode=69003&city=Lyon");
+        assert_eq!([alice.get("contact/me/city"), alice.get("address/home/city")], ["Lyon", then]);
+    }
+}

@@ -14,7 +14,7 @@ use crate::{
     api::{
         Api,
         errors::{ErrorJson, unexpected},
-        input::{Parameters, bad_parameter},
+        input::{Parameters, PathPart, bad_parameter},
         reply::{Items, Reply},
     },
     daemon::failure::{Failure, NodeRefusal},
@@ -27,7 +27,7 @@ const PAGE_RECORDS: usize = 500;
 const FOUND_MAX: usize = 1_000;
 
 pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new().routes(routes!(search)).routes(routes!(kinds))
+    OpenApiRouter::new().routes(routes!(search)).routes(routes!(kinds)).routes(routes!(of_kind))
 }
 
 /// A field that was found.
@@ -143,4 +143,33 @@ async fn kinds(State(api): State<Api>, parameters: Parameters) -> Reply<Items<Ki
     let index = up_to_date(&api).await?;
     let kinds = index.as_ref().map(Index::kinds).transpose().map_err(failed)?;
     Ok(Json(Items::all(kinds.unwrap_or_default())))
+}
+
+/// A record in the list of its kind.
+#[derive(Serialize, ToSchema)]
+pub struct SortedRecordJson {
+    record: String,
+    /// `value` and `type` by field name, without files.
+    #[schema(value_type = Object)]
+    fields: serde_json::Value,
+}
+
+/// The records of one kind, newest first and then by name.
+#[utoipa::path(get, path = "/v1/kinds/{kind}", tag = "records",
+    params(("kind" = String, Path), ("skip" = Option<usize>, Query), ("limit" = Option<usize>, Query)),
+    responses((status = 200, body = Items<SortedRecordJson>), (status = "default", body = ErrorJson)))]
+async fn of_kind(
+    State(api): State<Api>,
+    PathPart(kind): PathPart,
+    mut parameters: Parameters,
+) -> Reply<Items<SortedRecordJson>> {
+    let skip: usize = parameters.read("skip", "a number")?.unwrap_or(0);
+    let limit = parameters.read("limit", "a number")?.unwrap_or(50).min(FOUND_MAX);
+    parameters.finish()?;
+    let [skip, limit] = [skip, limit].map(|number| u32::try_from(number).unwrap_or(u32::MAX));
+    let index = up_to_date(&api).await?;
+    let records = index.as_ref().map(|index| index.records(&kind, skip, limit)).transpose().map_err(failed)?;
+    Ok(Json(Items::all(
+        records.into_iter().flatten().map(|(record, fields)| SortedRecordJson { record, fields }).collect::<Vec<_>>(),
+    )))
 }
