@@ -17,7 +17,7 @@ use super::{Running, has_tool, http::Http};
 
 const TAB: char = '\u{e004}';
 const ENTER: char = '\u{e007}';
-const PATIENCE: Duration = Duration::from_secs(60);
+const PATIENCE: Duration = Duration::from_secs(40);
 
 /// How a person uses the page.
 #[derive(Clone, Copy, Debug)]
@@ -93,7 +93,7 @@ impl Browser {
                 "profile.managed_default_content_settings.javascript": if habits.scripts { 1 } else { 2 },
                 "credentials_enable_service": false,
                 "autofill.profile_enabled": false,
-                "download.default_directory": place,
+
             },
         });
         let (host, session) = (format!("127.0.0.1:{port}"), "/session".to_owned());
@@ -103,6 +103,7 @@ impl Browser {
         let made = browser.order("", json!({ "capabilities": { "alwaysMatch": wanted } }));
         browser.session = format!("/session/{}", made["sessionId"].as_str().expect("a session"));
         browser.resize(800);
+        browser.devtools("Browser.setDownloadBehavior", json!({ "behavior": "allow", "downloadPath": place }));
         let features = json!([
             { "name": "prefers-color-scheme", "value": if habits.dark { "dark" } else { "light" } },
             { "name": "prefers-reduced-motion", "value": "reduce" },
@@ -297,7 +298,9 @@ impl Browser {
             self.findings.borrow_mut().push(format!("{name}: {found}"));
         }
         if let Some(folder) = std::env::var_os("ALLOD_SCREENSHOTS").filter(|_| self.audits) {
-            self.resize(self.run("return document.documentElement.scrollHeight").as_u64().expect("a height"));
+            self.resize(
+                self.run("scroll(0, 0); return document.documentElement.scrollHeight").as_u64().expect("a height"),
+            );
             self.photograph(
                 &Path::new(&folder).join(format!("{name}{}.jpg", if self.habits.french { ".fr" } else { "" })),
             );

@@ -13,6 +13,7 @@ macro_rules! on_both_engines {
 }
 
 mod backup;
+mod browser;
 mod contract;
 mod denied;
 mod desktop;

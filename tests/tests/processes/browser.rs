@@ -1,0 +1,329 @@
+//! The page in a real browser: the main job from the menu entry on, every other screen, and what strangers can try.
+
+mod other_screens;
+
+use std::{
+    fs,
+    io::{BufRead, BufReader, Write},
+    net::TcpListener,
+    sync::mpsc,
+};
+
+use allod_tests::{
+    bench::page::crowd,
+    process::{
+        Engine, Node, World,
+        browser::{Browser, Habits},
+        desktop::Desktop,
+    },
+};
+
+/// Six of the 32 combinations of habits, which cover every pair.
+const RUNS: [u8; 6] = [0b00000, 0b01111, 0b10011, 0b10101, 0b11010, 0b01100];
+const ANA: &str = "Ana Martin";
+/// It ends with a space, which is part of it.
+const PASSPHRASE: &str = "four words of mine ";
+const BUTTON: &str = "main .actions button";
+
+/// How a company's code gets to the page.
+#[derive(Clone, Copy)]
+enum Code {
+    Camera,
+    Text,
+    Picture,
+    /// The desktop hands a `web+allod:` link to `allod open`.
+    DesktopLink,
+    /// The browser hands it to the page.
+    BrowserLink,
+}
+
+struct Visit {
+    browser: Browser,
+    desktop: Desktop,
+    shop: Node,
+    words: Vec<String>,
+    world: World,
+}
+
+#[test]
+fn the_six_runs_cover_every_pair_of_habits() {
+    for pair in (0..32_u8).filter(|bits| bits.count_ones() == 2) {
+        assert_eq!(RUNS.iter().map(|run| run & pair).collect::<std::collections::BTreeSet<_>>().len(), 4, "{pair:05b}");
+    }
+}
+
+#[test]
+fn the_main_job_and_all_other_screens_in_english() {
+    main_job(RUNS[0], Code::Camera, true);
+}
+
+#[test]
+fn the_main_job_and_all_other_screens_in_french() {
+    main_job(RUNS[1], Code::Text, true);
+}
+
+#[test]
+fn the_main_job_with_a_picture_of_the_code() {
+    main_job(RUNS[2], Code::Picture, false);
+}
+
+#[test]
+fn the_main_job_with_a_link_that_the_desktop_opens() {
+    main_job(RUNS[3], Code::DesktopLink, false);
+}
+
+#[test]
+fn the_main_job_with_pasted_text() {
+    main_job(RUNS[4], Code::Text, false);
+}
+
+#[test]
+fn the_main_job_with_a_link_that_the_browser_opens() {
+    main_job(RUNS[5], Code::BrowserLink, false);
+}
+
+#[test]
+#[ignore = "the long form"]
+fn all_screens_with_every_combination_of_habits() {
+    (0..32).for_each(|bits| main_job(bits, Code::Text, true));
+}
+
+fn main_job(habits: u8, code: Code, all_screens: bool) {
+    let world = World::new(Engine::Sled);
+    let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+    browser.audits = all_screens && browser.habits.scripts;
+    let (desktop, shop) = (Desktop::new(&world, "ana"), world.vendor("Trois Ponts"));
+    let mut visit = Visit { browser, desktop, shop, words: Vec::new(), world };
+    visit.first();
+    if all_screens {
+        visit.empty_screens();
+    }
+    visit.connect(code);
+    visit.lend_a_part();
+    visit.move_house();
+    visit.take_back();
+    if all_screens {
+        visit.browser.habits.keyboard = false;
+        visit.other_screens();
+    }
+}
+
+impl Visit {
+    fn says(&self, english: &'static str, french: &'static str) -> &'static str {
+        if self.browser.habits.french { french } else { english }
+    }
+
+    fn first(&mut self) {
+        let browser = &self.browser;
+        browser.go(&self.desktop.launch(&[]));
+        browser.look("first");
+        browser.follow(self.says("[value=en]", "[value=fr]"));
+        browser.look("first-name");
+        browser.fill("#name", ANA);
+        browser.follow(BUTTON);
+        browser.look("first-passphrase");
+        browser.fill("#p1", PASSPHRASE);
+        browser.fill("#p2", PASSPHRASE);
+        browser.follow(BUTTON);
+        browser.look("first-words");
+        self.words = browser.texts(".words li");
+        browser.follow(BUTTON);
+        browser.look("first-check");
+        for label in browser.texts("label") {
+            let number: usize = label.rsplit(' ').next().unwrap().parse().unwrap();
+            browser.fill(&format!("#w{number}"), &self.words[number - 1]);
+        }
+        browser.follow(BUTTON);
+        browser.look("first-details");
+        if browser.audits {
+            self.see("/", "today-empty");
+            browser.go("/first/details");
+        }
+        self.address(["12 rue Oberkampf", "75011", "Paris"]);
+        browser.fill("#phone", "06 39 98 12 34");
+        browser.fill("#email", "ana@example.org");
+        browser.follow(BUTTON);
+        browser.awaits("h1", self.says("What now", "Et maintenant"));
+        browser.look("first-now");
+    }
+
+    fn address(&self, lines: [&str; 3]) {
+        ["#street", "#postcode", "#city"].iter().zip(lines).for_each(|(field, line)| self.browser.fill(field, line));
+    }
+
+    fn connect(&self, code: Code) {
+        let (browser, picture) = (&self.browser, self.world.place().join("code.png"));
+        let mut inviting = self.shop.begins(&format!("invite --yes --json --png {}", picture.display()));
+        let text = inviting.next_json()["invitation"].as_str().unwrap().to_owned();
+        browser.follow("main a[href='/connect']");
+        browser.look("connect");
+        assert_eq!(browser.run("return !!document.querySelector('[data-camera] button')"), browser.habits.scripts);
+        let origin = browser.run("return location.origin").as_str().unwrap().to_owned();
+        match code {
+            Code::Text => browser.fill("#text", &text),
+            Code::Picture => {
+                // As large as a phone's photo.
+                fs::write(&picture, [fs::read(&picture).unwrap(), vec![0; 3 << 20]].concat()).unwrap();
+                browser.choose(&picture);
+            }
+            Code::DesktopLink => browser.go(&self.desktop.launch(&["open", &format!("web+allod:{text}")])),
+            Code::BrowserLink => {
+                let (port, _) = site(format!("<a href='{origin}/link?to=web%2Ballod:{text}'>Connect</a>"));
+                browser.go(&format!("http://127.0.0.1:{port}"));
+                browser.follow("a");
+                browser.follow(BUTTON);
+            }
+            Code::Camera => {
+                browser.go(&format!("file://{}", picture.display()));
+                browser.photograph(&browser.camera);
+                browser.go(&format!("{origin}/connect"));
+            }
+        }
+        browser.follow(if matches!(code, Code::Camera) { "[data-camera] button" } else { BUTTON });
+        let words = browser.texts(".words li");
+        browser.look("connect-words");
+        browser.follow("[value=yes]");
+        assert_eq!(inviting.next_json()["words"], serde_json::json!(words));
+        browser.awaits("#said", "Trois Ponts");
+        browser.look("company-empty");
+    }
+
+    fn lend_a_part(&self) {
+        let browser = &self.browser;
+        browser.follow("a.brand");
+        self.shop.does(&format!(
+            "ask '{ANA}' contact/me/name contact/me/street contact/me/postcode contact/me/city contact/me/phone \
+             --optional contact/me/email --optional contact/me/birthday --purpose delivery --reason 'To bring you your lamp.'"
+        ));
+        browser.awaits(".needs", self.says("5 things", "5 informations"));
+        browser.follow(".needs .button");
+        browser.click("input[value$=phone]");
+        browser.click("input[value$=email]");
+        browser.look("ask");
+        browser.follow("button.counts");
+        browser.look("ask-lent");
+        browser.follow("main .button");
+        self.shop.awaits("contact/me/city", ANA, "Paris");
+        self.shop.awaits("contact/me/email", ANA, "ana@example.org");
+        self.shop.awaits_refusal("contact/me/phone", ANA, "no_grant");
+        browser.awaits(".happened", self.says("Ponts used", "Ponts a utilisé"));
+        browser.look("today-quiet");
+    }
+
+    fn move_house(&self) {
+        let browser = &self.browser;
+        browser.follow("a[href='/move']");
+        browser.look("move");
+        self.address(["8 rue des Glycines", "69003", "Lyon"]);
+        browser.follow(BUTTON);
+        self.shop.awaits("contact/me/city", ANA, "Lyon");
+        browser.awaits(".ledger .best", "");
+        browser.look("move-sent");
+    }
+
+    fn take_back(&self) {
+        let browser = &self.browser;
+        browser.follow(".ledger a");
+        browser.look("company");
+        browser.follow("a[href$=email]");
+        browser.look("take-back");
+        browser.follow(BUTTON);
+        self.shop.awaits_refusal("contact/me/email", ANA, "revoked");
+        self.shop.awaits("contact/me/name", ANA, ANA);
+        browser.awaits(".way li:last-child:not(.ahead)", "");
+        browser.look("taken-back");
+    }
+}
+
+/// Another server on this computer: its port, and the head of each request that it gets.
+fn site(html: String) -> (u16, mpsc::Receiver<String>) {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let (port, (heard, requests)) = (listener.local_addr().unwrap().port(), mpsc::channel());
+    std::thread::spawn(move || {
+        for mut stream in listener.incoming().flatten() {
+            let (heard, html) = (heard.clone(), html.clone());
+            std::thread::spawn(move || {
+                let _ = heard.send(
+                    BufReader::new(&stream).lines().map_while(Result::ok).take_while(|line| !line.is_empty()).collect(),
+                );
+                let _ = write!(stream, "HTTP/1.0 200 OK\r\nContent-Type: text/html\r\n\r\n{html}");
+            });
+        }
+    });
+    (port, requests)
+}
+
+#[test]
+fn another_server_gets_no_cookie_and_its_form_changes_nothing() {
+    let world = World::new(Engine::Sled);
+    let Some(browser) = Browser::start(world.place(), Habits::of(0)) else { return };
+    let mut desktop = Desktop::new(&world, "ana");
+    desktop.node.init(&["--no-passphrase"]);
+    let launched = desktop.launch(&[]);
+    browser.go(&launched);
+    let name = browser.run("return location.hostname").as_str().unwrap().to_owned();
+    assert!(!launched.contains(&name), "every user can read the browser's command line: {launched}");
+    assert_eq!(browser.run("return document.cookie"), "");
+    // Even with the token.
+    let (port, requests) = site(
+        browser
+            .run("const form = document.forms[0]; form.action += ''; return form.outerHTML")
+            .as_str()
+            .unwrap()
+            .to_owned(),
+    );
+    for host in ["127.0.0.1", "localhost", "other.localhost"] {
+        browser.run(&format!("location = 'http://{host}:{port}'"));
+        browser.until(&format!("location.hostname == '{host}'"));
+        browser.follow("button");
+        browser.awaits("h1", "from its icon");
+    }
+    let requests: String = requests.try_iter().collect();
+    assert!(
+        requests.contains("other.localhost") && !requests.contains("allod=") && !requests.contains(&name),
+        "{requests}"
+    );
+    assert_eq!(desktop.node.does("status")["vault"], "open");
+}
+
+#[test]
+fn hostile_names_break_no_screen() {
+    hostile_names(52);
+}
+
+#[test]
+#[ignore = "the long form"]
+fn a_thousand_hostile_names_break_no_screen() {
+    hostile_names(1_000);
+}
+
+fn hostile_names(companies: usize) {
+    let world = World::new(Engine::Sled);
+    let Some(mut browser) = Browser::start(world.place(), Habits::of(4)) else { return };
+    browser.audits = true;
+    let mut ana = world.home("ana", "person");
+    crowd(&ana.home, allod_node::store::EngineName::Sled, companies, 0);
+    ana.start();
+    let look = |name: &str| {
+        browser.look(&format!("hostile-{name}"));
+        let outside = "const main = document.querySelector('main').cloneNode(true); main.querySelectorAll('bdi').forEach(one => one.remove());
+                       return main.textContent.match(/<img|WWW|شركة/)";
+        assert!(browser.run(outside).is_null(), "{name}: a company's words are not isolated");
+    };
+    browser.go(ana.does("open")["url"].as_str().unwrap());
+    look("today");
+    browser.follow(".needs .button");
+    look("ask");
+    for path in ["asks", "happened", "move", "move/sent", "data/contact/me", "companies"] {
+        browser.go(&format!("/{path}"));
+        look(&path.replace('/', "-"));
+    }
+    browser.follow("[rel=next]");
+    assert_eq!(browser.texts(".ledger li").len(), 50.min(companies - 50));
+    for (name, part) in [("dots", ".."), ("markup", "<img"), ("long", "WWW"), ("arabic", "شركة")] {
+        browser.go(&format!("/companies?q={part}"));
+        browser.follow(".name a");
+        browser.awaits("h1", part);
+        look(name);
+    }
+}

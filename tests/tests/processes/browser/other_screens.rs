@@ -1,0 +1,236 @@
+//! The screens beside the main job: empty, full, late and failing.
+
+use std::fs;
+
+use allod_tests::process::{control::request, desktop::Desktop, eventually, until};
+use serde_json::json;
+
+use super::{ANA, BUTTON, PASSPHRASE, Visit};
+
+const OPEN_BUTTON: &str = "details[open] button";
+
+impl Visit {
+    #[track_caller]
+    pub fn see(&self, path: &str, name: &str) {
+        self.browser.go(path);
+        self.browser.look(name);
+    }
+
+    pub fn empty_screens(&self) {
+        self.see("/happened", "happened-empty");
+        self.see("/link", "link");
+        self.see("/companies/nobody", "trouble");
+        self.see("/companies", "companies-empty");
+    }
+
+    pub fn other_screens(&mut self) {
+        self.say_no();
+        self.bring_in_files();
+        self.own_data();
+        self.other_pairings();
+        self.company_is_away();
+        self.lock_and_open();
+        self.move_to_another_computer();
+    }
+
+    fn say_no(&self) {
+        let browser = &self.browser;
+        self.shop.does(&format!("ask '{ANA}' contact/me/phone address/home/city --purpose DirectMarketing"));
+        browser.go("/");
+        browser.awaits(".needs", "");
+        browser.look("today");
+        self.see("/companies", "companies");
+        browser.follow("a[href^='/asks/']");
+        browser.look("ask-missing");
+        browser.follow(OPEN_BUTTON);
+        browser.awaits(".asked mark", "Lyon");
+        self.desktop.node.does("remove address/home --yes");
+        browser.follow("button[formaction]");
+        browser.look("ask-no");
+        browser.fill("#why", "No calls.");
+        browser.follow(BUTTON);
+        until("the shop has the reason", 60, || self.shop.does("asks --out").to_string().contains("No calls."));
+        self.see("/happened?q=ponts", "happened");
+        browser.find(".happened li");
+    }
+
+    fn bring(&self, name: &str, text: &str) {
+        let (browser, file) = (&self.browser, self.world.place().join(name));
+        fs::write(&file, text).unwrap();
+        browser.go("/import");
+        if name.ends_with(".csv") {
+            browser.run("document.querySelector('#kind').value = 'transaction'");
+        }
+        if browser.habits.scripts && !browser.habits.narrow {
+            browser.drop_file(&file);
+        } else {
+            browser.choose(&file);
+            browser.follow(BUTTON);
+        }
+        browser.until("location.pathname == '/import/done'");
+    }
+
+    fn bring_in_files(&self) {
+        let (browser, ana) = (&self.browser, &self.desktop.node);
+        let card = |phone| {
+            format!("BEGIN:VCARD\nVERSION:3.0\nUID:urn:uuid:4fbe8971-0bc3\nFN:Chloé Besson\nTEL:{phone}\nEND:VCARD\n")
+        };
+        self.bring("photo.pdf", "%PDF-1.4\0\0");
+        browser.look("import-nothing");
+        self.bring(
+            "contacts.vcf",
+            &(card("0639980001") + "BEGIN:VCARD\nVERSION:3.0\nFN:Léo Garnier\nPHOTO;ENCODING=b:AA"),
+        );
+        browser.look("import-result");
+        let phone =
+            request(ana, "GET", "/v1/search?q=0639980001", "").json()["items"][0]["path"].as_str().unwrap().to_owned();
+        ana.does(&format!("grant 'Trois Ponts' {phone} --purpose delivery --yes"));
+        self.bring("contacts.vcf", &card("0639980002"));
+        browser.follow("a[href='/import/held']");
+        browser.look("import-held");
+        assert_eq!(ana.get(&phone), "0639980001");
+        browser.click("input[value=then]");
+        browser.follow(BUTTON);
+        self.shop.awaits(&phone, ANA, "0639980002");
+        self.bring(
+            "bank.csv",
+            "Date,Description,Amount,Currency\n2026-01-05,Loyer Lyon,-1250.50,EUR\n2026-01-16,Boulangerie,-4.20,EUR\n",
+        );
+        self.see("/data", "data");
+        self.see("/data?q=lyon", "data-search");
+        assert_eq!(browser.texts(".ledger li").len(), 2);
+        self.see("/data/transaction", "data-kind");
+        browser.awaits(".ledger", self.says("1,250.50", "1\u{202f}250,50"));
+        assert_eq!(browser.texts(".name"), ["Boulangerie", "Loyer Lyon"]);
+        self.see("/import", "import");
+        browser.go("/import/done");
+        browser.follow("a[href$=undo]");
+        browser.look("import-undo");
+        browser.follow(BUTTON);
+        browser.go("/data?q=lyon");
+        assert_eq!(browser.texts(".ledger li").len(), 1);
+    }
+
+    fn own_data(&self) {
+        let browser = &self.browser;
+        browser.go("/data/contact/me");
+        browser.click("details:has([value='contact/me/name']) summary");
+        browser.look("record");
+        browser.fill("details[open] [name=value]", "Ana Morel");
+        browser.follow(OPEN_BUTTON);
+        self.shop.awaits("contact/me/name", ANA, "Ana Morel");
+        browser.click(".drawers details:last-child summary");
+        browser.awaits("details[open]", ANA);
+        browser.look("record-saved");
+        self.see("/add?kind=document", "add");
+        browser.fill("#title", "Lampe");
+        browser.fill("#amount", "a lot");
+        browser.follow(BUTTON);
+        browser.look("not-kept");
+        browser.fill("[aria-invalid][value='a lot']:focus", self.says("49.95", "49,95"));
+        browser.follow(BUTTON);
+        assert_eq!(self.desktop.node.get("document/lampe/amount").to_string().trim_matches('"'), "49.95");
+        browser.follow("main > p > a[href^='/remove']");
+        browser.look("remove");
+        browser.follow(BUTTON);
+        self.desktop.node.refused("get document/lampe");
+    }
+
+    fn other_pairings(&self) {
+        let (browser, library) = (&self.browser, self.world.vendor("Tanneurs"));
+        browser.go("/connect?text=ALLOD:ABC");
+        browser.follow(BUTTON);
+        browser.look("connect-wrong");
+        for (same, screen) in [("[value=no]", "connect-stopped"), ("[value=yes]", "connect-waiting")] {
+            browser.go("/connect");
+            // Tests stay on loopback, so the box that opens the node to other computers is left out.
+            browser.run("document.querySelector('#reach').required = false");
+            browser.follow("[action^='/connect/show'] button");
+            browser.look("connect-code");
+            let accepted =
+                request(&library, "POST", "/v1/accept", &json!({ "text": browser.texts(".code")[0] }).to_string())
+                    .json();
+            browser.awaits(".words", accepted["words"][0].as_str().unwrap());
+            browser.fill("#name", "Library");
+            browser.follow(same);
+            browser.look(screen);
+            request(
+                &library,
+                "POST",
+                &format!("/v1/pairings/{}/confirm", accepted["id"].as_str().unwrap()),
+                r#"{"same":true}"#,
+            );
+        }
+        browser.awaits("#said", "Library");
+        browser.follow("a[href$='/end']");
+        browser.look("end");
+        browser.follow(BUTTON);
+        assert_eq!(browser.texts(".ledger .name"), ["Trois Ponts"]);
+    }
+
+    fn company_is_away(&mut self) {
+        self.shop.stop();
+        let browser = &self.browser;
+        browser.awaits(".ledger", self.says("Can’t be reached", "Injoignable"));
+        browser.look("companies-away");
+        browser.follow(".ledger a");
+        browser.follow("a[href$=name]");
+        browser.follow(BUTTON);
+        browser.awaits(".ahead", self.says("may read its copy until", "peut lire sa copie jusqu’au"));
+        browser.look("taken-back-late");
+        self.shop.start();
+        self.desktop.node.does("sync");
+        browser.awaits(".way li:last-child:not(.ahead)", "");
+    }
+
+    fn lock_and_open(&self) {
+        let browser = &self.browser;
+        self.see("/settings/check", "settings-check");
+        self.see("/settings", "settings");
+        browser.follow(".lock button");
+        browser.awaits(".lead", self.says("can’t reach you", "ne peuvent pas vous joindre"));
+        self.see("/data", "locked");
+        browser.fill("#pass", PASSPHRASE.trim());
+        browser.follow(BUTTON);
+        browser.look("locked-wrong");
+        browser.fill("#pass[aria-invalid]", PASSPHRASE);
+        browser.follow(BUTTON);
+        browser.until("location.pathname == '/data'");
+        browser.follow(".lock button");
+        browser.click("summary");
+        self.words_and_a_new_passphrase();
+        browser.follow(OPEN_BUTTON);
+        assert_eq!(request(&self.desktop.node, "POST", "/v1/unlock", r#"{"passphrase":"another one"}"#).status, 200);
+    }
+
+    fn words_and_a_new_passphrase(&self) {
+        self.browser.fill("#words", &self.words.join("\n"));
+        self.browser.fill("#p1", "another one");
+        self.browser.fill("#p2", "another one");
+    }
+
+    fn move_to_another_computer(&self) {
+        let browser = &self.browser;
+        browser.go("/settings");
+        browser.click("[action^='/settings/copy'] button");
+        let copy = eventually("the copy is saved", 60, || {
+            let mut files = fs::read_dir(self.world.place()).unwrap().map(|file| file.unwrap().path());
+            files.find(|file| file.extension().is_some_and(|ending| ending == "backup"))
+        });
+        browser.go("/");
+        self.desktop.node.does("stop");
+        if browser.habits.scripts {
+            browser.find("#stopped");
+            browser.look("stopped");
+        }
+        let other = Desktop::new(&self.world, "laptop");
+        browser.go(&other.launch(&[]));
+        browser.follow(self.says("[form][value=en]", "[form][value=fr]"));
+        browser.look("restore");
+        browser.choose(&copy);
+        self.words_and_a_new_passphrase();
+        browser.follow(BUTTON);
+        assert_eq!(other.node.get("contact/me/city"), "Lyon");
+        self.see("/companies/Trois%20Ponts", "company-restored");
+    }
+}
