@@ -421,7 +421,7 @@ mod tests {
     fn each_line_of_a_listing_stands_in_both_languages_made_of_facts_that_it_has() {
         for lang in Lang::ALL {
             let used = facts_used(lang);
-            for (id, facts) in allod_protocol::view::LINES {
+            for (id, facts) in allod_protocol::view::lines() {
                 let wanted = used.get(*id).cloned().unwrap_or_default();
                 assert!(Messages::of(lang).has(id), "{lang:?} lacks {id}");
                 let unknown: Vec<_> = wanted.iter().filter(|fact| !facts.contains(&fact.as_str())).collect();

@@ -5,25 +5,26 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    case::{Case, Shelf},
     codec::Coded,
-    command::{AskState, AskView, Direction, Happening, Lending, Mode},
-    door::Authorized,
+    command::{AskState, AskView, Direction, Happening, Lending, Mode, PeerState},
     grant::{Grant, check_terms},
-    id::{self, AskId, GrantId, RelationshipId},
+    id::{AskId, GrantId, RelationshipId},
     limits::{OPEN_ASKS_MAX, TEXT_MAX_BYTES},
     log,
     path::Selector,
     purpose::Purpose,
     refusal::Refusal,
     relationship::Relationship,
-    shown::{self, ShownRow},
+    said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
     store::StoreFault,
     table::{Key, Table},
     time::Timestamp,
     tx::{Stop, Tx},
     wire::{
-        body::{Answered, AskEnd, Asked, Body},
+        body::{Answered, AskEnd, Asked},
         extras::{AskTerms, Extras},
+        statement::{ASK, Open},
     },
 };
 
@@ -55,81 +56,14 @@ pub struct Ask {
 impl Coded for Ask {}
 
 impl Ask {
-    /// Writes the row.
-    pub fn save(&self, tx: &mut Tx<'_>) {
-        let open = Key::ask(self.relationship, self.id);
-        if self.state == AskState::Open {
-            tx.put(&open, self);
-        } else {
-            tx.delete(&open);
-            tx.put(&Key::ended_ask(self.relationship, self.id), self);
-        }
-    }
-
-    /// The ask of an id within a relationship.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub fn find(tx: &Tx<'_>, relationship: RelationshipId, id: AskId) -> Result<Option<Self>, StoreFault> {
-        match tx.get(&Key::ask(relationship, id))? {
-            Some(open) => Ok(Some(open)),
-            None => tx.get(&Key::ended_ask(relationship, id)),
-        }
-    }
-
-    /// The ask that the beginning of an id names.
-    ///
-    /// # Errors
-    /// [`Refusal::NoSuchAsk`] or [`Refusal::Ambiguous`].
-    pub fn named(tx: &Tx<'_>, beginning: &str) -> Result<Self, Stop> {
-        let mut fitting = Vec::new();
-        let bytes = AskId::beginning(beginning).ok_or_else(|| Refusal::NoSuchAsk { id: beginning.to_owned() })?;
-        for (key, row) in tx.scan::<ShownRow>(&Key::beginning_with(Table::AskIds, &bytes), None, usize::MAX)? {
-            let id = AskId::from_bytes(key.sixteen(0));
-            if id.long().starts_with(beginning) {
-                fitting.push((row, id));
-            }
-        }
-        match fitting[..] {
-            [] => Err(Refusal::NoSuchAsk { id: beginning.to_owned() }.into()),
-            [(row, _)] => Ok(Self::find(tx, row.relationship, AskId::from_bytes(row.id))?
-                .ok_or_else(|| StoreFault::Damaged { detail: "an ask is missing".to_owned() })?),
-            _ => {
-                let fits = id::told_apart(fitting.iter().map(|(_, id)| id.long()));
-                Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
-            }
-        }
-    }
-
-    /// All asks, oldest first.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
-        let mut rows = tx.scan::<Self>(&Key::table(Table::Asks), None, usize::MAX)?;
-        rows.extend(tx.scan::<Self>(&Key::table(Table::EndedAsks), None, usize::MAX)?);
-        let mut asks: Vec<Self> = rows.into_iter().map(|(_, ask)| ask).collect();
-        asks.sort_by_key(|ask| (ask.at, ask.id));
-        Ok(asks)
-    }
-
-    /// The asks with a peer that are open, both ways.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub(crate) fn open_with(tx: &Tx<'_>, relationship: RelationshipId) -> Result<Vec<Self>, StoreFault> {
-        let rows = tx.scan::<Self>(&Key::asks_of(relationship), None, usize::MAX)?;
-        Ok(rows.into_iter().map(|(_, ask)| ask).filter(|ask| ask.state == AskState::Open).collect())
-    }
-
     /// Everything that it asks for, required first.
     pub fn selectors(&self) -> impl Iterator<Item = &Selector> {
         self.required.iter().chain(&self.optional)
     }
 
     /// Appends it to our log.
-    pub(crate) fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<u64, Stop> {
-        log::append_with(tx, peer, &Body::Asked(self.said()), &Extras::of(self.terms.as_ref()), None)
+    fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<u64, Stop> {
+        log::append_with(tx, peer, &self.said(), &Extras::of(self.terms.as_ref()), None)
     }
 
     fn said(&self) -> Asked {
@@ -198,7 +132,7 @@ pub fn ask(
         return Err(Refusal::TooManyAsks { peer: relationship.petname.clone(), most: OPEN_ASKS_MAX as u64 }.into());
     }
     let id = AskId::random(&mut *tx.dice);
-    let ask = Ask {
+    let mut ask = Ask {
         id,
         shown: id,
         relationship: relationship.id,
@@ -217,44 +151,8 @@ pub fn ask(
         terms: None,
     };
     let sequence = ask.send(tx, relationship)?;
-    tx.put(&Key::ask_id(ask.id), &ShownRow { relationship: relationship.id, id: id.into() });
-    ask.save(tx);
+    ask.begin(tx)?;
     Ok((ask, sequence))
-}
-
-/// An ask comes in. One more than may be open is kept in the log and shown to nobody.
-///
-/// # Errors
-/// [`StoreFault`].
-pub fn asked(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<Asked>) -> Result<(), StoreFault> {
-    if order.body().mode == Mode::Give {
-        return Ok(());
-    }
-    if count_open(tx, relationship.id, Direction::Given)? >= OPEN_ASKS_MAX {
-        return Ok(());
-    }
-    let body = order.body().clone();
-    let ask = Ask {
-        id: body.ask,
-        shown: AskId::from_bytes(shown::enter(tx, Table::AskIds, relationship.id, body.ask.into())?),
-        relationship: relationship.id,
-        direction: Direction::Given,
-        required: body.required,
-        optional: body.optional,
-        purpose: body.purpose,
-        reason: body.reason,
-        benefit: body.benefit,
-        until: body.until,
-        mode: body.mode,
-        at: order.at(),
-        state: AskState::Open,
-        end_reason: String::new(),
-        grant: None,
-        terms: order.extras().get(),
-    };
-    ask.save(tx);
-    tell(tx, relationship, &ask, "asked");
-    Ok(())
 }
 
 fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static str) {
@@ -319,7 +217,7 @@ pub fn end(
     ask.state = ended(end);
     reason.clone_into(&mut ask.end_reason);
     ask.save(tx);
-    log::append(tx, relationship, &Body::Answered(Answered { ask: ask.id, end, reason }), None)
+    log::append(tx, relationship, &Answered { ask: ask.id, end, reason }, None)
 }
 
 fn ended(end: AskEnd) -> AskState {
@@ -327,15 +225,6 @@ fn ended(end: AskEnd) -> AskState {
         AskEnd::Declined => AskState::Declined,
         AskEnd::Withdrawn => AskState::Withdrawn,
     }
-}
-
-/// The other side ended an ask.
-pub fn answered(tx: &mut Tx<'_>, relationship: &Relationship, ask: &mut Ask, order: &Authorized<Answered>) {
-    ask.state = ended(order.body().end);
-    order.body().reason.clone_into(&mut ask.end_reason);
-    ask.save(tx);
-    let event = if ask.state == AskState::Declined { "declined" } else { "withdrawn" };
-    tell(tx, relationship, ask, event);
 }
 
 /// A grant answers an ask: of ours when it comes in, of theirs when we give it.
@@ -353,4 +242,142 @@ pub fn answered_by(tx: &mut Tx<'_>, relationship: &Relationship, ask: AskId, gra
     ask.save(tx);
     tell(tx, relationship, &ask, "answered");
     Ok(())
+}
+
+impl Case for Ask {
+    type Id = AskId;
+    const TYPE: u16 = ASK;
+    const OUTLIVES: bool = false;
+
+    fn prefix(shelf: Shelf) -> Key {
+        Key::table([Table::Asks, Table::EndedAsks, Table::AskIds][shelf as usize])
+    }
+
+    fn key(&self) -> (RelationshipId, AskId) {
+        (self.relationship, self.id)
+    }
+
+    fn show_as(&mut self, id: AskId) {
+        self.shown = id;
+    }
+
+    fn is_ours(&self) -> bool {
+        self.direction == Direction::Held
+    }
+
+    fn is_over(&self) -> bool {
+        self.state != AskState::Open
+    }
+
+    fn not_found(id: &str) -> Refusal {
+        Refusal::NoSuchAsk { id: id.to_owned() }
+    }
+
+    fn due(&self) -> Option<Timestamp> {
+        None
+    }
+
+    fn overdue(self, _: &Relationship, _: &mut Tx<'_>) -> Result<(), Stop> {
+        Ok(())
+    }
+
+    fn state(&self) -> Vec<(u16, u32)> {
+        Vec::new()
+    }
+
+    /// An ask that a restored peer lost is sent again. Any other that the peer does not know was answered or forgotten there, and ends.
+    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        if theirs.is_some() {
+            return Ok(());
+        }
+        if self.is_ours() && peer.state == PeerState::Paired {
+            return self.send(tx, peer).map(drop);
+        }
+        self.state = AskState::Withdrawn;
+        self.save(tx);
+        Ok(())
+    }
+
+    fn agrees_with(&self, theirs: &Self) -> bool {
+        // It can have been withdrawn while its answer was on the way.
+        (self.state, self.grant) == (theirs.state, theirs.grant)
+            || self.state == AskState::Withdrawn && theirs.is_over()
+    }
+}
+
+impl Said for Asked {
+    type Row = ();
+    const LINES: Lines = &[("log-asked", &["selectors", "purpose"])];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Ignored
+    }
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Ask::find(tx, peer.id, self.ask)?.is_none().then_some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        if said.body().mode == Mode::Give {
+            return Ok(());
+        }
+        // One more than may be open is kept in the log and shown to nobody.
+        if count_open(tx, peer.id, Direction::Given)? >= OPEN_ASKS_MAX {
+            return Ok(());
+        }
+        let body = said.body().clone();
+        let mut ask = Ask {
+            id: body.ask,
+            shown: body.ask,
+            relationship: peer.id,
+            direction: Direction::Given,
+            required: body.required,
+            optional: body.optional,
+            purpose: body.purpose,
+            reason: body.reason,
+            benefit: body.benefit,
+            until: body.until,
+            mode: body.mode,
+            at: said.at(),
+            state: AskState::Open,
+            end_reason: String::new(),
+            grant: None,
+            terms: said.extras().get(),
+        };
+        ask.begin(tx)?;
+        tell(tx, peer, &ask, "asked");
+        Ok(())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-asked").selectors(&self.required).selectors(&self.optional).fact("purpose", &self.purpose))
+    }
+}
+
+impl Said for Answered {
+    type Row = Ask;
+    const LINES: Lines = &[("log-declined", &["ask"]), ("log-withdrawn", &["ask"])];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Ignored
+    }
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Ask>, StoreFault> {
+        let ask = Ask::find(tx, peer.id, self.ask)?;
+        Ok(ask.filter(|ask| !ask.is_over() && ask.is_ours() == (self.end == AskEnd::Declined)))
+    }
+
+    fn apply(said: &Authorized<Self>, mut ask: Ask, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        ask.state = ended(said.body().end);
+        said.body().reason.clone_into(&mut ask.end_reason);
+        ask.save(tx);
+        let event = if ask.state == AskState::Declined { "declined" } else { "withdrawn" };
+        tell(tx, peer, &ask, event);
+        Ok(())
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        let shown = names.case::<Ask>(self.ask)?.map_or(self.ask, |ask| ask.shown);
+        Ok(LogLine::new(if self.end == AskEnd::Declined { "log-declined" } else { "log-withdrawn" }).fact("ask", shown))
+    }
 }

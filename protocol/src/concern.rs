@@ -75,6 +75,6 @@ fn age_of_keys(tx: &Tx<'_>, peer: &Relationship) -> Result<Duration, StoreFault>
         return Ok(tx.wall().since(peer.rekeyed_at));
     }
     // A restore sets the date to zero, so that a change is due. These keys are as old as the log that began then.
-    let first = log::kept_body(tx, peer, log::own(tx, peer)?.log, 1)?;
-    Ok(first.map_or(Duration::ZERO, |(wire, _)| tx.wall().since(wire.at)))
+    let first = log::kept(tx, peer, log::own(tx, peer)?.log, 1)?;
+    Ok(first.map_or(Duration::ZERO, |wire| tx.wall().since(wire.at)))
 }

@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     about,
+    case::Case,
     cell::seal_cell,
     codec::Coded,
     command::Mode,
@@ -31,7 +32,10 @@ use crate::{
     table::{Key, Table},
     time::Timestamp,
     tx::{Stop, Tx},
-    wire::body::{Body, CellPlace, CellRef, Cells, CellsPayload},
+    wire::{
+        body::{CellPlace, CellRef, Cells, CellsPayload, Served},
+        kind::EntryKind,
+    },
 };
 
 /// How many cells one step cuts: each takes a few writes, and a step has a thousand.
@@ -132,9 +136,10 @@ pub fn withdraw_removed(
         };
         let log = log::own(tx, &relationship)?.log;
         for sequence in grant.unacknowledged.clone() {
-            let cells = match log::kept_body(tx, &relationship, log, sequence)? {
-                Some((_, Body::Cells(cells))) => cells.cells,
-                Some((_, Body::Served(served))) if version_of(served.selector, served.record).is_some() => Vec::new(),
+            let Some(wire) = log::kept(tx, &relationship, log, sequence)? else { continue };
+            let cells = match (wire.read::<Cells>(), wire.read::<Served>()) {
+                (Some(cells), _) => cells.cells,
+                (_, Some(served)) if version_of(served.selector, served.record).is_some() => Vec::new(),
                 _ => continue,
             };
             let holds = |cell: &CellRef| !cell.gone && version_of(cell.selector, cell.record).is_some();
@@ -319,8 +324,8 @@ fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<
     let mut versions = Versions::new();
     for (log, sequences) in places {
         for sequence in sequences {
-            let Some((_, body)) = log::kept_body(tx, relationship, log, sequence)? else { break };
-            if let Body::Cells(cells) = body
+            let Some(wire) = log::kept(tx, relationship, log, sequence)? else { break };
+            if let Some(cells) = wire.read::<Cells>()
                 && cells.grant == grant.id
             {
                 for cell in cells.cells.iter().filter(|cell| !cell.gone) {
@@ -397,7 +402,7 @@ fn cut_versions(
     grant.delivered_through = newest(&cut.refs, grant.delivered_through);
     let has_cells = !cut.payload.cells.is_empty();
     let payload = allod_crypto::Zeroizing::new(cut.payload.encode());
-    let body = Body::Cells(Cells { grant: grant.id, cells: cut.refs });
+    let body = Cells { grant: grant.id, cells: cut.refs };
     let sequence = log::append(tx, relationship, &body, has_cells.then_some(payload.as_slice()))?;
     note_flight(tx, relationship, grant, sequence)?;
     if grant.mode == Mode::Once && cut.versions.is_none() {
@@ -452,13 +457,13 @@ fn newest(cells: &[CellRef], known: u64) -> u64 {
 /// [`StoreFault`].
 pub fn leaves(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
     let log = log::own(tx, relationship)?.log;
-    for mut grant in Grant::live_with(tx, relationship.id)? {
+    for mut grant in Grant::open_with(tx, relationship.id)? {
         if grant.mode != Mode::Once || grant.unacknowledged.is_empty() || !grant.is_active(tx.wall()) {
             continue;
         }
         let mut through = grant.delivered_through;
         for sequence in &grant.unacknowledged {
-            if let Some((_, Body::Cells(cells))) = log::kept_body(tx, relationship, log, *sequence)? {
+            if let Some(cells) = log::kept_as::<Cells>(tx, relationship, log, *sequence)? {
                 through = newest(&cells.cells, through);
             }
         }
@@ -476,8 +481,7 @@ fn cells_in_flight(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> R
     }
     let log = log::own(tx, relationship)?.log;
     for sequence in &grant.unacknowledged {
-        let body = log::kept_body(tx, relationship, log, *sequence)?;
-        if matches!(body, Some((_, Body::Cells(_)))) {
+        if log::kept(tx, relationship, log, *sequence)?.is_some_and(|wire| wire.kind == Cells::KIND) {
             return Ok(true);
         }
     }

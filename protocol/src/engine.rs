@@ -9,7 +9,6 @@
 //!
 //! This type routes. Pairing, sessions, grants, holdings, asks and jobs each have a module of their own.
 
-mod admit;
 mod blame;
 mod command;
 mod first_word;
@@ -481,13 +480,7 @@ impl Live {
             _ => tx.effect(Effect::Refuse { exchange }),
         }
         self.next_pairing = Some(tx.now.running);
-        self.look_at_ends(tx);
         Ok(())
-    }
-
-    /// Something that ends may be new.
-    fn look_at_ends(&mut self, tx: &Tx<'_>) {
-        self.ends_at = Some(self.ends_at.map_or(tx.wall(), |at| at.min(tx.wall())));
     }
 
     fn pairing_work(&mut self, tx: &mut Tx<'_>, id: crate::id::InvitationId, work: PairingWork) {
@@ -498,7 +491,6 @@ impl Live {
             tx.effect(Effect::Send { errand, link, channel: Channel::Pair, message });
         }
         self.next_pairing = Some(tx.now.running);
-        self.look_at_ends(tx);
     }
 
     fn answered(&mut self, tx: &mut Tx<'_>, errand: Errand, bytes: &[u8]) -> Result<(), Stop> {
@@ -601,6 +593,7 @@ impl Live {
 
     /// What has something new to say is sent to who is there; who is not there is dialled and hinted at.
     fn follow_up(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        self.read_notes(tx)?;
         for id in tx.take_erased() {
             self.sessions.drop_peer(id);
             self.dialler.forget(id);

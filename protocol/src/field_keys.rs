@@ -15,7 +15,7 @@ use crate::{
     store::StoreFault,
     table::Key,
     tx::{Stop, Tx},
-    wire::body::{Body, KeysChanged, KeysPayload},
+    wire::body::{KeysChanged, KeysPayload},
 };
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -52,7 +52,7 @@ pub(crate) fn send_keys(
     if names.is_empty() {
         return Ok(());
     }
-    let body = Body::Keys(KeysChanged { grant: grant.id, keys: names });
+    let body = KeysChanged { grant: grant.id, keys: names };
     let payload = keys_payload(keys);
     let sequence = log::append(tx, relationship, &body, Some(&payload))?;
     Ok(flight::note_flight(tx, relationship, grant, sequence)?)

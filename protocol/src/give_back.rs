@@ -3,17 +3,22 @@
 //! `GaveBack` ends the grant on both sides. `Purged` follows once the holder's keys and cells are gone, as after a revocation.
 
 use crate::{
+    case::Case,
     command::Direction,
     grant::{Ended, Grant},
     happening, holding,
+    id::GrantId,
     job::{Announce, Job},
     lending::stop_lending,
+    limits::SELECTORS_MAX,
     log,
     refusal::Refusal,
     relationship::Relationship,
+    said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+    store::StoreFault,
     suspended,
     tx::{Stop, Tx},
-    wire::body::{Body, GaveBack},
+    wire::body::GaveBack,
 };
 
 /// The grant that the beginning of an id names, if we are its holder.
@@ -31,19 +36,7 @@ pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Re
     grant.given_back = true;
     holding::drop_all(tx, peer, grant, Ended::Revoked { at }, Announce::Tell)?;
     happening::tell(tx, peer, "gave_back", Some(grant), at);
-    log::append(tx, peer, &Body::GaveBack(GaveBack { grant: grant.id }), None)
-}
-
-/// The holder ended a grant of ours.
-pub(crate) fn received(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<(), Stop> {
-    suspended::end(tx, grant, |_| true)?;
-    if grant.can_be_taken_back() {
-        let places = grant.live_selectors();
-        grant.given_back = true;
-        stop_lending(tx, peer, grant, &places)?;
-        happening::tell(tx, peer, "gave_back", Some(grant), tx.wall());
-    }
-    Ok(())
+    log::append(tx, peer, &GaveBack { grant: grant.id }, None)
 }
 
 /// After a restore the lender states a grant as open. If we gave it back, the entries that said so were lost, and are written again.
@@ -51,8 +44,40 @@ pub(crate) fn repeat(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> Res
     if grant.direction != Direction::Held || !grant.given_back {
         return Ok(());
     }
-    log::append(tx, peer, &Body::GaveBack(GaveBack { grant: grant.id }), None)?;
+    log::append(tx, peer, &GaveBack { grant: grant.id }, None)?;
     let selectors = (0..).take(grant.selectors.len()).collect();
     Job::Purge { relationship: peer.id, grant: grant.id, selectors, announce: Announce::Tell }.start(tx);
     Ok(())
+}
+
+impl Said for GaveBack {
+    type Row = Grant;
+    const LINES: Lines = &[("log-gave-back", &["selectors"])];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Counts
+    }
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+        Grant::find_as(tx, peer.id, self.grant, Direction::Given)
+    }
+
+    fn apply(_: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        suspended::end(tx, &grant, |_| true)?;
+        if grant.can_be_taken_back() {
+            let places = grant.live_selectors();
+            grant.given_back = true;
+            stop_lending(tx, peer, &mut grant, &places)?;
+            happening::tell(tx, peer, "gave_back", Some(&grant), tx.wall());
+        }
+        Ok(())
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        names.of_grant("log-gave-back", self.grant, (0..).take(SELECTORS_MAX))
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        self.grant == grant
+    }
 }

@@ -9,18 +9,18 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    case::Case,
     codec::Coded,
     command::{Direction, GrantState, GrantView, Mode, Purge, Unconfirmed},
-    id::{self, AskId, GrantId, LogId, RelationshipId, Scoped},
+    id::{AskId, GrantId, LogId, RelationshipId, Scoped},
     limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN, SELECTORS_MAX},
     path::{FieldPath, RecordPath, Selector},
     purpose::Purpose,
     refusal::Refusal,
-    shown::ShownRow,
     store::StoreFault,
-    table::{Key, Table},
+    table::Key,
     time::Timestamp,
-    tx::{Stop, Tx},
+    tx::Tx,
     wire::{body::Granted, header::Hash},
 };
 
@@ -110,15 +110,6 @@ pub(crate) struct FollowerRow {
 
 impl Coded for FollowerRow {}
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct EndRow {
-    pub(crate) relationship: RelationshipId,
-    /// How often it was looked at while the other side of a pairing was not heard.
-    pub(crate) tries: u8,
-}
-
-impl Coded for EndRow {}
-
 impl Grant {
     /// The id under which its keys and cells are stored.
     #[must_use]
@@ -126,99 +117,14 @@ impl Grant {
         self.relationship.scope(self.id)
     }
 
-    /// Writes the row.
-    pub fn save(&self, tx: &mut Tx<'_>) {
-        let live = Key::grant(self.relationship, self.id);
-        if self.ended.is_none() {
-            tx.put(&live, self);
-        } else {
-            tx.delete(&live);
-            tx.put(&Key::ended_grant(self.relationship, self.id), self);
-        }
-    }
-
-    /// The grant of an id within a relationship.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub fn find(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> Result<Option<Self>, StoreFault> {
-        match tx.get(&Key::grant(relationship, id))? {
-            Some(live) => Ok(Some(live)),
-            None => tx.get(&Key::ended_grant(relationship, id)),
-        }
-    }
-
-    /// The grant that the beginning of an id names.
-    ///
-    /// # Errors
-    /// [`Refusal::NoSuchGrant`] or [`Refusal::Ambiguous`].
-    pub fn named(tx: &Tx<'_>, beginning: &str) -> Result<Self, Stop> {
-        Self::named_among(tx, beginning, |_| true)
-    }
-
-    /// The grant of ours that the beginning of an id names. Ids of what others lend are their choice, and may begin like one of ours.
-    ///
-    /// # Errors
-    /// [`Refusal::NoSuchGrant`] or [`Refusal::Ambiguous`].
-    pub fn given_named(tx: &Tx<'_>, beginning: &str) -> Result<Self, Stop> {
-        Self::named_among(tx, beginning, |grant| grant.direction == Direction::Given)
-    }
-
-    fn named_among(tx: &Tx<'_>, beginning: &str, wanted: impl Fn(&Self) -> bool) -> Result<Self, Stop> {
-        let mut fitting = Vec::new();
-        let bytes = GrantId::beginning(beginning).ok_or_else(|| Refusal::NoSuchGrant { id: beginning.to_owned() })?;
-        for (key, row) in tx.scan::<ShownRow>(&Key::beginning_with(Table::GrantIds, &bytes), None, usize::MAX)? {
-            let id = GrantId::from_bytes(key.sixteen(0));
-            if id.long().starts_with(beginning) {
-                let grant = Self::find(tx, row.relationship, GrantId::from_bytes(row.id))?;
-                let grant = grant.ok_or_else(|| StoreFault::Damaged { detail: "a grant is missing".to_owned() })?;
-                fitting.extend(Some(grant).filter(&wanted));
-            }
-        }
-        match fitting.len() {
-            0 => Err(Refusal::NoSuchGrant { id: beginning.to_owned() }.into()),
-            1 => Ok(fitting.remove(0)),
-            _ => {
-                let fits = id::told_apart(fitting.iter().map(|grant| grant.shown.long()));
-                Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
-            }
-        }
-    }
-
-    /// The grants with a peer that go on, both ways.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub fn live_with(tx: &Tx<'_>, relationship: RelationshipId) -> Result<Vec<Self>, StoreFault> {
-        rows(tx, &Key::grants_of(relationship))
-    }
-
-    /// All grants with a peer, both ways, also those that ended.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub fn with(tx: &Tx<'_>, relationship: RelationshipId) -> Result<Vec<Self>, StoreFault> {
-        let mut grants = Self::live_with(tx, relationship)?;
-        grants.extend(rows(tx, &Key::ended_grants_of(relationship))?);
-        Ok(grants)
-    }
-
-    /// All grants that go on.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub fn all_live(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
-        rows(tx, &Key::table(Table::Grants))
-    }
-
-    /// All grants, also those that ended.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
-    pub fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
-        let mut grants = Self::all_live(tx)?;
-        grants.extend(rows(tx, &Key::table(Table::EndedGrants))?);
-        Ok(grants)
+    /// The grant of an id on the wire, if it goes in this direction.
+    pub(crate) fn find_as(
+        tx: &Tx<'_>,
+        peer: RelationshipId,
+        id: GrantId,
+        direction: Direction,
+    ) -> Result<Option<Self>, StoreFault> {
+        Ok(Self::find(tx, peer, id)?.filter(|grant| grant.direction == direction))
     }
 
     /// Where it stands at `now`.
@@ -376,10 +282,6 @@ impl Grant {
         let end = at.after(lease).min(until);
         Some(self.not_after.map_or(end, |not_after| end.min(not_after)))
     }
-}
-
-fn rows(tx: &Tx<'_>, prefix: &Key) -> Result<Vec<Grant>, StoreFault> {
-    Ok(tx.scan::<Grant>(prefix, None, usize::MAX)?.into_iter().map(|(_, grant)| grant).collect())
 }
 
 /// Lower-case hexadecimal.

@@ -6,29 +6,28 @@ use allod_crypto::SecretKey;
 
 use crate::{
     ask,
+    case::Case,
     cell::{HeldCell, open_cell},
     codec::Coded,
-    command::{Direction, Mode, NodeKind, PeerState, Purge},
-    door::Authorized,
+    command::{Direction, Mode, NodeKind, Purge},
     field_keys::{FieldKeyRow, destroy_keys, destroy_older_keys, field_key},
     gift,
-    grant::{EndRow, Ended, Grant, Lent, ReadCount, forget_end},
+    grant::{Ended, Grant, Lent, ReadCount, forget_end},
     happening::{tell, tell_of},
     id::GrantId,
     incarnation,
     job::{Announce, Job},
     limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN},
     log,
-    pairing::erase_unconfirmed,
     path::Selector,
-    relationship::{PeerRef, Relationship},
+    relationship::Relationship,
+    said::Authorized,
     secret::StoredKey,
-    shown,
     store::StoreFault,
-    table::{Key, Table},
+    table::Key,
     time::Timestamp,
     tx::{Misbehaviour, Stop, Tx},
-    wire::body::{Body, CellPlace, Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
+    wire::body::{CellPlace, Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
 };
 
 /// A grant comes in.
@@ -46,9 +45,9 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
             u64::try_from(LEASE_MAX.as_millis()).expect("a short time"),
         )
     });
-    let grant = Grant {
+    let mut grant = Grant {
         id: body.grant,
-        shown: GrantId::from_bytes(shown::enter(tx, Table::GrantIds, relationship.id, body.grant.into())?),
+        shown: body.grant,
         gifts_before: 0,
         given_back: false,
         relationship: relationship.id,
@@ -94,10 +93,7 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
         let tag = tx.selector_tag(&lent.selector);
         tx.put(&Key::readable(relationship.id, tag, grant.id), &Readable(place));
     }
-    if let Some(end) = grant.not_after {
-        tx.put(&Key::end(end, grant.relationship, grant.id), &EndRow { relationship: relationship.id, tries: 0 });
-    }
-    grant.save(tx);
+    grant.begin(tx)?;
     if let Some(ask) = grant.ask {
         ask::answered_by(tx, relationship, ask, &grant)?;
     }
@@ -229,7 +225,7 @@ pub fn cells(
         if gone.iter().any(|cell| cell.record.is_none()) {
             Job::reseal(tx, grant.id.as_bytes()[0])?;
         }
-        log::append(tx, relationship, &Body::Purged(Purged::Cells { grant: grant.id, cells: gone }), None)?;
+        log::append(tx, relationship, &Purged::Cells { grant: grant.id, cells: gone }, None)?;
     }
     let changed = order.body().cells.iter().map(|cell| usize::from(cell.selector)).collect();
     tell_of(tx, relationship, "field_changed", Some(grant), &changed, order.at());
@@ -368,63 +364,6 @@ pub(crate) fn mark_purged(tx: &mut Tx<'_>, grant: &mut Grant) {
 
 /// Ends that one step looks at.
 const ENDS_AT_ONCE: usize = 64;
-
-/// Grants whose end has come: ours are closed, those of others once their owner's head confirms it. So are pairings that nobody confirmed.
-/// Returns when to look again.
-///
-/// # Errors
-/// [`Stop::Fault`].
-pub fn end_what_is_over(tx: &mut Tx<'_>) -> Result<Option<Timestamp>, Stop> {
-    let rows = tx.scan::<EndRow>(&Key::table(Table::Ends), None, ENDS_AT_ONCE)?;
-    for (key, row) in rows {
-        let at = end_time(&key);
-        if at > tx.wall() {
-            break;
-        }
-        tx.delete(&key);
-        let id = GrantId::from_bytes(key.sixteen(9));
-        let Some(relationship) = Relationship::find(tx, row.relationship)? else { continue };
-        if erase_unconfirmed(tx, &relationship, tx.now)? {
-            continue;
-        }
-        if relationship.state == PeerState::Pending {
-            // Our person confirmed, and the other side was not heard: it is asked whether it knows us.
-            tx.touch(relationship.id);
-            look_again(tx, id, row);
-            continue;
-        }
-        let Some(mut grant) = Grant::find(tx, relationship.id, id)?.filter(|grant| grant.ended.is_none()) else {
-            continue;
-        };
-        let end = grant.not_after.unwrap_or(at);
-        if grant.direction == Direction::Given {
-            crate::lending::close_expired(tx, &relationship, &mut grant, end)?;
-            // The other side keeps its keys until it hears a head of after the end.
-            tx.touch(relationship.id);
-            continue;
-        }
-        let confirmed = log::theirs(tx, &relationship)?.head.is_some_and(|head| head.at >= end);
-        if confirmed {
-            drop_all(tx, &relationship, &mut grant, Ended::Expired { at: end }, Announce::Tell)?;
-        } else {
-            // Our clock alone does not end it for good: the owner's next word after that does.
-            tx.put(&Key::overdue(relationship.id, end, grant.id), &PeerRef(relationship.id));
-        }
-    }
-    let next = tx.scan_raw(&Key::table(Table::Ends), None, 1)?;
-    Ok(next.first().map(|(key, _)| end_time(key)))
-}
-
-/// What depends on another's word is looked at again after 1, 2, 4, … up to 1,024 minutes.
-fn look_again(tx: &mut Tx<'_>, id: GrantId, row: EndRow) {
-    let minutes = 1u64 << row.tries.min(10);
-    let again = tx.wall().after(std::time::Duration::from_secs(60 * minutes));
-    tx.put(&Key::end(again, row.relationship, id), &EndRow { tries: row.tries.saturating_add(1), ..row });
-}
-
-fn end_time(key: &Key) -> Timestamp {
-    Timestamp::from_millis(key.number(1))
-}
 
 /// A peer's head of this time is relied on: what it lent until then, and our clock held to be over, is over for good.
 ///

@@ -14,6 +14,12 @@ const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 /// How many letters of an id are shown.
 pub const SHOWN_LETTERS: usize = 8;
 
+/// An id that people can type by its beginning.
+pub trait ShortId: Copy + From<[u8; 16]> + Into<[u8; 16]> + std::fmt::Display {
+    /// What its written form begins with.
+    const LETTER: &'static str;
+}
+
 macro_rules! id {
     ($(#[$doc:meta])* $name:ident, $letter:literal) => {
         $(#[$doc])*
@@ -53,6 +59,16 @@ macro_rules! id {
             #[must_use]
             pub fn long(&self) -> String {
                 long($letter, &self.0)
+            }
+        }
+
+        impl ShortId for $name {
+            const LETTER: &'static str = $letter;
+        }
+
+        impl From<[u8; 16]> for $name {
+            fn from(bytes: [u8; 16]) -> Self {
+                Self(bytes)
             }
         }
 
@@ -151,7 +167,7 @@ impl RelationshipId {
     }
 }
 
-fn long(prefix: &str, bytes: &[u8; 16]) -> String {
+pub(crate) fn long(prefix: &str, bytes: &[u8; 16]) -> String {
     let number = u128::from_be_bytes(*bytes);
     let mut text = String::with_capacity(prefix.len() + 26);
     text.push_str(prefix);
@@ -189,7 +205,7 @@ const DIGITS: [u8; 256] = {
 };
 
 /// The whole bytes at the beginning of an id whose letters begin so.
-fn whole_bytes(letters: &str) -> Option<Vec<u8>> {
+pub(crate) fn whole_bytes(letters: &str) -> Option<Vec<u8>> {
     const LETTERS: usize = 26;
     if letters.is_empty() {
         return Some(Vec::new());

@@ -6,11 +6,12 @@ use allod_crypto::SecretKey;
 
 use crate::{
     about, agreement,
+    case::Case,
     command::{Direction, Mode, Purge, RevokedGrant},
     delivery,
     field_keys::{FieldKeyRow, destroy_keys, keys_payload},
     flight, gift,
-    grant::{EndRow, Ended, Grant, Lent, ReadCount, check_terms, forget_end, overlap},
+    grant::{Ended, Grant, Lent, ReadCount, check_terms, forget_end, overlap},
     id::{AskId, GrantId, RelationshipId},
     job::Job,
     limits::{LEASE_DEFAULT, READS_PER_HOUR},
@@ -21,12 +22,14 @@ use crate::{
     refusal::Refusal,
     relationship::Relationship,
     secret::StoredKey,
-    shown::ShownRow,
     store::StoreFault,
     table::Key,
     time::Timestamp,
     tx::{Stop, Tx},
-    wire::body::{Body, Revoked},
+    wire::{
+        body::{Cells, Granted, KeysChanged, Revoked},
+        kind::EntryKind,
+    },
 };
 
 /// What a new grant is to be.
@@ -104,7 +107,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
         }
         keys_payload(keys)
     });
-    let body = Body::Granted(grant.said());
+    let body = grant.said();
     let sequence = log::append(tx, relationship, &body, payload.as_ref().map(|payload| payload.as_slice()))?;
     if payload.is_some() {
         flight::note_flight(tx, relationship, &mut grant, sequence)?;
@@ -112,11 +115,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
             delivery::due_from_the_start(tx, &mut grant, place);
         }
     }
-    tx.put(&Key::grant_id(grant.id), &ShownRow { relationship: relationship.id, id: id.into() });
-    if let Some(end) = grant.not_after {
-        tx.put(&Key::end(end, grant.relationship, grant.id), &EndRow { relationship: relationship.id, tries: 0 });
-    }
-    grant.save(tx);
+    grant.begin(tx)?;
     Ok(grant)
 }
 
@@ -132,7 +131,7 @@ pub fn take_back(
 ) -> Result<RevokedGrant, Stop> {
     // The entry stands before what replaces the dropped payloads, so that nothing that follows can be read as lent under it.
     grant.revoked_in = log::own(tx, relationship).map(|own| Some((own.log, own.next)))?;
-    log::append(tx, relationship, &Body::Revoked(Revoked { grant: grant.id, selectors: places.to_vec() }), None)?;
+    log::append(tx, relationship, &Revoked { grant: grant.id, selectors: places.to_vec() }, None)?;
     stop_lending(tx, relationship, grant, places)
 }
 
@@ -182,24 +181,19 @@ fn withdraw_flights(
     for sequence in std::mem::take(&mut grant.unacknowledged) {
         log::drop_payload(tx, relationship.id.scope(log), sequence);
         tx.delete(&Key::flight(log, sequence));
-        let Some((_, body)) = log::kept_body(tx, relationship, log, sequence)? else { continue };
-        match body {
-            Body::Cells(cells) => {
-                for cell in cells.cells.iter().filter(|cell| !places.contains(&cell.selector)) {
-                    delivery::due_again(tx, grant, cell)?;
-                }
+        let Some(wire) = log::kept(tx, relationship, log, sequence)? else { continue };
+        if let Some(cells) = wire.read::<Cells>() {
+            for cell in cells.cells.iter().filter(|cell| !places.contains(&cell.selector)) {
+                delivery::due_again(tx, grant, cell)?;
             }
-            Body::Granted(_) => {
-                for place in grant.live_selectors() {
-                    destroy_keys(tx, grant.scoped(), place)?;
-                }
+        } else if wire.kind == Granted::KIND {
+            for place in grant.live_selectors() {
+                destroy_keys(tx, grant.scoped(), place)?;
             }
-            Body::Keys(keys) => {
-                for (place, _) in keys.keys {
-                    destroy_keys(tx, grant.scoped(), place)?;
-                }
+        } else if let Some(keys) = wire.read::<KeysChanged>() {
+            for (place, _) in keys.keys {
+                destroy_keys(tx, grant.scoped(), place)?;
             }
-            _ => {}
         }
     }
     Ok(())
@@ -227,7 +221,7 @@ pub fn still_lent(
     selectors: &[Selector],
 ) -> Result<Vec<(String, Selector)>, StoreFault> {
     let mut found = Vec::new();
-    for grant in Grant::live_with(tx, relationship)? {
+    for grant in Grant::open_with(tx, relationship)? {
         if grant.direction != Direction::Given || !grant.is_active(tx.wall()) {
             continue;
         }

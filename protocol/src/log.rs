@@ -22,9 +22,10 @@ use crate::{
     tx::{Misbehaviour, Stop, Tx},
     vocabulary,
     wire::{
-        body::{Acknowledged, Body, WireBody, entry_aad},
+        body::{Acknowledged, WireBody, entry_aad},
         extras::Extras,
         header::{ENTRY_DOMAIN, Hash, Head, Header, SignedHead, WireEntry},
+        kind::{Draft, EntryKind},
         session::Offer,
     },
 };
@@ -76,9 +77,7 @@ impl Coded for BodyKey {}
 #[derive(Debug)]
 pub struct Verified {
     sequence: u64,
-    at: Timestamp,
-    body: Body,
-    extras: Extras,
+    wire: WireBody,
     payload: Option<Zeroizing<Vec<u8>>>,
 }
 
@@ -89,22 +88,10 @@ impl Verified {
         self.sequence
     }
 
-    /// When its writer says that it was written.
+    /// What it says, not yet read as its kind.
     #[must_use]
-    pub fn at(&self) -> Timestamp {
-        self.at
-    }
-
-    /// What it says.
-    #[must_use]
-    pub fn body(&self) -> &Body {
-        &self.body
-    }
-
-    /// Its extras.
-    #[must_use]
-    pub fn extras(&self) -> &Extras {
-        &self.extras
+    pub fn wire(&self) -> &WireBody {
+        &self.wire
     }
 
     /// Its payload, if that came with it.
@@ -113,10 +100,8 @@ impl Verified {
         self.payload.as_ref()
     }
 
-    /// Its parts.
-    #[must_use]
-    pub fn into_parts(self) -> (u64, Timestamp, Body, Option<Zeroizing<Vec<u8>>>) {
-        (self.sequence, self.at, self.body, self.payload)
+    pub(crate) fn take_payload(&mut self) -> Option<Zeroizing<Vec<u8>>> {
+        self.payload.take()
     }
 }
 
@@ -221,7 +206,12 @@ fn their_entry_missing() -> StoreFault {
 ///
 /// # Errors
 /// [`Refusal::TooMuchToSay`] if nobody could read it: a log in which it stood would end there for good.
-pub fn append(tx: &mut Tx<'_>, relationship: &Relationship, body: &Body, payload: Option<&[u8]>) -> Result<u64, Stop> {
+pub fn append(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    body: impl Into<Draft>,
+    payload: Option<&[u8]>,
+) -> Result<u64, Stop> {
     append_with(tx, relationship, body, &Extras::default(), payload)
 }
 
@@ -232,15 +222,16 @@ pub fn append(tx: &mut Tx<'_>, relationship: &Relationship, body: &Body, payload
 pub fn append_with(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
-    body: &Body,
+    body: impl Into<Draft>,
     extras: &Extras,
     payload: Option<&[u8]>,
 ) -> Result<u64, Stop> {
-    if !body.is_within_limits() || !extras.are_within_limits(body.kind()) {
+    let body = body.into();
+    if !body.is_within_limits || !extras.are_within_limits(body.kind) {
         return Err(Refusal::TooMuchToSay {}.into());
     }
-    if let Some(version) = body.version()
-        && !vocabulary::peer_reads(tx, relationship.id, (body.kind(), version), extras)?
+    if let Some(version) = body.version
+        && !vocabulary::peer_reads(tx, relationship.id, (body.kind, version), extras)?
     {
         return Err(Refusal::PeerTooOld { peer: relationship.petname.clone() }.into());
     }
@@ -249,10 +240,10 @@ pub fn append_with(
     let sequence = own.next;
     let (chain, body_key, payload_key) = ChainValue::from_bytes(*own.chain.bytes()).step(own.log.as_bytes(), sequence);
     let plain = WireBody {
-        kind: body.kind(),
+        kind: body.kind,
         at: tx.wall(),
         acknowledged: Acknowledged { log: their.log, sequence: their.next - 1, hash: their.last },
-        bytes: extras.behind(body.encode()),
+        bytes: extras.behind(body.bytes),
     }
     .encode();
     let aad = entry_aad(b"body", &relationship.tag, own.log, sequence, &own.last);
@@ -370,7 +361,6 @@ pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) 
     let plain =
         open(&body_key, Domain::EntryBody, &aad, &entry.body, Padding::Padme).map_err(|_| Misbehaviour::Forged)?;
     let wire = WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)?;
-    let (body, extras) = Body::decode_with_extras(wire.kind, &wire.bytes).map_err(|_| Misbehaviour::Malformed)?;
     let receipt = receipt::checked(tx, relationship, &their, &wire.acknowledged)?;
     let payload = if entry.payload.is_empty() {
         None
@@ -389,10 +379,10 @@ pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) 
         ..their
     };
     tx.put(&Key::their_log(relationship.id), &their);
-    Ok(Received::New(Box::new(Verified { sequence: header.sequence, at: wire.at, body, extras, payload })))
+    Ok(Received::New(Box::new(Verified { sequence: header.sequence, wire, payload })))
 }
 
-/// An entry of the other side that [`receive`] verified earlier, as this program reads it.
+/// An entry of the other side that [`receive`] verified earlier.
 pub(crate) fn reread(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -400,9 +390,8 @@ pub(crate) fn reread(
     payload: Option<Zeroizing<Vec<u8>>>,
 ) -> Result<Verified, Stop> {
     let log = theirs(tx, relationship)?.log;
-    let (wire, _) = kept_body(tx, relationship, log, sequence)?.ok_or_else(their_entry_missing)?;
-    let (body, extras) = Body::decode_with_extras(wire.kind, &wire.bytes).map_err(|_| Misbehaviour::Malformed)?;
-    Ok(Verified { sequence, at: wire.at, body, extras, payload })
+    let wire = kept(tx, relationship, log, sequence)?.ok_or_else(their_entry_missing)?;
+    Ok(Verified { sequence, wire, payload })
 }
 
 /// How far an offered log's first entry says that its writer had our log. Nothing is stored.
@@ -456,16 +445,16 @@ pub fn wire_entry(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> Result<Opti
     Ok(Some(WireEntry { header: header.to_vec(), signature: signature.to_vec(), body, payload }))
 }
 
-/// An entry's body, opened with its kept key. What its writer signed and this version cannot read is no damage: it comes as [`Body::Unknown`].
+/// An entry's body, opened with its kept key.
 ///
 /// # Errors
 /// [`StoreFault`].
-pub fn kept_body(
+pub fn kept(
     tx: &Tx<'_>,
     relationship: &Relationship,
     log: LogId,
     sequence: u64,
-) -> Result<Option<(WireBody, Body)>, StoreFault> {
+) -> Result<Option<WireBody>, StoreFault> {
     let damaged = || StoreFault::Damaged { detail: "an entry's body does not open".to_owned() };
     let scoped = relationship.id.scope(log);
     let Some(header) = kept_header(tx, scoped, sequence)? else { return Ok(None) };
@@ -474,8 +463,17 @@ pub fn kept_body(
     let aad = entry_aad(b"body", &relationship.tag, log, sequence, &header.previous);
     let plain = open(&key.0.key(), Domain::EntryBody, &aad, &sealed, Padding::Padme).map_err(|_| damaged())?;
     let wire = WireBody::decode(&plain).map_err(|_| damaged())?;
-    let body = Body::kept(wire.kind, &wire.bytes);
-    Ok(Some((wire, body)))
+    Ok(Some(wire))
+}
+
+/// An entry's body, if it is of this kind.
+pub fn kept_as<T: EntryKind>(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    log: LogId,
+    sequence: u64,
+) -> Result<Option<T>, StoreFault> {
+    Ok(kept(tx, peer, log, sequence)?.and_then(|wire| wire.read()))
 }
 
 /// Signs where our log stands, and until when that may be relied on.
@@ -562,7 +560,7 @@ pub fn heard(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFa
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{command::PeerState, id::RelationshipId, rekey, relationship::Side, rig::Ours};
+    use crate::{command::PeerState, id::RelationshipId, kinds::Body, rekey, relationship::Side, rig::Ours};
 
     fn logs(ours: &mut Ours, id: RelationshipId) -> (OwnLog, TheirLog) {
         ours.sees(|tx| {

@@ -4,7 +4,14 @@ use std::cell::Cell;
 
 use serde::{Deserialize, Serialize};
 
-use crate::wire::extras::WithinLimits;
+use crate::{
+    happening,
+    relationship::Relationship,
+    said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+    store::StoreFault,
+    tx::{Stop, Tx},
+    wire::extras::WithinLimits,
+};
 
 thread_local! {
     /// Which release the nodes of this test run at the moment; 0 is the real one.
@@ -19,9 +26,25 @@ pub enum Greeted {
     Bowed,
 }
 
-impl Greeted {
-    pub fn event(self) -> &'static str {
-        if self == Self::Waved { "waved" } else { "bowed" }
+impl Said for Greeted {
+    type Row = ();
+    const LINES: Lines = &[];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Ignored
+    }
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        happening::tell(tx, peer, if *said.body() == Self::Waved { "waved" } else { "bowed" }, None, said.at());
+        Ok(())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-unknown"))
     }
 }
 

@@ -40,8 +40,9 @@ use crate::{
     time::Now,
     tx::{Misbehaviour, Stop, Tx},
     wire::{
-        body::{Body, Profile},
+        body::Profile,
         extras::{Account, Extras},
+        kind::EntryKind,
         pair::{Attempt, PairAnswer, PairRequest},
     },
 };
@@ -150,10 +151,7 @@ fn open_profile(
 ) -> Result<(Profile, Extras), Misbehaviour> {
     let aad = profile_aad(transcript, role);
     let plain = open(key, Domain::PairingMessage, &aad, sealed, Padding::Padme).map_err(|_| Misbehaviour::Forged)?;
-    match Body::decode_with_extras(2, &plain) {
-        Ok((Body::Profile(profile), extras)) => Ok((profile, extras)),
-        _ => Err(Misbehaviour::Malformed),
-    }
+    Profile::read(&plain).map_err(|_| Misbehaviour::Malformed)
 }
 
 impl Pairings {

@@ -7,6 +7,7 @@
 //! costs an opened row or two a step, and panics: the process ends before anything was written, sent or answered.
 
 use crate::{
+    case::Case,
     command::Direction,
     flight::FlightRow,
     grant::{Ended, Grant},

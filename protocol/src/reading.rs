@@ -14,10 +14,10 @@ use allod_crypto::SecretKey;
 use choice::{Candidate, Choice, Question, why_not};
 
 use crate::{
+    case::Case,
     cell::{HeldCell, open_cell},
     codec::Coded,
     command::{Direction, FieldView, Listing, Mode, Page, PeerState, RecordView},
-    door::Authorized,
     field_keys::field_key,
     grant::Grant,
     holding::Readable,
@@ -28,6 +28,7 @@ use crate::{
     purpose::Purpose,
     refusal::Refusal,
     relationship::Relationship,
+    said::Authorized,
     store::StoreFault,
     table::Key,
     time::Timestamp,
@@ -195,7 +196,6 @@ fn held_view(peer: &str, grant: String, path: String, value: Value, version: u64
 pub fn served(
     relationship: &Relationship,
     grant: &Grant,
-    path: String,
     order: &Authorized<Served>,
     version: u64,
 ) -> Result<FieldView, Stop> {
@@ -215,7 +215,7 @@ pub fn served(
     };
     let key = SecretKey::from_bytes(payload.key);
     let content = open_cell(&key, &bound_to, &payload.cell).ok_or(Misbehaviour::Forged)?;
-    Ok(held_view(&relationship.petname, grant.shown.to_string(), path, content.value, version, content.at_s))
+    Ok(held_view(&relationship.petname, grant.shown.to_string(), String::new(), content.value, version, content.at_s))
 }
 
 /// The records that a peer lends, with the fields that can be read now.
@@ -253,7 +253,7 @@ pub fn list(
         PeerState::Pending | PeerState::Frozen | PeerState::Closed => false,
     };
     if readable {
-        for grant in Grant::live_with(tx, relationship.id)? {
+        for grant in Grant::open_with(tx, relationship.id)? {
             if grant.direction != Direction::Held || purpose.is_some_and(|purpose| *purpose != grant.purpose) {
                 continue;
             }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::{
     about::{RuleRow, Whose, note, rule, whose},
+    case::Case,
     command::{Direction, NodeKind},
     delivery::{Followers, withdraw_removed},
     grant::Grant,
@@ -28,7 +29,7 @@ pub(crate) fn records(
         return Ok(marked);
     }
     let mut followers = Followers::of(tx)?;
-    let mut under_way = Grant::all_live(tx)?;
+    let mut under_way = Grant::all_open(tx)?;
     under_way.retain(|grant| grant.direction == Direction::Given && !grant.unacknowledged.is_empty());
     for (record, now) in records {
         let (before, all) = (whose(tx, record)?, record::all_of(tx, record)?);

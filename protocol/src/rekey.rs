@@ -17,6 +17,7 @@ use std::time::Duration;
 use allod_crypto::{RelationshipSecret, SecretKey, XWingSecret, xwing};
 
 use crate::{
+    case::Case,
     command::{Direction, PeerState},
     field_keys::next_epoch,
     grant::Grant,
@@ -25,11 +26,15 @@ use crate::{
     limits::{REKEY_EVERY, REKEYS_AHEAD_MAX},
     log,
     relationship::{KeySet, PeerRef, Rekey, RekeyStage, Relationship, ReservedKeys, Side, terms_since_pairing},
+    said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
     secret::StoredKey,
     store::StoreFault,
     table::Key,
-    tx::{Misbehaviour, Stop, Tx},
-    wire::body::{self, Body, RekeyStep},
+    tx::{Misbehaviour, Note, Stop, Tx},
+    wire::{
+        body::{self, RekeyStep},
+        kind::Draft,
+    },
 };
 
 /// How often a session looks whether it is time.
@@ -70,9 +75,9 @@ pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
 }
 
 fn say(tx: &mut Tx<'_>, relationship: &Relationship, generation: u32, step: RekeyStep) -> Result<Vec<u8>, Stop> {
-    let body = Body::Rekey(body::Rekey { generation, step });
+    let body = body::Rekey { generation, step };
     log::append(tx, relationship, &body, None)?;
-    Ok(body.encode())
+    Ok(Draft::from(&body).bytes)
 }
 
 /// A step of the other side.
@@ -84,7 +89,7 @@ pub(crate) fn received(
     relationship: &mut Relationship,
     heard: &body::Rekey,
 ) -> Result<Progress, Stop> {
-    let bytes = Body::Rekey(heard.clone()).encode();
+    let bytes = Draft::from(heard).bytes;
     let from_inviter = relationship.side == Side::Scanner;
     match (&heard.step, relationship.rekey.take(), from_inviter) {
         (RekeyStep::Start { public, route }, None, true) if heard.generation == relationship.speaks + 1 => {
@@ -296,7 +301,7 @@ pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generatio
 /// # Errors
 /// [`Stop::Fault`].
 pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
-    for mut grant in Grant::live_with(tx, relationship.id)? {
+    for mut grant in Grant::open_with(tx, relationship.id)? {
         let follows = grant.direction == Direction::Given && grant.mode.follows() && grant.is_active(tx.wall());
         if !follows {
             continue;
@@ -307,10 +312,42 @@ pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> Resul
     Ok(())
 }
 
+impl Said for body::Rekey {
+    type Row = ();
+    const LINES: Lines = &[("log-rekey", &[])];
+
+    fn after_end(&self) -> AfterEnd {
+        // A change of keys that was begun goes on, or what is taken back later could not be opened. None begins.
+        if matches!(self.step, RekeyStep::Start { .. }) { AfterEnd::Ignored } else { AfterEnd::Counts }
+    }
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let progress = received(tx, peer, said.body())?;
+        // The other side may hint under new keys as soon as it has our answer.
+        tx.note(Note::Rekeyed(peer.id));
+        if progress == Progress::TakenUp && peer.state == PeerState::Paired {
+            next_epochs(tx, peer)?;
+        }
+        Ok(())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-rekey"))
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{rig::Ours, time::Timestamp};
+    use crate::{
+        kinds::{self, Body},
+        rig::Ours,
+        time::Timestamp,
+    };
 
     /// As section 7.1 of the protocol's page has it, computed from what both sides drew and said.
     #[test]
@@ -325,7 +362,7 @@ mod tests {
         });
         peer.says_entry(&mut ours, start);
         let finish = peer.step(|tx, relationship| {
-            let (_, finish) = log::kept_body(tx, &relationship, relationship.my_log, start + 1).unwrap().unwrap();
+            let (_, finish) = kinds::kept_body(tx, &relationship, relationship.my_log, start + 1).unwrap().unwrap();
             finish
         });
         let Body::Rekey(body::Rekey { step: RekeyStep::Finish { ciphertext }, .. }) = &finish else {

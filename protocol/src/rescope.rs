@@ -4,6 +4,7 @@
 
 use crate::{
     ask::Ask,
+    case::Case,
     grant::Grant,
     job::Job,
     relationship::PeerRef,

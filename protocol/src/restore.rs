@@ -16,11 +16,13 @@ mod statement;
 
 use allod_crypto::{ChainValue, RelationshipSecret};
 
+use statement::stated;
 pub(crate) use statement::{go_on, has_begun, resumed};
-use statement::{stated, statement};
 
 use crate::{
     backlog::Backlog,
+    case::Case,
+    cases,
     command::{NodeKind, PeerState},
     doubts::Doubts,
     grant::Grant,
@@ -36,7 +38,7 @@ use crate::{
     time::{Now, Timestamp},
     tx::{Misbehaviour, Stop, Tx},
     wire::{
-        body::{Body, Closed},
+        body::Closed,
         session::{Offer, RESTORE_GENERATION},
     },
 };
@@ -163,15 +165,15 @@ fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) ->
     }
     relationship.doubts = Doubts::default();
     former_keys::FormerKeys::of(tx, relationship.id)?.expire(tx, relationship.id, Timestamp::NEVER);
-    let known = statement(tx, relationship.id)?;
+    let known = cases::statement(tx, relationship.id)?;
     incarnation.renew_own(tx, &relationship)?;
     incarnation.waits = true;
     incarnation.save(tx, relationship.id);
     forget_what_was_told(&mut relationship);
     relationship.save(tx);
-    speaks::begin_log(tx, &relationship, &Body::Resumed(known))?;
+    speaks::begin_log(tx, &relationship, &known)?;
     if relationship.state == PeerState::Closed {
-        log::append(tx, &relationship, &Body::Closed(Closed {}), None)?;
+        log::append(tx, &relationship, &Closed {}, None)?;
     }
     if kind == NodeKind::Vendor && !relationship.their_profile.addresses.is_empty() {
         tx.put(&Key::waiting(relationship.id), &PeerRef(relationship.id));
@@ -293,6 +295,7 @@ mod tests {
     use super::*;
     use crate::{
         command::Mode,
+        kinds::{self, Body},
         lending::{Terms, give},
         limits::STATED_MAX,
         purpose::Purpose,
@@ -356,7 +359,7 @@ mod tests {
             assert!(relationship.rekey.is_some());
             offered(tx, &mut relationship, &offer()).unwrap();
             rekey::start_if_due(tx, &mut relationship).unwrap();
-            log::kept_body(tx, &relationship, log::own(tx, &relationship).unwrap().log, 1).unwrap()
+            kinds::kept_body(tx, &relationship, log::own(tx, &relationship).unwrap().log, 1).unwrap()
         });
         assert!(matches!(written, Some((_, Body::Rekey(_)))), "{written:?}");
     }
@@ -377,9 +380,9 @@ mod tests {
                 };
                 give(tx, &relationship, terms).unwrap();
             }
-            statement(tx, relationship.id).unwrap()
+            cases::statement(tx, relationship.id).unwrap()
         });
         assert_eq!(stated.given().len(), STATED_MAX);
-        assert!(Body::Resumed(stated).is_within_limits());
+        assert!(crate::wire::extras::WithinLimits::is_within_limits(&stated));
     }
 }

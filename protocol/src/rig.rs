@@ -15,6 +15,7 @@ use crate::{
     engine::{Engine, Settings, Step},
     event::Event,
     id::{Errand, Exchange, Link, LogId, RelationshipId, RouteId},
+    kinds::Body,
     log,
     refusal::Refusal,
     rekey,
@@ -23,7 +24,7 @@ use crate::{
     time::{Now, Timestamp},
     tx::Tx,
     wire::{
-        body::{Acknowledged, Body, Profile},
+        body::{Acknowledged, Profile},
         header::{ENTRY_DOMAIN, Header},
         session::{PROTOCOL, SessionAnswer, SessionRequest, Sync},
     },
@@ -555,9 +556,9 @@ impl Peer {
         for entry in said.entries {
             self.step(|tx, mut relationship| {
                 if let log::Received::New(verified) = log::receive(tx, &relationship, &entry).unwrap()
-                    && let Body::Rekey(step) = verified.body()
+                    && let Some(step) = verified.wire().read()
                 {
-                    rekey::received(tx, &mut relationship, step).unwrap();
+                    rekey::received(tx, &mut relationship, &step).unwrap();
                 }
             });
         }

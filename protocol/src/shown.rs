@@ -9,7 +9,7 @@ use crate::{
     codec::Coded,
     id::{RelationshipId, SHOWN_LETTERS},
     store::StoreFault,
-    table::{Key, Table},
+    table::Key,
     tx::Tx,
 };
 
@@ -29,16 +29,16 @@ impl Coded for ShownRow {}
 /// Enters an id that a peer chose into an index. Returns the id under which it is shown.
 pub(crate) fn enter(
     tx: &mut Tx<'_>,
-    index: Table,
+    index: Key,
     relationship: RelationshipId,
     id: [u8; 16],
 ) -> Result<[u8; 16], StoreFault> {
     let short = |id| u128::from_be_bytes(id) >> (128 - SHOWN_BITS);
-    let near = tx.scan_raw(&Key::beginning_with(index, &id[..SHOWN_BITS / 8]), None, usize::MAX)?;
+    let near = tx.scan_raw(&index.clone().and(&id[..SHOWN_BITS / 8]), None, usize::MAX)?;
     let mut shown = id;
-    if near.iter().any(|(key, _)| short(key.sixteen(0)) == short(id)) {
+    if near.iter().any(|(key, _)| short(key.last_id()) == short(id)) {
         tx.dice.fill_bytes(&mut shown);
     }
-    tx.put(&Key::beginning_with(index, &shown), &ShownRow { relationship, id });
+    tx.put(&index.and(&shown), &ShownRow { relationship, id });
     Ok(shown)
 }

@@ -1,15 +1,24 @@
-//! Tells a peer what this program reads: with the first entry of a log, and again after an update.
+//! The entries by which nodes of different versions get along: the list of what each reads, and notices.
 
 use crate::{
+    happening,
+    id::GrantId,
+    kinds::Body,
     log,
     relationship::Relationship,
+    said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+    store::StoreFault,
     tx::{Stop, Tx},
-    vocabulary::Vocabulary,
-    wire::{body::Body, extras::Extras},
+    vocabulary::{self, Vocabulary},
+    wire::{
+        extras::{Extras, Speaks},
+        kind::Draft,
+        notice::Notice,
+    },
 };
 
 /// Appends the first entry of a log, with our list.
-pub fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: &Body) -> Result<(), Stop> {
+pub fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) -> Result<(), Stop> {
     let told = Body::spoken();
     log::append_with(tx, peer, first, &Extras::of(Some(&told)), None)?;
     Vocabulary { told, ..Vocabulary::of(tx, peer.id)? }.save(tx, peer.id);
@@ -20,8 +29,63 @@ pub fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: &Body) -> Result<(
 pub(crate) fn tell_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
     let (row, told) = (Vocabulary::of(tx, peer.id)?, Body::spoken());
     if row.told != told && peer.may_be_told() {
-        log::append(tx, peer, &Body::Speaks(told.clone()), None)?;
+        log::append(tx, peer, &told, None)?;
         Vocabulary { told, ..row }.save(tx, peer.id);
     }
     Ok(())
+}
+
+impl Said for Speaks {
+    type Row = ();
+    const LINES: Lines = &[("log-speaks", &[])];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Counts
+    }
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        Ok(vocabulary::heard(tx, peer.id, said.body().clone())?)
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-speaks"))
+    }
+}
+
+impl Said for Notice {
+    type Row = ();
+    const LINES: Lines =
+        &[("log-too-old", &["seq"]), ("log-dropped", &["seq"]), ("log-breach", &["selectors", "text"])];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Counts
+    }
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        if matches!(said.body(), Self::TooOld { .. }) {
+            Vocabulary { too_old: Some(tx.wall()), ..Vocabulary::of(tx, peer.id)? }.save(tx, peer.id);
+        }
+        happening::tell(tx, peer, "notice", None, tx.wall());
+        Ok(())
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(match self {
+            Self::TooOld { sequence, .. } => LogLine::new("log-too-old").fact("seq", sequence),
+            Self::Dropped { sequence, .. } => LogLine::new("log-dropped").fact("seq", sequence),
+            Self::Breach { touched, text, .. } => names.of_grants("log-breach", touched)?.fact("text", text),
+        })
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        matches!(self, Self::Breach { touched, .. } if touched.iter().any(|(named, _)| *named == grant))
+    }
 }

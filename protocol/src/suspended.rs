@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     about,
+    case::Case,
     codec::Coded,
     command::{Direction, Mode, NodeKind, RevokedGrant},
     grant::{Ended, Grant},
@@ -35,7 +36,7 @@ fn key(grant: &Grant) -> Key {
 /// # Errors
 /// [`Stop`].
 pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), Stop> {
-    for mut grant in Grant::all_live(tx)? {
+    for mut grant in Grant::all_open(tx)? {
         let places = grant.live_selectors();
         let selectors: Vec<Selector> =
             places.iter().map(|place| grant.selectors[usize::from(*place)].selector.clone()).collect();

@@ -100,7 +100,7 @@ tables! {
     Due = b'D', Tight;
     /// Entries with a payload of a grant that the peer does not have yet.
     Flights = b'q', Tight;
-    /// When grants end, and pairings that nobody confirms, in order of time.
+    /// The deadlines of cases and of unconfirmed pairings, in order of time.
     Ends = b'e', Tight;
     /// Asks that are open, both ways. Rows of earlier versions stand here also when they ended.
     Asks = b'A', Tight;
@@ -152,6 +152,12 @@ tables! {
     OnceVersions = b'c', Tight;
     /// The fields of our records that a company gave.
     Gifts = b'y', Tight;
+    /// Open cases of every type but grants and asks, by type and relationship.
+    Cases = b'3', Tight;
+    /// The same, once they are over.
+    EndedCases = b'4', Tight;
+    /// The shown ids of these.
+    CaseIds = b'5', Tight;
 }
 
 impl Table {
@@ -197,6 +203,19 @@ impl Key {
     #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
         &self.0
+    }
+
+    /// This key with more bytes behind it.
+    #[must_use]
+    pub fn and(mut self, bytes: &[u8]) -> Self {
+        self.0.extend_from_slice(bytes);
+        self
+    }
+
+    /// The id that it ends with.
+    #[must_use]
+    pub fn last_id(&self) -> [u8; 16] {
+        self.0.last_chunk().copied().unwrap_or_default()
     }
 
     /// Its bucket.
@@ -459,11 +478,6 @@ impl Key {
     }
 
     #[must_use]
-    pub fn ended_grants_of(relationship: RelationshipId) -> Self {
-        Self::of(Table::EndedGrants, &[relationship.as_bytes()])
-    }
-
-    #[must_use]
     pub fn suspended(relationship: RelationshipId, grant: GrantId) -> Self {
         Self::of(Table::Suspended, &[relationship.as_bytes(), grant.as_bytes()])
     }
@@ -563,8 +577,8 @@ impl Key {
 
     /// All ends stand in one bucket, so that they are in order.
     #[must_use]
-    pub fn end(at: Timestamp, relationship: RelationshipId, grant: GrantId) -> Self {
-        Self::of(Table::Ends, &[&[0], &at.as_millis().to_be_bytes(), grant.as_bytes(), relationship.as_bytes()])
+    pub fn end(at: Timestamp, relationship: RelationshipId, id: impl Into<[u8; 16]>) -> Self {
+        Self::of(Table::Ends, &[&[0], &at.as_millis().to_be_bytes(), &id.into(), relationship.as_bytes()])
     }
 
     #[must_use]
@@ -578,18 +592,8 @@ impl Key {
     }
 
     #[must_use]
-    pub fn ask(relationship: RelationshipId, ask: AskId) -> Self {
-        Self::of(Table::Asks, &[relationship.as_bytes(), ask.as_bytes()])
-    }
-
-    #[must_use]
     pub fn asks_of(relationship: RelationshipId) -> Self {
         Self::of(Table::Asks, &[relationship.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn ended_ask(relationship: RelationshipId, ask: AskId) -> Self {
-        Self::of(Table::EndedAsks, &[relationship.as_bytes(), ask.as_bytes()])
     }
 
     #[must_use]

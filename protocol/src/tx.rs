@@ -13,7 +13,7 @@ use rand_core::CryptoRng;
 
 use crate::{
     codec::Coded,
-    command::{Happening, Outcome, Ticket, Written},
+    command::{FieldView, Happening, Outcome, Ticket, Written},
     effect::Effect,
     id::RelationshipId,
     path::{FieldName, Kind, RecordPath, Selector},
@@ -22,6 +22,7 @@ use crate::{
     table::{Key, Sealing, Table},
     time::{Now, Timestamp},
     value::Value,
+    wire::body::Served,
 };
 
 /// Why a step did not go through.
@@ -77,6 +78,21 @@ impl From<Misbehaviour> for Stop {
     }
 }
 
+/// What the engine has to learn from a step, since it concerns something that the engine keeps in memory.
+#[derive(Debug)]
+pub enum Note {
+    /// Something is due at this time.
+    Deadline(Timestamp),
+    /// The peer confirmed the pairing.
+    Confirmed(RelationshipId),
+    /// The key of its hints may have changed.
+    Rekeyed(RelationshipId),
+    /// The peer ended the relationship.
+    Closed(RelationshipId),
+    /// It answered a live read. The value has no path yet, and a forged one counts only if a read waits for it.
+    Served { peer: RelationshipId, body: Served, value: Option<Box<Result<FieldView, Stop>>> },
+}
+
 /// A step under way.
 pub struct Tx<'a> {
     view: &'a dyn View,
@@ -90,6 +106,7 @@ pub struct Tx<'a> {
     touched: BTreeSet<RelationshipId>,
     erased: Vec<RelationshipId>,
     started_job: bool,
+    notes: Vec<Note>,
     /// Fields of ours that a peer's entry changed. Their followers are told at the end of the step.
     pub(crate) received: Vec<Written>,
     /// Rows as they stand that were read.
@@ -140,6 +157,7 @@ impl<'a> Tx<'a> {
             received: Vec::new(),
             erased: Vec::new(),
             started_job: false,
+            notes: Vec::new(),
             stood: InClear::default(),
             wrote: InClear::default(),
             companys: OnceCell::new(),
@@ -154,10 +172,11 @@ impl<'a> Tx<'a> {
 
     /// Runs a part of the step. If the part fails, its writes and effects are undone and the step can go on.
     pub(crate) fn attempt<T>(&mut self, part: impl FnOnce(&mut Self) -> Result<T, Stop>) -> Result<T, Stop> {
-        let (batch, effects) = (self.batch.clone(), self.effects.len());
+        let (batch, effects, notes) = (self.batch.clone(), self.effects.len(), self.notes.len());
         part(self).inspect_err(|_| {
             self.batch = batch;
             self.effects.truncate(effects);
+            self.notes.truncate(notes);
             self.wrote = InClear::default();
         })
     }
@@ -165,6 +184,16 @@ impl<'a> Tx<'a> {
     /// Which relationships have something new to say, since this was last asked.
     pub fn take_touched(&mut self) -> BTreeSet<RelationshipId> {
         std::mem::take(&mut self.touched)
+    }
+
+    /// Leaves a note for the engine.
+    pub(crate) fn note(&mut self, note: Note) {
+        self.notes.push(note);
+    }
+
+    /// The notes that were left since this was last called.
+    pub fn take_notes(&mut self) -> Vec<Note> {
+        std::mem::take(&mut self.notes)
     }
 
     /// Notes that there is long work to be done.

@@ -11,21 +11,22 @@ use std::{
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    case::Case,
     codec::Coded,
     command::{Direction, UsedView},
-    door::Authorized,
     grant::Grant,
     happening::tell_of,
     id::{GrantId, LogId, RelationshipId},
     limits::{SELECTORS_MAX, USED_REPORT_EVERY},
     log,
     relationship::Relationship,
+    said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
     store::StoreFault,
     table::Key,
     time::{Now, Timestamp},
     tx::{Stop, Tx},
     wire::{
-        body::{Body, UseLine, Used},
+        body::{UseLine, Used},
         extras::{Extras, ReadReason, UseNote, UseNotes},
     },
 };
@@ -150,7 +151,7 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> 
     }
     let (counts, notes): (Vec<UseLine>, Vec<UseNote>) = lines.iter().cloned().unzip();
     let notes = notes.iter().any(|note| *note != UseNote::default()).then_some(UseNotes(notes));
-    let body = Body::Used(Used { lines: counts });
+    let body = Used { lines: counts };
     let sequence = log::append_with(tx, relationship, &body, &Extras::of(notes.as_ref()), None)?;
     let log = log::own(tx, relationship)?.log;
     keep(tx, relationship, log, sequence, Direction::Held, tx.wall(), lines);
@@ -170,29 +171,6 @@ fn keep(
         let index = u16::try_from(index).expect("lines are capped");
         tx.put(&Key::use_report(relationship.id, log, sequence, index), &Report { at, direction, line, note });
     }
-}
-
-/// A report comes in.
-///
-/// # Errors
-/// [`Stop::Fault`].
-pub fn reported(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<Used>) -> Result<(), Stop> {
-    let mut lines = Vec::new();
-    let mut notes = order.extras().get::<UseNotes>().unwrap_or_default().0.into_iter();
-    for line in &order.body().lines {
-        let note = notes.next().unwrap_or_default();
-        let grant = Grant::find(tx, relationship.id, line.grant)?;
-        let known = grant.filter(|grant| grant.direction == Direction::Given && grant.lent(line.selector).is_some());
-        let Some(mut grant) = known else { continue };
-        grant.uses = grant.uses.saturating_add(line.count);
-        grant.last_use = Some(line.to.min(tx.wall()));
-        grant.save(tx);
-        tell_of(tx, relationship, "used", Some(&grant), &[usize::from(line.selector)].into(), order.at());
-        lines.push((line.clone(), note));
-    }
-    let log = log::theirs(tx, relationship)?.log;
-    keep(tx, relationship, log, order.sequence(), Direction::Given, order.at(), lines);
-    Ok(())
 }
 
 /// A live read was answered with a value, in this entry of ours: nobody has to report it.
@@ -244,6 +222,49 @@ pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Re
     }
     views.sort_by_key(|view| view.at);
     Ok(views)
+}
+
+impl Said for Used {
+    type Row = ();
+    const LINES: Lines = &[("log-used", &["selectors", "count"])];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Ignored
+    }
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let mut lines = Vec::new();
+        let mut notes = said.extras().get::<UseNotes>().unwrap_or_default().0.into_iter();
+        for line in &said.body().lines {
+            let note = notes.next().unwrap_or_default();
+            let grant = Grant::find(tx, peer.id, line.grant)?;
+            let known =
+                grant.filter(|grant| grant.direction == Direction::Given && grant.lent(line.selector).is_some());
+            let Some(mut grant) = known else { continue };
+            grant.uses = grant.uses.saturating_add(line.count);
+            grant.last_use = Some(line.to.min(tx.wall()));
+            grant.save(tx);
+            tell_of(tx, peer, "used", Some(&grant), &[usize::from(line.selector)].into(), said.at());
+            lines.push((line.clone(), note));
+        }
+        let log = log::theirs(tx, peer)?.log;
+        keep(tx, peer, log, said.sequence(), Direction::Given, said.at(), lines);
+        Ok(())
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        let places: Vec<_> = self.lines.iter().map(|line| (line.grant, line.selector)).collect();
+        let count = self.lines.iter().map(|line| line.count).fold(0, u64::saturating_add);
+        Ok(names.of_grants("log-used", &places)?.fact("count", count))
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        self.lines.iter().any(|line| line.grant == grant)
+    }
 }
 
 #[cfg(test)]

@@ -10,7 +10,9 @@ use std::collections::BTreeMap;
 pub use self::latest::latest;
 use crate::{
     about::{self, Whose, rule},
+    ask::Ask,
     backlog::Backlog,
+    case::Case,
     command::{
         AskView, Direction, EntryView, FieldView, GrantState, GrantView, Listing, LogQuery, Missing, Page, PeerState,
         PeerView, Purge, Unconfirmed,
@@ -20,13 +22,15 @@ use crate::{
     doubts::DoubtView,
     gift,
     grant::{Ended, Grant, hex},
-    id::{GrantId, LogId, RelationshipId},
+    id::{LogId, RelationshipId},
     incarnation,
+    kinds::{self, Body},
     limits::PREVIEW_MAX_VALUES,
     log,
     path::{FieldName, FieldPath, Kind, Selector},
     record,
     relationship::{Freeze, Relationship},
+    said::{Lines, LogLine, Names},
     session::Sessions,
     store::StoreFault,
     suspended,
@@ -34,45 +38,21 @@ use crate::{
     time::Timestamp,
     tx::{Stop, Tx},
     vocabulary::Vocabulary,
-    wire::{
-        body::{AskEnd, Body, Paired, Profile, Purged, ServedOutcome},
-        doubt::Doubt,
-        notice::Notice,
-    },
+    wire::body::{Paired, Profile},
 };
 
 /// The message ids of all lines that views hold, each with its facts: what the catalogues must cover.
-pub const LINES: &[(&str, &[&str])] = &[
-    ("log-paired", &["name"]),
-    ("log-resumed", &[]),
-    ("log-profile", &["name"]),
+pub fn lines() -> impl Iterator<Item = &'static (&'static str, &'static [&'static str])> {
+    kinds::lines().chain([LINES]).flatten()
+}
+
+/// The lines that belong to no kind of entry.
+const LINES: Lines = &[
     ("log-mailbox", &["name"]),
-    ("log-asked", &["selectors", "purpose"]),
-    ("log-declined", &["ask"]),
-    ("log-withdrawn", &["ask"]),
-    ("log-granted", &["selectors", "purpose", "mode"]),
-    ("log-keys", &["selectors"]),
-    ("log-cells", &["selectors", "count", "gone"]),
-    ("log-revoked", &["selectors"]),
-    ("log-gave-back", &["selectors"]),
     ("log-gift", &["selectors"]),
     ("log-gift-stopped", &["selectors"]),
     ("log-gift-refused", &["selectors"]),
     ("log-gift-ended", &["selectors"]),
-    ("log-purged", &["selectors"]),
-    ("log-purged-cells", &["selectors", "count"]),
-    ("log-read", &["selectors"]),
-    ("log-served", &["selectors"]),
-    ("log-served-nothing", &["selectors"]),
-    ("log-served-refused", &["selectors"]),
-    ("log-served-too-many", &["selectors", "count"]),
-    ("log-used", &["selectors", "count"]),
-    ("log-too-old", &["seq"]),
-    ("log-dropped", &["seq"]),
-    ("log-breach", &["selectors", "text"]),
-    ("log-speaks", &[]),
-    ("log-rekey", &[]),
-    ("log-closed", &[]),
     ("doubt-contested", &["peer"]),
     ("doubt-backup-waits", &["peer", "at"]),
     ("doubt-rival", &["peer", "at"]),
@@ -83,10 +63,6 @@ pub const LINES: &[(&str, &[&str])] = &[
     ("doubt-we-are-paused", &["peer", "at"]),
     ("doubt-we-are-connected", &["peer"]),
     ("doubt-we-need-a-yes", &["peer"]),
-    ("log-doubt-lifted", &[]),
-    ("log-doubt-rival", &[]),
-    ("log-doubt-paused", &[]),
-    ("log-doubt-contested", &[]),
     ("log-unreadable", &["kind"]),
     ("log-unknown", &["kind"]),
     ("verify-missing", &["peer", "log", "seq"]),
@@ -115,7 +91,7 @@ pub fn peer(
 ) -> Result<PeerView, StoreFault> {
     let own = log::own(tx, relationship)?;
     let their = log::theirs(tx, relationship)?;
-    let grants = Grant::live_with(tx, relationship.id)?;
+    let grants = Grant::open_with(tx, relationship.id)?;
     let heard = their.head.map(|head| (head.at, head.until));
     let held = grants.iter().filter(|grant| grant.direction == Direction::Held && grant.is_active(tx.wall()));
     let lease_until = held.filter_map(|grant| grant.lease_until(heard)).min();
@@ -302,7 +278,8 @@ pub fn grant(tx: &Tx<'_>, row: &Grant) -> Result<Option<GrantView>, StoreFault> 
 /// # Errors
 /// [`StoreFault`].
 pub fn asks(tx: &Tx<'_>, direction: Option<Direction>, of: &Page) -> Result<Listing<AskView>, StoreFault> {
-    let mut found = crate::ask::Ask::all(tx)?;
+    let mut found = Ask::all(tx)?;
+    found.sort_by_key(|ask| (ask.at, ask.id));
     found.retain(|ask| direction.is_none_or(|wanted| wanted == ask.direction));
     let Listing { items, next } = page(found, of, |ask| ask.shown.long());
     let mut peers = Peers::new(tx);
@@ -389,11 +366,11 @@ fn log_entries(
     let mut views = Vec::new();
     let mut last: Option<Profile> = None;
     for sequence in 1.. {
-        let Some((mut wire, body)) = log::kept_body(tx, relationship, log, sequence)? else { break };
+        let Some((mut wire, body)) = kinds::kept_body(tx, relationship, log, sequence)? else { break };
         // A peer dates its entries as it likes, but it wrote each after the one of ours that it acknowledges.
         if direction == "received"
             && let Ok(Some((ours, _))) =
-                log::kept_body(tx, relationship, wire.acknowledged.log, wire.acknowledged.sequence)
+                kinds::kept_body(tx, relationship, wire.acknowledged.log, wire.acknowledged.sequence)
             && wire.at < ours.at
         {
             wire.at = ours.at.after(std::time::Duration::from_millis(1));
@@ -421,38 +398,10 @@ fn log_entries(
 pub fn entries_of(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<Vec<EntryView>, StoreFault> {
     let mut views = Vec::new();
     for (log, direction) in incarnation::logs(tx, relationship)? {
-        views.extend(log_entries(tx, relationship, log, direction, |_, body| concerns(body, grant.id))?);
+        views.extend(log_entries(tx, relationship, log, direction, |_, body| body.concerns(grant.id))?);
     }
     views.sort_by_key(|view| view.at);
     Ok(views)
-}
-
-/// Whether an entry says something of this grant.
-fn concerns(body: &Body, grant: GrantId) -> bool {
-    match body {
-        Body::Granted(granted) => granted.grant == grant,
-        Body::Keys(keys) => keys.grant == grant,
-        Body::Cells(cells) => cells.grant == grant,
-        Body::Revoked(revoked) => revoked.grant == grant,
-        Body::Purged(Purged::Selectors { grant: named, .. } | Purged::Cells { grant: named, .. }) => *named == grant,
-        Body::GaveBack(back) => back.grant == grant,
-        Body::Read(read) => read.grant == grant,
-        Body::Served(served) => served.grant == grant,
-        Body::Used(used) => used.lines.iter().any(|line| line.grant == grant),
-        Body::Notice(Notice::Breach { touched, .. }) => touched.iter().any(|(named, _)| *named == grant),
-        Body::Notice(_) | Body::Speaks(_) => false,
-        #[cfg(test)]
-        Body::Greeted(_) => false,
-        Body::Paired(_)
-        | Body::Profile(_)
-        | Body::Asked(_)
-        | Body::Answered(_)
-        | Body::Rekey(_)
-        | Body::Closed(_)
-        | Body::Doubt(_)
-        | Body::Unknown { .. } => false,
-        Body::Resumed(resumed) => resumed.given().iter().chain(&resumed.held()).any(|stated| stated.grant == grant),
-    }
 }
 
 fn entry(
@@ -464,148 +413,11 @@ fn entry(
     at: Timestamp,
     body: &Body,
 ) -> Result<EntryView, StoreFault> {
-    let text = |selectors: &[Selector]| selectors.iter().map(ToString::to_string).collect::<Vec<_>>();
-    let mut selectors = Vec::new();
-    let mut grant_id = None;
-    let mut facts: Vec<(&'static str, String)> = Vec::new();
-    let mut named = |grant, places: Vec<u16>| -> Result<Vec<String>, StoreFault> {
-        grant_id = Some(grant);
-        let row = Grant::find(tx, relationship.id, grant)?;
-        Ok(row
-            .map(|row| {
-                places
-                    .iter()
-                    .filter_map(|place| row.lent(*place))
-                    .map(|lent| lent.selector.to_string())
-                    .collect::<Vec<_>>()
-            })
-            .unwrap_or_default())
-    };
-    let id = match body {
-        Body::Paired(paired) => {
-            facts.push(("name", paired.profile.name.clone()));
-            "log-paired"
-        }
-        Body::Profile(profile) => {
-            facts.push(("name", profile.name.clone()));
-            "log-profile"
-        }
-        Body::Asked(asked) => {
-            selectors = text(&asked.required);
-            selectors.extend(text(&asked.optional));
-            facts.push(("purpose", asked.purpose.to_string()));
-            "log-asked"
-        }
-        Body::Answered(answered) => {
-            let ask = crate::ask::Ask::find(tx, relationship.id, answered.ask)?;
-            facts.push(("ask", ask.map_or(answered.ask, |ask| ask.shown).to_string()));
-            if answered.end == AskEnd::Declined { "log-declined" } else { "log-withdrawn" }
-        }
-        Body::Granted(granted) => {
-            grant_id = Some(granted.grant);
-            selectors = text(&granted.selectors);
-            facts.push(("purpose", granted.purpose.to_string()));
-            facts.push(("mode", granted.mode.as_str().to_owned()));
-            "log-granted"
-        }
-        Body::Keys(keys) => {
-            selectors = named(keys.grant, keys.keys.iter().map(|(place, _)| *place).collect())?;
-            "log-keys"
-        }
-        Body::Cells(cells) => {
-            let mut places: Vec<u16> = cells.cells.iter().map(|cell| cell.selector).collect();
-            places.sort_unstable();
-            places.dedup();
-            selectors = named(cells.grant, places)?;
-            let gone = cells.cells.iter().filter(|cell| cell.gone).count();
-            facts.push(("count", (cells.cells.len() - gone).to_string()));
-            facts.push(("gone", gone.to_string()));
-            "log-cells"
-        }
-        Body::Revoked(revoked) => {
-            selectors = named(revoked.grant, revoked.selectors.clone())?;
-            "log-revoked"
-        }
-        Body::Purged(Purged::Selectors { grant, selectors: places }) => {
-            selectors = named(*grant, places.clone())?;
-            "log-purged"
-        }
-        Body::Purged(Purged::Cells { grant, cells }) => {
-            selectors = named(*grant, cells.iter().map(|cell| cell.selector).collect())?;
-            facts.push(("count", cells.len().to_string()));
-            "log-purged-cells"
-        }
-        Body::Read(read) => {
-            selectors = named(read.grant, vec![read.selector])?;
-            "log-read"
-        }
-        Body::Served(served) => {
-            selectors = named(served.grant, vec![served.selector])?;
-            match served.outcome {
-                ServedOutcome::Value { .. } => "log-served",
-                ServedOutcome::Nothing => "log-served-nothing",
-                ServedOutcome::Refused => "log-served-refused",
-                ServedOutcome::TooMany { refused } => {
-                    facts.push(("count", refused.to_string()));
-                    "log-served-too-many"
-                }
-            }
-        }
-        Body::Used(used) => {
-            let count: u64 = used.lines.iter().map(|line| line.count).fold(0, u64::saturating_add);
-            for line in &used.lines {
-                selectors.extend(named(line.grant, vec![line.selector])?);
-            }
-            if used.lines.windows(2).any(|pair| pair[0].grant != pair[1].grant) {
-                grant_id = None;
-            }
-            facts.push(("count", count.to_string()));
-            "log-used"
-        }
-        Body::Notice(Notice::TooOld { sequence, .. }) => {
-            facts.push(("seq", sequence.to_string()));
-            "log-too-old"
-        }
-        Body::Notice(Notice::Dropped { sequence, .. }) => {
-            facts.push(("seq", sequence.to_string()));
-            "log-dropped"
-        }
-        Body::Notice(Notice::Breach { touched, text, .. }) => {
-            for (grant, place) in touched {
-                selectors.extend(named(*grant, vec![*place])?);
-            }
-            if touched.windows(2).any(|pair| pair[0].0 != pair[1].0) {
-                grant_id = None;
-            }
-            facts.push(("text", text.clone()));
-            "log-breach"
-        }
-        Body::Speaks(_) => "log-speaks",
-        #[cfg(test)]
-        Body::Greeted(_) => "log-unknown",
-        Body::GaveBack(back) => {
-            selectors = named(back.grant, (0..).take(crate::limits::SELECTORS_MAX).collect())?;
-            "log-gave-back"
-        }
-        Body::Rekey(_) => "log-rekey",
-        Body::Closed(_) => "log-closed",
-        Body::Doubt(Doubt::Lifted) => "log-doubt-lifted",
-        Body::Doubt(Doubt::Rival) => "log-doubt-rival",
-        Body::Doubt(Doubt::Paused { .. }) => "log-doubt-paused",
-        Body::Doubt(Doubt::Contested) => "log-doubt-contested",
-        Body::Resumed(_) => "log-resumed",
-        Body::Unknown { kind, .. } => {
-            facts.push(("kind", kind.to_string()));
-            if Body::is_known(*kind) { "log-unreadable" } else { "log-unknown" }
-        }
-    };
-    if let Some(id) = &mut grant_id
-        && let Some(grant) = Grant::find(tx, relationship.id, *id)?
-    {
-        *id = grant.shown;
+    let names = Names { tx, peer: relationship };
+    let LogLine { mut id, mut facts, selectors, grant: mut grant_id } = body.line(&names)?;
+    if let Some(grant) = grant_id.map(|grant| names.case::<Grant>(grant)).transpose()?.flatten() {
+        (id, grant_id) = (gift::log_line(&grant, id), Some(grant.shown));
     }
-    let row = grant_id.map(|grant| Grant::find(tx, relationship.id, grant)).transpose()?.flatten();
-    let id = row.map_or(id, |row| crate::gift::log_line(&row, id));
     facts.push(("selectors", selectors.join(", ")));
     Ok(EntryView {
         at,

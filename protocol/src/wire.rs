@@ -5,6 +5,7 @@ pub mod doubt;
 pub mod extras;
 pub mod header;
 pub mod hint;
+pub mod kind;
 pub mod notice;
 pub mod pair;
 pub mod session;

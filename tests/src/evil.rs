@@ -7,12 +7,14 @@ use std::collections::BTreeMap;
 
 use allod_crypto::{CryptoRng, MessageKind, SessionInitiator, SessionKeys};
 use allod_protocol::{
+    case::Case,
     codec::Coded,
     command::Direction,
     effect::{Channel, SessionId},
     grant::Grant,
     id::{Exchange, Link, LogId},
     incarnation::Incarnation,
+    kinds::Body,
     log,
     relationship::Relationship,
     restore,
@@ -20,7 +22,7 @@ use allod_protocol::{
     table::Key,
     tx::Tx,
     wire::{
-        body::{Acknowledged, Body},
+        body::Acknowledged,
         doubt::Objection,
         header::{ENTRY_DOMAIN, Head, Header, SignedHead, WireEntry},
         session::{Offer, PROTOCOL, Resumption, SessionAnswer, SessionRequest, Sync},

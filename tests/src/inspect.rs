@@ -3,11 +3,13 @@
 use allod_protocol::{
     about::{self, Whose},
     ask::Ask,
+    case::Case,
     command::{AskState, Direction, PeerState, PeerView},
     dialler::Dialler,
     grant::Grant,
     id::{GrantId, LogId, Pseudonym, RelationshipId, Scoped},
     incarnation::Incarnation,
+    kinds::{self, Body},
     log,
     path::{FieldPath, RecordPath, Selector},
     reading::{self, ReadOutcome},
@@ -20,7 +22,7 @@ use allod_protocol::{
     time::Timestamp,
     tx::{Stop, Tx},
     view,
-    wire::{body::Body, header::Hash},
+    wire::header::Hash,
 };
 
 use crate::{network::NodeId, story::text_of, whose::Whom, world::World};
@@ -223,7 +225,7 @@ impl World {
                     if intact(tx.get_raw(&key)).is_none() {
                         continue;
                     }
-                    let Some((_, body)) = intact(log::kept_body(tx, &relationship, own.log, sequence)) else {
+                    let Some((_, body)) = intact(kinds::kept_body(tx, &relationship, own.log, sequence)) else {
                         continue;
                     };
                     let Some((grant, places)) = carried(body) else { continue };
@@ -254,7 +256,7 @@ impl World {
         self.inspect(id, |tx| {
             let relationship = intact(Relationship::load(tx, relationship));
             let own = intact(log::own(tx, &relationship)).log;
-            let (_, body) = intact(log::kept_body(tx, &relationship, own, sequence))?;
+            let (_, body) = intact(kinds::kept_body(tx, &relationship, own, sequence))?;
             carried(body).map(|(grant, _)| grant)
         })
     }

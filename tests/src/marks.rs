@@ -6,14 +6,16 @@
 use std::collections::BTreeSet;
 
 use allod_protocol::{
+    case::Case,
     command::{Direction, Mode, NodeKind},
     grant::Grant,
     id::GrantId,
-    incarnation, log,
+    incarnation,
+    kinds::{self, Body},
+    log,
     relationship::Relationship,
     table::{Key, Table},
     tx::Tx,
-    wire::body::Body,
 };
 
 use crate::{inspect::intact, network::NodeId, world::World};
@@ -142,7 +144,7 @@ fn untold(tx: &Tx<'_>, relationship: &Relationship) -> Option<String> {
         return None;
     }
     let own = intact(log::own(tx, relationship));
-    let takes_back = |sequence: &u64| match intact(log::kept_body(tx, relationship, own.log, *sequence)) {
+    let takes_back = |sequence: &u64| match intact(kinds::kept_body(tx, relationship, own.log, *sequence)) {
         Some((_, Body::Revoked(_) | Body::Closed(_))) => true,
         Some((_, Body::Cells(cells))) => cells.cells.iter().any(|cell| cell.gone),
         _ => false,

@@ -12,11 +12,12 @@ use allod_protocol::{
     effect::Channel,
     grant::{Ended, Grant},
     id::{AskId, GrantId},
+    kinds::Body,
     limits::{LEASE_MAX, OPEN_ASKS_MAX},
     purpose::Purpose,
     time::Timestamp,
     wire::{
-        body::{Asked, Body, Purged, Read, Revoked, UseLine, Used},
+        body::{Asked, Purged, Read, Revoked, UseLine, Used},
         header::{Head, Header},
     },
 };

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::{
     about::{self, Whose},
     ask::{self, Ask},
+    case::Case,
     command::{
         Answer, AskState, Command, Consent, Delivery, Direction, FieldView, GrantState, Happening, Hindrance,
         ImportPage, Missing, Mode, Page, PairingStage, PeerState, SetItem, StatusView, Ticket, WordsAre, Written,
@@ -185,7 +186,7 @@ impl Live {
             Command::GrantDetail { grant } => grant_detail(tx, &grant)?,
             Command::Used { peer, page } => used(tx, peer.as_deref(), &page)?,
             Command::RevokeGrant { grant } => {
-                let grant = Grant::given_named(tx, &grant)?;
+                let grant = Grant::named_among(tx, &grant, Grant::is_ours)?;
                 return self.revoke_grant(tx, ticket, grant);
             }
             Command::RevokePeer { peer, selectors } => return self.revoke_peer(tx, ticket, &peer, &selectors),
@@ -242,7 +243,7 @@ impl Live {
 
     fn status(&self, tx: &Tx<'_>) -> Result<Answer, Stop> {
         let counts = record::counts(tx)?;
-        let grants = Grant::all_live(tx)?;
+        let grants = Grant::all_open(tx)?;
         let active = |direction| {
             let count = grants
                 .iter()
@@ -418,7 +419,7 @@ impl Live {
         if removed.is_empty() {
             return Ok(Vec::new());
         }
-        let mut given = Grant::all_live(tx)?;
+        let mut given = Grant::all_open(tx)?;
         given.retain(|grant| grant.direction == Direction::Given && !grant.unacknowledged.is_empty());
         let mut followers = delivery::Followers::of(tx)?;
         let mut marked = BTreeSet::new();
@@ -539,7 +540,7 @@ impl Live {
         let paused = restore::claim::lift(tx, &mut relationship)?;
         let mut going = if restored { restore::go_on(tx, &mut relationship)? } else { Vec::new() };
         if paused && !restored {
-            going = Grant::live_with(tx, relationship.id)?;
+            going = Grant::open_with(tx, relationship.id)?;
             going.retain(|grant| grant.direction == Direction::Given && grant.is_active(tx.wall()));
         }
         let suspended = suspended::go_on(tx, relationship.id)?;
@@ -626,7 +627,6 @@ impl Live {
             delivery::cut(tx, relationship, &mut row)?;
         }
         self.plan_renewal(tx, relationship)?;
-        self.look_at_ends(tx);
         happening::tell(tx, relationship, "granted", Some(&row), tx.wall());
         Ok(row)
     }

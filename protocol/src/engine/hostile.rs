@@ -11,12 +11,14 @@ use allod_crypto::{Domain, seal};
 
 use crate::{
     agreement,
+    case::Case,
     cell::{padding, record_key},
     codec::Coded,
     command::{Answer, Command, ImportItem, Input, Lending, LogQuery, Mode, Page, PeerState, SetItem},
     event::Event,
     grant::Grant,
     id::{AskId, GrantId, Pseudonym, RelationshipId},
+    kinds::{self, Body},
     limits::{ENTRY_MAX_BYTES, EPOCH_MAX, FIELDS_PER_RECORD_MAX, REKEY_EVERY, REKEYS_AHEAD_MAX, TEXT_MAX_BYTES},
     log,
     path::{FieldName, FieldPath, Path},
@@ -34,7 +36,7 @@ use crate::{
     view,
     wire::{
         body::{
-            Answered, AskEnd, Asked, Body, CellContent, CellPlace, CellRef, Cells, CellsPayload, Granted, KeysChanged,
+            Answered, AskEnd, Asked, CellContent, CellPlace, CellRef, Cells, CellsPayload, Granted, KeysChanged,
             KeysPayload, Read, Revoked, Served, ServedOutcome, ServedPayload, UseLine, Used,
         },
         session::SessionAnswer,
@@ -135,7 +137,7 @@ fn lends_as(ours: &mut Ours, peer: &Peer, selector: &str, mode: Mode) -> GrantId
     ours.does(Command::Grant { lending, lease: None }).unwrap();
     let id = peer.ours;
     let lent = |grant: &Grant| grant.selectors[0].selector == selector.parse().unwrap();
-    ours.sees(|tx| Grant::live_with(tx, id).unwrap().into_iter().find(lent).unwrap().id)
+    ours.sees(|tx| Grant::open_with(tx, id).unwrap().into_iter().find(lent).unwrap().id)
 }
 
 fn asked(ask: AskId, reason: &str) -> Body {
@@ -168,7 +170,7 @@ fn last_read(ours: &mut Ours, peer: &Peer) -> [u8; 16] {
     ours.sees(|tx| {
         let relationship = Relationship::load(tx, id).unwrap();
         let last = log::own(tx, &relationship).unwrap().next - 1;
-        match log::kept_body(tx, &relationship, relationship.my_log, last).unwrap() {
+        match kinds::kept_body(tx, &relationship, relationship.my_log, last).unwrap() {
             Some((_, Body::Read(read))) => read.nonce,
             other => panic!("a live read: {other:?}"),
         }
@@ -278,7 +280,7 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
     }
     for entry in &entries.items {
         let line = entry.summary.0;
-        assert!(view::LINES.iter().any(|(known, _)| *known == line), "{line} may be missing in a catalogue");
+        assert!(view::lines().any(|(known, _)| *known == line), "{line} may be missing in a catalogue");
     }
     assert!(matches!(ours.does(Command::GrantDetail { grant: id().long() }), Ok(Answer::Grant { .. })));
     let Ok(Answer::Verified(verified)) = ours.does(Command::Verify { peer: None }) else { panic!("it is verified") };

@@ -2,7 +2,9 @@
 
 use super::Live;
 use crate::{
-    cell, delivery, field_keys,
+    backlog::Backlog,
+    case::Case,
+    cell, delivery, door, field_keys,
     grant::Grant,
     holding,
     job::{Announce, Job, ResealStage},
@@ -11,7 +13,7 @@ use crate::{
     relationship::Relationship,
     table::{Key, Sealing, Table},
     tx::{Stop, Tx},
-    wire::body::{Body, Purged},
+    wire::body::Purged,
 };
 
 /// Rows that one step of a job touches.
@@ -46,7 +48,13 @@ impl Job {
     /// [`Stop::Fault`].
     pub fn step(self, tx: &mut Tx<'_>, key: &Key) -> Result<(), Stop> {
         match self {
-            Self::Reread { .. } => unreachable!("the engine acts on entries itself"),
+            Self::Reread { after } => match Backlog::next(tx, after)? {
+                Some(id) => {
+                    tx.put(key, &Self::Reread { after: Some(id) });
+                    door::reread(tx, id)?;
+                }
+                None => tx.delete(key),
+            },
             Self::DropDue { grant } => {
                 if !delivery::drop_marks(tx, grant, ROWS_PER_STEP)? {
                     tx.delete(key);
@@ -72,7 +80,7 @@ impl Job {
                     if announce == Announce::Tell {
                         // However many there are: a job whose entry is refused would be tried again without end.
                         for some in selectors.chunks(SELECTORS_MAX) {
-                            let body = Body::Purged(Purged::Selectors { grant, selectors: some.to_vec() });
+                            let body = Purged::Selectors { grant, selectors: some.to_vec() };
                             log::append(tx, &relationship, &body, None)?;
                         }
                     }
@@ -127,10 +135,7 @@ impl Live {
         match Job::next(tx, self.last_job.as_ref())? {
             None => self.jobs = false,
             Some((key, job)) => {
-                match job {
-                    Job::Reread { after } => self.reread(tx, &key, after)?,
-                    job => job.step(tx, &key)?,
-                }
+                job.step(tx, &key)?;
                 self.last_job = Some(key);
             }
         }

@@ -6,10 +6,10 @@
 use std::time::Duration;
 
 use crate::{
+    cases,
     codec::Coded,
-    command::{NodeKind, PeerState, Purge},
+    command::{NodeKind, PeerState},
     effect::{Channel, Effect, Message, SessionRef},
-    grant::Grant,
     id::{Errand, Link, RelationshipId},
     log,
     relationship::Relationship,
@@ -192,9 +192,8 @@ pub(super) fn wants_contact(tx: &Tx<'_>, relationship: &Relationship) -> Result<
         return Ok(true);
     }
     let own = log::own(tx, relationship)?;
-    // It has still to hear that this is over, or to say that what it held is gone.
-    Ok(own.acknowledged + 1 < own.next
-        || Grant::with(tx, relationship.id)?.iter().any(|grant| grant.purge == Purge::Awaited && !grant.is_lost()))
+    // It has still to hear that this is over, or something remains to be settled.
+    Ok(own.acknowledged + 1 < own.next || cases::remain(tx, relationship.id)?)
 }
 
 /// Whether a relationship ended and both sides know all of it.

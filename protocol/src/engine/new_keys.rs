@@ -5,11 +5,13 @@ use std::collections::BTreeSet;
 use allod_crypto::SecretKey;
 
 use crate::{
+    case::Case,
     command::{Command, Lending, Mode, NodeKind, PeerState, Ticket},
     effect::Effect,
     event::Event,
     grant::Grant,
     id::RouteId,
+    kinds::Body,
     limits::{HINT_EVERY, REKEY_EVERY, REKEYS_AHEAD_MAX},
     log,
     purpose::Purpose,
@@ -17,7 +19,7 @@ use crate::{
     rig::{Ours, Peer},
     table::{Key, Table},
     wire::{
-        body::{Body, Profile, Rekey, RekeyStep},
+        body::{Profile, Rekey, RekeyStep},
         hint,
         session::SessionRequest,
     },

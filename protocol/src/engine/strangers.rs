@@ -15,12 +15,13 @@ use crate::{
     effect::{Channel, Effect, Message},
     event::Event,
     id::{Errand, Exchange, InvitationId, Link, LogId},
+    kinds::Body,
     log,
     relationship::{Relationship, Side},
     rig::{Dice, Ours},
     table::Table,
     wire::{
-        body::{Body, Profile},
+        body::Profile,
         pair::{Attempt, PairAnswer, PairRequest},
     },
 };

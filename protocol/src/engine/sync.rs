@@ -1,39 +1,29 @@
 //! Sync: what the other side has, says and may say, and what our side then hands over.
 
 use crate::{
-    about, ask, cell,
-    codec::Coded,
+    case::Case,
     command::{Concern, Direction, FieldView, Mode, NodeKind, PeerState},
     concern::{Noted, Quota},
-    delivery,
-    door::{Authorized, Order},
+    delivery, door,
     effect::{Effect, SessionRef},
-    flight, gift, give_back,
-    grant::{Ended, Grant},
-    happening,
-    holding::{self, drop_all},
+    grant::Grant,
+    holding,
     id::{Link, RelationshipId},
-    job::Announce,
-    lending::take_back,
     limits::{ALL_QUOTAS_BYTES, QUOTA_BYTES},
     log::{
         self, HeadReceived, Received,
         receipt::{self, Claim},
     },
-    reading, record,
     refusal::Refusal,
     rekey,
     relationship::{Freeze, PeerRef, Relationship},
     restore, speaks,
     store::StoreFault,
-    suspended,
     table::Key,
-    tx::{Misbehaviour, Stop, Tx},
+    tx::{Misbehaviour, Note, Stop, Tx},
     usage,
-    vocabulary::{self, Vocabulary},
     wire::{
-        body::{Body, CellPlace, Paired, Profile, Purged, Read, Revoked, Served, ServedOutcome, ServedPayload},
-        notice::Notice,
+        body::{Paired, Served, ServedOutcome},
         session::Sync,
     },
 };
@@ -119,7 +109,7 @@ impl Live {
 
     /// Everything that is due to a peer that is there.
     pub(super) fn cut_all(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
-        for mut grant in Grant::live_with(tx, relationship.id)? {
+        for mut grant in Grant::open_with(tx, relationship.id)? {
             let follows = grant.direction == Direction::Given && grant.mode != Mode::Reference;
             if follows && grant.ended.is_none() && delivery::is_due(tx, &grant)? {
                 delivery::cut(tx, relationship, &mut grant)?;
@@ -131,7 +121,7 @@ impl Live {
     /// How often this session must renew its head: half of the shortest lease that is lent.
     pub(super) fn plan_renewal(&mut self, tx: &Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
         let Some(session) = self.sessions.of(relationship.id) else { return Ok(()) };
-        let grants = Grant::live_with(tx, relationship.id)?;
+        let grants = Grant::open_with(tx, relationship.id)?;
         let active = grants.iter().filter(|grant| grant.direction == Direction::Given && grant.is_active(tx.wall()));
         let shortest = active.filter_map(Grant::lease).min();
         if let Some(session) = self.sessions.get_mut(session) {
@@ -153,7 +143,7 @@ impl Live {
         let settled = self.is_network_up && self.settles_at.is_none();
         let may = matches!(relationship.state, PeerState::Paired | PeerState::Restored);
         if stale && may && settled {
-            log::append(tx, &relationship, &Body::Profile(profile.clone()), None)?;
+            log::append(tx, &relationship, &profile, None)?;
             self.wait_for(tx, &relationship)?;
             relationship.told_profile = Some(profile);
             relationship.save(tx);
@@ -238,7 +228,10 @@ impl Live {
             // What contradicts itself is not asked for again: two who see two histories would talk without end.
             wanted |= !matches!(received, Received::Fork);
             match received {
-                Received::New(verified) => self.admit(tx, relationship, *verified)?,
+                Received::New(verified) => {
+                    door::admit(tx, &mut relationship, *verified)?;
+                    self.read_notes(tx)?;
+                }
                 Received::Known => {}
                 Received::TooEarly => break,
                 Received::Fork => {
@@ -355,84 +348,20 @@ impl Live {
         Ok(())
     }
 
-    /// Acts on what the other side may say.
-    pub(super) fn act(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship, order: Order) -> Result<(), Stop> {
-        match order {
-            Order::Paired(order) => self.paired_there(tx, relationship, &order),
-            Order::Profile(order) => {
-                relationship.describe(order.body().clone(), order.extras());
-                relationship.save(tx);
-                Ok(())
-            }
-            Order::Asked(order) => Ok(ask::asked(tx, &relationship, &order)?),
-            Order::Answered(order, mut ask) => {
-                ask::answered(tx, &relationship, &mut ask, &order);
-                Ok(())
-            }
-            Order::Granted(order) => {
-                holding::granted(tx, &relationship, &order)?;
-                self.look_at_ends(tx);
-                Ok(())
-            }
-            Order::Keys(order, mut grant) => holding::keys(tx, &mut grant, &order),
-            Order::Cells(order, mut grant) => holding::cells(tx, &relationship, &mut grant, &order),
-            Order::Revoked(order, mut grant) => holding::revoked(tx, &relationship, &mut grant, &order),
-            Order::RevokedUnheld(order) => {
-                let Revoked { grant, selectors } = order.body().clone();
-                log::append(tx, &relationship, &Body::Purged(Purged::Selectors { grant, selectors }), None).map(drop)
-            }
-            Order::Purged(order, grant) => self.purged(tx, &relationship, *grant, &order),
-            Order::GaveBack(mut grant) => give_back::received(tx, &relationship, &mut grant),
-            Order::Read(order, grant) => self.read_asked(tx, &relationship, *grant, &order),
-            Order::Served(order, grant) => self.read_served(&relationship, &grant, &order),
-            Order::Used(order) => usage::reported(tx, &relationship, &order),
-            Order::Notice(order) => {
-                if matches!(order.body(), Notice::TooOld { .. }) {
-                    let row = Vocabulary::of(tx, relationship.id)?;
-                    Vocabulary { too_old: Some(tx.wall()), ..row }.save(tx, relationship.id);
+    /// Brings what is kept in memory in line with what the step did so far.
+    pub(super) fn read_notes(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        for note in tx.take_notes() {
+            match note {
+                Note::Deadline(at) => self.ends_at = Some(self.ends_at.map_or(at, |known| known.min(at))),
+                Note::Confirmed(id) => self.pair_if_both(tx, Relationship::load(tx, id)?)?,
+                Note::Rekeyed(id) => self.hints.learn(&Relationship::load(tx, id)?, tx),
+                Note::Closed(id) => self.wait_for(tx, &Relationship::load(tx, id)?)?,
+                Note::Served { peer, body, value } => {
+                    self.read_served(tx, &Relationship::load(tx, peer)?, &body, value.map(|value| *value))?
                 }
-                happened(tx, &relationship, "notice");
-                Ok(())
             }
-            Order::Speaks(order) => Ok(vocabulary::heard(tx, relationship.id, order.body().clone())?),
-            #[cfg(test)]
-            Order::Greeted(body) => {
-                happened(tx, &relationship, body.event());
-                Ok(())
-            }
-            Order::Rekey(order) => {
-                let progress = rekey::received(tx, &mut relationship, order.body())?;
-                // The other side may hint under new keys as soon as it has our answer.
-                self.hints.learn(&relationship, tx);
-                if progress == rekey::Progress::TakenUp && relationship.state == PeerState::Paired {
-                    rekey::next_epochs(tx, &relationship)?;
-                }
-                Ok(())
-            }
-            Order::Closed(order) => self.closed_there(tx, relationship, order.at()),
-            Order::Doubt(doubt) => {
-                restore::claim::heard(tx, &mut relationship, doubt);
-                Ok(())
-            }
-            Order::Resumed(order) => {
-                vocabulary::heard(tx, relationship.id, order.extras().get().unwrap_or_default())?;
-                restore::resumed(tx, &mut relationship, order.body())
-            }
-            Order::Unknown => Ok(()),
         }
-    }
-
-    fn paired_there(
-        &mut self,
-        tx: &mut Tx<'_>,
-        mut relationship: Relationship,
-        order: &Authorized<Profile>,
-    ) -> Result<(), Stop> {
-        relationship.confirmed_there = true;
-        relationship.describe(order.body().clone(), order.extras());
-        vocabulary::heard(tx, relationship.id, order.extras().get().unwrap_or_default())?;
-        relationship.save(tx);
-        self.pair_if_both(tx, relationship)
+        Ok(())
     }
 
     /// Our person said that the words are the same.
@@ -442,7 +371,7 @@ impl Live {
         }
         let profile = self.profile(&relationship);
         relationship.confirm(tx, profile.clone());
-        speaks::begin_log(tx, &relationship, &Body::Paired(Paired { profile }))?;
+        speaks::begin_log(tx, &relationship, &Paired { profile })?;
         self.keep_in_touch(tx, &relationship);
         self.pair_if_both(tx, relationship)
     }
@@ -468,101 +397,13 @@ impl Live {
         }
     }
 
-    fn purged(
-        &mut self,
-        tx: &mut Tx<'_>,
-        relationship: &Relationship,
-        mut grant: Grant,
-        order: &Authorized<Purged>,
-    ) -> Result<(), Stop> {
-        if let Purged::Selectors { selectors, .. } = order.body() {
-            grant.purged(tx, selectors);
-        }
-        if grant.mode != Mode::Give {
-            happening::tell(tx, relationship, "purged", Some(&grant), order.at());
-        }
-        Ok(())
-    }
-
-    /// A live read is asked for: answered from the present value, within the grant and its rate.
-    fn read_asked(
-        &mut self,
-        tx: &mut Tx<'_>,
-        relationship: &Relationship,
-        mut grant: Grant,
-        order: &Authorized<Read>,
-    ) -> Result<(), Stop> {
-        let read = order.body().clone();
-        let hour = tx.wall().as_millis() / 3_600_000;
-        if grant.reads.hour != hour {
-            grant.reads = crate::grant::ReadCount { hour, served: 0, refused: 0 };
-        }
-        let lent = grant.lent(read.selector).filter(|lent| lent.taken_back.is_none()).cloned();
-        let lends = grant.is_active(tx.wall()) && relationship.gets_values();
-        let allowed = grant.mode == Mode::Reference && lends && lent.is_some();
-        let mut payload = None;
-        let outcome = if !allowed || grant.reads.served >= grant.reads_per_hour {
-            grant.reads.refused += 1;
-            let refused = grant.reads.refused;
-            if refused > 1 {
-                // One entry an hour says no; more would be a way to grow our log.
-                grant.save(tx);
-                return Ok(());
-            }
-            if allowed { ServedOutcome::TooMany { refused } } else { ServedOutcome::Refused }
-        } else {
-            grant.reads.served += 1;
-            let lent = lent.ok_or(Misbehaviour::Malformed)?;
-            match present_of(tx, relationship, &grant, &lent.selector, read.record)? {
-                None => ServedOutcome::Nothing,
-                Some(present) => {
-                    let version = grant.next_version();
-                    let key = allod_crypto::SecretKey::random(&mut *tx.dice);
-                    let place = CellPlace {
-                        relationship: &relationship.tag,
-                        log: relationship.my_log,
-                        grant: grant.id,
-                        selector: &lent.selector,
-                        record: read.record,
-                        epoch: u32::MAX,
-                        version,
-                        agreement: &grant.agreement,
-                    };
-                    let cell = cell::seal_cell(&key, &place, present, grant.not_before, tx);
-                    let served = ServedPayload { key: *key.expose(), cell };
-                    payload = Some(allod_crypto::Zeroizing::new(served.encode()));
-                    ServedOutcome::Value { version }
-                }
-            }
-        };
-        let body = Body::Served(Served {
-            grant: grant.id,
-            selector: read.selector,
-            record: read.record,
-            nonce: read.nonce,
-            outcome,
-        });
-        let sequence = log::append(tx, relationship, &body, payload.as_ref().map(|payload| payload.as_slice()))?;
-        if let ServedOutcome::Value { version } = outcome {
-            flight::make_room_for_an_answer(tx, relationship, &mut grant)?;
-            flight::note_flight(tx, relationship, &mut grant, sequence)?;
-            grant.delivered_through = grant.delivered_through.max(version);
-            grant.last_use = Some(tx.wall());
-            // What the peer said that it used is in the sum too, and may be any number.
-            grant.uses = grant.uses.saturating_add(1);
-            usage::answered(tx, relationship, &grant, read.selector, sequence, order.extras().get())?;
-        }
-        grant.save(tx);
-        Ok(())
-    }
-
     fn read_served(
         &mut self,
+        tx: &Tx<'_>,
         relationship: &Relationship,
-        grant: &Grant,
-        order: &Authorized<Served>,
+        body: &Served,
+        value: Option<Result<FieldView, Stop>>,
     ) -> Result<(), Stop> {
-        let body = order.body();
         let Some(read) = self.waits.read_of(relationship.id, &body.nonce) else { return Ok(()) };
         let asked = (read.grant, read.selector, read.record);
         if asked != (body.grant, body.selector, body.record) {
@@ -570,13 +411,16 @@ impl Live {
         }
         let (peer, path) = (relationship.petname.clone(), read.path.clone());
         let answer = match body.outcome {
-            // What was taken back or removed meanwhile was withdrawn.
-            ServedOutcome::Value { .. } if order.payload().is_none() => Err(Refusal::NoLiveAnswer { peer }),
-            ServedOutcome::Value { version } => Ok(reading::served(relationship, grant, path, order, version)?),
+            ServedOutcome::Value { .. } => match value {
+                Some(view) => Ok(FieldView { path, ..view? }),
+                // What was taken back or removed meanwhile was withdrawn.
+                None => Err(Refusal::NoLiveAnswer { peer }),
+            },
             ServedOutcome::Nothing => Err(Refusal::NotArrived { peer, path }),
             ServedOutcome::Refused => Err(Refusal::NoGrantFrom { peer, path }),
             ServedOutcome::TooMany { .. } => {
-                Err(Refusal::TooManyReads { peer, path, most: u64::from(grant.reads_per_hour) })
+                let most = Grant::find(tx, relationship.id, body.grant)?.map_or(0, |grant| grant.reads_per_hour.into());
+                Err(Refusal::TooManyReads { peer, path, most })
             }
         };
         self.heard.push(Heard::Served { nonce: body.nonce, answer: Box::new(answer) });
@@ -603,78 +447,5 @@ impl Live {
             }
         }
         Ok(())
-    }
-
-    /// The other side ended the relationship: what we hold of it goes, and what we lent is taken back.
-    fn closed_there(
-        &mut self,
-        tx: &mut Tx<'_>,
-        mut relationship: Relationship,
-        at: crate::time::Timestamp,
-    ) -> Result<(), Stop> {
-        if relationship.state == PeerState::Pending {
-            relationship.erase(tx)?;
-            return Ok(());
-        }
-        let was_closed = relationship.state == PeerState::Closed;
-        for mut grant in Grant::with(tx, relationship.id)? {
-            match grant.direction {
-                Direction::Held if grant.ended.is_none() => {
-                    drop_all(tx, &relationship, &mut grant, Ended::Revoked { at }, Announce::Tell)?;
-                }
-                Direction::Held => {}
-                Direction::Given => {
-                    let places = grant.live_selectors();
-                    if grant.can_be_taken_back() {
-                        take_back(tx, &relationship, &mut grant, &places)?;
-                    }
-                    // `Closed` confirms nothing, but the holder's `Purged` may have come before it.
-                    grant.purged(tx, &[]);
-                }
-            }
-        }
-        suspended::forget(tx, relationship.id)?;
-        relationship.state = PeerState::Closed;
-        relationship.save(tx);
-        self.wait_for(tx, &relationship)?;
-        if !was_closed {
-            happened(tx, &relationship, "closed");
-        }
-        Ok(())
-    }
-}
-
-/// The present value behind a selector, and a pseudonym where the selector is a column.
-fn present_of(
-    tx: &Tx<'_>,
-    relationship: &Relationship,
-    grant: &Grant,
-    selector: &crate::path::Selector,
-    record: Option<crate::id::Pseudonym>,
-) -> Result<Option<record::Present>, Stop> {
-    use crate::path::Selector;
-    match (selector, record) {
-        (Selector::Field(path), None) if about::whose(tx, &path.record)?.goes_to(relationship.id, selector) => {
-            Ok(record::present(tx, path)?)
-        }
-        (Selector::Column { kind, field }, Some(wanted)) => {
-            let mut after = None;
-            loop {
-                let rows = record::covered(tx, Some(relationship.id), kind, after.as_ref(), 500)?;
-                for row in &rows {
-                    let path = crate::path::RecordPath { kind: row.kind.clone(), id: row.id.clone() };
-                    if relationship.pseudonym(&path) == wanted && !gift::is_withheld(tx, grant, selector, &path)? {
-                        return Ok(record::present_in(tx, row, field)?);
-                    }
-                }
-                match rows.last() {
-                    Some(last) if rows.len() == 500 => {
-                        after = Some(crate::path::RecordPath { kind: last.kind.clone(), id: last.id.clone() });
-                    }
-                    _ => return Ok(None),
-                }
-            }
-        }
-        _ => Ok(None),
     }
 }

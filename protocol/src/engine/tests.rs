@@ -7,12 +7,14 @@ use allod_crypto::pairing::Invitation;
 use super::hostile::{CITY, begins_a_change, cell, cells, granted, lends, sets};
 use crate::{
     address::multiaddr,
+    case::Case,
     command::{Answer, Command, NodeKind, Page, PeerState, PeerView, Purge},
     delivery,
     effect::Effect,
     event::Event,
     grant::Grant,
     id::{GrantId, RelationshipId},
+    kinds::{self, Body},
     limits::ADDRESSES_MAX,
     log,
     path::Path,
@@ -21,7 +23,7 @@ use crate::{
     rig::{Ours, Peer},
     table::{Key, Table},
     wire::{
-        body::{Body, Granted, Profile, Purged, Revoked},
+        body::{Granted, Profile, Purged, Revoked},
         hint,
     },
 };
@@ -392,7 +394,7 @@ fn each_entry_says_how_far_its_writer_had_the_other_side() {
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
             let (own, their) = (log::own(tx, &relationship).unwrap(), log::theirs(tx, &relationship).unwrap());
-            let (signed, _) = log::kept_body(tx, &relationship, own.log, own.next - 1).unwrap().unwrap();
+            let (signed, _) = kinds::kept_body(tx, &relationship, own.log, own.next - 1).unwrap().unwrap();
             let said = signed.acknowledged;
             assert_eq!((said.log, said.sequence, said.hash), (their.log, their.next - 1, their.last));
             assert!(said.sequence > u64::from(number));
@@ -426,7 +428,7 @@ fn what_waits_is_counted_to_a_bound_for_all_together_and_a_column_that_is_not_ov
     ours.loses(&one);
     ours.loses(&other);
     let due =
-        |ours: &mut Ours, most| ours.sees(|tx| delivery::count_due(tx, &Grant::all_live(tx).unwrap(), most).unwrap());
+        |ours: &mut Ours, most| ours.sees(|tx| delivery::count_due(tx, &Grant::all_open(tx).unwrap(), most).unwrap());
     assert_eq!(due(&mut ours, 9), 0);
     lends(&mut ours, &one, "transaction/*/amount");
     assert_eq!(due(&mut ours, 9), 1);

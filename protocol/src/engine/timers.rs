@@ -4,8 +4,9 @@ use std::time::Duration;
 
 use super::Live;
 use crate::{
+    cases,
     command::PeerState,
-    holding, rekey,
+    rekey,
     relationship::Relationship,
     time::{Now, Timestamp},
     tx::{Stop, Tx},
@@ -95,7 +96,7 @@ impl Live {
     }
 
     fn meet_deadlines(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
-        self.ends_at = holding::end_what_is_over(tx)?;
+        self.ends_at = cases::meet_deadlines(tx)?;
         Ok(())
     }
 

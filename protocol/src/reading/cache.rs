@@ -14,6 +14,7 @@ use super::{
     held_view, parse_pseudonym, relationship_now,
 };
 use crate::{
+    case::Case,
     cell::{HeldCell, content_of, opened_cell, padding, record_key_of},
     command::{Direction, FieldView, PeerState},
     field_keys::field_key,
@@ -328,7 +329,7 @@ impl ReadCache {
             stale: Stale::default(),
             size_bytes: PEER_BYTES,
         };
-        for grant in Grant::live_with(tx, id)? {
+        for grant in Grant::open_with(tx, id)? {
             if may_be_cached(&grant) {
                 self.grants.insert(grant.scoped(), (id, grant.id));
                 peer.add(grant);

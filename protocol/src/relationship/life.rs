@@ -6,9 +6,9 @@ use super::{KeySet, PeerRef, Relationship, ReservedKeys, Side};
 use crate::{
     about,
     command::PeerState,
+    deadline::{Deadline, PAIRING},
     doubts::Doubts,
-    grant::EndRow,
-    id::{GrantId, LogId, RelationshipId, RouteId},
+    id::{LogId, RelationshipId, RouteId},
     secret::StoredKey,
     store::StoreFault,
     table::Key,
@@ -81,8 +81,7 @@ impl Relationship {
             doubts: Doubts::default(),
         };
         relationship.save(tx);
-        let end = EndRow { relationship: relationship.id, tries: 0 };
-        tx.put(&Key::end(pending_until, relationship.id, GrantId::from_bytes(*relationship.id.as_bytes())), &end);
+        Deadline::new(relationship.id, PAIRING).set(tx, pending_until, relationship.id);
         relationship.save_hint_key(tx);
         tx.put(&Key::petname(tx.petname_tag(&relationship.petname)), &PeerRef(relationship.id));
         tx.put(&Key::route(new.my_route), &PeerRef(relationship.id));

@@ -15,11 +15,12 @@ use crate::{
     log,
     refusal::Refusal,
     relationship::{Freeze, Relationship},
+    said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
     store::StoreFault,
     time::Timestamp,
     tx::{Stop, Tx},
     wire::{
-        body::{Acknowledged, Body},
+        body::Acknowledged,
         doubt::{Doubt, Objection},
         header::WireEntry,
         session::Offer,
@@ -77,7 +78,7 @@ fn written_at(tx: &Tx<'_>, relationship: &Relationship, named: &Acknowledged) ->
     if !is_ours || header.is_none_or(|header| header.hash() != named.hash) {
         return Ok(None);
     }
-    Ok(log::kept_body(tx, relationship, named.log, named.sequence)?.map(|(wire, _)| wire.at))
+    Ok(log::kept(tx, relationship, named.log, named.sequence)?.map(|wire| wire.at))
 }
 
 /// An offer keeps its place while it is repeated, so that a yes goes to the backup whose date our person saw.
@@ -182,18 +183,9 @@ pub(crate) fn objected(tx: &mut Tx<'_>, relationship: &mut Relationship, why: Ob
     Ok(())
 }
 
-/// The peer wrote how it sees us.
-pub(crate) fn heard(tx: &mut Tx<'_>, relationship: &mut Relationship, doubt: Doubt) {
-    relationship.doubts.theirs = Some((doubt, tx.wall()));
-    relationship.save(tx);
-    if matches!(doubt, Doubt::Rival | Doubt::Contested) {
-        announce(tx, relationship);
-    }
-}
-
 /// Tells the peer, if it reads such entries. The rules hold either way.
 pub(crate) fn say(tx: &mut Tx<'_>, relationship: &Relationship, doubt: Doubt) -> Result<(), Stop> {
-    match log::append(tx, relationship, &Body::Doubt(doubt), None) {
+    match log::append(tx, relationship, &doubt, None) {
         Ok(_) | Err(Stop::Refused(Refusal::PeerTooOld { .. })) => Ok(()),
         Err(stop) => Err(stop),
     }
@@ -206,4 +198,37 @@ pub(crate) fn is_open(relationship: &Relationship) -> bool {
 
 fn announce(tx: &mut Tx<'_>, relationship: &Relationship) {
     happening::tell(tx, relationship, "doubt", None, tx.wall());
+}
+
+impl Said for Doubt {
+    type Row = ();
+    const LINES: Lines =
+        &[("log-doubt-lifted", &[]), ("log-doubt-rival", &[]), ("log-doubt-paused", &[]), ("log-doubt-contested", &[])];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Ignored
+    }
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let doubt = *said.body();
+        peer.doubts.theirs = Some((doubt, tx.wall()));
+        peer.save(tx);
+        if matches!(doubt, Doubt::Rival | Doubt::Contested) {
+            announce(tx, peer);
+        }
+        Ok(())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new(match self {
+            Self::Lifted => "log-doubt-lifted",
+            Self::Rival => "log-doubt-rival",
+            Self::Paused { .. } => "log-doubt-paused",
+            Self::Contested => "log-doubt-contested",
+        }))
+    }
 }

@@ -6,7 +6,7 @@ use crate::{
     command::VerifiedView,
     grant::hex,
     id::LogId,
-    incarnation, log, record,
+    incarnation, kinds, log, record,
     relationship::{Freeze, Relationship},
     table::{EntryPart, Key},
     tx::{Stop, Tx},
@@ -115,7 +115,7 @@ fn check_entry(
         .ok()
         .flatten()
         .unwrap_or_default();
-    let intact =
-        sha256(&[&body]) == header.body_hash && matches!(log::kept_body(tx, relationship, log, sequence), Ok(Some(_)));
+    let intact = sha256(&[&body]) == header.body_hash
+        && matches!(kinds::kept_body(tx, relationship, log, sequence), Ok(Some(_)));
     (!intact).then_some("verify-body")
 }

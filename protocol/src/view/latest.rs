@@ -4,7 +4,7 @@ use std::collections::BinaryHeap;
 
 use crate::{
     command::EntryView,
-    incarnation, log,
+    incarnation, kinds, log,
     relationship::Relationship,
     tx::{Stop, Tx},
 };
@@ -31,7 +31,7 @@ pub fn latest(tx: &Tx<'_>, peer: Option<&str>, mut skip: usize, limit: usize) ->
     // Each log has its newest unread entry in the heap.
     let before = |place: usize, next: u64| {
         let (relationship, log, ..) = logs[place];
-        log::kept_body(tx, relationship, log, next - 1).map(|kept| kept.map(|(wire, _)| (wire.at, place, next - 1)))
+        kinds::kept_body(tx, relationship, log, next - 1).map(|kept| kept.map(|(wire, _)| (wire.at, place, next - 1)))
     };
     let mut heap = BinaryHeap::new();
     for (place, (.., next)) in logs.iter().enumerate() {
@@ -43,7 +43,7 @@ pub fn latest(tx: &Tx<'_>, peer: Option<&str>, mut skip: usize, limit: usize) ->
     {
         heap.extend(before(place, sequence)?);
         let (relationship, log, sent, _) = logs[place];
-        let Some((_, body)) = log::kept_body(tx, relationship, log, sequence)? else { continue };
+        let Some((_, body)) = kinds::kept_body(tx, relationship, log, sequence)? else { continue };
         let view = super::entry(tx, relationship, log, sequence, if sent { "sent" } else { "received" }, at, &body)?;
         match skip {
             _ if ROUTINE.contains(&view.summary.0) => {}

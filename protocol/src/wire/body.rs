@@ -3,8 +3,6 @@
 //! On the wire a body is `{kind, time, acknowledgement, bytes}` and the bytes are decoded by kind, so that an unknown kind can be kept and
 //! shown. No body holds a value or a key; those travel in payloads.
 
-use std::collections::BTreeMap;
-
 use allod_crypto::{
     Aad,
     xwing::{CIPHERTEXT_BYTES, PUBLIC_BYTES},
@@ -13,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 pub use super::statement::{Resumed, Stated};
 use crate::{
-    codec::{self, Coded, DecodeError},
+    codec::Coded,
     command::{Mode, NodeKind},
     id::{AskId, GrantId, LogId, Pseudonym, RouteId},
     limits::{
@@ -24,12 +22,7 @@ use crate::{
     purpose::Purpose,
     time::Timestamp,
     value::Value,
-    wire::{
-        doubt::Doubt,
-        extras::{Extras, Speaks, Spoken, WithinLimits, even_numbers},
-        header::Hash,
-        notice::Notice,
-    },
+    wire::{doubt::Doubt, extras::WithinLimits, header::Hash, kind::EntryKind},
 };
 
 /// An acknowledgement that cannot be denied later: how far the writer had verified the other side's log.
@@ -54,155 +47,12 @@ impl Coded for WireBody {
     const MAX_BYTES: usize = ENTRY_MAX_BYTES;
 }
 
-macro_rules! bodies {
-    ($( $(#[$doc:meta])* $name:ident($body:ty) = $number:literal $(, in $only:meta)?; )*) => {
-        /// What an entry says.
-        #[derive(Clone, Debug, PartialEq, Eq)]
-        pub enum Body {
-            $( $(#[$doc])* $(#[cfg($only)])? $name($body), )*
-            /// What this version cannot read: kept as it is.
-            Unknown { kind: u16, bytes: Vec<u8> },
-        }
-
-        $( $(#[cfg($only)])? impl Coded for $body { const MAX_BYTES: usize = ENTRY_MAX_BYTES; } )*
-
-        impl Body {
-            /// The number of its kind.
-            #[must_use]
-            pub fn kind(&self) -> u16 {
-                match self { $( $(#[cfg($only)])? Self::$name(_) => $number, )* Self::Unknown { kind, .. } => *kind }
-            }
-
-            /// The version in which it is written; none for bytes that this program cannot read.
-            #[must_use]
-            pub fn version(&self) -> Option<u16> {
-                match self { $( $(#[cfg($only)])? Self::$name(body) => Some(body.version()), )* Self::Unknown { .. } => None }
-            }
-
-            /// The name of its kind.
-            #[must_use]
-            pub fn name(&self) -> String {
-                match self {
-                    $( $(#[cfg($only)])? Self::$name(_) => stringify!($name).to_owned(), )*
-                    Self::Unknown { kind, .. } if Self::is_known(*kind) => format!("unreadable kind {kind}"),
-                    Self::Unknown { kind, .. } => format!("unknown kind {kind}"),
-                }
-            }
-
-            /// What this program reads.
-            #[must_use]
-            pub fn spoken() -> Speaks {
-                let all = BTreeMap::from([$( $(#[cfg($only)])? ($number, <$body>::newest_version()), )*]);
-                let spoken = |(kind, version)| Spoken { kind, version, extras: even_numbers(kind) };
-                Speaks { kinds: all.into_iter().map(spoken).collect() }
-            }
-
-            /// Whether whoever reads it takes it.
-            #[must_use]
-            pub fn is_within_limits(&self) -> bool {
-                match self { $( $(#[cfg($only)])? Self::$name(body) => body.is_within_limits(), )* Self::Unknown { .. } => true }
-            }
-
-            /// Its bytes, without extras.
-            #[must_use]
-            pub fn encode(&self) -> Vec<u8> {
-                match self { $( $(#[cfg($only)])? Self::$name(body) => write(body), )* Self::Unknown { bytes, .. } => bytes.clone() }
-            }
-
-            /// Reads a body and its extras. What only a newer program can read comes as [`Body::Unknown`].
-            pub fn decode_with_extras(kind: u16, bytes: &[u8]) -> Result<(Self, Extras), DecodeError> {
-                let read = match kind {
-                    $( $(#[cfg($only)])? $number => read(kind, bytes).map(|(body, extras)| (Self::$name(body), extras)), )*
-                    _ => Err(DecodeError::Unknown),
-                };
-                match read {
-                    Err(DecodeError::Unknown | DecodeError::Newer(_)) => {
-                        Ok((Self::Unknown { kind, bytes: bytes.to_vec() }, Extras::default()))
-                    }
-                    other => other,
-                }
-            }
-        }
-    };
-}
-
-impl Body {
-    /// Whether this version reads entries of a kind.
+impl WireBody {
+    /// The body, if it is a readable one of this kind.
     #[must_use]
-    pub fn is_known(kind: u16) -> bool {
-        Self::spoken().kinds.iter().any(|spoken| spoken.kind == kind)
+    pub fn read<T: EntryKind>(&self) -> Option<T> {
+        (self.kind == T::KIND).then(|| T::read(&self.bytes).ok())?.map(|(body, _)| body)
     }
-
-    /// Reads a body, checks its extras and leaves them out.
-    pub fn decode(kind: u16, bytes: &[u8]) -> Result<Self, DecodeError> {
-        Ok(Self::decode_with_extras(kind, bytes)?.0)
-    }
-
-    /// Reads what stands in a log already. What came in while its kind was unknown may be none of it.
-    #[must_use]
-    pub fn kept(kind: u16, bytes: &[u8]) -> Self {
-        Self::decode(kind, bytes).unwrap_or_else(|_| Self::Unknown { kind, bytes: bytes.to_vec() })
-    }
-}
-
-fn write(body: &impl WithinLimits) -> Vec<u8> {
-    let mut bytes = body.version().to_le_bytes().to_vec();
-    codec::append(body, &mut bytes);
-    bytes
-}
-
-fn read<T: WithinLimits>(kind: u16, bytes: &[u8]) -> Result<(T, Extras), DecodeError> {
-    let (version, mut rest) = bytes.split_first_chunk().ok_or(DecodeError::Malformed)?;
-    let version = match u16::from_le_bytes(*version) {
-        0 => return Err(DecodeError::Malformed),
-        version if version > T::newest_version() => return Err(DecodeError::Newer(version)),
-        version => version,
-    };
-    let body: T = codec::take(&mut rest)?;
-    let extras = Extras::decode(kind, rest)?;
-    if body.version() == version && body.is_within_limits() { Ok((body, extras)) } else { Err(DecodeError::Malformed) }
-}
-
-bodies! {
-    /// Our person compared the words and confirmed. The first entry of every log.
-    Paired(Paired) = 1;
-    /// What changed of name, kind or addresses.
-    Profile(Profile) = 2;
-    /// A request for fields.
-    Asked(Asked) = 5;
-    /// The end of an ask without a grant: declined by the asked, or withdrawn by the asker.
-    Answered(Answered) = 6;
-    /// Fields lent; the payload holds their keys.
-    Granted(Granted) = 7;
-    /// Fresh keys; the payload holds them.
-    Keys(KeysChanged) = 8;
-    /// Newest versions, or that they are gone; the payload holds the cells.
-    Cells(Cells) = 9;
-    /// Selectors taken back.
-    Revoked(Revoked) = 10;
-    /// Keys and cells dropped.
-    Purged(Purged) = 11;
-    /// A live read asked for.
-    Read(Read) = 12;
-    /// A live read answered; the payload holds the cell under a one-time key.
-    Served(Served) = 13;
-    /// How often values were used.
-    Used(Used) = 14;
-    /// Something that the other side's person should know.
-    Notice(Notice) = 17;
-    /// What the writer reads since its update.
-    Speaks(Speaks) = 22;
-    Greeted(crate::made_up::Greeted) = 9_000, in test;
-    /// A step of the change of keys.
-    Rekey(Rekey) = 18;
-    /// This side ends the relationship.
-    Closed(Closed) = 20;
-    /// After a restore: what the writer knows to go on. The first entry of every log but a side's first.
-    Resumed(Resumed) = 21;
-    /// The holder ends a grant.
-    GaveBack(GaveBack) = 23;
-    /// How the writer sees the reader, after somebody restored a backup of the reader.
-    Doubt(Doubt) = 24;
 }
 
 /// What a node says of itself.
@@ -242,6 +92,7 @@ pub enum AskEnd {
     Withdrawn,
 }
 
+/// The end of an ask without a grant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answered {
     pub ask: AskId,
@@ -295,6 +146,7 @@ pub struct Cells {
     pub cells: Vec<CellRef>,
 }
 
+/// Selectors that are taken back.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Revoked {
     pub grant: GrantId,
@@ -310,6 +162,7 @@ pub enum Purged {
     Cells { grant: GrantId, cells: Vec<CellRef> },
 }
 
+/// A request for a live read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Read {
     pub grant: GrantId,
@@ -332,6 +185,7 @@ pub enum ServedOutcome {
     TooMany { refused: u32 },
 }
 
+/// The answer to a live read. Its payload holds the cell under a one-time key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Served {
     pub grant: GrantId,
@@ -352,6 +206,7 @@ pub struct UseLine {
     pub to: Timestamp,
 }
 
+/// How often values were used.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Used {
     pub lines: Vec<UseLine>,

@@ -4,6 +4,7 @@ use allod_protocol::{
     codec::Coded,
     command::{Mode, NodeKind},
     id::{AskId, GrantId, LogId, Pseudonym, RouteId},
+    kinds::Body,
     limits::EPOCH_MAX,
     path::Selector,
     purpose::Purpose,
@@ -11,7 +12,7 @@ use allod_protocol::{
     value::Value,
     wire::{
         body::{
-            Acknowledged, Answered, AskEnd, Asked, Body, CellContent, CellRef, Cells, CellsPayload, Closed, GaveBack,
+            Acknowledged, Answered, AskEnd, Asked, CellContent, CellRef, Cells, CellsPayload, Closed, GaveBack,
             Granted, KeysChanged, KeysPayload, Paired, Profile, Purged, Read, Rekey, RekeyStep, Resumed, Revoked,
             Served, ServedOutcome, ServedPayload, Stated, UseLine, Used, WireBody,
         },

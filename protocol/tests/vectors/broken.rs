@@ -5,11 +5,11 @@ use allod_protocol::{
     codec::Coded,
     command::Mode,
     id::AskId,
+    kinds::Body,
     value::{Scalar, Value},
     wire::{
         body::{
-            Asked, Body, CellContent, CellRef, Cells, CellsPayload, Closed, GaveBack, KeysChanged, Paired, Revoked,
-            WireBody,
+            Asked, CellContent, CellRef, Cells, CellsPayload, Closed, GaveBack, KeysChanged, Paired, Revoked, WireBody,
         },
         header::{ENTRY_DOMAIN, HEAD_DOMAIN, WireEntry},
     },

@@ -1,9 +1,9 @@
 //! Every extra on a body that can carry it, and which bodies are read, unreadable or malformed.
 
 use allod_crypto::{Role, SigningIdentity};
-use allod_protocol::wire::{
-    body::Body,
-    extras::{
+use allod_protocol::{
+    kinds::Body,
+    wire::extras::{
         AcceptedTerms, Account, AskTerms, Clause, DomainProof, Extra, Extras, ReadReason, Speaks, Spoken, UseNote,
         UseNotes,
     },

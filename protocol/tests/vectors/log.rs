@@ -4,19 +4,20 @@ use allod_crypto::{ChainValue, Domain, Padding, SecretKey, SigningIdentity, seal
 use allod_protocol::{
     cell::{padding, record_key},
     codec::Coded,
-    command::{Mode, PeerState},
-    door::{Order, authorize},
-    holding,
+    command::Mode,
+    door,
     id::{GrantId, LogId, Pseudonym},
+    kinds::Body,
     log::{self, Received},
     reading::{self, ReadOutcome},
-    relationship::{Relationship, Side},
+    relationship::Side,
+    said::Verdict,
     time::Timestamp,
-    tx::{Stop, Tx},
+    tx::{Note, Stop},
     value::{Decimal, Scalar, Value},
     wire::{
         body::{
-            Acknowledged, Body, CellContent, CellPlace, CellRef, Cells, CellsPayload, Closed, Granted, KeysChanged,
+            Acknowledged, CellContent, CellPlace, CellRef, Cells, CellsPayload, Closed, Granted, KeysChanged,
             KeysPayload, Paired, Revoked, Served, ServedOutcome, ServedPayload, WireBody, entry_aad,
         },
         header::{ENTRY_DOMAIN, Head, Header, WireEntry},
@@ -367,37 +368,20 @@ pub fn hash_of(entry: &WireEntry) -> [u8; 32] {
 
 /// Receives an entry as a session does, and acts on it. The word for what became of it, and what a live read yielded.
 pub fn take(home: &mut Home, now: u64, entry: &WireEntry) -> Result<(&'static str, Option<String>), Stop> {
-    let relationship = home.relationship();
+    let mut relationship = home.relationship();
     home.step(now, &mut Stuck(STUCK), |tx| match log::receive(tx, &relationship, entry)? {
         Received::Known => Ok(("known", None)),
         Received::TooEarly => Ok(("too_early", None)),
         Received::Fork => Ok(("fork", None)),
-        Received::New(verified) => match authorize(tx, &relationship, *verified)? {
-            None | Some(Order::Unknown) => Ok(("kept", None)),
-            Some(order) => Ok(("taken", act(tx, relationship, order)?)),
-        },
+        Received::New(verified) => {
+            let verdict = door::admit(tx, &mut relationship, *verified)?;
+            let live = match tx.take_notes().pop() {
+                Some(Note::Served { value: Some(view), .. }) => Some((*view)?.value.to_string()),
+                _ => None,
+            };
+            Ok((if verdict == Verdict::Applied { "taken" } else { "kept" }, live))
+        }
     })
-}
-
-fn act(tx: &mut Tx<'_>, mut relationship: Relationship, order: Order) -> Result<Option<String>, Stop> {
-    match order {
-        Order::Paired(_) | Order::Asked(_) => {}
-        Order::Granted(order) => holding::granted(tx, &relationship, &order)?,
-        Order::Keys(order, mut grant) => holding::keys(tx, &mut grant, &order)?,
-        Order::Cells(order, mut grant) => holding::cells(tx, &relationship, &mut grant, &order)?,
-        Order::Revoked(order, mut grant) => holding::revoked(tx, &relationship, &mut grant, &order)?,
-        Order::Served(order, grant) => {
-            let ServedOutcome::Value { version } = order.body().outcome else { return Ok(None) };
-            let view = reading::served(&relationship, &grant, "email".into(), &order, version)?;
-            return Ok(Some(view.value.to_string()));
-        }
-        Order::Closed(_) => {
-            relationship.state = PeerState::Closed;
-            relationship.save(tx);
-        }
-        other => panic!("{other:?}"),
-    }
-    Ok(None)
 }
 
 /// What the holder reads at a path, at a time, with the newest head of the lender.

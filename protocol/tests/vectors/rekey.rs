@@ -3,7 +3,8 @@
 use allod_crypto::{RelationshipSecret, Role, XWingSecret, sha256, xwing};
 use allod_protocol::{
     id::RouteId,
-    wire::body::{Body, Rekey, RekeyStep},
+    kinds::Body,
+    wire::body::{Rekey, RekeyStep},
 };
 use serde_json::{Value, json};
 

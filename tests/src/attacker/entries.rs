@@ -6,11 +6,12 @@ use allod_crypto::{ChainValue, Domain, Padding, SecretKey, open};
 use allod_protocol::{
     codec::Coded,
     id::{GrantId, LogId, Pseudonym},
+    kinds::Body,
     log::{OwnLog, TheirLog},
     relationship::Relationship,
     table::{EntryPart, Table},
     wire::{
-        body::{Body, CellRef, CellsPayload, KeysPayload, ServedOutcome, ServedPayload, WireBody, entry_aad},
+        body::{CellRef, CellsPayload, KeysPayload, ServedOutcome, ServedPayload, WireBody, entry_aad},
         header::{Hash, Header, WireEntry},
     },
 };

@@ -8,6 +8,7 @@ use std::time::{Duration, Instant};
 
 use allod_node::store::EngineName;
 use allod_protocol::{
+    case::Case as _,
     command::{Answer, Command, Delivery, Mode},
     effect::Effect,
     path::Selector,

@@ -7,6 +7,7 @@ use allod_protocol::{
     grant::Grant,
     id::LogId,
     job::Job,
+    kinds::Body,
     log::{OwnLog, TheirLog},
     path::{FieldPath, Path, RecordPath, Selector},
     purpose::Purpose,
@@ -15,7 +16,7 @@ use allod_protocol::{
     time::Timestamp,
     value::{Type, Value},
     wire::{
-        body::{Body, CellContent, CellsPayload, KeysPayload, ServedPayload, WireBody},
+        body::{CellContent, CellsPayload, KeysPayload, ServedPayload, WireBody},
         header::{Header, SignedHead, WireEntry},
         hint,
         pair::{PairAnswer, PairRequest},

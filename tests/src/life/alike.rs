@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    command::{AskState, Direction, Mode, PeerState, Purge},
+    cases,
+    command::{Direction, Mode, PeerState, Purge},
     grant::Grant,
     table::Key,
 };
@@ -15,7 +16,7 @@ use crate::network::NodeId;
 const HEARD_AFTER: Duration = Duration::from_secs(900);
 
 impl Life {
-    /// Both sides have the log of one, the terms of what it lends, and the ends of what it asked.
+    /// Both sides have the log of one, and agree on each case that it began.
     pub(super) fn check_alike(&self, ((one, other), tag): Both<'_>) {
         let [Some(here), Some(there)] = [one, other].map(|node| self.world.side_of(node, tag)) else { return };
         // A home that was put back is told what it lost in the other's words, as far as that goes.
@@ -36,11 +37,16 @@ impl Life {
                 shown.last_seen
             );
         }
+        let differ = self.world.inspect(one, |ours| {
+            self.world.inspect(other, |tx| cases::disagreements((ours, shown.id), (tx, theirs.id)))
+        });
+        assert_eq!(
+            differ,
+            Ok(Vec::new()),
+            "{peer} has all that {name} wrote, and lacks these or sees them differently"
+        );
         for given in here.grants.iter().filter(|grant| grant.direction == Direction::Given) {
-            let Some(held) = there.grants.iter().find(|held| held.id == given.id) else {
-                panic!("{peer} has all that {name} wrote, and does not know of {}", given.id);
-            };
-            assert_eq!(terms(given), terms(held), "{name} lends {} to {peer} on other terms than it has", given.id);
+            let held = there.grants.iter().find(|held| held.id == given.id).expect("both sides have each case");
             let read = self.model.handed(other, given.id);
             if given.mode == Mode::Reference {
                 // Of live reads only the side that answers them counts the uses, also of answers that nobody waited for any more.
@@ -66,15 +72,6 @@ impl Life {
             }
             self.check_end((one, given), (other, held));
         }
-        for asked in here.asks.iter().filter(|ask| ask.direction == Direction::Held) {
-            let Some(heard) = there.asks.iter().find(|heard| heard.id == asked.id) else {
-                panic!("{peer} has all that {name} wrote, and does not know of {}", asked.id);
-            };
-            // It can have been taken back while its answer was under way.
-            let crossed = asked.state == AskState::Withdrawn && heard.state != AskState::Open;
-            let alike = (asked.state, asked.grant) == (heard.state, heard.grant);
-            assert!(alike || crossed, "{} is {:?} at {name} and {:?} at {peer}", asked.id, asked.state, heard.state);
-        }
     }
 
     /// A grant whose time is over has ended on both sides, and nothing is left of it at its holder, which said so.
@@ -99,11 +96,4 @@ impl Life {
             given.id
         );
     }
-}
-
-/// What was agreed of a grant, and which of its selectors were taken back.
-fn terms(grant: &Grant) -> String {
-    let lent: Vec<_> = grant.selectors.iter().map(|lent| (&lent.selector, lent.taken_back.is_some())).collect();
-    let times = (grant.not_before, grant.not_after, grant.lease_ms);
-    format!("{lent:?} {:?} {:?} {times:?} {:?} {:?}", grant.purpose, grant.mode, grant.ask, grant.agreement)
 }

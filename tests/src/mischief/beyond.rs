@@ -9,10 +9,11 @@ use allod_protocol::{
     effect::Channel,
     grant::{Ended, Grant},
     id::GrantId,
+    kinds::Body,
     limits::{EPOCH_MAX, READS_PER_HOUR},
     path::Selector,
     wire::{
-        body::{Body, CellRef, Cells, KeysChanged, KeysPayload, Purged, Read},
+        body::{CellRef, Cells, KeysChanged, KeysPayload, Purged, Read},
         pair::PairRequest,
         session::Sync,
     },

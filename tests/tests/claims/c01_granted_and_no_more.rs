@@ -6,13 +6,7 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use allod_crypto::SecretKey;
-use allod_protocol::{
-    command::Mode,
-    log,
-    relationship::Relationship,
-    tx::Tx,
-    wire::body::{Body, Read},
-};
+use allod_protocol::{command::Mode, kinds::Body, log, relationship::Relationship, tx::Tx, wire::body::Read};
 use allod_tests::{
     World,
     attacker::{Search, plunder, try_all},

@@ -4,15 +4,17 @@ use std::{collections::BTreeSet, time::Duration};
 
 use allod_crypto::{Domain, Padding, SecretKey, open, seal};
 use allod_protocol::{
+    case::Case,
     codec::Coded,
     flight,
     grant::Grant,
     id::{GrantId, LogId, Pseudonym},
+    kinds::Body,
     log,
     path::Selector,
     relationship::Relationship,
     tx::Tx,
-    wire::body::{Body, CellPlace, CellRef, Cells, CellsPayload},
+    wire::body::{CellPlace, CellRef, Cells, CellsPayload},
 };
 use allod_tests::{
     World,

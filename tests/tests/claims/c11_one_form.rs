@@ -7,11 +7,12 @@ use allod_crypto::{Bundle, BundleSecrets, Invitation, Vault};
 use allod_protocol::{
     codec::Coded,
     grant::Grant,
+    kinds::Body,
     log::{OwnLog, TheirLog},
     relationship::Relationship,
     time::Timestamp,
     wire::{
-        body::{Body, CellContent, CellsPayload, KeysPayload, ServedPayload, WireBody},
+        body::{CellContent, CellsPayload, KeysPayload, ServedPayload, WireBody},
         header::{Header, SignedHead},
         hint,
         pair::{PairAnswer, PairRequest},

@@ -5,11 +5,9 @@ use allod_protocol::{
     command::{Direction, Mode},
     effect::{Channel, SessionId},
     id::{GrantId, Pseudonym, RouteId},
+    kinds::Body,
     relationship::Relationship,
-    wire::{
-        body::{Body, Read},
-        session::SessionRequest,
-    },
+    wire::{body::Read, session::SessionRequest},
 };
 use allod_tests::{
     World,

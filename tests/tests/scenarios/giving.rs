@@ -7,12 +7,13 @@ use allod_protocol::{
     command::{Answer, Command, Direction, ImportItem, Mode, Purge},
     gift,
     id::{AskId, GrantId},
+    kinds::Body,
     limits::FIELDS_PER_RECORD_MAX,
     path::{FieldName, FieldPath},
     refusal::{Code, Refusal},
     relationship::Relationship,
     value::Value,
-    wire::body::{Asked, Body, Granted},
+    wire::body::{Asked, Granted},
 };
 use allod_tests::{
     World,

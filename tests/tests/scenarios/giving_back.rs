@@ -4,9 +4,10 @@ use std::time::Duration;
 
 use allod_protocol::{
     command::{Answer, Command, Direction, GrantState, Purge},
+    kinds::Body,
     refusal::Refusal,
     table::Table,
-    wire::body::{Body, Closed, GaveBack},
+    wire::body::{Closed, GaveBack},
 };
 use allod_tests::{World, evil::Evil, network::NodeId};
 

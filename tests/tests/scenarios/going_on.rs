@@ -5,9 +5,10 @@ use std::time::Duration;
 use allod_protocol::{
     command::{Answer, Command, Delivery, Direction, GrantState, PeerState, Purge, Unconfirmed},
     incarnation,
+    kinds::Body,
     refusal::Code,
     relationship::{Freeze, Relationship},
-    wire::body::{Body, Closed, Resumed},
+    wire::body::{Closed, Resumed},
 };
 use allod_tests::{World, evil::Evil, network::NodeId, story::Terms, world::Came};
 

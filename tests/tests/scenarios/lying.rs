@@ -6,6 +6,7 @@ use allod_protocol::{
     codec::Coded,
     command::{Answer, Command, Direction, Mode, PairingStage, PeerState, Purge, WordsAre},
     id::{AskId, GrantId, InvitationId},
+    kinds::Body,
     limits::{ENTRIES_PER_SYNC_MAX, OPEN_ASKS_MAX, READS_PER_HOUR},
     purpose::Purpose,
     refusal::Code,
@@ -13,8 +14,7 @@ use allod_protocol::{
     time::Timestamp,
     wire::{
         body::{
-            Asked, Body, CellRef, Cells, Closed, Granted, KeysChanged, Purged, Read, Rekey, RekeyStep, Revoked,
-            UseLine, Used,
+            Asked, CellRef, Cells, Closed, Granted, KeysChanged, Purged, Read, Rekey, RekeyStep, Revoked, UseLine, Used,
         },
         header::Head,
     },

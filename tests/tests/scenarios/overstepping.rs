@@ -5,10 +5,12 @@ use std::time::Duration;
 use allod_crypto::{Domain, Padding, XWingSecret, seal};
 use allod_protocol::{
     ask::Ask,
+    case::Case,
     codec::Coded,
     command::{AskState, Command, Direction, Mode, PeerState, Purge},
     effect::Channel,
     id::{AskId, GrantId, LogId, Pseudonym, RouteId},
+    kinds::Body,
     limits::{LEASE_MAX, LEASE_MIN},
     log,
     purpose::Purpose,
@@ -20,7 +22,7 @@ use allod_protocol::{
     value::Value,
     wire::{
         body::{
-            Answered, AskEnd, Asked, Body, CellContent, CellPlace, CellRef, Cells, CellsPayload, Granted, KeysChanged,
+            Answered, AskEnd, Asked, CellContent, CellPlace, CellRef, Cells, CellsPayload, Granted, KeysChanged,
             KeysPayload, Paired, Purged, Read, Rekey, RekeyStep, Revoked, UseLine, Used,
         },
         header::{ENTRY_DOMAIN, Head, Header},

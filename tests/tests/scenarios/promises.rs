@@ -8,17 +8,19 @@ use std::{
 };
 
 use allod_protocol::{
+    case::Case,
     command::{Direction, Mode},
     flight,
     grant::Grant,
     id::LogId,
+    kinds::Body,
     log::{self, OwnLog, TheirLog},
     promise,
     purpose::Purpose,
     relationship::Relationship,
     table::Key,
     tx::Tx,
-    wire::body::{Body, KeysChanged},
+    wire::body::KeysChanged,
 };
 use allod_tests::{World, network::NodeId, story::Terms};
 

@@ -9,12 +9,13 @@ use allod_protocol::{
     },
     id::{GrantId, LogId},
     incarnation::{self, Incarnation},
+    kinds::{self, Body},
     limits::{EPOCH_MAX, RESTORES_AHEAD_MAX, STATED_MAX},
     log,
     refusal::Code,
     relationship::Relationship,
     wire::{
-        body::{Body, Closed, KeysChanged, KeysPayload, Paired, Resumed, Stated},
+        body::{Closed, KeysChanged, KeysPayload, Paired, Resumed, Stated},
         doubt::Objection,
         session::Sync,
     },
@@ -218,7 +219,7 @@ fn nothing_that_is_lent_goes_out_while_it_is_suspended() {
     let sent = world.inspect(alice, |tx| {
         let relationship = Relationship::named(tx, "shop").unwrap();
         let own = log::own(tx, &relationship).unwrap();
-        let bodies = (1..own.next).filter_map(|n| log::kept_body(tx, &relationship, own.log, n).unwrap());
+        let bodies = (1..own.next).filter_map(|n| kinds::kept_body(tx, &relationship, own.log, n).unwrap());
         bodies.map(|(_, body)| body.name().to_owned()).collect::<Vec<_>>()
     });
     assert!(!sent.iter().any(|name| ["Cells", "Keys", "Granted"].contains(&name.as_str())), "{sent:?}");
@@ -460,7 +461,7 @@ fn who_claims_to_hold_what_was_taken_back_gets_nothing_of_it() {
     let sent = world.inspect(alice, |tx| {
         let relationship = Relationship::named(tx, "shop").unwrap();
         let own = log::own(tx, &relationship).unwrap();
-        let bodies = (1..own.next).filter_map(|n| log::kept_body(tx, &relationship, own.log, n).unwrap());
+        let bodies = (1..own.next).filter_map(|n| kinds::kept_body(tx, &relationship, own.log, n).unwrap());
         bodies
             .filter(|(_, body)| match body {
                 Body::Keys(keys) => keys.grant.to_string() == taken,

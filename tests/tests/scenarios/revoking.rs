@@ -4,9 +4,10 @@ use std::time::Duration;
 
 use allod_protocol::{
     command::{Answer, Command, Delivery, Direction, GrantState, LogQuery, Mode, PeerState, Purge},
+    kinds::Body,
     refusal::{Code, Refusal},
     table::Table,
-    wire::body::{Body, Purged},
+    wire::body::Purged,
 };
 use allod_tests::{
     World,

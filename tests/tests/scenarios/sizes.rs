@@ -4,6 +4,7 @@
 use std::time::Duration;
 
 use allod_protocol::{
+    case::Case,
     command::{Answer, Command, Mode, Outcome, PeerState},
     effect::Effect,
     grant::Grant,
@@ -159,7 +160,7 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
             let mut tx = Tx::new(pair.vendor.view(), &vault, &mut dice, pair.vendor.now());
             let [owner, stranger] =
                 [prepared::owner(), STRANGER.to_owned()].map(|name| Relationship::named(&tx, &name).unwrap().id);
-            let held = Grant::live_with(&tx, owner).unwrap();
+            let held = Grant::open_with(&tx, owner).unwrap();
             let one = held.into_iter().find(|grant| grant.selectors.len() == SELECTORS_MAX).unwrap();
             for (relationship, _) in [owner, stranger].into_iter().flat_map(|id| (0..wide).map(move |n| (id, n))) {
                 let id = GrantId::random(&mut *tx.dice);

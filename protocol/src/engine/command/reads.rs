@@ -2,10 +2,12 @@
 
 use super::everything;
 use crate::{
+    case::Case,
     command::{Answer, FieldView, PeerState, Ticket, Why},
     engine::{Live, waits::Copies},
     grant::{self, Grant},
     id::RelationshipId,
+    kinds::Body,
     limits::SHORT_TEXT_MAX_BYTES,
     log,
     path::{FieldName, FieldPath, Path},
@@ -14,7 +16,7 @@ use crate::{
     relationship::Relationship,
     tx::{Stop, Tx},
     wire::{
-        body::{Body, Read},
+        body::Read,
         extras::{Extras, ReadReason},
     },
 };

@@ -2,6 +2,7 @@
 
 use crate::{
     backlog::Backlog,
+    case::Case,
     command::{Answer, Direction, PeerState, Purge, RevokedView, Ticket},
     delivery,
     engine::Live,
@@ -20,7 +21,7 @@ use crate::{
     time::Timestamp,
     tx::{Stop, Tx},
     usage,
-    wire::body::{Body, Closed},
+    wire::body::Closed,
 };
 
 impl Live {
@@ -168,7 +169,7 @@ impl Live {
         }
         let mut revoked = Vec::new();
         let at = tx.wall();
-        for mut grant in Grant::live_with(tx, relationship.id)? {
+        for mut grant in Grant::open_with(tx, relationship.id)? {
             if grant.ended.is_some() {
                 continue;
             }
@@ -185,7 +186,7 @@ impl Live {
         }
         Backlog::of(tx, relationship.id)?.shred_payloads(tx)?;
         suspended::forget(tx, relationship.id)?;
-        let sequence = log::append(tx, &relationship, &Body::Closed(Closed {}), None)?;
+        let sequence = log::append(tx, &relationship, &Closed {}, None)?;
         self.wait_for(tx, &relationship)?;
         relationship.state = PeerState::Closed;
         relationship.save(tx);

@@ -148,7 +148,7 @@ fn what_is_gone_and_was_never_held_makes_no_work_and_no_entry() {
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, with).unwrap();
             let last = log::own(tx, &relationship).unwrap().next - 1;
-            log::kept_body(tx, &relationship, relationship.my_log, last).unwrap().unwrap().1
+            kinds::kept_body(tx, &relationship, relationship.my_log, last).unwrap().unwrap().1
         })
     };
     let (body, _) = cells(vec![gone(1)]);
@@ -309,7 +309,7 @@ fn a_field_that_is_read_without_end_does_not_fill_the_logs_and_all_of_its_use_is
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, with).unwrap();
             let (log, next) = (relationship.my_log, log::own(tx, &relationship).unwrap().next);
-            let bodies = (1..next).filter_map(|sequence| log::kept_body(tx, &relationship, log, sequence).unwrap());
+            let bodies = (1..next).filter_map(|sequence| kinds::kept_body(tx, &relationship, log, sequence).unwrap());
             let reports = bodies.filter(|(_, body)| matches!(body, Body::Used(_))).count();
             (reports, Grant::find(tx, with, id()).unwrap().unwrap().uses)
         })
@@ -397,7 +397,7 @@ fn lends_for_a_minute(ours: &mut Ours, peer: &Peer) -> GrantId {
     };
     ours.does(Command::Grant { lending, lease: None }).unwrap();
     let id = peer.ours;
-    ours.sees(|tx| Grant::live_with(tx, id).unwrap()[0].id)
+    ours.sees(|tx| Grant::open_with(tx, id).unwrap()[0].id)
 }
 
 #[test]
@@ -464,7 +464,7 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
         let (log, next) = (relationship.my_log, log::own(tx, &relationship).unwrap().next);
         let here = (1..next)
             .filter(|sequence| tx.has(&Key::entry(peer.ours.scope(log), *sequence, EntryPart::Payload)).unwrap());
-        let served = here.filter_map(|sequence| match log::kept_body(tx, &relationship, log, sequence).unwrap() {
+        let served = here.filter_map(|sequence| match kinds::kept_body(tx, &relationship, log, sequence).unwrap() {
             Some((_, Body::Served(served))) => served.record,
             _ => None,
         });

@@ -33,7 +33,7 @@ fn relationship(ours: &mut Ours, peer: &Peer) -> Relationship {
 /// Our log after its first entry.
 fn written(ours: &mut Ours, peer: &Peer) -> Vec<Body> {
     let row = relationship(ours, peer);
-    ours.sees(|tx| (2..).map_while(|at| Some(log::kept_body(tx, &row, row.my_log, at).unwrap()?.1)).collect())
+    ours.sees(|tx| (2..).map_while(|at| Some(kinds::kept_body(tx, &row, row.my_log, at).unwrap()?.1)).collect())
 }
 
 fn problem(ours: &mut Ours) -> Option<&'static str> {
@@ -139,7 +139,7 @@ fn what_ended_while_it_was_unreadable_leaves_no_keys_and_does_not_come_back() {
         }
         assert!(ours.sees(|tx| tx.scan_raw(&Key::table(Table::BacklogPayloads), None, 1).unwrap().is_empty()));
         update(&mut ours, &mut peer, 1);
-        assert!(ours.sees(|tx| Grant::live_with(tx, peer.ours).unwrap().is_empty()), "{end:?}");
+        assert!(ours.sees(|tx| Grant::open_with(tx, peer.ours).unwrap().is_empty()), "{end:?}");
     }
 }
 

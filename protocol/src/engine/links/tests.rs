@@ -5,11 +5,12 @@ use crate::{
     effect::Effect,
     event::Event,
     id::{Link, RelationshipId},
+    kinds::Body,
     limits::SESSIONS_MAX,
     relationship::{PeerRef, Relationship, Side},
     rig::{Ours, Peer},
     table::Key,
-    wire::body::{Body, Profile},
+    wire::body::Profile,
 };
 
 /// It says hello over a new link, and shows with its first word that it holds the keys.

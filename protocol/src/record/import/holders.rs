@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use crate::{
     about,
+    case::Case,
     command::{Direction, Mode, PeerState},
     delivery::Followers,
     grant::Grant,
@@ -62,7 +63,7 @@ impl Holders {
 
 fn live_readers(tx: &Tx<'_>) -> Result<Vec<(RelationshipId, Selector)>, StoreFault> {
     let mut live = Vec::new();
-    for grant in Grant::all_live(tx)? {
+    for grant in Grant::all_open(tx)? {
         if grant.direction == Direction::Given && grant.mode == Mode::Reference && grant.is_active(tx.wall()) {
             let lent = grant.selectors.into_iter().filter(|lent| lent.taken_back.is_none());
             live.extend(lent.map(|lent| (grant.relationship, lent.selector)));

@@ -1,5 +1,7 @@
 use super::*;
 
+use crate::{codec::DecodeError, kinds::Body};
+
 #[test]
 fn an_unknown_kind_is_kept_and_named() {
     let body = Body::decode(999, b"whatever").unwrap();

@@ -1,0 +1,171 @@
+//! The entries of a grant, from `Granted` to `Purged`. What a holder does with keys and cells is in [`crate::holding`].
+
+use std::collections::BTreeSet;
+
+use crate::{
+    case::Case,
+    command::{Direction, Mode, PeerState},
+    grant::Grant,
+    happening, holding,
+    id::GrantId,
+    log,
+    relationship::Relationship,
+    said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+    store::StoreFault,
+    tx::{Stop, Tx},
+    wire::body::{Cells, Granted, KeysChanged, Purged, Revoked},
+};
+
+impl Said for Granted {
+    type Row = ();
+    const LINES: Lines = &[("log-granted", &["selectors", "purpose", "mode"])];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Ignored
+    }
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Grant::find(tx, peer.id, self.grant)?.is_none().then_some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        holding::granted(tx, peer, said)
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        let line = names.of_grant("log-granted", self.grant, [])?.selectors(&self.selectors);
+        Ok(line.fact("purpose", &self.purpose).fact("mode", self.mode.as_str()))
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        self.grant == grant
+    }
+}
+
+impl Said for KeysChanged {
+    type Row = Grant;
+    const LINES: Lines = &[("log-keys", &["selectors"])];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Ignored
+    }
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+        Grant::find_as(tx, peer.id, self.grant, Direction::Held)
+    }
+
+    fn apply(said: &Authorized<Self>, mut grant: Grant, _: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        holding::keys(tx, &mut grant, said)
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        names.of_grant("log-keys", self.grant, self.keys.iter().map(|(place, _)| *place))
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        self.grant == grant
+    }
+}
+
+impl Said for Cells {
+    type Row = Grant;
+    const LINES: Lines = &[("log-cells", &["selectors", "count", "gone"])];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Ignored
+    }
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+        Grant::find_as(tx, peer.id, self.grant, Direction::Held)
+    }
+
+    fn apply(said: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        holding::cells(tx, peer, &mut grant, said)
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        let places: BTreeSet<u16> = self.cells.iter().map(|cell| cell.selector).collect();
+        let gone = self.cells.iter().filter(|cell| cell.gone).count();
+        Ok(names.of_grant("log-cells", self.grant, places)?.fact("count", self.cells.len() - gone).fact("gone", gone))
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        self.grant == grant
+    }
+}
+
+impl Said for Revoked {
+    type Row = Option<Grant>;
+    const LINES: Lines = &[("log-revoked", &["selectors"])];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Counts
+    }
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Option<Grant>>, StoreFault> {
+        Ok(match Grant::find(tx, peer.id, self.grant)? {
+            Some(grant) => (grant.direction == Direction::Held).then_some(Some(grant)),
+            // Its `Granted` came after we closed, so nothing of it was ever held.
+            None => (peer.state == PeerState::Closed).then_some(None),
+        })
+    }
+
+    fn apply(
+        said: &Authorized<Self>,
+        grant: Option<Grant>,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), Stop> {
+        if let Some(mut grant) = grant {
+            return holding::revoked(tx, peer, &mut grant, said);
+        }
+        let Self { grant, selectors } = said.body().clone();
+        log::append(tx, peer, &Purged::Selectors { grant, selectors }, None).map(drop)
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        names.of_grant("log-revoked", self.grant, self.selectors.iter().copied())
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        self.grant == grant
+    }
+}
+
+impl Said for Purged {
+    type Row = Grant;
+    const LINES: Lines = &[("log-purged", &["selectors"]), ("log-purged-cells", &["selectors", "count"])];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Counts
+    }
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+        let (Self::Selectors { grant, .. } | Self::Cells { grant, .. }) = self;
+        Grant::find_as(tx, peer.id, *grant, Direction::Given)
+    }
+
+    fn apply(said: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        if let Self::Selectors { selectors, .. } = said.body() {
+            grant.purged(tx, selectors);
+        }
+        if grant.mode != Mode::Give {
+            happening::tell(tx, peer, "purged", Some(&grant), said.at());
+        }
+        Ok(())
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        match self {
+            Self::Selectors { grant, selectors } => names.of_grant("log-purged", *grant, selectors.iter().copied()),
+            Self::Cells { grant, cells } => {
+                let places = cells.iter().map(|cell| cell.selector);
+                Ok(names.of_grant("log-purged-cells", *grant, places)?.fact("count", cells.len()))
+            }
+        }
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        matches!(self, Self::Selectors { grant: named, .. } | Self::Cells { grant: named, .. } if *named == grant)
+    }
+}

@@ -1,0 +1,47 @@
+//! How the body of any kind of entry is written and read: version, parts, extras.
+
+use crate::{
+    codec::{self, DecodeError},
+    wire::extras::{Extras, WithinLimits},
+};
+
+/// A body with a number. The table in [`crate::kinds`] implements it.
+pub trait EntryKind: WithinLimits {
+    /// The number of its kind.
+    const KIND: u16;
+
+    /// Reads a body and its extras.
+    fn read(bytes: &[u8]) -> Result<(Self, Extras), DecodeError> {
+        let (version, mut rest) = bytes.split_first_chunk().ok_or(DecodeError::Malformed)?;
+        let version = match u16::from_le_bytes(*version) {
+            0 => return Err(DecodeError::Malformed),
+            version if version > Self::newest_version() => return Err(DecodeError::Newer(version)),
+            version => version,
+        };
+        let body: Self = codec::take(&mut rest)?;
+        let extras = Extras::decode(Self::KIND, rest)?;
+        if body.version() == version && body.is_within_limits() {
+            Ok((body, extras))
+        } else {
+            Err(DecodeError::Malformed)
+        }
+    }
+}
+
+/// A body as a log takes it.
+pub struct Draft {
+    pub kind: u16,
+    /// None for bytes that this program cannot read itself.
+    pub version: Option<u16>,
+    pub is_within_limits: bool,
+    /// Without extras.
+    pub bytes: Vec<u8>,
+}
+
+impl<T: EntryKind> From<&T> for Draft {
+    fn from(body: &T) -> Self {
+        let mut bytes = body.version().to_le_bytes().to_vec();
+        codec::append(body, &mut bytes);
+        Self { kind: T::KIND, version: Some(body.version()), is_within_limits: body.is_within_limits(), bytes }
+    }
+}
