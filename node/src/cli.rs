@@ -1,50 +1,40 @@
-//! The command line: from what was typed to an exit code.
+//! What all verbs of the command line share.
 //!
 //! A verb is a function: arguments and a `Session` in, `Done` out. It reads and writes nothing but through the session: the node
 //! through `Client`, the person through `Screen`. Whatever ends a command early, wrong usage and faults included, goes through one
 //! printer. All but `init`, `restore`, `run`, `demo` and the offline half of `passphrase` and `doctor` talk to the running node.
 
-pub(crate) mod arguments;
-pub(crate) mod asking;
-pub(crate) mod ending;
-pub(crate) mod forms;
-mod help;
-pub(crate) mod listing;
-pub(crate) mod new_file;
-pub(crate) mod notes;
-pub(crate) mod open;
-pub(crate) mod progress;
-pub(crate) mod screen;
-pub(crate) mod service;
-mod usage;
+pub mod arguments;
+pub mod asking;
+pub mod ending;
+pub mod forms;
+pub mod listing;
+pub mod new_file;
+pub mod notes;
+pub mod open;
+pub mod progress;
+pub mod screen;
+pub mod service;
 
-use std::{cell::RefCell, ffi::OsString, io::Write, path::PathBuf, process::ExitCode, time::Duration};
+use std::{cell::RefCell, path::PathBuf, time::Duration};
 
 use allod_protocol::refusal::Code;
-use clap::FromArgMatches;
 use serde_json::Value;
 
 use self::{
-    arguments::{Arguments, Global, Language, Verb},
     ending::{Done, Ending, Failure},
-    screen::{Form, Screen},
+    screen::Screen,
 };
 use crate::{
     client::{Body, Client, ClientError, Url},
-    daemon::{
-        self, Farewell,
-        signals::{Signals, Told},
-    },
-    demo,
-    messages::{Facts, Lang, Messages},
-    nouns::{self, asks, backup, node},
+    messages::Facts,
 };
 
 /// How long a cancelled command may take to tell the node so.
 const CLEANUP_DEADLINE: Duration = Duration::from_secs(1);
 
 /// What a verb works with.
-pub(crate) struct Session {
+pub struct Session {
     pub home: PathBuf,
     pub screen: Screen,
     pub client: Client,
@@ -91,175 +81,11 @@ impl Session {
     }
 }
 
-/// The program.
-#[must_use]
-pub fn main() -> ExitCode {
-    daemon::hygiene::survive_file_limits();
-    let mut typed = usage::with_help_as_option(std::env::args_os().collect());
-    // Whoever clicks on it wants the page.
-    if typed.len() == 1 && crate::desktop::is_there() {
-        typed.push("open".into());
-    }
-    let form = if usage::names_json(&typed) { Form::Json } else { Form::Text };
-    let lang = usage::names_lang(&typed).unwrap_or_else(|| Lang::of_environment(|name| std::env::var(name).ok()));
-    // The fault is printed once, in the form that was asked for, by what catches it.
-    std::panic::set_hook(Box::new(|_| ()));
-    let outcome = std::panic::catch_unwind(|| start(typed, form, lang)).unwrap_or_else(|fault| {
-        Err(Ending::failed(Code::Failed, "cli-fault", Facts::none().text("why", words(&fault))))
-    });
-    match outcome {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(ending) => {
-            print_ending(&ending, form, lang);
-            ExitCode::from(ending.exit())
-        }
-    }
-}
-
-fn words(fault: &Box<dyn std::any::Any + Send>) -> String {
-    let text = fault.downcast_ref::<String>().cloned();
-    text.or_else(|| fault.downcast_ref::<&str>().map(|text| (*text).to_owned())).unwrap_or_default()
-}
-
-/// Two lines, or one JSON object, on stderr.
-fn print_ending(ending: &Ending, form: Form, lang: Lang) {
-    let mut err = std::io::stderr().lock();
-    // Nothing is left to tell anyone if stderr is closed.
-    let _ = match (ending, form) {
-        (Ending::PipeClosed | Ending::Reported(_), _) => Ok(()),
-        (Ending::Interrupted | Ending::Terminated(_), Form::Json) => Ok(()),
-        (Ending::Interrupted | Ending::Terminated(_), Form::Text) => {
-            writeln!(err, "\n{}", crate::messages::Messages::of(lang).word("interrupted"))
-        }
-        (Ending::Failed(failure), Form::Json) => writeln!(err, "{}", failure.json()),
-        (Ending::Failed(failure), Form::Text) => {
-            let (what, attempt) = failure.two_lines(lang);
-            writeln!(err, "{what}\n{}{attempt}", crate::messages::Messages::of(lang).word("label-try"))
-        }
-    };
-}
-
-/// Reads what was typed, and does it.
-fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
-    let mut command = if typed.iter().any(|word| word == "--help") { help::long(lang) } else { help::command(lang) };
-    let parsed = command
-        .try_get_matches_from_mut(&typed)
-        .and_then(|matches| Ok((Arguments::from_arg_matches(&matches)?, matches)));
-    let (arguments, matches) = match parsed {
-        Ok(parsed) => parsed,
-        Err(error) => return usage::refuse(&error, &typed, &command, form, lang),
-    };
-    let home = home(&arguments.global)?;
-    let session = Session {
-        client: Client::new(&home).speaking(lang),
-        home,
-        screen: Screen::of_environment(form, lang),
-        on_interrupt: RefCell::new(None),
-    };
-    let verb = match arguments.verb {
-        Verb::Of(verb) => *verb,
-        Verb::Completions(args) => return help::completions(&session, args),
-        Verb::Man(args) => return help::man(&session, args),
-    };
-    if matches!(
-        verb,
-        nouns::Verb::node(node::Verb::Init(_) | node::Verb::Unlock(_))
-            | nouns::Verb::backup(backup::Verb::Restore(_) | backup::Verb::Passphrase(_))
-    ) {
-        // What opens the vault passes through this process.
-        daemon::hygiene::keep_out_others().map_err(Ending::internal)?;
-    }
-    match verb {
-        // The daemon watches for signals itself.
-        nouns::Verb::node(node::Verb::Run(args)) => {
-            match threads()?.block_on(daemon::run(node::verbs::run_options(&session, args)))? {
-                Farewell::Interrupted => Err(Ending::Interrupted),
-                Farewell::Asked | Farewell::Terminated => Ok(()),
-            }
-        }
-        nouns::Verb::node(node::Verb::Demo(args)) => {
-            let afterwards = if args.keep { demo::Afterwards::Keep } else { demo::Afterwards::Stop };
-            let shown = demo::run(afterwards, Messages::of(lang), &mut std::io::stdout());
-            shown.map_err(|failed| {
-                let facts = Facts::none().text("step", failed.step).text("why", failed.why);
-                Ending::failed(Code::Failed, "demo-failed", facts)
-            })
-        }
-        verb => {
-            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(no_runtime)?;
-            let tells_of_asks = matches.subcommand_name().is_some_and(|name| nouns::notes(name).reminds);
-            let outcome = runtime.block_on(async {
-                let work = async {
-                    let outcome = verb.run(&session).await;
-                    if outcome.is_ok() && tells_of_asks {
-                        asks::verbs::say_waiting(&session).await;
-                    }
-                    outcome
-                };
-                tokio::select! {
-                    outcome = work => outcome,
-                    told = told_to_end() => {
-                        give_up(&session).await;
-                        Err(told)
-                    }
-                }
-            });
-            // A thread that waits for a line from the terminal is not waited for.
-            runtime.shutdown_background();
-            daemon::hygiene::put_terminal_back();
-            outcome
-        }
-    }
-}
-
-/// Returns when a signal ends the command.
-async fn told_to_end() -> Ending {
-    let Ok(mut signals) = Signals::listen() else { return std::future::pending().await };
-    match signals.next().await {
-        Told::Interrupt => Ending::Interrupted,
-        Told::Terminate => Ending::Terminated(143),
-        Told::HangUp => Ending::Terminated(129),
-    }
-}
-
 /// Tells the node what is not wanted any more.
-pub(crate) async fn give_up(session: &Session) {
+pub async fn give_up(session: &Session) {
     let told = session.on_interrupt.take();
     if let Some((url, body)) = told {
         // The command ends whatever the node says.
         let _ = session.client.call(hyper::Method::POST, &url, Body::Json(body), CLEANUP_DEADLINE).await;
-    }
-}
-
-/// Also where there is one processor a caller's answer does not wait until the network has done all its work.
-fn threads() -> Done<tokio::runtime::Runtime> {
-    const THREADS_MIN: usize = 2;
-    let threads = std::thread::available_parallelism().map_or(THREADS_MIN, |all| all.get().max(THREADS_MIN));
-    tokio::runtime::Builder::new_multi_thread().worker_threads(threads).enable_all().build().map_err(no_runtime)
-}
-
-/// Nothing was done yet, and no output is to blame.
-fn no_runtime(error: std::io::Error) -> Ending {
-    Ending::internal(&error.to_string())
-}
-
-/// `--home`, else `ALLOD_HOME`, else the platform's data directory.
-fn home(global: &Global) -> Done<PathBuf> {
-    let named = global.home.clone().or_else(|| std::env::var_os("ALLOD_HOME").map(PathBuf::from));
-    if let Some(home) = named.filter(|home| !home.as_os_str().is_empty()) {
-        return Ok(std::path::absolute(&home).unwrap_or(home));
-    }
-    use etcetera::BaseStrategy;
-    etcetera::choose_base_strategy()
-        .map(|strategy| strategy.data_dir().join("allod"))
-        .map_err(|_| Ending::usage("cli-no-home-directory", Facts::none()))
-}
-
-impl From<Language> for Lang {
-    fn from(language: Language) -> Self {
-        match language {
-            Language::En => Self::English,
-            Language::Fr => Self::French,
-        }
     }
 }

@@ -14,11 +14,8 @@ use serde::{Deserialize, Deserializer, Serialize, de::Error};
 use unicode_normalization::UnicodeNormalization;
 
 use crate::{
-    daemon::{
-        failure::{Failure, NodeRefusal},
-        limits::CONFIG_MAX_BYTES,
-        vault_file::FILE as VAULT,
-    },
+    daemon::{limits::CONFIG_MAX_BYTES, vault_file::FILE as VAULT},
+    failure::{Failure, NodeRefusal},
     store::{
         EngineName,
         home::{open_file, replace_file},

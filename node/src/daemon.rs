@@ -1,9 +1,4 @@
-//! The daemon: one home, one engine, one network, one control socket.
-//!
-//! [`run`] goes through these steps, and each may refuse: harden the process, read the settings, take the home, open the vault, open the
-//! store, start the network, start the engine's thread, bind the socket. Then the node is ready and says so, on stdout and to systemd.
-//! It ends in the opposite order: the engine finishes what it has begun, the store is closed, the network says goodbye, callers get
-//! their last answers, the socket goes, and with the process the lock.
+//! The parts of a running node: its home, its vault, and the thread that drives the engine. [`crate::run`] puts them together.
 
 pub mod background;
 pub mod backup;
@@ -13,111 +8,45 @@ pub mod clock;
 pub mod doctor;
 pub mod driver;
 pub mod engine;
-pub mod failure;
 pub mod hygiene;
 pub mod init;
 pub mod limits;
 pub mod logging;
-mod node;
+pub(crate) mod node;
 pub mod notice;
 pub mod passphrase;
-mod premises;
+pub(crate) mod premises;
 pub mod restore;
 #[cfg(test)]
 pub(crate) mod rig;
+pub mod ring;
 pub mod room;
 pub mod signals;
-#[cfg(test)]
-mod tests;
 pub mod vault_file;
 
-use std::{
-    io::{self, Write},
-    path::{Path, PathBuf},
-    sync::Arc,
-    time::Duration,
-};
+use std::{path::Path, time::Duration};
 
-use allod_crypto::{ProtectionKind, Vault};
-use allod_protocol::{
-    command::{Answer, Command},
-    store::{Store, StoreFault},
-};
+use allod_protocol::store::StoreFault;
 use rand_core::{CryptoRng, UnwrapErr};
-use serde_json::json;
-use tokio::{
-    runtime::Handle,
-    sync::{Mutex, mpsc, oneshot},
-    task::JoinHandle,
-    time::{Instant, sleep, timeout},
-};
 
-use self::{
-    background::Background,
-    bridge::{Bridge, Listening},
-    clock::Clock,
-    driver::{Driver, Ended},
-    limits::{GOODBYE, NETWORK_EVENTS_MAX, PREDECESSOR},
-    node::{Stages, blocking, reached},
-    notice::Place,
-    passphrase::Ways,
-    premises::Premises,
-    room::{Room, Space},
-    signals::Signals,
-    vault_file::{Key, VaultFile},
-};
 use crate::{
-    api::{
-        self,
-        server::{Pace, Socket},
-    },
-    config::{Ports, Settings},
-    messages::{Lang, Messages},
-    network::{self, NetworkCommand, NetworkConfig, StartError},
-    nouns::events::routes::Ring,
-    page::{FirstVisit, Page},
-    store::{
-        self,
-        home::{Home, HomeError},
-    },
+    failure::{Failure, NodeRefusal},
+    network::{self, StartError},
+    store::home::HomeError,
 };
 
 pub use self::{
-    failure::{Failure, NodeRefusal},
     init::{InitOptions, Initialised, init},
     node::{MakeOpener, Node},
     passphrase::{Prompt, set_by_phrase},
     restore::{RestoreOptions, Restored, restore},
 };
+
 /// The control socket's name in the home.
 pub const SOCKET: &str = "control.sock";
 
-/// A first visit that nobody ends is over after this.
-const FIRST_VISIT_MAX: Duration = Duration::from_secs(6 * 3_600);
-
 /// How long a start waits for the network to say where it listens, before it is ready without that.
-const LISTENING_WITHIN: Duration = Duration::from_secs(2);
-
-/// How the daemon is started.
-pub struct RunOptions {
-    pub home: PathBuf,
-    /// In place of the settings' own, if there are any.
-    pub listen: Vec<String>,
-    pub passphrase_file: Option<PathBuf>,
-    /// Asks a person, where there is one.
-    pub prompt: Option<Prompt>,
-    /// It waits for `unlock`.
-    pub locked: bool,
-    /// Tells the person at the terminal which peers know a newer copy of this home.
-    pub warn: Option<Warn>,
-    pub json: bool,
-    pub lang: Lang,
-    /// Whether a home is made on the page if there is none.
-    pub first_visit: bool,
-}
-
-/// Is told the names of peers.
-pub type Warn = Box<dyn FnOnce(&[String]) + Send>;
+pub(crate) const LISTENING_WITHIN: Duration = Duration::from_secs(2);
 
 /// What ended a node that ended as it should.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -137,296 +66,8 @@ pub fn dice() -> impl CryptoRng + Send {
     UnwrapErr(getrandom::SysRng)
 }
 
-/// A node that runs.
-pub struct Daemon {
-    node: Arc<Node>,
-    end: oneshot::Receiver<Ended>,
-    network: mpsc::Sender<NetworkCommand>,
-    serving: JoinHandle<()>,
-    background: Background,
-    /// Held to the end.
-    premises: Premises,
-}
-
-/// What a daemon is made from.
-pub struct Parts {
-    pub home: PathBuf,
-    /// In place of the settings' own, if there are any.
-    pub listen: Vec<String>,
-    pub passphrase: Ways,
-    /// Whether it starts without its keys.
-    pub locked: bool,
-    /// The page, if somebody is on it already.
-    pub page: Option<Page>,
-    /// Resident memory over which the network makes and takes no connection.
-    pub memory_max_bytes: usize,
-    pub make_opener: Box<dyn FnOnce(&Settings) -> MakeOpener + Send>,
-}
-
-impl From<RunOptions> for Parts {
-    fn from(options: RunOptions) -> Self {
-        Self {
-            home: options.home,
-            listen: options.listen,
-            passphrase: Ways { file: options.passphrase_file, prompt: options.prompt },
-            locked: options.locked,
-            page: None,
-            memory_max_bytes: network::limits::MEMORY_MAX_BYTES,
-            make_opener: Box::new(engine::make_opener),
-        }
-    }
-}
-
-impl Daemon {
-    /// Starts a node, and returns when callers can be answered.
-    ///
-    /// # Errors
-    /// The failure to show; then nothing is left running.
-    pub async fn start(parts: Parts) -> Result<Self, Failure> {
-        let Parts { home: dir, listen, passphrase, locked, page, memory_max_bytes, make_opener } = parts;
-        if init::is_half_made(&dir) {
-            return Err(NodeRefusal::HomeHalfMade { home: dir.display().to_string() }.into());
-        }
-        clock::confirm()?;
-        let settings = Settings::load(&dir)?;
-        let make_opener = make_opener(&settings);
-        let home = take(&dir).await?;
-        let vault_file = Arc::new(VaultFile::of(&dir));
-        let protection = vault_file.read()?.protection();
-        // What opens by itself is not locked.
-        let locked = locked && protection != ProtectionKind::None;
-        let key = if locked { None } else { Some(passphrase.key(protection)?) };
-        let Opened { vault, store, store_is_new } = {
-            let (file, settings, dir) = (Arc::clone(&vault_file), settings.clone(), dir.clone());
-            blocking(move || open_store(&file, key.as_ref(), &settings, &dir)).await?
-        };
-        let store_place = store::place(settings.store.engine, &dir.join(init::STORE))
-            .map_err(|error| init::io_failure(&dir, &error))?;
-
-        let listen = if listen.is_empty() { settings.listens() } else { listen };
-        let (events_in, events) = mpsc::channel(NETWORK_EVENTS_MAX);
-        let wanted = network_config(&settings, listen.clone(), memory_max_bytes);
-        let background = Background::start()
-            .map_err(|error| NodeRefusal::Internal { what: format!("no threads can be started: {error}") })?;
-        let network = start_network(background.handle(), &dir, &wanted, &events_in)?;
-        let clock = Clock::start();
-        let listening = Listening::default();
-        let ring = Arc::new(Ring::new(format!("{:x}", clock.now().wall.as_millis())));
-        let under = dir.clone();
-        let driver = Driver {
-            store,
-            bridge: Bridge::new(network.clone(), listening.clone()),
-            network: events,
-            ring: Arc::clone(&ring),
-            clock,
-            dice: Box::new(dice()),
-            vault_file: Arc::clone(&vault_file),
-            room: Room::new(move || Space::under(&under)),
-        };
-        let (door, mut end, _) = driver.start(Handle::current());
-        let opened = match vault {
-            Some(vault) => door.unlock(make_opener(vault)).await,
-            None => Ok(()),
-        };
-        let socket_path = dir.join(SOCKET);
-        let page = page.unwrap_or_else(|| Page::of(&dir, FirstVisit::default()));
-        let node = Arc::new(Node {
-            home: dir,
-            page,
-            store_is_new: store_is_new.into(),
-            settings,
-            clock,
-            listening,
-            network: network.clone(),
-            door,
-            ring,
-            vault_file,
-            make_opener,
-            stages: Stages::new(),
-            turn: Mutex::new(()),
-        });
-        let socket = match opened {
-            Ok(()) => Socket::bind(&socket_path),
-            Err(_) => Err(end_failure((&mut end).await.unwrap_or(Ended::Engine("it did not start".to_owned())))),
-        };
-        let socket = match socket {
-            Ok(socket) => socket,
-            Err(failure) => {
-                node.door.stop().await;
-                shut_down(&network).await;
-                return Err(failure);
-            }
-        };
-        let router = api::router(Arc::clone(&node));
-        let premises = Premises {
-            home,
-            store: store_place,
-            vault_file: Arc::clone(&node.vault_file),
-            socket: socket_path,
-            socket_gone: socket.gone(),
-        };
-        let serving = api::server::serve(socket, hygiene::own_user(), router, Pace::default(), node.stopping());
-        let serving = tokio::spawn(serving);
-        node.page.resume().await;
-        node.listening.until(|addresses| addresses.len() >= listen.len(), LISTENING_WITHIN).await;
-        Ok(Self { node, end, network, serving, background, premises })
-    }
-
-    /// The node.
-    #[must_use]
-    pub fn node(&self) -> &Arc<Node> {
-        &self.node
-    }
-
-    /// The control socket.
-    #[must_use]
-    pub fn socket(&self) -> &Path {
-        &self.premises.socket
-    }
-
-    /// Runs until it is asked to stop, by `stop` or by what is handed in, or until its store or engine fails; then ends in order.
-    ///
-    /// # Errors
-    /// The failure to show, if it ended by itself, or could not write what it held when it was asked to end.
-    pub async fn until(mut self, told: impl Future<Output = Farewell>) -> Result<Farewell, Failure> {
-        let ended = tokio::select! {
-            farewell = told => Ok(farewell),
-            () = reached(self.node.stages.asked.subscribe()) => Ok(Farewell::Asked),
-            ended = &mut self.end => Err(end_failure(ended.unwrap_or_else(|_| thread_gone()))),
-            failure = self.premises.lost() => Err(failure),
-        };
-        // In the log too, in plain words and before anything else can go wrong.
-        let logged = |failure: &Failure| tracing::error!(id = failure.id, "the node cannot go on and stops");
-        let ended = ended.inspect_err(logged);
-        notify(&[sd_notify::NotifyState::Stopping]);
-        self.node.page.close().await;
-        self.node.door.stop().await;
-        let ended = match ended {
-            Ok(farewell) => match self.end.await.unwrap_or_else(|_| thread_gone()) {
-                Ended::Stopped => Ok(farewell),
-                ended => Err(end_failure(ended)).inspect_err(logged),
-            },
-            failed => failed,
-        };
-        shut_down(&self.network).await;
-        self.node.stages.engine_stopped.send_replace(Some(ended.clone().map(|_| ())));
-        self.node.stages.closing.send_replace(true);
-        let _ = self.serving.await;
-        drop(self.background);
-        ended
-    }
-}
-
-/// Runs a node until it is told to stop.
-///
-/// # Errors
-/// The failure to show: why it did not start, or had to stop.
-pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
-    logging::start();
-    hygiene::harden()?;
-    let (json, lang, locked) = (options.json, options.lang, options.locked);
-    let warn = options.warn.take().unwrap_or_else(|| Box::new(|_| {}));
-    let is_first =
-        options.first_visit && (!options.home.join(crate::config::FILE).exists() || init::is_half_made(&options.home));
-    let mut parts = Parts::from(options);
-    if is_first {
-        first_visit(&mut parts).await?;
-    }
-    // Until it is ready a signal ends it where it stands, like a loss of power: nobody was answered yet.
-    let daemon = Daemon::start(parts).await?;
-    let signals = Signals::listen()
-        .map_err(|error| NodeRefusal::Internal { what: format!("no signals can be listened to: {error}") })?;
-    // The store's files were read through, and a passphrase may have been checked.
-    hygiene::give_back_memory();
-    // Whoever reads it may be gone: no reason not to run.
-    let _ = say_ready(&daemon, json, lang, &mut io::stdout().lock());
-    let place = Place::of_environment().filter(|_| !json);
-    let tell = |place| tokio::spawn(notice::tell(daemon.node().ring(), Messages::of(lang), place, locked));
-    let telling = place.map(tell);
-    let warning = tokio::spawn(warn_of_an_older_copy(Arc::clone(daemon.node()), warn));
-    notify(&[sd_notify::NotifyState::Ready]);
-    tracing::info!("ready");
-    let ended = daemon.until(signals.farewell()).await;
-    telling.inspect(|telling| telling.abort());
-    warning.abort();
-    ended
-}
-
-/// Says it as soon as a peer is known to know more of this home than the home itself: now, or when it is met.
-async fn warn_of_an_older_copy(node: Arc<Node>, warn: Warn) {
-    loop {
-        // Before the question, so that nothing is missed between the two.
-        let after = node.ring().newest();
-        if let Ok(Answer::Status(status)) = node.door().ask(Command::Status).await
-            && !status.older_than.is_empty()
-        {
-            tracing::warn!(
-                peers = status.older_than.len(),
-                "this home is an older copy than peers know: nothing more is exchanged with them"
-            );
-            return warn(&status.older_than);
-        }
-        node.ring().next_of("forked", after).await;
-    }
-}
-
-/// Lets a person make a home on the page, and goes on with the passphrase that was chosen there.
-async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
-    init::confirm_free(&parts.home)?;
-    let (visit, made) = FirstVisit::begin();
-    let page = Page::of(&parts.home, visit);
-    let url = page.link().await?;
-    let links = FirstVisit::hand_out_links(page.clone());
-    // Whoever started this sends the browser there.
-    let _ = writeln!(io::stdout(), "{}", json!({ "page": url }));
-    let passphrase = timeout(FIRST_VISIT_MAX, made).await.ok().and_then(Result::ok).ok_or(NodeRefusal::Stopping {})?;
-    links.abort();
-    let prompt = passphrase.map(|passphrase| -> Prompt { Box::new(move || Ok(passphrase)) });
-    parts.passphrase = Ways { file: None, prompt };
-    (parts.locked, parts.page) = (false, Some(page));
-    Ok(())
-}
-
-fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io::Result<()> {
-    let listen = daemon.node().listening();
-    if json {
-        let line = json!({ "ready": true, "listen": listen, "socket": daemon.socket().display().to_string() });
-        writeln!(out, "{line}")?;
-    } else {
-        writeln!(out, "{}", Messages::of(lang).word("run-ready"))?;
-        for address in listen {
-            writeln!(out, "  {address}")?;
-        }
-    }
-    out.flush()
-}
-
-fn notify(states: &[sd_notify::NotifyState<'_>]) {
-    // Without systemd there is nobody to tell.
-    let _ = sd_notify::notify(states);
-}
-
-/// Takes the home for this process. One that is being given up by a node that stops is waited for.
-async fn take(dir: &Path) -> Result<Home, Failure> {
-    let began = Instant::now();
-    loop {
-        let error = match Home::open(dir) {
-            Ok(home) => return Ok(home),
-            Err(error) => error,
-        };
-        // A node that answers is no node that stops.
-        let leaving = matches!(error, HomeError::InUse { .. })
-            && std::os::unix::net::UnixStream::connect(dir.join(SOCKET)).is_err()
-            && began.elapsed() < PREDECESSOR;
-        if !leaving {
-            return Err(home_failure(&error));
-        }
-        sleep(Duration::from_millis(50)).await;
-    }
-}
-
 /// What a home's error says to a person.
-fn home_failure(error: &HomeError) -> Failure {
+pub(crate) fn home_failure(error: &HomeError) -> Failure {
     let shown = |path: &Path| path.display().to_string();
     match error {
         HomeError::Missing { dir } => NodeRefusal::NoHome { home: shown(dir) },
@@ -447,39 +88,7 @@ fn home_failure(error: &HomeError) -> Failure {
     .into()
 }
 
-/// A store, and the vault where there was a key for it.
-struct Opened {
-    vault: Option<Vault>,
-    store: Box<dyn Store>,
-    store_is_new: bool,
-}
-
-/// Opens vault and store. That a store exists is noted in the vault as soon as it does: one that is missing later is lost, not new.
-fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Path) -> Result<Opened, Failure> {
-    if let Some(found) = store::kept_by_other(settings.store.engine, &dir.join(init::STORE)) {
-        let path = dir.join(crate::config::FILE).display().to_string();
-        let (wanted, found) = (settings.store.engine.to_string(), found.to_string());
-        return Err(NodeRefusal::OtherStore { path, wanted, found }.into());
-    }
-    let open = |must_exist| {
-        store::open(settings.store.engine, &dir.join(init::STORE), must_exist).map_err(|fault| store_failure(&fault))
-    };
-    let Some(key) = key else {
-        let store_is_new = store::is_absent(settings.store.engine, &dir.join(init::STORE));
-        file.look_after()?;
-        return Ok(Opened { vault: None, store: open(!store_is_new)?, store_is_new });
-    };
-    let mut vault = file.open(key)?;
-    let store = open(vault.store_created())?;
-    if !vault.store_created() {
-        vault.set_store_created();
-        file.replace(&vault, &mut dice())?;
-    }
-    file.look_after()?;
-    Ok(Opened { vault: Some(vault), store, store_is_new: false })
-}
-
-fn store_failure(fault: &StoreFault) -> Failure {
+pub(crate) fn store_failure(fault: &StoreFault) -> Failure {
     match fault {
         StoreFault::Damaged { detail } => NodeRefusal::StoreDamaged { detail: detail.clone() }.into(),
         StoreFault::Full => allod_protocol::refusal::Refusal::DiskFull {}.into(),
@@ -487,60 +96,7 @@ fn store_failure(fault: &StoreFault) -> Failure {
     }
 }
 
-fn thread_gone() -> Ended {
-    Ended::Engine("its thread is gone".to_owned())
-}
-
-fn end_failure(ended: Ended) -> Failure {
-    match ended {
-        Ended::Stopped => NodeRefusal::Stopping {}.into(),
-        Ended::Store(fault) => store_failure(&fault),
-        Ended::Vault(failure) => failure,
-        Ended::Engine(detail) => NodeRefusal::EngineFault { detail }.into(),
-        Ended::Network => NodeRefusal::NetworkFailed { why: "it ended".to_owned() }.into(),
-    }
-}
-
-/// How a node with these settings stands in the network.
-fn network_config(settings: &Settings, listen: Vec<String>, memory_max_bytes: usize) -> NetworkConfig {
-    NetworkConfig { listen, carry_for_others: settings.carries(), memory_max_bytes, ..NetworkConfig::default() }
-}
-
-/// Starts the network on the addresses, with ports that were remembered, and remembers those that were chosen.
-fn start_network(
-    background: &Handle,
-    dir: &Path,
-    wanted: &NetworkConfig,
-    events: &mpsc::Sender<network::NetworkEvent>,
-) -> Result<mpsc::Sender<NetworkCommand>, Failure> {
-    const TRIES: u32 = 3;
-    let _there = background.enter();
-    let mut ports = Ports::load(dir);
-    for left in (0..TRIES).rev() {
-        let listen: Vec<_> = wanted.listen.iter().map(|address| ports.choose(address)).collect();
-        let chose = listen != wanted.listen;
-        let config = NetworkConfig { listen, ..wanted.clone() };
-        match network::start(config, events.clone()) {
-            Ok(network) => {
-                ports.save(dir).map_err(|error| NodeRefusal::HomeIo {
-                    path: dir.display().to_string(),
-                    detail: error.to_string(),
-                })?;
-                return Ok(network);
-            }
-            // Between choosing a port and listening there somebody else took it.
-            Err(StartError::Listen { address, .. } | StartError::PortTaken { address, .. })
-                if left > 0 && chose && !wanted.listen.contains(&address) =>
-            {
-                wanted.listen.iter().for_each(|address| ports.forget(address));
-            }
-            Err(error) => return Err(start_failure(error)),
-        }
-    }
-    Err(NodeRefusal::NetworkFailed { why: "no port was free".to_owned() }.into())
-}
-
-fn start_failure(error: StartError) -> Failure {
+pub(crate) fn start_failure(error: StartError) -> Failure {
     match error {
         StartError::SecretsWouldBeLogged => NodeRefusal::SecretsWouldBeLogged {}.into(),
         StartError::BadAddress { address } => NodeRefusal::BadListen { address }.into(),
@@ -551,14 +107,4 @@ fn start_failure(error: StartError) -> Failure {
         }
         error => NodeRefusal::NetworkFailed { why: error.to_string() }.into(),
     }
-}
-
-async fn shut_down(network: &mpsc::Sender<NetworkCommand>) {
-    let (done, closed) = oneshot::channel();
-    let goodbye = async {
-        if network.send(NetworkCommand::Shutdown { done }).await.is_ok() {
-            let _ = closed.await;
-        }
-    };
-    let _ = timeout(GOODBYE, goodbye).await;
 }

@@ -28,9 +28,9 @@ use allod_protocol::{
     value::{Value, ValueError},
 };
 
-use crate::daemon::failure::{Failure, NodeRefusal};
-
 use self::limits::{COLUMNS_MAX, FILE_MAX_BYTES, JSON_ITEM_MAX_BYTES, RECORDS_MAX, SKIPS_MAX};
+use crate::failure::{Failure, NodeRefusal};
+
 pub use allod_protocol::command::{Identity, ImportItem};
 
 pub use self::csv::map::{TableMap, TableMaps};

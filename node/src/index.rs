@@ -12,7 +12,7 @@ use rusqlite::{Connection, params};
 use serde_json::Value as Json;
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
-use crate::{api::reply::known_time, json};
+use crate::{json, time_text::known_time};
 
 /// What of a text is looked at. Bytes.
 const TEXT_MAX_BYTES: usize = 4_096;

@@ -2,21 +2,26 @@
 
 pub mod api;
 pub mod backup;
-pub mod cli;
+mod cli;
 pub mod client;
 pub mod config;
+pub mod control;
 pub mod daemon;
 pub mod demo;
 pub mod desktop;
 pub mod export;
+pub mod failure;
 pub mod import;
 pub mod index;
 pub mod json;
+pub mod lang;
 pub mod messages;
 pub mod network;
 mod nouns;
 pub mod page;
+pub mod program;
 pub mod qr;
+pub mod run;
 pub mod store;
 pub mod time_text;
 pub mod typed;

@@ -12,44 +12,8 @@ use fluent::{FluentArgs, FluentResource, FluentValue, concurrent::FluentBundle};
 use jiff::tz::TimeZone;
 use serde_json::Value;
 
+pub use crate::lang::Lang;
 use crate::{nouns, time_text};
-
-/// A language of sentences and tables.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Lang {
-    English,
-    French,
-}
-
-impl Lang {
-    /// Both.
-    pub const ALL: [Self; 2] = [Self::English, Self::French];
-
-    /// The word for it, as `--lang` takes it.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::English => "en",
-            Self::French => "fr",
-        }
-    }
-
-    /// The language of a locale's name, as `LANG` holds it: `fr_FR.UTF-8`; English unless it is French.
-    #[must_use]
-    pub fn of_locale(locale: &str) -> Self {
-        let language = locale.split(['_', '.', '@', '-']).next().unwrap_or_default();
-        if language.eq_ignore_ascii_case("fr") { Self::French } else { Self::English }
-    }
-
-    /// The language that the environment names: the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set and not empty.
-    #[must_use]
-    pub fn of_environment(read: impl Fn(&str) -> Option<String>) -> Self {
-        ["LC_ALL", "LC_MESSAGES", "LANG"]
-            .into_iter()
-            .find_map(|name| read(name).filter(|value| !value.is_empty()))
-            .map_or(Self::English, |locale| Self::of_locale(&locale))
-    }
-}
 
 /// The facts of a sentence, by name.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -373,7 +337,7 @@ mod tests {
 
     use super::*;
     use crate::{
-        daemon::failure::NodeRefusal,
+        failure::NodeRefusal,
         import::{JsonFault, LooksLike, Reason},
     };
 

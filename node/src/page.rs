@@ -56,20 +56,18 @@ use tokio::{
 };
 
 use self::door::Door;
-pub use self::{
-    door::without_name,
-    first::{FirstVisit, Made},
-};
 use crate::{
     client::Client,
-    daemon::{
-        self,
-        failure::{Failure, NodeRefusal},
-    },
+    daemon,
+    failure::{Failure, NodeRefusal},
     messages::Lang,
     store::home::{open_file, replace_file},
 };
 
+pub use self::{
+    door::without_name,
+    first::{FirstVisit, Made},
+};
 /// Where the page is, in the home.
 const FILE: &str = "page.toml";
 /// Connections at once: a browser makes six.

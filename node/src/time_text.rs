@@ -9,7 +9,7 @@ use std::time::Duration;
 use allod_protocol::{time::Timestamp, value::Moment};
 use jiff::{civil::Date, tz::TimeZone};
 
-use crate::messages::Lang;
+use crate::lang::Lang;
 
 /// The longest duration that can be typed: what is meant to last longer has no end.
 const DURATION_MAX: Duration = Duration::from_secs(1_000 * 365 * 86_400);

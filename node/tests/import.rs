@@ -3,7 +3,7 @@
 use std::{collections::HashSet, fs, path::PathBuf};
 
 use allod_node::{
-    daemon::failure::Failure,
+    failure::Failure,
     import::{self, Format, Hints, ImportError, ImportItem, Imported, JsonFault, LooksLike, Reason},
     messages::{Lang, Messages},
 };

@@ -18,7 +18,7 @@ use utoipa::ToSchema;
 
 use super::reply::time;
 use crate::{
-    daemon::failure::{Failure, NodeRefusal},
+    failure::{Failure, NodeRefusal},
     messages,
 };
 

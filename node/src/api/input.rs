@@ -6,8 +6,9 @@
 use std::{str::FromStr, sync::Arc};
 
 use allod_protocol::{
-    command::Page,
+    command::{Mode, Page},
     path::{FieldPath, Path, RecordPath, Selector},
+    purpose::Purpose,
     refusal::Refusal,
 };
 use axum::{
@@ -18,9 +19,9 @@ use serde::de::DeserializeOwned;
 use zeroize::Zeroizing;
 
 use super::shown;
-use crate::daemon::{
+use crate::{
+    daemon::limits::{PAGE_DEFAULT, PAGE_MAX},
     failure::{Failure, NodeRefusal},
-    limits::{PAGE_DEFAULT, PAGE_MAX},
 };
 
 /// The body of a request, whole.
@@ -163,4 +164,15 @@ pub(crate) fn record_path(text: &str) -> Result<RecordPath, Failure> {
 pub(crate) fn selectors(texts: &[String]) -> Result<Vec<Selector>, Failure> {
     let read = |text: &String| text.parse().map_err(|error| Refusal::bad_path(text, &error).into());
     texts.iter().map(read).collect()
+}
+
+pub(crate) fn read_purpose(word: &str) -> Result<Purpose, Failure> {
+    Purpose::parse(word).map_err(|nearest| {
+        Refusal::UnknownPurpose { word: word.chars().take(64).collect(), nearest: nearest.join(", ") }.into()
+    })
+}
+
+pub(crate) fn read_mode(word: Option<&str>) -> Result<Mode, Failure> {
+    let Some(word) = word else { return Ok(Mode::Follow) };
+    Mode::parse(word).ok_or_else(|| bad_parameter("mode", "is not follow, once, reference or give"))
 }

@@ -5,7 +5,8 @@ use axum::Json;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::daemon::failure::Failure;
+use crate::failure::Failure;
+
 pub(crate) use crate::time_text::{known_time, time};
 
 /// What a handler answers.

@@ -32,10 +32,12 @@ use tower::ServiceExt;
 use zeroize::Zeroizing;
 
 use super::{errors::ErrorJson, input::Whole};
-use crate::daemon::{
+use crate::{
+    daemon::{
+        limits::{BODY_MAX_BYTES, CALLER_DEADLINE, CONNECTIONS_MAX, GOODBYE, HEAD_MAX_BYTES, IMPORT_MAX_BYTES},
+        logging::Seldom,
+    },
     failure::{Failure, NodeRefusal},
-    limits::{BODY_MAX_BYTES, CALLER_DEADLINE, CONNECTIONS_MAX, GOODBYE, HEAD_MAX_BYTES, IMPORT_MAX_BYTES},
-    logging::Seldom,
 };
 
 /// How long callers may take, how many may take it, and how much they may send; a test lowers each.
@@ -53,9 +55,6 @@ impl Default for Pace {
         Self { deadline: CALLER_DEADLINE, connections_max: CONNECTIONS_MAX, file_max_bytes: IMPORT_MAX_BYTES }
     }
 }
-
-/// The longest path of a socket, by the size of `sun_path` in the kernel, without its closing zero.
-const SOCKET_PATH_MAX_BYTES: usize = 107;
 
 /// The pause after a failed `accept`, which usually means that too many files are open.
 const NOT_LET_IN: Duration = Duration::from_millis(10);
@@ -76,25 +75,13 @@ fn file_at(path: &Path) -> Option<(u64, u64)> {
 }
 
 impl Socket {
-    /// Whether a socket can be there at all: the system keeps its path in little room.
-    ///
-    /// # Errors
-    /// The failure to show.
-    pub fn confirm_path(path: &Path) -> Result<(), Failure> {
-        if path.as_os_str().len() <= SOCKET_PATH_MAX_BYTES {
-            return Ok(());
-        }
-        let path = path.display().to_string();
-        Err(NodeRefusal::SocketPathTooLong { path, most: SOCKET_PATH_MAX_BYTES as u64 }.into())
-    }
-
     /// Binds the socket for its owner alone. One that a crash left is replaced: the caller holds the lock of the home, hence nobody
     /// listens there.
     ///
     /// # Errors
     /// The failure to show.
     pub fn bind(path: &Path) -> Result<Self, Failure> {
-        Self::confirm_path(path)?;
+        crate::daemon::init::confirm_socket_path(path)?;
         let shown = || path.display().to_string();
         let bound = || -> io::Result<UnixListener> {
             match fs::remove_file(path) {
@@ -254,6 +241,7 @@ async fn take(parts: &Parts, mut body: Incoming, pace: Pace) -> Result<Zeroizing
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::daemon::init::SOCKET_PATH_MAX_BYTES;
 
     #[test]
     fn a_socket_is_its_owners_alone_and_its_path_fits_a_sockets_name() {

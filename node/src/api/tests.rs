@@ -18,10 +18,13 @@ use serde_json::{Value, json};
 use tokio::{task::JoinHandle, time::timeout};
 
 use super::server::{Pace, Socket, serve};
-use crate::daemon::{
-    Daemon, Farewell, hygiene,
-    limits::{BODY_MAX_BYTES, HEAD_MAX_BYTES, IMPORT_MAX_BYTES, WATCHERS_MAX},
-    rig::{Caller, Script, TestHome, call, peer, silent},
+use crate::{
+    daemon::{
+        Farewell, hygiene,
+        limits::{BODY_MAX_BYTES, HEAD_MAX_BYTES, IMPORT_MAX_BYTES, WATCHERS_MAX},
+        rig::{Caller, Script, TestHome, call, peer, silent},
+    },
+    run::Daemon,
 };
 
 /// Far longer than anything here takes.
@@ -48,7 +51,7 @@ impl Running {
     /// The same node behind a second socket, for another user or with less patience.
     fn serve(&self, path: &Path, owner: u32, pace: Pace) -> JoinHandle<()> {
         let node = self.daemon.node();
-        let router = super::router(Arc::clone(node));
+        let router = crate::control::router(Arc::clone(node));
         tokio::spawn(serve(Socket::bind(path).unwrap(), owner, router, pace, node.stopping()))
     }
 

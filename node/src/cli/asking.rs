@@ -23,10 +23,10 @@ use super::{
 use crate::{
     client::Url,
     daemon::{
-        failure::{Failure, NodeRefusal},
         hygiene,
         passphrase::{CREDENTIAL, Prompt, read_file},
     },
+    failure::{Failure, NodeRefusal},
     messages::Facts,
 };
 

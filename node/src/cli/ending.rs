@@ -13,7 +13,7 @@ use allod_protocol::{
 use serde_json::{Value, json};
 
 use crate::{
-    daemon::failure::Failure as NodeFailure,
+    failure::Failure as NodeFailure,
     messages::{Facts, Lang, Messages},
 };
 

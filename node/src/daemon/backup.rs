@@ -14,11 +14,11 @@ use allod_crypto::Vault;
 use allod_protocol::store::{StoreFault, View};
 use rand_core::CryptoRng;
 
-use super::{
+use super::limits::BACKUP_PAGE_ROWS;
+use crate::{
+    backup::{About, BackupWriter},
     failure::{Failure, NodeRefusal},
-    limits::BACKUP_PAGE_ROWS,
 };
-use crate::backup::{About, BackupWriter};
 
 /// A backup that nobody has fetched yet.
 #[derive(Debug)]

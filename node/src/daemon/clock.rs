@@ -4,13 +4,13 @@ use std::time::{Instant, SystemTime, UNIX_EPOCH};
 
 use allod_protocol::time::{Now, Timestamp};
 
-use super::failure::{Failure, NodeRefusal};
+use crate::failure::{Failure, NodeRefusal};
 
 /// Refuses a wall clock before 1970: TLS, libp2p and sled panic then.
 ///
 /// # Errors
 /// The failure to show.
-pub(super) fn confirm() -> Result<(), Failure> {
+pub(crate) fn confirm() -> Result<(), Failure> {
     if SystemTime::now() < UNIX_EPOCH { Err(NodeRefusal::ClockBefore1970 {}.into()) } else { Ok(()) }
 }
 

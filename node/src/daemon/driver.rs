@@ -49,13 +49,17 @@ use super::{
     backup::Made,
     bridge::Bridge,
     clock::Clock,
-    failure::{Failure, NodeRefusal},
     hygiene,
     limits::{BATCH_EVENTS_MAX, BATCH_MAX_BYTES, ORDERS_MAX, ROOM_LOOKED_AT, TICKETS_MAX},
+    ring::Ring,
     room::Room,
     vault_file::{self, VaultFile},
 };
-use crate::{config::Settings, network::NetworkEvent, nouns::events::routes::Ring};
+use crate::{
+    config::Settings,
+    failure::{Failure, NodeRefusal},
+    network::NetworkEvent,
+};
 
 /// The longest sleep: a wall clock that was set, or a machine that slept, is noticed after this at the latest.
 const SLEEP_MAX: Duration = Duration::from_secs(30);

@@ -18,9 +18,9 @@ use std::{
 
 use super::{
     clock,
-    failure::{Failure, NodeRefusal},
     limits::{FILES_MIN, FILES_WANTED},
 };
+use crate::failure::{Failure, NodeRefusal};
 
 /// libraries that see this variable write the secrets of every connection to the file that it names.
 const KEY_LOG: &str = "SSLKEYLOGFILE";

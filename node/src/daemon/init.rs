@@ -15,14 +15,10 @@ use allod_protocol::{command::NodeKind, limits::PETNAME_MAX_BYTES, petname::is_o
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
-use super::{
-    SOCKET, dice,
-    failure::{Failure, NodeRefusal},
-    home_failure, passphrase, vault_file,
-};
+use super::{SOCKET, dice, home_failure, passphrase, vault_file};
 use crate::{
-    api::server::Socket,
     config::{self, Settings},
+    failure::{Failure, NodeRefusal},
     network::ports,
     store::home::{self, Home, create_directory, replace_file, sync_directory},
 };
@@ -93,7 +89,7 @@ impl Unfinished {
     pub(super) fn begin(dir: &Path) -> Result<Self, Failure> {
         confirm_free(dir)?;
         // Nobody could speak with its node, and the words would have been written down for nothing.
-        Socket::confirm_path(&dir.join(SOCKET))?;
+        confirm_socket_path(&dir.join(SOCKET))?;
         let io = |error: io::Error| io_failure(dir, &error);
         let found = dir.exists();
         create_directory(dir).map_err(io)?;
@@ -145,7 +141,7 @@ impl Unfinished {
     }
 }
 
-pub(super) fn io_failure(dir: &Path, error: &io::Error) -> Failure {
+pub(crate) fn io_failure(dir: &Path, error: &io::Error) -> Failure {
     NodeRefusal::HomeIo { path: shown(dir), detail: error.to_string() }.into()
 }
 
@@ -158,7 +154,7 @@ fn make(
 ) -> io::Result<Initialised> {
     let settings = Settings::new(node_id(dice), name, kind.into(), ports::free(dice));
     Unfinished::furnish(dir, &settings)?;
-    let normalized = passphrase.map(passphrase::normalized);
+    let normalized = passphrase.map(super::vault_file::normalized);
     let protection = normalized.as_ref().map_or(Protection::None, |text| Protection::Passphrase(text.as_bytes()));
     let (vault, phrase) = Vault::create(protection, dice);
     replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(dice))?;
@@ -232,6 +228,21 @@ fn node_id(dice: &mut dyn CryptoRng) -> String {
 
 fn shown(path: &Path) -> String {
     path.display().to_string()
+}
+
+/// The longest path of a socket, by the size of `sun_path` in the kernel, without its closing zero.
+pub(crate) const SOCKET_PATH_MAX_BYTES: usize = 107;
+
+/// Whether a socket can be there at all: the system keeps its path in little room.
+///
+/// # Errors
+/// The failure to show.
+pub fn confirm_socket_path(path: &Path) -> Result<(), Failure> {
+    if path.as_os_str().len() <= SOCKET_PATH_MAX_BYTES {
+        return Ok(());
+    }
+    let path = path.display().to_string();
+    Err(NodeRefusal::SocketPathTooLong { path, most: SOCKET_PATH_MAX_BYTES as u64 }.into())
 }
 
 #[cfg(test)]

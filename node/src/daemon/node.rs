@@ -19,14 +19,15 @@ use super::{
     clock::Clock,
     dice,
     driver::{Door, Opener},
-    failure::{Failure, NodeRefusal},
-    passphrase, start_failure,
+    passphrase,
+    ring::Ring,
+    start_failure,
     vault_file::{self, Key, VaultFile},
 };
 use crate::{
     config::Settings,
+    failure::{Failure, NodeRefusal},
     network::{NetworkCommand, only_here, ports},
-    nouns::events::routes::Ring,
     page::Page,
 };
 
@@ -35,25 +36,25 @@ pub type MakeOpener = Arc<dyn Fn(Vault) -> Opener + Send + Sync>;
 
 /// A running node.
 pub struct Node {
-    pub(super) home: PathBuf,
-    pub(super) settings: Settings,
-    pub(super) clock: Clock,
-    pub(super) listening: Listening,
-    pub(super) network: mpsc::Sender<NetworkCommand>,
-    pub(super) door: Door,
-    pub(super) ring: Arc<Ring>,
-    pub(super) vault_file: Arc<VaultFile>,
-    pub(super) make_opener: MakeOpener,
-    pub(super) stages: Stages,
-    pub(super) page: Page,
+    pub(crate) home: PathBuf,
+    pub(crate) settings: Settings,
+    pub(crate) clock: Clock,
+    pub(crate) listening: Listening,
+    pub(crate) network: mpsc::Sender<NetworkCommand>,
+    pub(crate) door: Door,
+    pub(crate) ring: Arc<Ring>,
+    pub(crate) vault_file: Arc<VaultFile>,
+    pub(crate) make_opener: MakeOpener,
+    pub(crate) stages: Stages,
+    pub(crate) page: Page,
     /// Whether the store was made at this start, before anybody knew whether there had been one.
-    pub(super) store_is_new: AtomicBool,
+    pub(crate) store_is_new: AtomicBool,
     /// Locking, unlocking and changing the passphrase, one at a time.
-    pub(super) turn: Mutex<()>,
+    pub(crate) turn: Mutex<()>,
 }
 
 /// How far the node's end has come.
-pub(super) struct Stages {
+pub(crate) struct Stages {
     /// Somebody wants it to stop.
     pub asked: watch::Sender<bool>,
     /// The store is closed and the links are too, or what went wrong.
@@ -63,14 +64,14 @@ pub(super) struct Stages {
 }
 
 impl Stages {
-    pub(super) fn new() -> Self {
+    pub(crate) fn new() -> Self {
         let stage = || watch::Sender::new(false);
         Self { asked: stage(), engine_stopped: watch::Sender::new(None), closing: stage() }
     }
 }
 
 /// Waits until a stage has come; one whose sender is gone has.
-pub(super) async fn reached(mut stage: watch::Receiver<bool>) {
+pub(crate) async fn reached(mut stage: watch::Receiver<bool>) {
     let _ = stage.wait_for(|reached| *reached).await;
 }
 
@@ -263,7 +264,7 @@ impl Node {
 }
 
 /// Runs what takes its time on a thread that nobody waits for but the caller.
-pub(super) async fn blocking<T: Send + 'static>(
+pub(crate) async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
 ) -> Result<T, Failure> {
     tokio::task::spawn_blocking(work).await.unwrap_or_else(|_| Err(task_failed()))

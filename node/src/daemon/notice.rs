@@ -8,10 +8,8 @@ use std::{
     sync::Arc,
 };
 
-use crate::{
-    messages::{Facts, Messages, plain},
-    nouns::events::routes::Ring,
-};
+use super::ring::Ring;
+use crate::messages::{Facts, Messages, plain};
 
 /// Where such a line is seen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -11,14 +11,13 @@ use std::{
 };
 
 use allod_crypto::ProtectionKind;
-use unicode_normalization::UnicodeNormalization;
 use zeroize::Zeroizing;
 
 use super::{
-    failure::{Failure, NodeRefusal},
     limits::PASSPHRASE_MAX_BYTES,
     vault_file::{Key, VaultFile, protect},
 };
+use crate::failure::{Failure, NodeRefusal};
 
 /// Asks a person at a terminal; handed in by the command line, which knows whether there is one.
 pub type Prompt = Box<dyn FnOnce() -> io::Result<Zeroizing<String>> + Send>;
@@ -127,21 +126,13 @@ fn bad(passphrase: &str) -> Failure {
     NodeRefusal::BadPassphrase { fault: fault.to_owned(), most: PASSPHRASE_MAX_BYTES as u64 }.into()
 }
 
-/// The same text from every keyboard: Unicode's composed form.
-#[must_use]
-pub fn normalized(passphrase: &Zeroizing<String>) -> Zeroizing<String> {
-    // Composing makes at most three bytes of one: one allocation, so that no piece is left behind.
-    let mut normalized = Zeroizing::new(String::with_capacity(passphrase.len() * 3));
-    normalized.extend(passphrase.nfc());
-    normalized
-}
-
 #[cfg(test)]
 mod tests {
     use allod_protocol::refusal::Code;
 
     use super::*;
     use crate::daemon::rig::past_the_lock;
+    use crate::daemon::vault_file::normalized;
 
     fn file(bytes: &[u8]) -> tempfile::NamedTempFile {
         let file = tempfile::NamedTempFile::new().unwrap();

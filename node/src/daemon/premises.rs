@@ -6,17 +6,14 @@ use std::{path::PathBuf, sync::Arc};
 
 use tokio::{sync::Notify, time::sleep};
 
-use super::{
-    clock,
+use super::{clock, limits::HOME_LOOKED_AT, node::blocking, vault_file::VaultFile};
+use crate::{
     failure::{Failure, NodeRefusal},
-    limits::HOME_LOOKED_AT,
-    node::blocking,
-    vault_file::VaultFile,
+    store::home::{Home, Place},
 };
-use crate::store::home::{Home, Place};
 
 /// The places of a running node. Its home is taken for as long as this lives.
-pub(super) struct Premises {
+pub(crate) struct Premises {
     pub home: Home,
     /// The file that holds its rows.
     pub store: Place,
@@ -29,7 +26,7 @@ pub(super) struct Premises {
 
 impl Premises {
     /// Returns once home or store are gone from their places, or once there is no time.
-    pub(super) async fn lost(&self) -> Failure {
+    pub(crate) async fn lost(&self) -> Failure {
         loop {
             if let Some(gone) = [self.home.place(), &self.store].into_iter().find(|place| !place.is_kept()) {
                 return NodeRefusal::HomeMoved { home: gone.path().display().to_string() }.into();

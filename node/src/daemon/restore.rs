@@ -20,10 +20,8 @@ use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
 use super::{
-    clock,
-    clock::Clock,
+    clock::{self, Clock},
     dice,
-    failure::{Failure, NodeRefusal},
     init::{STORE, Unfinished, io_failure},
     limits::{BATCH_MAX_BYTES, RESTORE_WRITES_MAX},
     passphrase, store_failure,
@@ -32,6 +30,7 @@ use super::{
 use crate::{
     backup::{About, ClosedBackup, OpenBackup, ReadError, Rows},
     config::{Settings, StoreSettings},
+    failure::{Failure, NodeRefusal},
     network::ports,
     store::{self, EngineName, home::replace_file},
 };

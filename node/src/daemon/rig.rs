@@ -31,10 +31,14 @@ use serde_json::Value;
 use tokio::net::UnixStream;
 
 use super::{
-    Daemon, Failure, InitOptions, MakeOpener, Parts, dice,
+    InitOptions, MakeOpener, dice,
     driver::{Machine, Opener},
     init::init,
     passphrase::Ways,
+};
+use crate::{
+    failure::Failure,
+    run::{Daemon, Parts},
 };
 
 /// What the machine in the engine's place saw, and what it is to do.

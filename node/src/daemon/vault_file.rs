@@ -15,14 +15,14 @@ use std::{
 
 use allod_crypto::{LockedVault, Phrase, Protection, ProtectionKind, UnlockError, Vault, VaultError};
 use rand_core::CryptoRng;
+use unicode_normalization::UnicodeNormalization;
 use zeroize::Zeroizing;
 
-use super::{
+use super::limits::{FILES_AWAITED, VAULT_MAX_BYTES};
+use crate::{
     failure::{Failure, NodeRefusal},
-    limits::{FILES_AWAITED, VAULT_MAX_BYTES},
-    passphrase,
+    store::home::{Place, open_file, replace_file},
 };
-use crate::store::home::{Place, open_file, replace_file};
 
 /// The file's name in the home.
 pub const FILE: &str = "vault";
@@ -103,7 +103,7 @@ impl VaultFile {
                 return Err(NodeRefusal::NoPassphrase {}.into());
             }
             Key::Passphrase(passphrase) => {
-                let passphrase = passphrase::normalized(passphrase);
+                let passphrase = normalized(passphrase);
                 (locked.unlock_passphrase(passphrase.as_bytes()), NodeRefusal::WrongPassphrase {})
             }
             Key::Phrase(words) => {
@@ -185,10 +185,19 @@ pub fn protect(vault: &mut Vault, passphrase: Option<&Zeroizing<String>>, dice: 
     match passphrase {
         None => vault.set_passphrase(Protection::None, dice),
         Some(passphrase) => {
-            let passphrase = passphrase::normalized(passphrase);
+            let passphrase = normalized(passphrase);
             vault.set_passphrase(Protection::Passphrase(passphrase.as_bytes()), dice);
         }
     }
+}
+
+/// The same text from every keyboard: Unicode's composed form.
+#[must_use]
+pub fn normalized(passphrase: &Zeroizing<String>) -> Zeroizing<String> {
+    // Composing makes at most three bytes of one: one allocation, so that no piece is left behind.
+    let mut normalized = Zeroizing::new(String::with_capacity(passphrase.len() * 3));
+    normalized.extend(passphrase.nfc());
+    normalized
 }
 
 #[cfg(test)]

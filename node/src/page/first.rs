@@ -10,6 +10,7 @@ use std::{
     time::Duration,
 };
 
+use allod_protocol::command::NodeKind;
 use axum::{
     Router,
     extract::Multipart,
@@ -36,15 +37,14 @@ use crate::{
     client::Url,
     daemon::{
         self, InitOptions, Initialised, RestoreOptions,
-        failure::Failure,
         init::{self, Unfinished},
         restore::read_backup,
     },
     desktop::autostart::Autostart,
+    failure::Failure,
     messages::{Facts, Lang, Messages},
     store::EngineName,
 };
-use allod_protocol::command::NodeKind;
 
 /// How long the node may take to start after its home is made.
 const START_WITHIN: Duration = Duration::from_secs(60);

@@ -7,7 +7,7 @@ mod rows;
 
 use std::path::PathBuf;
 
-use allod_node::{daemon::failure::Failure, messages::english};
+use allod_node::{failure::Failure, messages::english};
 use allod_protocol::refusal::Fact;
 use serde_json::{Value, json};
 

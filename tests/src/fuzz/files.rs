@@ -1,7 +1,7 @@
 //! What people bring: files to import, and JSON on the control socket.
 
 use allod_node::{
-    daemon::failure::Failure,
+    failure::Failure,
     import::{self, Format, Hints},
     json,
     messages::{Lang, Messages},

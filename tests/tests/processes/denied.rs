@@ -2,7 +2,6 @@
 
 use std::{
     fs::{self, File},
-    io::Write,
     os::unix::net::UnixStream,
     process::{Command, Stdio},
 };

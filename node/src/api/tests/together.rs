@@ -8,10 +8,11 @@ use tokio::time::{Instant, sleep, timeout};
 use crate::{
     api::reply::known_time,
     daemon::{
-        Daemon, Farewell, Parts, engine,
+        Farewell, engine,
         passphrase::Ways,
         rig::{SHARED_MEMORY_MAX_BYTES, TestHome, call},
     },
+    run::{Daemon, Parts},
     time_text::{now, parse_rfc3339},
 };
 

@@ -12,10 +12,8 @@ use super::{Driver, Ended, Running, Together};
 use crate::{
     backup::About,
     config::Settings,
-    daemon::{
-        backup::{self, Made, MakeError},
-        failure::{Failure, NodeRefusal},
-    },
+    daemon::backup::{self, Made, MakeError},
+    failure::{Failure, NodeRefusal},
 };
 
 impl Running {

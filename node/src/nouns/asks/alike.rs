@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 
 use crate::{
     api::{Api, errors::unexpected},
-    daemon::failure::Failure,
+    failure::Failure,
     json,
 };
 

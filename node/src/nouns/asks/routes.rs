@@ -1,10 +1,6 @@
 //! `/v1/asks`: what one side would like to be lent, and what the other says to it.
 
-use allod_protocol::{
-    command::{Answer, AskView, Command, Direction, Lending, Mode},
-    purpose::Purpose,
-    refusal::Refusal,
-};
+use allod_protocol::command::{Answer, AskView, Command, Direction, Lending};
 use axum::{Json, extract::State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -15,10 +11,9 @@ use crate::{
     api::{
         Api,
         errors::{ErrorJson, read_time, unexpected},
-        input::{Body, Parameters, PathPart, bad_parameter, selectors},
+        input::{Body, Parameters, PathPart, bad_parameter, read_mode, read_purpose, selectors},
         reply::{DoneJson, Items, Reply, known_time, time},
     },
-    daemon::failure::Failure,
     nouns::{
         grants::routes::{GrantedJson, granted},
         records::routes::FieldJson,
@@ -152,17 +147,6 @@ pub struct AnswerRequest {
 #[serde(deny_unknown_fields)]
 pub struct DeclineRequest {
     reason: Option<String>,
-}
-
-pub fn read_purpose(word: &str) -> Result<Purpose, Failure> {
-    Purpose::parse(word).map_err(|nearest| {
-        Refusal::UnknownPurpose { word: word.chars().take(64).collect(), nearest: nearest.join(", ") }.into()
-    })
-}
-
-pub fn read_mode(word: Option<&str>) -> Result<Mode, Failure> {
-    let Some(word) = word else { return Ok(Mode::Follow) };
-    Mode::parse(word).ok_or_else(|| bad_parameter("mode", "is not follow, once, reference or give"))
 }
 
 /// Asks a peer to lend.

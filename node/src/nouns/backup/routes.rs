@@ -14,7 +14,7 @@ use utoipa_axum::{router::OpenApiRouter, routes};
 
 use crate::{
     api::{Api, errors::ErrorJson, reply::known_time},
-    daemon::failure::{Failure, NodeRefusal},
+    failure::{Failure, NodeRefusal},
 };
 
 /// What is read from the file and sent at once. Bytes.

@@ -15,14 +15,10 @@ use crate::{
     api::{
         Api,
         errors::{ErrorJson, read_time, unexpected},
-        input::{Body, Parameters, PathPart, bad_parameter, field_path, selectors},
+        input::{Body, Parameters, PathPart, bad_parameter, field_path, read_mode, read_purpose, selectors},
         reply::{Items, Reply, ToldJson, known_time, time, told},
     },
-    nouns::{
-        asks::routes::{read_mode, read_purpose},
-        log::routes::EntryJson,
-        records::routes::FieldJson,
-    },
+    nouns::{log::routes::EntryJson, records::routes::FieldJson},
 };
 
 pub fn routes() -> OpenApiRouter<Api> {

@@ -32,10 +32,10 @@ use crate::{
         reply::{Items, Reply, known_time, time},
     },
     daemon::{
-        failure::{Failure, NodeRefusal},
         hygiene,
         limits::{IMPORT_CHUNK_MAX_BYTES, IMPORT_WRITES_MAX},
     },
+    failure::{Failure, NodeRefusal},
     import::{self, Format, Hints, Imported, Skipped, TableMap, TableMaps},
     json,
     messages::Lang,

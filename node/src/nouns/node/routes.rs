@@ -20,11 +20,11 @@ use crate::{
     },
     daemon::{
         doctor::{self, Check},
-        failure::{Failure, NodeRefusal},
         hygiene,
         room::Space,
         vault_file::Key,
     },
+    failure::{Failure, NodeRefusal},
     messages::{self, Facts},
     nouns::peers::routes::ProblemJson,
 };

@@ -17,8 +17,9 @@ use crate::{
     },
     client::{ClientError, Url},
     config,
-    daemon::{self, InitOptions, RunOptions},
+    daemon::{self, InitOptions},
     messages::{Facts, Lang, Messages},
+    run::RunOptions,
     time_text,
 };
 
@@ -152,7 +153,7 @@ pub fn run_options(session: &Session, args: RunArgs) -> RunOptions {
 }
 
 /// Tells the person beside the log, which is in English and names nobody.
-fn warn_in(lang: Lang) -> daemon::Warn {
+fn warn_in(lang: Lang) -> crate::run::Warn {
     Box::new(move |peers| {
         let messages = Messages::of(lang);
         let (what, attempt) = messages.two_lines("doctor-peers-older", &older_than(peers));

@@ -5,7 +5,7 @@
 
 use std::{
     collections::VecDeque,
-    sync::{Mutex, PoisonError},
+    sync::{Arc, Mutex, PoisonError},
     time::Duration,
 };
 
@@ -29,10 +29,8 @@ use crate::{
         input::{Body, Parameters, PathPart, bad_parameter},
         reply::{Items, Reply, known_time},
     },
-    daemon::{
-        failure::Failure,
-        limits::{LONG_POLL, PAIRINGS_SHOWN_MAX},
-    },
+    daemon::limits::{LONG_POLL, PAIRINGS_SHOWN_MAX},
+    failure::Failure,
 };
 
 pub fn routes() -> OpenApiRouter<Api> {
@@ -171,6 +169,12 @@ const fn word(stage: &PairingStage) -> &'static str {
 /// The last view of each pairing that somebody looked at, for waits that run out.
 #[derive(Default)]
 pub struct Shown(Mutex<VecDeque<(InvitationId, PairingJson)>>);
+
+impl Api {
+    pub(crate) fn shown(&self) -> Arc<Shown> {
+        self.kept()
+    }
+}
 
 impl Shown {
     fn keep(&self, id: InvitationId, view: &PairingJson) {
@@ -353,8 +357,6 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn a_locked_node_forgets_the_words_that_it_showed() {
-        use std::sync::Arc;
-
         use crate::{daemon::rig::TestHome, nouns::node::routes::lock};
 
         let home = TestHome::new(None);

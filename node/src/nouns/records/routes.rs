@@ -22,13 +22,13 @@ use crate::{
     api::{
         Api,
         errors::{ErrorJson, unexpected},
-        input::{Body, Parameters, bad_parameter, field_path, path, record_path},
+        input::{Body, Parameters, bad_parameter, field_path, path, read_purpose, record_path},
         reply::{Items, Reply, ToldJson, known_time, told},
     },
-    daemon::failure::Failure,
-    export, json,
+    export,
+    failure::Failure,
+    json,
     messages::Lang,
-    nouns::asks::routes::read_purpose,
     typed,
 };
 

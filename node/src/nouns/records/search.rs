@@ -17,7 +17,7 @@ use crate::{
         input::{Parameters, PathPart, bad_parameter},
         reply::{Items, Reply},
     },
-    daemon::failure::{Failure, NodeRefusal},
+    failure::{Failure, NodeRefusal},
     index::{Found, Index},
 };
 

@@ -1,14 +1,17 @@
 //! What is acknowledged is on the disk: seen in the system calls of a child that commits, and in what it does when they fail.
 
-use std::fs::{self, File};
-use std::io::Write;
-use std::path::Path;
+use std::{
+    fs::{self, File},
+    io::Write,
+    path::Path,
+};
 
 use allod_protocol::{command::NodeKind, store::StoreFault};
 
 use super::{EngineName, ON_DISK, as_child, assert_no_blobs, child, finish, open, put, tracing_is_possible};
 use crate::{
-    daemon::{Failure, InitOptions, init},
+    daemon::{InitOptions, init},
+    failure::Failure,
     store::{ending, former::Former, home},
 };
 

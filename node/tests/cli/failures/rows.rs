@@ -1,6 +1,6 @@
 //! The rows: what is typed, what is there, and how it must end.
 
-use allod_node::daemon::failure::{Failure, NodeRefusal};
+use allod_node::failure::{Failure, NodeRefusal};
 use allod_protocol::{refusal::Refusal, time::Timestamp};
 
 /// What is there when the command runs.

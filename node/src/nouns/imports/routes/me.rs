@@ -9,7 +9,7 @@ use allod_protocol::{
 };
 
 use crate::{
-    daemon::failure::{Failure, NodeRefusal},
+    failure::{Failure, NodeRefusal},
     import::Format,
 };
 

@@ -7,7 +7,7 @@ use allod_protocol::command::{Answer, Command, ImportItem};
 
 use crate::{
     api::{Api, errors::unexpected},
-    daemon::failure::Failure,
+    failure::Failure,
     import::{Place, Reason, Skipped},
 };
 

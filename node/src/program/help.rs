@@ -3,19 +3,22 @@
 //! A verb's text is `help-VERB`, an option's `help-VERB-OPTION` or, where several verbs share it, `help-any-OPTION`. `--help` adds what
 //! a script has to know: the JSON keys, and that text may change and JSON may not. The exit codes stand below `allod --help` and on each page of the manual.
 
-use std::{fs, path::Path};
+use std::{
+    fs,
+    path::{Path, PathBuf},
+};
 
 use clap::{
-    Arg, ArgAction, Command, CommandFactory,
+    Arg, ArgAction, Args, Command, CommandFactory,
     builder::{NonEmptyStringValueParser, ValueParser},
 };
 
-use super::{
-    Session,
-    arguments::{self, Arguments},
-    ending::{Done, Ending},
-};
+use super::Arguments;
 use crate::{
+    cli::{
+        Session,
+        ending::{Done, Ending},
+    },
     messages::{Facts, Lang, Messages},
     nouns,
 };
@@ -130,14 +133,14 @@ fn with_exit_codes(command: Command, messages: &Messages) -> Command {
 }
 
 /// `completions SHELL`.
-pub(super) fn completions(session: &Session, args: arguments::Completions) -> Done {
+pub(super) fn completions(session: &Session, args: Completions) -> Done {
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut command(session.screen.lang()), "allod", &mut script);
     session.screen.write(&script)
 }
 
 /// `man`, of one verb or all of them into a directory.
-pub(super) fn man(session: &Session, args: arguments::Man) -> Done {
+pub(super) fn man(session: &Session, args: Man) -> Done {
     let messages = Messages::of(session.screen.lang());
     let mut all = long(session.screen.lang());
     all.build();
@@ -172,6 +175,20 @@ fn pages(command: &Command, directory: &Path, name: &str, messages: &Messages) -
         }
     }
     Ok(())
+}
+
+#[derive(Args, Debug)]
+pub struct Completions {
+    #[arg(value_name = "SHELL")]
+    pub shell: clap_complete::Shell,
+}
+
+#[derive(Args, Debug)]
+pub struct Man {
+    #[arg(value_name = "VERB")]
+    pub verb: Option<String>,
+    #[arg(long, value_name = "DIR", conflicts_with = "verb")]
+    pub to: Option<PathBuf>,
 }
 
 #[cfg(test)]

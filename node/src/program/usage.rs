@@ -7,11 +7,11 @@ use clap::{
     error::{ContextKind, ContextValue, ErrorKind},
 };
 
-use super::{
-    ending::{Done, Ending},
-    screen::{Form, Screen},
-};
 use crate::{
+    cli::{
+        ending::{Done, Ending},
+        screen::{Form, Screen},
+    },
     messages::{Facts, Lang},
     nouns,
 };

@@ -6,14 +6,18 @@ use allod_crypto::ProtectionKind;
 use allod_protocol::{
     command::Command,
     refusal::{Code, Fact},
+    store::StoreFault,
 };
 use tokio::time::timeout;
 
-use super::{
-    rig::{Script, TestHome, call},
-    *,
+use super::*;
+use crate::{
+    config::KindWord,
+    daemon::{
+        rig::{Script, TestHome, call},
+        *,
+    },
 };
-use crate::config::KindWord;
 
 const PATIENCE: Duration = Duration::from_secs(20);
 

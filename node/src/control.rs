@@ -1,0 +1,161 @@
+//! The whole control API: the routes of all nouns, and the OpenAPI document that describes them.
+
+use std::sync::Arc;
+
+use axum::{
+    Router,
+    extract::State,
+    http::Uri,
+    response::{IntoResponse, Response},
+};
+use utoipa::openapi::{InfoBuilder, OpenApiBuilder};
+use utoipa_axum::{router::OpenApiRouter, routes};
+
+use crate::{
+    api::{Api, document, shown},
+    daemon::Node,
+    failure::{Failure, NodeRefusal},
+    nouns::{self, records::search},
+};
+
+fn with_routes() -> OpenApiRouter<Api> {
+    let info = InfoBuilder::new()
+        .title("Allod's control API")
+        .version(env!("CARGO_PKG_VERSION"))
+        .description(Some("HTTP/1.1 over the Unix socket `control.sock` in the node's home. Times are RFC 3339, UTC."))
+        .build();
+    OpenApiRouter::with_openapi(OpenApiBuilder::new().info(info).build())
+        .merge(nouns::routes())
+        .routes(routes!(this_document))
+}
+
+/// The OpenAPI document of all routes.
+#[must_use]
+pub fn openapi() -> serde_json::Value {
+    document::completed(&with_routes().into_openapi())
+}
+
+/// All routes, for this node.
+pub fn router(node: Arc<Node>) -> Router {
+    let (router, openapi) = with_routes().split_for_parts();
+    let document = document::completed(&openapi).to_string();
+    let api = Api::new(node, document);
+    tokio::spawn(search::prepare(api.clone()));
+    router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api)
+}
+
+/// This document.
+#[utoipa::path(get, path = "/v1/openapi.json", tag = "node", operation_id = "document", responses((status = 200, body = Object)))]
+async fn this_document(State(api): State<Api>) -> Response {
+    ([("content-type", "application/json")], api.document().to_owned()).into_response()
+}
+
+async fn no_route(uri: Uri) -> Failure {
+    NodeRefusal::NoRoute { path: shown(&uri) }.into()
+}
+
+async fn no_method(uri: Uri) -> Failure {
+    NodeRefusal::NoMethod { path: shown(&uri) }.into()
+}
+
+#[cfg(test)]
+mod contract {
+    use super::*;
+
+    #[test]
+    fn the_document_names_every_route_of_the_contract() {
+        let document = openapi();
+        let paths = document["paths"].as_object().unwrap();
+        let mut routes: Vec<String> = paths
+            .iter()
+            .flat_map(|(path, methods)| {
+                methods.as_object().unwrap().keys().map(move |method| format!("{method} {path}"))
+            })
+            .collect();
+        routes.sort();
+        let mut expected = [
+            "get /v1/status",
+            "post /v1/stop",
+            "post /v1/lock",
+            "post /v1/unlock",
+            "post /v1/passphrase",
+            "post /v1/open",
+            "get /v1/search",
+            "get /v1/kinds",
+            "get /v1/kinds/{kind}",
+            "get /v1/doctor",
+            "get /v1/openapi.json",
+            "get /v1/watch",
+            "post /v1/set",
+            "get /v1/fields",
+            "get /v1/records",
+            "get /v1/history",
+            "post /v1/remove",
+            "post /v1/import",
+            "get /v1/imports",
+            "post /v1/imports/{id}/undo",
+            "get /v1/export",
+            "get /v1/backup",
+            "post /v1/reachable",
+            "post /v1/invitations",
+            "get /v1/invitations",
+            "delete /v1/invitations",
+            "post /v1/accept",
+            "get /v1/pairings/{id}",
+            "post /v1/pairings/{id}/confirm",
+            "get /v1/peers",
+            "get /v1/peers/{name}",
+            "post /v1/peers/{name}/rename",
+            "post /v1/sync",
+            "post /v1/peers/{name}/forget",
+            "post /v1/peers/{name}/resume",
+            "post /v1/peers/{name}/accept-backup",
+            "post /v1/peers/{name}/revoke",
+            "post /v1/asks",
+            "get /v1/asks",
+            "get /v1/asks/{id}",
+            "post /v1/asks/{id}/answer",
+            "post /v1/asks/{id}/decline",
+            "post /v1/asks/{id}/withdraw",
+            "post /v1/grants",
+            "get /v1/grants",
+            "post /v1/preview",
+            "get /v1/grants/{id}",
+            "post /v1/grants/{id}/revoke",
+            "post /v1/grants/{id}/give-back",
+            "get /v1/used",
+            "get /v1/access",
+            "get /v1/log",
+            "get /v1/latest",
+            "get /v1/changes",
+            "get /v1/verify",
+        ];
+        expected.sort_unstable();
+        assert_eq!(routes, expected);
+    }
+
+    #[test]
+    fn every_operation_has_a_name_of_its_own_and_every_response_a_description() {
+        let document = openapi();
+        let methods = document["paths"].as_object().unwrap().values().flat_map(|item| item.as_object().unwrap());
+        let mut names = std::collections::BTreeSet::new();
+        for (_, operation) in methods {
+            let name = operation["operationId"].as_str().unwrap();
+            assert!(names.insert(name), "{name} stands twice");
+            for (status, response) in operation["responses"].as_object().unwrap() {
+                assert!(response["description"].is_string(), "{name}, {status}");
+            }
+        }
+    }
+
+    #[test]
+    fn every_schema_that_the_document_names_is_in_it() {
+        let text = openapi().to_string();
+        let document: serde_json::Value = serde_json::from_str(&text).unwrap();
+        let schemas = document["components"]["schemas"].as_object().unwrap();
+        for reference in text.split("#/components/schemas/").skip(1) {
+            let name = reference.split('"').next().unwrap();
+            assert!(schemas.contains_key(name), "{name}");
+        }
+    }
+}
