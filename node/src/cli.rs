@@ -4,6 +4,7 @@
 //! through `Client`, the person through `Screen`. Whatever ends a command early, wrong usage and faults included, goes through one
 //! printer. All but `init`, `restore`, `run`, `demo` and the offline half of `passphrase` and `doctor` talk to the running node.
 
+pub mod answers;
 pub mod arguments;
 pub mod asking;
 pub mod ending;
@@ -45,6 +46,11 @@ pub struct Session {
 impl Session {
     pub async fn get(&self, url: &Url) -> Done<Value> {
         self.client.get(url).await.map_err(|error| self.explain(error))
+    }
+
+    /// `GET`, for an answer that is never printed as JSON.
+    pub async fn fetch<T: answers::Answer>(&self, url: &Url) -> Done<T> {
+        answers::read(&self.get(url).await?)
     }
 
     pub async fn post(&self, url: &Url, body: Value) -> Done<Value> {

@@ -2,7 +2,7 @@
 
 use allod_protocol::command::{Hindrance, Listing, Told};
 use axum::Json;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::failure::Failure;
@@ -13,7 +13,7 @@ pub(crate) use crate::time_text::{known_time, time};
 pub type Reply<T> = Result<Json<T>, Failure>;
 
 /// A page of a listing.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
 pub struct Items<T> {
     pub items: Vec<T>,
     /// Give it as `after` to read on; absent on the last page.
@@ -40,21 +40,23 @@ impl<T> Items<T> {
 }
 
 /// Whether a peer has been told, or will be.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
 pub struct ToldJson {
-    peer: String,
+    pub peer: String,
     /// `delivered` or `queued`.
-    #[schema(value_type = String)]
-    state: &'static str,
+    pub state: String,
     /// Why it is queued: `offline`, `unanswered`, `suspended`, `paused`, `contested`, `older_copy` or `forked`. The last three never go out.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>)]
-    because: Option<&'static str>,
+    pub because: Option<String>,
 }
 
 impl From<Told> for ToldJson {
     fn from(told: Told) -> Self {
-        Self { peer: told.peer, state: told.state.as_str(), because: told.because.map(Hindrance::as_str) }
+        Self {
+            peer: told.peer,
+            state: told.state.as_str().into(),
+            because: told.because.map(Hindrance::as_str).map(Into::into),
+        }
     }
 }
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     path::{FieldPath, Path},
-    petname::{EVERYBODY, unadorned},
+    petname::EVERYBODY,
     purpose::Purpose,
     refusal::Refusal,
     schema::Schema,
@@ -15,12 +15,13 @@ use serde_json::Value;
 
 use super::{
     Session,
+    answers::Text,
     arguments::ModeWord,
     ending::{Done, Ending},
     screen::Screen,
 };
 use crate::{
-    client::Url,
+    api::reply::ToldJson,
     messages::{Facts, Lang, plain},
     time_text::{self, Meaning},
     typed,
@@ -28,8 +29,8 @@ use crate::{
 
 /// A text of JSON; empty for none.
 #[must_use]
-pub fn text(value: &Value) -> String {
-    value.as_str().map(plain).unwrap_or_default()
+pub fn text(value: &impl Text) -> String {
+    plain(value.as_text())
 }
 
 /// A value as people read it: text as it is, lists with commas, maps as `name: value`.
@@ -48,8 +49,8 @@ pub fn value(value: &Value) -> String {
 
 /// Texts of a JSON list, with commas.
 #[must_use]
-pub fn texts(list: &Value) -> String {
-    let texts: Vec<String> = list.as_array().into_iter().flatten().map(text).collect();
+pub fn texts(list: &[String]) -> String {
+    let texts: Vec<String> = list.iter().map(text).collect();
     texts.join(", ")
 }
 
@@ -59,52 +60,15 @@ pub fn number(value: &Value) -> u64 {
     value.as_u64().unwrap_or_default()
 }
 
-/// What a peer calls itself, and that nobody has proved it; a column or line says what the name is.
-#[must_use]
-pub fn calls_itself(screen: &Screen, peer: &Value) -> String {
-    match own_name(peer) {
-        name if name.is_empty() => name,
-        name => screen.text("calls-itself", &Facts::none().text("name", name)),
-    }
-}
-
 /// Whom a company's record is about; empty for nobody.
-#[must_use]
-pub fn about(screen: &Screen, item: &Value) -> String {
-    match item["about"].as_str() {
-        Some(EVERYBODY) => screen.word("about-everybody"),
-        _ => text(&item["about"]),
-    }
-}
-
-/// A name says nothing of its own worth.
-fn own_name(peer: &Value) -> String {
-    unadorned(peer["calls_itself"].as_str().unwrap_or_default())
-}
-
-/// What is said of a peer wherever a person decides something about it, right behind the sentence that names it: what it calls itself, and that
-/// nobody has checked this.
-#[must_use]
-pub fn unproven(screen: &Screen, peer: &Value) -> String {
-    let name = match own_name(peer) {
-        name if name.is_empty() => text(&peer["peer"]),
-        name => name,
-    };
-    screen.text("unproven", &Facts::none().text("name", name))
-}
-
-/// The same of a peer by its name here.
-pub async fn unproven_of(session: &Session, name: &str) -> String {
-    // Whoever can't be looked up is not proven either.
-    let peer = session.client.get(&Url::new("/v1/peers").part(name)).await;
-    unproven(&session.screen, &peer.unwrap_or_else(|_| serde_json::json!({ "peer": name })))
+pub fn about(screen: &Screen, about: &impl Text) -> String {
+    if about.as_text() == EVERYBODY { screen.word("about-everybody") } else { text(about) }
 }
 
 /// What is lent, as the reader says it: `your city and your name`. What has no such words is named by its path.
 #[must_use]
-pub fn things(screen: &Screen, selectors: &Value) -> String {
-    let mut things: Vec<String> =
-        selectors.as_array().into_iter().flatten().map(|selector| thing(screen, &text(selector))).collect();
+pub fn things(screen: &Screen, selectors: &[String]) -> String {
+    let mut things: Vec<String> = selectors.iter().map(|selector| thing(screen, &text(selector))).collect();
     match (things.pop(), things.is_empty()) {
         (Some(last), false) => {
             screen.text("things-and", &Facts::none().text("things", things.join(", ")).text("last", last))
@@ -134,15 +98,14 @@ fn own_field(screen: &Screen, selector: &str) -> Option<String> {
 ///
 /// # Errors
 /// Stdout.
-pub fn say_told(screen: &Screen, told: &Value) -> Done {
-    let because = |told: &Value| told["because"].as_str().unwrap_or("offline").to_owned();
-    let told = told.as_array().map_or(&[][..], Vec::as_slice);
-    let delivered = |told: &&Value| told["state"] == "delivered";
+pub fn say_told(screen: &Screen, told: &[ToldJson]) -> Done {
+    let because = |told: &ToldJson| told.because.as_deref().unwrap_or("offline").to_owned();
+    let delivered = |told: &&ToldJson| told.state == "delivered";
     let those = |id: &str, peers: Vec<String>| match peers.len() {
         0 => Ok(()),
         count => screen.say(id, &Facts::none().text("peers", peers.join(", ")).number("count", count as u64)),
     };
-    let named = |told: &Value| text(&told["peer"]);
+    let named = |told: &ToldJson| text(&told.peer);
     those("told-delivered", told.iter().filter(delivered).map(named).collect())?;
     for (reason, id) in [("unanswered", "told-unanswered"), ("offline", "told-offline")] {
         let waits = told.iter().filter(|told| !delivered(told) && because(told) == reason);
@@ -170,12 +133,8 @@ pub fn say_with_try(screen: &Screen, id: &str, facts: &Facts) -> Done {
 }
 
 /// Until when, or that there is no end.
-#[must_use]
-pub fn until(screen: &Screen, value: &Value) -> String {
-    match value {
-        Value::Null => screen.word("no-end"),
-        other => screen.time(other),
-    }
+pub fn until(screen: &Screen, end: &impl Text) -> String {
+    if end.as_text().is_empty() { screen.word("no-end") } else { screen.time(end) }
 }
 
 /// The word for a mode as the API takes it.

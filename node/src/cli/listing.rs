@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::{
     Session,
+    answers::{Answer, read},
     arguments::Page,
     ending::{Done, Ending},
     screen::{Screen, Table},
@@ -26,37 +27,29 @@ pub enum Paging {
 }
 
 /// One kind of listing: where it comes from and how an item looks.
-pub struct Listing<'a, const N: usize> {
+pub struct Listing<'a, T, const N: usize> {
     pub url: Url,
     pub paging: Paging,
     /// Message ids of the columns.
     pub columns: [&'a str; N],
-    pub row: &'a dyn Fn(&Screen, &Value) -> [String; N],
+    pub row: &'a dyn Fn(&Screen, &T) -> [String; N],
     /// The message for people when there is nothing.
     pub empty: &'a str,
 }
 
-impl<const N: usize> Listing<'_, N> {
+impl<T: Answer, const N: usize> Listing<'_, T, N> {
     /// Shows it.
     ///
     /// # Errors
     /// What the node refused, or stdout.
     pub async fn show(self, session: &Session, page: &Page) -> Done {
-        self.show_any(session, page).await.map(|_| ())
-    }
-
-    /// Shows it, and returns whether a person saw that there is nothing: then `false`.
-    ///
-    /// # Errors
-    /// What the node refused, or stdout.
-    pub async fn show_any(self, session: &Session, page: &Page) -> Done<bool> {
         let mut pages = Pages::new(session, self.url, self.paging, page);
         if session.screen.is_json() {
-            json(session, &mut pages).await?;
-            return Ok(true);
+            return json(session, &mut pages).await;
         }
         let mut any = false;
         while let Some(items) = pages.next().await? {
+            let items = items.iter().map(read).collect::<Done<Vec<T>>>()?;
             any |= !items.is_empty();
             session.screen.table(table(&session.screen, &self.columns, self.row, &items))?;
         }
@@ -66,16 +59,16 @@ impl<const N: usize> Listing<'_, N> {
         if let Some(next) = pages.rest() {
             session.screen.note(&session.screen.text("more-follow", &Facts::none().text("cursor", next)));
         }
-        Ok(any)
+        Ok(())
     }
 }
 
 /// Items as a table. One that has nothing to say to a person has empty cells, and no row.
-pub fn table<const N: usize>(
+pub fn table<T, const N: usize>(
     screen: &Screen,
     columns: &[&str; N],
-    row: &dyn Fn(&Screen, &Value) -> [String; N],
-    items: &[Value],
+    row: &dyn Fn(&Screen, &T) -> [String; N],
+    items: &[T],
 ) -> Table {
     let mut table = Table::new(screen, columns);
     for cells in items.iter().map(|item| row(screen, item)).filter(|cells| cells.iter().any(|cell| !cell.is_empty())) {
@@ -84,13 +77,8 @@ pub fn table<const N: usize>(
     table
 }
 
-/// The items of an answer that is a listing on one page.
-#[must_use]
-pub fn items(answer: &Value) -> &[Value] {
-    answer["items"].as_array().map_or(&[], Vec::as_slice)
-}
-
-async fn json(session: &Session, pages: &mut Pages<'_>) -> Done {
+/// Prints the pages as one JSON document.
+pub async fn json(session: &Session, pages: &mut Pages<'_>) -> Done {
     let Some(first) = pages.next().await? else { return session.screen.json(&json!({ "items": [] })) };
     session.screen.write(b"{\"items\":[")?;
     let mut separator = "";
@@ -161,6 +149,15 @@ impl<'a> Pages<'a> {
     #[must_use]
     pub const fn about(&self) -> &Value {
         &self.about
+    }
+
+    /// The items of all pages that are left.
+    pub async fn all<T: Answer>(&mut self) -> Done<Vec<T>> {
+        let mut all = Vec::new();
+        while let Some(items) = self.next().await? {
+            all.extend(items.iter().map(read));
+        }
+        all.into_iter().collect()
     }
 
     /// The part that was asked for, out of the whole.

@@ -1,7 +1,5 @@
 //! What the command line needs to know about a verb besides its options: the JSON that it prints, and an example.
 
-use std::collections::BTreeMap;
-
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
@@ -58,9 +56,8 @@ impl Notes {
 }
 
 fn shape_of<T: ToSchema>() -> String {
-    let mut named = Vec::new();
-    T::schemas(&mut named);
-    shape(&json!(T::schema()), &json!(BTreeMap::from_iter(named)))
+    let (schema, named) = super::answers::schema_of::<T>();
+    shape(&schema, &named)
 }
 
 /// A JSON schema in short. A plain value has no shape, unless its description begins by listing its `words`.

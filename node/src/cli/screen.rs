@@ -12,7 +12,10 @@ use jiff::tz::TimeZone;
 use serde_json::Value;
 use unicode_width::UnicodeWidthStr;
 
-use super::ending::{Done, Ending};
+use super::{
+    answers::{Answer, Text, read},
+    ending::{Done, Ending},
+};
 use crate::{
     messages::{Facts, Lang, Messages, plain},
     time_text,
@@ -192,8 +195,8 @@ impl Screen {
 
     /// A time of JSON for people; empty for none.
     #[must_use]
-    pub fn time(&self, value: &Value) -> String {
-        value.as_str().and_then(time_text::parse_rfc3339).map(|time| self.moment(time)).unwrap_or_default()
+    pub fn time(&self, value: &impl Text) -> String {
+        time_text::parse_rfc3339(value.as_text()).map(|time| self.moment(time)).unwrap_or_default()
     }
 
     /// A time for people.
@@ -208,6 +211,16 @@ impl Screen {
     /// Stdout is closed or full.
     pub fn json(&self, value: &Value) -> Done {
         self.print(&value.to_string())
+    }
+
+    /// Prints the answer unchanged for a program. For a person it returns the answer, to be put into words.
+    pub fn json_or<T: Answer>(&self, answer: &Value) -> Done<Option<T>> {
+        if self.is_json() { self.json(answer).map(|()| None) } else { read(answer).map(Some) }
+    }
+
+    /// Prints the answer for a program, or one sentence for a person.
+    pub fn json_or_say(&self, answer: &Value, id: &str, facts: &Facts) -> Done {
+        if self.is_json() { self.json(answer) } else { self.say(id, facts) }
     }
 
     /// A line on stdout, at once.
@@ -379,7 +392,7 @@ mod tests {
         let hostile = "a\u{1b}[2J\u{202e}b\nc";
         let plain = "a[2Jb c";
         assert_eq!((screen.term("peer-state", hostile), screen.purpose(hostile)), (plain.into(), plain.into()));
-        let answer = serde_json::json!([hostile, hostile]);
+        let answer = [hostile, hostile].map(str::to_owned);
         assert_eq!(crate::cli::forms::text(&answer[0]), plain);
         assert_eq!(crate::cli::forms::texts(&answer), format!("{plain}, {plain}"));
     }

@@ -2,6 +2,7 @@
 
 pub mod doubts;
 pub mod routes;
+pub mod shown;
 pub mod verbs;
 
 use self::routes::{ForgottenJson, PeerJson, ResumedJson};

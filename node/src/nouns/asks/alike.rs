@@ -8,7 +8,7 @@ use allod_protocol::{
     record::SOURCE_TYPED,
     schema::Schema,
 };
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::{
@@ -28,14 +28,14 @@ const CARD: &str = "vcard_version";
 pub const ALSO_ME: [&str; 8] = ["moi", "ich", "self", "myself", "yo", "io", "eu", "ik"];
 
 /// A value that may be the one that is asked for.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct AlikeJson {
     /// What is asked for, and is not there.
-    selector: String,
+    pub selector: String,
     /// Where something like it is.
-    path: String,
-    value: serde_json::Value,
-    r#type: &'static str,
+    pub path: String,
+    pub value: serde_json::Value,
+    pub r#type: String,
 }
 
 /// For each field of an open ask that has no value: where something like it is, if anywhere.
@@ -73,7 +73,7 @@ pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<
             selector: field.to_string(),
             path: best.path.clone(),
             value: json::to_json(&best.value),
-            r#type: best.value.kind_of().as_str(),
+            r#type: best.value.kind_of().as_str().into(),
         }));
     }
     Ok(found)

@@ -49,46 +49,42 @@ pub struct AskRequest {
 }
 
 /// An ask that is on its way.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct AskedJson {
-    ask: String,
+    pub ask: String,
     /// `sent` or `queued`.
-    #[schema(value_type = String)]
-    state: &'static str,
+    pub state: String,
 }
 
 /// One ask.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct AskJson {
-    ask: String,
-    peer: String,
+    pub ask: String,
+    pub peer: String,
     /// `in`: we were asked. `out`: we asked.
-    #[schema(value_type = String)]
-    direction: &'static str,
-    selectors: Vec<AskedSelectorJson>,
-    purpose: String,
-    reason: Option<String>,
-    benefit: Option<String>,
-    #[schema(value_type = String)]
-    mode: &'static str,
-    until: Option<String>,
+    pub direction: String,
+    pub selectors: Vec<AskedSelectorJson>,
+    pub purpose: String,
+    pub reason: Option<String>,
+    pub benefit: Option<String>,
+    pub mode: String,
+    pub until: Option<String>,
     /// The terms that go with it; none are the built-in ones.
-    terms: Option<String>,
-    at: String,
+    pub terms: Option<String>,
+    pub at: String,
     /// `open`, `granted`, `partly`, `declined` or `withdrawn`.
-    #[schema(value_type = String)]
-    state: &'static str,
+    pub state: String,
     #[serde(skip_serializing_if = "Option::is_none")]
-    declined_because: Option<String>,
+    pub declined_because: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    grant: Option<String>,
+    pub grant: Option<String>,
 }
 
 /// A selector that is asked for.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct AskedSelectorJson {
-    selector: String,
-    required: bool,
+    pub selector: String,
+    pub required: bool,
 }
 
 impl From<AskView> for AskJson {
@@ -103,16 +99,17 @@ impl From<AskView> for AskJson {
             direction: match ask.direction {
                 Direction::Given => "in",
                 Direction::Held => "out",
-            },
+            }
+            .into(),
             selectors: ask.selectors.into_iter().map(selector).collect(),
             purpose: ask.purpose.as_str().to_owned(),
             reason: ask.reason,
             benefit: ask.benefit,
-            mode: ask.mode.as_str(),
+            mode: ask.mode.as_str().into(),
             until: ask.until.and_then(time),
             terms: None,
             at: known_time(ask.at),
-            state: ask.state.as_str(),
+            state: ask.state.as_str().into(),
             declined_because: ask.declined_because,
             grant: ask.grant,
         }
@@ -120,14 +117,14 @@ impl From<AskView> for AskJson {
 }
 
 /// An ask, and what would leave if it were answered in full.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct AskDetailJson {
     #[serde(flatten)]
-    ask: AskJson,
-    values: Vec<FieldJson>,
+    pub ask: AskJson,
+    pub values: Vec<FieldJson>,
     /// Where something like a value is that is asked for and missing.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    alike: Vec<AlikeJson>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub alike: Vec<AlikeJson>,
 }
 
 /// What `POST /v1/asks/{id}/answer` takes.
@@ -168,7 +165,8 @@ async fn ask(State(api): State<Api>, Body(request): Body<AskRequest>) -> Reply<A
             state: match state {
                 allod_protocol::command::Delivery::Delivered => "sent",
                 allod_protocol::command::Delivery::Queued => "queued",
-            },
+            }
+            .into(),
         })),
         _ => Err(unexpected("ask")),
     }

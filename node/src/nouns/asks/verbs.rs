@@ -5,11 +5,12 @@
 
 use allod_protocol::refusal::{Code, Refusal};
 use clap::{Args, Subcommand};
-use serde_json::{Value, json};
+use serde_json::json;
 
+use super::routes::{AskDetailJson, AskJson, AskedJson};
 use crate::{
     cli::{
-        Session,
+        Session, answers,
         arguments::{ModeWord, Page},
         asking::{self, Consent},
         ending::{Done, Ending},
@@ -19,7 +20,7 @@ use crate::{
     },
     client::Url,
     messages::{Facts, for_shell},
-    nouns::{grants, peers},
+    nouns::{grants, peers::shown, records::routes::FieldJson},
 };
 
 #[derive(Args, Debug)]
@@ -65,11 +66,7 @@ pub async fn ask(session: &Session, args: AskArgs) -> Done {
     let screen = &session.screen;
     if let Some(AskAction::Withdraw { ask }) = args.action {
         let answer = session.post(&Url::new("/v1/asks").part(&ask).word("withdraw"), json!({})).await?;
-        return if screen.is_json() {
-            screen.json(&answer)
-        } else {
-            screen.say("ask-withdrawn", &Facts::none().text("ask", ask))
-        };
+        return screen.json_or_say(&answer, "ask-withdrawn", &Facts::none().text("ask", ask));
     }
     let Some(args) = args.request else { return Err(Ending::usage("cli-no-verb", Facts::none())) };
     if args.paths.is_empty() && args.optional.is_empty() {
@@ -95,22 +92,16 @@ pub async fn ask(session: &Session, args: AskArgs) -> Done {
         }
     }
     let answer = session.post(&Url::new("/v1/asks"), request).await?;
-    if screen.is_json() {
-        return screen.json(&answer);
-    }
-    let facts = Facts::none().text("ask", forms::text(&answer["ask"])).text("peer", args.peer);
-    screen.say(if answer["state"] == "queued" { "ask-queued" } else { "ask-sent" }, &facts)
+    let Some(answer) = screen.json_or::<AskedJson>(&answer)? else { return Ok(()) };
+    let facts = Facts::none().text("ask", &answer.ask).text("peer", args.peer);
+    screen.say(if answer.state == "queued" { "ask-queued" } else { "ask-sent" }, &facts)
 }
 
 /// The selectors of an ask, optional ones marked by a word.
-fn selectors(screen: &Screen, ask: &Value) -> String {
-    let each = ask["selectors"].as_array().into_iter().flatten().map(|item| {
-        let selector = forms::text(&item["selector"]);
-        if item["required"] == true {
-            selector
-        } else {
-            screen.text("optional", &Facts::none().text("selector", selector))
-        }
+fn selectors(screen: &Screen, ask: &AskJson) -> String {
+    let each = ask.selectors.iter().map(|item| {
+        let selector = forms::text(&item.selector);
+        if item.required { selector } else { screen.text("optional", &Facts::none().text("selector", selector)) }
     });
     each.collect::<Vec<_>>().join(", ")
 }
@@ -144,16 +135,16 @@ pub async fn asks(session: &Session, args: AsksArgs) -> Done {
         (_, true) => Some("out"),
         _ => None,
     };
-    let row = |screen: &Screen, ask: &Value| {
+    let row = |screen: &Screen, ask: &AskJson| {
         [
-            forms::text(&ask["ask"]),
-            forms::text(&ask["peer"]),
-            screen.term("ask-direction", &forms::text(&ask["direction"])),
+            forms::text(&ask.ask),
+            forms::text(&ask.peer),
+            screen.term("ask-direction", &ask.direction),
             selectors(screen, ask),
-            screen.purpose(&forms::text(&ask["purpose"])),
-            forms::text(&ask["reason"]),
-            forms::until(screen, &ask["until"]),
-            screen.term("ask-state", &forms::text(&ask["state"])),
+            screen.purpose(&ask.purpose),
+            forms::text(&ask.reason),
+            forms::until(screen, &ask.until),
+            screen.term("ask-state", &ask.state),
         ]
     };
     Listing {
@@ -179,33 +170,31 @@ pub async fn asks(session: &Session, args: AsksArgs) -> Done {
 async fn show(session: &Session, id: &str) -> Done {
     let screen = &session.screen;
     let ask = session.get(&Url::new("/v1/asks").part(id)).await?;
-    if screen.is_json() {
-        return screen.json(&ask);
-    }
+    let Some(detail) = screen.json_or::<AskDetailJson>(&ask)? else { return Ok(()) };
+    let ask = &detail.ask;
     screen.properties(&[
-        ("column-ask", forms::text(&ask["ask"])),
-        ("column-peer", forms::text(&ask["peer"])),
-        ("column-direction", screen.term("ask-direction", &forms::text(&ask["direction"]))),
-        ("column-selectors", selectors(screen, &ask)),
-        ("column-purpose", screen.purpose(&forms::text(&ask["purpose"]))),
-        ("column-reason", forms::text(&ask["reason"])),
-        ("column-benefit", forms::text(&ask["benefit"])),
-        ("column-mode", screen.term("mode", &forms::text(&ask["mode"]))),
-        ("column-until", forms::until(screen, &ask["until"])),
-        ("column-at", screen.time(&ask["at"])),
-        ("column-state", screen.term("ask-state", &forms::text(&ask["state"]))),
-        ("column-declined-because", forms::text(&ask["declined_because"])),
-        ("column-grant", forms::text(&ask["grant"])),
+        ("column-ask", forms::text(&ask.ask)),
+        ("column-peer", forms::text(&ask.peer)),
+        ("column-direction", screen.term("ask-direction", &ask.direction)),
+        ("column-selectors", selectors(screen, ask)),
+        ("column-purpose", screen.purpose(&ask.purpose)),
+        ("column-reason", forms::text(&ask.reason)),
+        ("column-benefit", forms::text(&ask.benefit)),
+        ("column-mode", screen.term("mode", &ask.mode)),
+        ("column-until", forms::until(screen, &ask.until)),
+        ("column-at", screen.time(&ask.at)),
+        ("column-state", screen.term("ask-state", &ask.state)),
+        ("column-declined-because", forms::text(&ask.declined_because)),
+        ("column-grant", forms::text(&ask.grant)),
     ])?;
-    let ask = with_alike(session, ask, asking::has_terminal()).await?;
-    let mut values = ask["values"].as_array().cloned().unwrap_or_default();
-    let unset = unset(&ask);
+    let AskDetailJson { ask, mut values, .. } = with_alike(session, detail, asking::has_terminal()).await?;
+    let unset = unset(&ask, &values);
     values.extend(unset.iter().map(|selector| no_value_yet(screen, selector)));
     if !values.is_empty() {
         screen.print("")?;
-        let peer = forms::text(&ask["peer"]);
+        let peer = forms::text(&ask.peer);
         let leaving = screen.text("would-leave", &Facts::none().text("peer", &*peer));
-        screen.print(&format!("{leaving} {}", forms::unproven_of(session, &peer).await))?;
+        screen.print(&format!("{leaving} {}", shown::unproven_of(session, &peer).await))?;
         screen.table(values_table(screen, &values))?;
     }
     if is_ours_to_answer(&ask) {
@@ -214,7 +203,7 @@ async fn show(session: &Session, id: &str) -> Done {
         lent.retain(|selector| is_required(&ask, selector));
         let lent = only(&lent);
         let part = unset.iter().any(|selector| is_field(selector)) && !lent.is_empty();
-        let facts = Facts::none().text("ask", forms::text(&ask["ask"])).text("lent", lent);
+        let facts = Facts::none().text("ask", &ask.ask).text("lent", lent);
         screen.print("")?;
         screen.say(if part { "asks-next-part" } else { "asks-next" }, &facts)?;
     }
@@ -222,15 +211,15 @@ async fn show(session: &Session, id: &str) -> Done {
 }
 
 /// Says where something like a missing value is, and copies it to where it is asked for if the person wants that; the ask as it is then.
-async fn with_alike(session: &Session, ask: Value, may_ask: bool) -> Done<Value> {
-    let screen = &session.screen;
+async fn with_alike(session: &Session, detail: AskDetailJson, may_ask: bool) -> Done<AskDetailJson> {
+    let (screen, ask) = (&session.screen, &detail.ask);
     let mut items = Vec::new();
-    for alike in ask["alike"].as_array().into_iter().flatten().filter(|_| !screen.is_json()) {
-        let (selector, value) = (forms::text(&alike["selector"]), forms::value(&alike["value"]));
+    for alike in detail.alike.iter().filter(|_| !screen.is_json()) {
+        let (selector, value) = (forms::text(&alike.selector), forms::value(&alike.value));
         let facts = Facts::none()
-            .text("peer", forms::text(&ask["peer"]))
+            .text("peer", &ask.peer)
             .text("selector", &selector)
-            .text("there", forms::text(&alike["path"]))
+            .text("there", &alike.path)
             .text("value", &value);
         if !may_ask {
             let escaped = if value.starts_with('@') { format!("@{value}") } else { value };
@@ -241,14 +230,14 @@ async fn with_alike(session: &Session, ask: Value, may_ask: bool) -> Done<Value>
         }
     }
     if items.is_empty() {
-        return Ok(ask);
+        return Ok(detail);
     }
     session.post(&Url::new("/v1/set"), json!({ "items": items })).await?;
-    session.get(&Url::new("/v1/asks").part(ask["ask"].as_str().unwrap_or_default())).await
+    session.fetch(&Url::new("/v1/asks").part(ask.ask.as_str())).await
 }
 
-fn is_ours_to_answer(ask: &Value) -> bool {
-    ask["state"] == "open" && ask["direction"] != "out" && ask["direction"] != "held"
+fn is_ours_to_answer(ask: &AskJson) -> bool {
+    ask.state == "open" && ask.direction == "in"
 }
 
 /// One field, which can be lent only if it is there; a column can be lent before it has a value.
@@ -257,30 +246,29 @@ fn is_field(selector: &str) -> bool {
 }
 
 /// Under which selector a value would leave.
-fn leaves_as(value: &Value) -> &str {
-    value["selector"].as_str().or_else(|| value["path"].as_str()).unwrap_or_default()
+fn leaves_as(value: &FieldJson) -> &str {
+    value.selector.as_ref().unwrap_or(&value.path)
 }
 
-fn asked(ask: &Value) -> impl Iterator<Item = &str> {
-    ask["selectors"].as_array().into_iter().flatten().filter_map(|item| item["selector"].as_str())
+fn asked(ask: &AskJson) -> impl Iterator<Item = &str> {
+    ask.selectors.iter().map(|item| item.selector.as_str())
 }
 
-fn is_required(ask: &Value, selector: &str) -> bool {
-    let mut items = ask["selectors"].as_array().into_iter().flatten();
-    items.any(|item| item["selector"] == selector && item["required"] == true)
+fn is_required(ask: &AskJson, selector: &str) -> bool {
+    let mut items = ask.selectors.iter();
+    items.any(|item| item.selector == selector && item.required)
 }
 
 /// The selectors of an ask that is ours to answer for which there is no value here.
-fn unset(ask: &Value) -> Vec<&str> {
+fn unset<'a>(ask: &'a AskJson, values: &[FieldJson]) -> Vec<&'a str> {
     if !is_ours_to_answer(ask) {
         return Vec::new();
     }
-    let values = ask["values"].as_array().map_or(&[][..], Vec::as_slice);
     asked(ask).filter(|selector| values.iter().all(|value| leaves_as(value) != *selector)).collect()
 }
 
 /// What of an ask can be lent as things are.
-fn lendable<'a>(ask: &'a Value, unset: &[&str]) -> Vec<&'a str> {
+fn lendable<'a>(ask: &'a AskJson, unset: &[&str]) -> Vec<&'a str> {
     asked(ask).filter(|selector| !is_field(selector) || !unset.contains(selector)).collect()
 }
 
@@ -290,12 +278,12 @@ fn only(selectors: &[&str]) -> String {
 }
 
 /// Stands among the values for a selector that has none.
-fn no_value_yet(screen: &Screen, selector: &str) -> Value {
-    json!({ "path": selector, "selector": selector, "value": screen.word("no-value-yet") })
+fn no_value_yet(screen: &Screen, selector: &str) -> FieldJson {
+    FieldJson { path: selector.to_owned(), value: screen.word("no-value-yet").into(), ..FieldJson::default() }
 }
 
-fn values_table(screen: &Screen, values: &[Value]) -> Table {
-    let row = |_: &Screen, item: &Value| [forms::text(&item["path"]), forms::value(&item["value"])];
+fn values_table(screen: &Screen, values: &[FieldJson]) -> Table {
+    let row = |_: &Screen, item: &FieldJson| [forms::text(&item.path), forms::value(&item.value)];
     listing::table(screen, &["column-path", "column-value"], &row, values)
 }
 
@@ -317,22 +305,22 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
     let consent = asking::consent(args.yes);
     let until = forms::end(session, args.until.as_deref())?;
     let screen = &session.screen;
-    let ask = session.get(&Url::new("/v1/asks").part(&args.ask)).await?;
+    let detail: AskDetailJson = session.fetch(&Url::new("/v1/asks").part(&args.ask)).await?;
     // Before anyone is asked about values that cannot leave any more.
-    if let Some(state) = ask["state"].as_str().filter(|state| *state != "open") {
-        return Err(Refusal::AskIsOver { id: forms::text(&ask["ask"]), state: state.to_owned() }.into());
+    if detail.ask.state != "open" {
+        return Err(Refusal::AskIsOver { id: detail.ask.ask, state: detail.ask.state }.into());
     }
-    let ask = with_alike(session, ask, consent == Consent::Asked).await?;
-    let peer = forms::text(&ask["peer"]);
+    let AskDetailJson { ask, mut values, .. } = with_alike(session, detail, consent == Consent::Asked).await?;
+    let peer = forms::text(&ask.peer);
     let mut unproven = None;
     if consent != Consent::Given {
-        let known = session.get(&Url::new("/v1/peers").part(&peer)).await?;
-        peers::verbs::can_be_lent_to(&known)?;
+        let known = session.fetch(&Url::new("/v1/peers").part(&peer)).await?;
+        shown::can_be_lent_to(&known)?;
         consent.required()?;
-        unproven = Some(forms::unproven(screen, &known));
+        unproven = Some(shown::unproven(screen, &known));
         say_who_asks(screen, &ask);
     }
-    let unset = unset(&ask);
+    let unset = unset(&ask, &values);
     let chosen = choose(session, &ask, &unset, args.only, consent).await?;
     if chosen.is_empty() {
         return Err(Ending::usage("cli-nothing-chosen", Facts::none().text("ask", args.ask)));
@@ -344,27 +332,26 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
         let mut lent = lendable(&ask, &unset);
         lent.retain(|selector| is_chosen(selector));
         let facts = Facts::none()
-            .text("ask", forms::text(&ask["ask"]))
+            .text("ask", &ask.ask)
             .text("missing", missing.join(", "))
             .text("path", *first)
             .text("lent", only(&lent));
         return Err(Ending::failed(Code::NotFound, "cli-ask-no-value", facts));
     }
     if consent == Consent::Asked || !screen.is_json() {
-        let values = ask["values"].as_array().into_iter().flatten();
-        let mut values: Vec<Value> = values.filter(|value| is_chosen(leaves_as(value))).cloned().collect();
+        values.retain(|value| is_chosen(leaves_as(value)));
         if !values.is_empty() {
             let unset = unset.iter().filter(|selector| is_chosen(selector));
             values.extend(unset.map(|selector| no_value_yet(screen, selector)));
         }
-        let end = until.clone().map_or_else(|| ask["until"].clone(), Value::from);
-        let mode = args.mode.map(forms::mode).or(ask["mode"].as_str());
+        let end = until.as_ref().or(ask.until.as_ref());
+        let mode = args.mode.map(forms::mode).or(Some(ask.mode.as_str()));
         let unproven = match unproven {
             Some(known) => known,
-            None => forms::unproven_of(session, &peer).await,
+            None => shown::unproven_of(session, &peer).await,
         };
         let whom = grants::verbs::Whom { name: &peer, unproven: &unproven };
-        grants::verbs::show_leaving(screen, whom, &values, &ask["purpose"], &end, mode, consent)?;
+        grants::verbs::show_leaving(screen, whom, &values, &ask.purpose, end, mode, consent)?;
     }
     asking::confirm_or_end(session, consent, "grant-ask", &Facts::none().text("peer", peer)).await?;
     let mut request = json!({ "only": chosen });
@@ -385,12 +372,12 @@ pub async fn say_waiting(session: &Session) {
     }
     let url = Url::new("/v1/asks").with("direction", "in").with("limit", "500");
     let Ok(answer) = session.client.get(&url).await else { return };
-    let open: Vec<&Value> = listing::items(&answer).iter().filter(|ask| ask["state"] == "open").collect();
+    let asks: Vec<AskJson> = answers::items(&answer).unwrap_or_default();
+    let open: Vec<&AskJson> = asks.iter().filter(|ask| ask.state == "open").collect();
     let line = match open[..] {
         [] => return,
         [ask] => {
-            let facts =
-                Facts::none().text("peer", forms::text(&ask["peer"])).number("count", asked(ask).count() as u64);
+            let facts = Facts::none().text("peer", &ask.peer).number("count", asked(ask).count() as u64);
             session.screen.text("asked-of-you", &facts)
         }
         _ => session.screen.text("asks-wait", &Facts::none().number("count", open.len() as u64)),
@@ -399,18 +386,18 @@ pub async fn say_waiting(session: &Session) {
 }
 
 /// Who asks, for what and why: before the first question about any of it.
-fn say_who_asks(screen: &Screen, ask: &Value) {
-    let quoted = |id: &str, fact: &'static str| {
-        let text = forms::text(&ask[fact]);
+fn say_who_asks(screen: &Screen, ask: &AskJson) {
+    let quoted = |id: &str, fact: &'static str, text: &Option<String>| {
+        let text = forms::text(text);
         (!text.is_empty()).then(|| screen.text(id, &Facts::none().text(fact, text)))
     };
-    let who = Facts::none().text("peer", forms::text(&ask["peer"])).text("selectors", selectors(screen, ask));
-    let purpose = Facts::none().text("purpose", screen.purpose(&forms::text(&ask["purpose"])));
+    let who = Facts::none().text("peer", &ask.peer).text("selectors", selectors(screen, ask));
+    let purpose = Facts::none().text("purpose", screen.purpose(&ask.purpose));
     let lines = [
         Some(screen.text("answer-who", &who)),
         Some(screen.text("leaving-purpose", &purpose)),
-        quoted("answer-reason", "reason"),
-        quoted("answer-benefit", "benefit"),
+        quoted("answer-reason", "reason", &ask.reason),
+        quoted("answer-benefit", "benefit", &ask.benefit),
     ];
     screen.note(&format!("{}\n", lines.into_iter().flatten().collect::<Vec<_>>().join("\n")));
 }
@@ -420,7 +407,7 @@ fn say_who_asks(screen: &Screen, ask: &Value) {
 /// An optional field without a value is not asked about: it is said that it stays out.
 async fn choose(
     session: &Session,
-    ask: &Value,
+    ask: &AskJson,
     unset: &[&str],
     only: Vec<String>,
     consent: Consent,
@@ -429,14 +416,14 @@ async fn choose(
         return Ok(only);
     }
     let mut chosen = Vec::new();
-    for item in ask["selectors"].as_array().into_iter().flatten() {
-        let selector = item["selector"].as_str().unwrap_or_default().to_owned();
-        let asking = item["required"] != true && consent == Consent::Asked;
+    for item in &ask.selectors {
+        let selector = item.selector.clone();
+        let asking = !item.required && consent == Consent::Asked;
         if asking && is_field(&selector) && unset.contains(&&*selector) {
             session.screen.note(&session.screen.text("answer-left-out", &Facts::none().text("selector", selector)));
             continue;
         }
-        let lent = item["required"] == true || consent == Consent::Given || {
+        let lent = item.required || consent == Consent::Given || {
             let facts = Facts::none().text("selector", selector.clone());
             asking::confirm(session, "answer-optional-ask", &facts).await?
         };
@@ -458,10 +445,5 @@ pub struct DeclineArgs {
 pub async fn decline(session: &Session, args: DeclineArgs) -> Done {
     let request = args.reason.map_or_else(|| json!({}), |reason| json!({ "reason": reason }));
     let answer = session.post(&Url::new("/v1/asks").part(&args.ask).word("decline"), request).await?;
-    let screen = &session.screen;
-    if screen.is_json() {
-        return screen.json(&answer);
-    }
-    screen.say("decline-done", &Facts::none().text("ask", args.ask))?;
-    forms::say_told(screen, &answer["told"])
+    session.screen.json_or_say(&answer, "decline-done", &Facts::none().text("ask", args.ask))
 }

@@ -12,6 +12,7 @@ use crate::{
         screen::Screen,
     },
     messages::{self, Facts},
+    nouns::peers::shown,
 };
 
 #[derive(Args, Debug)]
@@ -39,7 +40,7 @@ pub async fn watch(session: &Session, args: WatchArgs) -> Done {
             let mut words = sentence(screen, &event);
             // Both want something of a person, who is to know of whom.
             if matches!(event["event"].as_str(), Some("asked" | "paired")) {
-                words = format!("{words}. {}", forms::unproven_of(session, &forms::text(&event["peer"])).await);
+                words = format!("{words}. {}", shown::unproven_of(session, &forms::text(&event["peer"])).await);
             }
             screen.print(&words)?;
         }
@@ -53,7 +54,7 @@ pub async fn watch(session: &Session, args: WatchArgs) -> Done {
 fn sentence(screen: &Screen, event: &Value) -> String {
     let name = forms::text(&event["event"]);
     let id = format!("event-{}", name.replace('_', "-"));
-    let selectors = forms::texts(&event["selectors"]);
+    let selectors = forms::value(&event["selectors"]);
     let mut told = event.clone();
     told["selectors"] = selectors.as_str().into();
     // What a peer lends or reads is named by its selectors.

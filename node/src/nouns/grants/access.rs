@@ -1,20 +1,20 @@
 //! `access`: who holds a field or may remember it, or what passes between us and one peer. Both directions.
 
 use clap::Args;
-use serde_json::Value;
 
-use super::verbs;
+use super::{routes::GrantJson, verbs};
 use crate::{
     cli::{
         Session,
         arguments::Page,
         ending::{Done, Ending},
         forms,
-        listing::{Listing, Pages, Paging},
+        listing::{self, Listing, Pages, Paging},
         screen::Screen,
     },
     client::Url,
     messages::Facts,
+    nouns::peers::shown,
 };
 
 #[derive(Args, Debug)]
@@ -34,25 +34,21 @@ pub async fn access(session: &Session, args: AccessArgs) -> Done {
 async fn of_field(session: &Session, args: AccessArgs) -> Done {
     let (screen, path) = (&session.screen, &args.target);
     let url = Url::new("/v1/access").with("path", path);
-    if screen.is_json() {
-        let listing = Listing { url, paging: Paging::Here, columns: [], row: &|_, _| [], empty: "no-access" };
-        return listing.show(session, &args.page).await;
-    }
     let mut pages = Pages::new(session, url, Paging::Here, &args.page);
-    let mut all = Vec::new();
-    while let Some(items) = pages.next().await? {
-        all.extend(items);
+    if screen.is_json() {
+        return listing::json(session, &mut pages).await;
     }
-    let has = |grant: &Value| matches!(grant["state"].as_str(), Some("active" | "suspended"));
-    if !all.iter().any(|grant| has(grant) && grant["direction"] != "held") {
+    let all: Vec<GrantJson> = pages.all().await?;
+    let has = |grant: &GrantJson| matches!(grant.state.as_str(), "active" | "suspended");
+    if !all.iter().any(|grant| has(grant) && grant.direction != "held") {
         screen.say("no-access", &Facts::none().text("thing", forms::thing(screen, path)))?;
     }
     for grant in &all {
-        let who = forms::unproven_of(session, &forms::text(&grant["peer"])).await;
+        let who = shown::unproven_of(session, &forms::text(&grant.peer)).await;
         screen.print(&format!("{} {who}", sentence(screen, path, grant)))?;
-        if has(grant) && grant["direction"] != "held" {
-            let facts = Facts::none().text("grant", forms::text(&grant["grant"]));
-            let id = if grant["mode"] == "give" { "gift-stop" } else { "grant-take-back" };
+        if has(grant) && grant.direction != "held" {
+            let facts = Facts::none().text("grant", forms::text(&grant.grant));
+            let id = if grant.mode == "give" { "gift-stop" } else { "grant-take-back" };
             screen.print(&format!("    {}", screen.text(id, &facts)))?;
         }
     }
@@ -62,44 +58,44 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
     Ok(())
 }
 
-fn sentence(screen: &Screen, path: &str, grant: &Value) -> String {
+fn sentence(screen: &Screen, path: &str, grant: &GrantJson) -> String {
     let facts = Facts::none()
-        .text("peer", forms::text(&grant["peer"]))
+        .text("peer", &grant.peer)
         .text("thing", forms::thing(screen, path))
-        .text("until", screen.time(&grant["until"]))
-        .text("ended", screen.time(&grant["ended_at"]))
-        .text("readable", screen.time(&grant["lease_until"]));
-    let id = match (grant["direction"].as_str(), grant["state"].as_str()) {
-        (Some("held"), _) if grant["mode"] == "give" => "access-given-to-us",
-        _ if grant["mode"] == "give" => "access-given",
-        (Some("held"), _) => "access-held",
-        (_, Some("active")) => "access-has",
-        (_, Some("suspended")) => "access-suspended",
-        _ if grant["purge"] == "awaited" => "access-had-and-has",
+        .text("until", screen.time(&grant.until))
+        .text("ended", screen.time(&grant.ended_at))
+        .text("readable", screen.time(&grant.lease_until));
+    let id = match (grant.direction.as_str(), grant.state.as_str()) {
+        ("held", _) if grant.mode == "give" => "access-given-to-us",
+        _ if grant.mode == "give" => "access-given",
+        ("held", _) => "access-held",
+        (_, "active") => "access-has",
+        (_, "suspended") => "access-suspended",
+        _ if grant.purge == "awaited" => "access-had-and-has",
         _ => "access-had",
     };
     screen.text(id, &facts)
 }
 
 async fn of_peer(session: &Session, args: AccessArgs) -> Done {
-    let row = |screen: &Screen, grant: &Value| {
+    let row = |screen: &Screen, grant: &GrantJson| {
         [
-            forms::text(&grant["peer"]),
+            forms::text(&grant.peer),
             verbs::direction(screen, grant),
-            forms::texts(&grant["selectors"]),
-            forms::texts(&grant["taken_back"]),
-            screen.purpose(&forms::text(&grant["purpose"])),
-            forms::until(screen, &grant["until"]),
+            forms::texts(&grant.selectors),
+            forms::texts(&grant.taken_back),
+            screen.purpose(&grant.purpose),
+            forms::until(screen, &grant.until),
             verbs::state(screen, grant),
             verbs::copy(screen, grant),
-            screen.time(&grant["last_delivery"]),
-            screen.time(&grant["last_use"]),
-            forms::text(&grant["grant"]),
+            screen.time(&grant.last_delivery),
+            screen.time(&grant.last_use),
+            forms::text(&grant.grant),
         ]
     };
     if !session.screen.is_json() {
-        let peer = session.get(&Url::new("/v1/peers").part(&args.target)).await?;
-        session.screen.print(&about(&session.screen, &peer))?;
+        let peer = session.fetch(&Url::new("/v1/peers").part(&args.target)).await?;
+        session.screen.print(&shown::about(&session.screen, &peer))?;
     }
     let listing = Listing {
         url: Url::new("/v1/access").with("peer", &args.target),
@@ -121,12 +117,6 @@ async fn of_peer(session: &Session, args: AccessArgs) -> Done {
         empty: "no-grants",
     };
     listing.show(session, &args.page).await
-}
-
-/// Whom the rest is about.
-pub fn about(screen: &Screen, peer: &Value) -> String {
-    let named = screen.text("about-peer", &Facts::none().text("peer", forms::text(&peer["peer"])));
-    format!("{named} {}", forms::unproven(screen, peer))
 }
 
 /// Nobody holds a field that is not here, and a name that was mistyped must not calm anybody.

@@ -5,8 +5,9 @@
 
 use allod_protocol::{grant::overlap, path::Selector};
 use clap::Args;
-use serde_json::{Value, json};
+use serde_json::json;
 
+use super::routes::{GrantJson, RevokedGrantJson, RevokedJson};
 use crate::{
     cli::{
         Session,
@@ -48,7 +49,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
         if args.selectors.is_empty() {
             let consent = asking::consent(args.yes);
             // What the peer lends us is not ours to take back.
-            let is_ours = |grant: &Value| grant["direction"] != "held";
+            let is_ours = |grant: &GrantJson| grant.direction != "held";
             if consent != Consent::Given && peers::verbs::preview_grants(session, consent, &target, is_ours).await? {
                 let facts = Facts::none().text("peer", target.clone());
                 asking::confirm_or_end(session, consent, "revoke-ask", &facts).await?;
@@ -57,62 +58,44 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
         let url = Url::new("/v1/peers").part(&target).word("revoke");
         session.post(&url, json!({ "selectors": args.selectors })).await?
     };
-    if session.screen.is_json() {
-        return session.screen.json(&answer);
-    }
+    let Some(answer) = session.screen.json_or::<RevokedJson>(&answer)? else { return Ok(()) };
     say(&session.screen, &answer)
 }
 
-fn say(screen: &Screen, answer: &Value) -> Done {
-    let peer = Facts::none().text("peer", forms::text(&answer["told"][0]["peer"]));
-    let revoked = answer["revoked"].as_array().map_or(&[][..], Vec::as_slice);
+fn say(screen: &Screen, answer: &RevokedJson) -> Done {
+    let peer = Facts::none().text("peer", answer.told.first().map_or("", |told| &told.peer));
+    let revoked = &answer.revoked;
     for one in revoked {
-        let selectors = one["selectors"].as_array().into_iter().flatten();
+        let selectors = one.selectors.iter();
         // What the peer gets by another grant it goes on to get: that is said below.
-        let gone: Vec<&Value> = selectors.filter(|selector| !is_still_lent(answer, selector)).collect();
+        let gone: Vec<String> = selectors.filter(|selector| !is_still_lent(answer, selector)).cloned().collect();
         if !gone.is_empty() {
-            let facts = peer.clone().text("things", forms::things(screen, &json!(gone)));
-            let done = if one["mode"] == "give" { "gift-stopped" } else { "revoke-done" };
+            let facts = peer.clone().text("things", forms::things(screen, &gone));
+            let done = if one.mode == "give" { "gift-stopped" } else { "revoke-done" };
             screen.say(if had(one) { done } else { "revoke-done-undelivered" }, &facts)?;
         }
     }
-    for lent in answer["still_lent"].as_array().into_iter().flatten() {
+    for lent in &answer.still_lent {
         let facts = peer
             .clone()
-            .text("grant", forms::text(&lent["grant"]))
-            .text("thing", forms::thing(screen, &forms::text(&lent["selector"])));
+            .text("grant", forms::text(&lent.grant))
+            .text("thing", forms::thing(screen, &forms::text(&lent.selector)));
         forms::say_with_try(screen, "revoke-still-lent", &facts)?;
     }
-    if !revoked.iter().any(|one| had(one) && one["mode"] != "give") {
+    if !revoked.iter().any(|one| had(one) && one.mode != "give") {
         return Ok(());
     }
-    say_heard(screen, answer)?;
+    super::verbs::say_heard(screen, &answer.told, Some(answer))?;
     screen.say("revoke-limits", &peer)
 }
 
-/// Whether the peer knows by now that something ended, and until when it can read what it has if not.
-pub fn say_heard(screen: &Screen, answer: &Value) -> Done {
-    let told = &answer["told"][0];
-    let facts =
-        Facts::none().text("peer", forms::text(&told["peer"])).text("until", screen.time(&answer["lease_until"]));
-    match (told["state"].as_str(), told["because"].as_str()) {
-        (None, _) => Ok(()),
-        (Some("delivered"), _) if answer["purge"] == "confirmed" => screen.say("revoke-purge-confirmed", &facts),
-        (Some("delivered"), _) => screen.say("revoke-heard", &facts),
-        (_, Some("older_copy")) => forms::say_with_try(screen, "revoke-untold", &facts),
-        (_, Some("contested")) => forms::say_with_try(screen, "told-contested", &facts),
-        (_, Some("unanswered")) => screen.say("revoke-unanswered", &facts),
-        _ => screen.say("revoke-away", &facts),
-    }
-}
-
-fn is_still_lent(answer: &Value, selector: &Value) -> bool {
-    let read = |selector: &Value| selector.as_str()?.parse::<Selector>().ok();
-    let mut still = answer["still_lent"].as_array().into_iter().flatten().filter_map(|lent| read(&lent["selector"]));
+fn is_still_lent(answer: &RevokedJson, selector: &str) -> bool {
+    let read = |selector: &str| selector.parse::<Selector>().ok();
+    let mut still = answer.still_lent.iter().filter_map(|lent| read(&lent.selector));
     read(selector).is_some_and(|selector| still.any(|lent| overlap(&lent, &selector)))
 }
 
 /// Whether anything was handed over before.
-fn had(revoked: &Value) -> bool {
-    forms::number(&revoked["delivered_through"]) > 0
+fn had(revoked: &RevokedGrantJson) -> bool {
+    revoked.delivered_through > 0
 }

@@ -48,53 +48,48 @@ pub struct GrantRequest {
 }
 
 /// What was lent.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct GrantedJson {
-    grant: String,
-    #[schema(value_type = String)]
-    mode: &'static str,
-    peer: String,
-    selectors: Vec<String>,
-    until: Option<String>,
-    lease_until: Option<String>,
-    told: Vec<ToldJson>,
+    pub grant: String,
+    pub mode: String,
+    pub peer: String,
+    pub selectors: Vec<String>,
+    pub until: Option<String>,
+    pub lease_until: Option<String>,
+    pub told: Vec<ToldJson>,
 }
 
 /// One grant.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct GrantJson {
-    grant: String,
-    peer: String,
+    pub grant: String,
+    pub peer: String,
     /// `given` or `held`.
-    #[schema(value_type = String)]
-    direction: &'static str,
-    selectors: Vec<String>,
+    pub direction: String,
+    pub selectors: Vec<String>,
     /// Selectors that were taken back while the grant goes on.
-    taken_back: Vec<String>,
-    purpose: String,
-    #[schema(value_type = String)]
-    mode: &'static str,
-    from: String,
-    until: Option<String>,
-    lease_until: Option<String>,
+    pub taken_back: Vec<String>,
+    pub purpose: String,
+    pub mode: String,
+    pub from: String,
+    pub until: Option<String>,
+    pub lease_until: Option<String>,
     /// `active`, `suspended`, `revoked` or `expired`.
-    #[schema(value_type = String)]
-    state: &'static str,
-    ended_at: Option<String>,
+    pub state: String,
+    pub ended_at: Option<String>,
     /// Its holder ended it.
-    given_back: bool,
+    pub given_back: bool,
     /// `none`, `awaited` or `confirmed`: whether the holder said that it dropped keys and values.
-    #[schema(value_type = String)]
-    purge: &'static str,
-    purged_at: Option<String>,
+    pub purge: String,
+    pub purged_at: Option<String>,
     /// While the purge is awaited: `heard` if the revocation arrived, `lost` if the holder has no record of the grant since a restore.
     #[serde(skip_serializing_if = "Option::is_none")]
-    unconfirmed: Option<String>,
+    pub unconfirmed: Option<String>,
     /// Hex of the agreement's hash.
-    agreement: String,
-    last_delivery: Option<String>,
-    last_use: Option<String>,
-    uses: u64,
+    pub agreement: String,
+    pub last_delivery: Option<String>,
+    pub last_use: Option<String>,
+    pub uses: u64,
 }
 
 impl From<GrantView> for GrantJson {
@@ -102,18 +97,18 @@ impl From<GrantView> for GrantJson {
         Self {
             grant: grant.grant,
             peer: grant.peer,
-            direction: direction_word(grant.direction),
+            direction: direction_word(grant.direction).into(),
             selectors: texts(&grant.selectors),
             taken_back: texts(&grant.taken_back),
             purpose: grant.purpose.as_str().to_owned(),
-            mode: grant.mode.as_str(),
+            mode: grant.mode.as_str().into(),
             from: known_time(grant.from),
             until: grant.until.and_then(time),
             lease_until: grant.lease_until.and_then(time),
-            state: grant.state.as_str(),
+            state: grant.state.as_str().into(),
             ended_at: grant.ended_at.and_then(time),
             given_back: grant.given_back,
-            purge: grant.purge.as_str(),
+            purge: grant.purge.as_str().into(),
             purged_at: grant.purged_at.and_then(time),
             unconfirmed: grant.unconfirmed.map(|why| why.as_str().to_owned()),
             agreement: grant.agreement,
@@ -125,31 +120,30 @@ impl From<GrantView> for GrantJson {
 }
 
 /// A grant, what passed under it, and how it was used.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct GrantDetailJson {
     #[serde(flatten)]
-    grant: GrantJson,
-    entries: Vec<EntryJson>,
-    used: Vec<UsedJson>,
+    pub grant: GrantJson,
+    pub entries: Vec<EntryJson>,
+    pub used: Vec<UsedJson>,
 }
 
 /// How often a field was handed out to a purpose, in a period.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct UsedJson {
-    at: String,
-    peer: String,
-    #[schema(value_type = String)]
-    direction: &'static str,
-    grant: String,
-    path: String,
-    purpose: String,
-    count: u64,
-    from: String,
-    to: String,
+    pub at: String,
+    pub peer: String,
+    pub direction: String,
+    pub grant: String,
+    pub path: String,
+    pub purpose: String,
+    pub count: u64,
+    pub from: String,
+    pub to: String,
     /// Why it was read, in the reader's words.
-    reason: Option<String>,
+    pub reason: Option<String>,
     /// The reader keeps it in its own database, where reads are not counted.
-    kept: bool,
+    pub kept: bool,
 }
 
 impl From<UsedView> for UsedJson {
@@ -157,7 +151,7 @@ impl From<UsedView> for UsedJson {
         Self {
             at: known_time(used.at),
             peer: used.peer,
-            direction: direction_word(used.direction),
+            direction: direction_word(used.direction).into(),
             grant: used.grant,
             path: used.path,
             purpose: used.purpose.as_str().to_owned(),
@@ -183,43 +177,41 @@ pub struct PreviewRequest {
 }
 
 /// What was taken back. What was read before stays known.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct RevokedJson {
-    revoked: Vec<RevokedGrantJson>,
+    pub revoked: Vec<RevokedGrantJson>,
     /// What the peer still gets under another grant.
-    still_lent: Vec<StillLentJson>,
-    told: Vec<ToldJson>,
+    pub still_lent: Vec<StillLentJson>,
+    pub told: Vec<ToldJson>,
     /// `awaited` or `confirmed`.
-    #[schema(value_type = String)]
-    purge: &'static str,
+    pub purge: String,
     /// Until when an honest node that hears nothing may still read.
-    lease_until: Option<String>,
+    pub lease_until: Option<String>,
 }
 
 /// One grant that was taken back, in whole or in part.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct RevokedGrantJson {
-    grant: String,
-    #[schema(value_type = String)]
-    mode: &'static str,
-    selectors: Vec<String>,
-    at: String,
+    pub grant: String,
+    pub mode: String,
+    pub selectors: Vec<String>,
+    pub at: String,
     /// The newest version that was handed over; 0 if none was.
-    delivered_through: u64,
+    pub delivered_through: u64,
 }
 
 /// A selector that another grant to the same peer covers.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct StillLentJson {
-    grant: String,
-    selector: String,
+    pub grant: String,
+    pub selector: String,
 }
 
 impl From<RevokedGrant> for RevokedGrantJson {
     fn from(revoked: RevokedGrant) -> Self {
         Self {
             grant: revoked.grant,
-            mode: revoked.mode.as_str(),
+            mode: revoked.mode.as_str().into(),
             selectors: texts(&revoked.selectors),
             at: known_time(revoked.at),
             delivered_through: revoked.delivered_through,
@@ -243,7 +235,7 @@ pub fn granted(answer: Answer) -> Reply<GrantedJson> {
     let Answer::Granted(granted) = answer else { return Err(unexpected("grant")) };
     Ok(Json(GrantedJson {
         grant: granted.grant,
-        mode: granted.mode.as_str(),
+        mode: granted.mode.as_str().into(),
         peer: granted.peer,
         selectors: texts(&granted.selectors),
         until: granted.until.and_then(time),
@@ -260,7 +252,7 @@ pub fn revoked(answer: Answer) -> Reply<RevokedJson> {
         revoked: view.revoked.into_iter().map(RevokedGrantJson::from).collect(),
         still_lent: view.still_lent.into_iter().map(still).collect(),
         told: told(view.told),
-        purge: view.purge.as_str(),
+        purge: view.purge.as_str().into(),
         lease_until: view.lease_until.and_then(time),
     }))
 }
@@ -337,13 +329,13 @@ pub struct GiveBackRequest {
 }
 
 /// A grant that its holder ended.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct GaveBackJson {
-    grant: String,
-    told: Vec<ToldJson>,
+    pub grant: String,
+    pub told: Vec<ToldJson>,
     /// How many values were removed, if that was asked for.
     #[serde(skip_serializing_if = "Option::is_none")]
-    removed: Option<u64>,
+    pub removed: Option<u64>,
 }
 
 /// Ends a grant that we hold: gives back what was lent, or refuses what a company gives.

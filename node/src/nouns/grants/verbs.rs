@@ -7,9 +7,11 @@ use allod_protocol::limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES};
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 
+use super::routes::{GrantDetailJson, GrantJson, GrantedJson, RevokedJson, UsedJson};
 use crate::{
+    api::reply::ToldJson,
     cli::{
-        Session,
+        Session, answers,
         arguments::{ModeWord, Page},
         asking::{self, Consent},
         ending::{Done, Ending},
@@ -19,7 +21,7 @@ use crate::{
     },
     client::Url,
     messages::Facts,
-    nouns::{log, peers},
+    nouns::{log, peers::shown, records::routes::FieldJson},
 };
 
 /// Values shown before they leave; of a longer column the count is said.
@@ -71,14 +73,13 @@ pub async fn grant(session: &Session, args: GrantArgs) -> Done {
     let screen = &session.screen;
     if consent != Consent::Given || !screen.is_json() {
         // Nobody reads through a list of values for a peer who is not there.
-        let peer = session.get(&Url::new("/v1/peers").part(&args.peer)).await?;
-        peers::verbs::can_be_lent_to(&peer)?;
-        let whom = Whom { name: &args.peer, unproven: &forms::unproven(screen, &peer) };
+        let peer = session.fetch(&Url::new("/v1/peers").part(&args.peer)).await?;
+        shown::can_be_lent_to(&peer)?;
+        let whom = Whom { name: &args.peer, unproven: &shown::unproven(screen, &peer) };
         let shown = json!({ "peer": args.peer, "selectors": args.selectors });
         let preview = session.post(&Url::new("/v1/preview"), shown).await?;
         consent.required()?;
-        let until = until.map_or(Value::Null, Value::from);
-        show_leaving(screen, whom, listing::items(&preview), &request["purpose"], &until, mode, consent)?;
+        show_leaving(screen, whom, &answers::items(&preview)?, &args.purpose, until.as_ref(), mode, consent)?;
     }
     let question = if mode == Some("give") { "gift-ask" } else { "grant-ask" };
     asking::confirm_or_end(session, consent, question, &Facts::none().text("peer", args.peer.clone())).await?;
@@ -97,18 +98,18 @@ pub struct Whom<'a> {
 pub fn show_leaving(
     screen: &Screen,
     whom: Whom<'_>,
-    values: &[Value],
-    purpose: &Value,
-    until: &Value,
+    values: &[FieldJson],
+    purpose: &str,
+    until: Option<&String>,
     mode: Option<&str>,
     consent: Consent,
 ) -> Done {
     let mut table = Table::new(screen, &["column-path", "column-value", "column-selector", "column-about"]);
     for item in values.iter().take(VALUES_SHOWN) {
-        let selector = forms::text(&item["selector"]);
-        let path = forms::text(&item["path"]);
+        let selector = forms::text(&item.selector);
+        let path = forms::text(&item.path);
         let selector = if selector == path { String::new() } else { selector };
-        table.row([path, forms::value(&item["value"]), selector, forms::about(screen, item)]);
+        table.row([path, forms::value(&item.value), selector, forms::about(screen, &item.about)]);
     }
     let leaving = screen.text("leaving", &Facts::none().text("peer", whom.name));
     let mut lines = vec![format!("{leaving} {}", whom.unproven)];
@@ -118,11 +119,11 @@ pub fn show_leaving(
         let id = if values.len() < PREVIEW_MAX_VALUES { "leaving-more" } else { "leaving-more-at-least" };
         lines.push(screen.text(id, &Facts::none().number("count", (values.len() - VALUES_SHOWN) as u64)));
     }
-    lines.push(screen.text("leaving-purpose", &Facts::none().text("purpose", screen.purpose(&forms::text(purpose)))));
+    lines.push(screen.text("leaving-purpose", &Facts::none().text("purpose", screen.purpose(purpose))));
     lines.push(match until {
-        Value::Null if mode == Some("give") => screen.word("gift-no-end"),
-        Value::Null => screen.word("leaving-no-end"),
-        until => screen.text("leaving-until", &Facts::none().text("until", screen.time(until))),
+        None if mode == Some("give") => screen.word("gift-no-end"),
+        None => screen.word("leaving-no-end"),
+        Some(until) => screen.text("leaving-until", &Facts::none().text("until", screen.time(until))),
     });
     lines.push(
         screen.text(&format!("leaving-mode-{}", mode.unwrap_or("follow")), &Facts::none().text("peer", whom.name)),
@@ -139,20 +140,18 @@ pub fn show_leaving(
 /// That it is lent, until when, and who was told.
 pub fn say_granted(session: &Session, answer: &Value) -> Done {
     let screen = &session.screen;
-    if screen.is_json() {
-        return screen.json(answer);
-    }
+    let Some(answer) = screen.json_or::<GrantedJson>(answer)? else { return Ok(()) };
     let facts = Facts::none()
-        .text("peer", forms::text(&answer["peer"]))
-        .text("grant", forms::text(&answer["grant"]))
-        .text("selectors", forms::texts(&answer["selectors"]));
-    let is_gift = answer["mode"] == "give";
-    match &answer["until"] {
+        .text("peer", &answer.peer)
+        .text("grant", forms::text(&answer.grant))
+        .text("selectors", forms::texts(&answer.selectors));
+    let is_gift = answer.mode == "give";
+    match &answer.until {
         _ if is_gift => screen.say("gift-done", &facts)?,
-        Value::Null => screen.say("grant-done", &facts)?,
-        until => screen.say("grant-done-until", &facts.clone().text("until", screen.time(until)))?,
+        None => screen.say("grant-done", &facts)?,
+        Some(until) => screen.say("grant-done-until", &facts.clone().text("until", screen.time(until)))?,
     }
-    forms::say_told(screen, &answer["told"])?;
+    forms::say_told(screen, &answer.told)?;
     screen.say(if is_gift { "gift-stop" } else { "grant-take-back" }, &facts)
 }
 
@@ -168,61 +167,60 @@ pub const COLUMNS: [&str; 9] = [
     "column-last-use",
 ];
 
-pub fn row(screen: &Screen, grant: &Value) -> [String; 9] {
+pub fn row(screen: &Screen, grant: &GrantJson) -> [String; 9] {
     [
-        forms::text(&grant["grant"]),
-        forms::text(&grant["peer"]),
+        forms::text(&grant.grant),
+        forms::text(&grant.peer),
         direction(screen, grant),
-        forms::texts(&grant["selectors"]),
-        screen.purpose(&forms::text(&grant["purpose"])),
-        forms::until(screen, &grant["until"]),
+        forms::texts(&grant.selectors),
+        screen.purpose(&grant.purpose),
+        forms::until(screen, &grant.until),
         state(screen, grant),
         copy(screen, grant),
-        screen.time(&grant["last_use"]),
+        screen.time(&grant.last_use),
     ]
 }
 
 /// Who lends or gives.
-pub fn direction(screen: &Screen, grant: &Value) -> String {
-    screen.term(if grant["mode"] == "give" { "gift-direction" } else { "direction" }, &forms::text(&grant["direction"]))
+pub fn direction(screen: &Screen, grant: &GrantJson) -> String {
+    screen.term(if grant.mode == "give" { "gift-direction" } else { "direction" }, &forms::text(&grant.direction))
 }
 
 /// Where a grant stands, and which side ended it.
-pub fn state(screen: &Screen, grant: &Value) -> String {
-    let state =
-        match (grant["state"].as_str().unwrap_or_default(), grant["mode"] == "give", grant["given_back"] == true) {
-            ("revoked", true, true) => "refused",
-            ("revoked", true, false) => "stopped",
-            ("revoked", false, true) => "returned",
-            (state, ..) => state,
-        };
+pub fn state(screen: &Screen, grant: &GrantJson) -> String {
+    let state = match (grant.state.as_str(), grant.mode == "give", grant.given_back) {
+        ("revoked", true, true) => "refused",
+        ("revoked", true, false) => "stopped",
+        ("revoked", false, true) => "returned",
+        (state, ..) => state,
+    };
     screen.term("grant-state", state)
 }
 
 /// Whether the holder said that it dropped what it held: never more than that.
-pub fn copy(screen: &Screen, grant: &Value) -> String {
-    let purge = grant.get("unconfirmed").unwrap_or(&grant["purge"]);
+pub fn copy(screen: &Screen, grant: &GrantJson) -> String {
+    let purge = grant.unconfirmed.as_ref().unwrap_or(&grant.purge);
     // Of a grant that goes on it is about what was taken back alone.
-    if grant["state"] == "active" { String::new() } else { screen.term("purge", &forms::text(purge)) }
+    if grant.state == "active" { String::new() } else { screen.term("purge", &forms::text(purge)) }
 }
 
 /// The same in a sentence.
-fn purge(screen: &Screen, grant: &Value) -> String {
+fn purge(screen: &Screen, grant: &GrantJson) -> String {
     let facts = Facts::none()
-        .text("peer", forms::text(&grant["peer"]))
-        .text("at", screen.time(&grant["purged_at"]))
-        .text("until", screen.time(&grant["lease_until"]));
-    match (grant["purge"].as_str(), grant["direction"].as_str()) {
-        (_, Some("held")) => copy(screen, grant),
-        (Some("confirmed"), _) => screen.text("purge-said", &facts),
-        _ if grant["unconfirmed"] == "heard" => screen.text("purge-unconfirmed-heard", &facts),
-        _ if grant["unconfirmed"] == "lost" => screen.text("purge-unconfirmed-lost", &facts),
-        (Some("awaited"), _) => screen.text("purge-not-said", &facts),
+        .text("peer", &grant.peer)
+        .text("at", screen.time(&grant.purged_at))
+        .text("until", screen.time(&grant.lease_until));
+    match (grant.purge.as_str(), grant.direction.as_str()) {
+        (_, "held") => copy(screen, grant),
+        ("confirmed", _) => screen.text("purge-said", &facts),
+        _ if grant.unconfirmed.as_deref() == Some("heard") => screen.text("purge-unconfirmed-heard", &facts),
+        _ if grant.unconfirmed.as_deref() == Some("lost") => screen.text("purge-unconfirmed-lost", &facts),
+        ("awaited", _) => screen.text("purge-not-said", &facts),
         _ => String::new(),
     }
 }
 
-pub fn table(screen: &Screen, grants: &[Value]) -> Table {
+pub fn table(screen: &Screen, grants: &[GrantJson]) -> Table {
     listing::table(screen, &COLUMNS, &row, grants)
 }
 
@@ -272,52 +270,46 @@ pub async fn grants(session: &Session, args: GrantsArgs) -> Done {
 async fn show(session: &Session, id: &str) -> Done {
     let screen = &session.screen;
     let grant = session.get(&Url::new("/v1/grants").part(id)).await?;
-    if screen.is_json() {
-        return screen.json(&grant);
-    }
+    let Some(GrantDetailJson { grant, entries, used }) = screen.json_or(&grant)? else { return Ok(()) };
     screen.properties(&[
-        ("column-grant", forms::text(&grant["grant"])),
-        ("column-peer", forms::text(&grant["peer"])),
+        ("column-grant", forms::text(&grant.grant)),
+        ("column-peer", forms::text(&grant.peer)),
         ("column-direction", direction(screen, &grant)),
-        ("column-selectors", forms::texts(&grant["selectors"])),
-        ("column-taken-back", forms::texts(&grant["taken_back"])),
-        ("column-purpose", screen.purpose(&forms::text(&grant["purpose"]))),
-        ("column-mode", screen.term("mode", &forms::text(&grant["mode"]))),
-        ("column-from", screen.time(&grant["from"])),
-        ("column-until", forms::until(screen, &grant["until"])),
-        (
-            if grant["direction"] == "held" { "column-readable" } else { "column-lease" },
-            screen.time(&grant["lease_until"]),
-        ),
+        ("column-selectors", forms::texts(&grant.selectors)),
+        ("column-taken-back", forms::texts(&grant.taken_back)),
+        ("column-purpose", screen.purpose(&grant.purpose)),
+        ("column-mode", screen.term("mode", &grant.mode)),
+        ("column-from", screen.time(&grant.from)),
+        ("column-until", forms::until(screen, &grant.until)),
+        (if grant.direction == "held" { "column-readable" } else { "column-lease" }, screen.time(&grant.lease_until)),
         ("column-state", state(screen, &grant)),
-        ("column-ended", screen.time(&grant["ended_at"])),
+        ("column-ended", screen.time(&grant.ended_at)),
         ("column-purge", purge(screen, &grant)),
-        ("column-last-delivery", screen.time(&grant["last_delivery"])),
-        ("column-last-use", screen.time(&grant["last_use"])),
-        ("column-uses", grant["uses"].as_u64().map(|uses| times(screen, &grant, uses)).unwrap_or_default()),
-        ("column-agreement", forms::text(&grant["agreement"])),
+        ("column-last-delivery", screen.time(&grant.last_delivery)),
+        ("column-last-use", screen.time(&grant.last_use)),
+        ("column-uses", times(screen, &grant.direction, grant.uses)),
+        ("column-agreement", forms::text(&grant.agreement)),
     ])?;
-    let entries = grant["entries"].as_array().map_or(&[][..], Vec::as_slice);
     if !entries.is_empty() {
         screen.print("")?;
-        screen.table(log::verbs::table(screen, entries))?;
+        screen.table(log::verbs::table(screen, &entries))?;
     }
-    let used = grant["used"].as_array().map_or(&[][..], Vec::as_slice);
     if !used.is_empty() {
         screen.print("")?;
-        screen.table(used_table(screen, used))?;
+        screen.table(used_table(screen, &used))?;
     }
     Ok(())
 }
 
 /// How often each field was read, and when last: who reads much reports often, and nobody adds up.
-fn used_table(screen: &Screen, reports: &[Value]) -> Table {
-    let mut read: Vec<(&Value, u64)> = Vec::new();
+fn used_table(screen: &Screen, reports: &[UsedJson]) -> Table {
+    let mut read: Vec<(&UsedJson, u64)> = Vec::new();
     for report in reports {
-        let same = |other: &Value| {
-            ["peer", "direction", "path", "reason", "kept"].iter().all(|key| other[*key] == report[*key])
+        let same = |other: &UsedJson| {
+            (&other.peer, &other.direction, &other.path, &other.reason, other.kept)
+                == (&report.peer, &report.direction, &report.path, &report.reason, report.kept)
         };
-        let count = forms::number(&report["count"]);
+        let count = report.count;
         match read.iter_mut().find(|(other, _)| same(other)) {
             // The newest come last.
             Some((last, sum)) => (*last, *sum) = (report, sum.saturating_add(count)),
@@ -326,18 +318,18 @@ fn used_table(screen: &Screen, reports: &[Value]) -> Table {
     }
     let mut table = Table::new(screen, &["column-peer", "column-path", "column-uses", "column-last-use"]);
     for (last, count) in read {
-        let mut times = if last["kept"] == true { screen.word("used-kept") } else { times(screen, last, count) };
-        if last["reason"].is_string() {
-            times = format!("{times} ({})", forms::text(&last["reason"]));
+        let mut times = if last.kept { screen.word("used-kept") } else { times(screen, &last.direction, count) };
+        if last.reason.is_some() {
+            times = format!("{times} ({})", forms::text(&last.reason));
         }
-        table.row([forms::text(&last["peer"]), forms::text(&last["path"]), times, screen.time(&last["to"])]);
+        table.row([forms::text(&last.peer), forms::text(&last.path), times, screen.time(&last.to)]);
     }
     table
 }
 
 /// Who read how often.
-fn times(screen: &Screen, lent: &Value, count: u64) -> String {
-    let id = if lent["direction"] == "held" { "used-by-us" } else { "used-by-them" };
+fn times(screen: &Screen, direction: &str, count: u64) -> String {
+    let id = if direction == "held" { "used-by-us" } else { "used-by-them" };
     screen.text(id, &Facts::none().number("count", count))
 }
 
@@ -352,15 +344,11 @@ pub struct UsedArgs {
 pub async fn used(session: &Session, args: UsedArgs) -> Done {
     let screen = &session.screen;
     let url = Url::new("/v1/used").with_some("peer", args.peer.as_deref());
-    if screen.is_json() {
-        let listing = Listing { url, paging: Paging::ByNode, columns: [], row: &|_, _| [], empty: "no-use" };
-        return listing.show(session, &args.page).await;
-    }
     let mut pages = Pages::new(session, url, Paging::ByNode, &args.page);
-    let mut reports = Vec::new();
-    while let Some(items) = pages.next().await? {
-        reports.extend(items);
+    if screen.is_json() {
+        return listing::json(session, &mut pages).await;
     }
+    let reports: Vec<UsedJson> = pages.all().await?;
     if reports.is_empty() {
         return screen.say("no-use", &Facts::none());
     }
@@ -369,4 +357,21 @@ pub async fn used(session: &Session, args: UsedArgs) -> Done {
         screen.note(&screen.text("more-follow", &Facts::none().text("cursor", next)));
     }
     Ok(())
+}
+
+/// Whether the peer knows by now that something ended, and until when it can read what it has if not.
+pub fn say_heard(screen: &Screen, told: &[ToldJson], revoked: Option<&RevokedJson>) -> Done {
+    let Some(told) = told.first() else { return Ok(()) };
+    let until = revoked.map(|revoked| screen.time(&revoked.lease_until)).unwrap_or_default();
+    let facts = Facts::none().text("peer", &told.peer).text("until", until);
+    match (told.state.as_str(), told.because.as_deref()) {
+        ("delivered", _) if revoked.is_some_and(|revoked| revoked.purge == "confirmed") => {
+            screen.say("revoke-purge-confirmed", &facts)
+        }
+        ("delivered", _) => screen.say("revoke-heard", &facts),
+        (_, Some("older_copy")) => forms::say_with_try(screen, "revoke-untold", &facts),
+        (_, Some("contested")) => forms::say_with_try(screen, "told-contested", &facts),
+        (_, Some("unanswered")) => screen.say("revoke-unanswered", &facts),
+        _ => screen.say("revoke-away", &facts),
+    }
 }

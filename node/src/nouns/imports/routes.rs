@@ -112,16 +112,16 @@ impl From<HeldBackView> for HeldBackJson {
 }
 
 /// What an import brought.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ImportJson {
-    import: String,
-    at: String,
+    pub import: String,
+    pub at: String,
     /// The names of its files.
-    files: Vec<String>,
-    new: u64,
-    changed: u64,
+    pub files: Vec<String>,
+    pub new: u64,
+    pub changed: u64,
     /// When it was taken back.
-    undone: Option<String>,
+    pub undone: Option<String>,
 }
 
 impl From<ImportView> for ImportJson {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use allod_protocol::command::{Answer, Command, EntryView, LogQuery, VerifiedView};
 use axum::{Json, extract::State};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 use utoipa_axum::{router::OpenApiRouter, routes};
@@ -25,32 +25,30 @@ pub fn routes() -> OpenApiRouter<Api> {
 }
 
 /// One entry of a log.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct EntryJson {
-    at: String,
-    peer: String,
+    pub at: String,
+    pub peer: String,
     /// `sent` or `received`.
-    #[schema(value_type = String)]
-    direction: &'static str,
-    log: String,
-    seq: u64,
-    kind: String,
+    pub direction: String,
+    pub log: String,
+    pub seq: u64,
+    pub kind: String,
     /// One line, in English.
-    summary: String,
+    pub summary: String,
     /// The key and the facts of that line in the message catalogues.
-    summary_of: LineJson,
+    pub summary_of: LineJson,
     #[serde(skip_serializing_if = "Option::is_none")]
-    grant: Option<String>,
-    selectors: Vec<String>,
+    pub grant: Option<String>,
+    pub selectors: Vec<String>,
 }
 
 /// A line of the message catalogues.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct LineJson {
-    #[schema(value_type = String)]
-    id: &'static str,
+    pub id: String,
     #[schema(value_type = Object)]
-    facts: Map<String, Value>,
+    pub facts: Map<String, Value>,
 }
 
 /// A line in English, and what it is made of.
@@ -68,7 +66,7 @@ fn line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, Li
             (name.to_owned(), value)
         })
         .collect();
-    (Messages::of(Lang::English).text(id, &known), LineJson { id, facts })
+    (Messages::of(Lang::English).text(id, &known), LineJson { id: id.into(), facts })
 }
 
 impl From<EntryView> for EntryJson {
@@ -77,7 +75,7 @@ impl From<EntryView> for EntryJson {
         Self {
             at: known_time(entry.at),
             peer: entry.peer,
-            direction: entry.direction,
+            direction: entry.direction.into(),
             log: entry.log,
             seq: entry.seq,
             kind: entry.kind,
@@ -90,22 +88,22 @@ impl From<EntryView> for EntryJson {
 }
 
 /// Whether all logs hold together.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct VerifiedJson {
-    ok: bool,
-    entries: u64,
+    pub ok: bool,
+    pub entries: u64,
     /// What is missing or wrong, a line each, in English.
-    gaps: Vec<String>,
-    gaps_of: Vec<LineJson>,
+    pub gaps: Vec<String>,
+    pub gaps_of: Vec<LineJson>,
     /// Each log's position.
-    heads: BTreeMap<String, HeadJson>,
+    pub heads: BTreeMap<String, HeadJson>,
 }
 
 /// Where a log stands.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct HeadJson {
-    seq: u64,
-    hash: String,
+    pub seq: u64,
+    pub hash: String,
 }
 
 impl From<VerifiedView> for VerifiedJson {

@@ -10,11 +10,13 @@ use allod_protocol::refusal::Code;
 use clap::Args;
 use serde_json::Value;
 
+use super::routes::{EntryJson, LineJson, VerifiedJson};
 use crate::{
+    api::reply::Items,
     cli::{
-        Session,
+        Session, answers,
         arguments::Page,
-        ending::{Done, Ending, facts_of},
+        ending::{Done, Ending},
         forms,
         listing::{self, Listing, Paging},
         screen::{Screen, Table},
@@ -59,36 +61,35 @@ pub async fn log(session: &Session, args: LogArgs) -> Done {
 /// What changes with each start of a node, and says nothing to a person.
 const UNSAID: &str = "log-mailbox";
 
-fn row(screen: &Screen, entry: &Value) -> [String; 5] {
-    if entry["summary_of"]["id"] == UNSAID {
+fn row(screen: &Screen, entry: &EntryJson) -> [String; 5] {
+    if entry.summary_of.id == UNSAID {
         return Default::default();
     }
     [
-        screen.time(&entry["at"]),
-        forms::text(&entry["peer"]),
-        screen.term("way", &forms::text(&entry["direction"])),
+        screen.time(&entry.at),
+        forms::text(&entry.peer),
+        screen.term("way", &entry.direction),
         summary(screen, entry),
-        forms::number(&entry["seq"]).to_string(),
+        entry.seq.to_string(),
     ]
 }
 
 /// Entries as a table.
-pub fn table(screen: &Screen, entries: &[Value]) -> Table {
+pub fn table(screen: &Screen, entries: &[EntryJson]) -> Table {
     listing::table(screen, &COLUMNS, &row, entries)
 }
 
 /// What an entry did, in a few words. The node's own English summary serves where the catalogue has none.
-fn summary(screen: &Screen, entry: &Value) -> String {
-    let sent = forms::text(&entry["summary"]);
+fn summary(screen: &Screen, entry: &EntryJson) -> String {
+    let sent = forms::text(&entry.summary);
     if screen.lang() == Lang::English && !sent.is_empty() {
         return sent;
     }
-    let line = &entry["summary_of"];
-    match line["id"].as_str() {
-        Some(id) if screen.has(id) => screen.text(id, &facts_of(&line["facts"])),
-        _ if sent.is_empty() => forms::text(&entry["kind"]),
-        _ => sent,
-    }
+    line(screen, &entry.summary_of).unwrap_or(if sent.is_empty() { forms::text(&entry.kind) } else { sent })
+}
+
+fn line(screen: &Screen, line: &LineJson) -> Option<String> {
+    screen.has(&line.id).then(|| screen.text(&line.id, &Facts::of_json(&line.facts.clone().into())))
 }
 
 async fn follow(session: &Session, url: &Url, page: &Page) -> Done {
@@ -99,14 +100,16 @@ async fn follow(session: &Session, url: &Url, page: &Page) -> Done {
     let mut shown: HashSet<(String, u64)> = HashSet::new();
     loop {
         loop {
-            let answer = session.get(&url.clone().with("limit", "500").with_some("after", cursor.as_deref())).await?;
-            for entry in listing::items(&answer) {
+            let answer: Items<Value> =
+                session.fetch(&url.clone().with("limit", "500").with_some("after", cursor.as_deref())).await?;
+            for json in &answer.items {
+                let entry: EntryJson = answers::read(json)?;
                 // Not the last of each log: they stand in the order of times, and a clock may have been set back.
-                if shown.insert((forms::text(&entry["log"]), forms::number(&entry["seq"]))) {
-                    show_line(screen, entry)?;
+                if shown.insert((forms::text(&entry.log), entry.seq)) {
+                    if screen.is_json() { screen.json(json)? } else { show_line(screen, &entry)? }
                 }
             }
-            match answer["next"].as_str() {
+            match answer.next.as_deref() {
                 Some(next) if Some(next) != cursor.as_deref() => cursor = Some(next.to_owned()),
                 _ => break,
             }
@@ -119,11 +122,8 @@ async fn follow(session: &Session, url: &Url, page: &Page) -> Done {
     }
 }
 
-fn show_line(screen: &Screen, entry: &Value) -> Done {
-    if screen.is_json() {
-        return screen.json(entry);
-    }
-    if entry["summary_of"]["id"] == UNSAID {
+fn show_line(screen: &Screen, entry: &EntryJson) -> Done {
+    if entry.summary_of.id == UNSAID {
         return Ok(());
     }
     let [at, peer, way, what, seq] = row(screen, entry);
@@ -132,20 +132,17 @@ fn show_line(screen: &Screen, entry: &Value) -> Done {
 
 async fn verify(session: &Session, peer: Option<&str>) -> Done {
     let screen = &session.screen;
-    let answer = session.get(&Url::new("/v1/verify").with_some("peer", peer)).await?;
-    let whole = answer["ok"] == true;
+    let json = session.get(&Url::new("/v1/verify").with_some("peer", peer)).await?;
+    let answer: VerifiedJson = answers::read(&json)?;
+    let whole = answer.ok;
     if screen.is_json() {
-        screen.json(&answer)?;
+        screen.json(&json)?;
     } else if whole {
-        screen.say("verify-ok", &Facts::none().number("count", forms::number(&answer["entries"])))?;
+        screen.say("verify-ok", &Facts::none().number("count", answer.entries))?;
     } else {
-        let lines = answer["gaps_of"].as_array();
-        for (place, gap) in answer["gaps"].as_array().into_iter().flatten().enumerate() {
-            let line = lines.and_then(|lines| lines.get(place)).unwrap_or(&Value::Null);
-            match line["id"].as_str() {
-                Some(id) if screen.has(id) => screen.print(&screen.text(id, &facts_of(&line["facts"])))?,
-                _ => screen.print(&forms::text(gap))?,
-            }
+        for (place, gap) in answer.gaps.iter().enumerate() {
+            let known = answer.gaps_of.get(place).and_then(|gap| line(screen, gap));
+            screen.print(&known.unwrap_or_else(|| forms::text(gap)))?;
         }
     }
     if whole { Ok(()) } else { Err(Ending::failed(Code::Damaged, "cli-log-not-whole", Facts::none())) }

@@ -45,61 +45,57 @@ pub fn routes() -> OpenApiRouter<Api> {
 }
 
 /// How the node is.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct StatusJson {
-    name: String,
-    #[schema(value_type = String)]
-    kind: &'static str,
-    #[schema(value_type = String)]
-    version: &'static str,
-    uptime_s: u64,
-    listen: Vec<String>,
+    pub name: String,
+    pub kind: String,
+    pub version: String,
+    pub uptime_s: u64,
+    pub listen: Vec<String>,
     /// Whether others can reach this node from their machines.
-    reachable: bool,
+    pub reachable: bool,
     /// Absent while the vault is sealed, as all counts are.
     #[serde(skip_serializing_if = "Option::is_none")]
-    peers: Option<PeerCounts>,
+    pub peers: Option<PeerCounts>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    records: Option<u64>,
+    pub records: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    fields: Option<u64>,
+    pub fields: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    grants: Option<GrantCounts>,
+    pub grants: Option<GrantCounts>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    due: Option<u64>,
+    pub due: Option<u64>,
     /// Peers that know more of this home than it does itself: it is an older copy, and nothing more is exchanged with them.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    older_than: Vec<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub older_than: Vec<String>,
     /// `open`: the keys are in memory. `sealed`: the node is locked.
-    #[schema(value_type = String)]
-    vault: &'static str,
-    store: StoreJson,
-    rss_bytes: u64,
-    process: u32,
+    pub vault: String,
+    pub store: StoreJson,
+    pub rss_bytes: u64,
+    pub process: u32,
     /// A disk that is nearly full, or what went wrong last with a peer that is not connected; that is only looked for where there are few.
-    last_problem: Option<ProblemJson>,
+    pub last_problem: Option<ProblemJson>,
 }
 
 /// How many peers.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct PeerCounts {
-    paired: u64,
-    online: u64,
+    pub paired: u64,
+    pub online: u64,
 }
 
 /// How many grants that are not over.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct GrantCounts {
-    given: u64,
-    held: u64,
+    pub given: u64,
+    pub held: u64,
 }
 
 /// The store.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct StoreJson {
-    #[schema(value_type = String)]
-    engine: &'static str,
-    bytes: u64,
+    pub engine: String,
+    pub bytes: u64,
 }
 
 /// Is it up, where, with whom, how much is in it.
@@ -125,8 +121,8 @@ async fn status(State(api): State<Api>) -> Reply<StatusJson> {
     let count = |of: fn(&StatusView) -> u64| counts.as_ref().map(of);
     Ok(Json(StatusJson {
         name: counts.as_ref().map_or_else(|| node.settings().name.clone(), |counts| counts.name.clone()),
-        kind: node.settings().kind.into_kind().as_str(),
-        version: env!("CARGO_PKG_VERSION"),
+        kind: node.settings().kind.into_kind().as_str().into(),
+        version: env!("CARGO_PKG_VERSION").into(),
         uptime_s: node.clock().now().running.as_secs(),
         listen: node.listening(),
         reachable: node.is_reachable(),
@@ -136,8 +132,8 @@ async fn status(State(api): State<Api>) -> Reply<StatusJson> {
         grants: counts.as_ref().map(|c| GrantCounts { given: c.grants_given, held: c.grants_held }),
         due: count(|c| c.due),
         older_than: counts.as_ref().map(|counts| counts.older_than.clone()).unwrap_or_default(),
-        vault: if counts.is_some() { "open" } else { "sealed" },
-        store: StoreJson { engine: store.engine, bytes: store.size_bytes },
+        vault: if counts.is_some() { "open".into() } else { "sealed".into() },
+        store: StoreJson { engine: store.engine.into(), bytes: store.size_bytes },
         rss_bytes: hygiene::resident_bytes(),
         process: std::process::id(),
         last_problem,
@@ -153,11 +149,11 @@ async fn last_problem(api: &Api) -> Result<Option<ProblemJson>, Failure> {
 }
 
 /// Where the node listens.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ListeningJson {
-    listen: Vec<String>,
+    pub listen: Vec<String>,
     /// Whether others can reach it from their machines; not where this one has no network.
-    reachable: bool,
+    pub reachable: bool,
 }
 
 /// Lets others reach this node from their machines, at once and from now on. What is lent stays as it is.
@@ -303,33 +299,38 @@ async fn open(State(api): State<Api>) -> Reply<OpenedJson> {
 }
 
 /// What was looked at, and what to do about it.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct DoctorJson {
-    checks: Vec<CheckJson>,
+    pub checks: Vec<CheckJson>,
 }
 
 /// One thing that was looked at.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct CheckJson {
-    #[schema(value_type = String)]
-    name: &'static str,
-    ok: bool,
+    pub name: String,
+    pub ok: bool,
     /// In English.
-    detail: String,
+    pub detail: String,
     /// In English; absent where nothing needs to be done.
-    r#try: Option<String>,
+    pub r#try: Option<String>,
     /// The key of these two lines in the message catalogues.
-    #[schema(value_type = String)]
-    id: &'static str,
+    pub id: String,
     #[schema(value_type = Object)]
-    facts: Map<String, Value>,
+    pub facts: Map<String, Value>,
 }
 
 impl From<Check> for CheckJson {
     fn from(check: Check) -> Self {
         let (detail, attempt) = messages::english(check.id, &check.facts.clone().into());
         let facts = check.facts.iter().map(|(name, value)| ((*name).to_owned(), fact(value))).collect();
-        Self { name: check.name, ok: check.ok, detail, r#try: (!check.ok).then_some(attempt), id: check.id, facts }
+        Self {
+            name: check.name.into(),
+            ok: check.ok,
+            detail,
+            r#try: (!check.ok).then_some(attempt),
+            id: check.id.into(),
+            facts,
+        }
     }
 }
 

@@ -6,19 +6,21 @@ use allod_protocol::{command::NodeKind, refusal::Code};
 use clap::{Args, ValueEnum};
 use serde_json::{Value, json};
 
+use super::routes::{CheckJson, DoctorJson, StatusJson};
 use crate::{
     cli::{
-        Session,
+        Session, answers,
         arguments::NoArgs,
         asking::{self, Source},
-        ending::{Done, Ending, facts_of},
-        forms, listing,
+        ending::{Done, Ending},
+        forms,
         screen::Screen,
     },
     client::{ClientError, Url},
     config,
     daemon::{self, InitOptions},
     messages::{Facts, Lang, Messages},
+    nouns::peers::shown,
     run::RunOptions,
     time_text,
 };
@@ -175,106 +177,55 @@ pub struct DemoArgs {
 pub async fn status(session: &Session, _: NoArgs) -> Done {
     let screen = &session.screen;
     let status = session.get(&Url::new("/v1/status")).await?;
-    if screen.is_json() {
-        return screen.json(&status);
-    }
-    let up = std::time::Duration::from_secs(forms::number(&status["uptime_s"]));
+    let Some(status) = screen.json_or::<StatusJson>(&status)? else { return Ok(()) };
+    let up = std::time::Duration::from_secs(status.uptime_s);
     let facts = Facts::none()
-        .text("name", forms::text(&status["name"]))
-        .text("version", forms::text(&status["version"]))
+        .text("name", &status.name)
+        .text("version", &status.version)
         .text("up", time_text::show_duration(up, screen.lang()));
     screen.say("status-up", &facts)?;
-    if status["vault"] == "sealed" {
+    if status.vault == "sealed" {
         screen.say("status-sealed", &Facts::none())?;
     }
-    let older_than: Vec<String> = status["older_than"].as_array().into_iter().flatten().map(forms::text).collect();
+    let older_than: Vec<String> = status.older_than.iter().map(forms::text).collect();
     if !older_than.is_empty() {
         forms::say_with_try(screen, "doctor-peers-older", &self::older_than(&older_than))?;
     }
-    let problem = last_problem(screen, &status["last_problem"]);
+    let problem = shown::last_problem(screen, status.last_problem.as_ref());
     if !problem.is_empty() {
         screen.say("status-problem", &Facts::none().text("problem", problem))?;
     }
+    // A locked node cannot count, and those lines stay empty.
+    let counted = |id, numbers: &[(&'static str, Option<u64>)]| {
+        let facts =
+            numbers.iter().try_fold(Facts::none(), |facts, (name, number)| Some(facts.number(*name, (*number)?)));
+        facts.map(|facts| screen.text(id, &facts)).unwrap_or_default()
+    };
+    let size = |bytes: u64| counted("status-store-value", &[("kib", Some(bytes.div_ceil(1024)))]);
+    let (given, held) = status.grants.map(|grants| (grants.given, grants.held)).unzip();
+    let (paired, online) = status.peers.map(|peers| (peers.paired, peers.online)).unzip();
     screen.properties(&[
-        ("column-addresses", forms::texts(&status["listen"])),
-        (
-            "status-records",
-            counted(screen, "status-records-value", &[("records", &status["records"]), ("fields", &status["fields"])]),
-        ),
-        (
-            "status-grants",
-            counted(
-                screen,
-                "status-grants-value",
-                &[("given", &status["grants"]["given"]), ("held", &status["grants"]["held"])],
-            ),
-        ),
-        (
-            "status-peers",
-            counted(
-                screen,
-                "status-peers-value",
-                &[("paired", &status["peers"]["paired"]), ("online", &status["peers"]["online"])],
-            ),
-        ),
-        ("status-due", counted(screen, "status-due-value", &[("due", &status["due"])])),
-        (
-            "status-store",
-            counted(
-                screen,
-                "status-store-value",
-                &[("kib", &json!(forms::number(&status["store"]["bytes"]).div_ceil(1024)))],
-            ),
-        ),
-        (
-            "status-memory",
-            counted(
-                screen,
-                "status-store-value",
-                &[("kib", &json!(forms::number(&status["rss_bytes"]).div_ceil(1024)))],
-            ),
-        ),
+        ("column-addresses", forms::texts(&status.listen)),
+        ("status-records", counted("status-records-value", &[("records", status.records), ("fields", status.fields)])),
+        ("status-grants", counted("status-grants-value", &[("given", given), ("held", held)])),
+        ("status-peers", counted("status-peers-value", &[("paired", paired), ("online", online)])),
+        ("status-due", counted("status-due-value", &[("due", status.due)])),
+        ("status-store", size(status.store.bytes)),
+        ("status-memory", size(status.rss_bytes)),
     ])?;
-    if forms::number(&status["peers"]["paired"]) > 0 && status["vault"] != "sealed" {
+    if paired.is_some_and(|paired| paired > 0) {
         let peers = session.get(&Url::new("/v1/peers")).await?;
-        let peers = listing::items(&peers);
+        let peers = answers::items(&peers)?;
         screen.print("")?;
         screen.table(crate::nouns::peers::verbs::table(screen, &peers[..peers.len().min(PEERS_SHOWN)]))?;
     }
     Ok(())
 }
 
-/// A line of counts; empty while a locked node cannot count.
-fn counted(screen: &Screen, id: &str, numbers: &[(&'static str, &Value)]) -> String {
-    if numbers.iter().any(|(_, value)| value.is_null()) {
-        return String::new();
-    }
-    let facts = numbers.iter().fold(Facts::none(), |facts, (name, value)| facts.number(*name, forms::number(value)));
-    screen.text(id, &facts)
-}
-
-/// A problem as the node tells it: an id and facts, or a text; and with whom, where that does not stand beside it.
-pub fn last_problem(screen: &Screen, problem: &Value) -> String {
-    let words = match problem["id"].as_str() {
-        Some(id) if screen.has(id) => screen.text(id, &facts_of(&problem["facts"])),
-        _ => problem["message"].as_str().or_else(|| problem.as_str()).unwrap_or_default().to_owned(),
-    };
-    let words = match forms::text(&problem["peer"]) {
-        peer if peer.is_empty() || words.is_empty() => words,
-        peer => format!("{peer}{}{words}", screen.word("label-colon")),
-    };
-    let at = screen.time(&problem["at"]);
-    if words.is_empty() || at.is_empty() { words } else { format!("{words} ({at})") }
-}
-
 /// Asks the node for something that has no options, and says that it is done.
 async fn order(session: &Session, url: &Url, body: Value, id: &str) -> Done {
     let answer = session.post(url, body).await?;
-    finish(session, &answer, id)
-}
-
-fn finish(session: &Session, answer: &Value, id: &str) -> Done {
-    if session.screen.is_json() { session.screen.json(answer) } else { session.screen.say(id, &Facts::none()) }
+    session.screen.json_or_say(&answer, id, &Facts::none())
 }
 
 pub async fn stop(session: &Session, _: NoArgs) -> Done {
@@ -305,7 +256,7 @@ pub async fn unlock(session: &Session, args: UnlockArgs) -> Done {
             Err(ClientError::Answered(error)) if error["code"] == "locked" => {}
             outcome => {
                 let answer = outcome.map_err(|error| session.explain(error))?;
-                return finish(session, &answer, "unlock-done");
+                return session.screen.json_or_say(&answer, "unlock-done", &Facts::none());
             }
         }
     }
@@ -331,7 +282,7 @@ pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
         Err(ClientError::NotRunning) if session.has_home() => super::routes::examine_offline(&session.home),
         other => other.map_err(|error| session.explain(error))?,
     };
-    let checks = answer["checks"].as_array().map_or(&[][..], Vec::as_slice);
+    let checks = &answers::read::<DoctorJson>(&answer)?.checks;
     if screen.is_json() {
         screen.json(&answer)?;
     } else {
@@ -339,7 +290,7 @@ pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
             say_check(screen, check)?;
         }
     }
-    let failed: Vec<&Value> = checks.iter().filter(|check| check["ok"] != true).collect();
+    let failed: Vec<&CheckJson> = checks.iter().filter(|check| !check.ok).collect();
     // What it found is the answer, and no failure of `doctor`; damaged data is one wherever it is met.
     let code = match failed.iter().any(|check| is_damage(check)) {
         true => Code::Damaged,
@@ -350,7 +301,7 @@ pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
 }
 
 /// Whether a check found data that is not as it was written.
-fn is_damage(check: &Value) -> bool {
+fn is_damage(check: &CheckJson) -> bool {
     const DAMAGE: [&str; 7] = [
         "doctor-store-damaged",
         "doctor-vault-bad",
@@ -360,18 +311,18 @@ fn is_damage(check: &Value) -> bool {
         "doubt-contested",
         "doubt-we-are-replaced",
     ];
-    check["id"].as_str().is_some_and(|id| DAMAGE.contains(&id))
+    DAMAGE.contains(&check.id.as_str())
 }
 
 /// The check's name, whether it holds, what was found, and what to do.
-fn say_check(screen: &Screen, check: &Value) -> Done {
-    let holds = check["ok"] == true;
-    let localised = check["id"].as_str().filter(|id| screen.has(id));
+fn say_check(screen: &Screen, check: &CheckJson) -> Done {
+    let holds = check.ok;
+    let localised = Some(&check.id).filter(|id| screen.has(id));
     let (detail, attempt) = match localised {
-        Some(id) => screen.two_lines(id, &facts_of(&check["facts"])),
-        None => (forms::text(&check["detail"]), forms::text(&check["try"])),
+        Some(id) => screen.two_lines(id, &Facts::of_json(&check.facts.clone().into())),
+        None => (forms::text(&check.detail), forms::text(&check.r#try)),
     };
-    let facts = Facts::none().text("name", screen.term("check", &forms::text(&check["name"]))).text("detail", detail);
+    let facts = Facts::none().text("name", screen.term("check", &check.name)).text("detail", detail);
     screen.say(if holds { "check-ok" } else { "check-not-ok" }, &facts)?;
     if !holds && !attempt.is_empty() {
         screen.print(&format!("    {}{attempt}", screen.word("label-try")))?;

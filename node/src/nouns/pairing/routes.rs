@@ -52,28 +52,27 @@ pub struct InviteRequest {
 }
 
 /// An invitation to show.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct InvitedJson {
     /// Its pairing's id.
-    id: String,
+    pub id: String,
     /// The text, which is also what the QR code holds. Whoever has it can try to pair, once.
-    invitation: String,
-    expires: String,
+    pub invitation: String,
+    pub expires: String,
 }
 
 /// An invitation without its secret.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct InvitationJson {
-    id: String,
-    expires: String,
+    pub id: String,
+    pub expires: String,
     /// `open`, `used`, `expired` or `cancelled`.
-    #[schema(value_type = String)]
-    state: &'static str,
+    pub state: String,
 }
 
 impl From<InvitationView> for InvitationJson {
     fn from(invitation: InvitationView) -> Self {
-        Self { id: invitation.id.long(), expires: known_time(invitation.expires), state: invitation.state }
+        Self { id: invitation.id.long(), expires: known_time(invitation.expires), state: invitation.state.into() }
     }
 }
 
@@ -96,38 +95,37 @@ pub struct ConfirmRequest {
 }
 
 /// How far a pairing is.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct PairingJson {
-    id: String,
+    pub id: String,
     /// `open`, `comparing`, `waiting` (for the other side's person), `paired` or `ended`.
-    #[schema(value_type = String)]
-    stage: &'static str,
+    pub stage: String,
     #[serde(skip_serializing_if = "Option::is_none")]
-    peer: Option<String>,
+    pub peer: Option<String>,
     /// Six words, once they are known.
-    words: Vec<String>,
+    pub words: Vec<String>,
     /// Seven emoji that say the same.
-    emoji: Vec<EmojiJson>,
+    pub emoji: Vec<EmojiJson>,
     /// Whether our side's person said that they are the same.
-    confirmed: bool,
+    pub confirmed: bool,
     /// How many others tried the same invitation.
-    others_tried: u64,
+    pub others_tried: u64,
     /// The account that the inviter says this is for.
     #[serde(skip_serializing_if = "Option::is_none")]
-    account: Option<String>,
+    pub account: Option<String>,
     /// Why it ended.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<ErrorBody>)]
-    error: Option<serde_json::Value>,
+    pub error: Option<serde_json::Value>,
 }
 
 /// One emoji and its name.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct EmojiJson {
-    emoji: String,
+    pub emoji: String,
     /// In English.
-    name: String,
-    name_fr: String,
+    pub name: String,
+    pub name_fr: String,
 }
 
 impl From<EmojiView> for EmojiJson {
@@ -142,7 +140,7 @@ impl From<PairingView> for PairingJson {
         Self {
             id: pairing.id.long(),
             confirmed: matches!(pairing.stage, PairingStage::Waiting | PairingStage::Paired),
-            stage: word(&pairing.stage),
+            stage: word(&pairing.stage).into(),
             peer: pairing.peer,
             words: pairing.words,
             emoji: pairing.emoji.into_iter().map(EmojiJson::from).collect(),
@@ -191,7 +189,7 @@ impl Shown {
         let known = shown.iter().find(|(other, _)| *other == id).map(|(_, view)| view.clone());
         known.unwrap_or_else(|| PairingJson {
             id: id.long(),
-            stage: word(seen),
+            stage: word(seen).into(),
             peer: None,
             words: Vec::new(),
             emoji: Vec::new(),

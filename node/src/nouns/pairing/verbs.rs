@@ -16,13 +16,14 @@ use allod_protocol::{
     refusal::{Code, Refusal},
 };
 use clap::{Args, Subcommand};
-use serde_json::{Value, json};
+use serde_json::json;
 use tokio::{fs::File, io::AsyncReadExt};
 use unicode_width::UnicodeWidthStr;
 
+use super::routes::{InvitationJson, InvitedJson, PairingJson};
 use crate::{
     cli::{
-        Session,
+        Session, answers,
         arguments::Page,
         asking::{self, Consent},
         ending::{Done, Ending, Failure},
@@ -32,6 +33,10 @@ use crate::{
     },
     client::{Body, Url},
     messages::{Facts, Lang},
+    nouns::{
+        node::routes::{ListeningJson, StatusJson},
+        peers::shown,
+    },
     qr,
 };
 
@@ -68,16 +73,16 @@ pub async fn invite(session: &Session, args: InviteArgs) -> Done {
             return accept(session, args).await;
         }
         let answer = session.post(&Url::new("/v1/reachable"), json!({})).await?;
-        for_here = answer["reachable"] != true;
+        for_here = !answers::read::<ListeningJson>(&answer)?.reachable;
     }
-    let answer = session.post(&Url::new("/v1/invitations"), request).await?;
-    let id = forms::text(&answer["id"]);
+    let answer: InvitedJson = answers::read(&session.post(&Url::new("/v1/invitations"), request).await?)?;
+    let id = forms::text(&answer.id);
     give_up_on_interrupt(session, &id);
     if let Err(ending) = show_invitation(session, &args, &answer, for_here) {
         crate::cli::give_up(session).await;
         return Err(ending);
     }
-    let view = await_stage(session, &id, "open", Value::Null).await?;
+    let view = await_stage(session, &id, "open", None).await?;
     compare(session, &id, view, consent).await
 }
 
@@ -86,7 +91,7 @@ async fn is_for_here(session: &Session, consent: Consent) -> Done<bool> {
     if consent == Consent::Given && session.screen.is_json() {
         return Ok(false);
     }
-    Ok(session.get(&Url::new("/v1/status")).await?["reachable"] == false)
+    Ok(!session.fetch::<StatusJson>(&Url::new("/v1/status")).await?.reachable)
 }
 
 /// How two come together of whom one can't be reached.
@@ -116,9 +121,9 @@ fn give_up_on_interrupt(session: &Session, id: &str) {
     session.on_interrupt.replace(Some((url, json!({ "same": false }))));
 }
 
-fn show_invitation(session: &Session, args: &InviteArgs, answer: &Value, for_here: bool) -> Done {
+fn show_invitation(session: &Session, args: &InviteArgs, answer: &InvitedJson, for_here: bool) -> Done {
     let screen = &session.screen;
-    let text = forms::text(&answer["invitation"]);
+    let text = forms::text(&answer.invitation);
     let code = qr::Code::of(&text).map_err(|_| Ending::failed(Code::Failed, "cli-code-too-long", Facts::none()))?;
     if let Some(file) = &args.png {
         write_picture(file, &code.png())?;
@@ -127,9 +132,9 @@ fn show_invitation(session: &Session, args: &InviteArgs, answer: &Value, for_her
         write_picture(file, code.svg().as_bytes())?;
     }
     if screen.is_json() {
-        return screen.json(&json!({ "invitation": text, "expires": answer["expires"] }));
+        return screen.json(&json!({ "invitation": text, "expires": answer.expires }));
     }
-    let how = screen.text("invite-how", &Facts::none().text("expires", screen.time(&answer["expires"])));
+    let how = screen.text("invite-how", &Facts::none().text("expires", screen.time(&answer.expires)));
     let mut said = format!("{text}\n\n{how}\n");
     if for_here {
         said.push_str(&screen.word("invite-here"));
@@ -201,13 +206,13 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
     if let Some(name) = args.name {
         request["name"] = name.into();
     }
-    let view = session.post(&Url::new("/v1/accept"), request).await?;
+    let view: PairingJson = answers::read(&session.post(&Url::new("/v1/accept"), request).await?)?;
     if !session.screen.is_json() {
         session.screen.note(&session.screen.word("accept-calling"));
     }
-    let id = forms::text(&view["id"]);
+    let id = forms::text(&view.id);
     give_up_on_interrupt(session, &id);
-    let view = await_stage(session, &id, "open", view).await?;
+    let view = await_stage(session, &id, "open", Some(view)).await?;
     compare(session, &id, view, consent).await
 }
 
@@ -262,24 +267,23 @@ async fn read_picture(path: &Path) -> Done<String> {
 }
 
 /// Waits until the pairing is past `seen`, and returns it. One that ended is an error.
-async fn await_stage(session: &Session, id: &str, seen: &str, known: Value) -> Done<Value> {
-    let mut view = known;
+async fn await_stage(session: &Session, id: &str, seen: &str, mut known: Option<PairingJson>) -> Done<PairingJson> {
     loop {
-        match view["stage"].as_str() {
-            Some("ended") => return Err(Failure::from_json(&view["error"]).into()),
-            Some(stage) if stage != seen => return Ok(view),
-            _ => {}
+        match known {
+            Some(view) if view.stage == "ended" => {
+                return Err(Failure::from_json(&view.error.unwrap_or_default()).into());
+            }
+            Some(view) if view.stage != seen => return Ok(view),
+            _ => known = Some(session.fetch(&Url::new("/v1/pairings").part(id).with("seen", seen)).await?),
         }
-        let url = Url::new("/v1/pairings").part(id).with("seen", seen);
-        view = session.get(&url).await?;
     }
 }
 
 /// From the words on both screens to a relationship.
-async fn compare(session: &Session, id: &str, mut view: Value, consent: Consent) -> Done {
+async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Consent) -> Done {
     let screen = &session.screen;
     let url = Url::new("/v1/pairings").part(id).word("confirm");
-    if view["stage"] == "comparing" {
+    if view.stage == "comparing" {
         show_words(screen, &view, consent)?;
         if consent == Consent::Asked {
             screen.note(&introduced(session, "pairing-with", &view).await);
@@ -289,52 +293,51 @@ async fn compare(session: &Session, id: &str, mut view: Value, consent: Consent)
         if !same {
             return Err(Refusal::WordsDiffer {}.into());
         }
-        view = answer?;
+        view = answers::read(&answer?)?;
     }
-    if view["stage"] == "waiting" {
+    if view.stage == "waiting" {
         if !screen.is_json() {
             screen.note(&screen.word("pairing-waiting"));
         }
-        view = await_stage(session, id, "waiting", view).await?;
+        view = await_stage(session, id, "waiting", Some(view)).await?;
     }
-    if view["stage"] == "ended" {
-        return Err(Failure::from_json(&view["error"]).into());
+    if view.stage == "ended" {
+        return Err(Failure::from_json(&view.error.unwrap_or_default()).into());
     }
     if screen.is_json() {
-        let emoji: Vec<&Value> = view["emoji"].as_array().into_iter().flatten().map(|each| &each["emoji"]).collect();
+        let emoji: Vec<&String> = view.emoji.iter().map(|each| &each.emoji).collect();
         let mut paired = json!({
-            "peer": view["peer"], "words": view["words"], "emoji": emoji, "confirmed": view["confirmed"],
+            "peer": view.peer, "words": view.words, "emoji": emoji, "confirmed": view.confirmed,
         });
-        if view["account"].is_string() {
-            paired["account"] = view["account"].clone();
+        if let Some(account) = view.account {
+            paired["account"] = account.into();
         }
         return screen.json(&paired);
     }
-    let peer = Facts::none().text("peer", forms::text(&view["peer"]));
+    let peer = Facts::none().text("peer", forms::text(&view.peer));
     screen.print(&introduced(session, "pairing-done", &view).await)?;
     warn_of_others(screen, &view);
     screen.say("pairing-next", &peer)
 }
 
 /// A sentence that names the other side, and what that name is worth.
-async fn introduced(session: &Session, id: &str, view: &Value) -> String {
-    let peer = forms::text(&view["peer"]);
-    let unproven = forms::unproven_of(session, &peer).await;
+async fn introduced(session: &Session, id: &str, view: &PairingJson) -> String {
+    let peer = forms::text(&view.peer);
+    let unproven = shown::unproven_of(session, &peer).await;
     format!("{} {unproven}", session.screen.text(id, &Facts::none().text("peer", peer)))
 }
 
-fn show_words(screen: &Screen, view: &Value, consent: Consent) -> Done {
+fn show_words(screen: &Screen, view: &PairingJson, consent: Consent) -> Done {
     let mut lines = vec![screen.word("pairing-compare")];
-    let words = view["words"].as_array().into_iter().flatten();
+    let words = view.words.iter();
     lines.push(format!("  {}", numbered(words.map(forms::text))));
-    let name = if screen.lang() == Lang::French { "name_fr" } else { "name_en" };
-    let emoji = view["emoji"].as_array().into_iter().flatten().map(|each| {
-        let name = each[name].as_str().or_else(|| each["name"].as_str()).unwrap_or_default();
-        format!("{name} {}", forms::text(&each["emoji"]))
+    let emoji = view.emoji.iter().map(|each| {
+        let name = if screen.lang() == Lang::French { &each.name_fr } else { &each.name };
+        format!("{name} {}", forms::text(&each.emoji))
     });
     lines.push(format!("  {}", numbered(emoji)));
-    if view["account"].is_string() {
-        lines.push(screen.text("pairing-account", &Facts::none().text("account", forms::text(&view["account"]))));
+    if view.account.is_some() {
+        lines.push(screen.text("pairing-account", &Facts::none().text("account", forms::text(&view.account))));
     }
     let text = lines.join("\n");
     match (screen.is_json(), consent) {
@@ -353,8 +356,8 @@ fn numbered(words: impl Iterator<Item = String>) -> String {
     numbered.join("  ")
 }
 
-fn warn_of_others(screen: &Screen, view: &Value) {
-    let others = forms::number(&view["others_tried"]);
+fn warn_of_others(screen: &Screen, view: &PairingJson) {
+    let others = view.others_tried;
     if others > 0 {
         screen.note(&screen.text("pairing-others", &Facts::none().number("count", others)));
     }
@@ -377,14 +380,10 @@ pub async fn invitations(session: &Session, args: InvitationsArgs) -> Done {
     if args.action.is_some() {
         let url = Url::new("/v1/invitations");
         let answer = session.call(hyper::Method::DELETE, &url, Body::None, crate::client::ANSWER_DEADLINE).await?;
-        return if session.screen.is_json() {
-            session.screen.json(&answer)
-        } else {
-            session.screen.say("invitations-cancelled", &Facts::none())
-        };
+        return session.screen.json_or_say(&answer, "invitations-cancelled", &Facts::none());
     }
-    let row = |screen: &Screen, item: &Value| {
-        [screen.time(&item["expires"]), screen.term("invitation-state", &forms::text(&item["state"]))]
+    let row = |screen: &Screen, item: &InvitationJson| {
+        [screen.time(&item.expires), screen.term("invitation-state", &item.state)]
     };
     Listing {
         url: Url::new("/v1/invitations"),

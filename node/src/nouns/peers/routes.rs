@@ -32,77 +32,74 @@ pub fn routes() -> OpenApiRouter<Api> {
 }
 
 /// One relationship.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct PeerJson {
     /// Never changes; it is taken wherever a peer is named.
-    id: String,
+    pub id: String,
     /// Our own name for it.
-    peer: String,
+    pub peer: String,
     /// `person` or `vendor`, as it says itself.
-    #[schema(value_type = Option<String>)]
-    kind: Option<&'static str>,
+    pub kind: Option<String>,
     /// Its own name for itself, which nothing proves.
-    calls_itself: String,
-    since: String,
-    online: bool,
-    last_seen: Option<String>,
+    pub calls_itself: String,
+    pub since: String,
+    pub online: bool,
+    pub last_seen: Option<String>,
     /// Until when what it lends may be read without hearing from it.
-    lease_until: Option<String>,
-    theirs: PositionJson,
-    mine: PositionJson,
+    pub lease_until: Option<String>,
+    pub theirs: PositionJson,
+    pub mine: PositionJson,
     /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was put back, and what it lends is suspended.
-    #[schema(value_type = String)]
-    state: &'static str,
+    pub state: String,
     /// It is frozen since this home is an older copy than the peer knows.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    knows_newer: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub knows_newer: bool,
     /// Doubts about who one of the two sides is, after somebody restored a backup.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub doubts: Vec<DoubtJson>,
     /// Entries of ours that it has not acknowledged.
-    queued: u64,
+    pub queued: u64,
     /// Fields whose newest version it does not have yet.
-    due: u64,
-    addresses: Vec<String>,
+    pub due: u64,
+    pub addresses: Vec<String>,
     /// Why it was not reached last.
-    last_problem: Option<ProblemJson>,
+    pub last_problem: Option<ProblemJson>,
     /// What is wrong with it although the relationship goes on.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    concerns: Vec<ConcernJson>,
+    pub concerns: Vec<ConcernJson>,
 }
 
 /// One thing that is wrong with a peer.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ConcernJson {
     /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys` or `over-quota`: its key in the message catalogues.
-    id: String,
+    pub id: String,
     /// The minutes by which its clock differs, or the age of the keys in days; else 0.
-    count: u64,
+    pub count: u64,
 }
 
 /// Where a log stands.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct PositionJson {
-    seq: u64,
+    pub seq: u64,
 }
 
 /// Something that went wrong, and when.
-#[derive(Clone, Serialize, ToSchema)]
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ProblemJson {
     /// Its key in the message catalogues.
-    #[schema(value_type = String)]
-    id: &'static str,
+    pub id: String,
     /// In English.
-    message: String,
-    at: String,
+    pub message: String,
+    pub at: String,
     /// With whom, where that is not said beside it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    peer: Option<String>,
+    pub peer: Option<String>,
 }
 
 impl ProblemJson {
     pub fn of(id: &'static str, facts: &Facts, at: allod_protocol::time::Timestamp) -> Self {
-        Self { id, message: messages::english(id, facts).0, at: known_time(at), peer: None }
+        Self { id: id.into(), message: messages::english(id, facts).0, at: known_time(at), peer: None }
     }
 
     /// The same, and with whom.
@@ -117,7 +114,7 @@ impl From<PeerView> for PeerJson {
         Self {
             id: peer.id.long(),
             peer: peer.peer,
-            kind: peer.kind.map(|kind| kind.as_str()),
+            kind: peer.kind.map(|kind| kind.as_str()).map(Into::into),
             calls_itself: peer.calls_itself,
             since: known_time(peer.since),
             online: peer.online,
@@ -125,7 +122,7 @@ impl From<PeerView> for PeerJson {
             lease_until: peer.lease_until.and_then(time),
             theirs: PositionJson { seq: peer.theirs_seq },
             mine: PositionJson { seq: peer.mine_seq },
-            state: peer.state.as_str(),
+            state: peer.state.as_str().into(),
             knows_newer: peer.knows_newer,
             doubts: peer.doubts.into_iter().map(DoubtJson::from).collect(),
             queued: peer.queued,
@@ -162,20 +159,20 @@ pub struct RevokePeerRequest {
 }
 
 /// A relationship that is closed.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ForgottenJson {
-    peer: String,
+    pub peer: String,
     /// The grants that ended with it.
-    revoked: Vec<String>,
-    told: Vec<ToldJson>,
+    pub revoked: Vec<String>,
+    pub told: Vec<ToldJson>,
 }
 
 /// What goes on after a restore.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ResumedJson {
-    peer: String,
+    pub peer: String,
     /// The grants that go on.
-    resumed: Vec<GrantJson>,
+    pub resumed: Vec<GrantJson>,
 }
 
 /// All peers.

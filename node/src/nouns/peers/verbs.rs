@@ -2,12 +2,16 @@
 
 use allod_protocol::refusal::Refusal;
 use clap::{Args, Subcommand};
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::doubts::{self, DoubtJson};
+use super::{
+    doubts,
+    routes::{ForgottenJson, PeerJson, ResumedJson},
+    shown,
+};
 use crate::{
     cli::{
-        Session,
+        Session, answers,
         arguments::Page,
         asking::{self, Consent},
         ending::Done,
@@ -17,10 +21,7 @@ use crate::{
     },
     client::Url,
     messages::Facts,
-    nouns::{
-        grants::{self, access, revoke},
-        node,
-    },
+    nouns::grants::{self, routes::GrantJson},
 };
 
 #[derive(Args, Debug)]
@@ -52,31 +53,22 @@ pub async fn peers(session: &Session, args: PeersArgs) -> Done {
         Some(PeersAction::Rename { old, new }) => {
             let url = Url::new("/v1/peers").part(&old).word("rename");
             let answer = session.post(&url, json!({ "to": new })).await?;
-            finish(session, &answer, "peer-renamed", &Facts::none().text("old", old).text("new", new))
+            session.screen.json_or_say(&answer, "peer-renamed", &Facts::none().text("old", old).text("new", new))
         }
     }
 }
 
-/// The answer as it is, or a sentence.
-fn finish(session: &Session, answer: &Value, id: &str, facts: &Facts) -> Done {
-    if session.screen.is_json() { session.screen.json(answer) } else { session.screen.say(id, facts) }
-}
-
-fn online(screen: &Screen, peer: &Value) -> String {
-    match (peer["online"].as_bool(), screen.time(&peer["last_seen"])) {
-        (Some(true), _) => screen.word("online"),
+fn online(screen: &Screen, peer: &PeerJson) -> String {
+    match (peer.online, screen.time(&peer.last_seen)) {
+        (true, _) => screen.word("online"),
         (_, seen) if seen.is_empty() => screen.word("never-seen"),
         (_, seen) => seen,
     }
 }
 
-fn doubts_of(peer: &Value) -> Vec<DoubtJson> {
-    serde_json::from_value(peer["doubts"].clone()).unwrap_or_default()
-}
-
-fn state(screen: &Screen, peer: &Value) -> String {
-    let state = if peer["knows_newer"] == true { "older".to_owned() } else { forms::text(&peer["state"]) };
-    screen.term("peer-state", doubts::state(&doubts_of(peer)).unwrap_or(&state))
+fn state(screen: &Screen, peer: &PeerJson) -> String {
+    let state = if peer.knows_newer { "older".to_owned() } else { forms::text(&peer.state) };
+    screen.term("peer-state", doubts::state(&peer.doubts).unwrap_or(&state))
 }
 
 const COLUMNS: [&str; 7] = [
@@ -89,38 +81,21 @@ const COLUMNS: [&str; 7] = [
     "column-readable",
 ];
 
-fn row(screen: &Screen, peer: &Value) -> [String; 7] {
-    let queued = forms::number(&peer["queued"]) + forms::number(&peer["due"]);
+fn row(screen: &Screen, peer: &PeerJson) -> [String; 7] {
+    let queued = peer.queued + peer.due;
     [
-        forms::text(&peer["peer"]),
-        screen.term("kind", &forms::text(&peer["kind"])),
-        forms::calls_itself(screen, peer),
+        forms::text(&peer.peer),
+        screen.term("kind", &forms::text(&peer.kind)),
+        shown::calls_itself(screen, peer),
         state(screen, peer),
         online(screen, peer),
         if queued == 0 { String::new() } else { queued.to_string() },
-        screen.time(&peer["lease_until"]),
+        screen.time(&peer.lease_until),
     ]
 }
 
-/// Whether something can be lent to a peer as it stands with it: before anybody is asked for a yes.
-///
-/// # Errors
-/// What the node would refuse.
-pub fn can_be_lent_to(peer: &Value) -> Done {
-    let name = forms::text(&peer["peer"]);
-    doubts::allow_lending(&name, &doubts_of(peer))?;
-    match peer["state"].as_str() {
-        Some("pending") => Err(Refusal::PeerPending { peer: name }.into()),
-        Some("closed") => Err(Refusal::PeerClosed { peer: name }.into()),
-        Some("frozen") if peer["knows_newer"] == true => Err(Refusal::OlderCopy { peer: name }.into()),
-        Some("frozen") => Err(Refusal::Forked { peer: name }.into()),
-        Some("restored") => Err(Refusal::PeerRestored { peer: name }.into()),
-        _ => Ok(()),
-    }
-}
-
 /// Peers as a table.
-pub fn table(screen: &Screen, peers: &[Value]) -> Table {
+pub fn table(screen: &Screen, peers: &[PeerJson]) -> Table {
     listing::table(screen, &COLUMNS, &row, peers)
 }
 
@@ -133,28 +108,25 @@ async fn list(session: &Session, page: &Page) -> Done {
 async fn show(session: &Session, name: &str) -> Done {
     let screen = &session.screen;
     let peer = session.get(&Url::new("/v1/peers").part(name)).await?;
-    if screen.is_json() {
-        return screen.json(&peer);
-    }
-    let log = |side: &Value| side["seq"].as_u64().map(|seq| seq.to_string()).unwrap_or_default();
+    let Some(peer) = screen.json_or::<PeerJson>(&peer)? else { return Ok(()) };
     screen.properties(&[
-        ("column-peer", forms::text(&peer["peer"])),
-        ("column-calls-itself", forms::calls_itself(screen, &peer)),
-        ("column-kind", screen.term("kind", &forms::text(&peer["kind"]))),
+        ("column-peer", forms::text(&peer.peer)),
+        ("column-calls-itself", shown::calls_itself(screen, &peer)),
+        ("column-kind", screen.term("kind", &forms::text(&peer.kind))),
         ("column-state", state(screen, &peer)),
-        ("column-since", screen.time(&peer["since"])),
+        ("column-since", screen.time(&peer.since)),
         ("column-seen", online(screen, &peer)),
-        ("column-readable", screen.time(&peer["lease_until"])),
-        ("column-queued", (forms::number(&peer["queued"]) + forms::number(&peer["due"])).to_string()),
-        ("column-log-mine", log(&peer["mine"])),
-        ("column-log-theirs", log(&peer["theirs"])),
-        ("column-addresses", forms::texts(&peer["addresses"])),
-        ("column-last-problem", node::verbs::last_problem(screen, &peer["last_problem"])),
+        ("column-readable", screen.time(&peer.lease_until)),
+        ("column-queued", (peer.queued + peer.due).to_string()),
+        ("column-log-mine", peer.mine.seq.to_string()),
+        ("column-log-theirs", peer.theirs.seq.to_string()),
+        ("column-addresses", forms::texts(&peer.addresses)),
+        ("column-last-problem", shown::last_problem(screen, peer.last_problem.as_ref())),
     ])?;
-    doubts::say(screen, name, &doubts_of(&peer))?;
-    for concern in peer["concerns"].as_array().into_iter().flatten() {
-        let facts = Facts::of_json(concern).text("peer", forms::text(&peer["peer"]));
-        forms::say_with_try(screen, &forms::text(&concern["id"]), &facts)?;
+    doubts::say(screen, name, &peer.doubts)?;
+    for concern in &peer.concerns {
+        let facts = Facts::none().number("count", concern.count).text("peer", &peer.peer);
+        forms::say_with_try(screen, &forms::text(&concern.id), &facts)?;
     }
     Ok(())
 }
@@ -168,20 +140,16 @@ pub struct SyncArgs {
 pub async fn sync(session: &Session, args: SyncArgs) -> Done {
     let request = args.peer.as_ref().map_or_else(|| json!({}), |peer| json!({ "peer": peer }));
     let answer = session.post(&Url::new("/v1/sync"), request).await?;
-    finish(session, &answer, "sync-started", &Facts::none().text("peer", args.peer.unwrap_or_default()))
+    session.screen.json_or_say(&answer, "sync-started", &Facts::none().text("peer", args.peer.unwrap_or_default()))
 }
 
 /// The grants to or from a peer that go on, or wait to.
-async fn open_grants(session: &Session, peer: &str, concerns: impl Fn(&Value) -> bool) -> Done<Vec<Value>> {
+async fn open_grants(session: &Session, peer: &str, concerns: impl Fn(&GrantJson) -> bool) -> Done<Vec<GrantJson>> {
     let url = Url::new("/v1/grants").with("peer", peer);
     // The oldest come first, and what ended stands among them.
     let mut pages = Pages::new(session, url, Paging::ByNode, &Page::default());
-    let is_open = |grant: &Value| matches!(grant["state"].as_str(), Some("active" | "suspended"));
-    let mut open = Vec::new();
-    while let Some(grants) = pages.next().await? {
-        open.extend(grants.into_iter().filter(|grant| is_open(grant) && concerns(grant)));
-    }
-    Ok(open)
+    let is_open = |grant: &GrantJson| matches!(grant.state.as_str(), "active" | "suspended");
+    Ok(pages.all().await?.into_iter().filter(|grant| is_open(grant) && concerns(grant)).collect())
 }
 
 /// The grants that a question is about, on stderr where somebody is asked: what would end. Returns whether there are any.
@@ -189,11 +157,11 @@ pub async fn preview_grants(
     session: &Session,
     consent: Consent,
     peer: &str,
-    concerns: impl Fn(&Value) -> bool,
+    concerns: impl Fn(&GrantJson) -> bool,
 ) -> Done<bool> {
     let (screen, open) = (&session.screen, open_grants(session, peer, concerns).await?);
     if consent == Consent::Asked {
-        screen.note(&access::about(screen, &session.get(&Url::new("/v1/peers").part(peer)).await?));
+        screen.note(&shown::about(screen, &session.fetch(&Url::new("/v1/peers").part(peer)).await?));
         if !open.is_empty() {
             screen.note(&screen.draw(grants::verbs::table(screen, &open)));
         }
@@ -203,16 +171,16 @@ pub async fn preview_grants(
 
 /// Shows what would go out if what is suspended went on: the very values, and whom they are about.
 async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done<bool> {
-    let suspended = open_grants(session, peer, |grant| grant["state"] == "suspended").await?;
-    let unproven = forms::unproven_of(session, peer).await;
+    let suspended = open_grants(session, peer, |grant| grant.state == "suspended").await?;
+    let unproven = shown::unproven_of(session, peer).await;
     let whom = grants::verbs::Whom { name: peer, unproven: &unproven };
     // Where nobody is there to read it, nothing is shown.
     for grant in suspended.iter().filter(|_| consent == Consent::Asked) {
         session.screen.note(&session.screen.draw(grants::verbs::table(&session.screen, std::slice::from_ref(grant))));
-        let request = json!({ "peer": peer, "selectors": grant["selectors"], "skip_missing": true });
+        let request = json!({ "peer": peer, "selectors": grant.selectors, "skip_missing": true });
         let preview = session.post(&Url::new("/v1/preview"), request).await?;
-        let (values, mode) = (listing::items(&preview), grant["mode"].as_str());
-        let (purpose, until) = (&grant["purpose"], &grant["until"]);
+        let (values, mode) = (&answers::items(&preview)?, Some(grant.mode.as_str()));
+        let (purpose, until) = (&grant.purpose, grant.until.as_ref());
         grants::verbs::show_leaving(&session.screen, whom, values, purpose, until, mode, Consent::Asked)?;
     }
     Ok(!suspended.is_empty())
@@ -231,10 +199,10 @@ pub struct ResumeArgs {
 /// Shows what a yes would let go, and asks for it. Where nothing waits for one nobody is asked, and the node says so.
 async fn confirm_resume(session: &Session, consent: Consent, args: &ResumeArgs) -> Done {
     let is_suspended = !args.backup && show_suspended(session, consent, &args.peer).await?;
-    let peer = session.get(&Url::new("/v1/peers").part(&args.peer)).await?;
+    let peer: PeerJson = session.fetch(&Url::new("/v1/peers").part(&args.peer)).await?;
     let wanted = if args.backup { doubts::BACKUP_WAITS } else { doubts::PAUSED };
     let facts = Facts::none().text("peer", args.peer.clone());
-    match doubts_of(&peer).iter().find(|doubt| doubt.id == wanted) {
+    match peer.doubts.iter().find(|doubt| doubt.id == wanted) {
         Some(doubt) => {
             if consent == Consent::Asked {
                 session.screen.note(&session.screen.text(&doubt.id, &doubt.facts(&args.peer)));
@@ -256,14 +224,12 @@ pub async fn resume(session: &Session, args: ResumeArgs) -> Done {
     }
     if args.backup {
         let answer = session.post(&Url::new("/v1/peers").part(&args.peer).word("accept-backup"), json!({})).await?;
-        return finish(session, &answer, "resume-backup-done", &facts);
+        return session.screen.json_or_say(&answer, "resume-backup-done", &facts);
     }
     let answer = session.post(&Url::new("/v1/peers").part(&args.peer).word("resume"), json!({})).await?;
     let screen = &session.screen;
-    if screen.is_json() {
-        return screen.json(&answer);
-    }
-    let resumed = answer["resumed"].as_array().map_or(0, Vec::len) as u64;
+    let Some(answer) = screen.json_or::<ResumedJson>(&answer)? else { return Ok(()) };
+    let resumed = answer.resumed.len() as u64;
     screen.say("resume-done", &facts.number("count", resumed))
 }
 
@@ -287,11 +253,9 @@ pub async fn forget(session: &Session, args: ForgetArgs) -> Done {
     asking::confirm_or_end(session, consent, "forget-ask", &facts).await?;
     let answer = session.post(&Url::new("/v1/peers").part(&args.peer).word("forget"), json!({})).await?;
     let screen = &session.screen;
-    if screen.is_json() {
-        return screen.json(&answer);
-    }
-    let revoked = answer["revoked"].as_array().map_or(0, Vec::len) as u64;
+    let Some(answer) = screen.json_or::<ForgottenJson>(&answer)? else { return Ok(()) };
+    let revoked = answer.revoked.len() as u64;
     screen.say("forget-done", &facts.clone().number("count", revoked))?;
-    revoke::say_heard(screen, &answer)?;
+    grants::verbs::say_heard(screen, &answer.told, None)?;
     screen.say("revoke-limits", &facts)
 }

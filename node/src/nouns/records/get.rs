@@ -10,11 +10,11 @@ use allod_protocol::{
     schema::Schema,
 };
 use clap::Args;
-use serde_json::Value;
 
+use super::routes::{FieldJson, RecordJson};
 use crate::{
     cli::{
-        Session,
+        Session, answers,
         arguments::Page,
         ending::Done,
         forms,
@@ -50,19 +50,19 @@ pub async fn get(session: &Session, args: GetArgs) -> Done {
     if screen.is_json() {
         return screen.json(&answer);
     }
-    let items = listing::items(&answer);
+    let items: &[FieldJson] = &answers::items(&answer)?;
     if let ([path], [item]) = (&args.paths[..], items)
         && path.parse::<FieldPath>().is_ok()
     {
-        let value = forms::value(&item["value"]);
+        let value = forms::value(&item.value);
         return screen.print(&if io::stdout().is_terminal() { plain_lines(&value) } else { value });
     }
     let columns = ["column-path", "column-value", "column-type", "column-at", "column-source", "column-about"];
-    let is_shown = |item: &&Value| {
-        let path = item["path"].as_str().unwrap_or_default();
+    let is_shown = |item: &&FieldJson| {
+        let path = item.path.as_str();
         args.paths.iter().any(|asked| asked == path) || !is_technical(path.rsplit('/').next().unwrap_or_default())
     };
-    let shown: Vec<Value> = items.iter().filter(is_shown).cloned().collect();
+    let shown: Vec<FieldJson> = items.iter().filter(is_shown).cloned().collect();
     screen.table(listing::table(screen, &columns, &field, &shown))?;
     if shown.len() < items.len() {
         let facts = Facts::none().number("count", (items.len() - shown.len()) as u64);
@@ -79,25 +79,25 @@ fn is_technical(field: &str) -> bool {
         || ["x-abadr", "x-ms-ol-", "x-couchdb-"].iter().any(|begins| field.starts_with(begins))
 }
 
-fn field(screen: &Screen, item: &Value) -> [String; 6] {
-    let source = match item["peer"].as_str() {
+fn field(screen: &Screen, item: &FieldJson) -> [String; 6] {
+    let source = match item.peer.as_deref() {
         Some(peer) => peer.to_owned(),
-        None => source(screen, &item["source"]),
+        None => source(screen, &item.source),
     };
     [
-        forms::text(&item["path"]),
+        forms::text(&item.path),
         in_table(screen, item),
-        screen.term("type", &forms::text(&item["type"])),
-        screen.time(&item["at"]),
+        screen.term("type", &item.r#type),
+        screen.time(&item.at),
         source,
-        forms::about(screen, item),
+        forms::about(screen, &item.about),
     ]
 }
 
 /// A value as one cell of a table: of a picture its size, of a long text its beginning. `get PATH` has the whole.
-fn in_table(screen: &Screen, item: &Value) -> String {
-    let value = forms::value(&item["value"]);
-    if item["type"] == "bytes" {
+fn in_table(screen: &Screen, item: &FieldJson) -> String {
+    let value = forms::value(&item.value);
+    if item.r#type == "bytes" {
         let bytes = value.trim_end_matches('=').len() * 3 / 4;
         return screen.text("value-of-bytes", &Facts::none().number("bytes", bytes as u64));
     }
@@ -108,13 +108,12 @@ fn in_table(screen: &Screen, item: &Value) -> String {
 }
 
 /// Where a value came from: typed here, a file, a peer.
-fn source(screen: &Screen, value: &Value) -> String {
-    let source = forms::text(value);
+fn source(screen: &Screen, source: &str) -> String {
     match source.split_once(':') {
         Some(("peer", name)) => name.to_owned(),
         Some(("given", name)) => screen.text("source-given-by", &Facts::none().text("name", name)),
         Some(("import", name)) => screen.text("source-import-of", &Facts::none().text("name", name)),
-        _ => screen.term("source", &source),
+        _ => screen.term("source", source),
     }
 }
 
@@ -132,12 +131,12 @@ pub async fn list(session: &Session, args: ListArgs) -> Done {
     let url = Url::new("/v1/records").with_some("prefix", args.prefix.as_deref());
     // One record is shown whole.
     let most = if args.prefix.as_ref().is_some_and(|prefix| prefix.contains('/')) { usize::MAX } else { FIELDS_SHOWN };
-    let row = |screen: &Screen, item: &Value| {
+    let row = |screen: &Screen, item: &RecordJson| {
         [
-            forms::text(&item["id"]),
+            forms::text(&item.id),
             field_names(screen, item, most),
-            screen.time(&item["at"]),
-            forms::about(screen, item),
+            screen.time(&item.at),
+            forms::about(screen, &item.about),
         ]
     };
     Listing {
@@ -152,12 +151,12 @@ pub async fn list(session: &Session, args: ListArgs) -> Done {
 }
 
 /// The names of a record's fields; of many those that its kind knows, in the order in which they are read, and how many more there are.
-fn field_names(screen: &Screen, record: &Value, most: usize) -> String {
-    let mut names: Vec<String> = record["fields"].as_array().into_iter().flatten().map(forms::text).collect();
+fn field_names(screen: &Screen, record: &RecordJson, most: usize) -> String {
+    let mut names: Vec<String> = record.fields.iter().map(forms::text).collect();
     if names.len() <= most {
         return names.join(", ");
     }
-    let schema = Kind::parse(&forms::text(&record["kind"])).ok().and_then(|kind| Schema::of(&kind));
+    let schema = Kind::parse(&forms::text(&record.kind)).ok().and_then(|kind| Schema::of(&kind));
     let place = |name: &String| {
         let mut known = schema.iter().flat_map(|schema| &schema.fields);
         known.position(|field| field.name.as_str() == name).unwrap_or(usize::MAX)
@@ -179,13 +178,8 @@ pub struct HistoryArgs {
 }
 
 pub async fn history(session: &Session, args: HistoryArgs) -> Done {
-    let row = |screen: &Screen, item: &Value| {
-        [
-            forms::number(&item["version"]).to_string(),
-            in_table(screen, item),
-            screen.time(&item["at"]),
-            source(screen, &item["source"]),
-        ]
+    let row = |screen: &Screen, item: &FieldJson| {
+        [item.version.to_string(), in_table(screen, item), screen.time(&item.at), source(screen, &item.source)]
     };
     Listing {
         url: Url::new("/v1/history").with("path", &args.path),

@@ -4,11 +4,12 @@ use allod_protocol::{path::Kind, schema::Schema};
 use clap::Args;
 use serde_json::{Value, json};
 
+use super::routes::{FieldJson, WrittenJson};
 use crate::{
     cli::{
-        Session, asking,
+        Session, answers, asking,
         ending::Done,
-        forms, listing,
+        forms,
         screen::{Screen, Table},
     },
     client::{ClientError, Url},
@@ -28,14 +29,15 @@ pub struct MeArgs {
 
 pub async fn me(session: &Session, args: MeArgs) -> Done {
     let screen = &session.screen;
-    let mut card = card(session).await?;
+    let card = card(session).await?;
     if screen.is_json() {
         return screen.json(&card);
     }
+    let mut card = answers::items(&card)?;
     let lacks_some = DETAILS.iter().any(|field| value(&card, field).is_none());
     if asking::has_terminal() && (args.change || lacks_some) {
         if ask(session, &card).await? {
-            card = self::card(session).await?;
+            card = answers::items(&self::card(session).await?)?;
         }
     } else if args.change {
         asking::consent(false).required()?;
@@ -51,10 +53,10 @@ async fn card(session: &Session) -> Done<Value> {
     }
 }
 
-fn value(card: &Value, field: &str) -> Option<String> {
+fn value(card: &[FieldJson], field: &str) -> Option<String> {
     let path = format!("{CARD}/{field}");
-    let item = listing::items(card).iter().find(|item| item["path"] == path.as_str());
-    item.map(|item| forms::value(&item["value"])).filter(|value| !value.trim().is_empty())
+    let item = card.iter().find(|item| item.path == path.as_str());
+    item.map(|item| forms::value(&item.value)).filter(|value| !value.trim().is_empty())
 }
 
 /// What a detail is called in the reader's language.
@@ -68,7 +70,7 @@ fn label(screen: &Screen, name: &str) -> String {
 }
 
 /// Asks for each detail and writes those that are new. False if there are none.
-async fn ask(session: &Session, card: &Value) -> Done<bool> {
+async fn ask(session: &Session, card: &[FieldJson]) -> Done<bool> {
     let screen = &session.screen;
     screen.note(&screen.word("me-begins"));
     let mut written = Vec::new();
@@ -90,11 +92,11 @@ async fn ask(session: &Session, card: &Value) -> Done<bool> {
     }
     let answer = session.post(&Url::new("/v1/set"), json!({ "items": written })).await?;
     screen.print("")?;
-    forms::say_told(screen, &answer["told"])?;
+    forms::say_told(screen, &answers::read::<WrittenJson>(&answer)?.told)?;
     Ok(true)
 }
 
-fn show(screen: &Screen, card: &Value) -> Done {
+fn show(screen: &Screen, card: &[FieldJson]) -> Done {
     let there: Vec<(&str, String)> =
         DETAILS.into_iter().filter_map(|field| Some((field, value(card, field)?))).collect();
     if there.is_empty() {

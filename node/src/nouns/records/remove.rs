@@ -4,12 +4,13 @@ use allod_protocol::path::Path;
 use clap::Args;
 use serde_json::json;
 
+use super::routes::{RecordJson, RemovedJson};
 use crate::{
     cli::{
-        Session,
+        Session, answers,
         asking::{self, Consent},
         ending::Done,
-        forms, listing,
+        forms,
     },
     client::Url,
     messages::Facts,
@@ -30,7 +31,10 @@ pub async fn remove(session: &Session, args: RemoveArgs) -> Done {
         if consent != Consent::Given {
             let url = Url::new("/v1/records").with("prefix", &record.to_string()).with("limit", "1");
             let answer = session.get(&url).await?;
-            let fields = listing::items(&answer).first().map(|item| forms::texts(&item["fields"])).unwrap_or_default();
+            let fields = answers::items::<RecordJson>(&answer)?
+                .first()
+                .map(|item| forms::texts(&item.fields))
+                .unwrap_or_default();
             let facts = Facts::none().text("record", record.to_string()).text("fields", fields);
             if consent == Consent::Asked {
                 screen.note(&screen.text("remove-preview", &facts));
@@ -40,9 +44,7 @@ pub async fn remove(session: &Session, args: RemoveArgs) -> Done {
         asking::confirm_or_end(session, consent, "remove-ask", &facts).await?;
     }
     let answer = session.post(&Url::new("/v1/remove"), json!({ "path": args.path })).await?;
-    if screen.is_json() {
-        return screen.json(&answer);
-    }
-    screen.say("remove-done", &Facts::none().number("count", forms::number(&answer["removed"])))?;
-    forms::say_told(screen, &answer["told"])
+    let Some(answer) = screen.json_or::<RemovedJson>(&answer)? else { return Ok(()) };
+    screen.say("remove-done", &Facts::none().number("count", answer.removed))?;
+    forms::say_told(screen, &answer.told)
 }

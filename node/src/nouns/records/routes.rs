@@ -66,17 +66,17 @@ pub struct SetItemJson {
 }
 
 /// What was written.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct WrittenJson {
-    written: Vec<VersionJson>,
-    told: Vec<ToldJson>,
+    pub written: Vec<VersionJson>,
+    pub told: Vec<ToldJson>,
 }
 
 /// A field and the number of its newest version.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct VersionJson {
-    path: String,
-    version: u64,
+    pub path: String,
+    pub version: u64,
 }
 
 impl From<WrittenView> for VersionJson {
@@ -86,27 +86,26 @@ impl From<WrittenView> for VersionJson {
 }
 
 /// One field.
-#[derive(Serialize, ToSchema)]
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 pub struct FieldJson {
-    path: String,
+    pub path: String,
     /// Decimals and integers beyond 2^53 are strings as written, bytes are Base64, the other types are JSON's own.
-    value: serde_json::Value,
-    #[schema(value_type = String)]
-    r#type: &'static str,
-    version: u64,
-    at: String,
-    source: String,
+    pub value: serde_json::Value,
+    pub r#type: String,
+    pub version: u64,
+    pub at: String,
+    pub source: String,
     /// Who lends it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    peer: Option<String>,
+    pub peer: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    grant: Option<String>,
+    pub grant: Option<String>,
     /// Under which selector it would leave, where that is the question.
     #[serde(skip_serializing_if = "Option::is_none")]
-    selector: Option<String>,
+    pub selector: Option<String>,
     /// On a company's node: whom the record is about, by a peer's name or `everybody`. No other peer can get it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    about: Option<String>,
+    pub about: Option<String>,
 }
 
 impl From<FieldView> for FieldJson {
@@ -114,7 +113,7 @@ impl From<FieldView> for FieldJson {
         Self {
             path: field.path,
             value: json::to_json(&field.value),
-            r#type: field.value.kind_of().as_str(),
+            r#type: field.value.kind_of().as_str().into(),
             version: field.version,
             at: known_time(field.at),
             source: field.source,
@@ -127,15 +126,15 @@ impl From<FieldView> for FieldJson {
 }
 
 /// A record without its values.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct RecordJson {
-    id: String,
-    kind: String,
-    fields: Vec<String>,
-    at: String,
+    pub id: String,
+    pub kind: String,
+    pub fields: Vec<String>,
+    pub at: String,
     /// As in a field.
     #[serde(skip_serializing_if = "Option::is_none")]
-    about: Option<String>,
+    pub about: Option<String>,
 }
 
 impl From<RecordView> for RecordJson {
@@ -184,10 +183,10 @@ pub struct RemoveRequest {
 }
 
 /// What was removed.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct RemovedJson {
-    removed: u64,
-    told: Vec<ToldJson>,
+    pub removed: u64,
+    pub told: Vec<ToldJson>,
 }
 
 /// Writes fields, all or none.

@@ -20,6 +20,7 @@ use clap::Args;
 use data_encoding::BASE64;
 use serde_json::{Value, json};
 
+use super::routes::WrittenJson;
 use crate::{
     cli::{
         Session, asking,
@@ -94,17 +95,15 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
         return Err(Ending::failed(Code::TooLarge, "cli-too-much-at-once", facts));
     }
     let answer = session.post(&Url::new("/v1/set"), request).await?;
-    if session.screen.is_json() {
-        return session.screen.json(&answer);
-    }
-    let written = answer["written"].as_array().map_or(0, Vec::len);
+    let Some(answer) = session.screen.json_or::<WrittenJson>(&answer)? else { return Ok(()) };
+    let written = answer.written.len();
     if written > 0 {
         session.screen.say("set-done", &Facts::none().number("count", written as u64))?;
     }
     if let Some(about) = about {
         session.screen.say("set-about", &Facts::none().text("about", about))?;
     }
-    forms::say_told(&session.screen, &answer["told"])?;
+    forms::say_told(&session.screen, &answer.told)?;
     for item in &items {
         if let Some(usual) = usual_path(&item.path) {
             let facts = Facts::none().text("typed", &item.path).text("path", usual);

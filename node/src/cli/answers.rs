@@ -1,0 +1,93 @@
+//! Reads the node's answers into the types that its routes wrote them from.
+//!
+//! After an update, the node that is still running may be older than this command. Keys that it does not send yet read as empty.
+
+use std::collections::BTreeMap;
+
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+use utoipa::ToSchema;
+
+use super::ending::{Done, Ending};
+
+/// A type that a route answers with.
+pub trait Answer: DeserializeOwned + ToSchema {}
+
+impl<T: DeserializeOwned + ToSchema> Answer for T {}
+
+/// A text of an answer; empty where there is none.
+pub trait Text {
+    fn as_text(&self) -> &str;
+}
+
+impl Text for String {
+    fn as_text(&self) -> &str {
+        self
+    }
+}
+
+impl Text for Option<String> {
+    fn as_text(&self) -> &str {
+        self.as_deref().unwrap_or_default()
+    }
+}
+
+impl Text for Value {
+    fn as_text(&self) -> &str {
+        self.as_str().unwrap_or_default()
+    }
+}
+
+pub fn read<T: Answer>(answer: &Value) -> Done<T> {
+    T::deserialize(answer).or_else(|_| {
+        let (mut answer, (schema, named)) = (answer.clone(), schema_of::<T>());
+        fill(&mut answer, &schema, &named);
+        T::deserialize(answer).map_err(|error| Ending::internal(&error.to_string()))
+    })
+}
+
+/// The items of one page of a listing.
+pub fn items<T: Answer>(page: &Value) -> Done<Vec<T>> {
+    page["items"].as_array().into_iter().flatten().map(read).collect()
+}
+
+/// A type's JSON schema, and the schemas that it refers to by name.
+pub fn schema_of<T: ToSchema>() -> (Value, Value) {
+    let mut named = Vec::new();
+    T::schemas(&mut named);
+    (json!(T::schema()), json!(BTreeMap::from_iter(named)))
+}
+
+fn fill(value: &mut Value, schema: &Value, named: &Value) {
+    if let Some((_, name)) = schema["$ref"].as_str().and_then(|path| path.rsplit_once('/')) {
+        return fill(value, &named[name], named);
+    }
+    if value.is_null() {
+        let empty = json!({ "string": "", "integer": 0, "boolean": false, "array": [], "object": {} });
+        let Some(kind) = schema["type"].as_str() else { return };
+        *value = empty[kind].clone();
+    }
+    for part in ["allOf", "oneOf"].iter().filter_map(|key| schema[key].as_array()).flatten() {
+        fill(value, part, named);
+    }
+    match (value, schema["properties"].as_object()) {
+        (Value::Array(items), _) => items.iter_mut().for_each(|item| fill(item, &schema["items"], named)),
+        (value @ Value::Object(_), Some(members)) => {
+            members.iter().for_each(|(key, of)| fill(&mut value[key], of, named))
+        }
+        _ => {}
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::api::reply::ToldJson;
+
+    #[test]
+    fn a_missing_key_is_empty_an_unknown_one_is_ignored_and_a_wrong_type_is_a_failure() {
+        let told: ToldJson = read(&json!({ "peer": "acme", "of_2031": 1 })).unwrap();
+        assert_eq!((&*told.peer, &*told.state, told.because), ("acme", "", None));
+        assert!(read::<ToldJson>(&json!({ "peer": 7 })).is_err());
+    }
+}

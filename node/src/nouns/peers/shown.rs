@@ -1,0 +1,82 @@
+//! What the verbs of other nouns say about a peer.
+
+use allod_protocol::{petname::unadorned, refusal::Refusal};
+
+use super::{
+    doubts,
+    routes::{PeerJson, ProblemJson},
+};
+use crate::{
+    cli::{Session, ending::Done, forms, screen::Screen},
+    client::Url,
+    messages::Facts,
+};
+
+/// What a peer calls itself, and that nobody has proved it; a column or line says what the name is.
+#[must_use]
+pub fn calls_itself(screen: &Screen, peer: &PeerJson) -> String {
+    match own_name(peer) {
+        name if name.is_empty() => name,
+        name => screen.text("calls-itself", &Facts::none().text("name", name)),
+    }
+}
+
+/// A name says nothing of its own worth.
+fn own_name(peer: &PeerJson) -> String {
+    unadorned(peer.calls_itself.as_str())
+}
+
+/// What is said of a peer wherever a person decides something about it, right behind the sentence that names it: what it calls itself, and that
+/// nobody has checked this.
+#[must_use]
+pub fn unproven(screen: &Screen, peer: &PeerJson) -> String {
+    let name = match own_name(peer) {
+        name if name.is_empty() => forms::text(&peer.peer),
+        name => name,
+    };
+    screen.text("unproven", &Facts::none().text("name", name))
+}
+
+/// The same of a peer by its name here.
+pub async fn unproven_of(session: &Session, name: &str) -> String {
+    // Whoever can't be looked up is not proven either.
+    match session.fetch(&Url::new("/v1/peers").part(name)).await {
+        Ok(peer) => unproven(&session.screen, &peer),
+        Err(_) => session.screen.text("unproven", &Facts::none().text("name", name)),
+    }
+}
+
+/// Whom the rest is about.
+pub fn about(screen: &Screen, peer: &PeerJson) -> String {
+    let named = screen.text("about-peer", &Facts::none().text("peer", &peer.peer));
+    format!("{named} {}", unproven(screen, peer))
+}
+
+/// Whether something can be lent to a peer as it stands with it: before anybody is asked for a yes.
+///
+/// # Errors
+/// What the node would refuse.
+pub fn can_be_lent_to(peer: &PeerJson) -> Done {
+    let name = forms::text(&peer.peer);
+    doubts::allow_lending(&name, &peer.doubts)?;
+    match peer.state.as_str() {
+        "pending" => Err(Refusal::PeerPending { peer: name }.into()),
+        "closed" => Err(Refusal::PeerClosed { peer: name }.into()),
+        "frozen" if peer.knows_newer => Err(Refusal::OlderCopy { peer: name }.into()),
+        "frozen" => Err(Refusal::Forked { peer: name }.into()),
+        "restored" => Err(Refusal::PeerRestored { peer: name }.into()),
+        _ => Ok(()),
+    }
+}
+
+/// A problem as the node tells it, and with whom, where that does not stand beside it.
+pub fn last_problem(screen: &Screen, problem: Option<&ProblemJson>) -> String {
+    let Some(problem) = problem else { return String::new() };
+    let words = if screen.has(&problem.id) { screen.word(&problem.id) } else { problem.message.clone() };
+    let words = match forms::text(&problem.peer) {
+        peer if peer.is_empty() || words.is_empty() => words,
+        peer => format!("{peer}{}{words}", screen.word("label-colon")),
+    };
+    let at = screen.time(&problem.at);
+    if words.is_empty() || at.is_empty() { words } else { format!("{words} ({at})") }
+}
