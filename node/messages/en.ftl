@@ -1,64 +1,64 @@
 # What the program says, in English. One message an id; what to try is its attribute `.try`.
 #
-# A fact named N comes with `has-N`, which is `yes` or `no`, since Fluent cannot ask whether a text is empty. In `.try`, names and paths
-# are quoted for a shell where they need it. The French catalogue has the same ids with the same facts: a test compares them.
+# A fact named N comes with `has-N`, which is `yes` or `no`, since Fluent cannot ask whether a text is empty. In `.try`, facts are quoted
+# for a shell; elsewhere `SHELL()` does that. The French catalogue has the same ids with the same facts: a test compares them.
 
 ## Refusals of the engine.
 
-ambiguous-id = "{ $beginning }" fits several: { $fits }.
+ambiguous-id = Several ids begin with "{ $beginning }": { $fits }.
     .try = type one more character
-unknown-purpose = "{ $word }" is not a purpose that this node knows. Near it: { $nearest }.
+unknown-purpose = Allod does not know the purpose "{ $word }". The closest are: { $nearest }.
     .try = --purpose with one of these
 text-too-long = The { $what ->
     [reason] reason
     [benefit] benefit
     [name] name
    *[other] text
- } is too long: { $most } bytes are the most.
+ } is too long. The limit is { $most } bytes.
     .try = fewer words
-too-much-to-say = That is more than one entry of a log can hold, and nothing of it was done.
+too-much-to-say = That is too much to send at once. Nothing was done.
     .try = less at once
-disk-full = The disk is full; nothing of this change was kept.
+disk-full = The disk is full. This change was not saved.
     .try = free some space, then again
-store-failed = The store could not be written, and the node stops; nothing of this change was kept.
+store-failed = Allod could not write to its database and is stopping. This change was not saved.
     .try = allod doctor
-damaged = The store is damaged.
-    .try = allod restore FILE with a new --home; with no backup, a copy of this home made earlier, and new pairings
-locked = The vault is locked.
+damaged = The database is damaged.
+    .try = allod restore FILE with a new --home; without such a file, use an earlier copy of this folder and connect again
+locked = Allod is locked.
     .try = allod unlock
-busy = The node has too much to do for one more request.
-    .try = the same again in a moment
+busy = Allod is too busy right now.
+    .try = again in a moment
 
 ## Refusals of the program around the engine.
 
-node-no-home = There is no node in { $home } yet.
+node-no-home = Allod is not set up in { $home } yet.
     .try = allod init
-node-home-exists = There is already a node in { $home }.
-    .try = the same with another --home
-node-home-not-empty = { $home } holds other things, and no node.
-    .try = the same with another --home
-node-home-half-made = Making the node in { $home } was interrupted.
+node-home-exists = Allod is already set up in { $home }.
+    .try = the same command with another --home
+node-home-not-empty = { $home } already holds other files.
+    .try = the same command with another --home
+node-home-half-made = The setup in { $home } was interrupted.
     .try = allod init, or allod restore FILE, from the beginning
-node-home-open-to-others = Others on this machine may enter { $path } (mode { $mode }).
+node-home-open-to-others = Other users of this computer can open { $path } (mode { $mode }).
     .try = chmod go-rwx { $path }
-node-home-of-another = { $home } belongs to another user (number { $owner }). A node would leave files there that its owner may not use.
-    .try = the same as that user, without sudo
-node-home-newer = This home was written by a newer Allod (format { $version }). It was not touched.
+node-home-of-another = { $home } belongs to another user (number { $owner }). Allod would create files there that this user cannot open.
+    .try = the same command as that user, without sudo
+node-home-newer = This data was written by a newer Allod (format { $version }). It was not touched.
     .try = a newer Allod
 node-home-io = { $path } could not be read or written: { $detail }.
     .try = allod doctor
-node-home-moved = { $home } was moved, replaced or removed while its node ran; the node stopped.
+node-home-moved = { $home } was moved, replaced or removed while Allod was running, so Allod stopped.
     .try = put it back in its place, then allod run
-node-too-few-files = This process may have only { $allowed } files open at once; a node needs { $least }.
+node-too-few-files = This process may have only { $allowed } files open at once. Allod needs { $least }.
     .try = a higher limit (ulimit -n), then again
-node-already-running = This home is in use by another running node (process { $process }).
+node-already-running = Allod is already running with this data (process { $process }).
     .try = allod status
-node-bad-settings = { $path } does not read: { $why }.
-    .try = correct it; the config.toml of a new home (allod --home OTHER init) shows how
-node-settings-gone = { $path } is gone, and the vault beside it is not.
-    .try = that file from a copy of this home, or from another home, with this one's store.engine
-node-socket-path-too-long = The path of the control socket, { $path }, is longer than the { $most } bytes that a socket's may have.
-    .try = allod --home with a shorter directory
+node-bad-settings = { $path } cannot be read: { $why }.
+    .try = correct the file; allod --home OTHER init writes an example
+node-settings-gone = { $path } is missing. Your keys are still there.
+    .try = copy that file from another Allod folder, and set store.engine to what it was
+node-socket-path-too-long = The path { $path } is too long for a socket. The limit is { $most } bytes.
+    .try = allod --home with a shorter folder
 node-secrets-would-be-logged = SSLKEYLOGFILE is set: the keys of all connections would be written to that file.
     .try = env -u SSLKEYLOGFILE allod run
 node-bad-listen = "{ $address }" is not an address to listen at.
@@ -67,50 +67,50 @@ node-network-failed = The network could not start: { $why }.
     .try = allod run --listen /ip4/0.0.0.0/tcp/0
 node-port-taken = Another program on this computer already listens on port { $port }.
     .try = allod run --listen { $listen }
-node-no-vault = { $home } holds no vault.
-    .try = allod restore FILE with a new --home; with no backup, a copy of this home made earlier, and new pairings
-node-vault-damaged = The vault is damaged and was not opened.
-    .try = allod restore FILE with a new --home; with no backup, a copy of this home made earlier, and new pairings
-node-vault-newer = The vault was written by a newer Allod (format { $version }). It was not touched.
+node-no-vault = The file with your keys (vault) is missing from { $home }.
+    .try = allod restore FILE with a new --home; without such a file, use an earlier copy of this folder and connect again
+node-vault-damaged = The file with your keys is damaged and was not opened.
+    .try = allod restore FILE with a new --home; without such a file, use an earlier copy of this folder and connect again
+node-vault-newer = The file with your keys was written by a newer Allod (format { $version }). It was not touched.
     .try = a newer Allod
-node-wrong-passphrase = That passphrase does not open this vault.
-    .try = again, or allod passphrase --from-phrase with the 24 words
-node-wrong-phrase = That recovery phrase does not open this vault.
-    .try = again, or the phrase that this home showed when it was made
+node-wrong-passphrase = That is not the right passphrase.
+    .try = again, or allod passphrase --from-phrase with your 24 words
+node-wrong-phrase = These 24 words do not open your data.
+    .try = the 24 words that you wrote down when you set up this data
 node-bad-phrase = { $fault ->
-    [word-count] A recovery phrase has 24 words, and this one has { $number }.
-    [unknown-word] Word { $number } is none of those that recovery phrases are made of.
-    [checksum] All 24 words are known, but together they are no phrase: one is another word, or two are swapped.
-   *[too-long] This is longer than any recovery phrase.
+    [word-count] Allod needs 24 words, and you gave { $number }.
+    [unknown-word] Word { $number } is not in Allod's list. Check its spelling.
+    [checksum] One of these 24 words is wrong, or two are swapped.
+   *[too-long] This text is too long to be your 24 words.
  }
     .try = the 24 words that allod init showed, in their order
-node-no-passphrase = The vault is locked, and there is no terminal to ask for its passphrase.
+node-no-passphrase = Allod is locked, and cannot ask for your passphrase without a terminal.
     .try = allod run --passphrase-file FILE
-node-passphrase-file = The passphrase file { $path } does not read: { $detail }.
+node-passphrase-file = The passphrase file { $path } cannot be read: { $detail }.
     .try = --passphrase-file with a file that you may read
-node-too-little-memory = Checking a passphrase takes { $kib } KiB of memory, and they are not there.
+node-too-little-memory = There is not enough memory to check your passphrase. It takes { $kib } KiB.
     .try = end another program, then again
-node-bad-name = Others could not call you that: a name has 1 to { $most } bytes, no slash, and does not begin like an id (a-, g-).
+node-bad-name = You cannot use that name. A name has 1 to { $most } bytes, no slash, and does not begin like an id (a-, g-).
     .try = --name with a short name
 node-bad-passphrase = { $fault ->
     [empty] The passphrase is empty.
-    [long] The passphrase is too long: { $most } bytes are the most.
+    [long] The passphrase is too long. The limit is { $most } bytes.
    *[lines] A passphrase is a single line.
  }
     .try = a sentence that you can remember
-node-no-passphrase-set = This home has no passphrase.
+node-no-passphrase-set = You have not set a passphrase.
     .try = allod passphrase
-node-clock-before-1970 = The clock of this computer shows a time before 1970; a node can't run then.
-    .try = the clock set right, then again
+node-clock-before-1970 = The clock of this computer shows a time before 1970, so Allod cannot run.
+    .try = set the clock, then again
 node-other-store = { $path } says "{ $wanted }", but this data is "{ $found }".
     .try = engine = "{ $found }" in that file
-node-store-damaged = The store is damaged and was not opened: { $detail }.
-    .try = allod restore FILE with a new --home; with no backup, a copy of this home made earlier, and new pairings
-node-store-io = The store could not be read or written: { $detail }.
+node-store-damaged = The database is damaged and was not opened: { $detail }.
+    .try = allod restore FILE with a new --home; without such a file, use an earlier copy of this folder and connect again
+node-store-io = The database could not be read or written: { $detail }.
     .try = allod doctor
-node-stopping = The node is stopping.
+node-stopping = Allod is stopping.
     .try = allod run
-node-engine-fault = The node found something that cannot be, and stopped: { $detail }.
+node-engine-fault = Allod stopped because of an internal problem: { $detail }.
     .try = allod doctor
 node-no-route = The control API has nothing at { $path }.
     .try = /v1/openapi.json
@@ -126,67 +126,67 @@ node-too-slow = The request did not arrive within { $seconds } { $seconds ->
     [one] second
    *[other] seconds
  }.
-    .try = the same again
-node-too-many-watchers = { $most } programs watch this node already, which is the most.
+    .try = again
+node-too-many-watchers = { $most } programs are already watching Allod. That is the limit.
     .try = end one of them
-node-other-user = Only the user who runs this node may command it.
-    .try = the same as that user
+node-other-user = Only the user who started Allod can use it.
+    .try = the same command as that user
 node-bad-time = "{ $text }" is not a time.
     .try = RFC 3339, for example 2026-12-31T18:00:00Z
-node-internal = A fault in the node: { $what }.
+node-internal = Allod had an internal problem: { $what }.
     .try = allod doctor
 
 ## What the command line itself refuses.
 
-cli-not-running = No node is running for { $home }.
+cli-not-running = Allod is not running for { $home }.
     .try = allod run
-cli-no-node-here = { $home } holds no node.
+cli-no-node-here = Allod is not set up in { $home } yet.
     .try = allod init
-cli-not-yours = The node in { $home } belongs to another user.
-    .try = the same as that user
+cli-not-yours = The data in { $home } belongs to another user.
+    .try = the same command as that user
 cli-socket-failed = The control socket in { $home } cannot be used: { $why }.
     .try = allod doctor
-cli-node-silent = The node in { $home } did not answer within { $seconds } { $seconds ->
+cli-node-silent = Allod in { $home } did not answer within { $seconds } { $seconds ->
     [one] second
    *[other] seconds
  }.
     .try = allod doctor
-cli-node-broke-off = The node in { $home } broke off: { $why }.
+cli-node-broke-off = The connection to Allod in { $home } broke: { $why }.
     .try = allod doctor
-cli-node-stopped = The node stopped.
+cli-node-stopped = Allod has stopped.
     .try = allod run
-cli-fault = A fault in this command: { $why }.
-    .try = the same again, and tell the makers if it comes back
-cli-output-failed = The answer could not be written: { $why }. What was asked for may have been done.
+cli-fault = This command had an internal problem: { $why }.
+    .try = again, and report it if it keeps happening
+cli-output-failed = The answer could not be written: { $why }. The command may have worked anyway.
     .try = free some space, then allod log
-cli-no-home-directory = It is not known where your home directory is.
+cli-no-home-directory = Allod cannot find your home folder.
     .try = allod --home DIR
 cli-no-such-file = There is no file { $path }.
     .try = another path
-cli-no-such-directory = There is no directory { $path }; nothing was written.
+cli-no-such-directory = There is no folder { $path }; nothing was written.
     .try = mkdir { $path }, or another path
-cli-file-exists = { $path } is there already, and is not overwritten.
+cli-file-exists = { $path } already exists. It was not overwritten.
     .try = another name
 cli-no-space = The disk is full; { $path } was not written.
     .try = free some space, then again
 cli-file-failed = { $path } could not be read or written: { $why }.
     .try = another path
-cli-needs-yes = This asks for a yes, and there is no terminal to ask at.
-    .try = the same with --yes
+cli-needs-yes = This command needs your yes, and cannot ask for it without a terminal.
+    .try = the same command with --yes
 cli-not-confirmed = Nothing was done.
-    .try = the same again, if you change your mind
-cli-no-terminal = The vault is locked, and there is no terminal to ask for its passphrase.
-    .try = the same with --passphrase-file FILE
+    .try = again, if you change your mind
+cli-no-terminal = Allod is locked, and cannot ask for your passphrase without a terminal.
+    .try = the same command with --passphrase-file FILE
 cli-no-new-passphrase = A new passphrase is needed, and there is no terminal to ask for it.
-    .try = the same with { $option } FILE, or with --no-passphrase
+    .try = the same command with { $option } FILE, or with --no-passphrase
 cli-passphrases-differ = The two passphrases differ.
-    .try = the same again
+    .try = again
 cli-bad-time = "{ $text }" is not a time for { $option }.
     .try = 30d, 2026-12-31 or 2026-12-31T18:00:00Z
 cli-bad-duration = "{ $text }" is not a duration for { $option }.
     .try = 10s, 10m, 24h, 30d or 1y
-cli-no-terms = This version knows no terms but its own, which go with everything that is lent.
-    .try = the same without --terms
+cli-no-terms = This version of Allod can only lend under its built-in terms.
+    .try = the same command without --terms
 cli-bad-cursor = "{ $cursor }" is not a place in this list.
     .try = without --after
 
@@ -195,12 +195,12 @@ cli-bad-cursor = "{ $cursor }" is not a place in this list.
 system-not-there = it is not there
 system-not-allowed = you may not open it
 system-is-folder = it is a folder
-system-no-folder = a part of its path is no folder
+system-no-folder = a part of its path is not a folder
 system-read-only = nothing can be written on that disk
 system-full = the disk is full
 system-port-taken = another program has that port
 system-no-address = this computer does not have that address
-system-hung-up = it hung up
+system-hung-up = the other side closed it
 system-cut-short = it ends too early
 
 ## Wrong usage.
@@ -209,18 +209,18 @@ cli-no-verb = A command is missing.
     .try = allod --help
 cli-unknown-verb = There is no command "{ $verb }".
     .try = { $help }
-cli-unknown-verb-near = There is no command "{ $verb }". Near it: { $nearest }.
+cli-unknown-verb-near = There is no command "{ $verb }". Did you mean { $nearest }?
     .try = { $help }
 cli-unknown-option = "{ $option }" is not expected here.
     .try = { $help }
-cli-unknown-option-near = "{ $option }" is not expected here. Near it: { $nearest }.
+cli-unknown-option-near = "{ $option }" is not expected here. Did you mean { $nearest }?
     .try = { $help }
 cli-missing = { $command } needs { $what ->
-    [path] a field
+    [path] a path
     [peer] a name
-    [path-peer] a field or a name
+    [path-peer] a path or a name
     [grant-peer] a name, or the id of what was lent
-    [selector] a field
+    [selector] a path
     [ask] the id of a request
     [grant] the id of what was lent
     [purpose] a purpose
@@ -234,7 +234,7 @@ cli-option-needs-value = { $option } needs a value.
     .try = { $help }
 cli-bad-option-value = "{ $value }" is not a value for { $option }.
     .try = { $help }
-cli-bad-option-word = "{ $value }" is not a value for { $option }. There are: { $valid }.
+cli-bad-option-word = "{ $value }" is not a value for { $option }. Choose from: { $valid }.
     .try = { $help }
 cli-option-twice = { $option } is given twice.
     .try = { $help }
@@ -256,19 +256,19 @@ more-follow = There are more: --after { $cursor }
 ask-yes-no = [y/N]
 ask-again = Please answer y or n.
 ask-value = Value for { $path }:{" "}
-ask-passphrase = Passphrase for the vault in { $home }:{" "}
-ask-new-passphrase = New passphrase for the vault:{" "}
-ask-passphrase-again = The same again:{" "}
-ask-phrase = Recovery phrase (24 words):{" "}
-passphrase-weak = That is soon guessed by whoever has your files. A sentence of several words is safer: allod passphrase
+ask-passphrase = Passphrase for your data in { $home }:{" "}
+ask-new-passphrase = New passphrase:{" "}
+ask-passphrase-again = Type it again:{" "}
+ask-phrase = Your 24 words:{" "}
+passphrase-weak = That passphrase is easy to guess. A sentence of several words is safer: allod passphrase
 passphrase-file-open = Others on this computer can read the passphrase: chmod go-rwx { SHELL($path) }
 
-## Pairing.
+## Naming things.
 
 own-thing = your { $field }
 things-and = { $things } and { $last }
 
-## Lending.
+## Who was told.
 
 told-delivered = { $peers } { $count ->
     [one] has
@@ -282,14 +282,14 @@ told-offline = { $peers } { $count ->
    *[other] they are
  } back.
 told-unanswered = { $peers } { $count ->
-    [one] is online, and has not said yet that it has this.
-   *[other] are online, and have not said yet that they have this.
+    [one] is online, but has not confirmed this yet.
+   *[other] are online, but have not confirmed this yet.
  }
 told-suspended = { $peer } does not get this: what you lend it is paused since your data was restored.
     .try = allod resume { $peer }
 told-older-copy = { $peer } does not get this: your data is an older copy than the one it knows, and nothing more is shared with it.
     .try = allod forget { $peer } on both computers, then connect again
-told-forked = { $peer } does not get this: it told two different stories of what you shared, and gets nothing more.
+told-forked = { $peer } does not get this: your histories differ, so nothing more is shared with it.
     .try = allod forget { $peer } on both computers, then connect again
 no-end = no end
 
@@ -297,33 +297,33 @@ no-end = no end
 
 column-about = About
 column-addresses = Addresses
-column-agreement = Agreement
-column-ask = Ask
-column-at = At
+column-agreement = Terms
+column-ask = Request
+column-at = When
 column-benefit = Benefit
 column-calls-itself = Calls itself
 column-changed = Changed
 column-declined-because = Declined because
 column-direction = Direction
 column-ended = Ended
-column-expires = Good until
-column-fields = Fields
+column-expires = Works until
+column-fields = Things
 column-files = Files
 column-from = From
-column-grant = Grant
-column-import = Import
+column-grant = Loan
+column-import = Id
 column-kind = Kind
-column-last-delivery = Last delivery
+column-last-delivery = Last sent
 column-last-problem = Last problem
 column-last-use = Last use
 column-lease = Can read while you are offline until
-column-log-mine = Our log
-column-log-theirs = Their log
+column-log-mine = Entries sent
+column-log-theirs = Entries received
 column-mode = Mode
 column-new = Added
 column-now = Now
 column-path = Path
-column-peer = Peer
+column-peer = Who
 column-purge = The copy
 column-purpose = Purpose
 column-queued = Waiting
@@ -331,8 +331,8 @@ column-readable = You can read until
 column-reason = Reason
 column-record = Record
 column-seen = Last seen
-column-selector = Under
-column-selectors = Selectors
+column-selector = Part of
+column-selectors = Things
 column-seq = Number
 column-since = Since
 column-source = Source
@@ -346,7 +346,7 @@ column-uses = How often
 column-detail = About you
 column-value = Value
 column-version = Version
-column-way = Way
+column-way = Direction
 column-what = What
 column-where = Where
 column-why = Why
@@ -373,7 +373,7 @@ purpose-SellDataToThirdParties = Selling data to others
 purpose-ResearchAndDevelopment = Research and development
 purpose-DataAltruism = For the common good
 purpose-VendorSelectionAssessment = Comparing offers
-purpose-RightsFulfilment = Answering a right of yours
+purpose-RightsFulfilment = Answering your request about your data
 
 ## Help.
 
@@ -384,37 +384,37 @@ help-heading-arguments = Arguments
 help-value-command = COMMAND
 help-first-steps = First step: allod open shows Allod in your browser. Without a browser: allod init, then allod run; then, in another window, allod me and allod invite. To see it all at once: allod demo
 help-json = With --json: { $keys }
-    Text for people may change between versions. JSON does not: keys are only added.
-help-exit-codes = Exit codes: 0 done (also when it is kept for a peer that is away), 1 failed, 2 wrong usage, 3 no node running, 4 not found, 5 refused, 6 locked or wrong passphrase, 7 damaged or forked, 8 no live answer, 130 Ctrl-C. Unknown codes mean failure.
+    A key with ? may be missing or null. Text for people may change between versions. JSON does not: keys are only added.
+help-exit-codes = Exit codes: 0 done (or waiting for someone who is offline), 1 failed, 2 wrong usage, 3 Allod is not running, 4 not found, 5 refused, 6 locked or wrong passphrase, 7 damaged data or differing histories, 8 no answer, 130 Ctrl-C. Unknown codes mean failure.
 
-help-any-help = Shows this; --help shows more than -h
-help-any-version = Shows the version
-help-any-home = The node's directory [else ALLOD_HOME, else the platform's data directory]
-help-any-json = JSON on stdout, errors as JSON on stderr
-help-any-lang = Language of text: en or fr [else the locale]
-help-any-limit = At most so many items
-help-any-after = Items after this cursor: `next` of the page before
-help-any-yes = Yes to every question, for scripts
-help-any-passphrase-file = The passphrase stands in this file, alone
-help-any-peer = A peer's name here
-help-any-from = Among what this peer lends
-help-any-purpose = What it is for: a term of W3C DPV or a short word for it (delivery, payment, care, identity, marketing…)
+help-any-help = Show this help; --help shows more than -h
+help-any-version = Show the version
+help-any-home = The folder with your data [default: ALLOD_HOME, or your system's data folder]
+help-any-json = Print JSON: answers on stdout, failures on stderr
+help-any-lang = The language: en or fr [default: your system's]
+help-any-limit = Show at most N items
+help-any-after = Continue a list: give the `next` of the previous page
+help-any-yes = Answer yes to every question
+help-any-passphrase-file = Read the passphrase from this file
+help-any-peer = A company or a person, by the name in allod peers
+help-any-from = Look at what this company or person lends you
+help-any-purpose = What it is for: delivery, payment, care, identity, marketing… or a W3C DPV term
 help-any-until = Until when: a duration (30d), a date (end of that day) or RFC 3339
-help-any-mode = follow (later versions too), once (this version), reference (each reading asks) [else follow]
+help-any-mode = follow (later versions too), once (this version), reference (each reading asks) [default: follow]
 help-any-terms = Terms to lend under, by their reference
-help-any-name = What the other side is called here
-help-any-ask = An ask's id, or its beginning
-help-any-grant = A grant's id, or its beginning
-help-any-path = kind/id/field, or kind/id for a whole record
-help-any-paths = kind/id/field, or kind/id for a whole record
-help-any-selectors = kind/id/field, or kind/*/field for that field in every record
-help-any-kind = Records of this kind alone
-help-any-reason = In your own words
+help-any-name = What you want to call them
+help-any-ask = The id of a request, or its first letters
+help-any-grant = The id of a loan, or its first letters
+help-any-path = A thing like contact/me/email, or a whole record like contact/me
+help-any-paths = A thing like contact/me/email, or a whole record like contact/me
+help-any-selectors = A thing like contact/me/email; transaction/*/amount means every amount
+help-any-kind = Only records of this kind
+help-any-reason = Why, in your own words
 
-help-allod = Records about yourself, lent field by field, until you say stop
+help-allod = Keep your data on your own computer, lend parts of it to companies, and take them back
 
-help-completions = A script that completes commands for a shell
+help-completions = Prints a script that completes commands in your shell
 help-completions-shell = bash, zsh, fish, elvish or powershell
-help-man = The manual page
-help-man-verb = Of this command
-help-man-to = Write all pages into this directory
+help-man = Prints the manual
+help-man-verb = Only the page for this command
+help-man-to = Write all pages into this folder

@@ -6,9 +6,9 @@
 
 ## Refus du moteur.
 
-ambiguous-id = « { $beginning } » convient à plusieurs : { $fits }.
+ambiguous-id = Plusieurs identifiants commencent par « { $beginning } » : { $fits }.
     .try = taper un caractère de plus
-unknown-purpose = « { $word } » n’est pas une finalité que ce nœud connaît. Proches : { $nearest }.
+unknown-purpose = Allod ne connaît pas la finalité « { $word } ». Les plus proches : { $nearest }.
     .try = --purpose avec l’une d’elles
 text-too-long = { $what ->
     [reason] La raison dépasse la longueur permise
@@ -17,49 +17,49 @@ text-too-long = { $what ->
    *[other] Le texte dépasse la longueur permise
  } : { $most } octets au plus.
     .try = moins de mots
-too-much-to-say = C’est plus que n’en contient une entrée de journal, et rien n’en a été fait.
+too-much-to-say = C’est trop pour un seul envoi. Rien n’a été fait.
     .try = moins à la fois
-disk-full = Le disque est plein ; rien de ce changement n’a été gardé.
+disk-full = Le disque est plein. Ce changement n’a pas été enregistré.
     .try = libérer de la place, puis recommencer
-store-failed = La base n’a pas pu être écrite, et le nœud s’arrête ; rien de ce changement n’a été gardé.
+store-failed = Allod n’a pas pu écrire dans sa base et s’arrête. Ce changement n’a pas été enregistré.
     .try = allod doctor
 damaged = La base est abîmée.
-    .try = allod restore FICHIER avec un autre --home ; sans sauvegarde, une copie antérieure de ce dossier, et de nouveaux appairages
-locked = Le coffre est fermé.
+    .try = allod restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
+locked = Allod est verrouillé.
     .try = allod unlock
-busy = Le nœud a trop à faire pour une requête de plus.
-    .try = la même chose dans un instant
+busy = Allod est trop occupé pour le moment.
+    .try = de nouveau dans un instant
 
 ## Refus du programme autour du moteur.
 
-node-no-home = Il n’y a pas encore de nœud dans { $home }.
+node-no-home = Allod n’a pas encore de données dans { $home }.
     .try = allod init
-node-home-exists = Il y a déjà un nœud dans { $home }.
+node-home-exists = Allod a déjà des données dans { $home }.
     .try = la même commande avec un autre --home
-node-home-not-empty = { $home } contient autre chose, et pas de nœud.
+node-home-not-empty = { $home } contient déjà d’autres fichiers.
     .try = la même commande avec un autre --home
-node-home-half-made = La création du nœud dans { $home } a été interrompue.
+node-home-half-made = L’installation dans { $home } a été interrompue.
     .try = allod init, ou allod restore FICHIER, depuis le début
-node-home-open-to-others = D’autres utilisateurs de cette machine peuvent entrer dans { $path } (mode { $mode }).
+node-home-open-to-others = D’autres utilisateurs de cet ordinateur ont accès à { $path } (mode { $mode }).
     .try = chmod go-rwx { $path }
-node-home-of-another = { $home } appartient à un autre utilisateur (numéro { $owner }). Un nœud y laisserait des fichiers que son propriétaire ne pourrait pas utiliser.
+node-home-of-another = { $home } appartient à un autre utilisateur (numéro { $owner }). Allod y créerait des fichiers que son propriétaire ne pourrait pas utiliser.
     .try = la même commande, lancée par cet utilisateur, sans sudo
-node-home-newer = Ce répertoire a été écrit par un Allod plus récent (format { $version }). Il n’a pas été touché.
+node-home-newer = Ces données viennent d’un Allod plus récent (format { $version }). Elles n’ont pas été modifiées.
     .try = un Allod plus récent
 node-home-io = { $path } n’a pas pu être lu ou écrit : { $detail }.
     .try = allod doctor
-node-home-moved = { $home } a été déplacé, remplacé ou retiré pendant que son nœud tournait ; le nœud s’est arrêté.
+node-home-moved = { $home } a été déplacé, remplacé ou retiré en cours d’utilisation. Allod s’est arrêté.
     .try = le remettre à sa place, puis allod run
-node-too-few-files = Ce processus ne peut avoir que { $allowed } fichiers ouverts à la fois ; il en faut { $least } à un nœud.
+node-too-few-files = Ce processus ne peut avoir que { $allowed } fichiers ouverts à la fois ; il en faut { $least } à Allod.
     .try = une limite plus haute (ulimit -n), puis recommencer
-node-already-running = Ce répertoire est utilisé par un autre nœud en marche (processus { $process }).
+node-already-running = Allod est déjà en marche avec ces données (processus { $process }).
     .try = allod status
-node-bad-settings = { $path } ne se lit pas : { $why }.
-    .try = la corriger ; le config.toml d’un nouveau nœud (allod --home AUTRE init) montre comment
-node-settings-gone = { $path } a disparu, alors que le coffre à côté est là.
-    .try = ce fichier, d’une copie de ce dossier ou d’un autre nœud, avec le store.engine de celui-ci
-node-socket-path-too-long = Le chemin de la prise de commande, { $path }, dépasse les { $most } octets permis.
-    .try = allod --home avec un répertoire plus court
+node-bad-settings = { $path } est illisible : { $why }.
+    .try = corriger le fichier ; allod --home AUTRE init en écrit un exemple
+node-settings-gone = { $path } a disparu. Vos clés sont toujours là.
+    .try = recopier ce fichier depuis un autre dossier d’Allod, en remettant l’ancien store.engine
+node-socket-path-too-long = Le chemin { $path } est trop long pour un socket. Le maximum est de { $most } octets.
+    .try = allod --home avec un dossier plus court
 node-secrets-would-be-logged = SSLKEYLOGFILE est défini : les clés de toutes les connexions seraient écrites dans ce fichier.
     .try = env -u SSLKEYLOGFILE allod run
 node-bad-listen = « { $address } » n’est pas une adresse où écouter.
@@ -68,30 +68,30 @@ node-network-failed = Le réseau n’a pas pu démarrer : { $why }.
     .try = allod run --listen /ip4/0.0.0.0/tcp/0
 node-port-taken = Un autre programme de cet ordinateur écoute déjà sur le port { $port }.
     .try = allod run --listen { $listen }
-node-no-vault = { $home } ne contient pas de coffre.
-    .try = allod restore FICHIER avec un autre --home ; sans sauvegarde, une copie antérieure de ce dossier, et de nouveaux appairages
-node-vault-damaged = Le coffre est abîmé et n’a pas été ouvert.
-    .try = allod restore FICHIER avec un autre --home ; sans sauvegarde, une copie antérieure de ce dossier, et de nouveaux appairages
-node-vault-newer = Le coffre a été écrit par un Allod plus récent (format { $version }). Il n’a pas été touché.
+node-no-vault = Le fichier de vos clés (vault) manque dans { $home }.
+    .try = allod restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
+node-vault-damaged = Le fichier de vos clés est abîmé et n’a pas été ouvert.
+    .try = allod restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
+node-vault-newer = Le fichier de vos clés a été écrit par un Allod plus récent (format { $version }). Il n’a pas été touché.
     .try = un Allod plus récent
-node-wrong-passphrase = Cette phrase de passe n’ouvre pas ce coffre.
-    .try = de nouveau, ou allod passphrase --from-phrase avec les 24 mots
-node-wrong-phrase = Cette phrase de secours n’ouvre pas ce coffre.
-    .try = de nouveau, ou la phrase montrée à la création de ce répertoire
+node-wrong-passphrase = Ce n’est pas la bonne phrase de passe.
+    .try = de nouveau, ou allod passphrase --from-phrase avec vos 24 mots
+node-wrong-phrase = Ces 24 mots n’ouvrent pas vos données.
+    .try = les 24 mots notés à la création de ces données
 node-bad-phrase = { $fault ->
-    [word-count] Une phrase de secours a 24 mots, et celle-ci en a { $number }.
-    [unknown-word] Le mot { $number } n’est pas de ceux dont les phrases de secours sont faites.
-    [checksum] Les 24 mots existent tous, mais ne vont pas ensemble : l’un est un autre mot, ou deux sont échangés.
-   *[too-long] Ceci est plus long qu’aucune phrase de secours.
+    [word-count] Il faut 24 mots, et vous en avez donné { $number }.
+    [unknown-word] Le mot { $number } est inconnu. Vérifiez son orthographe.
+    [checksum] Un de ces 24 mots est faux, ou deux sont inversés.
+   *[too-long] Ce texte est trop long pour être vos 24 mots.
  }
     .try = les 24 mots montrés par allod init, dans leur ordre
-node-no-passphrase = Le coffre est fermé, et il n’y a pas de terminal pour demander sa phrase de passe.
+node-no-passphrase = Allod est verrouillé, et ne peut pas demander votre phrase de passe sans terminal.
     .try = allod run --passphrase-file FICHIER
-node-passphrase-file = Le fichier de phrase de passe { $path } ne se lit pas : { $detail }.
+node-passphrase-file = Le fichier de phrase de passe { $path } est illisible : { $detail }.
     .try = --passphrase-file avec un fichier que vous pouvez lire
-node-too-little-memory = Vérifier une phrase de passe demande { $kib } Kio de mémoire, qui ne sont pas là.
+node-too-little-memory = La mémoire manque pour vérifier votre phrase de passe. Il faut { $kib } Kio.
     .try = arrêter un autre programme, puis recommencer
-node-bad-name = Les autres ne pourraient pas vous appeler ainsi : un nom a 1 à { $most } octets, pas de barre oblique, et ne commence pas comme un id (a-, g-).
+node-bad-name = Ce nom ne convient pas. Un nom a 1 à { $most } octets, pas de barre oblique, et ne commence pas comme un identifiant (a-, g-).
     .try = --name avec un nom court
 node-bad-passphrase = { $fault ->
     [empty] La phrase de passe est vide.
@@ -99,19 +99,19 @@ node-bad-passphrase = { $fault ->
    *[lines] Une phrase de passe tient sur une seule ligne.
  }
     .try = une phrase dont vous vous souviendrez
-node-no-passphrase-set = Ce répertoire n’a pas de phrase de passe.
+node-no-passphrase-set = Vous n’avez pas de phrase de passe.
     .try = allod passphrase
-node-clock-before-1970 = L’horloge de cet ordinateur indique une date d’avant 1970 ; un nœud ne peut pas fonctionner ainsi.
+node-clock-before-1970 = L’horloge de cet ordinateur indique une date d’avant 1970 ; Allod ne peut pas fonctionner ainsi.
     .try = mettre l’horloge à l’heure, puis recommencer
 node-other-store = { $path } dit « { $wanted } », mais ces données sont en « { $found } ».
     .try = engine = "{ $found }" dans ce fichier
 node-store-damaged = La base est abîmée et n’a pas été ouverte : { $detail }.
-    .try = allod restore FICHIER avec un autre --home ; sans sauvegarde, une copie antérieure de ce dossier, et de nouveaux appairages
+    .try = allod restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
 node-store-io = La base n’a pas pu être lue ou écrite : { $detail }.
     .try = allod doctor
-node-stopping = Le nœud est en train de s’arrêter.
+node-stopping = Allod est en train de s’arrêter.
     .try = allod run
-node-engine-fault = Le nœud a trouvé quelque chose d’impossible, et s’est arrêté : { $detail }.
+node-engine-fault = Allod s’est arrêté à cause d’un problème interne : { $detail }.
     .try = allod doctor
 node-no-route = L’interface de commande n’a rien à { $path }.
     .try = /v1/openapi.json
@@ -127,68 +127,68 @@ node-too-slow = La requête n’est pas arrivée en { $seconds } { $seconds ->
     [one] seconde
    *[other] secondes
  }.
-    .try = la même chose de nouveau
-node-too-many-watchers = { $most } programmes observent déjà ce nœud, le maximum.
+    .try = de nouveau
+node-too-many-watchers = { $most } programmes suivent déjà les événements d’Allod. C’est le maximum.
     .try = en arrêter un
-node-other-user = Seul l’utilisateur qui fait tourner ce nœud peut le commander.
-    .try = la même chose sous cet utilisateur
-node-bad-time = « { $text } » n’est pas un moment.
+node-other-user = Seul l’utilisateur qui a lancé Allod peut s’en servir.
+    .try = la même commande sous cet utilisateur
+node-bad-time = « { $text } » n’est pas une date.
     .try = RFC 3339, par exemple 2026-12-31T18:00:00Z
-node-internal = Une faute dans le nœud : { $what }.
+node-internal = Allod a rencontré un problème interne : { $what }.
     .try = allod doctor
 
 ## Refus de la ligne de commande elle-même.
 
-cli-not-running = Aucun nœud n’est en marche pour { $home }.
+cli-not-running = Allod n’est pas en marche pour { $home }.
     .try = allod run
-cli-no-node-here = { $home } ne contient pas de nœud.
+cli-no-node-here = Allod n’a pas encore de données dans { $home }.
     .try = allod init
-cli-not-yours = Le nœud dans { $home } appartient à un autre utilisateur.
-    .try = la même chose sous cet utilisateur
-cli-socket-failed = La prise de commande dans { $home } est inutilisable : { $why }.
+cli-not-yours = Les données de { $home } appartiennent à un autre utilisateur.
+    .try = la même commande sous cet utilisateur
+cli-socket-failed = Le socket de commande dans { $home } est inutilisable : { $why }.
     .try = allod doctor
-cli-node-silent = Le nœud dans { $home } n’a pas répondu en { $seconds } { $seconds ->
+cli-node-silent = Allod ({ $home }) n’a pas répondu en { $seconds } { $seconds ->
     [one] seconde
    *[other] secondes
  }.
     .try = allod doctor
-cli-node-broke-off = Le nœud dans { $home } s’est interrompu : { $why }.
+cli-node-broke-off = La connexion à Allod ({ $home }) a été coupée : { $why }.
     .try = allod doctor
-cli-node-stopped = Le nœud s’est arrêté.
+cli-node-stopped = Allod s’est arrêté.
     .try = allod run
-cli-fault = Une faute dans cette commande : { $why }.
-    .try = la même chose de nouveau, et le dire aux auteurs si cela revient
-cli-output-failed = La réponse n’a pas pu être écrite : { $why }. Ce qui était demandé a pu être fait.
+cli-fault = Cette commande a rencontré un problème interne : { $why }.
+    .try = de nouveau, et signalez le problème s’il revient
+cli-output-failed = La réponse n’a pas pu être écrite : { $why }. La commande a peut-être abouti malgré tout.
     .try = libérer de la place, puis allod log
-cli-no-home-directory = On ne sait pas où est votre répertoire personnel.
-    .try = allod --home RÉPERTOIRE
+cli-no-home-directory = Allod ne trouve pas votre dossier personnel.
+    .try = allod --home DOSSIER
 cli-no-such-file = Il n’y a pas de fichier { $path }.
     .try = un autre chemin
 cli-no-such-directory = Il n’y a pas de dossier { $path } ; rien n’a été écrit.
     .try = mkdir { $path }, ou un autre chemin
-cli-file-exists = { $path } existe déjà, et n’est pas écrasé.
+cli-file-exists = { $path } existe déjà et n’a pas été remplacé.
     .try = un autre nom
 cli-no-space = Le disque est plein ; { $path } n’a pas été écrit.
     .try = libérer de la place, puis recommencer
 cli-file-failed = { $path } n’a pas pu être lu ou écrit : { $why }.
     .try = un autre chemin
-cli-needs-yes = Cette commande demande un oui, et il n’y a pas de terminal où le demander.
-    .try = la même chose avec --yes
+cli-needs-yes = Cette commande a besoin de votre accord, et ne peut pas le demander sans terminal.
+    .try = la même commande avec --yes
 cli-not-confirmed = Rien n’a été fait.
-    .try = la même chose de nouveau, si vous changez d’avis
-cli-no-terminal = Le coffre est fermé, et il n’y a pas de terminal pour demander sa phrase de passe.
-    .try = la même chose avec --passphrase-file FICHIER
+    .try = de nouveau, si vous changez d’avis
+cli-no-terminal = Allod est verrouillé, et ne peut pas demander votre phrase de passe sans terminal.
+    .try = la même commande avec --passphrase-file FICHIER
 cli-no-new-passphrase = Il faut une nouvelle phrase de passe, et il n’y a pas de terminal pour la demander.
-    .try = la même chose avec { $option } FICHIER, ou avec --no-passphrase
+    .try = la même commande avec { $option } FICHIER, ou avec --no-passphrase
 cli-passphrases-differ = Les deux phrases de passe diffèrent.
-    .try = la même chose de nouveau
-cli-bad-time = « { $text } » n’est pas un moment pour { $option }.
+    .try = de nouveau
+cli-bad-time = « { $text } » n’est pas une date pour { $option }.
     .try = 30d, 31/12/2026 ou 2026-12-31T18:00:00Z
 cli-bad-duration = « { $text } » n’est pas une durée pour { $option }.
     .try = 10s, 10m, 24h, 30d ou 1y
-cli-no-terms = Cette version ne connaît pas d’autres conditions que les siennes, qui accompagnent tout ce qui est prêté.
-    .try = la même chose sans --terms
-cli-bad-cursor = « { $cursor } » n’est pas un endroit de cette liste.
+cli-no-terms = Cette version d’Allod ne prête qu’à ses conditions intégrées.
+    .try = la même commande sans --terms
+cli-bad-cursor = « { $cursor } » n’est pas un repère de cette liste.
     .try = sans --after
 
 ## Ce que dit le système.
@@ -201,8 +201,8 @@ system-read-only = rien ne peut être écrit sur ce disque
 system-full = le disque est plein
 system-port-taken = un autre programme occupe ce port
 system-no-address = cet ordinateur n’a pas cette adresse
-system-hung-up = l’autre côté a raccroché
-system-cut-short = il finit trop tôt
+system-hung-up = la connexion a été fermée
+system-cut-short = il est incomplet
 
 ## Mauvais usage.
 
@@ -210,20 +210,20 @@ cli-no-verb = Il manque une commande.
     .try = allod --help
 cli-unknown-verb = Il n’y a pas de commande « { $verb } ».
     .try = { $help }
-cli-unknown-verb-near = Il n’y a pas de commande « { $verb } ». Proche : { $nearest }.
+cli-unknown-verb-near = Il n’y a pas de commande « { $verb } ». Vouliez-vous dire { $nearest } ?
     .try = { $help }
 cli-unknown-option = « { $option } » n’est pas attendu ici.
     .try = { $help }
-cli-unknown-option-near = « { $option } » n’est pas attendu ici. Proche : { $nearest }.
+cli-unknown-option-near = « { $option } » n’est pas attendu ici. Vouliez-vous dire { $nearest } ?
     .try = { $help }
 cli-missing = { $command } attend { $what ->
-    [path] un champ
+    [path] un chemin
     [peer] un nom
-    [path-peer] un champ ou un nom
-    [grant-peer] un nom, ou l’id d’un prêt
-    [selector] un champ
-    [ask] l’id d’une demande
-    [grant] l’id d’un prêt
+    [path-peer] un chemin ou un nom
+    [grant-peer] un nom, ou l’identifiant d’un prêt
+    [selector] un chemin
+    [ask] l’identifiant d’une demande
+    [grant] l’identifiant d’un prêt
     [purpose] une finalité
     [file] un fichier
     [old] un nom
@@ -235,7 +235,7 @@ cli-option-needs-value = { $option } demande une valeur.
     .try = { $help }
 cli-bad-option-value = « { $value } » n’est pas une valeur pour { $option }.
     .try = { $help }
-cli-bad-option-word = « { $value } » n’est pas une valeur pour { $option }. Il y a : { $valid }.
+cli-bad-option-word = « { $value } » n’est pas une valeur pour { $option }. Au choix : { $valid }.
     .try = { $help }
 cli-option-twice = { $option } est donné deux fois.
     .try = { $help }
@@ -257,19 +257,19 @@ more-follow = Il y en a d’autres : --after { $cursor }
 ask-yes-no = [o/N]
 ask-again = Répondez par o ou n.
 ask-value = Valeur pour { $path } :{" "}
-ask-passphrase = Phrase de passe du coffre dans { $home } :{" "}
-ask-new-passphrase = Nouvelle phrase de passe du coffre :{" "}
-ask-passphrase-again = La même de nouveau :{" "}
-ask-phrase = Phrase de secours (24 mots) :{" "}
-passphrase-weak = Qui a vos fichiers la devinera vite. Une phrase de plusieurs mots est plus sûre : allod passphrase
+ask-passphrase = Phrase de passe de vos données dans { $home } :{" "}
+ask-new-passphrase = Nouvelle phrase de passe :{" "}
+ask-passphrase-again = Retapez-la :{" "}
+ask-phrase = Vos 24 mots :{" "}
+passphrase-weak = Cette phrase de passe est facile à deviner. Une phrase de plusieurs mots est plus sûre : allod passphrase
 passphrase-file-open = D’autres utilisateurs de cet ordinateur peuvent lire la phrase de passe : chmod go-rwx { SHELL($path) }
 
-## Appairage.
+## Nommer les informations.
 
 own-thing = votre { $field }
 things-and = { $things } et { $last }
 
-## Prêts.
+## Qui est prévenu.
 
 told-delivered = { $peers } { $count ->
     [one] l’a reçu
@@ -280,14 +280,14 @@ told-offline = { $peers } { $count ->
    *[other] sont hors ligne et recevront ceci à leur retour
  }.
 told-unanswered = { $peers } { $count ->
-    [one] est en ligne, mais n’a pas encore dit l’avoir reçu
-   *[other] sont en ligne, mais n’ont pas encore dit l’avoir reçu
+    [one] est en ligne, mais n’a pas encore accusé réception
+   *[other] sont en ligne, mais n’ont pas encore accusé réception
  }.
-told-suspended = { $peer } ne reçoit pas ceci : ce que vous lui prêtez est en pause depuis que vos données ont été rétablies.
+told-suspended = { $peer } ne reçoit pas ceci : ce que vous lui prêtez est en pause depuis que vos données ont été restaurées.
     .try = allod resume { $peer }
 told-older-copy = { $peer } ne reçoit pas ceci : vos données sont une copie plus ancienne que celle qu’il connaît, et plus rien n’est partagé.
     .try = allod forget { $peer } sur les deux ordinateurs, puis vous relier de nouveau
-told-forked = { $peer } ne reçoit pas ceci : il a donné deux récits différents de vos échanges, et ne reçoit plus rien.
+told-forked = { $peer } ne reçoit pas ceci : vos historiques divergent, et plus rien n’est partagé.
     .try = allod forget { $peer } sur les deux ordinateurs, puis vous relier de nouveau
 no-end = sans fin
 
@@ -295,7 +295,7 @@ no-end = sans fin
 
 column-about = Concerne
 column-addresses = Adresses
-column-agreement = Accord
+column-agreement = Conditions
 column-ask = Demande
 column-at = Quand
 column-benefit = Avantage
@@ -305,32 +305,32 @@ column-declined-because = Motif du refus
 column-direction = Sens
 column-ended = Terminé
 column-expires = Valable jusqu’au
-column-fields = Champs
+column-fields = Informations
 column-files = Fichiers
 column-from = Depuis
 column-grant = Prêt
-column-import = Import
-column-kind = Genre
-column-last-delivery = Dernière remise
+column-import = Identifiant
+column-kind = Type
+column-last-delivery = Dernier envoi
 column-last-problem = Dernier problème
-column-last-use = Dernier usage
+column-last-use = Dernière utilisation
 column-lease = Peut lire sans nouvelles de vous jusqu’au
-column-log-mine = Notre journal
-column-log-theirs = Leur journal
+column-log-mine = Entrées envoyées
+column-log-theirs = Entrées reçues
 column-mode = Mode
 column-new = Ajouts
 column-now = Maintenant
 column-path = Chemin
-column-peer = Relation
+column-peer = Qui
 column-purge = La copie
 column-purpose = Finalité
 column-queued = En attente
 column-readable = Vous pouvez lire jusqu’au
 column-reason = Raison
 column-record = Fiche
-column-seen = Vu
-column-selector = Par
-column-selectors = Sélecteurs
+column-seen = Dernier contact
+column-selector = Au titre de
+column-selectors = Informations
 column-seq = Numéro
 column-since = Depuis
 column-source = Source
@@ -344,7 +344,7 @@ column-uses = Combien de fois
 column-detail = Sur vous
 column-value = Valeur
 column-version = Version
-column-way = Voie
+column-way = Sens
 column-what = Quoi
 column-where = Où
 column-why = Pourquoi
@@ -371,7 +371,7 @@ purpose-SellDataToThirdParties = Vente des données à d’autres
 purpose-ResearchAndDevelopment = Recherche et développement
 purpose-DataAltruism = Bien commun
 purpose-VendorSelectionAssessment = Comparaison d’offres
-purpose-RightsFulfilment = Réponse à l’un de vos droits
+purpose-RightsFulfilment = Exercice de vos droits
 
 ## Aide.
 
@@ -382,37 +382,37 @@ help-heading-arguments = Arguments
 help-value-command = COMMANDE
 help-first-steps = Pour commencer : allod open montre Allod dans votre navigateur. Sans navigateur : allod init, puis allod run ; ensuite, dans une autre fenêtre, allod me et allod invite. Pour tout voir d’un coup : allod demo
 help-json = Avec --json : { $keys }
-    Le texte pour les personnes peut changer d’une version à l’autre. Le JSON, non : des clés ne font que s’ajouter.
-help-exit-codes = Codes de sortie : 0 fait (aussi quand c’est gardé pour une relation absente), 1 échec, 2 mauvais usage, 3 pas de nœud en marche, 4 introuvable, 5 refusé, 6 fermé ou mauvaise phrase de passe, 7 abîmé ou histoires divergentes, 8 pas de réponse en direct, 130 Ctrl-C. Un code inconnu est un échec.
+    Une clé suivie d’un point d’interrogation peut manquer ou valoir null. Les textes peuvent changer d’une version à l’autre ; le JSON ne fait que gagner des clés.
+help-exit-codes = Codes de sortie : 0 fait (ou en attente d’un destinataire hors ligne), 1 échec, 2 mauvais usage, 3 Allod est arrêté, 4 introuvable, 5 refusé, 6 verrouillé ou mauvaise phrase de passe, 7 données abîmées ou historiques divergents, 8 pas de réponse, 130 Ctrl-C. Un code inconnu est un échec.
 
-help-any-help = Montre ceci ; --help en montre plus que -h
-help-any-version = Montre la version
-help-any-home = Le répertoire du nœud [sinon ALLOD_HOME, sinon le répertoire de données du système]
-help-any-json = JSON sur la sortie standard, erreurs en JSON sur la sortie d’erreur
-help-any-lang = Langue du texte : en ou fr [sinon celle du système]
-help-any-limit = Au plus tant d’éléments
-help-any-after = Les éléments après ce repère : `next` de la page précédente
-help-any-yes = Oui à chaque question, pour les scripts
-help-any-passphrase-file = La phrase de passe est dans ce fichier, seule
-help-any-peer = Le nom d’une relation ici
-help-any-from = Parmi ce que prête cette relation
-help-any-purpose = La finalité : un terme du W3C DPV ou un mot court (livraison, paiement, support, identité, marketing…)
+help-any-help = Afficher cette aide ; --help en dit plus que -h
+help-any-version = Afficher la version
+help-any-home = Le dossier de vos données [par défaut : ALLOD_HOME, ou le dossier de données du système]
+help-any-json = Répondre en JSON ; les échecs vont sur stderr
+help-any-lang = La langue : en ou fr [par défaut : celle du système]
+help-any-limit = Afficher au plus N éléments
+help-any-after = Continuer une liste à partir du `next` de la page précédente
+help-any-yes = Répondre oui à toutes les questions
+help-any-passphrase-file = Lire la phrase de passe dans ce fichier
+help-any-peer = Une entreprise ou une personne, sous son nom dans allod peers
+help-any-from = Consulter ce que cette entreprise ou cette personne vous prête
+help-any-purpose = La finalité : livraison, paiement, support, identité, marketing… ou un terme du W3C DPV
 help-any-until = Jusqu’à quand : une durée (30d), une date (fin de ce jour) ou RFC 3339
-help-any-mode = follow (versions suivantes aussi), once (cette version), reference (chaque lecture interroge) [sinon follow]
+help-any-mode = follow (versions suivantes aussi), once (cette version), reference (chaque lecture interroge) [par défaut : follow]
 help-any-terms = Les conditions du prêt, par leur référence
-help-any-name = Comment l’autre côté s’appelle ici
-help-any-ask = L’id d’une demande, ou son début
-help-any-grant = L’id d’un prêt, ou son début
-help-any-path = genre/id/champ, ou genre/id pour toute une fiche
-help-any-paths = genre/id/champ, ou genre/id pour toute une fiche
-help-any-selectors = genre/id/champ, ou genre/*/champ pour ce champ dans chaque fiche
-help-any-kind = Les fiches de ce genre seulement
-help-any-reason = Avec vos propres mots
+help-any-name = Le nom que vous voulez lui donner
+help-any-ask = L’identifiant d’une demande, ou son début
+help-any-grant = L’identifiant d’un prêt, ou son début
+help-any-path = Une information comme contact/me/email, ou une fiche entière comme contact/me
+help-any-paths = Une information comme contact/me/email, ou une fiche entière comme contact/me
+help-any-selectors = Une information comme contact/me/email ; transaction/*/amount désigne tous les montants
+help-any-kind = Seulement les fiches de cette catégorie
+help-any-reason = La raison, avec vos propres mots
 
-help-allod = Des fiches sur vous, prêtées champ par champ, jusqu’à ce que vous disiez stop
+help-allod = Gardez vos données sur votre ordinateur, prêtez-en une partie aux entreprises, puis reprenez-la
 
-help-completions = Un script qui complète les commandes dans un shell
+help-completions = Fournit un script de complétion pour votre shell
 help-completions-shell = bash, zsh, fish, elvish ou powershell
-help-man = La page de manuel
-help-man-verb = De cette commande
-help-man-to = Écrire toutes les pages dans ce répertoire
+help-man = Affiche le manuel
+help-man-verb = Seulement la page de cette commande
+help-man-to = Écrire toutes les pages dans ce dossier

@@ -692,6 +692,6 @@ open-done = Allod opens in your browser.
 open-by-hand = Open this address on this computer within a minute, in Firefox, Chrome, Chromium, Edge or Brave. Safari can’t open it.
 cli-open-failed = Allod could not be started.
     .try = allod run
-help-open = Opens Allod in the browser; makes a home and starts the node where there is none
+help-open = Opens Allod in the browser, after setting it up and starting it if needed
 help-open-link = What a company’s web site gave you: web+allod:…
 help-open-print = Print the address instead of opening it

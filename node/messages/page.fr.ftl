@@ -688,6 +688,6 @@ open-done = Allod s’ouvre dans votre navigateur.
 open-by-hand = Ouvrez cette adresse sur cet ordinateur en moins d’une minute, dans Firefox, Chrome, Chromium, Edge ou Brave. Safari ne peut pas l’ouvrir.
 cli-open-failed = Allod n’a pas pu être lancé.
     .try = allod run
-help-open = Ouvre Allod dans le navigateur ; crée ce qui manque et lance le nœud
+help-open = Ouvre Allod dans le navigateur ; le prépare et le démarre au besoin
 help-open-link = Ce que le site d’une entreprise vous a donné : web+allod:…
 help-open-print = Afficher l’adresse au lieu de l’ouvrir

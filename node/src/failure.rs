@@ -199,10 +199,10 @@ mod tests {
             Messages::of(lang).two_lines(failure.id, &failure.facts.into()).0
         };
         let unknown = PhraseError::UnknownWord { position: 7 };
-        assert!(said(Lang::English, unknown).starts_with("Word 7 is none of those"));
-        assert!(said(Lang::French, unknown).starts_with("Le mot 7 n’est pas de ceux"));
+        assert!(said(Lang::English, unknown).starts_with("Word 7 is not in Allod's list"));
+        assert!(said(Lang::French, unknown).starts_with("Le mot 7 est inconnu"));
         let few = PhraseError::WordCount { found: 23 };
-        assert_eq!(said(Lang::French, few), "Une phrase de secours a 24 mots, et celle-ci en a 23.");
+        assert_eq!(said(Lang::French, few), "Il faut 24 mots, et vous en avez donné 23.");
     }
 
     #[test]

@@ -193,7 +193,7 @@ impl Messages {
                 Fact::Text(text) => {
                     // Fluent cannot ask whether a text is empty.
                     arguments.set(format!("has-{name}"), if text.is_empty() { "no" } else { "yes" });
-                    if name == "purpose" && self.has(&format!("purpose-{text}")) {
+                    if name == "purpose" && attribute.is_none() && self.has(&format!("purpose-{text}")) {
                         arguments.set(name.clone(), self.word(&format!("purpose-{text}")));
                         continue;
                     }
@@ -515,11 +515,29 @@ mod tests {
     }
 
     #[test]
+    fn no_sentence_uses_the_words_of_the_protocol() {
+        let english = ["node", "peer", "grant", "lease", "field", "sync", "selector", "paired", "pairing"];
+        for (lang, jargon) in
+            [(Lang::English, &english[..]), (Lang::French, &["nœud", "pair", "champ", "sélecteur", "appairage"])]
+        {
+            for line in source(lang).lines().filter(|line| !line.starts_with('#')) {
+                // What follows `allod` is a command, and options and facts have a sign in front.
+                let words: Vec<String> = line.split(' ').map(str::to_lowercase).collect();
+                for pair in words.windows(2).filter(|pair| !pair[0].ends_with("allod")) {
+                    assert!(!jargon.contains(&pair[1].trim_end_matches(['s', '.', ',', ':', ';', '?'])), "{line}");
+                }
+            }
+        }
+    }
+
+    #[test]
     fn a_purpose_among_the_facts_is_said_in_words() {
         let facts = |purpose: &str| Facts::none().text("selectors", "contact/me/city").text("purpose", purpose);
         let french = Messages::of(Lang::French);
         assert_eq!(french.text("log-asked", &facts("DeliveryOfGoods")), "a demandé contact/me/city, pour Livraison");
         assert_eq!(french.text("log-asked", &facts("OfLater")), "a demandé contact/me/city, pour OfLater");
+        let (_, attempt) = french.two_lines("other-purpose", &facts("DeliveryOfGoods"));
+        assert!(attempt.ends_with("--purpose DeliveryOfGoods"), "a command takes the term: {attempt}");
     }
 
     #[test]
@@ -535,18 +553,21 @@ mod tests {
     #[test]
     fn plurals_follow_the_language() {
         let written = |lang, count| Messages::of(lang).text("set-done", &Facts::none().number("count", count));
-        assert_eq!(written(Lang::English, 0), "0 fields written.");
-        assert_eq!(written(Lang::English, 1), "1 field written.");
-        assert_eq!(written(Lang::French, 0), "0 champ écrit.");
-        assert_eq!(written(Lang::French, 1), "1 champ écrit.");
-        assert_eq!(written(Lang::French, 2), "2 champs écrits.");
+        assert_eq!(written(Lang::English, 0), "0 things saved.");
+        assert_eq!(written(Lang::English, 1), "1 thing saved.");
+        assert_eq!(written(Lang::French, 0), "0 information enregistrée.");
+        assert_eq!(written(Lang::French, 1), "1 information enregistrée.");
+        assert_eq!(written(Lang::French, 2), "2 informations enregistrées.");
     }
 
     #[test]
     fn thousands_stand_apart_in_the_way_of_the_language() {
         let facts = Facts::none().number("count", 1_234_567);
-        assert_eq!(Messages::of(Lang::English).text("set-done", &facts), "1,234,567 fields written.");
-        assert_eq!(Messages::of(Lang::French).text("set-done", &facts), "1\u{202f}234\u{202f}567 champs écrits.");
+        assert_eq!(Messages::of(Lang::English).text("set-done", &facts), "1,234,567 things saved.");
+        assert_eq!(
+            Messages::of(Lang::French).text("set-done", &facts),
+            "1\u{202f}234\u{202f}567 informations enregistrées."
+        );
         let process = Facts::none().number("process", 21_810);
         assert_eq!(Messages::of(Lang::English).text("demo-runs", &process), "It runs as process 21810.");
     }
@@ -580,7 +601,7 @@ mod tests {
         let nasty = "a\u{1b}[31m\u{202e}b\rc\u{200f}\u{7}\nd\u{2066}";
         assert_eq!(plain(nasty), "a[31mb c d");
         let (what, _) = Messages::of(Lang::English).two_lines("no-peer", &Facts::none().text("name", nasty));
-        assert_eq!(what, "No peer is called \"a[31mb c d\".");
+        assert_eq!(what, "You are not connected with anyone called \"a[31mb c d\".");
         assert_eq!(plain_lines("a\tb\nc\u{1b}"), "a\tb\nc");
         assert_eq!(plain("a\u{200b}c\u{2060}m\u{feff}e\u{e0041}"), "acme", "what nobody sees is not there");
     }
@@ -589,10 +610,10 @@ mod tests {
     fn names_in_what_to_try_are_quoted_for_a_shell() {
         let facts = Facts::none().text("peer", "Jeanne d'Arc").text("path", "transaction/*/amount");
         let (what, attempt) = Messages::of(Lang::English).two_lines("no-grant", &facts);
-        assert_eq!(what, "Jeanne d'Arc lends you nothing at transaction/*/amount.");
+        assert_eq!(what, "Jeanne d'Arc does not lend you transaction/*/amount.");
         assert_eq!(attempt, "allod ask 'Jeanne d'\\''Arc' 'transaction/*/amount' --purpose PURPOSE");
         let next = Messages::of(Lang::English).text("pairing-next", &Facts::none().text("peer", "a; reboot"));
-        assert!(next.contains("allod grant 'a; reboot' kind/id/field --purpose PURPOSE"), "{next}");
+        assert!(next.contains("allod grant 'a; reboot' contact/me/city --purpose delivery"), "{next}");
         let more = |is_told| {
             let facts = Facts::none().number("count", 3).text("file", "a;b.csv").number("is_told", is_told);
             Messages::of(Lang::English).text("import-more-skipped", &facts.text("kind", "event"))

@@ -79,7 +79,7 @@ fn bad_rows_are_named_by_their_line_and_the_others_come_in() {
     assert_eq!(
         skips(&imported),
         [
-            "line 1: stands above the line that names the columns",
+            "line 1: is above the line that names the columns",
             "line 5: has 2 cells where the header has 3; the missing ones were taken as empty",
             "line 7: has 4 cells where the header has 3"
         ]
@@ -146,7 +146,7 @@ fn cards_that_are_broken_are_named_by_their_line() {
     assert_eq!(
         skips(&imported),
         [
-            "line 3: has no colon, so it is no property",
+            "line 3: has no colon, so it is not a property",
             "line 5: the card that begins here is cut off: it has no END:VCARD",
             "line 10: the card that begins here is cut off: it has no END:VCARD"
         ]
@@ -303,17 +303,17 @@ fn what_went_wrong_is_said_in_the_language_of_the_reader() {
         Lang::ALL.map(|lang| Messages::of(lang).two_lines(failure.id, &failure.facts.clone().into()))
     };
     let [english, french] = two_lines(b"Dear Ana,\nhello.\n", "x.txt");
-    assert_eq!(english.0, "This is plain text, which cannot be imported.");
+    assert_eq!(english.0, "This is plain text, which Allod cannot read.");
     assert_eq!(english.1, "allod import FILE --format vcard|csv|json, if it is one of these");
-    assert_eq!(french.0, "Le fichier semble être du texte simple, ce qui ne s’importe pas.");
+    assert_eq!(french.0, "Le fichier semble être du texte simple. Allod ne sait pas le lire.");
     assert_eq!(french.1, "allod import FICHIER --format vcard|csv|json, si c’en est un");
 
     let [english, french] = two_lines(b"date;amount;note\nTotal;1,50;\n", "x.csv");
     let skipped = "line 2: is a total";
-    assert_eq!(english.0, format!("No record of this file can be imported; {skipped}."));
+    assert_eq!(english.0, format!("No record of this file can be brought in; {skipped}."));
     assert_eq!(
         french.0,
-        "Aucune fiche de ce fichier ne peut être importée\u{202f}; \
+        "Aucune fiche de ce fichier ne peut être ajoutée\u{202f}; \
          ligne 2\u{a0}: est un total."
     );
     let [english, french] = two_lines(b"[]", "x.json");
@@ -344,7 +344,7 @@ fn what_would_fill_the_memory_is_refused() {
         skips(&imported),
         [
             "line 1: the card that begins here has more than 4,096 properties",
-            "line 5006: the property has 2,097,163 bytes; 1,048,576 are the most"
+            "line 5006: the property has 2,097,163 bytes; the limit is 1,048,576"
         ]
     );
     let short = read(&format!("a,b\n{}{}", "1,2\n".repeat(60), "1\n".repeat(10_003)), "x.csv").unwrap();
@@ -364,9 +364,9 @@ fn a_damaged_export_gives_what_can_be_read() {
     assert_eq!(
         skips(&imported),
         [
-            "record 1, age: \"number\" is no type",
+            "record 1, age: \"number\" is not a type",
             "record 1, Bad: \"Bad\" is not a name: a to z, then a to z, 0 to 9, _ . -, 64 at most",
-            "record 1, id: the field \"id\" is the record's own",
+            "record 1, id: the name \"id\" is reserved",
             "record 2: has no \"record\" of the form kind/id, or no \"fields\"",
             "record 3: has no \"record\" of the form kind/id, or no \"fields\""
         ]

@@ -178,12 +178,12 @@ fn lines_that_are_no_rows_are_named_and_the_others_come_in() {
         (
             "Date;Libellé;Montant\n01/03/2016;Solde précédent;100,00\n21/03/2016;Café;-1,99\n",
             1,
-            vec!["line 2: tells a balance, and no payment"],
+            vec!["line 2: is a balance, not a payment"],
         ),
         (
             "Fecha;Concepto;Importe\n21/03/2016;Café;-1,99\n;;\nExtracto generado el 1 de abril;;\n",
             1,
-            vec!["line 4: has no date, so it is no row of the table"],
+            vec!["line 4: has no date, so it is not part of the table"],
         ),
         ("Date,Description,Amount\n2016-03-01,App,-1.99\n2016-03-02,Card blocked,\n", 1, vec!["line 3: has no amount"]),
         (
@@ -218,7 +218,7 @@ fn a_header_stands_below_any_number_of_lines() {
     let imported = read(text, "transaction");
     assert_eq!(column(&imported, "date value_date amount currency"), ["2019-01-02 2019-01-03 -35 EUR"]);
     let lines: Vec<_> =
-        [1, 3, 4, 5].iter().map(|line| format!("line {line}: stands above the line that names the columns")).collect();
+        [1, 3, 4, 5].iter().map(|line| format!("line {line}: is above the line that names the columns")).collect();
     assert_eq!(said(&imported), lines);
     let french = payments("Compte : FR76 1234;;\nDevise : EUR;;\n\nDate;Libellé;Montant\n21/03/2016;Café;-1,99\n");
     assert_eq!(column(&french, "account currency"), ["FR76 1234 EUR"]);
@@ -229,7 +229,7 @@ fn units_below_a_header_are_no_reading() {
     let imported =
         read(b"Datum,Stromverbrauch,Einspeisung\n,kWh,kWh\n03.02.2021,8.2,0.4\n04.02.2021,7.9,0.6\n", "consumption");
     assert_eq!(column(&imported, "date amount"), ["2021-02-03 8.2", "2021-02-04 7.9"]);
-    assert_eq!(said(&imported), ["line 2: tells the units of the columns"]);
+    assert_eq!(said(&imported), ["line 2: gives the units of the columns"]);
     let french = read("Date;Consommation (kWh)\n21/03/2024;8,2\n22/03/2024;NA\n".as_bytes(), "consumption");
     assert_eq!(column(&french, "amount unit"), ["8.2 kWh", " "], "what is unknown is not nothing");
 }

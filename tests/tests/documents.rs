@@ -49,5 +49,5 @@ fn the_readmes_tour_runs_as_it_stands() {
     let said = String::from_utf8_lossy(&output.stdout);
     let complained = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success(), "the tour ended with {}:\n{said}\n{complained}", output.status);
-    assert!(said.contains("All ") && said.contains("hold together"), "the log was not verified:\n{said}");
+    assert!(said.contains("The history is intact"), "the log was not verified:\n{said}");
 }

@@ -189,11 +189,11 @@ mod tests {
     fn what_the_node_says_is_printed_in_the_readers_language_and_stays_english_in_json() {
         let error = json!({
             "code": "not_found", "id": "no-peer", "facts": { "name": "acme" },
-            "message": "No peer is called \"acme\".", "try": "allod peers",
+            "message": "You are not connected with anyone called \"acme\".", "try": "allod peers",
         });
         let failure = Failure::from_json(&error);
         assert_eq!(failure.two_lines(Lang::French).0, "Aucune relation ne s’appelle «\u{a0}acme\u{a0}».");
-        assert_eq!(failure.json()["error"]["message"], "No peer is called \"acme\".");
+        assert_eq!(failure.json()["error"]["message"], "You are not connected with anyone called \"acme\".");
         assert_eq!(Ending::from(failure).exit(), 4);
     }
 

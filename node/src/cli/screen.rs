@@ -373,7 +373,7 @@ mod tests {
         let drawn = screen.draw(table(&screen));
         assert_eq!(
             drawn,
-            "Peer      Selectors\nb\u{fc}cherei  contact/me/city, contact/me/street\n\u{672c}\u{5c4b}      contact/me/email[2J"
+            "Who       Things\nb\u{fc}cherei  contact/me/city, contact/me/street\n\u{672c}\u{5c4b}      contact/me/email[2J"
         );
     }
 
@@ -404,7 +404,7 @@ mod tests {
         assert!(drawn.lines().all(|line| UnicodeWidthStr::width(line) <= 30), "{drawn}");
         assert!(drawn.contains("contact/me/street") && drawn.contains("contact/me/city,"), "{drawn}");
         let narrower = screen(Layout::Columns, Some(20));
-        assert!(narrower.draw(table(&narrower)).starts_with("Peer: b\u{fc}cherei\nSelectors: contact/me/city"));
+        assert!(narrower.draw(table(&narrower)).starts_with("Who: b\u{fc}cherei\nThings: contact/me/city"));
     }
 
     #[test]
@@ -413,7 +413,7 @@ mod tests {
         let drawn = accessible.draw(table(&accessible));
         assert_eq!(
             drawn,
-            "Peer: b\u{fc}cherei\nSelectors: contact/me/city, contact/me/street\n\nPeer: \u{672c}\u{5c4b}\nSelectors: contact/me/email[2J"
+            "Who: b\u{fc}cherei\nThings: contact/me/city, contact/me/street\n\nWho: \u{672c}\u{5c4b}\nThings: contact/me/email[2J"
         );
     }
 

@@ -134,7 +134,8 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
         },
         Case {
             line: "resume acme",
-            before: [&held[..], &[answer(("POST", "/v1/preview"), &format!(r#"{{"items": {values}}}"#))]].concat(),
+            before: [&held[..], &[acme.clone(), answer(("POST", "/v1/preview"), &format!(r#"{{"items": {values}}}"#))]]
+                .concat(),
             order: ("POST", "/v1/peers/acme/resume"),
             done: r#"{"peer": "acme", "resumed": []}"#,
             shown: "g-3ccccccc",
@@ -311,7 +312,7 @@ fn whoever_makes_a_home_is_asked_for_a_name() {
     let line = format!("--home {}/home init --no-passphrase", outside.path().display());
     let talk = talk(&[], &line, &[("will see it: ", "  "), ("will see it: ", "Zoé")]);
     assert_eq!(talk.status, 0, "{}", talk.screen);
-    assert!(talk.screen.contains("It is ready, Zoé."), "{}", talk.screen);
+    assert!(talk.screen.contains("Allod is ready, Zoé."), "{}", talk.screen);
 }
 
 #[test]
@@ -390,7 +391,7 @@ fn a_line_below_what_was_done_says_that_somebody_waits_for_an_answer() {
     for (items, line) in [
         (ask("open"), "Corner Shop asks for 3 things: allod asks\r\n"),
         (format!("{}, {}", ask("open"), ask("open")), "2 requests wait for your answer: allod asks\r\n"),
-        (ask("declined"), "Nothing was read that anybody told of.\r\n"),
+        (ask("declined"), "No use has been reported.\r\n"),
     ] {
         let talk = talk(&[used.clone(), answer(asks, &format!(r#"{{"items": [{items}]}}"#))], "used", &[]);
         assert!(talk.screen.ends_with(line), "{}", talk.screen);
@@ -410,7 +411,7 @@ fn a_weak_passphrase_is_warned_of_and_a_wrong_one_refused_before_a_new_one_is_ty
     let made = fake.run(&mut fake.command(&words(&line), "C.UTF-8"), b"");
     let said = String::from_utf8(made.stderr).unwrap();
     assert!(
-        made.status.success() && said.contains("Others on this computer can read") && said.contains("soon guessed"),
+        made.status.success() && said.contains("Others on this computer can read") && said.contains("easy to guess"),
         "{said}"
     );
     let talk = talk(&[], &format!("--home {} passphrase", home.display()), &[(": ", "b")]);
@@ -425,7 +426,7 @@ fn two_passphrases_that_differ_are_none() {
     let order = ("POST", "/v1/passphrase");
     let changed = answer(order, r#"{"protection": "passphrase"}"#);
     for (again, status, sent) in [("secund", 6, None), ("second", 0, Some(r#"{"new":"second","old":"first"}"#))] {
-        let typed = [(": ", "first"), ("New passphrase for the vault: ", "second"), ("The same again: ", again)];
+        let typed = [(": ", "first"), ("New passphrase: ", "second"), ("Type it again: ", again)];
         let talk = talk(std::slice::from_ref(&changed), "passphrase", &typed);
         assert_eq!((talk.status, talk.asked(order)), (status, sent), "{}", talk.screen);
     }

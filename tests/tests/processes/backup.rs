@@ -539,5 +539,5 @@ fn a_restore_without_words_or_a_passphrase_is_refused_at_once() {
     assert_eq!(refused.exit, 4);
     assert!(!nowhere.home.exists());
     let said = nowhere.types_with(&format!("restore {} --no-passphrase", file.display()), &alice.phrase).good().said();
-    assert!(said.contains("allod run") && !said.contains("suspended"), "{said}");
+    assert!(said.contains("allod run") && !said.contains("paused"), "{said}");
 }

@@ -224,7 +224,7 @@ fn people_are_told_in_their_language(engine: Engine) {
     }
     assert!(alice.types("grants").good().said().contains("Delivery of goods"));
     assert!(alice.types("grants --lang fr").good().said().contains("Livraison"));
-    assert!(alice.types("peers show shop").good().said().contains("(unproven)"));
+    assert!(alice.types("peers show shop").good().said().contains("(not checked)"));
     // What taking back can't do is said where it is done.
     let taken = alice.types(&format!("revoke {grant}")).good().said();
     assert!(taken.contains("may remember"), "{taken}");

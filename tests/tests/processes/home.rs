@@ -282,7 +282,7 @@ fn a_damaged_store_is_told_in_plain_words(engine: Engine) {
         let (exit, error) = refused_start(&alice);
         assert_eq!((exit, error["code"].as_str()), (7, Some("damaged")), "{what}: {error}");
         assert!(
-            error["try"].as_str().is_some_and(|attempt| attempt.contains("a copy of this home made earlier")),
+            error["try"].as_str().is_some_and(|attempt| attempt.contains("an earlier copy of this folder")),
             "{what}: {error}"
         );
         fs::write(&file, &whole).unwrap();
@@ -487,7 +487,7 @@ fn a_lock_that_was_removed_lets_no_second_daemon_in(engine: Engine) {
     fs::remove_file(alice.home.join("lock")).unwrap();
     let (exit, error) = refused_start(&alice);
     assert_eq!(exit, 1, "{error}");
-    assert!(error["message"].as_str().is_some_and(|text| text.contains("in use by another running node")), "{error}");
+    assert!(error["message"].as_str().is_some_and(|text| text.contains("already running with this data")), "{error}");
     alice.does("set contact/me/street=Rivoli");
     alice.crash();
     assert_eq!(alice.get("contact/me/city"), "Paris");

@@ -77,7 +77,7 @@ fn the_three_modes_differ(engine: Engine) {
     assert_eq!(shop.reads("contact/me/b", from).unwrap(), "1");
     let refused = shop.reads("contact/me/c", from).unwrap_err();
     assert_eq!((refused.exit, refused.code.as_str()), (8, "unreachable"));
-    assert_eq!(refused.message, "This is read live, and alice did not answer.");
+    assert_eq!(refused.message, "alice must be online for you to read this, and did not answer.");
 
     alice.start();
     until("the live one is read again", 20, || shop.reads("contact/me/c", from).is_ok_and(|value| value == "2"));
@@ -281,7 +281,7 @@ fn a_company_says_whom_a_record_is_about_and_its_export_keeps_that(engine: Engin
     assert_eq!(shop.get("order/3/total"), "3", "nothing of it was done");
     let refused = alice.refused("set contact/me/city=Lyon --about shop");
     assert_eq!(refused.exit, 2);
-    assert!(refused.message.starts_with("This is a person's node"), "{}", refused.message);
+    assert!(refused.message.starts_with("--about is for companies"), "{}", refused.message);
 
     let file = world.place().join("orders.json");
     shop.does(&format!("export --to {}", file.display()));

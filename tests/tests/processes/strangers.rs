@@ -107,7 +107,7 @@ fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number(engine: Engine) {
     assert_eq!((one.as_str(), two.as_str()), ("Corner Shop", "Corner Shop-2"));
     let peers = alice.items("peers");
     assert!(peers.iter().all(|peer| peer["calls_itself"] == "Corner Shop" && peer["kind"] == "vendor"), "{peers:?}");
-    assert!(alice.types("peers show 'Corner Shop'").good().said().contains("(unproven)"));
+    assert!(alice.types("peers show 'Corner Shop'").good().said().contains("(not checked)"));
     alice.does("peers rename 'Corner Shop' grocer");
     alice.does("peers rename grocer grocer");
     assert_eq!(alice.does("peers show grocer")["calls_itself"], "Corner Shop");

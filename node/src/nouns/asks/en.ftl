@@ -1,64 +1,62 @@
 ## Errors.
 
-no-such-ask = No ask has the id { $id }.
+no-such-ask = No request has the id { $id }.
     .try = allod asks
-ask-is-over = The ask { $id } was { $state ->
-    [granted] granted
-    [partly] granted in part
+ask-is-over = Request { $id } was already { $state ->
+    [granted] accepted
+    [partly] accepted in part
     [declined] declined
     [withdrawn] withdrawn
    *[other] ended
- } already.
+ }.
     .try = allod asks show { $id }
-own-ask = The ask { $id } is your own; the other side answers it.
+own-ask = You sent request { $id }, so you cannot answer it.
     .try = allod ask withdraw { $id }
-not-own-ask = The ask { $id } came from the other side, which alone can withdraw it.
+not-own-ask = Only the sender of request { $id } can withdraw it.
     .try = allod decline { $id }
-not-asked = { $selector } is not in that ask.
-    .try = allod asks show ASK
-too-many-asks = { $peer } has { $most } open asks of yours, which is the most at once.
+not-asked = That request does not ask for { $selector }.
+    .try = allod asks --in
+too-many-asks = { $peer } already has { $most } unanswered requests from you. That is the limit.
     .try = allod asks --out
-cli-ask-no-value = There is no value yet for { $missing }, and what is not there cannot be lent.
+cli-ask-no-value = You cannot lend { $missing } before you fill it in.
     .try = { $has-lent ->
         [yes] allod answer { $ask } { $lent }
        *[no] allod set { $path }
     }
-cli-nothing-asked = An ask names at least one field.
-    .try = allod ask PEER contact/me/email --purpose PURPOSE
-cli-nothing-chosen = Nothing of the ask { $ask } was chosen.
+cli-nothing-asked = Name at least one thing to ask for.
+    .try = allod ask NAME contact/me/email --purpose PURPOSE
+cli-nothing-chosen = You chose nothing from request { $ask }.
     .try = allod decline { $ask }
 
 ## Output.
 
-answer-optional-ask = Lend { $selector } too? It is optional.
+answer-optional-ask = Lend { $selector } too? It is your choice.
 answer-who = { $peer } asks for { $selectors }.
 answer-reason = why: "{ $reason }"
-answer-benefit = what you have from it: "{ $benefit }"
+answer-benefit = what you get: "{ $benefit }"
 asked-of-you = { $peer } asks for { $count } { $count ->
     [one] thing
    *[other] things
  }: allod asks
 asks-wait = { $count } requests wait for your answer: allod asks
-optional = { $selector } (optional)
+optional = { $selector } (your choice)
 ask-sent = { $peer } has your request ({ $ask }).
 ask-queued = { $peer } does not have your request { $ask } yet. It gets it when it is online.
-ask-withdrawn = The request { $ask } is withdrawn.
-decline-done = The request { $ask } is declined; nothing is lent.
-ask-alike = Nothing is at { $selector }, but you have "{ $value }" at { $there }. If { $peer } may have that: allod set { $line }
+ask-withdrawn = You withdrew request { $ask }.
+decline-done = You said no to request { $ask }. Nothing is lent.
+ask-alike = { $selector } is empty, but you have "{ $value }" at { $there }. To copy it for { $peer }: allod set { $line }
 ask-alike-copy = { $peer } asks for { $selector }, and you have nothing there. At { $there } you have "{ $value }". Copy it to { $selector }?
 would-leave = This would go to { $peer }.
 asks-next = To lend it: allod answer { $ask }. To say no: allod decline { $ask }
-asks-next-part = To lend what there is: allod answer { $ask } { $lent }. To say no: allod decline { $ask }
+asks-next-part = To lend what you have: allod answer { $ask } { $lent }. To say no: allod decline { $ask }
 no-value-yet = (no value yet)
 answer-left-out = { $selector } is left out: it has no value yet.
-no-asks = There are no asks.
-ask-direction-in = they ask
-ask-direction-given = they ask
-ask-direction-out = we ask
-ask-direction-held = we ask
+no-asks = There are no requests.
+ask-direction-in = asks you
+ask-direction-out = you ask
 ask-state-open = open
-ask-state-granted = granted
-ask-state-partly = granted in part
+ask-state-granted = accepted
+ask-state-partly = accepted in part
 ask-state-declined = declined
 ask-state-withdrawn = withdrawn
 
@@ -69,22 +67,22 @@ event-answered = { $peer } answered { $ask }
 event-declined = { $ask } was declined ({ $peer })
 event-withdrawn = { $peer } withdrew { $ask }
 log-asked = asked for { $selectors }, for { $purpose }
-log-declined = declined { $ask }
+log-declined = said no to { $ask }
 log-withdrawn = withdrew { $ask }
 
 ## Help.
 
-help-ask = Asks a peer for fields
-help-ask-paths = What is required: kind/id/field or kind/*/field
-help-ask-optional = What is welcome and not required; may be repeated
-help-ask-benefit = What the other side has from it
-help-ask-withdraw = Withdraws an ask
-help-asks = Asks, both ways
-help-asks-incoming = Those that came here
-help-asks-outgoing = Those of ours
-help-asks-show = One ask, with the exact values that would leave
+help-ask = Asks a company or a person to lend you something
+help-ask-paths = What you need, like contact/me/email or transaction/*/amount
+help-ask-optional = Something that they may leave out; can be repeated
+help-ask-benefit = What they get in return
+help-ask-withdraw = Withdraws a request that you sent
+help-asks = Lists the requests that you received and sent
+help-asks-incoming = Only those that you received
+help-asks-outgoing = Only those that you sent
+help-asks-show = Shows a request, and exactly what you would lend
 help-answer = Lends what was asked for, or a part of it
-help-answer-only = Lend this; may be repeated [else what is required, and what you say yes to]
-help-answer-until = End it earlier or later than asked
-help-answer-more = The exact values are shown first. --yes without --only lends all that was asked for, optional fields too.
-help-decline = Says no to an ask
+help-answer-only = Lend only this; can be repeated [default: what is needed, and what you say yes to]
+help-answer-until = Lend until another day than they asked for
+help-answer-more = You see the values before they are sent. --yes without --only lends everything in the request, even what is your choice.
+help-decline = Says no to a request

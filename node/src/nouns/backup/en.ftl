@@ -1,22 +1,22 @@
 ## Errors.
 
-node-backup-under-way = Another backup is being made or fetched.
-    .try = the same again when it is done
-node-backup-no-room = There is no room for the backup, which is put together in { $home } first.
+node-backup-under-way = Another copy of your data is being saved right now.
+    .try = again when it is finished
+node-backup-no-room = There is not enough space in { $home }, where the copy is prepared.
     .try = free some space, then again
-node-no-backup = { $path } is no backup.
+node-no-backup = { $path } is not a copy of your data.
     .try = a file that allod backup made
 node-backup-newer = { $path } was made by a newer Allod (format { $version }).
     .try = a newer Allod
-node-backup-damaged = { $path } was cut short or changed since it was made; nothing of it was brought back.
-    .try = another copy of it, or another backup
+node-backup-damaged = { $path } is incomplete or was changed. Nothing was restored.
+    .try = another copy of your data
 node-backup-wrong-phrase = These 24 words do not open { $path }.
-    .try = the words that allod init showed for the home that was backed up
+    .try = the 24 words that you wrote down when you set up this data
 node-backup-unread = { $path } could not be read: { $detail }.
     .try = another copy of it
-cli-backup-needs-file = A backup goes into a file of its own, and not to stdout.
+cli-backup-needs-file = The copy must be saved to a file, not to stdout.
     .try = allod backup FILE
-cli-backup-no-room = There is too little room for { $file }.
+cli-backup-no-room = There is not enough space for { $file }.
     .try = a file on another disk
 
 ## Output.
@@ -25,34 +25,34 @@ backup-done = { $file }: { $records } { $records ->
     [one] record
    *[other] records
  }, { $kib } KiB, as of { $at }.
-backup-words = The 24 words of this home open it; without them nobody can, you neither.
+backup-words = You need your 24 words to open this copy. Nobody can open it without them.
 restore-done = { $name } is back in { $home }: { $records } { $records ->
     [one] record
    *[other] records
  } and { $peers } { $peers ->
-    [one] peer
-   *[other] peers
+    [one] connection
+   *[other] connections
  }, as of { $at }.
-restore-removed = What was removed after that is back too; what was written after that is not.
+restore-removed = Changes made after that date are missing, and anything you removed since is back.
 restore-suspended = What you lend is paused. When a company is online, type: allod resume COMPANY
 restore-old-node = Do not run Allod on the old computer any more: others would stop sharing with both. What they lend you comes back after three days.
-passphrase-changed = The vault has a new passphrase.
-passphrase-removed = The vault has no passphrase any more: whoever reads this home's files reads everything in it.
+passphrase-changed = Your passphrase is changed.
+passphrase-removed = You no longer have a passphrase. Anyone who can read Allod's folder can read all your data.
 
 ## Help.
 
-help-backup = Everything, sealed, into a file that the 24 words open
-help-backup-file = The new file, readable by you alone
-help-backup-force = In the place of a file that is there
-help-backup-more = It shows one moment. While it is put together the node answers nobody: about a second for 100,000 records. What is removed later stays in it.
-help-restore = Makes a node of a backup and the 24 words, where there is none
-help-restore-file = What allod backup wrote
-help-restore-phrase-file = The 24 words stand in this file, alone [else asked for, or on stdin]
-help-restore-passphrase-file = The new passphrase stands in this file, alone
-help-restore-no-passphrase = No passphrase: whoever reads the files reads everything
-help-restore-engine = What keeps the store: sled or redb [else sled]
-help-restore-more = Without --passphrase-file and --no-passphrase a new passphrase is asked for; without a terminal it is refused (6). The node listens where it did. Exit code 7 if the file was cut short or changed.
-help-passphrase = Gives the vault another passphrase, or none
-help-passphrase-from-phrase = Open the vault with the 24 words, asked for or on stdin; needs no running node
-help-passphrase-new-passphrase-file = The new passphrase stands in this file, alone
-help-passphrase-no-passphrase = No passphrase from now on
+help-backup = Saves an encrypted copy of your data, which your 24 words open
+help-backup-file = The file to create; only you can read it
+help-backup-force = Overwrite FILE if it exists
+help-backup-more = Allod pauses while it makes the copy, about a second for 100,000 records. What you remove later stays in the copy.
+help-restore = Restores a copy of your data into a new folder
+help-restore-file = A file saved by allod backup
+help-restore-phrase-file = Read your 24 words from this file [default: ask, or read stdin]
+help-restore-passphrase-file = Read the new passphrase from this file
+help-restore-no-passphrase = Use no passphrase: anyone who can read the folder can read your data
+help-restore-engine = The database to use: sled or redb [default: sled]
+help-restore-more = Allod asks for a new passphrase. Without a terminal, give --passphrase-file or --no-passphrase, or it exits with 6. The network settings are restored too. The exit code is 7 if the file is incomplete or was changed.
+help-passphrase = Changes or removes your passphrase
+help-passphrase-from-phrase = Use your 24 words instead of the old passphrase; also works while Allod is stopped
+help-passphrase-new-passphrase-file = Read the new passphrase from this file
+help-passphrase-no-passphrase = Remove the passphrase

@@ -1,13 +1,13 @@
 ## Errors.
 
-cli-unknown-event = "{ $event }" is not an event. There are: { $events }.
+cli-unknown-event = "{ $event }" is not an event. The events are: { $events }.
     .try = --until with one of these
 
 ## Output.
 
-watch-begins = Watching. Ctrl-C ends it.
+watch-begins = Watching. Press Ctrl-C to stop.
 
 ## Help.
 
-help-watch = Events as they happen
-help-watch-until = End at the first event of this name
+help-watch = Shows events as they happen
+help-watch-until = Stop at the first event with this name

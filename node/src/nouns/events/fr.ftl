@@ -1,13 +1,13 @@
 ## Erreurs.
 
-cli-unknown-event = « { $event } » n’est pas un événement. Il y a : { $events }.
+cli-unknown-event = L’événement « { $event } » n’existe pas. Au choix : { $events }.
     .try = --until avec l’un d’eux
 
 ## Affichage.
 
-watch-begins = En observation. Ctrl-C y met fin.
+watch-begins = En attente d’événements. Ctrl-C pour arrêter.
 
 ## Aide.
 
-help-watch = Les événements au fil de l’eau
-help-watch-until = Finir au premier événement de ce nom
+help-watch = Affiche les événements en direct
+help-watch-until = S’arrêter au premier événement de ce nom

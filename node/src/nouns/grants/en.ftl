@@ -1,12 +1,12 @@
 ## Errors.
 
-no-such-grant = No grant has the id { $id }.
+no-such-grant = No loan has the id { $id }.
     .try = allod grants
-no-grant = { $peer } lends you nothing at { $path }.
+no-grant = { $peer } does not lend you { $path }.
     .try = allod ask { $peer } { $path } --purpose PURPOSE
 nothing-lent = { $has-selector ->
-    [yes] { $peer } holds nothing of yours at { $selector }.
-   *[no] { $peer } holds nothing of yours.
+    [yes] You do not lend { $selector } to { $peer }.
+   *[no] You lend nothing to { $peer }.
  }
     .try = allod access { $peer }
 taken-back = { $peer } took back { $path } on { $at }.
@@ -20,55 +20,55 @@ given-back = You gave { $path } back to { $peer } on { $at }.
 is-gift = { $peer } gave you { $path } to keep, so it is among your own records.
     .try = allod list { $kind }
 only-companies-give = Only a company gives data away for good. You lend yours, and can take it back.
-    .try = the same without --mode give
+    .try = the same command without --mode give
 gift-asked = You can only ask to borrow data, not to keep it.
-    .try = the same without --mode give
+    .try = the same command without --mode give
 own-grant = { $id } comes from you, so you can't give it back.
     .try = allod revoke { $id }
 no-grant-of-record = { $peer } lends you nothing of { $record }.
     .try = allod list --from { $peer }
-grant-is-over = The grant { $id } is over: { $state ->
+grant-is-over = Loan { $id } is over: { $state ->
     [revoked] it was taken back
     [given_back] it was given back
     [expired] it ended as agreed
    *[other] it ended
  }.
     .try = allod grants show { $id }
-grant-expired = What { $peer } lent at { $path } ended on { $at }, as agreed.
+grant-expired = { $peer } lent you { $path } until { $at }. That time is over.
     .try = allod ask { $peer } { $path } --purpose PURPOSE, if you still need it
-grant-not-yet = What { $peer } lends at { $path } begins on { $at }.
-    .try = the same again then
-lease-over = Nothing was heard from { $peer } since { $heard }, and the lease ended on { $ended }.
+grant-not-yet = { $peer } lends you { $path } only from { $at }.
+    .try = again after that time
+lease-over = You have not heard from { $peer } since { $heard }, so your copy could only be read until { $ended }.
     .try = allod peers show { $peer }
-not-arrived = { $peer } lends you { $path }, but it is empty or still on its way.
+not-arrived = No value for { $path } has arrived from { $peer } yet.
     .try = allod sync { $peer }
-no-live-answer = This is read live, and { $peer } did not answer.
+no-live-answer = { $peer } must be online for you to read this, and did not answer.
     .try = allod peers show { $peer }
-too-many-reads = { $path } of { $peer } was read { $most } times within the hour, which is the most.
-    .try = the same again in an hour
+too-many-reads = You have read { $path } from { $peer } { $most } times in an hour. That is the limit.
+    .try = again in an hour
 bad-end = That date is in the past.
     .try = --until 30d
-bad-lease = A lease lasts from { $least_s } to { $most_s } seconds.
+bad-lease = --lease must be between { $least_s } and { $most_s } seconds.
     .try = --lease 7d
 no-lease = { $mode ->
-    [give] What is given is theirs to keep, and has no lease.
-    [once] What is lent once may be read until the grant ends, and has no lease.
-   *[reference] What is read live is not kept, and has no lease.
+    [give] --lease does not apply: what you give is theirs to keep.
+    [once] --lease does not apply: what you lend once can be read until the loan ends.
+   *[reference] --lease does not apply: in this mode they keep no copy.
  }
-    .try = the same without --lease, or with --mode follow
-bad-selection = One to { $most } selectors go into one ask or grant.
-    .try = kind/id/field or kind/*/field, for example contact/me/email
-lent-not-heard = { $peer } was not heard since this node was put back: what it lends may have been taken back meanwhile.
-    .try = the same again when { $peer } is online (allod peers)
-cli-revoke-selectors-of-peer = { $grant } is a grant, and is taken back whole.
-    .try = allod revoke PEER SELECTOR
-cli-revoke-needs-peer = { $path } is a field: say from whom to take it back.
-    .try = allod grants --given, then allod revoke PEER { $path }
+    .try = the same command without --lease, or with --mode follow
+bad-selection = You can lend or ask for 1 to { $most } things at a time.
+    .try = a path like contact/me/email, or transaction/*/amount for all amounts
+lent-not-heard = You have not heard from { $peer } since your data was restored. It may have taken this back in the meantime.
+    .try = again when { $peer } is online (allod peers)
+cli-revoke-selectors-of-peer = { $grant } names a whole loan. To take back a part, name who has it.
+    .try = allod revoke NAME PATH
+cli-revoke-needs-peer = Say who you want to take { $path } back from.
+    .try = allod grants --given, then allod revoke NAME { $path }
 
 ## Output.
 
 leaving = This goes to { $peer }.
-leaving-nothing-yet = (no value yet; values that come later go out too)
+leaving-nothing-yet = (nothing yet; what you add later is sent too)
 leaving-more = and { $count } more
 leaving-more-at-least = and at least { $count } more
 leaving-purpose = for: { $purpose }
@@ -99,15 +99,15 @@ give-back-told = { $peer } has been told.
 give-back-queued = { $peer } will be told as soon as possible.
 access-given = You gave { $thing } to { $peer } to keep.
 access-given-to-us = { $peer } gave you { $thing } to keep.
-gift-direction-given = we give
-gift-direction-held = they give
+gift-direction-given = you give
+gift-direction-held = given to you
 grant-state-returned = given back
 grant-state-refused = refused
 grant-state-stopped = stopped
 mode-give = to keep, with later changes
 revoke-ask = Take all of this back from { $peer }?
 revoke-done = { $peer } no longer gets { $things }.
-revoke-done-undelivered = { $peer } does not get { $things }: nothing of it had been sent.
+revoke-done-undelivered = { $peer } does not get { $things }: nothing had been sent yet.
 revoke-still-lent = { $peer } still gets { $thing }, since you lent it twice.
     .try = allod revoke { $grant }
 revoke-heard = { $peer } has been told. It has not yet said that it dropped its copy.
@@ -116,7 +116,7 @@ revoke-away = { $peer } is offline. { $has-until ->
     [yes] It can read its copy until { $until } at the latest.
    *[no] It hears of this when it is back.
  }
-revoke-unanswered = { $peer } is online, and has not said yet that it heard this. { $has-until ->
+revoke-unanswered = { $peer } is online, but has not confirmed this yet. { $has-until ->
     [yes] It can read its copy until { $until } at the latest.
    *[no] {""}
  }
@@ -126,8 +126,8 @@ revoke-untold = { $peer } can't be told: your data is an older copy than the one
  }
     .try = allod forget { $peer } on both computers
 revoke-limits = { $peer } may remember what it read before.
-no-grants = Nothing is lent, either way.
-no-use = Nothing was read that anybody told of.
+no-grants = Nothing is lent, by you or to you.
+no-use = No use has been reported.
 no-access = Nobody gets { $thing } now.
 access-has = { $peer } gets { $thing } { $has-until ->
     [yes] until { $until }.
@@ -158,10 +158,10 @@ purge-unconfirmed-heard = { $peer } has been told, but has not confirmed in writ
 purge-unconfirmed-lost = Since a backup was restored, { $peer } has no record of this. It has not confirmed that it dropped its copy, and may still have one elsewhere.
 purge-awaited = not yet dropped
 purge-none = {""}
-direction-given = we lend
-direction-held = they lend
+direction-given = you lend
+direction-held = lent to you
 grant-state-active = active
-grant-state-suspended = waits for your word
+grant-state-suspended = paused
 grant-state-revoked = taken back
 grant-state-expired = ended as agreed
 mode-follow = with later changes
@@ -173,14 +173,14 @@ mode-reference = read here each time
 event-granted = lent between you and { $peer }: { $selectors } ({ $grant })
 event-revoked = taken back between you and { $peer }: { $selectors } ({ $grant })
 event-gave-back = given back between you and { $peer }: { $selectors } ({ $grant })
-event-purged = { $peer } says that it dropped what was lent ({ $grant })
+event-purged = { $peer } says that it dropped its copy ({ $grant })
 event-used = { $peer } read { $path } ({ $grant })
 log-granted = lent { $selectors }, for { $purpose }, { $mode ->
     [follow] with later changes
     [once] as it is now
    *[reference] to be read here each time
  }
-log-keys = fresh keys for { $selectors }
+log-keys = new keys for { $selectors }
 log-cells = { $count } { $count ->
     [1] value
    *[other] values
@@ -194,11 +194,11 @@ log-gift = gave { $selectors } to keep
 log-gift-stopped = stopped sending changes of { $selectors }
 log-gift-refused = refused any more of { $selectors }
 log-gift-ended = expects no more changes of { $selectors }
-log-purged = dropped keys and copies of { $selectors }
-log-purged-cells = dropped what was removed of { $selectors }
+log-purged = dropped its copy of { $selectors }
+log-purged-cells = dropped the removed values of { $selectors }
 log-read = asked to read { $selectors }
 log-served = answered with the value of { $selectors }
-log-served-nothing = answered: nothing at { $selectors }
+log-served-nothing = answered that { $selectors } is empty
 log-served-refused = refused to answer for { $selectors }
 log-served-too-many = refused: too many reads of { $selectors }
 log-used = used { $selectors } ({ $count } { $count ->
@@ -208,18 +208,18 @@ log-used = used { $selectors } ({ $count } { $count ->
 
 ## Help.
 
-help-grant = Lends fields to a peer; shows the values first
-help-grant-lease = How long it may be read without hearing from you [else 7d]
-help-grants = Every grant and its state
-help-grants-given = What we lend
-help-grants-held = What others lend us
-help-grants-show = One grant, its entries and its uses
-help-used = Uses that peers reported
-help-revoke = Takes back a grant, some selectors of a peer, or all that it holds
-help-revoke-target = A grant's id, or a peer's name
-help-revoke-more = It is durable before it is answered. It stops what comes next: what was read before may be remembered.
-help-grant-mode = follow (later versions too), once (this version), reference (each reading asks), give (from a company, to keep) [else follow]
+help-grant = Lends things to a company or a person, after showing them
+help-grant-lease = How long they can read their copy while you are offline [default: 7d]
+help-grants = Lists what you lend and what is lent to you
+help-grants-given = Only what you lend
+help-grants-held = Only what is lent to you
+help-grants-show = Shows one loan, its history and how it was used
+help-used = Shows what others say that they used
+help-revoke = Takes back one loan, single things, or everything that someone has
+help-revoke-target = The id of a loan, or the name of who has it
+help-revoke-more = Once the command ends, they get nothing new, even after a power cut. They may remember what they have already read.
+help-grant-mode = follow (later versions too), once (this version), reference (each reading asks), give (from a company, to keep) [default: follow]
 help-give-back = Gives back what you were lent, or refuses what a company gives
 help-give-back-remove = Also remove the values that were given, except those you changed
-help-access = Who holds a field, or what passes between us and a peer
-help-access-target = kind/id/field, or a peer's name
+help-access = Shows who has a thing, or what you and someone lend each other
+help-access-target = A path like contact/me/email, or the name of a company or a person

@@ -1,12 +1,12 @@
 ## Erreurs.
 
-no-such-grant = Aucun prêt n’a l’id { $id }.
+no-such-grant = Aucun prêt n’a l’identifiant { $id }.
     .try = allod grants
-no-grant = { $peer } ne vous prête rien à { $path }.
+no-grant = { $peer } ne vous prête pas { $path }.
     .try = allod ask { $peer } { $path } --purpose FINALITÉ
 nothing-lent = { $has-selector ->
-    [yes] { $peer } n’a rien de vous à { $selector }.
-   *[no] { $peer } n’a rien de vous.
+    [yes] Vous ne prêtez pas { $selector } à { $peer }.
+   *[no] Vous ne prêtez rien à { $peer }.
  }
     .try = allod access { $peer }
 taken-back = { $peer } a repris { $path } le { $at }.
@@ -20,9 +20,9 @@ given-back = Vous avez rendu { $path } à { $peer } le { $at }.
 is-gift = { $peer } vous a donné { $path } : cela se trouve dans vos propres fiches.
     .try = allod list { $kind }
 only-companies-give = Seule une entreprise peut donner des informations pour de bon. Vous prêtez les vôtres, et pouvez les reprendre.
-    .try = la même chose sans --mode give
+    .try = la même commande sans --mode give
 gift-asked = On peut demander à emprunter des informations, pas à les garder.
-    .try = la même chose sans --mode give
+    .try = la même commande sans --mode give
 own-grant = { $id } vient de vous : vous ne pouvez pas le rendre.
     .try = allod revoke { $id }
 no-grant-of-record = { $peer } ne vous prête rien de { $record }.
@@ -34,41 +34,41 @@ grant-is-over = Le prêt { $id } est terminé : { $state ->
    *[other] il a pris fin
  }.
     .try = allod grants show { $id }
-grant-expired = Ce que { $peer } prêtait à { $path } a pris fin le { $at }, comme convenu.
+grant-expired = { $peer } vous prêtait { $path } jusqu’au { $at }. Ce prêt est terminé.
     .try = allod ask { $peer } { $path } --purpose FINALITÉ, si vous en avez encore besoin
-grant-not-yet = Ce que { $peer } prête à { $path } commence le { $at }.
-    .try = la même chose à ce moment-là
-lease-over = Plus de nouvelles de { $peer } depuis le { $heard }, et le délai a pris fin le { $ended }.
+grant-not-yet = { $peer } ne vous prête { $path } qu’à partir du { $at }.
+    .try = de nouveau après cette date
+lease-over = Sans nouvelles de { $peer } depuis le { $heard }, votre copie n’était lisible que jusqu’au { $ended }.
     .try = allod peers show { $peer }
-not-arrived = { $peer } vous prête { $path }, mais c’est vide ou encore en chemin.
+not-arrived = { $peer } ne vous a encore envoyé aucune valeur pour { $path }.
     .try = allod sync { $peer }
-no-live-answer = Ceci se lit en direct, et { $peer } n’a pas répondu.
+no-live-answer = { $peer } doit être en ligne pour cette lecture, et n’a pas répondu.
     .try = allod peers show { $peer }
-too-many-reads = { $path } de { $peer } a été lu { $most } fois en une heure, le maximum.
-    .try = la même chose dans une heure
+too-many-reads = Vous avez lu { $path } chez { $peer } { $most } fois en une heure. C’est le maximum.
+    .try = de nouveau dans une heure
 bad-end = Cette date est déjà passée.
     .try = --until 30d
-bad-lease = Un délai dure de { $least_s } à { $most_s } secondes.
+bad-lease = La durée de --lease doit être comprise entre { $least_s } et { $most_s } secondes.
     .try = --lease 7d
 no-lease = { $mode ->
     [give] Ce qui est donné l’est pour de bon, et n’a pas de délai.
-    [once] Ce qui est prêté une fois se lit jusqu’à la fin du prêt, et n’a pas de délai.
-   *[reference] Ce qui se lit en direct n’est pas gardé, et n’a pas de délai.
+    [once] --lease ne s’applique pas : dans ce mode, la copie reste lisible jusqu’à la fin du prêt.
+   *[reference] --lease ne s’applique pas : dans ce mode, aucune copie n’est gardée.
  }
-    .try = la même chose sans --lease, ou avec --mode follow
-bad-selection = Une demande ou un prêt porte sur un à { $most } sélecteurs.
-    .try = genre/id/champ ou genre/*/champ, par exemple contact/me/email
-lent-not-heard = Pas de nouvelles de { $peer } depuis que ce nœud a été rétabli : ce qui est prêté a pu être repris entre-temps.
+    .try = la même commande sans --lease, ou avec --mode follow
+bad-selection = Vous pouvez prêter ou demander de 1 à { $most } informations à la fois.
+    .try = un chemin comme contact/me/email, ou transaction/*/amount pour tous les montants
+lent-not-heard = Vous êtes sans nouvelles de { $peer } depuis la restauration de vos données. Ce prêt a pu être repris entre-temps.
     .try = de nouveau quand { $peer } sera en ligne (allod peers)
-cli-revoke-selectors-of-peer = { $grant } est un prêt, et se reprend en entier.
-    .try = allod revoke NOM SÉLECTEUR
-cli-revoke-needs-peer = { $path } est un champ : dites à qui le reprendre.
+cli-revoke-selectors-of-peer = { $grant } désigne un prêt entier. Pour n’en reprendre qu’une partie, indiquez qui l’a.
+    .try = allod revoke NOM CHEMIN
+cli-revoke-needs-peer = Indiquez à qui vous voulez reprendre { $path }.
     .try = allod grants --given, puis allod revoke NOM { $path }
 
 ## Affichage.
 
-leaving = Ceci part chez { $peer }.
-leaving-nothing-yet = (pas encore de valeur ; celles qui viendront partiront aussi)
+leaving = Voici ce que va recevoir { $peer }.
+leaving-nothing-yet = (rien pour l’instant ; ce que vous ajouterez sera envoyé aussi)
 leaving-more = et { $count } de plus
 leaving-more-at-least = et au moins { $count } de plus
 leaving-purpose = pour : { $purpose }
@@ -88,9 +88,9 @@ gift-done = Donné à { $peer } pour de bon : { $selectors } ({ $grant }).
 gift-stop = Pour arrêter les mises à jour : allod revoke { $grant }
 gift-stopped = { $peer } ne reçoit plus les changements de { $things }, et garde ce qui est arrivé.
 gift-refused = Vous ne recevez plus { $things } de { $peer }.
-gift-stays = Ce qui est arrivé reste à vous. Pour le supprimer aussi : allod give-back { $grant } --remove
+gift-stays = Ce qui est arrivé reste à vous. Pour le retirer aussi : allod give-back { $grant } --remove
 gift-removed = { $count ->
-    [0] Il n’en restait rien à supprimer.
+    [0] Il n’en restait rien à retirer.
     [1] 1 valeur a été retirée.
    *[other] { $count } valeurs ont été retirées.
  }
@@ -99,8 +99,8 @@ give-back-told = { $peer } est au courant.
 give-back-queued = { $peer } l’apprendra dès que possible.
 access-given = Vous avez donné { $thing } à { $peer } pour de bon.
 access-given-to-us = { $peer } vous a donné { $thing } pour de bon.
-gift-direction-given = nous donnons
-gift-direction-held = ils donnent
+gift-direction-given = vous donnez
+gift-direction-held = on vous donne
 grant-state-returned = rendu
 grant-state-refused = refusé
 grant-state-stopped = arrêté
@@ -116,18 +116,18 @@ revoke-away = { $peer } est hors ligne{ $has-until ->
     [yes] {" "}et peut lire sa copie jusqu’au { $until } au plus tard.
    *[no] , et le saura à son retour.
  }
-revoke-unanswered = { $peer } est en ligne, mais n’a pas encore dit l’avoir appris{ $has-until ->
-    [yes] {" "}; sa copie se lit jusqu’au { $until } au plus tard.
+revoke-unanswered = { $peer } est en ligne, mais n’a pas encore répondu{ $has-until ->
+    [yes] {" "}; sa copie reste lisible jusqu’au { $until } au plus tard.
    *[no] .
  }
 revoke-untold = Impossible d’avertir { $peer } : vos données sont une copie plus ancienne que celle qu’il connaît. { $has-until ->
-    [yes] Sa copie se lit jusqu’au { $until } au plus tard.
+    [yes] Sa copie reste lisible jusqu’au { $until } au plus tard.
    *[no] Il garde sa copie.
  }
     .try = allod forget { $peer } sur les deux ordinateurs
 revoke-limits = { $peer } peut se souvenir de ce qui a été lu avant.
-no-grants = Rien n’est prêté, dans aucun sens.
-no-use = Aucune lecture n’a été signalée.
+no-grants = Vous ne prêtez rien, et on ne vous prête rien.
+no-use = Aucune utilisation n’a été signalée.
 no-access = Personne ne reçoit { $thing } en ce moment.
 access-has = { $peer } reçoit { $thing } { $has-until ->
     [yes] jusqu’au { $until }.
@@ -143,23 +143,23 @@ used-by-us = vous l’avez lu { $count } fois
 purge-confirmed = supprimée, nous dit-on
 purge-said = { $peer } a dit le { $at } avoir supprimé sa copie.
 purge-not-said = { $peer } n’a pas encore dit avoir supprimé sa copie.{ $has-until ->
-    [yes] {" "}Elle se lit jusqu’au { $until } au plus tard.
+    [yes] {" "}Elle reste lisible jusqu’au { $until } au plus tard.
    *[no] {""}
  }
 purge-heard = demande reçue, sans confirmation écrite
 purge-lost = perdue à la restauration, sans confirmation
 purge-unconfirmed-heard = { $peer } a reçu la demande, mais n’a pas encore dit par écrit avoir supprimé sa copie.
 purge-unconfirmed-lost = Depuis la restauration d’une sauvegarde, { $peer } n’a plus trace de ce prêt. La suppression n’est pas confirmée : une copie peut subsister ailleurs.
-purge-awaited = pas encore dite supprimée
+purge-awaited = suppression non confirmée
 purge-none = {""}
-direction-given = nous prêtons
-direction-held = ils prêtent
-grant-state-active = actif
-grant-state-suspended = attend votre accord
+direction-given = vous prêtez
+direction-held = on vous prête
+grant-state-active = en cours
+grant-state-suspended = en pause
 grant-state-revoked = repris
-grant-state-expired = fini comme convenu
+grant-state-expired = arrivé à son terme
 mode-follow = avec les changements à venir
-mode-once = tel que c’est maintenant
+mode-once = sans les changements à venir
 mode-reference = lu ici à chaque fois
 
 ## Événements et historique.
@@ -167,11 +167,11 @@ mode-reference = lu ici à chaque fois
 event-granted = prêté entre vous et { $peer } : { $selectors } ({ $grant })
 event-revoked = repris entre vous et { $peer } : { $selectors } ({ $grant })
 event-gave-back = rendu entre vous et { $peer } : { $selectors } ({ $grant })
-event-purged = { $peer } dit avoir abandonné ce qui était prêté ({ $grant })
+event-purged = { $peer } dit avoir supprimé sa copie ({ $grant })
 event-used = { $peer } a lu { $path } ({ $grant })
 log-granted = a prêté { $selectors }, pour { $purpose }, { $mode ->
     [follow] avec les changements à venir
-    [once] tel que c’est maintenant
+    [once] sans les changements à venir
    *[reference] à lire ici à chaque fois
  }
 log-keys = nouvelles clés pour { $selectors }
@@ -189,29 +189,29 @@ log-gift = a donné { $selectors } pour de bon
 log-gift-stopped = n’envoie plus les changements de { $selectors }
 log-gift-refused = ne veut plus recevoir { $selectors }
 log-gift-ended = n’attend plus de changements de { $selectors }
-log-purged = a abandonné les clés et les copies de { $selectors }
-log-purged-cells = a abandonné ce qui était retiré de { $selectors }
+log-purged = dit avoir supprimé sa copie de { $selectors }
+log-purged-cells = dit avoir supprimé les valeurs retirées de { $selectors }
 log-read = a demandé à lire { $selectors }
 log-served = a répondu avec la valeur de { $selectors }
-log-served-nothing = a répondu : rien à { $selectors }
+log-served-nothing = a répondu que { $selectors } est vide
 log-served-refused = a refusé de répondre pour { $selectors }
 log-served-too-many = a refusé : trop de lectures de { $selectors }
-log-used = s’est servi de { $selectors } ({ $count } fois)
+log-used = a utilisé { $selectors } ({ $count } fois)
 
 ## Aide.
 
-help-grant = Prête des champs à une relation ; montre d’abord les valeurs
-help-grant-lease = Combien de temps il peut lire sans nouvelles de vous [sinon 7d]
-help-grants = Tous les prêts et leur état
-help-grants-given = Ce que nous prêtons
-help-grants-held = Ce que d’autres nous prêtent
-help-grants-show = Un prêt, ses entrées et ses usages
-help-used = Les usages signalés par les relations
-help-revoke = Reprend un prêt, des sélecteurs d’une relation, ou tout ce qu’elle a
-help-revoke-target = L’id d’un prêt, ou le nom d’une relation
-help-revoke-more = « Revoke », c’est reprendre. C’est durable avant d’être confirmé. Cela arrête la suite : ce qui a été lu avant peut rester en mémoire.
-help-grant-mode = follow (versions suivantes aussi), once (cette version), reference (chaque lecture interroge), give (d’une entreprise, pour de bon) [sinon follow]
+help-grant = Prête des informations à une entreprise ou à une personne, après les avoir affichées
+help-grant-lease = Combien de temps la copie reste lisible quand vous êtes hors ligne [par défaut : 7d]
+help-grants = Liste ce que vous prêtez et ce qu’on vous prête
+help-grants-given = Seulement ce que vous prêtez
+help-grants-held = Seulement ce qu’on vous prête
+help-grants-show = Affiche un prêt, son historique et ses utilisations
+help-used = Affiche ce que les autres disent avoir utilisé
+help-revoke = Reprend un prêt, certaines informations, ou tout ce que quelqu’un a de vous
+help-revoke-target = L’identifiant d’un prêt, ou le nom de son destinataire
+help-revoke-more = Dès la fin de la commande, plus rien n’est envoyé, même après une coupure de courant. Le destinataire peut se souvenir de ce qu’il a déjà lu.
+help-grant-mode = follow (versions suivantes aussi), once (cette version), reference (chaque lecture interroge), give (d’une entreprise, pour de bon) [par défaut : follow]
 help-give-back = Rend ce qu’on vous a prêté, ou refuse ce qu’une entreprise vous donne
-help-give-back-remove = Supprimer aussi les valeurs données, sauf celles que vous avez modifiées
-help-access = Qui a un champ, ou ce qui passe entre nous et une relation
-help-access-target = genre/id/champ, ou le nom d’une relation
+help-give-back-remove = Retirer aussi les valeurs données, sauf celles que vous avez modifiées
+help-access = Montre qui a une information, ou les prêts entre vous et quelqu’un
+help-access-target = Un chemin comme contact/me/email, ou le nom d’une entreprise ou d’une personne

@@ -1,8 +1,8 @@
 ## Errors.
 
-no-such-import = No import has the id { $id }.
+no-such-import = No file that you brought in has the id { $id }.
     .try = allod imports
-import-is-undone = This import was undone on { $at }.
+import-is-undone = You already undid this file on { $at }.
     .try = allod imports
 node-no-own-card = { $cards ->
     [0] There is no contact in this file.
@@ -11,23 +11,23 @@ node-no-own-card = { $cards ->
     .try = allod import FILE --me, with a file that holds your own card alone
 node-several-own-cards = Several contacts in this file could be you: { $fits }.
     .try = allod import FILE --me, with a file that holds your own card alone
-node-import-too-large = The file has { $bytes } bytes, and { $most } are the most.
-    .try = split the file, and import the parts one by one
+node-import-too-large = The file has { $bytes } bytes. The limit is { $most }.
+    .try = split the file, and bring in the parts one by one
 node-import-too-many-records = The file holds more than { $most } records.
-    .try = split the file, and import the parts one by one
-node-import-item-too-large = Item { $item } of the file is larger than { $most } bytes, which is no record.
+    .try = split the file, and bring in the parts one by one
+node-import-item-too-large = Item { $item } of the file is too large for a record. The limit is { $most } bytes.
     .try = put the objects of the file into one array, or one on a line
-node-import-too-many-columns = The table has { $columns } columns, and { $most } are the most.
-    .try = leave columns out, and import the rest
-node-import-unknown = This is { import-looks-like }, which cannot be imported.
+node-import-too-many-columns = The table has { $columns } columns. The limit is { $most }.
+    .try = remove the columns that you do not need
+node-import-unknown = This is { import-looks-like }, which Allod cannot read.
     .try = allod import FILE --format vcard|csv|json, if it is one of these
 node-import-needs-kind = What are the rows of this { $format } file?
     .try = allod import FILE --kind contact, if they are people; else transaction, consumption, document…
-node-import-no-header = Line { $line } should name the columns, but "{ $cell }" is no name.
+node-import-no-header = Line { $line } should name the columns, but "{ $cell }" is not a name.
     .try = add a first line that names the columns, as date;amount;description
 node-import-which-day = "{ $cell }" in the column "{ $column }" may be in either of two months: no line of the file tells whether the day or the month comes first.
     .try = echo days = \"day-first\" > map.toml; allod import FILE --map map.toml # or month-first
-node-import-which-point = "{ $cell }" in the column "{ $column }" may be thousands or a fraction: no line of the file tells what stands before the cents.
+node-import-which-point = "{ $cell }" in the column "{ $column }" can be read in two ways: the file does not show whether cents follow a point or a comma.
     .try = echo decimal = \",\" > map.toml; allod import FILE --map map.toml # or .
 node-import-which-column = { $field ->
     [date] It is not clear which column holds the day of each payment.
@@ -35,34 +35,34 @@ node-import-which-column = { $field ->
  }
     .try = echo columns.{ $field } = \"TITLE OF THE COLUMN\" > map.toml; allod import FILE --map map.toml
 node-import-no-column = The table has no column "{ $column }".
-    .try = look at the line of the file that names its columns, and write the name as it stands there
+    .try = the name exactly as the file writes it
 node-import-bad-map = The file given with --map cannot be read: { $why }.
     .try = echo columns.amount = \"TITLE OF THE COLUMN\" > map.toml; allod import FILE --map map.toml
 node-import-broken = The JSON breaks at line { $line }, column { $column }: { $fault ->
     [cut] it ends in the middle
-    [value] a value should stand there
-    [separator] a comma, a colon or a closing bracket should stand there
-    [trailing-comma] a comma stands there with nothing behind it
-    [name] a name in quotation marks should stand there
-    [number] a number stands there that is none
-    [text] a text stands there that is not written as JSON writes texts
-    [more] something stands behind its end
+    [value] a value is expected
+    [separator] a comma, a colon or a closing bracket is expected
+    [trailing-comma] nothing follows a comma
+    [name] a name in quotation marks is expected
+    [number] a number is written wrongly
+    [text] a text is written wrongly
+    [more] there is more after its end
     [too-deep] it is nested too deep
-    [records] an array of records should stand there
-   *[other] something else should stand there
+    [records] an array of records is expected
+   *[other] something else is expected
  }.
     .try = export the file again where it came from; this one is damaged or cut off
-node-import-newer = This export has version { $version }, and this node reads version 1.
-    .try = update this node, then import again
+node-import-newer = This export has version { $version }, and this Allod reads version 1.
+    .try = a newer Allod
 node-import-nothing = { $has-skip ->
-    [yes] No record of this file can be imported; { import-where }: { $skip }
+    [yes] No record of this file can be brought in; { import-where }: { $skip }
    *[no] No record was found in { import-looks-like }
  }.
     .try = open the file to see what it holds, or name its format with --format
-cli-file-too-large = { $path } is larger than the { $mebibytes } MiB that an import may have.
-    .try = a smaller file, in several imports
-cli-import-held-back = What others have was left as it was.
-    .try = the same with --yes
+cli-file-too-large = { $path } is too large. The limit is { $mebibytes } MiB.
+    .try = split the file, and bring in the parts one by one
+cli-import-held-back = The things that you lend were not changed.
+    .try = the same command with --yes
 cli-import-skipped = { $count } { $count ->
     [one] part was
    *[other] parts were
@@ -170,7 +170,7 @@ import-stay-removed = { $count } { $count ->
     [one] record that you removed stays
    *[other] records that you removed stay
  } removed.
-import-dry = Nothing was written.
+import-dry = Nothing was saved.
 import-look = To look at it: allod get { SHELL($record) }
 import-look-at-kind = To look at them: allod list { $kind }
 import-look-at-all = To look at them: allod list
@@ -202,8 +202,8 @@ import-and-more = And { $count } more.
 import-not-released = They stay as they were.
 import-released = Changed.
 import-undone = { $count } { $count ->
-    [one] record that this import had added is gone.
-   *[other] records that this import had added are gone.
+    [one] record that this file had added is gone.
+   *[other] records that this file had added are gone.
  }
 import-restored = { $count } { $count ->
     [one] record is as it was before.
@@ -213,7 +213,7 @@ import-kept = { $count } { $count ->
     [one] record stays, because it was changed since.
    *[other] records stay, because they were changed since.
  }
-import-nothing-to-undo = This import had changed nothing, so there is nothing to undo.
+import-nothing-to-undo = This file had changed nothing, so there is nothing to undo.
 import-progress = { $percent } % read
 import-more-skipped = And { $count } more: allod import { SHELL($file) } { $is_told ->
     [0] {""}
@@ -250,15 +250,15 @@ import-looks-like = { $looks_like ->
     [no-records] an export without records
    *[other] something else
  }
-import-skip-above-header = stands above the line that names the columns
+import-skip-above-header = is above the line that names the columns
 import-skip-header-again = names the columns again
-import-skip-other-table = another table begins here; skipped up to line { $last_line }. Put it into a file of its own to import it
-import-skip-units = tells the units of the columns
+import-skip-other-table = another table begins here; skipped up to line { $last_line }. Put it into a file of its own to bring it in
+import-skip-units = gives the units of the columns
 import-skip-total = is a total
-import-skip-balance = tells a balance, and no payment
+import-skip-balance = is a balance, not a payment
 import-skip-no-amount = has no amount
 import-skip-undone = was declined or cancelled
-import-skip-no-day = has no date, so it is no row of the table
+import-skip-no-day = has no date, so it is not part of the table
 import-skip-remark = is a remark
 import-skip-short-row = has { $cells } { $cells ->
     [one] cell
@@ -274,7 +274,7 @@ import-skip-other-width = has { $cells } { $cells ->
     [one] cell
    *[other] cells
  } where the header has { $columns }
-import-skip-too-many-fields = has { $fields } fields; { $most } are the most
+import-skip-too-many-fields = has { $fields } values; the limit is { $most }
 import-skip-no-value = holds no value
 import-skip-same-row = is the same as a row above
 import-skip-same-item = is the same as an item above
@@ -295,25 +295,25 @@ import-skip-other-list = { $count ->
 import-skip-no-record = has no "record" of the form kind/id, or no "fields"
 import-skip-other-kind = is of the kind { $kind }, and only { $wanted } was asked for
 import-skip-no-name = "{ $text }" is not a name: a to z, then a to z, 0 to 9, _ . -, 64 at most
-import-skip-own-id = the field "id" is the record's own
-import-skip-no-type = "{ $word }" is no type
-import-skip-not-of-type = "{ $text }" is no value of the type { $expected }
+import-skip-own-id = the name "id" is reserved
+import-skip-no-type = "{ $word }" is not a type
+import-skip-not-of-type = "{ $text }" is not a value of the type { $expected }
 import-skip-bad-shape = lists and maps hold up to { $most } single values, a map in order of name
 import-skip-card-cut-off = the card that begins here is cut off: it has no END:VCARD
 import-skip-card-too-long = the card that begins here has more than { $most } properties
 import-skip-empty-card = the card that begins here is empty
 import-skip-outside-cards = { $lines ->
-    [one] stands outside of any card
-   *[other] { $lines } lines from here stand outside of any card
+    [one] is outside any card
+   *[other] { $lines } lines from here are outside any card
  }
-import-skip-property-too-large = the property has { $bytes } bytes; { $most } are the most
-import-skip-no-colon = has no colon, so it is no property
+import-skip-property-too-large = the property has { $bytes } bytes; the limit is { $most }
+import-skip-no-colon = has no colon, so it is not a property
 import-skip-unreadable = the value of { $property } cannot be read
-import-skip-record-full = { $property }: a record has { $most } fields at most
+import-skip-record-full = { $property }: a record holds at most { $most } things
 import-skip-no-peer = { $records } { $records ->
     [one] record
    *[other] records
- } left out: nobody here is called that; pair with them, then import the file again
+ } left out: you are connected with nobody of that name; connect first, then bring in the file again
 import-skip-more = { $count } more { $count ->
     [one] was
    *[other] were
@@ -323,22 +323,22 @@ export-done = { $count } { $count ->
    *[other] records
  } written to { $file }.
 export-nothing = You have no records of your own. What others lend you is theirs, and is not exported.
-no-imports = Nothing was imported yet.
+no-imports = You have not brought in any files yet.
 
 ## Help.
 
-help-import = Brings in files; doing it again changes nothing
+help-import = Brings in files; the same file twice changes nothing
 help-import-file = vCard, CSV, JSON, or what allod export wrote
-help-import-me = One card is your own: it goes to contact/me
-help-import-dry-run = Say what would happen, and write nothing
+help-import-me = Save your own card from the file as contact/me
+help-import-dry-run = Show what would happen, and save nothing
 help-import-strict = Exit code 1 if something was left out or held back
-help-import-undo = Takes an import back, except what was changed since; allod imports shows their ids
-help-import-yes = Also change what others have
-help-import-more = What others have of you changes only after a yes. Without a terminal it stays as it was and stands in held_back; the same command with --yes changes it.
-help-imports = What each import brought, newest first
-help-import-format = Read it as vcard, csv, json or allod [else it is recognised]
+help-import-undo = Undo a file, except what has changed since; allod imports lists the ids
+help-import-yes = Also change things that you lend
+help-import-more = Allod asks before it changes anything that you lend. Without a terminal it leaves those things as they are and lists them in held_back. Add --yes to change them.
+help-imports = Lists the files that you brought in, newest first
+help-import-format = Read it as vcard, csv, json or allod [default: detect it]
 help-import-kind = Make records of this kind
-help-import-map = Take the columns of a table from this file, now and for others like it
-help-import-about = Each record is about the peer whose name stands in this column
-help-export = Your own records, as one JSON document; not what others lend you
-help-export-to = Into this new file, readable by you alone [else stdout]
+help-import-map = Read what the columns mean from this file, and remember it for similar tables
+help-import-about = The column that names the customer of each row
+help-export = Exports your own records as JSON, without what is lent to you
+help-export-to = Write to this new file, which only you can read [default: stdout]

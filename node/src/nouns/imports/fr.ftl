@@ -1,8 +1,8 @@
 ## Erreurs.
 
-no-such-import = Aucun import ne s’appelle { $id }.
+no-such-import = Aucun fichier ajouté n’a l’identifiant { $id }.
     .try = allod imports
-import-is-undone = Cet import a déjà été annulé, le { $at }.
+import-is-undone = Vous avez déjà annulé ce fichier le { $at }.
     .try = allod imports
 node-no-own-card = { $cards ->
     [0] Il n’y a aucun contact dans ce fichier.
@@ -11,23 +11,23 @@ node-no-own-card = { $cards ->
     .try = allod import FICHIER --me, avec un fichier qui ne contient que votre carte
 node-several-own-cards = Plusieurs contacts de ce fichier pourraient être vous : { $fits }.
     .try = allod import FICHIER --me, avec un fichier qui ne contient que votre carte
-node-import-too-large = Le fichier a { $bytes } octets, et le maximum est de { $most }.
-    .try = couper le fichier, et importer les parties une à une
+node-import-too-large = Le fichier fait { $bytes } octets. Le maximum est de { $most }.
+    .try = découper le fichier, puis ajouter les parties une à une
 node-import-too-many-records = Le fichier contient plus de { $most } fiches.
-    .try = couper le fichier, et importer les parties une à une
-node-import-item-too-large = L’élément { $item } du fichier dépasse { $most } octets ; ce n’est pas une fiche.
+    .try = découper le fichier, puis ajouter les parties une à une
+node-import-item-too-large = L’élément { $item } du fichier est trop gros pour une fiche. Le maximum est de { $most } octets.
     .try = mettre les objets du fichier dans une seule liste, ou un par ligne
-node-import-too-many-columns = Le tableau a { $columns } colonnes, et le maximum est de { $most }.
-    .try = enlever des colonnes, et importer le reste
-node-import-unknown = Le fichier semble être { import-looks-like }, ce qui ne s’importe pas.
+node-import-too-many-columns = Le tableau a { $columns } colonnes. Le maximum est de { $most }.
+    .try = enlever les colonnes inutiles
+node-import-unknown = Le fichier semble être { import-looks-like }. Allod ne sait pas le lire.
     .try = allod import FICHIER --format vcard|csv|json, si c’en est un
-node-import-needs-kind = Que sont les lignes de ce fichier { $format } ?
+node-import-needs-kind = Que représentent les lignes de ce fichier { $format } ?
     .try = allod import FICHIER --kind contact, si ce sont des personnes ; sinon transaction, consumption, document…
 node-import-no-header = La ligne { $line } devrait nommer les colonnes, mais « { $cell } » n’est pas un nom.
     .try = ajouter une première ligne qui nomme les colonnes, comme date;montant;description
 node-import-which-day = « { $cell } », dans la colonne « { $column } », peut tomber dans deux mois différents : rien dans le fichier ne dit si le jour ou le mois vient en premier.
     .try = echo days = \"day-first\" > map.toml; allod import FICHIER --map map.toml # ou month-first
-node-import-which-point = « { $cell } », dans la colonne « { $column } », peut se compter en milliers ou en unités : rien dans le fichier ne dit ce qui précède les centimes.
+node-import-which-point = « { $cell } », dans la colonne « { $column } », peut se lire de deux façons : le fichier ne dit pas si les centimes suivent un point ou une virgule.
     .try = echo decimal = \",\" > map.toml; allod import FICHIER --map map.toml # ou .
 node-import-which-column = { $field ->
     [date] On ne voit pas quelle colonne donne le jour de chaque opération.
@@ -35,38 +35,38 @@ node-import-which-column = { $field ->
  }
     .try = echo columns.{ $field } = \"TITRE DE LA COLONNE\" > map.toml; allod import FICHIER --map map.toml
 node-import-no-column = Le tableau n’a pas de colonne « { $column } ».
-    .try = regardez la ligne du fichier qui nomme ses colonnes, et recopiez le nom tel quel
+    .try = le nom tel qu’il est écrit dans le fichier
 node-import-bad-map = Le fichier donné avec --map ne se lit pas : { $why }.
     .try = echo columns.amount = \"TITRE DE LA COLONNE\" > map.toml; allod import FICHIER --map map.toml
 node-import-broken = Le JSON est abîmé à la ligne { $line }, colonne { $column } : { $fault ->
     [cut] il s’arrête au milieu
-    [value] il y faudrait une valeur
-    [separator] il y faudrait une virgule, deux points ou une parenthèse fermante
+    [value] il manque une valeur
+    [separator] il manque une virgule, deux points ou une parenthèse fermante
     [trailing-comma] il y a une virgule, et rien derrière
-    [name] il y faudrait un nom entre guillemets
-    [number] il y a un nombre qui n’en est pas un
-    [text] il y a un texte qui n’est pas écrit comme le veut JSON
+    [name] il manque un nom entre guillemets
+    [number] un nombre est mal écrit
+    [text] un texte est mal écrit
     [more] il y a encore quelque chose après sa fin
     [too-deep] il est imbriqué trop profondément
-    [records] il y faudrait une liste de fiches
-   *[other] il y faudrait autre chose
+    [records] il manque une liste de fiches
+   *[other] ce caractère est inattendu
  }.
     .try = l’exporter de nouveau de là où il vient ; ce fichier est abîmé ou coupé
-node-import-newer = Cet export est de la version { $version }, et ce nœud lit la version 1.
-    .try = un Allod plus récent, puis importer de nouveau
+node-import-newer = Cet export est de la version { $version }, et votre Allod lit la version 1.
+    .try = un Allod plus récent
 node-import-nothing = { $has-skip ->
-    [yes] Aucune fiche de ce fichier ne peut être importée{"\u202F"}; { import-where } : { $skip }
+    [yes] Aucune fiche de ce fichier ne peut être ajoutée{"\u202F"}; { import-where } : { $skip }
    *[no] Aucune fiche n’a été trouvée dans { import-looks-like }
  }.
     .try = ouvrir le fichier pour voir ce qu’il contient, ou nommer son format avec --format
-cli-file-too-large = { $path } dépasse les { $mebibytes } Mio permis pour un import.
-    .try = un fichier plus petit, en plusieurs imports
-cli-import-held-back = Ce que d’autres ont est resté comme avant.
+cli-file-too-large = { $path } est trop gros. Le maximum est de { $mebibytes } Mio.
+    .try = découper le fichier, puis ajouter les parties une à une
+cli-import-held-back = Les informations que vous prêtez n’ont pas été modifiées.
     .try = la même commande avec --yes
 cli-import-skipped = { $count } { $count ->
-    [one] partie a été sautée
-   *[other] parties ont été sautées
- }, et --strict était donné.
+    [one] partie a été ignorée
+   *[other] parties ont été ignorées
+ }, ce que --strict interdit.
     .try = sans --strict, pour continuer sans elles
 
 ## Affichage.
@@ -170,7 +170,7 @@ import-stay-removed = { $count } { $count ->
     [one] fiche que vous avez retirée reste absente.
    *[other] fiches que vous avez retirées restent absentes.
  }
-import-dry = Rien n’a été écrit.
+import-dry = Rien n’a été enregistré.
 import-look = Pour voir la fiche : allod get { SHELL($record) }
 import-look-at-kind = Pour voir les fiches : allod list { $kind }
 import-look-at-all = Pour voir les fiches : allod list
@@ -182,7 +182,7 @@ import-would-reach = Cela changerait ce que { $peers } { $count ->
     [one] a
    *[other] ont
  } de vous :
-import-undo-would-reach = Annuler cet import changerait ce que { $peers } { $count ->
+import-undo-would-reach = Annuler ce fichier changerait ce que { $peers } { $count ->
     [one] a
    *[other] ont
  } de vous :
@@ -202,8 +202,8 @@ import-and-more = Et { $count } de plus.
 import-not-released = Elles restent comme avant.
 import-released = C’est changé.
 import-undone = { $count } { $count ->
-    [one] fiche ajoutée par cet import est partie.
-   *[other] fiches ajoutées par cet import sont parties.
+    [one] fiche ajoutée par ce fichier a été retirée.
+   *[other] fiches ajoutées par ce fichier ont été retirées.
  }
 import-restored = { $count } { $count ->
     [one] fiche est de nouveau comme avant.
@@ -213,7 +213,7 @@ import-kept = { $count } { $count ->
     [one] fiche reste, parce qu’elle a changé depuis.
    *[other] fiches restent, parce qu’elles ont changé depuis.
  }
-import-nothing-to-undo = Cet import n’avait rien changé ; il n’y a rien à annuler.
+import-nothing-to-undo = Ce fichier n’avait rien changé ; il n’y a rien à annuler.
 import-progress = { $percent } % lus
 import-more-skipped = Et { $count } de plus : allod import { SHELL($file) } { $is_told ->
     [0] {""}
@@ -252,7 +252,7 @@ import-looks-like = { $looks_like ->
  }
 import-skip-above-header = est au-dessus de la ligne qui nomme les colonnes
 import-skip-header-again = nomme de nouveau les colonnes
-import-skip-other-table = un autre tableau commence ici ; tout est sauté jusqu’à la ligne { $last_line }. Pour l’importer, mettez-le dans un fichier à part
+import-skip-other-table = un autre tableau commence ici ; tout est ignoré jusqu’à la ligne { $last_line }. Pour l’ajouter, mettez-le dans un fichier à part
 import-skip-units = donne les unités des colonnes
 import-skip-total = est un total
 import-skip-balance = donne un solde, et non une opération
@@ -266,15 +266,15 @@ import-skip-short-row = a { $cells } { $cells ->
  } là où l’en-tête en a { $columns } ; celles qui manquent comptent comme vides
 import-skip-stays-text = « { $column } » ne se lit ni comme un nombre ni comme une date, et reste du texte
 import-skip-broken-letter = une lettre est abîmée dans le fichier
-import-skip-balance-gap = le solde ne suit pas de la ligne précédente ; il manque peut-être une opération
-import-skip-balances-unrelated = les soldes ne suivent pas des montants ; il manque peut-être des opérations
+import-skip-balance-gap = le solde ne concorde pas avec la ligne précédente ; il manque peut-être une opération
+import-skip-balances-unrelated = les soldes ne concordent pas avec les montants ; il manque peut-être des opérations
 import-skip-open-quote = un guillemet s’ouvre ici et ne se ferme jamais
 import-skip-open-quotes = un guillemet s’ouvre ici et ne se ferme jamais ; sauté jusqu’à la ligne { $last_line }
 import-skip-other-width = a { $cells } { $cells ->
     [one] cellule
    *[other] cellules
  } là où l’en-tête en a { $columns }
-import-skip-too-many-fields = a { $fields } champs ; le maximum est de { $most }
+import-skip-too-many-fields = a { $fields } informations ; le maximum est de { $most }
 import-skip-no-value = ne contient aucune valeur
 import-skip-same-row = est la même qu’une ligne plus haut
 import-skip-same-item = est le même qu’un élément plus haut
@@ -295,7 +295,7 @@ import-skip-other-list = { $count ->
 import-skip-no-record = n’a pas de « record » de la forme genre/id, ou pas de « fields »
 import-skip-other-kind = est du genre { $kind }, et seul { $wanted } était demandé
 import-skip-no-name = « { $text } » n’est pas un nom : a à z, puis a à z, 0 à 9, _ . -, 64 au plus
-import-skip-own-id = le champ « id » est celui de la fiche elle-même
+import-skip-own-id = le nom « id » est réservé
 import-skip-no-type = « { $word } » n’est pas un type
 import-skip-not-of-type = « { $text } » n’est pas une valeur du type { $expected }
 import-skip-bad-shape = les listes et les tables ont jusqu’à { $most } valeurs simples, et les noms d’une table sont dans l’ordre
@@ -309,11 +309,11 @@ import-skip-outside-cards = { $lines ->
 import-skip-property-too-large = la propriété a { $bytes } octets ; le maximum est de { $most }
 import-skip-no-colon = n’a pas de deux-points ; ce n’est pas une propriété
 import-skip-unreadable = la valeur de { $property } ne se lit pas
-import-skip-record-full = { $property } : une fiche a { $most } champs au plus
+import-skip-record-full = { $property } : une fiche a { $most } informations au plus
 import-skip-no-peer = { $records } { $records ->
     [one] fiche laissée
    *[other] fiches laissées
- } de côté : aucun contact ne porte ce nom ; faites l’appairage, puis importez de nouveau le fichier
+ } de côté : aucune relation ne porte ce nom ; reliez-vous d’abord, puis ajoutez de nouveau le fichier
 import-skip-more = { $count } de plus { $count ->
     [one] a été laissée
    *[other] ont été laissées
@@ -323,22 +323,22 @@ export-done = { $count } { $count ->
    *[other] fiches écrites
  } dans { $file }.
 export-nothing = Vous n’avez pas de fiches à vous. Ce que d’autres vous prêtent est à eux, et n’est pas exporté.
-no-imports = Rien n’a encore été importé.
+no-imports = Vous n’avez encore ajouté aucun fichier.
 
 ## Aide.
 
-help-import = Ajoute des fichiers ; le refaire ne change rien
+help-import = Ajoute des fichiers, sans créer de doublons
 help-import-file = vCard, CSV, JSON, ou ce que allod export a écrit
-help-import-me = Une carte est la vôtre : elle va dans contact/me
-help-import-dry-run = Dire ce qui se passerait, et ne rien écrire
+help-import-me = Enregistrer votre propre carte dans contact/me
+help-import-dry-run = Montrer ce qui se passerait, sans rien enregistrer
 help-import-strict = Code de sortie 1 si quelque chose a été laissé de côté ou retenu
-help-import-undo = Annule un import, sauf ce qui a changé depuis ; allod imports montre leurs identifiants
-help-import-yes = Changer aussi ce que d’autres ont
-help-import-more = Ce que d’autres ont de vous ne change qu’après un oui. Sans terminal, cela reste comme avant et figure dans held_back ; la même commande avec --yes le change.
-help-imports = Ce que chaque import a apporté, le plus récent d’abord
-help-import-format = Le lire comme vcard, csv, json ou allod [sinon il est reconnu]
-help-import-kind = Faire des fiches de ce genre
-help-import-map = Prendre les colonnes d’un tableau dans ce fichier, pour lui et pour ceux de la même forme
-help-import-about = Chaque fiche concerne le pair dont le nom est dans cette colonne
-help-export = Vos propres fiches, en un seul document JSON ; pas ce que d’autres vous prêtent
-help-export-to = Dans ce nouveau fichier, lisible par vous seul [sinon la sortie standard]
+help-import-undo = Annuler un fichier, sauf ce qui a changé depuis ; allod imports donne les identifiants
+help-import-yes = Modifier aussi les informations que vous prêtez
+help-import-more = Allod demande votre accord avant de modifier une information prêtée. Sans terminal, il la laisse telle quelle et la signale dans held_back. Ajoutez --yes pour la modifier.
+help-imports = Liste les fichiers ajoutés, du plus récent au plus ancien
+help-import-format = Le lire comme vcard, csv, json ou allod [par défaut : détection automatique]
+help-import-kind = Créer des fiches de cette catégorie
+help-import-map = Lire le sens des colonnes dans ce fichier, et le retenir pour les tableaux semblables
+help-import-about = La colonne qui donne le client de chaque ligne
+help-export = Exporte vos fiches en JSON, sans ce qu’on vous prête
+help-export-to = Écrire dans ce nouveau fichier, que personne d’autre ne pourra lire [par défaut : la sortie standard]

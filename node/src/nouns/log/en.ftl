@@ -1,33 +1,33 @@
 ## Errors.
 
-cli-log-not-whole = The logs do not hold together.
+cli-log-not-whole = The history is damaged.
     .try = allod doctor
 
 ## Output.
 
-no-entries = Nothing has passed yet.
-verify-ok = All { $count } { $count ->
+no-entries = Nothing has been exchanged yet.
+verify-ok = The history is intact ({ $count } { $count ->
     [one] entry
    *[other] entries
- } hold together.
+ }).
 way-sent = sent
 way-received = received
 verify-missing = Entry { $seq } of log { $log } with { $peer } is missing.
 verify-broken = Entry { $seq } of log { $log } with { $peer } does not follow the one before it.
-verify-signature = The signature of entry { $seq } in log { $log } with { $peer } does not hold.
-verify-body = The content of entry { $seq } in log { $log } with { $peer } does not open, or was changed.
+verify-signature = The signature of entry { $seq } in log { $log } with { $peer } is wrong.
+verify-body = The content of entry { $seq } in log { $log } with { $peer } cannot be decrypted, or was changed.
 verify-head = Log { $log } with { $peer } does not end where it should, at entry { $seq }.
-verify-fork = { $peer } and this node know two different histories, after entry { $seq } of log { $log }.
-verify-counts = The store does not hold as many records as it counted ({ $seq }).
+verify-fork = You and { $peer } have different histories after entry { $seq } of log { $log }.
+verify-counts = The database does not have the expected number of records ({ $seq }).
 
 ## Events and history.
 
-log-unreadable = said something that cannot be read (kind { $kind })
-log-unknown = said something that a newer program understands (kind { $kind })
+log-unreadable = sent a message that cannot be read (kind { $kind })
+log-unknown = sent a message that needs a newer Allod (kind { $kind })
 
 ## Help.
 
-help-log = All that passed, newest last; values never shown
-help-log-since = From when: a duration back (24h), a date (its beginning) or RFC 3339
-help-log-follow = Go on with what comes
-help-log-verify = Check chains and signatures; exit code 7 while they do not hold
+help-log = Shows the history of your exchanges, without the values
+help-log-since = Start this long ago (24h), on this date, or at this RFC 3339 time
+help-log-follow = Keep showing new entries
+help-log-verify = Check that the history is complete and signed; exit with 7 if not

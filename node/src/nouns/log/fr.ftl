@@ -1,33 +1,33 @@
 ## Erreurs.
 
-cli-log-not-whole = Les journaux ne sont pas intacts.
+cli-log-not-whole = L’historique est abîmé.
     .try = allod doctor
 
 ## Affichage.
 
 no-entries = Rien n’a encore été échangé.
-verify-ok = { $count ->
-    [one] L’unique entrée est intacte ({ $count }).
-   *[other] Les { $count } entrées sont intactes et dans l’ordre.
- }
+verify-ok = L’historique est intact ({ $count } { $count ->
+    [one] entrée
+   *[other] entrées
+ }).
 way-sent = envoyé
 way-received = reçu
 verify-missing = L’entrée { $seq } du journal { $log } avec { $peer } manque.
 verify-broken = L’entrée { $seq } du journal { $log } avec { $peer } ne suit pas celle qui la précède.
-verify-signature = La signature de l’entrée { $seq } du journal { $log } avec { $peer } ne tient pas.
-verify-body = Le contenu de l’entrée { $seq } du journal { $log } avec { $peer } ne s’ouvre pas, ou a été changé.
+verify-signature = La signature de l’entrée { $seq } du journal { $log } avec { $peer } est fausse.
+verify-body = Le contenu de l’entrée { $seq } du journal { $log } avec { $peer } est illisible ou a été modifié.
 verify-head = Le journal { $log } avec { $peer } ne finit pas où il devrait, à l’entrée { $seq }.
-verify-fork = { $peer } et ce nœud connaissent deux histoires différentes, après l’entrée { $seq } du journal { $log }.
-verify-counts = La base ne contient pas autant de fiches qu’elle en comptait ({ $seq }).
+verify-fork = Votre historique et celui de { $peer } divergent après l’entrée { $seq } du journal { $log }.
+verify-counts = La base ne contient pas le nombre de fiches attendu ({ $seq }).
 
 ## Événements et historique.
 
-log-unreadable = a dit quelque chose d’illisible (genre { $kind })
-log-unknown = a dit quelque chose qu’un programme plus récent comprend (genre { $kind })
+log-unreadable = a envoyé un message illisible (type { $kind })
+log-unknown = a envoyé un message qui demande un Allod plus récent (type { $kind })
 
 ## Aide.
 
-help-log = Tout ce qui est passé, le plus récent en dernier ; jamais de valeurs
-help-log-since = Depuis quand : une durée en arrière (24h), une date (son début) ou RFC 3339
-help-log-follow = Continuer avec ce qui arrive
-help-log-verify = Vérifier chaînes et signatures ; code de sortie 7 tant qu’elles ne tiennent pas
+help-log = Affiche l’historique de vos échanges, sans les valeurs
+help-log-since = Remonter d’une durée (24h), ou jusqu’à une date ou une heure RFC 3339
+help-log-follow = Continuer à afficher les nouvelles entrées
+help-log-verify = Vérifier que l’historique est complet et signé ; sinon, code de sortie 7

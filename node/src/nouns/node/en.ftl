@@ -1,8 +1,8 @@
 ## Errors.
 
-cli-phrase-unseen = The recovery phrase could not be shown, since this output is full or nobody reads it. The node in { $home } is not finished.
-    .try = allod init, where you can read what it says
-cli-no-own-name = What are you called? There is no terminal to ask at.
+cli-phrase-unseen = Your 24 words could not be shown, because the output is full or closed. The setup in { $home } is not finished.
+    .try = allod init, in a terminal
+cli-no-own-name = Allod needs your name, and cannot ask for it without a terminal.
     .try = allod init --name NAME
 cli-no-autostart = This system does not start Allod for you: { $why }.
     .try = allod run
@@ -12,12 +12,12 @@ cli-doctor-found = { $count } { $count ->
     [one] check needs
    *[other] checks need
  } your attention.
-    .try = what stands below each of them
+    .try = the advice under each of them
 
 ## Output.
 
-init-done = It is ready, { $name }. Your data is in { $home }.
-init-phrase = These 24 words open it if you forget the passphrase. Write them on paper: they are not shown again.
+init-done = Allod is ready, { $name }. Your data is in { $home }.
+init-phrase = These 24 words open your data if you forget the passphrase. Write them on paper: they are not shown again.
 init-next = What to do next:
     {"  "}allod run       starts Allod. Leave that window open, and open another one for the rest.
     {"  "}allod me        notes your name, address and phone, for you to lend.
@@ -29,93 +29,93 @@ init-ask-name = { $kind ->
     [vendor] What is your company called? Customers will see this name:
    *[person] What is your name? The companies that you connect with will see it:
  }{" "}
-init-ask-name-again = Type a name, not longer than a line.
+init-ask-name-again = Type a short name.
 run-ready = ready
 run-locked = Allod is locked. Nobody can reach you until you open it: allod unlock
 run-stays = Leave this window open: Allod runs as long as it does. To start it with your computer: allod service install
 service-installed = Allod starts when you log in.
 service-needs-desktop = There is no systemd for you here, so Allod only starts when you log in to a desktop.
 service-absent = Allod does not start by itself.
-service-runs = It runs now.
-service-rests = It does not run now.
-stop-done = The node stopped.
-lock-done = The vault is locked: the keys are gone from memory until allod unlock.
-unlock-done = The vault is open.
-status-up = { $name } is up for { $up } (Allod { $version }).
-status-sealed = The vault is locked. To open it: allod unlock
+service-runs = It is running now.
+service-rests = It is not running now.
+stop-done = Allod has stopped.
+lock-done = Allod is locked. To open it again: allod unlock
+unlock-done = Allod is unlocked.
+status-up = { $name }'s Allod has been running for { $up } (version { $version }).
+status-sealed = Allod is locked. To open it: allod unlock
 status-disk-short = The disk is nearly full, so others can send you very little. See: allod doctor
 status-problem = Last problem: { $problem }
 status-records = Records
 status-records-value = { $records } with { $fields } { $fields ->
-    [one] field
-   *[other] fields
+    [one] thing
+   *[other] things
  }
-status-grants = Grants
-status-grants-value = { $given } given, { $held } held
-status-peers = Peers
-status-peers-value = { $paired } paired, { $online } online
+status-grants = Loans
+status-grants-value = { $given } by you, { $held } to you
+status-peers = Connections
+status-peers-value = { $paired } in all, { $online } online
 status-due = Waiting
 status-due-value = { $due } { $due ->
     [one] value
    *[other] values
- } for peers that have not taken them yet
-status-store = Store
+ } to send
+status-store = On disk
 status-store-value = { $kib } KiB
 status-memory = Memory
 check-ok = ok: { $name }: { $detail }
 check-not-ok = not ok: { $name }: { $detail }
-check-home = home
-check-vault = vault
-check-store = store
+check-home = folder
+check-vault = keys
+check-store = database
 check-disk = disk
-check-logs = logs
+check-logs = history
 check-clock = clock
-check-reachability = reachability
-check-peers = peers
-check-node = node
+check-reachability = network
+check-peers = connections
+check-node = Allod
 check-memory = memory
-doctor-home-ok = yours alone
-doctor-home-open = Others on this machine may enter { $path } (mode { $mode }).
+doctor-home-ok = only you can open it
+doctor-home-open = Other users of this computer can open { $path } (mode { $mode }).
     .try = chmod go-rwx { $path }
-doctor-home-odd = The home is not as it should be: { $detail }
-    .try = allod --home with the right directory
-doctor-home-closed = Nothing can be written in this home: { $detail }.
-    .try = room on this disk; if it has some, the disk itself (sudo dmesg)
-doctor-not-running = The node is not running: store, logs and network were not looked at.
+doctor-home-odd = Something is wrong with Allod's folder: { $detail }
+    .try = allod --home with the right folder
+doctor-home-closed = Allod cannot write to its folder: { $detail }.
+    .try = free some space; if there is enough, check the disk (sudo dmesg)
+doctor-not-running = Allod is not running, so the database, the history and the network were not checked.
     .try = allod run
 doctor-vault-ok = protected by a passphrase
-doctor-vault-unprotected = without a passphrase: whoever reads this home's files reads everything
+doctor-vault-unprotected = no passphrase: anyone who can read Allod's folder can read your data
     .try = allod passphrase
-doctor-vault-bad = The vault does not read ({ $detail }).
-    .try = allod restore FILE with a new --home; with no backup, a copy of this home made earlier, and new pairings
-doctor-vault-unread = The vault could not be looked at, and may be whole ({ $detail }).
+doctor-vault-bad = The file with your keys is damaged ({ $detail }).
+    .try = allod restore FILE with a new --home; without such a file, use an earlier copy of this folder and connect again
+doctor-vault-unread = The file with your keys could not be checked ({ $detail }). It may be intact.
     .try = allod run, which says why
 doctor-store-ok = { $engine }, { $bytes } bytes
-doctor-store-damaged = The store is damaged: { $detail }
-    .try = allod restore FILE with a new --home; with no backup, a copy of this home made earlier, and new pairings
-doctor-store-unreadable = The store does not read: { $detail }
+doctor-store-damaged = The database is damaged: { $detail }
+    .try = allod restore FILE with a new --home; without such a file, use an earlier copy of this folder and connect again
+doctor-store-unreadable = The database cannot be read: { $detail }
     .try = allod stop, then allod run
 doctor-disk-ok = { $free } MiB free
 doctor-disk-short = Only { $free } MiB of the disk are free. Others can send you very little until { $kept } MiB are free again.
-    .try = make room on this disk; what you write and take back yourself still works
-doctor-disk-unknown = the system does not tell how much room there is
-doctor-logs-ok = { $entries } { $entries ->
-    [one] entry holds
-   *[other] entries hold
- } together
+    .try = free some space; you can still change your data and take things back
+doctor-disk-unknown = the free space is unknown
+doctor-logs-ok = intact ({ $entries } { $entries ->
+    [one] entry
+   *[other] entries
+ })
 doctor-logs-gaps = { $gaps } { $gaps ->
     [one] gap
    *[other] gaps
  } in { $entries } entries
     .try = allod log --verify
-doctor-logs-locked = not looked at: the vault is locked
+doctor-logs-locked = not checked, because Allod is locked
     .try = allod unlock
-doctor-logs-failed = could not be looked at ({ $detail })
+doctor-logs-failed = could not be checked ({ $detail })
     .try = allod log --verify
-doctor-clock-ok = plausible
+doctor-clock-ok = looks right
 doctor-clock-early = The clock shows a time before this program was made.
     .try = set the clock
-doctor-clock-back = The clock is { $seconds } seconds behind this home's newest file.
+doctor-clock-back = The clock is { $seconds } seconds behind Allod's newest file.
     .try = set the clock
 doctor-listen-ok = listening at { $addresses } { $addresses ->
     [one] address
@@ -123,30 +123,30 @@ doctor-listen-ok = listening at { $addresses } { $addresses ->
  }
 doctor-listen-local = Nobody can reach you from another computer.
     .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
-doctor-listen-here = Nobody can reach you from another computer, and you can reach others. To let them reach you: allod invite
+doctor-listen-here = Nobody can reach you from another computer, but you can reach others. To let them reach you: allod invite
 doctor-listen-none = Nobody can reach you, not even from this computer.
     .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
-doctor-peers-ok = { $peers } paired, { $online } online
-doctor-peers-refused = { $peers } answered, and did not know this relationship: this home was put back elsewhere, or theirs is locked, or they ended it.
-    .try = the newer home, if there is one; else ask them
+doctor-peers-ok = { $peers } in all, { $online } online
+doctor-peers-refused = { $peers } answered but did not recognise you. Their Allod may be locked, they may have disconnected, or your data was restored on another computer.
+    .try = the other computer, if there is one; otherwise ask them
 doctor-peers-waiting = Not reached: { $peers }
-    .try = allod peers show PEER
+    .try = allod peers show NAME
 doctor-peers-older = Your data is an older copy than others know: { $peers }. Nothing more is shared with them.
-    .try = the newer copy of your data, if you have it; else allod forget PEER on both computers, then connect again
-doctor-peers-frozen = This node and others know two different histories: { $peers }.
-    .try = allod forget PEER on both sides, then pair again
-doctor-peers-restored = This node was put back from a backup; what you lend is suspended for { $peers }.
-    .try = allod resume PEER
-doctor-peers-suspended = A * in a grant now gives each customer only their own records. What you lent that way has stopped until you have seen it, for { $peers }.
-    .try = allod resume PEER
-doctor-peers-locked = not looked at: the vault is locked
+    .try = the newer copy of your data, if you have it; else allod forget NAME on both computers, then connect again
+doctor-peers-frozen = Your history differs from that of { $peers }.
+    .try = allod forget NAME on both computers, then connect again
+doctor-peers-restored = Your data was restored from a copy, so what you lend is paused for { $peers }.
+    .try = allod resume NAME
+doctor-peers-suspended = A * now gives each customer only their own records. What you lent with a * is paused until you have checked it, for { $peers }.
+    .try = allod resume NAME
+doctor-peers-locked = not checked, because Allod is locked
     .try = allod unlock
 doctor-memory-ok = keys are kept out of swap
 doctor-memory-swappable = the system may write keys to swap (ulimit -l unlimited, before allod run, keeps them in memory)
-demo-start = A node is made and started for { $name }, in { $home }.
+demo-start = Allod is set up and started for { $name }, in { $home }.
 demo-runs = It runs as process { $process }.
-demo-import = Ana imports a contact file: { $file }.
-demo-imported = { $record } is in; its city is { $city }.
+demo-import = Ana brings in a contact file: { $file }.
+demo-imported = { $record } is saved. The city is { $city }.
 demo-pair = Ana shows an invitation as a QR picture; the shop reads the picture, and both compare six words.
 demo-words = Both screens show: { $words }
 demo-refused = { $name } tries, and is refused: { $what }
@@ -154,42 +154,41 @@ demo-ask = The shop asks for city and email, and if possible for the phone numbe
 demo-lend = Ana lends two of the three.
 demo-reads = { $name } reads { $path }: { $value }
 demo-change = Ana changes the city; the shop's copy follows.
-demo-revoke = Ana takes both fields back, then changes the city again.
-demo-purged = { $name } dropped its keys and its copies, and said so.
-demo-limits = The shop can no longer read anything newer. What it read before, it may remember: no program can take that back.
-demo-log = All that passed, as { $name } keeps it; the log's chain and signatures hold.
+demo-revoke = Ana takes both things back, then changes the city again.
+demo-purged = { $name } says that it dropped its copy.
+demo-limits = The shop can no longer read anything newer. It may remember what it read before: no program can take that back.
+demo-log = This is the history that { $name } keeps. It is complete and signed.
 demo-done = { $steps } steps, each checked, in { $seconds } s.
-demo-kept = Both nodes go on. To go on by hand:
+demo-kept = Allod keeps running for both. To continue by hand:
 demo-kept-page = Ana’s page, for one visit within a minute: { $link }
 demo-kept-node = allod --home { SHELL($home) } status
 demo-failed = The demo stopped at "{ $step }": { $why }
-    .try = allod demo --keep, then look into the homes' log directories
+    .try = allod demo --keep, then read the files in each log folder
 
 ## Help.
 
-help-init = Makes a node: its directory, keys and recovery phrase
-help-init-name = What the node calls itself; peers see it
-help-init-kind = person or vendor: a label, no more [else person]
-help-init-no-passphrase = No passphrase: whoever reads the files reads everything
-help-init-more = Without --passphrase-file and --no-passphrase the passphrase is asked for; without a terminal it is refused (6). The 24 words are shown once.
-help-run = Runs the node, in the foreground, until Ctrl-C or SIGTERM
-help-run-listen = Listen at this multiaddr; may be repeated [else as in config.toml]
-help-run-passphrase-file = The passphrase stands in this file, alone
-help-run-first-visit = Where there is no home, begin with the page that makes one
+help-init = Sets up Allod, and shows your 24 words
+help-init-name = Your name, as others will see it
+help-init-kind = person, or vendor for a company [default: person]
+help-init-no-passphrase = Use no passphrase: anyone who can read the folder can read your data
+help-init-more = Allod asks for a passphrase. Without a terminal, give --passphrase-file or --no-passphrase, or it exits with 6. Your 24 words are shown only once.
+help-run = Runs Allod in this window until you press Ctrl-C
+help-run-listen = Listen at this multiaddr; can be repeated [default: as in config.toml]
+help-run-first-visit = If Allod is not set up yet, start with the setup page
 help-run-locked = Start locked, and wait for allod unlock
 help-service = Starts Allod with your computer, or says whether it does
-help-service-install = Starts it when you log in, and now unless it runs
-help-service-install-passphrase-file = The passphrase stands in this file, alone [else it starts locked]
-help-service-remove = Stops it, and starts it no more
-help-service-status = Whether it starts by itself, and runs
+help-service-install = Starts Allod now, and whenever you log in
+help-service-install-passphrase-file = Read the passphrase from this file [default: start locked]
+help-service-remove = Stops Allod, and no longer starts it when you log in
+help-service-status = Shows whether Allod starts by itself and is running
 help-service-more = On a server, where nobody logs in: loginctl enable-linger
-help-status = Is it up, who is there, what is in it
-help-stop = Stops the node cleanly
-help-lock = Wipes the keys from the node's memory until it is unlocked
-help-unlock = Opens the vault again
-help-unlock-from-phrase = Open it with the 24 words, asked for or on stdin
-help-demo = Shows the main job on two nodes of its own
-help-demo-keep = Keep both nodes' directories afterwards
-help-doctor = Checks home, store, logs, clock and network, and says what to do
+help-status = Shows whether Allod is running, who is online, and how much you keep
+help-stop = Stops Allod
+help-lock = Locks Allod, and wipes your keys from memory
+help-unlock = Unlocks Allod
+help-unlock-from-phrase = Use your 24 words, typed or on stdin
+help-demo = Shows how lending works, with a made-up person and shop
+help-demo-keep = Leave both running afterwards
+help-doctor = Looks for problems, and says what to do about them
 help-doctor-strict = Exit code 1 if something needs attention
-help-doctor-more = Exit code 7 if data is damaged or a peer knows another history.
+help-doctor-more = The exit code is 7 if your data is damaged, or if someone's history differs from yours.

@@ -3,14 +3,14 @@
 bad-expiry = Une invitation est valable de 1 à { $most_s } secondes.
     .try = --expires 10m
 connected-already = Vous et { $peer } êtes déjà en relation.
-    .try = allod peers show { $peer } ; si c’est quelqu’un d’autre, la même chose avec --name et un autre nom
-broken-off = L’autre côté s’est arrêté avant qu’il y ait des mots à comparer. Vous êtes peut-être déjà en relation.
+    .try = allod peers show { $peer } ; si c’est quelqu’un d’autre, la même commande avec --name et un autre nom
+broken-off = L’échange s’est interrompu avant l’affichage des six mots. Vous êtes peut-être déjà en relation.
     .try = allod peers
-too-many-open = { $most } invitations ou appairages sont ouverts, le maximum à la fois.
+too-many-open = Vous avez déjà { $most } invitations en cours. C’est le maximum.
     .try = allod invitations cancel
-not-an-invitation = Ceci n’est pas une invitation : elle commence par « { $begins } », et une invitation commence par « ALLOD: ».
+not-an-invitation = Ce texte commence par « { $begins } ». Une invitation commence par « ALLOD: ».
     .try = le texte que montre allod invite
-invitation-cut = Ceci est le début d’une invitation ; la fin manque.
+invitation-cut = Il manque la fin de cette invitation.
     .try = la copier en entier, ou utiliser --image
 invitation-damaged = Un caractère de cette invitation est faux.
     .try = la copier de nouveau, ou utiliser --image
@@ -18,38 +18,38 @@ invitation-newer = Cette invitation vient d’un Allod plus récent (format { $v
     .try = un Allod plus récent ici aussi
 invitation-expired = { $seconds ->
     [0] Cette invitation n’est plus valable.
-    [one] Cette invitation a pris fin il y a { $seconds } seconde.
-   *[other] Cette invitation a pris fin il y a { $seconds } secondes.
+    [one] Cette invitation a expiré il y a { $seconds } seconde.
+   *[other] Cette invitation a expiré il y a { $seconds } secondes.
  }
-    .try = demander à l’autre côté de relancer allod invite ; s’il vient de le faire, une des deux horloges est fausse
+    .try = demander une nouvelle invitation ; si elle est toute récente, vérifier les deux horloges
 invitation-used = Cette invitation a déjà servi. Si ce n’était pas vous, quelqu’un d’autre a essayé.
-    .try = en demander une nouvelle, par un autre canal
+    .try = en demander une nouvelle, par un autre moyen
 invitation-own = Cette invitation est la vôtre.
-    .try = allod accept sur le nœud de l’autre personne
+    .try = allod accept sur l’ordinateur de l’autre personne
 inviter-silent = Personne n’a répondu aux adresses de cette invitation.
-    .try = allod invite en cours de l’autre côté, et les deux sur un réseau qui les relie
-no-address = Personne ne pourrait utiliser une invitation depuis un autre ordinateur : Allod n’écoute nulle part.
+    .try = vérifier que allod invite tourne encore en face, et que son réseau est joignable
+no-address = Personne ne pourrait utiliser votre invitation : Allod n’écoute sur aucune adresse.
     .try = allod run --listen /ip4/0.0.0.0/tcp/0, ou allod accept avec le code de l’autre côté
-pairing-failed = L’autre côté n’est pas celui qui a fait cette invitation, ou la connexion s’est interrompue.
+pairing-failed = La connexion a été coupée, ou l’ordinateur qui a répondu n’est pas à l’origine de cette invitation.
     .try = une nouvelle invitation
-words-differ = Pas d’appairage : vous avez dit que les mots diffèrent.
+words-differ = Vous n’êtes pas reliés : vous avez dit que les mots diffèrent.
     .try = une nouvelle invitation, vue sur l’écran même de l’autre personne
-other-declined = Pas d’appairage : l’autre personne a dit non.
+other-declined = Vous n’êtes pas reliés : l’autre personne a dit non.
     .try = une nouvelle invitation, si les deux le veulent
-pairing-timed-out = Pas d’appairage : personne n’a confirmé à temps.
+pairing-timed-out = Vous n’êtes pas reliés : personne n’a confirmé à temps.
     .try = une nouvelle invitation, les deux personnes devant leur écran
-pairing-unheard = Vous avez confirmé, et { $peer } n’a pas donné de nouvelles à temps. L’appairage reste en attente jusqu’à ce qu’il en donne, 30 jours au plus.
+pairing-unheard = Vous avez confirmé, mais { $peer } n’a pas encore répondu. Allod attendra jusqu’à 30 jours.
     .try = allod peers show { $peer }
-no-such-pairing = Il n’y a pas d’appairage ni d’invitation de ce nom.
+no-such-pairing = Cette invitation n’existe pas.
     .try = allod invitations
-pairing-cancelled = Pas d’appairage : l’invitation a été annulée.
+pairing-cancelled = Vous n’êtes pas reliés : l’invitation a été annulée.
     .try = allod invite
 cli-not-a-picture = { $file } n’est pas une image PNG ou JPEG.
     .try = une photo ou une capture d’écran, ou coller le texte
-cli-picture-too-large = { $file } est plus grand qu’une image ne peut l’être.
+cli-picture-too-large = L’image { $file } est trop grande.
     .try = une image plus petite, ou coller le texte
 cli-no-code = Aucun code QR n’a pu être lu dans { $file } ({ $width } x { $height }).
-    .try = plus près, plus droit, ou coller le texte
+    .try = une photo prise de plus près et bien en face, ou coller le texte
 cli-other-code = L’image contient un code QR, mais pas une invitation Allod (il commence par « { $begins } »).
     .try = une image du code que montre allod invite
 cli-code-too-long = L’invitation est plus longue que ce qu’un code QR peut contenir.
@@ -59,7 +59,7 @@ cli-code-too-long = L’invitation est plus longue que ce qu’un code QR peut c
 
 ask-invitation = Invitation (le texte qui commence par ALLOD:) :{" "}
 ask-invitation-rest = La fin manque. La suite :{" "}
-invite-how = Montrez ceci à l’autre personne, ou envoyez-le ; là-bas : allod accept
+invite-how = Montrez ceci à l’autre personne, ou envoyez-le-lui. Elle tapera : allod accept
     Valable jusqu’au { $expires }, tant que cette commande tourne.
 invite-too-small = Cette fenêtre est trop petite pour le code QR : allod invite --png FICHIER
 invite-here = Personne ne peut utiliser ce code depuis un autre ordinateur.
@@ -68,41 +68,41 @@ invite-ways = Voulez-vous
       2  taper plutôt le code de l’entreprise
 ask-way = 1 ou 2 ?{" "}
 invite-picture = Le code QR est dans { $file }.
-accept-calling = Appel de l’autre côté…
+accept-calling = Connexion en cours…
 pairing-compare = Les deux écrans doivent montrer les mêmes mots :
 pairing-account = Il s’agit du compte « { $account } ». Si ce n’est pas le bon compte, dites non.
 pairing-with = Vous vous reliez à { $peer }.
 pairing-ask = L’autre écran montre-t-il les mêmes ?
 pairing-waiting = En attente de la confirmation de l’autre personne…
 pairing-done = Vous voilà en relation avec { $peer }.
-pairing-next = Rien n’est encore prêté. Pour prêter quelque chose : allod grant { SHELL($peer) } genre/id/champ --purpose FINALITÉ
-    Pour demander quelque chose : allod ask { SHELL($peer) } genre/id/champ --purpose FINALITÉ
+pairing-next = Rien n’est encore prêté. Pour prêter quelque chose : allod grant { SHELL($peer) } contact/me/city --purpose livraison
+    Pour demander quelque chose : allod ask { SHELL($peer) } contact/me/city --purpose livraison
 pairing-others = { $count ->
     [one] Quelqu’un d’autre a essayé cette invitation une fois.
    *[other] Quelqu’un d’autre a essayé cette invitation, { $count } fois.
- } Si ce n’était pas vous, demandez-en une nouvelle par un autre canal.
+ } Si ce n’était pas vous, demandez-en une nouvelle par un autre moyen.
 invitations-cancelled = Toutes les invitations ouvertes sont annulées.
 no-invitations = Il n’y a pas d’invitations.
 invitation-state-open = ouverte
 invitation-state-used = utilisée
-invitation-state-expired = finie
+invitation-state-expired = expirée
 invitation-state-cancelled = annulée
 
 ## Événements et historique.
 
-event-paired = appairé avec { $peer }
-event-pairing = un appairage avance
-log-paired = a confirmé les mots ; se nomme { $name } (non prouvé)
+event-paired = vous voilà en relation avec { $peer }
+event-pairing = mise en relation en cours
+log-paired = a confirmé les mots ; se nomme { $name } (non vérifié)
 
 ## Aide.
 
-help-invite = Montre une invitation, attend l’autre côté, et demande si les mots sont les mêmes
+help-invite = Affiche une invitation pour vous relier à une entreprise ou à une personne
 help-invite-png = Écrire le code QR dans ce fichier PNG
 help-invite-svg = Écrire le code QR dans ce fichier SVG
-help-invite-expires = Combien de temps elle vaut [sinon 2m]
+help-invite-expires = Durée de validité de l’invitation [par défaut : 2m]
 help-invite-account = Le compte du client, qui lui est montré avant de confirmer
 help-accept = Accepte une invitation
-help-accept-text = Le texte de l’invitation, même en plusieurs morceaux [sinon il est demandé, ou lu sur l’entrée standard]
+help-accept-text = Le texte de l’invitation ; les espaces sont ignorées [par défaut : au clavier ou sur l’entrée standard]
 help-accept-image = Une photo ou une capture d’écran du code QR
-help-invitations = Les invitations récentes
-help-invitations-cancel = Annule toutes celles qui sont ouvertes
+help-invitations = Liste vos invitations récentes
+help-invitations-cancel = Annule toutes les invitations en cours

@@ -43,67 +43,67 @@ help-resume-backup = Let in a restored copy of their data that is waiting for yo
 
 ## Errors.
 
-no-peer = No peer is called "{ $name }".{ $has-nearest ->
+no-peer = You are not connected with anyone called "{ $name }".{ $has-nearest ->
     [yes] {" "}Did you mean { $nearest }?
    *[no] {""}
  }
     .try = allod peers
-bad-petname = "{ $name }" cannot be a peer's name: it is empty, too long, holds a slash or a control character, begins like an id, or means everybody or nobody.
+bad-petname = You cannot use "{ $name }" as a name. A name is short, has no slash, does not begin like an id (a-, g-), and is not "everybody" or "nobody".
     .try = a short name, for example acme
-petname-taken = Another peer is called "{ $name }" already.
+petname-taken = You already call someone else "{ $name }".
     .try = allod peers
 older-copy = Your data here is an older copy than the one { $peer } knows, so nothing more is shared with it.
     .try = the newer copy of your data, if you have it; else allod forget { $peer }, then connect again
-forked = { $peer } and this node know two different histories; both are kept, and nothing more is exchanged.
-    .try = allod forget { $peer } on both sides, then pair again
-peer-closed = The relationship with { $peer } is closed.
+forked = You and { $peer } have different histories. Both are kept, and nothing more is shared.
+    .try = allod forget { $peer } on both computers, then connect again
+peer-closed = You and { $peer } are no longer connected.
     .try = allod invite
 peer-too-old = { $peer } uses an older Allod that cannot read this. Nothing was sent.
     .try = ask them to update Allod, then try again
-peer-restored = This node was put back from a backup, and what you lend { $peer } is suspended.
+peer-restored = Your data was restored from a copy, so what you lend { $peer } is paused.
     .try = allod resume { $peer }
-not-heard-yet = { $peer } was not heard since this node was put back: it may have been told of changes that the backup does not hold.
-    .try = the same again when { $peer } is online (allod peers)
-not-suspended = Nothing that you lend { $peer } is suspended.
+not-heard-yet = You have not heard from { $peer } since your data was restored. It may know of changes that your copy lacks.
+    .try = again when { $peer } is online (allod peers)
+not-suspended = Nothing that you lend { $peer } is paused.
     .try = allod grants --given { $peer }
-peer-pending = The pairing with { $peer } is not finished: both people must confirm it.
+peer-pending = You are not connected with { $peer } yet. You must both confirm the six words.
     .try = allod invite
 
 ## Output.
 
-no-peers = You are connected with nobody yet.
-calls-itself = { $name } (unproven)
+no-peers = You are not connected with anyone yet.
+calls-itself = { $name } (not checked)
 unproven = It calls itself { $name }; nobody has checked this.
 about-peer = This is about { $peer }.
 online = online
 never-seen = not seen yet
-peer-renamed = { $old } is called { $new } here from now on.
+peer-renamed = { $old } is now called { $new } on this computer.
 sync-started = { $has-peer ->
-    [yes] Syncing with { $peer }.
-   *[no] Syncing with all peers.
+    [yes] Contacting { $peer }.
+   *[no] Contacting everyone you are connected with.
  }
 no-grants-with = Nothing is lent between you and { $peer }.
 resume-ask = Lend this to { $peer } again?
 resume-done = { $count } { $count ->
-    [one] grant goes on
-   *[other] grants go on
- }.
-forget-ask = End the relationship with { $peer }, and all that is lent both ways?
+    [one] loan is
+   *[other] loans are
+ } active again.
+forget-ask = Disconnect from { $peer }, and end everything that you lend each other?
 forget-done = You and { $peer } are no longer connected.{ $count ->
     [0] {""}
    *[other] {" "}What you lent is taken back.
  }
-peer-state-paired = paired
+peer-state-paired = connected
 peer-state-pending = not confirmed yet
-peer-state-frozen = stopped: it showed two histories
+peer-state-frozen = stopped: your histories differ
 peer-state-older = stopped: your data is an older copy
-peer-state-restored = restored: lending is suspended
-peer-state-closed = closed
+peer-state-restored = paused after a restore
+peer-state-closed = disconnected
 kind-person = person
-kind-vendor = vendor
+kind-vendor = company
 kind-agent = assistant
 peer-unreachable = no answer at any of its addresses
-peer-refused = it answered, and did not know this relationship
+peer-refused = it answered but did not recognise you
 concern-clock-ahead = The clock of { $peer } is { $count } minutes ahead of yours. Taking back still works, but you may lose access to what it lends you.
     .try = check the date and time on this computer; if they are right, tell { $peer }
 concern-clock-behind = The clock of { $peer } is { $count } minutes behind yours. Taking back still works, but it may lose access to what you lend.
@@ -114,7 +114,7 @@ concern-old-keys = The keys that you share with { $peer } are { $count } days ol
     .try = allod sync { $peer }; if the keys stay old, ask it to update its program
 concern-over-quota = The disk is nearly full, and { $peer } has used up its share. What it sends now has to wait.
     .try = make room on this disk
-peer-misbehaved = what it sent does not hold, and was refused
+peer-misbehaved = it sent something that breaks the rules, and Allod refused it
 peer-older = its Allod is too old to read something you sent; it will read it after an update
 peer-newer = it sent something that your Allod is too old to read; update Allod to see it
 
@@ -122,15 +122,15 @@ peer-newer = it sent something that your Allod is too old to read; update Allod 
 
 event-peer-online = { $peer } is online
 event-peer-offline = { $peer } is offline
-event-closed = the relationship with { $peer } is closed
-event-forked = nothing more is shared with { $peer }: what it knows of your past and what this computer knows differ
-event-peer-restored = { $peer } was put back from a backup and begins anew
-event-resumed = what you lend { $peer } goes on
+event-closed = you and { $peer } are no longer connected
+event-forked = nothing more is shared with { $peer }: your histories differ
+event-peer-restored = { $peer } restored its data from a copy
+event-resumed = { $peer } gets its things again
 event-notice = { $peer } sent a notice; allod log shows it
-log-profile = changed name or addresses; calls itself { $name } (unproven)
-log-mailbox = started again; calls itself { $name } (unproven)
-log-resumed = began anew after a restore, and said what goes on
-log-closed = ended the relationship
+log-profile = changed name or addresses; calls itself { $name } (not checked)
+log-mailbox = started again; calls itself { $name } (not checked)
+log-resumed = listed what is still open after a restore
+log-closed = disconnected
 log-rekey = a step of the monthly change of keys
 log-speaks = said what its version of Allod can read
 log-too-old = cannot read message { $seq } until Allod is updated
@@ -139,13 +139,13 @@ log-breach = reported a data leak ({ $selectors }): “{ $text }”
 
 ## Help.
 
-help-peers = Who is paired with this node
-help-peers-show = Everything about one peer
-help-peers-rename = Gives a peer another name here
-help-peers-rename-old = The name it has
-help-peers-rename-new = The name it gets
-help-sync = Syncs now, with all peers or with one
-help-resume = Resumes the grants to a peer that were suspended, after showing what it would get
-help-resume-more = A restore suspends all grants; they can be resumed once the peer was heard. A company's grants with a * from before records said whom they are about are suspended too: look at each customer's rows, and set what is missing with allod set RECORD --about PEER.
-help-forget = Ends a relationship, and all that is lent both ways
-help-forget-more = What was read before may be remembered.
+help-peers = Lists the companies and people that you are connected with
+help-peers-show = Shows the details of one of them
+help-peers-rename = Changes what you call one of them
+help-peers-rename-old = The current name
+help-peers-rename-new = The new name
+help-sync = Sends and fetches changes now
+help-resume = Resumes paused loans, after showing what would be sent
+help-resume-more = Restoring your data pauses all your loans. You can resume them once the other side has been online. A company's older loans with a * are paused too: check each customer's rows, and name the customer where it is missing with allod set RECORD --about NAME.
+help-forget = Disconnects from someone, and ends everything that you lend each other
+help-forget-more = They may remember what they have already read.

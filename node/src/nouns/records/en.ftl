@@ -1,10 +1,10 @@
 ## Errors.
 
-bad-path = A field is named like contact/me/email, in small letters without accents, and "{ $path }" is not.
+bad-path = "{ $path }" is not a path. Write it like contact/me/email, in small letters without accents.
     .try = allod list
-needs-field = { $path } is a record, and a field is needed here.
-    .try = kind/id/field, like contact/me/email; allod list shows yours
-bad-value = What was given for { $path } does not read as { $expected ->
+needs-field = { $path } is a whole record. Name one thing in it.
+    .try = a path like contact/me/email; allod list shows yours
+bad-value = The value for { $path } must be { $expected ->
     [text] text
     [integer] a whole number
     [decimal] a decimal number
@@ -29,32 +29,32 @@ bad-value = What was given for { $path } does not read as { $expected ->
     }
 unknown-type = "{ $word }" is not a type of value.
     .try = text, integer, decimal, boolean, date, instant, bytes, list or map
-value-too-large = The value for { $path } has { $bytes } bytes or more, and 262,144 are the most.
-    .try = several fields, or a smaller file
-bad-shape = Lists and maps hold single values, at most 1,024 of them; what was given for { $path } is something else.
-    .try = one field for each list in the list
-too-many-fields = { $record } has { $most } fields, which is the most that a record may have.
+value-too-large = The value for { $path } has { $bytes } bytes or more. The limit is 262,144.
+    .try = a smaller file, or split the value
+bad-shape = The value for { $path } does not fit: a list or a map holds at most 1,024 simple values.
+    .try = a separate path for each inner list
+too-many-fields = { $record } already holds { $most } things. That is the limit for a record.
     .try = another record
-id-is-built-in = { $path } is the record's own id: it is there from the beginning, and nobody writes it.
-    .try = another name for the field
+id-is-built-in = { $path } is the id of the record, and cannot be changed.
+    .try = another name
 no-record = There is no record { $record }.
     .try = allod list
-no-field = { $record } has no field "{ $field }".
+no-field = { $record } has nothing called "{ $field }".
     .try = { $has-nearest ->
         [yes] allod get { $record }/{ $nearest }
        *[no] allod list { $record }
     }
 about-another = { $path } is about { $about }: nobody else can get it.
     .try = allod grant { $about } { $path } --purpose PURPOSE
-about-us = This is a person's node: everything in it is about you. Only a company says whom a record is about.
-    .try = the same without --about
-cli-too-much-at-once = All values together are larger than the { $most } bytes that one command may carry.
+about-us = --about is for companies. All your records are about you.
+    .try = the same command without --about
+cli-too-much-at-once = These values are too large for one command. The limit is { $most } bytes.
     .try = several commands
-cli-no-value = There is no value for { $path }.
+cli-no-value = You gave no value for { $path }.
     .try = { $path }=VALUE, or the value on stdin
-cli-set-path = A field is named like contact/me/street, and "{ $typed }" is not.
+cli-set-path = "{ $typed }" is not a path. Write it like contact/me/street.
     .try = allod set { $path }
-cli-lines-and-paths = { $paths } paths wait for a value, and stdin has { $lines } { $lines ->
+cli-lines-and-paths = { $paths } paths need a value, but stdin has { $lines } { $lines ->
     [one] line
    *[other] lines
  }.
@@ -75,32 +75,32 @@ get-technical = { $count } technical { $count ->
    *[other] details are
  } not shown. To see everything, add --json.
 set-done = { $count } { $count ->
-    [one] field
-   *[other] fields
- } written.
+    [one] thing
+   *[other] things
+ } saved.
 set-about = { $about ->
-    [everybody] This is about everybody: any customer gets it to whom you lend it.
+    [everybody] This is about everybody: you can lend it to any customer.
     [nobody] This is about nobody: a customer gets it only if you lend it by its own name, without a *.
    *[other] This is about { $about }: nobody else can get it.
  }
 about-everybody = everybody
-remove-preview = { $record } with all its fields and versions: { $fields }
-remove-ask = Remove { $record } and destroy its keys?
+remove-preview = This removes everything in { $record }, earlier versions too: { $fields }
+remove-ask = Remove { $record } for good?
 remove-done = { $count } { $count ->
-    [one] field
-   *[other] fields
- } removed. Backups made before still hold what they held.
+    [one] thing
+   *[other] things
+ } removed. Copies of your data that you saved earlier are not changed.
 no-records = There are no records.
 nothing-lent-here = Nothing is lent to you there.
 no-versions = There are no versions.
 source-typed = typed here
 source-given-by = given by { $name }
-source-import-of = import of { $name }
+source-import-of = file { $name }
 fields-more = { $fields } and { $count } more
 type-text = text
-type-integer = integer
+type-integer = whole number
 type-decimal = decimal
-type-boolean = boolean
+type-boolean = yes or no
 type-date = date
 type-instant = point in time
 type-bytes = bytes
@@ -118,16 +118,16 @@ event-field-changed = { $has-peer ->
 
 help-me = Asks for your name, address, phone and e-mail, or shows them
 help-me-change = Ask again, also for what is there
-help-set = Writes fields: all of them or none
-help-set-about = On a company's node: the only peer who can get the record, everybody, or nobody
+help-set = Saves one or more things
+help-set-about = For a company: the only customer who can get the record, or everybody, or nobody
 help-set-fields = PATH[:TYPE]=VALUE, PATH=@FILE, or PATH alone (asks for the value, or reads stdin)
-help-set-more = A value in an argument shows in the process list and in the shell's history: give PATH alone and type the value, or send it on stdin. One PATH takes all of stdin, several take a line each; one last line end is dropped. A value that begins with @ is written with two. TYPE is text, integer, decimal, boolean, date, instant, bytes, list or map; without it the kind's schema decides, else the field's present type, else it is text.
-help-get = Own values, or those that a peer lends
+help-set-more = Either all values are saved, or none. A value in an argument shows in the process list and in the shell's history: give PATH alone and type the value, or send it on stdin. One PATH takes all of stdin, several take a line each; one last line end is dropped. A value that begins with @ is written with two. TYPE is text, integer, decimal, boolean, date, instant, bytes, list or map; without it Allod takes the usual type for that path, then the type of its current value, then text.
+help-get = Shows your own things, or those lent to you
 help-get-purpose = What you read it for; needed if it is lent for several purposes
 help-get-reason = A few words that the lender will see, such as "order 7"
-help-get-more = One field alone is printed as its value and nothing else.
-help-list = Records and their fields, without values
-help-list-prefix = kind, or kind/id
-help-history = Every version of a field
-help-remove = Removes a field or a record, destroys its keys and tells who follows it
-help-remove-more = What was lent before may be remembered, and backups made before still hold it.
+help-get-more = If you name a single thing, only its value is printed.
+help-list = Lists records and what is in them, without the values
+help-list-prefix = A kind like contact, or a record like contact/me
+help-history = Shows every version of a thing
+help-remove = Removes a thing or a record for good, and tells those who get its changes
+help-remove-more = Anyone you lent it to may remember it. It also stays in copies of your data that you saved earlier.

@@ -1,10 +1,10 @@
 ## Erreurs.
 
-bad-path = Un champ se nomme comme contact/me/email, en minuscules sans accents, et pas « { $path } ».
+bad-path = « { $path } » n’est pas un chemin. Écrivez-le comme contact/me/email, en minuscules et sans accents.
     .try = allod list
-needs-field = { $path } est une fiche, et il faut ici un champ.
-    .try = genre/id/champ, comme contact/me/email ; allod list montre les vôtres
-bad-value = Ce qui est donné pour { $path } ne se lit pas comme { $expected ->
+needs-field = { $path } est une fiche entière. Indiquez une de ses informations.
+    .try = un chemin comme contact/me/email ; allod list montre les vôtres
+bad-value = La valeur de { $path } doit être { $expected ->
     [text] un texte
     [integer] un nombre entier
     [decimal] un nombre décimal
@@ -29,32 +29,32 @@ bad-value = Ce qui est donné pour { $path } ne se lit pas comme { $expected ->
     }
 unknown-type = « { $word } » n’est pas un type de valeur.
     .try = text, integer, decimal, boolean, date, instant, bytes, list ou map
-value-too-large = La valeur pour { $path } a { $bytes } octets ou plus, et le maximum est de 262 144.
-    .try = plusieurs champs, ou un fichier plus petit
-bad-shape = Les listes et les tables ne contiennent que des valeurs simples, 1 024 au plus ; ce qui est donné pour { $path } est autre chose.
-    .try = un champ pour chaque liste de la liste
-too-many-fields = { $record } a { $most } champs, le maximum pour une fiche.
+value-too-large = La valeur de { $path } fait au moins { $bytes } octets. Le maximum est de 262 144.
+    .try = un fichier plus petit, ou découper la valeur
+bad-shape = La valeur de { $path } ne convient pas : une liste ou une table contient au plus 1 024 valeurs simples.
+    .try = un chemin distinct pour chaque sous-liste
+too-many-fields = { $record } contient déjà { $most } informations. C’est le maximum pour une fiche.
     .try = une autre fiche
-id-is-built-in = { $path } est l’id de la fiche elle-même : il existe dès le début, et personne ne l’écrit.
-    .try = un autre nom pour le champ
+id-is-built-in = { $path } est l’identifiant de la fiche et ne peut pas être modifié.
+    .try = un autre nom
 no-record = Il n’y a pas de fiche { $record }.
     .try = allod list
-no-field = { $record } n’a pas de champ « { $field } ».
+no-field = { $record } ne contient pas d’information « { $field } ».
     .try = { $has-nearest ->
         [yes] allod get { $record }/{ $nearest }
        *[no] allod list { $record }
     }
 about-another = { $path } concerne { $about } : personne d’autre ne peut l’avoir.
     .try = allod grant { $about } { $path } --purpose FINALITÉ
-about-us = Ce nœud est celui d’une personne : tout ce qu’il contient vous concerne. Seule une entreprise dit qui une fiche concerne.
-    .try = la même chose sans --about
-cli-too-much-at-once = Toutes les valeurs ensemble dépassent les { $most } octets d’une commande.
+about-us = --about est réservé aux entreprises. Toutes vos fiches vous concernent.
+    .try = la même commande sans --about
+cli-too-much-at-once = Ces valeurs sont trop grosses pour une seule commande. Le maximum est de { $most } octets.
     .try = plusieurs commandes
-cli-no-value = Il n’y a pas de valeur pour { $path }.
+cli-no-value = Vous n’avez pas donné de valeur pour { $path }.
     .try = { $path }=VALEUR, ou la valeur sur l’entrée standard
-cli-set-path = Un champ se nomme comme contact/me/street, et pas « { $typed } ».
+cli-set-path = « { $typed } » n’est pas un chemin. Écrivez-le comme contact/me/street.
     .try = allod set { $path }
-cli-lines-and-paths = { $paths } chemins attendent une valeur, et l’entrée standard a { $lines } { $lines ->
+cli-lines-and-paths = { $paths } chemins attendent une valeur, mais l’entrée standard a { $lines } { $lines ->
     [one] ligne
    *[other] lignes
  }.
@@ -75,8 +75,8 @@ get-technical = { $count } { $count ->
    *[other] détails techniques ne sont pas montrés
  }. Pour tout voir, ajoutez --json.
 set-done = { $count } { $count ->
-    [one] champ écrit
-   *[other] champs écrits
+    [one] information enregistrée
+   *[other] informations enregistrées
  }.
 set-about = { $about ->
     [everybody] Ceci concerne tout le monde : tout client à qui vous le prêtez le reçoit.
@@ -84,23 +84,23 @@ set-about = { $about ->
    *[other] Ceci concerne { $about } : personne d’autre ne peut l’avoir.
  }
 about-everybody = tout le monde
-remove-preview = { $record } avec tous ses champs et leurs versions : { $fields }
-remove-ask = Retirer { $record } et détruire ses clés ?
+remove-preview = Tout le contenu de { $record } sera retiré, anciennes versions comprises : { $fields }
+remove-ask = Retirer définitivement { $record } ?
 remove-done = { $count } { $count ->
-    [one] champ retiré
-   *[other] champs retirés
- }. Les sauvegardes faites avant contiennent encore ce qu’elles contenaient.
+    [one] information retirée
+   *[other] informations retirées
+ }. Les copies de vos données déjà enregistrées ne changent pas.
 no-records = Il n’y a pas de fiches.
-nothing-lent-here = Rien ne vous y est prêté.
+nothing-lent-here = On ne vous prête rien à cet endroit.
 no-versions = Il n’y a pas de versions.
 source-typed = saisi ici
 source-given-by = donné par { $name }
-source-import-of = import de { $name }
+source-import-of = fichier { $name }
 fields-more = { $fields } et { $count } de plus
 type-text = texte
-type-integer = entier
+type-integer = nombre entier
 type-decimal = décimal
-type-boolean = booléen
+type-boolean = oui ou non
 type-date = date
 type-instant = instant
 type-bytes = octets
@@ -118,16 +118,16 @@ event-field-changed = { $has-peer ->
 
 help-me = Demande votre nom, votre adresse, votre téléphone et votre courriel, ou les montre
 help-me-change = Demander de nouveau, même ce qui est déjà là
-help-set = Écrit des champs : tous ou aucun
-help-set-about = Sur le nœud d’une entreprise : le seul contact qui peut recevoir la fiche, everybody (tout le monde) ou nobody (personne)
+help-set = Enregistre une ou plusieurs informations
+help-set-about = Pour une entreprise : le seul client qui peut recevoir la fiche, everybody (tous) ou nobody (aucun)
 help-set-fields = CHEMIN[:TYPE]=VALEUR, CHEMIN=@FICHIER, ou CHEMIN seul (demande la valeur, ou lit l’entrée standard)
-help-set-more = Une valeur dans un argument se voit dans la liste des processus et dans l’historique du shell : donnez CHEMIN seul et tapez la valeur, ou envoyez-la sur l’entrée standard. Un seul CHEMIN prend toute l’entrée, plusieurs en prennent une ligne chacun ; une dernière fin de ligne est enlevée. Une valeur qui commence par @ s’écrit avec deux. TYPE est text, integer, decimal, boolean, date, instant, bytes, list ou map ; sans lui, le schéma du genre décide, sinon le type présent du champ, sinon c’est du texte.
-help-get = Ses propres valeurs, ou celles que prête une relation
+help-set-more = Tout est enregistré, ou rien. Une valeur dans un argument se voit dans la liste des processus et dans l’historique du shell : donnez CHEMIN seul et tapez la valeur, ou envoyez-la sur l’entrée standard. Un seul CHEMIN prend toute l’entrée, plusieurs en prennent une ligne chacun ; une dernière fin de ligne est enlevée. Une valeur qui commence par @ s’écrit avec deux. TYPE est text, integer, decimal, boolean, date, instant, bytes, list ou map ; sans lui, Allod prend le type habituel de ce chemin, à défaut celui de la valeur actuelle, à défaut text.
+help-get = Affiche vos informations, ou celles qu’on vous prête
 help-get-purpose = La finalité de la lecture ; nécessaire si c’est prêté pour plusieurs finalités
 help-get-reason = Quelques mots que verra la personne qui prête, par exemple « commande 7 »
-help-get-more = Un champ seul est montré par sa valeur et rien d’autre.
-help-list = Les fiches et leurs champs, sans valeurs
-help-list-prefix = genre, ou genre/id
-help-history = Toutes les versions d’un champ
-help-remove = Retire un champ ou une fiche, détruit ses clés et prévient qui le suit
-help-remove-more = Ce qui a été prêté avant peut rester en mémoire, et les sauvegardes faites avant le contiennent encore.
+help-get-more = Si vous ne demandez qu’une information, seule sa valeur s’affiche.
+help-list = Liste les fiches et leur contenu, sans les valeurs
+help-list-prefix = Une catégorie comme contact, ou une fiche comme contact/me
+help-history = Affiche toutes les versions d’une information
+help-remove = Retire définitivement une information ou une fiche, et prévient ses destinataires
+help-remove-more = Ceux à qui vous l’avez prêtée peuvent s’en souvenir. Elle reste aussi dans les copies de vos données déjà enregistrées.
