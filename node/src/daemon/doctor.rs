@@ -91,7 +91,7 @@ pub const DETAILS: &[(&str, &[&str])] = &[
     ("doctor-peers-waiting", &["peers"]),
     ("doctor-peers-older", &["peers"]),
     ("doctor-peers-frozen", &["peers"]),
-    ("doctor-peers-restored", &["peers"]),
+    ("doctor-peers-restored", &["peers", "peer"]),
     ("doctor-peers-locked", &[]),
     ("doctor-memory-ok", &[]),
     ("doctor-memory-swappable", &[]),
@@ -294,8 +294,8 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
         return Check::bad(NAME, "doctor-peers-frozen").text("peers", frozen);
     }
     let restored = named(&|peer| peer.state == PeerState::Restored);
-    if !restored.is_empty() {
-        return Check::bad(NAME, "doctor-peers-restored").text("peers", restored);
+    if let Some(first) = peers.iter().find(|peer| peer.state == PeerState::Restored) {
+        return Check::bad(NAME, "doctor-peers-restored").text("peers", restored).text("peer", &first.peer);
     }
     let suspended = named(&|peer| peer.suspended);
     if !suspended.is_empty() {
@@ -314,7 +314,8 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
         return Check::bad(NAME, "doctor-peers-waiting").text("peers", waiting);
     }
     let online = peers.iter().filter(|peer| peer.online).count();
-    Check::ok(NAME, "doctor-peers-ok").number("peers", peers.len() as u64).number("online", online as u64)
+    let paired = peers.iter().filter(|peer| peer.state == PeerState::Paired).count();
+    Check::ok(NAME, "doctor-peers-ok").number("peers", paired as u64).number("online", online as u64)
 }
 
 /// The first of these doubts about who somebody is.

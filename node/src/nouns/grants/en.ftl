@@ -156,6 +156,7 @@ purge-heard = told, not confirmed in writing
 purge-lost = lost in a restore, not confirmed
 purge-unconfirmed-heard = { $peer } has been told, but has not confirmed in writing that it dropped its copy.
 purge-unconfirmed-lost = Since a backup was restored, { $peer } has no record of this. It has not confirmed that it dropped its copy, and may still have one elsewhere.
+purge-by-us = you dropped it
 purge-awaited = not yet dropped
 purge-none = {""}
 direction-given = you lend

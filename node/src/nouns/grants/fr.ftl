@@ -150,6 +150,7 @@ purge-heard = demande reçue, sans confirmation écrite
 purge-lost = perdue à la restauration, sans confirmation
 purge-unconfirmed-heard = { $peer } a reçu la demande, mais n’a pas encore dit par écrit avoir supprimé sa copie.
 purge-unconfirmed-lost = Depuis la restauration d’une sauvegarde, { $peer } n’a plus trace de ce prêt. La suppression n’est pas confirmée : une copie peut subsister ailleurs.
+purge-by-us = vous ne l’avez plus
 purge-awaited = suppression non confirmée
 purge-none = {""}
 direction-given = vous prêtez

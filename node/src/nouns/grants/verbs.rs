@@ -199,6 +199,9 @@ pub fn state(screen: &Screen, grant: &GrantJson) -> String {
 
 /// Whether the holder said that it dropped what it held: never more than that.
 pub fn copy(screen: &Screen, grant: &GrantJson) -> String {
+    if grant.direction == "held" && grant.purge == "confirmed" && grant.state != "active" {
+        return screen.word("purge-by-us");
+    }
     let purge = grant.unconfirmed.as_ref().unwrap_or(&grant.purge);
     // Of a grant that goes on it is about what was taken back alone.
     if grant.state == "active" { String::new() } else { screen.term("purge", &forms::text(purge)) }

@@ -89,6 +89,7 @@ resume-done = { $count } { $count ->
    *[other] loans are
  } active again.
 forget-ask = Disconnect from { $peer }, and end everything that you lend each other?
+forget-told = { $peer } has been told.
 forget-done = You and { $peer } are no longer connected.{ $count ->
     [0] {""}
    *[other] {" "}What you lent is taken back.

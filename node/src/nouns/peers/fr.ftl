@@ -89,6 +89,7 @@ resume-done = { $count } { $count ->
    *[other] prêts sont relancés
  }.
 forget-ask = Mettre fin à votre relation avec { $peer }, et à tous les prêts entre vous ?
+forget-told = { $peer } est au courant.
 forget-done = Vous et { $peer } n’êtes plus en relation.{ $count ->
     [0] {""}
    *[other] {" "}Ce que vous prêtiez est repris.

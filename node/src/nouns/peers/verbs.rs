@@ -256,6 +256,9 @@ pub async fn forget(session: &Session, args: ForgetArgs) -> Done {
     let Some(answer) = screen.json_or::<ForgottenJson>(&answer)? else { return Ok(()) };
     let revoked = answer.revoked.len() as u64;
     screen.say("forget-done", &facts.clone().number("count", revoked))?;
+    if revoked == 0 && answer.told.first().is_some_and(|told| told.state == "delivered") {
+        return screen.say("forget-told", &facts);
+    }
     grants::verbs::say_heard(screen, &answer.told, None)?;
-    screen.say("revoke-limits", &facts)
+    if revoked == 0 { Ok(()) } else { screen.say("revoke-limits", &facts) }
 }
