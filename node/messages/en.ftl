@@ -16,6 +16,14 @@ text-too-long = The { $what ->
    *[other] text
  } is too long. The limit is { $most } bytes.
     .try = fewer words
+no-such-case = Nothing here has the id { $id }.
+    .try = allod { $verb }
+case-is-over = { $id } has already ended.
+    .try = allod { $verb }
+other-sides-step = Only the other side can do this with { $id }.
+    .try = allod { $verb } --help
+too-many-cases = You already have { $most } of these open with { $peer }, which is the limit.
+    .try = allod { $verb }
 too-much-to-say = That is too much to send at once. Nothing was done.
     .try = less at once
 disk-full = The disk is full. This change was not saved.

@@ -17,6 +17,14 @@ text-too-long = { $what ->
    *[other] Le texte dépasse la longueur permise
  } : { $most } octets au plus.
     .try = moins de mots
+no-such-case = Rien ici ne porte l’identifiant { $id }.
+    .try = allod { $verb }
+case-is-over = { $id } a déjà pris fin.
+    .try = allod { $verb }
+other-sides-step = Seule l’autre partie peut faire cela avec { $id }.
+    .try = allod { $verb } --help
+too-many-cases = Vous en avez déjà { $most } en cours avec { $peer } : c’est le maximum.
+    .try = allod { $verb }
 too-much-to-say = C’est trop pour un seul envoi. Rien n’a été fait.
     .try = moins à la fois
 disk-full = Le disque est plein. Ce changement n’a pas été enregistré.

@@ -8,7 +8,10 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use allod_protocol::command::{Answer, Command};
+use allod_protocol::{
+    command::{Answer, Command, Told},
+    task::Task,
+};
 use axum::http::{Extensions, Uri};
 use tokio::sync::{Semaphore, watch::Receiver};
 
@@ -58,6 +61,14 @@ impl Api {
 
     pub(crate) async fn ask(&self, command: Command) -> Result<Answer, Failure> {
         self.0.node.door().ask(command).await
+    }
+
+    /// Runs a task in the engine. Returns its output, and who has received what it wrote.
+    pub async fn run<T: Task>(&self, task: T) -> Result<(T::Output, Vec<Told>), Failure> {
+        let Answer::Task { output, told } = self.ask(Command::Task(Box::new(task))).await? else {
+            return Err(errors::unexpected("task"));
+        };
+        Ok((*output.downcast().map_err(|_| errors::unexpected("task"))?, told))
     }
 
     pub(crate) fn node(&self) -> &Arc<Node> {

@@ -10,7 +10,7 @@
 mod asks;
 mod bring;
 mod caller;
-mod companies;
+pub(crate) mod companies;
 mod concerns;
 mod connect;
 mod data;

@@ -158,6 +158,7 @@ pub fn ask(
 fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static str) {
     tx.happened(Happening {
         at: tx.wall(),
+        id: None,
         event,
         peer: Some(relationship.petname.clone()),
         grant: ask.grant.map(|grant| grant.to_string()),

@@ -14,6 +14,7 @@ use crate::{
     path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
     purpose::Purpose,
     refusal::Refusal,
+    task::{AnyOutput, AnyTask},
     time::Timestamp,
     value::{Type, Value},
 };
@@ -27,6 +28,21 @@ pub struct Ticket(pub u64);
 pub struct Page {
     pub limit: usize,
     pub after: Option<String>,
+}
+
+impl Page {
+    /// A page of what is in memory already.
+    pub(crate) fn of<T>(&self, items: Vec<T>, cursor: impl Fn(&T) -> String) -> Listing<T> {
+        let start = match &self.after {
+            Some(after) => items.iter().position(|item| cursor(item) == *after).map_or(0, |place| place + 1),
+            None => 0,
+        };
+        let mut rest: Vec<T> = items.into_iter().skip(start).take(self.limit.saturating_add(1)).collect();
+        let more = rest.len() > self.limit;
+        rest.truncate(self.limit);
+        let next = if more { rest.last().map(&cursor) } else { None };
+        Listing { items: rest, next }
+    }
 }
 
 /// Items, and the cursor of the next page if there is one.
@@ -231,6 +247,7 @@ pub struct LogQuery {
 /// All that our side can want of the engine.
 #[derive(Debug)]
 pub enum Command {
+    Task(Box<dyn AnyTask>),
     Status,
     // Records.
     /// Writes fields, and says whom records are about: a peer's name, `everybody` or `nobody`. All of it or nothing.
@@ -428,6 +445,7 @@ impl Command {
 /// What the command is told.
 #[derive(Debug)]
 pub enum Answer {
+    Task { output: AnyOutput, told: Vec<Told> },
     Done,
     Status(Box<StatusView>),
     Written { written: Vec<WrittenView>, told: Vec<Told> },
@@ -966,6 +984,8 @@ pub struct Happening {
     pub event: &'static str,
     pub peer: Option<String>,
     pub grant: Option<String>,
+    /// The id of a case that is neither a grant nor an ask.
+    pub id: Option<String>,
     pub ask: Option<String>,
     pub selectors: Vec<String>,
     pub path: Option<String>,

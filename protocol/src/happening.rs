@@ -29,11 +29,27 @@ pub(crate) fn tell_of(
     let lent = lent.filter(|(place, _)| places.contains(place));
     tx.happened(Happening {
         at,
+        id: None,
         event,
         peer: Some(relationship.petname.clone()),
         grant: grant.map(|grant| grant.shown.to_string()),
         ask: None,
         selectors: lent.map(|(_, lent)| lent.selector.to_string()).collect(),
+        path: None,
+    });
+}
+
+/// Announces an event of a case. Its sentence is `event-NAME` in the catalogues, with the facts `peer` and `id`.
+pub fn of_case(tx: &mut Tx<'_>, peer: &Relationship, event: &'static str, shown: impl ToString) {
+    let (peer, id) = (Some(peer.petname.clone()), Some(shown.to_string()));
+    tx.happened(Happening {
+        at: tx.wall(),
+        event,
+        peer,
+        id,
+        grant: None,
+        ask: None,
+        selectors: Vec::new(),
         path: None,
     });
 }

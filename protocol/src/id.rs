@@ -6,7 +6,6 @@
 use std::marker::PhantomData;
 
 use allod_crypto::sha256;
-use rand_core::CryptoRng;
 use serde::{Deserialize, Serialize};
 
 const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
@@ -20,10 +19,11 @@ pub trait ShortId: Copy + From<[u8; 16]> + Into<[u8; 16]> + std::fmt::Display {
     const LETTER: &'static str;
 }
 
+/// Declares a type of id, with the prefix of its written form.
 macro_rules! id {
     ($(#[$doc:meta])* $name:ident, $letter:literal) => {
         $(#[$doc])*
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
         pub struct $name([u8; 16]);
 
         impl $name {
@@ -31,7 +31,7 @@ macro_rules! id {
             pub const PREFIX: &'static str = $letter;
 
             /// A fresh random id.
-            pub fn random(dice: &mut dyn CryptoRng) -> Self {
+            pub fn random(dice: &mut dyn rand_core::CryptoRng) -> Self {
                 let mut bytes = [0; 16];
                 dice.fill_bytes(&mut bytes);
                 Self(bytes)
@@ -52,17 +52,17 @@ macro_rules! id {
             /// The bytes that every id begins with whose letters begin with `text`; none if no id's do.
             #[must_use]
             pub fn beginning(text: &str) -> Option<Vec<u8>> {
-                text.strip_prefix($letter).and_then(whole_bytes)
+                text.strip_prefix($letter).and_then($crate::id::whole_bytes)
             }
 
             /// All its letters, with the prefix: short forms are beginnings of this.
             #[must_use]
             pub fn long(&self) -> String {
-                long($letter, &self.0)
+                $crate::id::long($letter, &self.0)
             }
         }
 
-        impl ShortId for $name {
+        impl $crate::id::ShortId for $name {
             const LETTER: &'static str = $letter;
         }
 
@@ -80,11 +80,12 @@ macro_rules! id {
 
         impl std::fmt::Display for $name {
             fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-                f.write_str(&self.long()[..$letter.len() + SHOWN_LETTERS])
+                f.write_str(&self.long()[..$letter.len() + $crate::id::SHOWN_LETTERS])
             }
         }
     };
 }
+pub(crate) use id;
 
 id!(
     /// Two paired nodes. Local: each side draws its own, and it never travels.

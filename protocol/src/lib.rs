@@ -68,6 +68,7 @@ pub mod speaks;
 pub mod store;
 mod suspended;
 pub mod table;
+pub mod task;
 pub mod time;
 pub mod tx;
 pub mod usage;

@@ -196,6 +196,14 @@ refusals! {
     NoSuchImport { id: Text } = "no-such-import", NotFound;
     /// The import was undone before.
     ImportIsUndone { id: Text, at: Time } = "import-is-undone", Conflict;
+    /// No case has that id. Here and below, `allod VERB` lists the cases of its type.
+    NoSuchCase { id: Text, verb: Text } = "no-such-case", NotFound;
+    /// The case has ended.
+    CaseIsOver { id: Text, verb: Text } = "case-is-over", Conflict;
+    /// Only the other side of the case may take this step.
+    OtherSidesStep { id: Text, verb: Text } = "other-sides-step", Usage;
+    /// As many cases of one type are open with the peer as may be.
+    TooManyCases { peer: Text, most: Number, verb: Text } = "too-many-cases", Conflict;
     /// No ask has that id.
     NoSuchAsk { id: Text } = "no-such-ask", NotFound;
     /// The ask is not open.

@@ -45,6 +45,12 @@ impl Timestamp {
         Duration::from_millis(self.0.saturating_sub(earlier.0))
     }
 
+    /// The number of the UTC day that lies so many calendar months later.
+    #[must_use]
+    pub fn day_after_months(self, months: u8) -> u64 {
+        crate::value::months_later(self.day(), months)
+    }
+
     /// The number of the UTC day.
     #[must_use]
     pub const fn day(self) -> u64 {

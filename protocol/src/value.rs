@@ -284,6 +284,14 @@ impl Moment {
     }
 }
 
+/// The day with the same date so many months later, or that month's last day. Days count from 1970, and stop in the year 9001.
+pub(crate) fn months_later(day: u64, months: u8) -> u64 {
+    let date = civil_from_days(day.min(2_568_100).cast_signed());
+    let count = i16::from(date.month) - 1 + i16::from(months);
+    let (year, month) = (date.year + count / 12, u8::try_from(count % 12 + 1).expect("a month"));
+    days_since_1970(Date { year, month, day: date.day.min(days_in_month(year, month)) }).unsigned_abs()
+}
+
 /// Days from civil, by Howard Hinnant's algorithm.
 fn days_since_1970(date: Date) -> i64 {
     let (year, month, day) =

@@ -135,19 +135,6 @@ fn doubts(relationship: &Relationship, now: Timestamp) -> Vec<DoubtView> {
     frozen.map(|id| DoubtView { id, at: None }).into_iter().chain(relationship.doubts.shown(now)).collect()
 }
 
-/// A page of what is in memory already.
-fn page<T>(items: Vec<T>, page: &Page, cursor: impl Fn(&T) -> String) -> Listing<T> {
-    let start = match &page.after {
-        Some(after) => items.iter().position(|item| cursor(item) == *after).map_or(0, |place| place + 1),
-        None => 0,
-    };
-    let mut rest: Vec<T> = items.into_iter().skip(start).take(page.limit.saturating_add(1)).collect();
-    let more = rest.len() > page.limit;
-    rest.truncate(page.limit);
-    let next = if more { rest.last().map(&cursor) } else { None };
-    Listing { items: rest, next }
-}
-
 /// Petnames and newest heads, looked up once per relationship.
 struct Peers<'a, 'tx> {
     tx: &'a Tx<'tx>,
@@ -231,7 +218,7 @@ pub fn grants(
     };
     found.retain(|grant| wanted(grant));
     found.sort_by_key(|grant| (grant.not_before, grant.id));
-    let Listing { items, next } = page(found, of, |grant| grant.shown.long());
+    let Listing { items, next } = of.of(found, |grant| grant.shown.long());
     Ok(Listing { items: grant_views(tx, &items)?, next })
 }
 
@@ -281,7 +268,7 @@ pub fn asks(tx: &Tx<'_>, direction: Option<Direction>, of: &Page) -> Result<List
     let mut found = Ask::all(tx)?;
     found.sort_by_key(|ask| (ask.at, ask.id));
     found.retain(|ask| direction.is_none_or(|wanted| wanted == ask.direction));
-    let Listing { items, next } = page(found, of, |ask| ask.shown.long());
+    let Listing { items, next } = of.of(found, |ask| ask.shown.long());
     let mut peers = Peers::new(tx);
     let mut views = Vec::with_capacity(items.len());
     for ask in &items {
@@ -353,7 +340,7 @@ pub fn entries(tx: &Tx<'_>, query: &LogQuery) -> Result<Listing<EntryView>, Stop
         }
     }
     views.sort_by(|one, other| (one.at, &one.log, one.seq).cmp(&(other.at, &other.log, other.seq)));
-    Ok(page(views, &query.page, |view| format!("{}:{}:{}", view.log, view.seq, hex(view.peer.as_bytes()))))
+    Ok(query.page.of(views, |view| format!("{}:{}:{}", view.log, view.seq, hex(view.peer.as_bytes()))))
 }
 
 fn log_entries(

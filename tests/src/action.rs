@@ -99,6 +99,16 @@ impl Action {
     }
 }
 
+/// The name of an action's random stream, after one in how many ordinary actions it is taken, and what it does.
+type SideAction = (&'static str, u64, fn(&mut Actors<'_>));
+
+/// Actions with a random stream of their own, so that adding one leaves the other draws of a seed as they are.
+pub const SIDE_ACTIONS: &[SideAction] = &[
+    ("rare", 6, |actors| actors.act_rarely()),
+    ("about", 3, |actors| actors.say_whom()),
+    ("gift", 8, |actors| actors.give_or_give_back()),
+];
+
 /// Those who act.
 pub struct Actors<'a> {
     pub world: &'a mut World,

@@ -18,7 +18,7 @@ use allod_protocol::{
 };
 
 use crate::{
-    action::{Action, Actors},
+    action::{Action, Actors, SIDE_ACTIONS},
     dice::Dice,
     disk::{Refused, SimDisk},
     fault::Weather,
@@ -66,9 +66,7 @@ pub struct Life {
     snapshots: BTreeMap<NodeId, SimDisk>,
     backups: BTreeMap<NodeId, Vec<Backup>>,
     restores: BTreeMap<NodeId, u64>,
-    rare_dice: Dice,
-    about_dice: Dice,
-    gift_dice: Dice,
+    side_dice: Vec<Dice>,
     actions: u64,
 }
 
@@ -106,9 +104,7 @@ impl Life {
             snapshots: BTreeMap::new(),
             backups: BTreeMap::new(),
             restores: BTreeMap::new(),
-            rare_dice: Dice::stream(seed, "rare"),
-            about_dice: Dice::stream(seed, "about"),
-            gift_dice: Dice::stream(seed, "gift"),
+            side_dice: SIDE_ACTIONS.iter().map(|(name, ..)| Dice::stream(seed, name)).collect(),
             actions: 0,
         }
     }
@@ -186,24 +182,13 @@ impl Life {
         self.actions += 1;
         self.actors().act(action);
         check_commits(&mut self.world, &mut self.model);
-        // It has dice of its own, so that everything else in a life is drawn as before.
-        if self.rare_dice.below(6) == 0 {
-            std::mem::swap(&mut self.dice, &mut self.rare_dice);
-            self.actors().act_rarely();
-            std::mem::swap(&mut self.dice, &mut self.rare_dice);
-            check_commits(&mut self.world, &mut self.model);
-        }
-        if self.about_dice.below(3) == 0 {
-            std::mem::swap(&mut self.dice, &mut self.about_dice);
-            self.actors().say_whom();
-            std::mem::swap(&mut self.dice, &mut self.about_dice);
-            check_commits(&mut self.world, &mut self.model);
-        }
-        if self.gift_dice.below(8) == 0 {
-            std::mem::swap(&mut self.dice, &mut self.gift_dice);
-            self.actors().give_or_give_back();
-            std::mem::swap(&mut self.dice, &mut self.gift_dice);
-            check_commits(&mut self.world, &mut self.model);
+        for (place, (_, one_in, act)) in SIDE_ACTIONS.iter().enumerate() {
+            if self.side_dice[place].below(*one_in) == 0 {
+                std::mem::swap(&mut self.dice, &mut self.side_dice[place]);
+                act(&mut self.actors());
+                std::mem::swap(&mut self.dice, &mut self.side_dice[place]);
+                check_commits(&mut self.world, &mut self.model);
+            }
         }
         // Who crashed comes back some time later.
         for node in 0..self.world.nodes.len() {

@@ -15,6 +15,7 @@ use allod_protocol::{
     path::{Path, Selector},
     purpose::Purpose,
     refusal::{Code, Refusal},
+    task::Task,
     time::Timestamp,
     value::{Scalar, Value},
 };
@@ -85,6 +86,14 @@ impl World {
             Ok(answer) => answer,
             Err(refusal) => panic!("seed {}: {} refused {words}: {refusal:?}", self.seed, self.name(node)),
         }
+    }
+
+    /// What came of a task.
+    pub fn task<T: Task>(&mut self, node: NodeId, task: T) -> Result<T::Output, Refusal> {
+        let Answer::Task { output, .. } = self.outcome(node, Command::Task(Box::new(task)))? else {
+            panic!("the answer to a task")
+        };
+        Ok(*output.downcast().expect("the output of this task"))
     }
 
     // Pairing.

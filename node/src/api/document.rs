@@ -44,7 +44,7 @@ fn rule(owner: &str, name: &str) -> Value {
         ("/v1/import" | "/v1/export", "kind") => text(NAME.to_owned()),
         (_, "q") => json!({ "minLength": 1 }),
         ("/v1/grants", "direction") => json!({ "enum": ["given", "held"] }),
-        ("/v1/asks", "direction") => json!({ "enum": ["in", "out"] }),
+        (_, "direction") => json!({ "enum": ["in", "out"] }),
         (_, "seen") => json!({ "enum": ["open", "comparing", "waiting", "paired", "ended"] }),
         ("SetItemJson", "type") => json!({ "enum": Vec::from_iter(Type::ALL.iter().map(|each| each.as_str())) }),
         ("SetItemJson", "bytes") => json!({ "format": "byte" }),

@@ -95,6 +95,7 @@ impl Puppet {
                     step.writes.put(LATEST.to_vec(), self.writes.to_be_bytes().to_vec());
                     step.effects.push(Effect::Happened(Happening {
                         at: now.wall,
+                        id: None,
                         event: "field_changed",
                         peer: None,
                         grant: None,

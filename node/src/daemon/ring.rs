@@ -54,9 +54,9 @@ impl Ring {
 
     /// Tells all watchers.
     pub fn push(&self, happening: Happening) {
-        let Happening { at, event, peer, grant, ask, selectors, path } = happening;
+        let Happening { at, event, peer, id, grant, ask, selectors, path } = happening;
         let mut json = json!({ "event": event, "at": known_time(at) });
-        let facts = [("peer", peer), ("grant", grant), ("ask", ask), ("path", path)];
+        let facts = [("peer", peer), ("grant", grant), ("ask", ask), ("id", id), ("path", path)];
         for (name, fact) in facts.into_iter().filter_map(|(name, fact)| Some((name, fact?))) {
             json[name] = fact.into();
         }
@@ -201,6 +201,7 @@ mod tests {
     fn happening(event: &'static str) -> Happening {
         Happening {
             at: Timestamp::from_millis(0),
+            id: None,
             event,
             peer: Some("shop".to_owned()),
             grant: None,

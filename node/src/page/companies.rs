@@ -27,7 +27,7 @@ use crate::client::Url;
 
 /// Values of one company that a page shows; the rest is in its list.
 const VALUES_SHOWN: usize = 200;
-const PLACES: [(&str, &str); 2] = [("/companies", "page-companies-all"), ("/connect", "page-companies-connect")];
+const PLACES: &[(&str, &str)] = &[("/companies", "page-companies-all"), ("/connect", "page-companies-connect")];
 
 pub fn routes() -> Router<Page> {
     Router::new()
@@ -41,7 +41,7 @@ pub fn routes() -> Router<Page> {
 /// The places inside Companies.
 #[must_use]
 pub fn places(speech: &Speech, here: &str) -> Markup {
-    local(speech, "page-place-companies", here, &PLACES)
+    local(speech, "page-place-companies", here, PLACES)
 }
 
 /// How many things, and "4 things until 3 March".

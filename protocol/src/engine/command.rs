@@ -33,6 +33,7 @@ use crate::{
     rekey,
     relationship::{Freeze, Relationship},
     restore, suspended,
+    task::AnyTask,
     tx::{Stop, Tx},
     usage,
     view::{self, check},
@@ -44,6 +45,7 @@ use super::{Live, waits::Telling};
 impl Live {
     pub(super) fn command(&mut self, tx: &mut Tx<'_>, ticket: Ticket, command: Command) -> Result<(), Stop> {
         let answer = match command {
+            Command::Task(task) => return self.task(tx, ticket, task),
             Command::Status => self.status(tx)?,
             Command::Set { items, about } => return self.set(tx, ticket, &items, about),
             Command::Unknown { names } => Answer::Unknown(unknown(tx, names)?),
@@ -213,6 +215,20 @@ impl Live {
         Ok(())
     }
 
+    /// Runs a task, and answers once the peers that it wrote to have received that, or cannot now.
+    fn task(&mut self, tx: &mut Tx<'_>, ticket: Ticket, task: Box<dyn AnyTask>) -> Result<(), Stop> {
+        let output = task.run_boxed(tx)?;
+        let mut telling = Vec::new();
+        for id in tx.take_touched() {
+            let peer = Relationship::load(tx, id)?;
+            telling.push(self.telling(&peer, log::own(tx, &peer)?.next - 1));
+            self.wait_for(tx, &peer)?;
+            tx.touch(id);
+        }
+        self.waits.tell(tx, ticket, Answer::Task { output, told: Vec::new() }, telling);
+        Ok(())
+    }
+
     /// How a peer is told of an entry: at once if it is there.
     fn telling(&self, relationship: &Relationship, sequence: u64) -> Telling {
         let because = match relationship.frozen {
@@ -353,6 +369,7 @@ impl Live {
             }
             tx.happened(Happening {
                 at: tx.wall(),
+                id: None,
                 event: "field_changed",
                 peer: None,
                 grant: None,

@@ -269,7 +269,7 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
     peer.claims(&mut ours, &body, Some(&payload)).unwrap();
     // One of a version that wrote more than others read, and one whose kind was not known when it came.
     ours.wrote(&peer, &asked(AskId::from_bytes([9; 16]), &"x".repeat(TEXT_MAX_BYTES + 1)));
-    peer.claims(&mut ours, &Body::Unknown { kind: 15, bytes: vec![1] }, None).unwrap();
+    peer.claims(&mut ours, &Body::Unknown { kind: 4_242, bytes: vec![1] }, None).unwrap();
     let page = Page { limit: 100, after: None };
     let Ok(Answer::Log(entries)) = ours.does(Command::Log(LogQuery { peer: None, since: None, page })) else {
         panic!("a log")

@@ -234,6 +234,7 @@ impl Wait {
         match &mut answer {
             Answer::Written { told: place, .. }
             | Answer::Removed { told: place, .. }
+            | Answer::Task { told: place, .. }
             | Answer::GaveBack { told: place, .. }
             | Answer::Forgotten { told: place, .. } => *place = told,
             Answer::Granted(view) => view.told = told,

@@ -28,7 +28,7 @@ pub fn routes() -> OpenApiRouter<Api> {
     params(("Last-Event-ID" = Option<String>, Header, description = "The id of the last event that was seen")),
     responses(
         (status = 200, content_type = "text/event-stream", body = String,
-            description = "`id:`, `event:` and `data:`. The data is a JSON object: `event`, `at`, and `peer`, `grant`, `ask`, `selectors` and `path` \
+            description = "`id:`, `event:` and `data:`. The data is a JSON object: `event`, `at`, and `peer`, `grant`, `ask`, `id`, `selectors` and `path` \
                 where they say something. The event `missed` has a `count` of those that are no longer kept"),
         (status = "default", body = ErrorJson)))]
 async fn watch_all(

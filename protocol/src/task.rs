@@ -1,0 +1,29 @@
+//! Tasks: commands that need only the store, and so can live in the module of their exchange.
+//!
+//! The engine runs a task as one step and answers after the commit. If the task appended entries, the engine sends them and reports who has
+//! received them. Commands that need the engine's memory, such as sessions or pairings, are cases of [`crate::command::Command`] instead.
+
+use std::{any::Any, fmt::Debug};
+
+use crate::tx::{Stop, Tx};
+
+/// Something that our side wants. A task that is refused writes nothing.
+pub trait Task: Debug + Send + Sync + 'static {
+    type Output: Send + Sync + 'static;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop>;
+}
+
+/// A task of any type, on its way to the engine.
+pub trait AnyTask: Debug + Send + Sync {
+    fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> Result<AnyOutput, Stop>;
+}
+
+impl<T: Task> AnyTask for T {
+    fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> Result<AnyOutput, Stop> {
+        Ok(Box::new(self.run(tx)?))
+    }
+}
+
+/// A task's output on its way back. The caller knows its type.
+pub type AnyOutput = Box<dyn Any + Send + Sync>;
