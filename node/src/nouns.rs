@@ -14,6 +14,7 @@ pub mod node;
 pub mod pairing;
 pub mod peers;
 pub mod records;
+pub mod rights;
 
 use axum::Router;
 use utoipa_axum::router::OpenApiRouter;
@@ -83,4 +84,4 @@ macro_rules! nouns {
     };
 }
 
-nouns! { node, records, imports, pairing, peers, asks, grants, log, events, backup }
+nouns! { node, records, imports, pairing, peers, asks, grants, rights + page, log, events, backup }

@@ -28,6 +28,7 @@ macro_rules! cases {
 cases! {
     crate::ask::Ask,
     crate::grant::Grant,
+    crate::rights::Request,
 }
 
 /// Deadlines that one step looks at.

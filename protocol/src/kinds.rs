@@ -80,6 +80,8 @@ kinds! {
     12 => Read(body::Read),
     13 => Served(body::Served),
     14 => Used(body::Used),
+    15 => RightRequested(crate::rights::Requested),
+    16 => RightAnswered(crate::rights::Answered),
     17 => Notice(Notice),
     18 => Rekey(body::Rekey),
     20 => Closed(body::Closed),

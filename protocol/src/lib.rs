@@ -59,6 +59,7 @@ pub mod rescope;
 pub mod restore;
 #[cfg(test)]
 mod rig;
+pub mod rights;
 pub mod said;
 pub mod schema;
 pub mod secret;

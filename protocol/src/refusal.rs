@@ -204,6 +204,12 @@ refusals! {
     OtherSidesStep { id: Text, verb: Text } = "other-sides-step", Usage;
     /// As many cases of one type are open with the peer as may be.
     TooManyCases { peer: Text, most: Number, verb: Text } = "too-many-cases", Conflict;
+    /// Rights requests go to companies.
+    NotACompany { peer: Text } = "not-a-company", Usage;
+    /// The request's deadline was extended before, or has passed.
+    CannotExtend { id: Text } = "cannot-extend", Conflict;
+    /// A refusal, a partial answer or an extension comes without a reason.
+    NeedsGround { } = "needs-ground", Usage;
     /// No ask has that id.
     NoSuchAsk { id: Text } = "no-such-ask", NotFound;
     /// The ask is not open.

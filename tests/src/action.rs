@@ -3,6 +3,7 @@
 mod at_once;
 mod giving;
 mod rare;
+mod rights;
 mod told;
 
 use std::{collections::BTreeSet, time::Duration};
@@ -107,6 +108,7 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("rare", 6, |actors| actors.act_rarely()),
     ("about", 3, |actors| actors.say_whom()),
     ("gift", 8, |actors| actors.give_or_give_back()),
+    ("rights", 8, rights::act),
 ];
 
 /// Those who act.

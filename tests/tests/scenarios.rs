@@ -27,6 +27,7 @@ mod scenarios {
     mod removing;
     mod restoring;
     mod revoking;
+    mod rights;
     mod sizes;
     mod stolen_backup;
     mod versions;

@@ -27,7 +27,8 @@ use crate::client::Url;
 
 /// Values of one company that a page shows; the rest is in its list.
 const VALUES_SHOWN: usize = 200;
-const PLACES: &[(&str, &str)] = &[("/companies", "page-companies-all"), ("/connect", "page-companies-connect")];
+const PLACES: &[(&str, &str)] =
+    &[("/companies", "page-companies-all"), ("/requests", "page-requests"), ("/connect", "page-companies-connect")];
 
 pub fn routes() -> Router<Page> {
     Router::new()

@@ -8,6 +8,7 @@ use allod_protocol::{
     limits::EPOCH_MAX,
     path::Selector,
     purpose::Purpose,
+    rights,
     time::Timestamp,
     value::Value,
     wire::{
@@ -129,6 +130,8 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
             Body::Granted,
         ),
         one("Granted, give", granted(&["invoice/*/total"], Mode::Give, None), Body::Granted),
+        one("RightRequested", right_requested("invoice/*/total"), Body::RightRequested),
+        one("RightAnswered", right_answered(1), Body::RightAnswered),
         one("GaveBack", GaveBack { grant: grant() }, Body::GaveBack),
         one("Keys", KeysChanged { grant: grant(), keys: vec![(0, 1), (255, 70_000)] }, Body::Keys),
         one(
@@ -233,6 +236,19 @@ fn resumed(grants: usize, selectors: usize, epoch: u32, asks: usize) -> Vec<u8> 
     resumed.encode()
 }
 
+fn right_requested(path: &str) -> rights::Requested {
+    let (paths, text, asked) = (vec!["contact/me".into(), path.into()], "I moved".into(), at(1_795_000_000_000));
+    let (request, right) = (bytes16("request").into(), rights::Right::Erase);
+    rights::Requested { request, right, paths, text, asked, received: None, extended: false }
+}
+
+fn right_answered(told: usize) -> rights::Answered {
+    let explanation =
+        rights::Explanation { ground: "bills".into(), text: "kept".into(), told: vec!["Post".into(); told] };
+    let (request, step) = (bytes16("request").into(), rights::Step::Partly);
+    rights::Answered { request, step, at: at(1_796_000_000_000), explanation }
+}
+
 fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
     let one = selector("contact/me/city");
     let many: Vec<Selector> = (0..257).map(|n| selector(&format!("a/{n}/b"))).collect();
@@ -254,6 +270,8 @@ fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
         ("an address of 257 bytes", 2, with(|profile| profile.addresses = vec!["x".repeat(257)])),
         ("mailbox 64", 2, with(|profile| profile.mailbox = 64)),
         ("mailbox 64, when pairing", 1, with(|profile| profile.mailbox = 64)),
+        ("a request about what is no path", 15, right_requested("no path").encode()),
+        ("an answer that names 65 others", 16, right_answered(65).encode()),
         ("an ask for nothing", 5, asked(&[], &[]).encode()),
         ("an ask for one thing twice", 5, asked(&["contact/me/city"], &["contact/me/city"]).encode()),
         ("an ask for 257", 5, Asked { required: many.clone(), ..asked(&[], &[]) }.encode()),

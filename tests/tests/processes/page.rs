@@ -194,6 +194,28 @@ fn a_gift_is_refused_and_then_removed_on_the_page() {
 }
 
 #[test]
+fn a_request_is_sent_followed_and_withdrawn_on_the_page() {
+    let world = World::new(Engine::Sled);
+    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    pair(&alice, &shop);
+    let door = Door::of(&alice);
+    let (cookie, _) = door.enter();
+    let get = |path: &str| door.get(&door.host, path, &cookie);
+    assert!(get("/requests/new").contains("/requests/new?who=shop"));
+    let (form, headers) = (get("/requests/new?who=shop"), format!("{cookie}Origin: http://{}\r\n", door.host));
+    let post = |path: &str, fields| status(&door.post(&format!("{path}?token={}", token(&form)), &headers, fields));
+    assert_eq!(post("/requests", "who=shop&right=erase"), 303);
+    allod_tests::process::until("the request is there", 20, || !shop.items("rights --in").is_empty());
+    let id = shop.items("rights --in")[0]["request"].as_str().unwrap().to_owned();
+    shop.does(&format!("rights answer {id} extend --ground '<script>archives'"));
+    let path = format!("/requests/{id}");
+    allod_tests::process::until("the reason is shown as text", 20, || get(&path).contains("&lt;script&gt;archives"));
+    assert!(get("/requests").contains(&path));
+    assert_eq!(post(&format!("{path}/withdraw"), ""), 303);
+    allod_tests::process::until("the shop knows", 20, || shop.items("rights")[0]["state"] == "withdrawn");
+}
+
+#[test]
 fn what_others_wrote_is_text_wherever_it_stands() {
     let world = World::new(Engine::Sled);
     let (alice, mut shop) = (world.person("alice"), world.nowhere("shop"));

@@ -1,0 +1,13 @@
+//! Rights requests: what a company has about a person, and its erasure.
+
+pub mod page;
+pub mod routes;
+pub mod verbs;
+
+use self::routes::RequestJson;
+use crate::cli::notes::Notes;
+
+super::verbs! {
+    Rights(verbs::RightsArgs) => verbs::rights,
+        Notes::items::<RequestJson>().example("allod rights request 'Corner Shop' access");
+}

@@ -1,0 +1,185 @@
+//! `rights`: lists, makes, answers and withdraws requests for access or erasure.
+
+use clap::{Args, Subcommand};
+use jiff::tz::TimeZone;
+use serde_json::json;
+
+use super::routes::{
+    ExplanationJson, NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, RightWord, SentRequestJson,
+};
+use crate::{
+    cli::{
+        Session, answers,
+        arguments::Page,
+        asking::{self, Consent},
+        ending::Done,
+        forms,
+        listing::{Listing, Paging},
+        screen::Screen,
+    },
+    client::Url,
+    messages::Facts,
+    nouns::peers::shown,
+    time_text,
+};
+
+#[derive(Args, Debug)]
+pub struct RightsArgs {
+    #[command(subcommand)]
+    action: Option<Action>,
+    #[arg(long = "in", conflicts_with = "outgoing")]
+    incoming: bool,
+    #[arg(long = "out")]
+    outgoing: bool,
+    #[command(flatten)]
+    page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+enum Action {
+    Request(RequestArgs),
+    Show { request: String },
+    Answer(AnswerArgs),
+    Withdraw { request: String },
+}
+
+#[derive(Args, Debug)]
+struct RequestArgs {
+    who: String,
+    right: RightWord,
+    #[arg(value_name = "PATH")]
+    paths: Vec<String>,
+    #[arg(long)]
+    text: Option<String>,
+    #[arg(long, short)]
+    yes: bool,
+}
+
+#[derive(Args, Debug)]
+struct AnswerArgs {
+    request: String,
+    outcome: OutcomeWord,
+    #[arg(long, value_name = "TEXT")]
+    ground: Option<String>,
+    #[arg(long, value_name = "NAME")]
+    told: Vec<String>,
+    #[arg(long)]
+    text: Option<String>,
+}
+
+pub async fn rights(session: &Session, args: RightsArgs) -> Done {
+    let (screen, url) = (&session.screen, Url::new("/v1/rights"));
+    let (url, body, done) = match args.action {
+        None => return list(session, &args).await,
+        Some(Action::Show { request }) => return show(session, &url.part(&request)).await,
+        Some(Action::Request(args)) => (url, json!(confirmed(session, args).await?), "rights-requested"),
+        Some(Action::Withdraw { request }) => (url.part(&request).word("withdraw"), json!({}), "rights-withdrawn"),
+        Some(Action::Answer(AnswerArgs { request, outcome, ground, told, text })) => {
+            let answer = RightAnswerRequest {
+                outcome,
+                ground: ground.unwrap_or_default(),
+                text: text.unwrap_or_default(),
+                told,
+            };
+            let done = if outcome == OutcomeWord::Extend { "rights-extended" } else { "rights-answered" };
+            (url.part(&request).word("answer"), json!(answer), done)
+        }
+    };
+    let Some(sent) = screen.json_or::<SentRequestJson>(&session.post(&url, body).await?)? else { return Ok(()) };
+    let facts = facts(screen, &sent.request);
+    screen.say(done, &facts)?;
+    match sent.told.first().and_then(|told| told.because.as_deref()) {
+        None => screen.say("rights-delivered", &facts),
+        Some("offline" | "unanswered") => screen.say("rights-queued", &facts),
+        Some(_) => forms::say_with_try(screen, "rights-stuck", &facts),
+    }
+}
+
+/// Shows the text and its recipient, and asks.
+async fn confirmed(session: &Session, args: RequestArgs) -> Done<NewRightRequest> {
+    let (screen, consent) = (&session.screen, asking::consent(args.yes));
+    let new =
+        NewRightRequest { who: args.who, right: args.right, paths: args.paths, text: args.text.unwrap_or_default() };
+    let peer = answers::read(&session.get(&Url::new("/v1/peers").part(&new.who)).await?)?;
+    let facts = Facts::none().text("peer", &new.who).text("paths", new.paths.join(", "));
+    if consent.required()? == Consent::Asked || !screen.is_json() {
+        screen.note(&format!("{} {}", screen.text("leaving", &facts), shown::unproven(screen, &peer)));
+        let only = if new.paths.is_empty() { String::new() } else { screen.text("rights-only", &facts) };
+        for line in [screen.word(&new.right.message("right")), only, forms::text(&new.text)]
+            .iter()
+            .filter(|line| !line.is_empty())
+        {
+            screen.note(&format!("  {line}"));
+        }
+    }
+    asking::confirm_or_end(session, consent, "rights-ask", &facts).await?;
+    Ok(new)
+}
+
+const COLUMNS: [&str; 6] =
+    ["rights-column-request", "column-peer", "column-direction", "column-what", "rights-column-due", "column-state"];
+
+fn row(screen: &Screen, request: &RequestJson) -> [String; 6] {
+    [
+        short_id(request),
+        forms::text(&request.who),
+        screen.term("rights-direction", &request.direction),
+        screen.word(&request.right.message("right")),
+        last_day(screen, request),
+        screen.term("rights-state", &request.state),
+    ]
+}
+
+async fn list(session: &Session, args: &RightsArgs) -> Done {
+    let direction = args.incoming.then_some("in").or(args.outgoing.then_some("out"));
+    let url = Url::new("/v1/rights").with_some("direction", direction);
+    Listing { url, paging: Paging::ByNode, columns: COLUMNS, row: &row, empty: "rights-none" }
+        .show(session, &args.page)
+        .await
+}
+
+async fn show(session: &Session, url: &Url) -> Done {
+    let screen = &session.screen;
+    let Some(request) = screen.json_or::<RequestJson>(&session.get(url).await?)? else { return Ok(()) };
+    let explained = |at, one: &ExplanationJson| {
+        [
+            (at, screen.time(&one.at)),
+            ("rights-column-ground", forms::text(&one.ground)),
+            ("rights-column-text", forms::text(&one.text)),
+            ("rights-column-passed", forms::text(&one.passed_to.join(", "))),
+        ]
+    };
+    let mut lines: Vec<_> = COLUMNS.into_iter().zip(row(screen, &request)).collect();
+    lines.extend([
+        ("rights-column-asked", screen.time(&request.asked)),
+        ("rights-column-paths", forms::text(&request.paths.join(", "))),
+        ("rights-column-text", forms::text(&request.text)),
+        ("rights-column-received", screen.time(&request.received)),
+    ]);
+    lines.extend(request.extension.iter().flat_map(|one| explained("rights-column-extended", one)));
+    lines.extend(request.answer.iter().flat_map(|one| explained("column-ended", one)));
+    screen.properties(&lines)?;
+    let is_ours = request.direction == "out";
+    let notes = [
+        (request.received.is_none(), "rights-no-receipt"),
+        (is_ours && request.state == "overdue", "rights-late"),
+        (!is_ours && request.in_doubt, "rights-in-doubt"),
+        (!is_ours, &request.right.message("rights-how")),
+    ];
+    let mut notes = notes.into_iter().filter(|(applies, _)| *applies && request.next.is_some());
+    notes.try_for_each(|(_, id)| screen.say(id, &facts(screen, &request)))
+}
+
+fn facts(screen: &Screen, request: &RequestJson) -> Facts {
+    Facts::none().text("peer", &request.who).text("id", short_id(request)).text("day", last_day(screen, request))
+}
+
+fn short_id(request: &RequestJson) -> String {
+    request.request.chars().take("r-".len() + 8).collect()
+}
+
+/// The deadline is a day in UTC. In local time its last second could fall on the next day.
+fn last_day(screen: &Screen, request: &RequestJson) -> String {
+    let shown = time_text::parse_rfc3339(&request.due).map(|due| time_text::show(due, screen.lang(), &TimeZone::UTC));
+    shown.unwrap_or_default().split(' ').next().unwrap_or_default().to_owned()
+}

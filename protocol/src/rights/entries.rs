@@ -1,0 +1,206 @@
+//! The two entries of a rights request: their limits, who may write them, and what they change.
+
+use serde::{Deserialize, Serialize};
+
+use super::{Request, RequestId};
+use crate::{
+    about,
+    case::Case,
+    happening, incarnation,
+    limits::{SELECTORS_MAX, TEXT_MAX_BYTES},
+    log,
+    path::{Path, Selector},
+    refusal::Refusal,
+    relationship::{Freeze, Relationship},
+    said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+    store::StoreFault,
+    time::Timestamp,
+    tx::{Stop, Tx},
+    wire::extras::WithinLimits,
+};
+
+/// Recipients that one answer names.
+const TOLD_MAX: usize = 64;
+/// The length of one path or recipient's name. The longest path has 258 bytes.
+const ITEM_MAX_BYTES: usize = 258;
+
+/// What a person asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Right {
+    Access,
+    Erase,
+}
+
+/// A request.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Requested {
+    pub request: RequestId,
+    pub right: Right,
+    /// The records, fields or columns that it is about; none for everything.
+    pub paths: Vec<String>,
+    pub text: String,
+    pub asked: Timestamp,
+    /// This and `extended` are sent only to a company that lost the request in a restore, so that its month does not start again.
+    pub received: Option<Timestamp>,
+    pub extended: bool,
+}
+
+/// One step of a request after the asking.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Answered {
+    pub request: RequestId,
+    pub step: Step,
+    /// When the step was taken. It stays the same if the entry is resent after a restore.
+    pub at: Timestamp,
+    pub explanation: Explanation,
+}
+
+/// The company takes the first five steps, and the person the last two.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Step {
+    Received,
+    Extended,
+    Done,
+    Partly,
+    Refused,
+    Withdrawn,
+    /// It was answered before a restore that lost the answer.
+    Settled,
+}
+
+/// What comes with a step, in its writer's words.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Explanation {
+    /// Why something is refused, kept or late.
+    pub ground: String,
+    pub text: String,
+    /// Others to whom the company passed the request on.
+    pub told: Vec<String>,
+}
+
+impl Step {
+    pub(super) fn is_the_askers(self) -> bool {
+        matches!(self, Self::Withdrawn | Self::Settled)
+    }
+}
+
+/// Checks that a text names a record, a field or a column.
+pub(super) fn check_path(text: &str) -> Result<(), Refusal> {
+    match text.parse::<Path>() {
+        Err(error) if text.parse::<Selector>().is_err() => Err(Refusal::bad_path(text, &error)),
+        _ => Ok(()),
+    }
+}
+
+impl WithinLimits for Requested {
+    fn is_within_limits(&self) -> bool {
+        let is_path = |text: &String| text.len() <= ITEM_MAX_BYTES && check_path(text).is_ok();
+        self.paths.len() <= SELECTORS_MAX && self.paths.iter().all(is_path) && self.text.len() <= TEXT_MAX_BYTES
+    }
+}
+
+impl Said for Requested {
+    type Row = ();
+    const LINES: Lines = &[("log-right-access", &[]), ("log-right-erase", &[])];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Counts
+    }
+
+    /// Only a company is asked. Otherwise a company that was forgotten could keep a person's node calling it.
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
+        let is_new = Request::find(tx, peer.id, self.request)?.is_none();
+        Ok((is_new && about::is_companys(tx)? && Request::has_room(tx, peer, false)?).then_some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let (body, now) = (said.body().clone(), tx.wall());
+        let earlier = if incarnation::is_resumed(tx, peer)? { body.received } else { None };
+        let received = Some(earlier.map_or(now, |at| at.max(peer.since).min(now)));
+        let mut request = Request::new(peer, false, Self { received, asked: body.asked.min(now), ..body });
+        request.begin(tx)?;
+        happening::of_case(tx, peer, "right_requested", request.shown);
+        // A resent request has its receipt, and an older copy of a home would fork its log by writing one.
+        if earlier.is_some() || peer.frozen == Some(Freeze::WeAreOlder) {
+            return Ok(());
+        }
+        match log::append(tx, peer, &request.step(Step::Received, now), None) {
+            // Failing here would block the peer's log.
+            Err(Stop::Refused(Refusal::PeerTooOld { .. })) => Ok(()),
+            appended => appended.map(drop),
+        }
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new(Self::LINES[self.right as usize].0).selectors(&self.paths))
+    }
+}
+
+impl WithinLimits for Answered {
+    fn is_within_limits(&self) -> bool {
+        let Explanation { ground, text, told } = &self.explanation;
+        ground.len().max(text.len()) <= TEXT_MAX_BYTES
+            && told.len() <= TOLD_MAX
+            && told.iter().all(|name| name.len() <= ITEM_MAX_BYTES)
+    }
+}
+
+impl Said for Answered {
+    type Row = Request;
+    /// In the order of [`Step`].
+    const LINES: Lines = &[
+        ("log-right-received", &["id"]),
+        ("log-right-extended", &["id"]),
+        ("log-right-done", &["id"]),
+        ("log-right-partly", &["id"]),
+        ("log-right-refused", &["id"]),
+        ("log-right-withdrawn", &["id"]),
+        ("log-right-settled", &["id"]),
+    ];
+
+    fn after_end(&self) -> AfterEnd {
+        AfterEnd::Counts
+    }
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Request>, StoreFault> {
+        let Some(request) = Request::find(tx, peer.id, self.request)?.filter(|request| !request.is_over()) else {
+            return Ok(None);
+        };
+        let may = match self.step {
+            step if !request.is_ours => step.is_the_askers(),
+            Step::Received => request.body.received.is_none(),
+            // Whatever date it claims, it was written after the last head that we have.
+            Step::Extended => {
+                request.can_be_extended(log::theirs(tx, peer)?.head.map_or(self.at, |head| head.at.max(self.at)))
+            }
+            _ => true,
+        };
+        Ok(may.then_some(request))
+    }
+
+    fn apply(
+        said: &Authorized<Self>,
+        mut request: Request,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), Stop> {
+        let body = said.body().clone();
+        // A company that calls our request withdrawn will not act on it, and we may never have withdrawn it.
+        let step = if request.is_ours && body.step == Step::Withdrawn { Step::Refused } else { body.step };
+        let at = body.at.min(tx.wall()).max(request.body.asked);
+        request.take(tx, Self { step, at, ..body });
+        let event = match step {
+            Step::Received => "right_received",
+            Step::Extended => "right_extended",
+            Step::Withdrawn => "right_withdrawn",
+            Step::Done | Step::Partly | Step::Refused | Step::Settled => "right_answered",
+        };
+        happening::of_case(tx, peer, event, request.shown);
+        Ok(())
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        let shown = names.case::<Request>(self.request)?.map_or(self.request, |request| request.shown);
+        Ok(LogLine::new(Self::LINES[self.step as usize].0).fact("id", shown))
+    }
+}
