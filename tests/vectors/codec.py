@@ -1,4 +1,4 @@
-"""Sections 2, 4, 8, 9.3, 9.6 and 9.7 of docs/PROTOCOL.md: the codec, and every type that is written with it.
+"""Sections 2, 4, 8, 9.3, 9.6, 9.7 and 15.1 of docs/PROTOCOL.md: the codec, and every type that is written with it.
 
 A type knows how to write a JSON value of a vector, and how to read one back. What must not pass raises Refused with the page's word.
 """
@@ -331,6 +331,10 @@ BODIES = {
     13: Struct(grant=ID, selector=U16, record=Maybe(ID), nonce=ID,
                outcome=Enum(Value=Struct(version=U64), Nothing=None, Refused=None, TooMany=Struct(refused=U32))),
     14: Struct(lines=Many(Struct(grant=ID, selector=U16, purpose=STRING, count=U64, **{"from": U64}, to=U64))),
+    15: Struct(request=ID, right=Enum(Access=None, Erase=None), paths=Many(STRING), text=STRING, asked=U64, received=Maybe(U64),
+               extended=Bool()),
+    16: Struct(request=ID, step=Enum(Received=None, Extended=None, Done=None, Partly=None, Refused=None, Withdrawn=None, Settled=None),
+               at=U64, explanation=Struct(ground=STRING, text=STRING, told=Many(STRING))),
     17: Enum(TooOld=Struct(sequence=U64, kind=U16), Breach=Struct(touched=Many(Tuple(ID, U16)), since=Maybe(U64), text=STRING),
              Dropped=Struct(sequence=U64, kind=U16)),
     18: Struct(generation=U32, step=Enum(Start=Struct(public=OPEN, route=ID), Reply=Struct(ciphertext=OPEN, public=OPEN, route=ID),
@@ -349,6 +353,19 @@ def _fits(text, most):
 
 def _ascends(items):
     return all(a < b for a, b in zip(items, items[1:]))
+
+
+def _is_path(text):
+    """Whether this is the text of a record, a field or a column."""
+    parts = text.split("/")
+    if len(parts) == 2:
+        return is_name(parts[0]) and is_record_id(parts[1])
+    return len(parts) == 3 and is_name(parts[0]) and (parts[1] == "*" or is_record_id(parts[1])) and is_name(parts[2])
+
+
+def _is_explanation(explanation):
+    return (_fits(explanation["ground"], 2048) and _fits(explanation["text"], 2048) and len(explanation["told"]) <= 64
+            and all(_fits(other, 258) for other in explanation["told"]))
 
 
 def _is_speaks(speaks):
@@ -402,6 +419,10 @@ def _within_limits(kind, body):
         return 1 <= len(parts["selectors"]) <= 256 if case == "Selectors" else 1 <= len(parts["cells"]) <= 1000
     if kind == 14:
         return 1 <= len(body["lines"]) <= 256 and all(_is_purpose(line["purpose"]) for line in body["lines"])
+    if kind == 15:
+        return len(body["paths"]) <= 256 and all(map(_is_path, body["paths"])) and _fits(body["text"], 2048)
+    if kind == 16:
+        return _is_explanation(body["explanation"])
     if kind == 17 and "Breach" in body:
         return len(body["Breach"]["touched"]) <= 256 and _fits(body["Breach"]["text"], 2048)
     if kind == 18 and body["step"] != "Done":

@@ -1,4 +1,4 @@
-"""Sections 8, 9, 10, 12 and 17 of docs/PROTOCOL.md: sessions, what a holder keeps of a lender's log, and hints."""
+"""Sections 8, 9, 10, 12, 15 and 17 of docs/PROTOCOL.md: sessions, what a holder keeps of a lender's log, and hints."""
 
 from codec import (CELL_CONTENT, CELLS_PAYLOAD, KEYS_PAYLOAD, MIB, SERVED_PAYLOAD, SYNC, VERSION, WIRE_BODY, Unreadable, decode,
                    is_canonical, raw, read_body, selector_text)
@@ -6,7 +6,7 @@ from primitives import Refused, derive, hmac, sha256, verifies
 from sealing import aad, chain_step, u32, u64, unseal
 
 PAIRED, GRANT_KIND, KEYS, CELLS, REVOKED, PURGED, READ, SERVED = 1, 7, 8, 9, 10, 11, 12, 13
-NOTICE, CLOSED, RESUMED, SPEAKS_KIND, GAVE_BACK = 17, 20, 21, 22, 23
+RIGHT_REQUESTED, RIGHT_ANSWERED, NOTICE, CLOSED, RESUMED, SPEAKS_KIND, GAVE_BACK = 15, 16, 17, 20, 21, 22, 23
 
 # 9. Logs: the holder's side of one relationship, with what 10 and 12 say of cells and leases
 
@@ -60,6 +60,8 @@ class Holder:
         self.headers, self.grants, self.head, self.state = [], {}, None, "paired"
         self.own_log, self.own_headers, self.acknowledged = own_log, [], 0
         self.live, self.proof, self.speaks, self.notices = None, b"", [], []
+        # Each rights request by its id, and whether it is open.
+        self.requests = {}
         # The (kind, body) of each entry that we owe in answer to what was received.
         self.owed = []
 
@@ -106,7 +108,7 @@ class Holder:
         receipt = wire["acknowledged"]
         if not self.is_ours(receipt) or receipt["sequence"] < self.acknowledged:
             raise Refused("forged")
-        outcome = self._act(sequence, wire["kind"], said, extras, payload or None)
+        outcome = self._act(now, sequence, wire["kind"], said, extras, payload or None)
         self.headers.append(header)
         self.chain, self.acknowledged, self.proof = chain, receipt["sequence"], header + signature
         return outcome
@@ -115,7 +117,7 @@ class Holder:
         """Whether an acknowledgement names what we really wrote."""
         return acknowledged["log"] == self.own_log and acknowledged["hash"] == hash_at(self.own_headers, acknowledged["sequence"])
 
-    def _act(self, sequence, kind, said, extras, payload):
+    def _act(self, now, sequence, kind, said, extras, payload):
         if said is None:
             if kind != NOTICE:
                 self.owed.append((NOTICE, {"TooOld": {"sequence": sequence, "kind": kind}}))
@@ -123,8 +125,16 @@ class Holder:
         # This side lends nothing, and follows no restore.
         if (kind == PAIRED) != (sequence == 1) or kind in (PURGED, READ, GAVE_BACK, RESUMED):
             return "kept"
-        if self.state == "closed" and kind not in (REVOKED, CLOSED, NOTICE, SPEAKS_KIND):
+        if self.state == "closed" and kind not in (REVOKED, CLOSED, NOTICE, SPEAKS_KIND, RIGHT_REQUESTED, RIGHT_ANSWERED):
             return "kept"
+        if kind == RIGHT_REQUESTED:
+            if said["request"] in self.requests or sum(self.requests.values()) >= 32:
+                return "kept"
+            self.answer(now, said["request"], "Received")
+        if kind == RIGHT_ANSWERED:
+            if not self.requests.get(said["request"]) or said["step"] not in ("Withdrawn", "Settled"):
+                return "kept"
+            self.requests[said["request"]] = False
         if kind == PAIRED and 1 in extras:
             self.speaks = extras[1]["kinds"]
         if kind == NOTICE:
@@ -145,6 +155,12 @@ class Holder:
             {KEYS: self._keys, CELLS: self._cells, REVOKED: self._revoked, SERVED: self._served}[kind](
                 grant, said, payload)
         return "taken"
+
+    def answer(self, now, request, step):
+        """Takes a company's step that needs no explanation (section 15.1)."""
+        self.requests[request] = step == "Received"
+        explanation = {"ground": "", "text": "", "told": []}
+        self.owed.append((RIGHT_ANSWERED, {"request": request, "step": step, "at": now, "explanation": explanation}))
 
     def _granted(self, said, payload):
         if said["grant"] in self.grants:

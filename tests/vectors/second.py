@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A second implementation, from docs/PROTOCOL.md alone: a vendor that pairs, is granted, reads, and is revoked.
+"""A second implementation, from docs/PROTOCOL.md alone: a vendor that pairs, is granted, reads, is revoked, and answers a request.
 
     second.py PATH-TO-ALLOD
 
@@ -19,8 +19,8 @@ import time
 
 sys.dont_write_bytecode = True
 
-from codec import (EXTRA, MIB, PAIR_ANSWER, PAIR_REQUEST, PROFILE, SESSION_ANSWER, SESSION_REQUEST, SYNC, WIRE_BODY, decode, encode,
-                   read_body, write_body)
+from codec import (BODIES, EXTRA, MIB, PAIR_ANSWER, PAIR_REQUEST, PROFILE, SESSION_ANSWER, SESSION_REQUEST, SYNC, WIRE_BODY, decode,
+                   encode, read_body, write_body)
 from holder import PAIRED, Holder, Window, entry_aad, hash_at, head_layout, header_layout, open_request, read_message
 from libp2p import Connection
 from pairing import BUNDLE_BYTES, compared, is_usable_bundle, read_invitation
@@ -31,6 +31,7 @@ from sealing import aad, chain_step, schedule, seal, u32, u64, unseal
 PAIR, SESSION = "/allod/pair/1", "/allod/session/1"
 INVITER, SCANNER = 1, 2
 LEASE_MAX_MS = 7_776_000_000
+SPOKEN = {"kinds": [{"kind": kind, "version": 1, "extras": []} for kind in sorted(BODIES)]}
 
 
 def now_ms():
@@ -114,8 +115,12 @@ class Vendor:
     def acknowledged(self):
         return {"log": self.their_log, "sequence": len(self.holder.headers), "hash": self.holder.last()}
 
-    def append(self, kind, said):
-        self.append_bytes(kind, write_body(kind, said))
+    def append(self, kind, said, extras=None):
+        self.append_bytes(kind, write_body(kind, said, extras))
+
+    def append_what_is_owed(self):
+        while self.holder.owed:
+            self.append(*self.holder.owed.pop(0))
 
     def append_bytes(self, kind, data):
         sequence, previous = len(self.entries) + 1, self.last_hash()
@@ -195,8 +200,7 @@ class Vendor:
                 require("they prove it", sync["proof"] == (named["header"] + named["signature"] if named else b""))
             for entry in sync["entries"]:
                 self.holder.receive(now_ms(), entry)
-                while self.holder.owed:
-                    self.append(*self.holder.owed.pop(0))
+                self.append_what_is_owed()
             self.have = max([self.have] + [have["sequence"] for have in sync["have"]])
             for head in sync["heads"]:
                 self.holder.receive_head(now_ms(), head)
@@ -245,7 +249,7 @@ def main(program):
         places, name = vendor.pair()
         require("their profile is theirs", name == "Alice")
         with vendor.lock:
-            vendor.append(PAIRED, {"profile": vendor.profile})
+            vendor.append(PAIRED, {"profile": vendor.profile}, {1: SPOKEN})
         vendor.hello()
         vendor.request()
         require("both are paired", vendor.waits_for(lambda: vendor.holder.headers and vendor.have))
@@ -286,6 +290,15 @@ def main(program):
         require("the purge is confirmed", confirmed)
         require("the logs hold together", allod("log", "--verify")[0]["ok"])
         print("revoked: keys and cells dropped, and the other side knows")
+
+        asked = allod("rights", "request", "Second", "erase", "contact/me", "--yes")[0]["request"]
+        require("the request arrives", vendor.waits_for(lambda: vendor.holder.requests))
+        with vendor.lock:
+            vendor.holder.answer(now_ms(), next(iter(vendor.holder.requests)), "Done")
+            vendor.append_what_is_owed()
+        vendor.request()
+        require("the answer counts", allod("rights", "show", asked)[0]["state"] == "answered")
+        print("asked to erase: receipt and answer signed, and the other side knows")
 
 
 if __name__ == "__main__":
