@@ -1,6 +1,8 @@
 //! What Allod asks of the person's desktop.
 
 pub mod autostart;
+pub mod keyring;
+pub mod notification;
 
 use crate::page::without_name;
 
@@ -14,12 +16,26 @@ pub fn is_there() -> bool {
     cfg!(target_os = "macos") || is_set("DISPLAY") || is_set("WAYLAND_DISPLAY")
 }
 
+/// Whether the session has a message bus. Without this check the D-Bus library would try to start one.
+#[must_use]
+pub fn has_bus() -> bool {
+    std::env::var_os("DBUS_SESSION_BUS_ADDRESS").is_some()
+        || std::env::var_os("XDG_RUNTIME_DIR").is_some_and(|folder| std::path::Path::new(&folder).join("bus").exists())
+}
+
 /// Sends a browser to a one-time link. Returns whether one was started.
 #[must_use]
 pub fn browse(link: &str) -> bool {
     let link = without_name(link);
     if cfg!(target_os = "macos") {
         return BROWSERS.iter().any(|browser| open::with(&link, *browser).is_ok());
+    }
+    if std::env::var_os("NOTIFY_SOCKET").is_some() {
+        // A child of the service would inherit its hardening, under which no browser runs.
+        let order = ["--user", "--quiet", "--collect", "--property=KillMode=process", "xdg-open", &link];
+        if std::process::Command::new("systemd-run").args(order).status().is_ok_and(|status| status.success()) {
+            return true;
+        }
     }
     is_there() && open::that_detached(&link).is_ok()
 }

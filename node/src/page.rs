@@ -24,8 +24,10 @@ pub(crate) mod json;
 mod lent;
 mod live;
 mod moving;
+mod notices;
 mod overview;
 mod paging;
+mod restart;
 mod settings;
 pub(crate) mod speech;
 mod taking;
@@ -85,6 +87,11 @@ struct Place {
     /// When a copy of everything was saved last, RFC 3339.
     #[serde(skip_serializing_if = "Option::is_none")]
     copied: Option<String>,
+    /// Whether the person chose that the keyring opens Allod.
+    #[serde(default)]
+    keyring: bool,
+    /// When a notification last said that a loan ends, RFC 3339.
+    reminded: Option<String>,
 }
 
 impl Place {
@@ -94,7 +101,14 @@ impl Place {
     }
 
     fn new(lang: Lang) -> Self {
-        Self { name: letters()[..20].to_owned(), port: 0, lang: lang.as_str().to_owned(), copied: None }
+        Self {
+            name: letters()[..20].to_owned(),
+            port: 0,
+            lang: lang.as_str().to_owned(),
+            copied: None,
+            keyring: false,
+            reminded: None,
+        }
     }
 
     fn write(&self, home: &Path) -> io::Result<()> {
@@ -297,6 +311,7 @@ fn router(page: Page) -> Router {
         .merge(connect::routes())
         .merge(moving::routes())
         .merge(settings::routes())
+        .merge(restart::routes())
         .merge(first::routes())
         .merge(live::routes())
         .merge(crate::nouns::screens())

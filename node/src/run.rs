@@ -6,7 +6,7 @@
 //! their last answers, the socket goes, and with the process the lock.
 
 use std::{
-    io::{self, Write},
+    io::{self, IsTerminal, Write},
     path::{Path, PathBuf},
     sync::Arc,
     time::Duration,
@@ -42,7 +42,7 @@ use crate::{
         limits::{GOODBYE, NETWORK_EVENTS_MAX, PREDECESSOR},
         logging,
         node::{Stages, blocking, reached},
-        notice::{self, Place},
+        notice,
         passphrase::Ways,
         premises::Premises,
         ring::Ring,
@@ -276,6 +276,7 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     let warn = options.warn.take().unwrap_or_else(|| Box::new(|_| {}));
     let is_first =
         options.first_visit && (!options.home.join(crate::config::FILE).exists() || init::is_half_made(&options.home));
+    let unattended = !options.first_visit;
     let mut parts = Parts::from(options);
     if is_first {
         first_visit(&mut parts).await?;
@@ -288,14 +289,16 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     hygiene::give_back_memory();
     // Whoever reads it may be gone: no reason not to run.
     let _ = say_ready(&daemon, json, lang, &mut io::stdout().lock());
-    let place = Place::of_environment().filter(|_| !json);
-    let tell = |place| tokio::spawn(notice::tell(daemon.node().ring(), Messages::of(lang), place, locked));
-    let telling = place.map(tell);
+    let in_window = io::stdout().is_terminal() && !json;
+    let telling = in_window.then(|| tokio::spawn(notice::tell(daemon.node().ring(), Messages::of(lang), locked)));
+    // `open` and the service start a node locked; one that a program runs for its JSON stays silent.
+    let on_desktop = (locked || !json && !in_window) && crate::desktop::has_bus();
+    let speaking = on_desktop.then(|| tokio::spawn(daemon.node().page().clone().speak_up(unattended && !in_window)));
     let warning = tokio::spawn(warn_of_an_older_copy(Arc::clone(daemon.node()), warn));
     notify(&[sd_notify::NotifyState::Ready]);
     tracing::info!("ready");
     let ended = daemon.until(signals.farewell()).await;
-    telling.inspect(|telling| telling.abort());
+    telling.iter().chain(&speaking).for_each(JoinHandle::abort);
     warning.abort();
     ended
 }

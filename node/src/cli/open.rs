@@ -2,7 +2,7 @@
 
 use std::{
     fs::File,
-    io::{self, BufRead, BufReader, Read, Seek},
+    io::{self, BufRead, BufReader, IsTerminal, Read, Seek},
     os::unix::process::CommandExt,
     process::{Command, Stdio},
 };
@@ -18,7 +18,7 @@ use super::{
 use crate::{
     client::{ClientError, Url},
     desktop,
-    messages::{Facts, Lang},
+    messages::{Facts, Lang, Messages},
     page::FirstVisit,
 };
 
@@ -27,7 +27,7 @@ pub async fn open(session: &Session, args: arguments::Open) -> Done {
         Ok(answer) => forms::text(&answer["url"]),
         Err(ClientError::NotRunning) => match FirstVisit::link_to(&session.home).await {
             Some(link) => link,
-            None => start(session).await?,
+            None => start(session).await.inspect_err(|_| tell(session, &args, "open-failed-how"))?,
         },
         Err(error) => return Err(session.explain(error)),
     };
@@ -41,10 +41,20 @@ pub async fn open(session: &Session, args: arguments::Open) -> Done {
         return screen.json(&json!({ "url": url }));
     }
     if args.print || !desktop::browse(&url) {
+        tell(session, &args, "open-no-browser");
         screen.print(&url)?;
         return if args.print { Ok(()) } else { screen.say("open-by-hand", &Facts::none()) };
     }
     screen.say("open-done", &Facts::none())
+}
+
+/// Whoever came from the menu has no terminal in which to read that it failed.
+fn tell(session: &Session, args: &arguments::Open, line: &str) {
+    if !args.print && !session.screen.is_json() && !io::stderr().is_terminal() {
+        let messages = Messages::of(session.screen.lang());
+        let _ =
+            desktop::notification::Notification::show(&messages.word("cli-open-failed"), &messages.word(line), None);
+    }
 }
 
 /// Starts a node that stays when this command ends, and returns a link to its page.

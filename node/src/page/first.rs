@@ -40,7 +40,6 @@ use crate::{
         init::{self, Unfinished},
         restore::read_backup,
     },
-    desktop::autostart::Autostart,
     failure::Failure,
     messages::{Facts, Lang, Messages},
     store::EngineName,
@@ -81,6 +80,7 @@ enum Stage {
     /// The home is there but for its mark.
     Words {
         asked: [usize; 3],
+        keyring: bool,
         home: Unfinished,
         shown: Initialised,
         passphrase: Zeroizing<String>,
@@ -251,7 +251,7 @@ async fn passphrase(guest: Guest) -> Response {
                 div.top { (step(speech, 2)) h1 { (speech.word("page-first-passphrase")) } p.lead { (speech.word("page-first-passphrase-how")) } }
                 (field("p1", "page-passphrase").checked(guest.said.is_some())) (field("p2", "page-passphrase-again"))
             }
-            section.part { h2 { (speech.word("page-restart-title")) } p { (speech.word("page-restart-what")) } }
+            section.part { h2 { (speech.word("page-restart-title")) } p { (speech.word("page-restart-what")) } (super::restart::choice(speech, false)) }
             div.actions { button { (speech.word("page-go-on")) } }
         }
     };
@@ -267,7 +267,7 @@ async fn chosen(guest: Guest, sent: Sent) -> Response {
         }
     };
     let (home, visit) = (guest.page.0.home.clone(), guest.first().clone());
-    let made = tokio::task::spawn_blocking(move || make(&visit, &home, typed)).await;
+    let made = tokio::task::spawn_blocking(move || make(&visit, &home, typed, sent.one("auto") == "yes")).await;
     match made {
         Ok(Ok(())) => to("/first/words"),
         Ok(Err(failure)) => {
@@ -279,7 +279,7 @@ async fn chosen(guest: Guest, sent: Sent) -> Response {
 }
 
 /// Makes the home but for its mark. Whoever sends the form twice gets the same home.
-fn make(visit: &FirstVisit, home: &Path, passphrase: Zeroizing<String>) -> Result<(), Failure> {
+fn make(visit: &FirstVisit, home: &Path, passphrase: Zeroizing<String>, keyring: bool) -> Result<(), Failure> {
     let mut stage = visit.stage();
     let Stage::Asking { name, .. } = &*stage else { return Ok(()) };
     let options = InitOptions {
@@ -290,7 +290,7 @@ fn make(visit: &FirstVisit, home: &Path, passphrase: Zeroizing<String>) -> Resul
     };
     let (unfinished, shown) = init::begin(options)?;
     if let Stage::Asking { made, .. } = std::mem::take(&mut *stage) {
-        *stage = Stage::Words { asked: three_of_24(), home: unfinished, shown, passphrase, made };
+        *stage = Stage::Words { asked: three_of_24(), keyring, home: unfinished, shown, passphrase, made };
     }
     Ok(())
 }
@@ -354,25 +354,23 @@ async fn checked(guest: Guest, sent: Sent) -> Response {
         let right = asked.iter().all(|place| sent.one(&format!("w{}", place + 1)).eq_ignore_ascii_case(words[*place]));
         right.then(|| std::mem::take(&mut *stage))
     };
-    let Some(Stage::Words { home, passphrase, made, .. }) = passed else {
+    let Some(Stage::Words { home, passphrase, made, keyring, .. }) = passed else {
         guest.say_next(guest.speech.word("page-first-check-wrong"));
         return to("/first/check");
     };
     if let Err(failure) = home.finish() {
         return guest.step("Allod", &guest.refused(&failure));
     }
-    start(&guest, made, Some(passphrase)).await;
-    guest.say_next(guest.speech.word("page-first-check-right"));
+    start(&guest, made, Some(passphrase.clone())).await;
+    let failed = keyring && !guest.page.set_keyring(Some(passphrase)).await;
+    guest.say_next(html! { (guest.speech.word("page-first-check-right")) @if failed { " " span.late { (guest.speech.word("page-keyring-failed")) } } });
     to("/first/details")
 }
 
 /// Hands the passphrase to the process that waits for it, and waits for the node.
 async fn start(guest: &Guest, made: oneshot::Sender<Option<Zeroizing<String>>>, passphrase: Option<Zeroizing<String>>) {
     guest.page.settle();
-    if let Some(autostart) = Autostart::on_desktop(&guest.page.0.home) {
-        // Allod works without it; it then starts when it is opened.
-        let _ = tokio::task::spawn_blocking(move || autostart.install(None)).await;
-    }
+    guest.page.start_at_login().await;
     let _ = made.send(passphrase);
     let begun = std::time::Instant::now();
     while begun.elapsed() < START_WITHIN && guest.page.0.client.get(&Url::new("/v1/status")).await.is_err() {

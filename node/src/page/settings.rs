@@ -85,6 +85,7 @@ async fn settings(guest: Guest) -> Shown {
                         form.opened method="post" action=(guest.to("/settings/words")) { (words_field(&guest, "", false)) div.actions { button { (speech.word("page-check")) } } }
                     }
                 }
+                @if guest.is_protected() { (super::restart::setting(&guest)) }
                 li { h3 { (speech.word("page-lock")) } p { (speech.word("page-lock-what")) } form method="post" action=(guest.to("/lock")) { button.second { (speech.word("page-lock-now")) } } }
             }
         }

@@ -1,8 +1,11 @@
 //! Allod on a person's computer: installed, started from the menu, and started at login.
 
-use std::{fs, path::Path, process::Command};
+use std::{fs, path::Path, process::Command, time::Duration};
 
-use allod_tests::process::{Engine, World, binary, desktop::Desktop, has_tool, http::Http, root};
+use allod_tests::process::{
+    Engine, Running, World, binary, desktop::Desktop, eventually, has_tool, http::Http, pair, root, until,
+};
+use dbus::{Message, blocking::Connection, channel::Channel};
 
 /// What a program printed; it must succeed.
 fn output(command: &mut Command) -> String {
@@ -118,4 +121,122 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
     assert!(!installed.exists());
     allod(binary(), "open --print");
     assert_eq!(desktop.node.get("contact/me/city"), "Lyon");
+}
+
+const NOTIFICATIONS: &str = "org.freedesktop.Notifications";
+
+/// A session bus with a real keyring, on which the test plays the part that shows notifications.
+struct Session {
+    bus: Connection,
+    running: Running,
+}
+
+impl Session {
+    fn begin(desktop: &mut Desktop) -> Option<Self> {
+        if !["dbus-run-session", "gnome-keyring-daemon", "secret-tool"].into_iter().all(has_tool) {
+            return None;
+        }
+        let script = "printf login | gnome-keyring-daemon --foreground --unlock --components=secrets >&2 & echo $DBUS_SESSION_BUS_ADDRESS; read end; kill $!";
+        let mut running = Running::start(desktop.command("dbus-run-session").args(["--", "sh", "-c", script]));
+        let address = running.next_line();
+        let mut channel = Channel::open_private(&address).unwrap();
+        channel.register().unwrap();
+        let session = Self { bus: channel.into(), running };
+        session.bus.request_name(NOTIFICATIONS, false, true, true).unwrap();
+        let bus = session.bus.with_proxy("org.freedesktop.DBus", "/", Duration::from_secs(30));
+        until("the keyring runs", 60, || {
+            matches!(bus.method_call("org.freedesktop.DBus", "NameHasOwner", ("org.freedesktop.secrets",)), Ok((true,)))
+        });
+        desktop.environment.push(("DBUS_SESSION_BUS_ADDRESS".to_owned(), address));
+        Some(session)
+    }
+
+    /// Waits for the next notification, clicks on it, and returns its title and line.
+    fn click(&self) -> String {
+        let channel = self.bus.channel();
+        let call = eventually("a notification", 60, || {
+            channel
+                .blocking_pop_message(Duration::from_secs(1))
+                .unwrap()
+                .filter(|call| call.member().as_deref() == Some("Notify"))
+        });
+        let (_, _, _, title, line): (&str, u32, &str, &str, &str) = call.read5().unwrap();
+        channel.send(call.method_return().append1(7_u32)).unwrap();
+        channel
+            .send(Message::new_signal("/", NOTIFICATIONS, "ActionInvoked").unwrap().append2(7_u32, "default"))
+            .unwrap();
+        channel.flush();
+        format!("{title} | {line}")
+    }
+}
+
+impl Drop for Session {
+    fn drop(&mut self) {
+        self.running.end();
+    }
+}
+
+fn restart(desktop: &Desktop) {
+    desktop.switch_off();
+    desktop.allod(&["service", "install"]);
+}
+
+fn in_keyring(desktop: &Desktop) -> String {
+    String::from_utf8(desktop.command("secret-tool").args(["lookup", "application", "allod"]).output().unwrap().stdout)
+        .unwrap()
+}
+
+#[test]
+fn notifications_tell_of_an_ask_and_of_the_lock_and_open_their_screen() {
+    let world = World::new(Engine::Sled);
+    let mut desktop = Desktop::new(&world, "ana");
+    let Some(session) = Session::begin(&mut desktop) else { return };
+    end_first_visit(&desktop, &begin_first_visit(&desktop, ""));
+    assert_eq!(in_keyring(&desktop), "");
+    let shop = world.vendor("shop");
+    pair(&shop, &desktop.node);
+    shop.does("ask Ana contact/me/name contact/me/street contact/me/city --purpose delivery");
+    assert_eq!(session.click(), "shop asks for 2 things about you | It gets nothing until you say yes.");
+    assert!(desktop.opened().contains("?then=%2Fasks%2Fa-"));
+    // This one gets none.
+    shop.does("ask Ana contact/me/phone --purpose delivery");
+    until("it has arrived", 60, || desktop.node.items("asks --in").len() == 2);
+    enter(&desktop).submit("/settings", "/settings/language", "lang=fr");
+    restart(&desktop);
+    assert!(session.click().starts_with("Allod est verrouillé | Les entreprises ne peuvent pas"));
+    assert_eq!(desktop.node.does("status")["vault"], "sealed");
+}
+
+#[test]
+fn the_keyring_opens_allod_after_a_restart_for_as_long_as_the_person_wants() {
+    let world = World::new(Engine::Sled);
+    let mut desktop = Desktop::new(&world, "ana");
+    let Some(session) = Session::begin(&mut desktop) else { return };
+    end_first_visit(&desktop, &begin_first_visit(&desktop, "&auto=yes"));
+    assert_eq!(in_keyring(&desktop), "mine");
+    enter(&desktop).submit("/settings", "/settings/passphrase", "old=mine&p1=new&p2=new");
+    restart(&desktop);
+    until("it opens", 60, || desktop.node.does("status")["vault"] == "open");
+    for (form, kept) in [("", ""), ("auto=yes&pass=wrong", ""), ("auto=yes&pass=new", "new"), ("", "")] {
+        enter(&desktop).submit("/settings", "/settings/restart", form);
+        assert_eq!(in_keyring(&desktop), kept, "{form}");
+    }
+    restart(&desktop);
+    assert!(session.click().starts_with("Allod is locked"));
+}
+
+#[test]
+fn a_notification_tells_that_a_deadline_is_near() {
+    let world = World::new(Engine::Sled);
+    let mut desktop = Desktop::new(&world, "ana");
+    let Some(session) = Session::begin(&mut desktop) else { return };
+    desktop.node.init(&["--no-passphrase"]);
+    restart(&desktop);
+    let shop = world.vendor("shop");
+    pair(&shop, &desktop.node);
+    desktop.node.does("set contact/me/city=Lyon");
+    desktop.node.does("grant shop contact/me/city --purpose delivery --until 2d --yes");
+    restart(&desktop);
+    let told = session.click();
+    assert!(told.starts_with("A loan to shop ends on") && !told.contains("Lyon") && !told.contains("city"), "{told}");
 }

@@ -280,7 +280,15 @@ async fn passphrase(State(api): State<Api>, Body(request): Body<PassphraseReques
     let old = key(request.old, request.phrase)?;
     let new = request.new.map(Secret::wiped);
     let protection = if new.is_some() { "passphrase" } else { "none" };
-    api.node().to_its_end(|node| async move { node.change_passphrase(old, new).await }).await?;
+    api.node()
+        .to_its_end(|node| async move {
+            node.change_passphrase(old, new.clone()).await?;
+            if node.page().uses_keyring() {
+                node.page().set_keyring(new).await;
+            }
+            Ok(())
+        })
+        .await?;
     Ok(Json(ProtectionJson { protection }))
 }
 
