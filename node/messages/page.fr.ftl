@@ -590,6 +590,7 @@ page-moved-title = { $count ->
         } votre nouvelle adresse
     }
 page-moved-has = l’a
+page-moved-many = { $count } entreprises reçoivent votre nouvelle adresse
 page-moved-waits = en attente
 page-moved-away = Injoignable { $since }. Elle reçoit votre nouvelle adresse à son retour, tant que cet ordinateur est allumé.
 
@@ -663,6 +664,8 @@ page-keyring-failed = Cet ordinateur n’a pas pu garder votre phrase de passe. 
 page-keyring-stays = Allod reste désormais verrouillé après un redémarrage, mais il n’a pas pu retirer votre phrase de passe. Retirez « Allod » des mots de passe de cet ordinateur.
 page-notice-locked = Les entreprises ne peuvent pas vous joindre tant que vous ne l’ouvrez pas.
 page-notice-asks = Rien ne part sans votre oui.
+page-notice-due = { $peer } doit répondre d’ici le { $day }
+page-notice-no-answer = Pas encore de réponse.
 page-notice-ends = Un prêt à { $peer } se termine le { $day }
 page-notice-ends-then = Vous n’avez rien à faire. Elle pourra vous redemander.
 page-first-words = Recopiez ces 24 mots sur papier

@@ -19,6 +19,8 @@ struct Kept {
     revision: u64,
     /// Changes up to this revision are no longer all known.
     forgotten: u64,
+    /// The revision at which an ask last changed, or a relationship, whose name asks carry.
+    asks: u64,
     /// Each with the revision of its last change, oldest first.
     changed: VecDeque<(u64, RelationshipId)>,
 }
@@ -38,6 +40,10 @@ impl Changes {
             };
             if counts && let Some(id) = key[1..].first_chunk() {
                 self.add(RelationshipId::from_bytes(*id));
+                if matches!(Table::of(key), Some(Table::Asks | Table::Relationships)) {
+                    let kept = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
+                    kept.asks = kept.revision;
+                }
             }
         }
     }
@@ -52,6 +58,11 @@ impl Changes {
         {
             kept.forgotten = revision;
         }
+    }
+
+    /// A number that changes whenever the list of open asks may have.
+    pub fn asks(&self) -> u64 {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).asks
     }
 
     /// The present revision, and what changed after an earlier one, if that is known.

@@ -108,16 +108,17 @@ async fn change(mut guest: Guest, sent: Sent) -> Shown {
 
 async fn sent(guest: Guest) -> Shown {
     let (mine, lent) = (own_details(&guest).await?, Lent::all(&guest).await?);
-    let peers = guest.get(&Url::new("/v1/peers")).await?;
+
     let speech = &guest.speech;
     let paths = moved(&guest, &mine).await;
-    let mut holders = holders(&lent.following(), &paths);
-    let views: std::collections::HashMap<&str, &Value> =
-        items(&peers).iter().map(|peer| (text(&peer["peer"]), peer)).collect();
+    let holders = holders(&lent.following(), &paths);
+    let names: Vec<&str> = guest.paged(&holders).iter().map(|holding| holding.peer.as_str()).collect();
+    let peers = super::companies::views(&guest, &names).await?;
+    let views: std::collections::HashMap<&str, &Value> = peers.iter().map(|peer| (text(&peer["peer"]), peer)).collect();
     let view = |name: &str| views.get(name);
     let has_it = |name: &str| view(name).is_some_and(|peer| peer["due"] == 0 && peer["queued"] == 0);
     let old = keep_the_old(&guest, &lent, &paths, &holders);
-    holders.sort_by_cached_key(|holding| has_it(&holding.peer));
+
     // No event tells that a company has taken a value.
     let is_on_its_way = holders
         .iter()
@@ -125,7 +126,7 @@ async fn sent(guest: Guest) -> Shown {
     let have = holders.iter().filter(|holding| has_it(&holding.peer)).count();
     let content = html! {
         div.top {
-            h1 { (speech.say("page-moved-title", [("have", have.into()), ("count", holders.len().into())])) }
+            h1 { (speech.say(if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" }, [("have", have.into()), ("count", holders.len().into())])) }
             p.lead { @if holders.is_empty() { span.yours { (address(&guest, &mine)) } } @else { mark.yours { (address(&guest, &mine)) } } }
         }
         ul.ledger aria-live="polite" data-wait[is_on_its_way] {
@@ -140,7 +141,7 @@ async fn sent(guest: Guest) -> Shown {
             }
         }
         (guest.pager(holders.len())) (old)
-        div.actions { a.button href="/" { (speech.word("page-back-today")) } @if have < holders.len() { a href="/move/sent" { (speech.word("page-look-again")) } } }
+        div.actions { a.button href="/" { (speech.word("page-back-today")) } @if have < names.len() { a href="/move/sent" { (speech.word("page-look-again")) } } }
     };
     Ok(guest.question(Room::Today, &speech.text("page-move-title", []), &content))
 }

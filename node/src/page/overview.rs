@@ -45,6 +45,7 @@ impl Company {
 #[derive(Clone, Default)]
 pub struct Overview {
     revision: u64,
+    asks_revision: Option<u64>,
     pub companies: BTreeMap<String, Company>,
     /// Asks that wait for the person's answer.
     pub asks: Arc<[Value]>,
@@ -74,7 +75,9 @@ impl Guest {
         let changes = self.get(&Url::new("/v1/changes").with_some("after", after.as_deref())).await?;
         let changed = texts(&changes["peers"]);
         let updated = match cached.as_ref().filter(|_| changes["peers"].is_array()) {
-            Some(known) if changed.is_empty() => return Ok(Arc::clone(known)),
+            Some(known) if changed.is_empty() && known.asks_revision == changes["asks"].as_u64() => {
+                return Ok(Arc::clone(known));
+            }
             // A relationship that was erased can't be read; then all of them are.
             Some(known) => Overview::clone(known).updated(self, &changed).await.ok(),
             None => None,
@@ -83,8 +86,11 @@ impl Guest {
             Some(overview) => overview,
             None => Overview::read(self).await?,
         };
-        let asks = self.all(&Url::new("/v1/asks").with("direction", "in"), usize::MAX).await?;
-        overview.asks = asks.into_iter().filter(|ask| ask["state"] == "open").collect();
+        if overview.asks_revision != changes["asks"].as_u64() {
+            let asks = self.all(&Url::new("/v1/asks").with("direction", "in"), usize::MAX).await?;
+            overview.asks = asks.into_iter().filter(|ask| ask["state"] == "open").collect();
+            overview.asks_revision = changes["asks"].as_u64();
+        }
         overview.revision = number(&changes["revision"]);
         Ok(Arc::clone(cached.insert(Arc::new(overview))))
     }

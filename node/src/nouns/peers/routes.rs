@@ -192,6 +192,8 @@ pub struct ChangesJson {
     revision: u64,
     /// Their ids; `null` if any of them may have changed.
     peers: Option<Vec<String>>,
+    /// Changes whenever the list of open asks may have.
+    asks: u64,
 }
 
 /// The peers whose name, state, grants, asks or logs changed after a revision.
@@ -200,7 +202,11 @@ pub struct ChangesJson {
 async fn changes(State(api): State<Api>, mut parameters: Parameters) -> Reply<ChangesJson> {
     let (revision, changed) = api.ring().changes.after(parameters.read("after", "a number")?);
     parameters.finish()?;
-    Ok(Json(ChangesJson { revision, peers: changed.map(|ids| ids.iter().map(|id| id.long()).collect()) }))
+    Ok(Json(ChangesJson {
+        revision,
+        asks: api.ring().changes.asks(),
+        peers: changed.map(|ids| ids.iter().map(|id| id.long()).collect()),
+    }))
 }
 
 /// One peer.
