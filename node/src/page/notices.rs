@@ -77,8 +77,9 @@ impl Page {
     }
 
     async fn tell_of_deadlines(&self) {
+        let mut told = Vec::new();
         loop {
-            let looked = self.tell_of_an_ending_loan().await;
+            let looked = self.tell_of_an_ending_loan().await.and(self.tell_of_requests(&mut told).await);
             sleep(if looked.is_some() { DEADLINES_EVERY } else { LOCKED_AGAIN }).await;
         }
     }
@@ -105,6 +106,24 @@ impl Page {
                 return Some(found);
             }
         }
+    }
+
+    /// Tells of each request whose answer is soon due, once while the node runs.
+    async fn tell_of_requests(&self, told: &mut Vec<String>) -> Option<()> {
+        let near = self.near(Url::new("/v1/rights").with("direction", "out"), "due").await?;
+        let (before, speech) = (std::mem::take(told), Speech::new(self.lang()));
+        for request in near.iter().filter(|request| !request["next"].is_null()) {
+            let screen = format!("/requests/{}", text(&request["request"]));
+            if !before.contains(&screen) {
+                // The deadline is the end of a day in UTC, and that day is named in every time zone.
+                let day = speech.date(time(&request["due"])?.before(Duration::from_secs(12 * 3_600)));
+                let title =
+                    speech.text("page-notice-due", [("peer", text(&request["who"]).into()), ("day", day.into())]);
+                self.notify(title, speech.text("page-notice-no-answer", []), screen.clone());
+            }
+            told.push(screen);
+        }
+        Some(())
     }
 
     async fn tell_of_an_ending_loan(&self) -> Option<()> {

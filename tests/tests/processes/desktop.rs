@@ -2,6 +2,7 @@
 
 use std::{fs, path::Path, process::Command, time::Duration};
 
+use allod_node::time_text;
 use allod_tests::process::{
     Engine, Running, World, binary, desktop::Desktop, eventually, has_tool, http::Http, pair, root, until,
 };
@@ -239,4 +240,19 @@ fn a_notification_tells_that_a_deadline_is_near() {
     restart(&desktop);
     let told = session.click();
     assert!(told.starts_with("A loan to shop ends on") && !told.contains("Lyon") && !told.contains("city"), "{told}");
+
+    if !has_tool("faketime") {
+        return;
+    }
+    let request = desktop.node.does("rights request shop erase --yes");
+    let due = time_text::parse_rfc3339(request["due"].as_str().unwrap()).unwrap();
+    let days = (due.as_millis() - time_text::now().as_millis()) / 86_400_000 - 1;
+    let library = output(Command::new("faketime").args(["-m", "now", "printenv", "LD_PRELOAD"]));
+    for (name, value) in
+        [("LD_PRELOAD", library.trim()), ("FAKETIME", &format!("+{days}d")), ("FAKETIME_DONT_FAKE_MONOTONIC", "1")]
+    {
+        desktop.environment.push((name.to_owned(), value.to_owned()));
+    }
+    restart(&desktop);
+    assert!(session.click().starts_with("shop must answer by"));
 }
