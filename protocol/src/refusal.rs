@@ -252,6 +252,8 @@ refusals! {
     GrantNotYet { peer: Text, path: Text, at: Time } = "grant-not-yet", NoGrant;
     /// Nothing was heard for so long that the grant may not be read.
     LeaseOver { peer: Text, heard: Time, ended: Time } = "lease-over", LeaseOver;
+    /// The lender is connected, but its clock is too far from ours to renew the lease.
+    ClocksDiffer { peer: Text, minutes: Number } = "clocks-differ", LeaseOver;
     /// Lent, and its value has not come yet.
     NotArrived { peer: Text, path: Text } = "not-arrived", NotFound;
     /// A live answer was needed and did not come.

@@ -6,7 +6,7 @@ use allod_protocol::{
     codec::Coded,
     command::{Answer, Command, Concern, Direction, Hindrance, PeerState, Purge},
     effect::{Channel, SessionId},
-    refusal::Code,
+    refusal::{Code, Refusal},
     wire::session::SessionRequest,
 };
 use allod_tests::{World, disk::Mood, network::NodeId, story::set};
@@ -208,7 +208,11 @@ fn a_head_that_is_hours_ahead_lengthens_no_lease() {
     let before = world.steps;
     world.run_for(Duration::from_secs(7_200));
     assert!(world.steps - before < 20_000, "{} steps of two nodes whose clocks differ", world.steps - before);
+    world.run_for(Duration::from_secs(7 * 86_400));
+    let refusal = world.read(shop, alice, "contact/me/city").unwrap_err();
+    assert_eq!(refusal, Refusal::ClocksDiffer { peer: "alice".to_owned(), minutes: 120 });
     world.set_clock_ahead(alice, 0);
+    world.done(alice, Command::Sync { peer: None });
     world.run_for(Duration::from_secs(600));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
 }

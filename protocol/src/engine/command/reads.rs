@@ -3,7 +3,8 @@
 use super::everything;
 use crate::{
     case::Case,
-    command::{Answer, FieldView, PeerState, Ticket, Why},
+    command::{Answer, Concern, FieldView, PeerState, Ticket, Why},
+    concern::Noted,
     engine::{Live, waits::Copies},
     grant::{self, Grant},
     id::RelationshipId,
@@ -50,7 +51,15 @@ impl Live {
             return Ok(());
         }
         match self.get_from(tx, ticket, &paths, &peer, &why) {
-            Err(Stop::Refused(refusal @ Refusal::LeaseOver { .. })) if can_be_asked && !self.sessions.is_live(id) => {
+            Err(Stop::Refused(refusal @ Refusal::LeaseOver { .. })) if self.sessions.is_live(id) => {
+                match Noted::of(tx, id)?.clock {
+                    Some(Concern::ClockAhead { minutes } | Concern::ClockBehind { minutes }) => {
+                        Err(Refusal::ClocksDiffer { peer, minutes }.into())
+                    }
+                    _ => Err(refusal.into()),
+                }
+            }
+            Err(Stop::Refused(refusal @ Refusal::LeaseOver { .. })) if can_be_asked => {
                 // Its owner may be there and have had nothing to say. Any word renews the lease.
                 self.dialler.want(id, tx.now.running);
                 self.dial(tx)?;
