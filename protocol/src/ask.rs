@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     case::{Case, Shelf},
     codec::Coded,
-    command::{AskState, AskView, Direction, Happening, Lending, Mode, PeerState},
+    command::{AskDirection, AskState, AskView, Direction, Happening, Lending, Mode, PeerState},
     grant::{Grant, check_terms},
     id::{AskId, GrantId, RelationshipId},
     limits::{OPEN_ASKS_MAX, TEXT_MAX_BYTES},
@@ -33,8 +33,7 @@ use crate::{
 pub struct Ask {
     pub id: AskId,
     pub relationship: RelationshipId,
-    /// Held: we asked. Given: we were asked.
-    pub direction: Direction,
+    pub direction: AskDirection,
     pub required: Vec<Selector>,
     pub optional: Vec<Selector>,
     pub purpose: Purpose,
@@ -102,7 +101,7 @@ impl Ask {
     }
 }
 
-fn count_open(tx: &Tx<'_>, relationship: RelationshipId, direction: Direction) -> Result<usize, StoreFault> {
+fn count_open(tx: &Tx<'_>, relationship: RelationshipId, direction: AskDirection) -> Result<usize, StoreFault> {
     Ok(Ask::open_with(tx, relationship)?.iter().filter(|ask| ask.direction == direction).count())
 }
 
@@ -128,7 +127,7 @@ pub fn ask(
             return Err(Refusal::TextTooLong { what: what.to_owned(), most: TEXT_MAX_BYTES as u64 }.into());
         }
     }
-    if count_open(tx, relationship.id, Direction::Held)? >= OPEN_ASKS_MAX {
+    if count_open(tx, relationship.id, AskDirection::Outgoing)? >= OPEN_ASKS_MAX {
         return Err(Refusal::TooManyAsks { peer: relationship.petname.clone(), most: OPEN_ASKS_MAX as u64 }.into());
     }
     let id = AskId::random(&mut *tx.dice);
@@ -136,7 +135,7 @@ pub fn ask(
         id,
         shown: id,
         relationship: relationship.id,
-        direction: Direction::Held,
+        direction: AskDirection::Outgoing,
         required: lending.selectors.clone(),
         optional: optional.to_vec(),
         purpose: lending.purpose.clone(),
@@ -174,7 +173,7 @@ fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static
 /// [`Stop::Refused`].
 pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
     let ask = Ask::named(tx, beginning)?;
-    if ask.direction != Direction::Given {
+    if ask.direction != AskDirection::Incoming {
         return Err(Refusal::OwnAsk { id: ask.shown.to_string() }.into());
     }
     is_open(ask)
@@ -186,7 +185,7 @@ pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
 /// [`Stop::Refused`].
 pub fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
     let ask = Ask::named(tx, beginning)?;
-    if ask.direction != Direction::Held {
+    if ask.direction != AskDirection::Outgoing {
         return Err(Refusal::NotOwnAsk { id: ask.shown.to_string() }.into());
     }
     is_open(ask)
@@ -234,7 +233,7 @@ fn ended(end: AskEnd) -> AskState {
 /// [`StoreFault`].
 pub fn answered_by(tx: &mut Tx<'_>, relationship: &Relationship, ask: AskId, grant: &Grant) -> Result<(), StoreFault> {
     let Some(mut ask) = Ask::find(tx, relationship.id, ask)? else { return Ok(()) };
-    if ask.direction != grant.direction || ask.state != AskState::Open {
+    if ask.is_ours() != (grant.direction == Direction::Held) || ask.state != AskState::Open {
         return Ok(());
     }
     let granted = ask.selectors().filter(|asked| grant.selectors.iter().any(|lent| lent.selector == **asked)).count();
@@ -263,7 +262,7 @@ impl Case for Ask {
     }
 
     fn is_ours(&self) -> bool {
-        self.direction == Direction::Held
+        self.direction == AskDirection::Outgoing
     }
 
     fn is_over(&self) -> bool {
@@ -323,7 +322,7 @@ impl Said for Asked {
             return Ok(());
         }
         // One more than may be open is kept in the log and shown to nobody.
-        if count_open(tx, peer.id, Direction::Given)? >= OPEN_ASKS_MAX {
+        if count_open(tx, peer.id, AskDirection::Incoming)? >= OPEN_ASKS_MAX {
             return Ok(());
         }
         let body = said.body().clone();
@@ -331,7 +330,7 @@ impl Said for Asked {
             id: body.ask,
             shown: body.ask,
             relationship: peer.id,
-            direction: Direction::Given,
+            direction: AskDirection::Incoming,
             required: body.required,
             optional: body.optional,
             purpose: body.purpose,

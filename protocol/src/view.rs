@@ -14,8 +14,8 @@ use crate::{
     backlog::Backlog,
     case::Case,
     command::{
-        AskView, Direction, EntryView, FieldView, GrantState, GrantView, Listing, LogQuery, Missing, Page, PeerState,
-        PeerView, Purge, Unconfirmed,
+        AskDirection, AskView, Direction, EntryView, FieldView, GrantState, GrantView, Listing, LogQuery, Missing,
+        Page, PeerState, PeerView, Purge, Unconfirmed,
     },
     delivery,
     dialler::Dialler,
@@ -264,7 +264,7 @@ pub fn grant(tx: &Tx<'_>, row: &Grant) -> Result<Option<GrantView>, StoreFault> 
 ///
 /// # Errors
 /// [`StoreFault`].
-pub fn asks(tx: &Tx<'_>, direction: Option<Direction>, of: &Page) -> Result<Listing<AskView>, StoreFault> {
+pub fn asks(tx: &Tx<'_>, direction: Option<AskDirection>, of: &Page) -> Result<Listing<AskView>, StoreFault> {
     let mut found = Ask::all(tx)?;
     found.sort_by_key(|ask| (ask.at, ask.id));
     found.retain(|ask| direction.is_none_or(|wanted| wanted == ask.direction));

@@ -10,8 +10,8 @@ use std::{collections::BTreeSet, time::Duration};
 
 use allod_protocol::{
     command::{
-        Answer, AskState, Command, Consent, Direction, FieldView, ImportItem, ImportPage, Lending, Mode, NodeKind,
-        PairingStage, PeerState, Ticket, WordsAre,
+        Answer, AskDirection, AskState, Command, Consent, Direction, FieldView, ImportItem, ImportPage, Lending, Mode,
+        NodeKind, PairingStage, PeerState, Ticket, WordsAre,
     },
     path::{FieldPath, Path, RecordPath, Selector},
     petname::{EVERYBODY, NOBODY},
@@ -424,7 +424,7 @@ impl Actors<'_> {
     }
 
     fn answer_ask(&mut self, person: NodeId) {
-        let done = self.command(person, Command::Asks { direction: Some(Direction::Given), page: all() });
+        let done = self.command(person, Command::Asks { direction: Some(AskDirection::Incoming), page: all() });
         let Some(Ok(Answer::Asks(asks))) = done.answer else { return };
         let open: Vec<_> = asks.items.into_iter().filter(|ask| ask.state == AskState::Open).collect();
         let Some(ask) = self.dice.pick(&open).cloned() else { return };

@@ -4,7 +4,7 @@ use allod_protocol::{
     about::{self, Whose},
     ask::Ask,
     case::Case,
-    command::{AskState, Direction, PeerState, PeerView},
+    command::{AskDirection, AskState, Direction, PeerState, PeerView},
     dialler::Dialler,
     grant::Grant,
     id::{GrantId, LogId, Pseudonym, RelationshipId, Scoped},
@@ -335,7 +335,7 @@ impl World {
         let with = self.relationship_with(id, other);
         let all = self.inspect(id, |tx| intact(Ask::all(tx)));
         let open = |ask: &&Ask| Some(ask.relationship) == with && ask.state == AskState::Open;
-        all.iter().filter(|ask| ask.direction == Direction::Given).filter(open).count()
+        all.iter().filter(|ask| ask.direction == AskDirection::Incoming).filter(open).count()
     }
 
     /// How often the keys of a node's relationships were changed.

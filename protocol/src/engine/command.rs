@@ -10,9 +10,9 @@ use crate::{
     ask::{self, Ask},
     case::Case,
     command::{
-        Answer, AskState, Command, Consent, Delivery, Direction, FieldView, GrantState, Happening, Hindrance,
-        ImportPage, Missing, Mode, Page, PairingStage, PeerState, SetItem, StatusView, Ticket, WordsAre, Written,
-        WrittenView,
+        Answer, AskDirection, AskState, Command, Consent, Delivery, Direction, FieldView, GrantState, Happening,
+        Hindrance, ImportPage, Missing, Mode, Page, PairingStage, PeerState, SetItem, StatusView, Ticket, WordsAre,
+        Written, WrittenView,
     },
     delivery,
     effect::Effect,
@@ -128,7 +128,7 @@ impl Live {
                 let ask = Ask::named(tx, &ask)?;
                 let relationship = Relationship::load(tx, ask.relationship)?;
                 let selectors: Vec<Selector> = ask.selectors().cloned().collect();
-                let ours_to_lend = ask.direction == Direction::Given && ask.state == AskState::Open;
+                let ours_to_lend = ask.direction == AskDirection::Incoming && ask.state == AskState::Open;
                 let values = if ours_to_lend {
                     view::preview(tx, Some(relationship.id), &selectors, Missing::Skipped)?
                 } else {

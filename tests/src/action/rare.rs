@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use allod_protocol::{
     command::{
-        Answer, AskState, Command, Consent, Direction, ImportCounts, ImportItem, ImportPage, Input, Lending, LogQuery,
-        Mode, Page, PairingStage, SetItem, WordsAre,
+        Answer, AskDirection, AskState, Command, Consent, ImportCounts, ImportItem, ImportPage, Input, Lending,
+        LogQuery, Mode, Page, PairingStage, SetItem, WordsAre,
     },
     path::{FieldPath, Path, Selector},
     value::{Date, Decimal, Moment, Scalar, Type, Value},
@@ -163,7 +163,7 @@ impl Actors<'_> {
     }
 
     fn withdraw_ask(&mut self, vendor: NodeId) {
-        let done = self.command(vendor, Command::Asks { direction: Some(Direction::Held), page: all() });
+        let done = self.command(vendor, Command::Asks { direction: Some(AskDirection::Outgoing), page: all() });
         let Some(Ok(Answer::Asks(asks))) = done.answer else { return };
         let open: Vec<_> = asks.items.into_iter().filter(|ask| ask.state == AskState::Open).collect();
         let Some(ask) = self.dice.pick(&open).map(|ask| ask.ask.clone()) else { return };

@@ -7,7 +7,7 @@ use allod_protocol::{
     ask::Ask,
     case::Case,
     codec::Coded,
-    command::{AskState, Command, Direction, Mode, PeerState, Purge},
+    command::{AskDirection, AskState, Command, Direction, Mode, PeerState, Purge},
     effect::Channel,
     id::{AskId, GrantId, LogId, Pseudonym, RouteId},
     kinds::Body,
@@ -170,7 +170,7 @@ fn an_ask_stays_what_was_asked_until_whoever_may_ends_it() {
     assert!(is_taken(&evil.tells(&mut world, &asks_for(1, &[CITY]), None)));
     // What the person looks at does not become something else before she answers.
     evil.tells(&mut world, &asks_for(1, &[CITY, STREET]), None);
-    let shown = world.asks(alice).into_iter().find(|ask| ask.direction == Direction::Given).unwrap();
+    let shown = world.asks(alice).into_iter().find(|ask| ask.direction == AskDirection::Incoming).unwrap();
     assert_eq!(shown.selectors.iter().map(|(selector, _)| selector.to_string()).collect::<Vec<_>>(), [CITY]);
     evil.tells(&mut world, &ends(AskEnd::Declined), None);
     for (number, ask) in [(1, asked), (2, withdrawn)] {

@@ -3,7 +3,7 @@
 //! Only what was typed by hand is looked at: a number in the address book is somebody else's.
 
 use allod_protocol::{
-    command::{Answer, AskState, AskView, Command, Direction, FieldView, Page},
+    command::{Answer, AskDirection, AskState, AskView, Command, FieldView, Page},
     path::{FieldPath, Path, Selector},
     record::SOURCE_TYPED,
     schema::Schema,
@@ -40,7 +40,7 @@ pub struct AlikeJson {
 
 /// For each field of an open ask that has no value: where something like it is, if anywhere.
 pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<AlikeJson>, Failure> {
-    if ask.direction != Direction::Given || ask.state != AskState::Open {
+    if ask.direction != AskDirection::Incoming || ask.state != AskState::Open {
         return Ok(Vec::new());
     }
     let has_value = |selector: &Selector| values.iter().any(|value| value.selector.as_ref() == Some(selector));

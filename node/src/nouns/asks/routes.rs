@@ -1,6 +1,6 @@
 //! `/v1/asks`: what one side would like to be lent, and what the other says to it.
 
-use allod_protocol::command::{Answer, AskView, Command, Direction, Lending};
+use allod_protocol::command::{Answer, AskDirection, AskView, Command, Lending};
 use axum::{Json, extract::State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -97,8 +97,8 @@ impl From<AskView> for AskJson {
             ask: ask.ask,
             peer: ask.peer,
             direction: match ask.direction {
-                Direction::Given => "in",
-                Direction::Held => "out",
+                AskDirection::Incoming => "in",
+                AskDirection::Outgoing => "out",
             }
             .into(),
             selectors: ask.selectors.into_iter().map(selector).collect(),
@@ -181,8 +181,8 @@ async fn ask(State(api): State<Api>, Body(request): Body<AskRequest>) -> Reply<A
 async fn asks(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<AskJson>> {
     let direction = match parameters.one("direction")?.as_deref() {
         None => None,
-        Some("in") => Some(Direction::Given),
-        Some("out") => Some(Direction::Held),
+        Some("in") => Some(AskDirection::Incoming),
+        Some("out") => Some(AskDirection::Outgoing),
         Some(_) => return Err(bad_parameter("direction", "is not in or out")),
     };
     let page = parameters.page()?;

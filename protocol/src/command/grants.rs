@@ -1,0 +1,237 @@
+//! What commands and their answers say about asks, grants and their use.
+
+use super::peers::Told;
+use crate::{path::Selector, purpose::Purpose, time::Timestamp};
+
+/// How a grant passes on what it covers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+pub enum Mode {
+    /// This version and later ones.
+    Follow,
+    /// The version at the time of lending.
+    Once,
+    /// Nothing is kept by the other side; each read is live.
+    Reference,
+    /// This version and later ones become the other side's own records. Only a company gives.
+    Give,
+}
+
+impl Mode {
+    /// Whether later versions are handed over too.
+    #[must_use]
+    pub const fn follows(self) -> bool {
+        matches!(self, Self::Follow | Self::Give)
+    }
+
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Follow => "follow",
+            Self::Once => "once",
+            Self::Reference => "reference",
+            Self::Give => "give",
+        }
+    }
+
+    /// The mode of that word.
+    #[must_use]
+    pub fn parse(word: &str) -> Option<Self> {
+        [Self::Follow, Self::Once, Self::Reference, Self::Give].into_iter().find(|mode| mode.as_str() == word)
+    }
+}
+
+/// Which way a grant or an ask goes, seen from here.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+pub enum Direction {
+    /// We lend.
+    Given,
+    /// We hold.
+    Held,
+}
+
+/// Who asked whom.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+pub enum AskDirection {
+    /// The peer asked us.
+    Incoming,
+    /// We asked the peer.
+    Outgoing,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+pub enum AskState {
+    Open,
+    Granted,
+    Partly,
+    Declined,
+    Withdrawn,
+}
+
+impl AskState {
+    /// The word in JSON.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Open => "open",
+            Self::Granted => "granted",
+            Self::Partly => "partly",
+            Self::Declined => "declined",
+            Self::Withdrawn => "withdrawn",
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AskView {
+    pub ask: String,
+    pub peer: String,
+    pub direction: AskDirection,
+    /// Each with whether it is required.
+    pub selectors: Vec<(Selector, bool)>,
+    pub purpose: Purpose,
+    pub reason: Option<String>,
+    pub benefit: Option<String>,
+    pub mode: Mode,
+    pub until: Option<Timestamp>,
+    pub at: Timestamp,
+    pub state: AskState,
+    pub declined_because: Option<String>,
+    pub grant: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GrantedView {
+    pub grant: String,
+    pub mode: Mode,
+    pub peer: String,
+    pub selectors: Vec<Selector>,
+    pub until: Option<Timestamp>,
+    pub lease_until: Option<Timestamp>,
+    pub told: Vec<Told>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+pub enum GrantState {
+    Active,
+    Suspended,
+    Revoked,
+    Expired,
+}
+
+impl GrantState {
+    /// The word in JSON.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Active => "active",
+            Self::Suspended => "suspended",
+            Self::Revoked => "revoked",
+            Self::Expired => "expired",
+        }
+    }
+}
+
+/// Whether the holder said that it dropped keys and cells.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+pub enum Purge {
+    None,
+    Awaited,
+    Confirmed,
+}
+
+impl Purge {
+    /// The word in JSON.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::None => "none",
+            Self::Awaited => "awaited",
+            Self::Confirmed => "confirmed",
+        }
+    }
+}
+
+/// What is known of a copy whose holder has not signed that it dropped it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unconfirmed {
+    /// The revocation arrived there.
+    Heard,
+    /// Since a restore the holder's node does not know the grant. Another copy of its data may.
+    Lost,
+}
+
+impl Unconfirmed {
+    /// The word in JSON.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Heard => "heard",
+            Self::Lost => "lost",
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GrantView {
+    pub grant: String,
+    pub peer: String,
+    pub direction: Direction,
+    pub selectors: Vec<Selector>,
+    /// Selectors that were taken back while the grant goes on.
+    pub taken_back: Vec<Selector>,
+    pub purpose: Purpose,
+    pub mode: Mode,
+    pub from: Timestamp,
+    pub until: Option<Timestamp>,
+    pub lease_until: Option<Timestamp>,
+    pub state: GrantState,
+    pub ended_at: Option<Timestamp>,
+    /// Its holder ended it.
+    pub given_back: bool,
+    pub purge: Purge,
+    pub purged_at: Option<Timestamp>,
+    pub unconfirmed: Option<Unconfirmed>,
+    /// Hex of the agreement's hash.
+    pub agreement: String,
+    pub last_delivery: Option<Timestamp>,
+    pub last_use: Option<Timestamp>,
+    pub uses: u64,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RevokedGrant {
+    pub grant: String,
+    pub mode: Mode,
+    pub selectors: Vec<Selector>,
+    pub at: Timestamp,
+    /// The newest version of any of its fields that was handed over, 0 if none was.
+    pub delivered_through: u64,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RevokedView {
+    pub revoked: Vec<RevokedGrant>,
+    pub still_lent: Vec<(String, Selector)>,
+    pub told: Vec<Told>,
+    pub purge: Purge,
+    /// Until when an honest node that hears nothing may still read.
+    pub lease_until: Option<Timestamp>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UsedView {
+    pub at: Timestamp,
+    pub peer: String,
+    pub direction: Direction,
+    pub grant: String,
+    pub path: String,
+    pub purpose: Purpose,
+    pub count: u64,
+    pub from: Timestamp,
+    pub to: Timestamp,
+    /// Why it was read, in the holder's words.
+    pub reason: Option<String>,
+    /// The holder keeps it in its own database, where reads are not counted.
+    pub kept: bool,
+}

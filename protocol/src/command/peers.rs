@@ -1,0 +1,232 @@
+//! What commands and their answers say about pairings and peers.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    id::{InvitationId, RelationshipId},
+    limits::CLOCK_AHEAD_MAX,
+    refusal::Refusal,
+    time::Timestamp,
+};
+
+/// A person's node or a company's: a label that the node gives itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+pub enum NodeKind {
+    Person,
+    Vendor,
+    /// A person's own assistant, which borrows as a company does.
+    Agent,
+}
+
+impl NodeKind {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Person => "person",
+            Self::Vendor => "vendor",
+            Self::Agent => "agent",
+        }
+    }
+}
+
+/// Whether a peer has it, durably, or will be told when it is back.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Delivery {
+    Delivered,
+    Queued,
+}
+
+impl Delivery {
+    /// The word in JSON.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Delivered => "delivered",
+            Self::Queued => "queued",
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Told {
+    pub peer: String,
+    pub state: Delivery,
+    /// Why it does not have it; none if it does.
+    pub because: Option<Hindrance>,
+}
+
+/// What stands between a peer and what it does not have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Hindrance {
+    /// It is not connected.
+    Offline,
+    /// It is connected, and did not say in time that it has it.
+    Unanswered,
+    /// This home was restored, and its person has not said that what it lends goes on.
+    Suspended,
+    /// This home is an older copy than the peer knows: it takes nothing more from here.
+    OlderCopy,
+    /// The peer showed two histories: nothing more is lent to it.
+    Forked,
+    /// The peer was restored from a backup, and gets no values for now.
+    Paused,
+    /// Two nodes claim to be the same side.
+    Contested,
+}
+
+impl Hindrance {
+    /// The word in JSON.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Offline => "offline",
+            Self::Unanswered => "unanswered",
+            Self::Suspended => "suspended",
+            Self::OlderCopy => "older_copy",
+            Self::Forked => "forked",
+            Self::Paused => "paused",
+            Self::Contested => "contested",
+        }
+    }
+}
+
+/// How far a pairing is. Later stages are greater.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum PairingStage {
+    /// The invitation is open, or the other side is being dialled.
+    Open,
+    /// Both screens show the words: people compare.
+    Comparing,
+    /// We confirmed, the other side has not.
+    Waiting,
+    /// Both confirmed.
+    Paired,
+    /// It ended; the reason stands beside it.
+    Ended,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PairingView {
+    pub id: InvitationId,
+    pub stage: PairingStage,
+    pub peer: Option<String>,
+    pub words: Vec<String>,
+    pub emoji: Vec<EmojiView>,
+    /// Why it ended.
+    pub ended: Option<Refusal>,
+    /// Somebody else tried the same invitation.
+    pub others_tried: u64,
+    /// The account that the inviter says this pairing is for.
+    pub account: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EmojiView {
+    pub emoji: String,
+    pub name_en: String,
+    pub name_fr: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InvitationView {
+    pub id: InvitationId,
+    pub expires: Timestamp,
+    /// `open`, `used`, `expired`.
+    pub state: &'static str,
+}
+
+/// A relationship's state as people see it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+pub enum PeerState {
+    Pending,
+    Paired,
+    Frozen,
+    Closed,
+    /// This home was put back from a backup: what it lends is suspended until its person says that it goes on.
+    Restored,
+}
+
+impl PeerState {
+    /// The word in JSON.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Pending => "pending",
+            Self::Paired => "paired",
+            Self::Frozen => "frozen",
+            Self::Closed => "closed",
+            Self::Restored => "restored",
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PeerView {
+    /// What it is called for good.
+    pub id: RelationshipId,
+    pub peer: String,
+    pub kind: Option<NodeKind>,
+    pub calls_itself: String,
+    pub since: Timestamp,
+    pub online: bool,
+    pub last_seen: Option<Timestamp>,
+    /// Until when our grants held from this peer may be read without hearing from it.
+    pub lease_until: Option<Timestamp>,
+    pub theirs_seq: u64,
+    pub mine_seq: u64,
+    /// Entries of ours that it has not acknowledged.
+    pub queued: u64,
+    pub due: u64,
+    pub state: PeerState,
+    /// Something that we lend it waits for our person to say that it goes on.
+    pub suspended: bool,
+    /// It is frozen since this home is an older copy than the peer knows.
+    pub knows_newer: bool,
+    /// Doubts about who one of the two sides is, after somebody restored a backup.
+    pub doubts: Vec<crate::doubts::DoubtView>,
+    pub addresses: Vec<String>,
+    /// Why it was not reached last: a message id of the catalogue, and when.
+    pub last_problem: Option<(&'static str, Timestamp)>,
+    pub concerns: Vec<Concern>,
+}
+
+/// One thing to tell a person about a peer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Concern {
+    ClockAhead {
+        minutes: u64,
+    },
+    ClockBehind {
+        minutes: u64,
+    },
+    /// It claimed to have an entry that we never wrote, and could not show our signature.
+    FalseClaim,
+    OldKeys {
+        days: u64,
+    },
+    /// The disk is nearly full, and its entries wait until there is room.
+    OverQuota,
+}
+
+impl Concern {
+    /// Its id in the catalogues, and the number that its sentence names.
+    #[must_use]
+    pub const fn line(self) -> (&'static str, u64) {
+        match self {
+            Self::ClockAhead { minutes } => ("concern-clock-ahead", minutes),
+            Self::ClockBehind { minutes } => ("concern-clock-behind", minutes),
+            Self::FalseClaim => ("concern-false-claim", 0),
+            Self::OldKeys { days } => ("concern-old-keys", days),
+            Self::OverQuota => ("concern-over-quota", 0),
+        }
+    }
+
+    /// Compares the time that a peer has just signed with our own.
+    pub(crate) fn of_clock(theirs: Timestamp, ours: Timestamp) -> Option<Self> {
+        let apart = theirs.since(ours).max(ours.since(theirs));
+        let minutes = (apart.as_secs() + 30) / 60;
+        let concern = if theirs > ours { Self::ClockAhead { minutes } } else { Self::ClockBehind { minutes } };
+        (apart > CLOCK_AHEAD_MAX).then_some(concern)
+    }
+}

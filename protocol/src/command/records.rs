@@ -1,0 +1,148 @@
+//! What commands and their answers say about records and imports.
+
+use std::collections::HashSet;
+
+use crate::{
+    id::ImportId,
+    path::{FieldName, FieldPath, Kind, RecordPath, Selector},
+    time::Timestamp,
+    value::Value,
+};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct WrittenView {
+    pub path: FieldPath,
+    pub version: u64,
+}
+
+/// A write that changed something.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Written {
+    pub path: FieldPath,
+    pub version: u64,
+    /// The same value as before: no new version, and nothing to tell anyone.
+    pub unchanged: bool,
+    /// The record was not there before this field, whether or not it ever was.
+    pub made_record: bool,
+}
+
+/// An import under way. Whoever sends its pages keeps it in between.
+#[derive(Debug, Default)]
+pub struct ImportSoFar {
+    /// Pages of the same import have it; a first page begins one.
+    pub import: Option<ImportId>,
+    /// The records that its items are, shortened: two items are two records, unless one identifier says else.
+    pub(crate) taken: HashSet<u64>,
+}
+
+impl ImportSoFar {
+    /// A file that belongs to an import which is there already.
+    #[must_use]
+    pub fn of(import: Option<ImportId>) -> Self {
+        Self { import, taken: HashSet::new() }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub struct ImportCounts {
+    pub records: u64,
+    pub new: u64,
+    pub changed: u64,
+    pub unchanged: u64,
+}
+
+/// What a page of an import did, or would do.
+#[derive(Debug, Default)]
+pub struct ImportedView {
+    pub counts: ImportCounts,
+    /// Of those unchanged, how many a person removed and the file brings as they were.
+    pub stay_removed: u64,
+    /// The new and the changed ones.
+    pub brought: Vec<BroughtView>,
+    pub held_back: Vec<HeldBackView>,
+    /// Things held back that are not listed.
+    pub held_back_more: u64,
+    pub so_far: ImportSoFar,
+}
+
+/// A record that an import made or changed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BroughtView {
+    pub record: RecordPath,
+    /// What a person would call it, where it has a name.
+    pub name: Option<String>,
+    pub is_new: bool,
+}
+
+/// A field that a peer has, and that would change for it: it stays until our person says yes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HeldBackView {
+    pub path: FieldPath,
+    pub peer: String,
+    /// None: it has no value.
+    pub now: Option<Value>,
+    /// None: it would be gone.
+    pub then: Option<Value>,
+}
+
+/// What an import brought.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ImportView {
+    pub import: ImportId,
+    pub at: Timestamp,
+    /// Of which files, as a field's history names them.
+    pub sources: Vec<String>,
+    /// Records that it made.
+    pub new: u64,
+    pub changed: u64,
+    pub undone: Option<Timestamp>,
+}
+
+/// What undoing a page of an import did.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UndoneView {
+    pub import: ImportView,
+    /// Records that it had made, and that are gone.
+    pub removed: u64,
+    /// Records whose values are what they were before.
+    pub restored: u64,
+    /// Records that were changed since, and stay.
+    pub kept: u64,
+    pub held_back: Vec<HeldBackView>,
+    pub held_back_more: u64,
+    /// The page after which to go on; none after the last.
+    pub next: Option<u32>,
+}
+
+/// One value with where it comes from. `record` is a record's own id, or a pseudonym where only a column is lent.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FieldView {
+    pub path: String,
+    pub value: Value,
+    pub version: u64,
+    pub at: Timestamp,
+    pub source: String,
+    pub peer: Option<String>,
+    pub grant: Option<String>,
+    /// Under which rule it would leave, in previews: the selector.
+    pub selector: Option<Selector>,
+    /// Whom a company's record is about, if anybody: a peer's name, or `everybody`.
+    pub about: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RecordView {
+    /// `kind/id`.
+    pub id: String,
+    pub kind: Kind,
+    pub fields: Vec<String>,
+    pub at: Timestamp,
+    pub about: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ExportedRecord {
+    pub record: RecordPath,
+    pub fields: Vec<(FieldName, FieldView)>,
+    pub about: Option<String>,
+}
