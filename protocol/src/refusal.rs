@@ -227,7 +227,7 @@ refusals! {
     /// The field is lent for several purposes, and the read names none.
     SeveralPurposes { peer: Text, path: Text, purposes: Text } = "several-purposes", NoGrant;
     /// The field is lent for `purposes`, and the read names another.
-    OtherPurpose { peer: Text, path: Text, named: Text, purposes: Text } = "other-purpose", NoGrant;
+    OtherPurpose { peer: Text, path: Text, purpose: Text, purposes: Text } = "other-purpose", NoGrant;
     /// The peer lends nothing of that record.
     NothingOfRecord { peer: Text, record: Text } = "no-grant-of-record", NoGrant;
     /// We lend that peer nothing there; nothing at all where no selector is named.

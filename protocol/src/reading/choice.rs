@@ -111,7 +111,7 @@ impl Question<'_> {
             Some(Barred::LeaseOver { heard, ended }) => Refusal::LeaseOver { peer, heard, ended },
             None => match (self.purpose, self.purposes(candidates)) {
                 (Some(purpose), purposes) if !purposes.is_empty() => {
-                    Refusal::OtherPurpose { peer, path, named: purpose.to_string(), purposes }
+                    Refusal::OtherPurpose { peer, path, purpose: purpose.to_string(), purposes }
                 }
                 _ => Refusal::NoGrantFrom { peer, path },
             },
