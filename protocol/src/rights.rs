@@ -17,7 +17,7 @@ use crate::{
     case::Case,
     codec::Coded,
     happening,
-    id::{RelationshipId, id},
+    id::{LogId, RelationshipId, id},
     log,
     refusal::Refusal,
     relationship::Relationship,
@@ -54,6 +54,8 @@ pub struct Request {
     /// The step that ended it.
     pub end: Option<Answered>,
     alarm: Alarm,
+    /// Where a request of ours first stood in our log.
+    entry: Option<(LogId, u64)>,
 }
 
 impl Coded for Request {}
@@ -88,6 +90,7 @@ impl Request {
             extension: None,
             end: None,
             alarm: Alarm::AnswerDue,
+            entry: None,
         }
     }
 

@@ -187,7 +187,11 @@ impl Said for Answered {
         let body = said.body().clone();
         // A company that calls our request withdrawn will not act on it, and we may never have withdrawn it.
         let step = if request.is_ours && body.step == Step::Withdrawn { Step::Refused } else { body.step };
-        let at = body.at.min(tx.wall()).max(request.body.asked);
+        // A receipt comes with the first acknowledgement of the request. One that was held back wins no time.
+        let own = log::own(tx, peer)?;
+        let is_prompt = request.entry.is_some_and(|(log, sequence)| log == own.log && sequence > own.acknowledged);
+        let latest = if step == Step::Received && !is_prompt { request.body.asked } else { tx.wall() };
+        let at = body.at.min(latest).max(request.body.asked);
         request.take(tx, Self { step, at, ..body });
         let event = match step {
             Step::Received => "right_received",

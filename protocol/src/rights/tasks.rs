@@ -56,8 +56,8 @@ impl Task for New {
         paths.iter().try_for_each(|path| check_path(path))?;
         let id = RequestId::random(&mut *tx.dice);
         let body = Requested { request: id, right, paths, text, asked: tx.wall(), received: None, extended: false };
-        log::append(tx, &peer, &body, None)?;
-        let mut request = Request::new(&peer, true, body);
+        let entry = Some((log::own(tx, &peer)?.log, log::append(tx, &peer, &body, None)?));
+        let mut request = Request { entry, ..Request::new(&peer, true, body) };
         request.begin(tx)?;
         view(tx, request)
     }

@@ -5,11 +5,13 @@ use std::time::Duration;
 use allod_protocol::{
     command::PeerState,
     kinds::Body,
+    log,
     refusal::Refusal,
+    relationship::Relationship,
     rights::{Answered, Explanation, List, New, OPEN_MAX, Reply, RequestId, Requested, Right, Show, State, Step, View},
     time::Timestamp,
     value::Moment,
-    wire::header::Head,
+    wire::{body::Acknowledged, header::Head},
 };
 use allod_tests::{World, evil::Evil, network::NodeId, story::all};
 
@@ -200,6 +202,25 @@ fn a_company_wins_no_time_by_lying_and_cannot_withdraw_for_the_person() {
     evil.tells(&mut world, &step(id, Step::Withdrawn, early), None);
     evil.tells(&mut world, &step(id, Step::Done, early), None);
     assert_eq!(show(&mut world, alice, id).state, State::Refused);
+}
+
+#[test]
+fn a_receipt_that_was_held_back_starts_no_new_month() {
+    let (mut world, alice, shop) = paired(1_809);
+    world.stop(shop);
+    let id = ask(&mut world, alice);
+    let hers = world.inspect(alice, |tx| log::own(tx, &Relationship::named(tx, "shop").unwrap()).unwrap());
+    let mut evil = Evil::takes_over(&mut world, shop, alice);
+    let mut message = evil.message(&world, Vec::new());
+    message.have = vec![Acknowledged { log: hers.log, sequence: hers.next - 1, hash: hers.last }];
+    evil.says(&mut world, &message);
+    world.stop(alice);
+    world.run_for(Duration::from_secs(40 * 86_400));
+    world.start(alice);
+    let receipt = step(id, Step::Received, world.wall(shop));
+    Evil::takes_over(&mut world, shop, alice).tells(&mut world, &receipt, None);
+    assert!(show(&mut world, alice, id).request.body.received.is_some());
+    expect(&mut world, &[alice], id, State::Overdue, "2026-12-24");
 }
 
 #[test]
