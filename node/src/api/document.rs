@@ -27,13 +27,13 @@ fn rule(owner: &str, name: &str) -> Value {
     };
     let path = format!("^{NAME}/{ID}(/{NAME})?$");
     match (owner, name) {
+        ("/v1/search" | "/v1/latest", "limit") => json!({}),
         (_, "limit") => json!({ "minimum": 1, "maximum": PAGE_MAX }),
         (_, "until" | "since") => json!({ "format": "date-time" }),
-        ("AskRequest", "mode") => json!({ "enum": ["follow", "once", "reference"] }),
         (_, "mode") => json!({ "enum": ["follow", "once", "reference", "give"] }),
         (_, "purpose") => json!({ "enum": Vec::from_iter(Purpose::all()) }),
         (_, "reason" | "benefit") => json!({ "maxLength": TEXT_MAX_BYTES }),
-        ("GrantRequest", "selectors") | (_, "only") => selectors(1),
+        ("GrantRequest" | "PreviewRequest", "selectors") | (_, "only") => selectors(1),
         (_, "selectors" | "optional") => selectors(0),
         (_, "lease_s") => json!({ "minimum": LEASE_MIN.as_secs(), "maximum": LEASE_MAX.as_secs() }),
         (_, "expires_s") => json!({ "minimum": 1, "maximum": INVITATION_LIFETIME_MAX.as_secs() }),
@@ -42,9 +42,11 @@ fn rule(owner: &str, name: &str) -> Value {
         (_, "path") => json!({ "pattern": path }),
         (_, "prefix") => text(format!("{NAME}(/{ID})?")),
         ("/v1/import" | "/v1/export", "kind") => text(NAME.to_owned()),
+        ("/v1/records" | "/v1/export", "after") => text(format!("{NAME}/{ID}")),
+        ("/v1/changes", "after") => json!({ "format": "uint64", "maximum": u64::MAX }),
         (_, "q") => json!({ "minLength": 1 }),
         ("/v1/grants", "direction") => json!({ "enum": ["given", "held"] }),
-        (_, "direction") => json!({ "enum": ["in", "out"] }),
+        ("/v1/asks", "direction") => json!({ "enum": ["in", "out"] }),
         (_, "seen") => json!({ "enum": ["open", "comparing", "waiting", "paired", "ended"] }),
         ("SetItemJson", "type") => json!({ "enum": Vec::from_iter(Type::ALL.iter().map(|each| each.as_str())) }),
         ("SetItemJson", "bytes") => json!({ "format": "byte" }),
@@ -55,6 +57,25 @@ fn rule(owner: &str, name: &str) -> Value {
             json!({ "minLength": 1, "maxLength": PASSPHRASE_MAX_BYTES, "pattern": r"^[^\r\n]+$" })
         }
         _ => json!({}),
+    }
+}
+
+/// Adds the rules that concern several members of a request together.
+fn combine(request: &mut Value, owner: &str) {
+    let has = |name: &str| json!({ "required": [name], "properties": { name: { "not": { "type": "null" } } } });
+    match owner {
+        "UnlockRequest" => request["not"] = json!({ "allOf": [has("passphrase"), has("phrase")] }),
+        "PassphraseRequest" => request["not"] = json!({ "allOf": [has("old"), has("phrase")] }),
+        "SetItemJson" => {
+            request["properties"]["text"] = json!({ "description": "Another name for `value`." });
+            request["not"] = json!({ "required": ["value", "text"] });
+            let contents = ["value", "text", "bytes"].map(has);
+            let writes = json!({ "oneOf": contents, "properties": { "path": rule("/v1/history", "path") } });
+            let only_about =
+                json!({ "allOf": [has("about")], "not": { "anyOf": [{ "anyOf": contents }, has("type")] } });
+            request["anyOf"] = json!([writes, only_about]);
+        }
+        _ => {}
     }
 }
 
@@ -81,6 +102,7 @@ pub(crate) fn completed(openapi: &OpenApi) -> Value {
     let schemas = members(&mut document, "/components/schemas");
     for (owner, request) in schemas.filter(|(_, schema)| schema["additionalProperties"] == false) {
         members(request, "/properties").for_each(|(name, schema)| constrain(schema, owner, name));
+        combine(request, owner);
         if request.get("required").is_none() {
             may_be_empty.push(json!({ "$ref": format!("#/components/schemas/{owner}") }));
         }
