@@ -1,7 +1,7 @@
 //! What the engine wants done in the world, once what it depends on is durable.
 
 use crate::{
-    command::{Happening, Outcome, Ticket},
+    answer::{Happening, Outcome, Ticket},
     id::{Errand, Exchange, Link},
 };
 

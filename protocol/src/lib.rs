@@ -7,6 +7,7 @@ pub mod about;
 pub mod address;
 pub mod agreement;
 mod alike;
+mod answer;
 pub mod ask;
 mod backlog;
 pub mod case;

@@ -3,9 +3,12 @@
 //! The engine runs a task as one step and answers after the commit. If the task appended entries, the engine sends them and reports who has
 //! received them. Commands that need the engine's memory, such as sessions or pairings, are cases of [`crate::command::Command`] instead.
 
-use std::{any::Any, fmt::Debug};
+use std::fmt::Debug;
 
-use crate::tx::{Stop, Tx};
+use crate::{
+    answer::AnyOutput,
+    tx::{Stop, Tx},
+};
 
 /// Something that our side wants. A task that is refused writes nothing.
 pub trait Task: Debug + Send + Sync + 'static {
@@ -24,6 +27,3 @@ impl<T: Task> AnyTask for T {
         Ok(Box::new(self.run(tx)?))
     }
 }
-
-/// A task's output on its way back. The caller knows its type.
-pub type AnyOutput = Box<dyn Any + Send + Sync>;

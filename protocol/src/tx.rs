@@ -12,8 +12,8 @@ use allod_crypto::{Domain, Padding, Vault, Zeroizing, hmac16, open, seal_behind}
 use rand_core::CryptoRng;
 
 use crate::{
+    answer::{FieldView, Happening, Outcome, Ticket, Written},
     codec::Coded,
-    command::{FieldView, Happening, Outcome, Ticket, Written},
     effect::Effect,
     id::RelationshipId,
     path::{FieldName, Kind, RecordPath, Selector},
@@ -480,7 +480,7 @@ fn decode<T: Coded>(key: &[u8], plain: &[u8]) -> Result<T, StoreFault> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{command::PeerState, record::Counts, relationship::Side, rig::Ours};
+    use crate::{answer::PeerState, record::Counts, relationship::Side, rig::Ours};
 
     #[test]
     fn a_row_opens_in_its_own_place_alone() {

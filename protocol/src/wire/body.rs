@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 
 pub use super::statement::{Resumed, Stated};
 use crate::{
+    answer::{Mode, NodeKind},
     codec::Coded,
-    command::{Mode, NodeKind},
     id::{AskId, GrantId, LogId, Pseudonym, RouteId},
     limits::{
         ADDRESS_MAX_BYTES, ADDRESSES_MAX, CELLS_PER_ENTRY_MAX, ENTRY_MAX_BYTES, EPOCH_MAX, PETNAME_MAX_BYTES,
