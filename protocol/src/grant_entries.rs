@@ -9,7 +9,7 @@ use crate::{
     happening, holding,
     id::GrantId,
     log,
-    relationship::Relationship,
+    relationship::{Freeze, Relationship},
     said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
     store::StoreFault,
     tx::{Stop, Tx},
@@ -147,6 +147,13 @@ impl Said for Purged {
 
     fn apply(said: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
         if let Self::Selectors { selectors, .. } = said.body() {
+            if matches!(peer.frozen, Some(Freeze::Contested | Freeze::ContestedWhileRestored)) {
+                // Only one of two claimants has signed this. The other keeps its copy.
+                let unconfirmed = grant.awaited().into_iter().filter(|place| selectors.contains(place));
+                grant.lost.extend(unconfirmed);
+                grant.save(tx);
+                return Ok(());
+            }
             grant.purged(tx, selectors);
         }
         if grant.mode != Mode::Give {

@@ -234,7 +234,8 @@ impl Live {
         let because = match relationship.frozen {
             // It has other entries of ours in this place, and takes no second ones.
             Some(Freeze::WeAreOlder) => Hindrance::OlderCopy,
-            Some(Freeze::Replaced) => Hindrance::Contested,
+            // One of two claimants does not hear it, and that may be the real one.
+            Some(Freeze::Replaced | Freeze::Contested | Freeze::ContestedWhileRestored) => Hindrance::Contested,
             _ => self.absence(relationship.id),
         };
         let sequence = (because == Hindrance::Unanswered).then_some(sequence);

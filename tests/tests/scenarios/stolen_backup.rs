@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    command::{Command, GrantState, Mode, PeerState},
+    command::{Command, Delivery, GrantState, Mode, PeerState, Purge},
     limits::{BACKUP_AGE_MAX, FORMER_KEYS_KEPT, RESTORE_PAUSE, RESTORES_AHEAD_MAX},
     log,
     refusal::{Code, Refusal},
@@ -62,6 +62,9 @@ fn a_thief_is_passed_over_while_the_owner_is_connected_and_all_three_are_told() 
     world.revoke(alice, &grant);
     world.settle();
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
+    world.stop(alice);
+    world.run_for(A_WHILE);
+    assert_eq!(doubts(&mut world, shop, alice), ["doubt-paused"], "he is no longer said to be turned away");
 }
 
 #[test]
@@ -156,7 +159,7 @@ fn an_owner_who_comes_back_contests_the_thief_and_is_let_in_by_a_persons_yes() {
 
 #[test]
 fn a_companys_old_tape_is_no_feed_though_the_company_never_dials() {
-    let (mut world, alice, shop, _) = lent(4_405);
+    let (mut world, alice, shop, grant) = lent(4_405);
     let tape = backup(&world, shop);
     world.stop(shop);
     let thief = thief_with(&mut world, tape);
@@ -166,6 +169,10 @@ fn a_companys_old_tape_is_no_feed_though_the_company_never_dials() {
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-contested"]);
     assert_eq!(doubts(&mut world, shop, alice), ["doubt-we-are-replaced"]);
     assert_eq!(world.peek(thief, alice, CITY), None);
+    // Only the thief hears of a revocation now, so his signature confirms nothing.
+    assert_eq!(world.revoke(alice, &grant).told[0].state, Delivery::Queued);
+    world.run_for(A_WHILE);
+    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited);
 }
 
 #[test]
