@@ -1,4 +1,4 @@
-//! What is wrong with a peer although the relationship goes on: its clock, a false claim, old keys, a used-up quota.
+//! What is wrong with a peer although the relationship goes on: its clock, a false claim, old keys, a used-up quota, another version.
 //!
 //! A peer has a row only while there is something to remember. `doctor`, `peers show` and the page report it.
 
@@ -17,6 +17,7 @@ use crate::{
     table::Key,
     time::Timestamp,
     tx::Tx,
+    vocabulary::Vocabulary,
 };
 
 /// What a peer's messages showed.
@@ -67,6 +68,8 @@ pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Concern>, St
         let age = age_of_keys(tx, peer)?;
         concerns.extend((age > KEYS_OLD_AFTER).then_some(Concern::OldKeys { days: age.as_secs() / 86_400 }));
     }
+    concerns.extend(Vocabulary::of(tx, peer.id)?.too_old.map(|_| Concern::Older));
+    concerns.extend(tx.has(&Key::backlog(peer.id))?.then_some(Concern::Newer));
     Ok(concerns)
 }
 

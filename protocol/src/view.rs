@@ -11,7 +11,6 @@ pub use self::latest::latest;
 use crate::{
     about::{self, Whose, rule},
     ask::Ask,
-    backlog::Backlog,
     case::Case,
     command::{
         AskDirection, AskView, Direction, EntryView, FieldView, GrantState, GrantView, Listing, LogQuery, Missing,
@@ -37,7 +36,6 @@ use crate::{
     table::{Key, Table},
     time::Timestamp,
     tx::{Stop, Tx},
-    vocabulary::Vocabulary,
     wire::body::{Paired, Profile},
 };
 
@@ -73,8 +71,6 @@ const LINES: Lines = &[
     ("verify-fork", &["peer", "log", "seq"]),
     ("verify-counts", &["seq"]),
     ("peer-unreachable", &[]),
-    ("peer-older", &[]),
-    ("peer-newer", &[]),
     ("peer-refused", &[]),
     ("peer-misbehaved", &[]),
 ];
@@ -116,14 +112,8 @@ pub fn peer(
         doubts: doubts(relationship, tx.wall()),
         addresses: relationship.their_profile.addresses.clone(),
         concerns: crate::concern::about(tx, relationship)?,
-        last_problem: dialler.problem(relationship.id).or(version_gap(tx, relationship.id)?),
+        last_problem: dialler.problem(relationship.id),
     })
-}
-
-/// Which of the two sides cannot read something that the other wrote, and since when.
-fn version_gap(tx: &Tx<'_>, id: RelationshipId) -> Result<Option<(&'static str, Timestamp)>, StoreFault> {
-    let newer = Backlog::of(tx, id)?.entries.first().map(|entry| ("peer-newer", entry.received));
-    Ok(newer.or(Vocabulary::of(tx, id)?.too_old.map(|at| ("peer-older", at))))
 }
 
 fn doubts(relationship: &Relationship, now: Timestamp) -> Vec<DoubtView> {

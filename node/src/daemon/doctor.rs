@@ -81,6 +81,8 @@ pub const DETAILS: &[(&str, &[&str])] = &[
     ("concern-clock-behind", &["peer", "count"]),
     ("concern-false-claim", &["peer"]),
     ("concern-old-keys", &["peer", "count"]),
+    ("concern-older", &["peer"]),
+    ("concern-newer", &["peer"]),
     ("concern-over-quota", &["peer"]),
     ("doctor-listen-ok", &["addresses"]),
     ("doctor-listen-here", &[]),
@@ -124,7 +126,7 @@ fn with_concerns(check: Check, peers: &[PeerView]) -> Vec<Check> {
     const NAMED_MAX: usize = 10;
     let belongs_to = |concern: &Concern| match concern {
         Concern::ClockAhead { .. } | Concern::ClockBehind { .. } => "clock",
-        Concern::FalseClaim | Concern::OldKeys { .. } => "peers",
+        Concern::FalseClaim | Concern::OldKeys { .. } | Concern::Older | Concern::Newer => "peers",
         Concern::OverQuota => "disk",
     };
     let all = peers.iter().flat_map(|peer| peer.concerns.iter().map(|concern| (&peer.peer, concern)));

@@ -207,6 +207,10 @@ pub enum Concern {
     },
     /// The disk is nearly full, and its entries wait until there is room.
     OverQuota,
+    /// It said that it cannot read an entry of ours.
+    Older,
+    /// An entry of it waits for an update of this program.
+    Newer,
 }
 
 impl Concern {
@@ -219,6 +223,8 @@ impl Concern {
             Self::FalseClaim => ("concern-false-claim", 0),
             Self::OldKeys { days } => ("concern-old-keys", days),
             Self::OverQuota => ("concern-over-quota", 0),
+            Self::Older => ("concern-older", 0),
+            Self::Newer => ("concern-newer", 0),
         }
     }
 

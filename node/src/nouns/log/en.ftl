@@ -22,7 +22,7 @@ verify-counts = The database does not have the expected number of records ({ $se
 
 ## Events and history.
 
-log-unreadable = sent a message that cannot be read (kind { $kind })
+log-unreadable = sent a message that this version of Allod cannot read (kind { $kind })
 log-unknown = sent a message that needs a newer Allod (kind { $kind })
 
 ## Help.

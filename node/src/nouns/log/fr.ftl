@@ -22,7 +22,7 @@ verify-counts = La base ne contient pas le nombre de fiches attendu ({ $seq }).
 
 ## Événements et historique.
 
-log-unreadable = a envoyé un message illisible (type { $kind })
+log-unreadable = a envoyé un message que cette version d’Allod ne sait pas lire (type { $kind })
 log-unknown = a envoyé un message qui demande un Allod plus récent (type { $kind })
 
 ## Aide.

@@ -115,9 +115,11 @@ concern-old-keys = The keys that you share with { $peer } are { $count } days ol
     .try = allod sync { $peer }; if the keys stay old, ask it to update its program
 concern-over-quota = The disk is nearly full, and { $peer } has used up its share. What it sends now has to wait.
     .try = make room on this disk
+concern-older = { $peer } uses an older Allod that cannot read something you sent. It will be read after an update.
+    .try = ask them to update Allod
+concern-newer = { $peer } sent something that your Allod is too old to read. It is kept until you update.
+    .try = update Allod
 peer-misbehaved = it sent something that breaks the rules, and Allod refused it
-peer-older = its Allod is too old to read something you sent; it will read it after an update
-peer-newer = it sent something that your Allod is too old to read; update Allod to see it
 
 ## Events and history.
 

@@ -115,9 +115,11 @@ concern-old-keys = Les clés que vous partagez avec { $peer } datent de { $count
     .try = allod sync { $peer } ; si les clés ne changent pas, demandez-lui de mettre son programme à jour
 concern-over-quota = Le disque est presque plein et { $peer } a épuisé sa part. Ses prochains envois devront attendre.
     .try = libérez de la place sur ce disque
+concern-older = { $peer } utilise un Allod trop ancien pour lire un de vos messages. Il sera lu après une mise à jour.
+    .try = demandez-lui de mettre Allod à jour
+concern-newer = Votre Allod est trop ancien pour lire un message de { $peer }. Il est gardé jusqu’à votre mise à jour.
+    .try = mettez Allod à jour
 peer-misbehaved = a envoyé un message contraire aux règles, qu’Allod a refusé
-peer-older = son Allod est trop ancien pour lire un de vos messages, qui sera lu après une mise à jour
-peer-newer = votre Allod est trop ancien pour lire un de ses messages : mettez Allod à jour pour le voir
 
 ## Événements et historique.
 

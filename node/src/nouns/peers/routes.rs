@@ -72,7 +72,7 @@ pub struct PeerJson {
 /// One thing that is wrong with a peer.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct ConcernJson {
-    /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys` or `over-quota`: its key in the message catalogues.
+    /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys`, `older`, `newer` or `over-quota`: its key in the message catalogues.
     pub id: String,
     /// The minutes by which its clock differs, or the age of the keys in days; else 0.
     pub count: u64,

@@ -38,7 +38,7 @@ fn written(ours: &mut Ours, peer: &Peer) -> Vec<Body> {
 
 fn problem(ours: &mut Ours) -> Option<&'static str> {
     let Ok(Answer::Peers(peers)) = ours.does(Command::Peers) else { panic!("peers") };
-    peers[0].last_problem.map(|(id, _)| id)
+    peers[0].concerns.first().map(|concern| concern.line().0)
 }
 
 fn greetings(ours: &Ours) -> Vec<&str> {
@@ -69,7 +69,7 @@ fn a_new_kind_extra_and_case_are_kept_answered_and_acted_upon_once_after_the_upd
     assert_eq!(greetings(&ours), ["waved"]);
     assert_eq!(reads(&mut ours, &peer).unwrap(), "version 1");
     assert_eq!(written(&mut ours, &peer)[3..], [Body::Speaks(Body::spoken())]);
-    assert_eq!(problem(&mut ours), Some("peer-newer"));
+    assert_eq!(problem(&mut ours), Some("concern-newer"));
 
     update(&mut ours, &mut peer, 2);
     update(&mut ours, &mut peer, 2);
@@ -181,7 +181,7 @@ fn notices_reach_the_person_also_after_the_end() {
         peer.claims(&mut ours, &Body::Notice(notice), None).unwrap();
     }
     assert_eq!(ours.happened.iter().filter(|(event, _)| *event == "notice").count(), 2);
-    assert_eq!(problem(&mut ours), Some("peer-older"));
+    assert_eq!(problem(&mut ours), Some("concern-older"));
     peer.claims(&mut ours, &Body::Speaks(Body::spoken()), None).unwrap();
     assert_eq!(problem(&mut ours), None);
 }
