@@ -27,9 +27,10 @@ fn rule(owner: &str, name: &str) -> Value {
     };
     let path = format!("^{NAME}/{ID}(/{NAME})?$");
     match (owner, name) {
-        ("/v1/search" | "/v1/latest", "limit") => json!({}),
+        ("/v1/search" | "/v1/latest" | "/v1/kinds/{kind}", "limit") => json!({}),
         (_, "limit") => json!({ "minimum": 1, "maximum": PAGE_MAX }),
         (_, "until" | "since") => json!({ "format": "date-time" }),
+        ("AskRequest", "mode") => json!({ "enum": ["follow", "once", "reference"] }),
         (_, "mode") => json!({ "enum": ["follow", "once", "reference", "give"] }),
         (_, "purpose") => json!({ "enum": Vec::from_iter(Purpose::all()) }),
         (_, "reason" | "benefit") => json!({ "maxLength": TEXT_MAX_BYTES }),
@@ -46,7 +47,7 @@ fn rule(owner: &str, name: &str) -> Value {
         ("/v1/changes", "after") => json!({ "format": "uint64", "maximum": u64::MAX }),
         (_, "q") => json!({ "minLength": 1 }),
         ("/v1/grants", "direction") => json!({ "enum": ["given", "held"] }),
-        ("/v1/asks", "direction") => json!({ "enum": ["in", "out"] }),
+        (_, "direction") => json!({ "enum": ["in", "out"] }),
         (_, "seen") => json!({ "enum": ["open", "comparing", "waiting", "paired", "ended"] }),
         ("SetItemJson", "type") => json!({ "enum": Vec::from_iter(Type::ALL.iter().map(|each| each.as_str())) }),
         ("SetItemJson", "bytes") => json!({ "format": "byte" }),
