@@ -23,7 +23,8 @@ fn rule(owner: &str, name: &str) -> Value {
     let text = |pattern: String| json!({ "pattern": format!("^{pattern}$") });
     let selectors = |least: usize| {
         let item = json!({ "type": "string", "pattern": format!(r"^{NAME}/(\*|{ID})/{NAME}$") });
-        json!({ "items": item, "minItems": least, "maxItems": SELECTORS_MAX })
+        let unique = ["GrantRequest", "PreviewRequest", "AskRequest"].contains(&owner);
+        json!({ "items": item, "minItems": least, "maxItems": SELECTORS_MAX, "uniqueItems": unique })
     };
     let path = format!("^{NAME}/{ID}(/{NAME})?$");
     match (owner, name) {
