@@ -30,7 +30,12 @@ pub fn is_own_name(text: &str) -> bool {
 
 /// The name of one more who calls itself so.
 fn numbered(base: &str, number: u64) -> String {
-    format!("{base}-{number}")
+    // One letter and a hyphen would read as the beginning of an id.
+    if base.len() == 1 && base.as_bytes()[0].is_ascii_lowercase() {
+        format!("{base}{number}")
+    } else {
+        format!("{base}-{number}")
+    }
 }
 
 /// What turns text around or is not seen: two names that differ by it alone look the same on a screen.

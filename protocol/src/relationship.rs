@@ -506,11 +506,8 @@ mod tests {
         }
         assert_eq!(ours.sees(|tx| free_petname(tx, "shop 2").unwrap()), "shop 2");
         assert_eq!(ours.sees(|tx| free_petname(tx, "--yes").unwrap()), "yes", "it would be an option");
-        assert_eq!(
-            ours.sees(|tx| free_petname(tx, "g").unwrap()),
-            "peer",
-            "the next of that name would look like a grant"
-        );
+        assert_eq!(ours.sees(|tx| free_petname(tx, "g").unwrap()), "g");
+        assert!(crate::petname::is_own_name("g"), "the next of that name does not look like a grant");
     }
 
     #[test]
