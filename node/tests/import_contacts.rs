@@ -223,3 +223,16 @@ fn an_item_is_known_by_its_identifier_if_that_is_plainly_one() {
     likely.dedup();
     assert_eq!(likely.len(), 3, "equal items are several");
 }
+
+#[test]
+fn the_order_of_members_changes_no_value() {
+    let read = |text: &str| {
+        let mut fields = items(text, "thing").records.remove(0).fields;
+        fields.sort_by(|one, other| one.0.cmp(&other.0));
+        fields
+    };
+    assert_eq!(
+        read(r#"[{"имя": "Вера", "город": "Тверь", "tags": [{"a": 1, "b": 2}]}]"#),
+        read(r#"[{"город": "Тверь", "имя": "Вера", "tags": [{"b": 2, "a": 1}]}]"#)
+    );
+}

@@ -27,7 +27,7 @@ use super::{
     digest::Content,
     drafts::{Draft, Drafts, uid},
     limits::{JSON_ITEM_MAX_BYTES, RECORDS_MAX},
-    names::{Naming, fitting, numbered, plain_name},
+    names::{Naming, digits_of, fitting, numbered, plain_name},
     text::decode,
     too_large, too_many_fields,
 };
@@ -419,8 +419,9 @@ fn flatten(members: &Members) -> Vec<(String, &Json)> {
 }
 
 fn flatten_into<'j>(flat: &mut Vec<(String, &'j Json)>, above: &str, members: &'j Members, depth: usize) {
-    for (index, (name, json)) in members.iter().enumerate() {
-        let plain = plain_name(name, "").unwrap_or_else(|| format!("member_{}", index + 1));
+    for (name, json) in members {
+        // A name without Latin letters is known by its digest, since its place may change.
+        let plain = plain_name(name, "").unwrap_or_else(|| format!("member_{}", digits_of(name)));
         let path = if above.is_empty() { plain } else { format!("{above}.{plain}") };
         match json {
             Json::Null => {}
@@ -454,7 +455,11 @@ fn value(field: Option<&Field>, json: &Json) -> Value {
     }
     match json {
         Json::Number(number) => Value::text(number.to_string()),
-        deeper => Value::text(deeper.to_string()),
+        deeper => {
+            let mut sorted = deeper.clone();
+            sorted.sort_all_objects();
+            Value::text(sorted.to_string())
+        }
     }
 }
 

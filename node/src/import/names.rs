@@ -54,10 +54,15 @@ pub(super) fn fitting(plain: String, made_from: &str) -> String {
     if plain.len() <= FOREIGN_NAME_MAX_BYTES {
         return plain;
     }
-    let mut content = Content::new();
-    content.part(made_from.as_bytes());
-    let digits = content.finish().short();
+    let digits = digits_of(made_from);
     format!("{}_{digits}", &plain[..FOREIGN_NAME_MAX_BYTES - digits.len() - 1])
+}
+
+/// A few digits of the digest of a name.
+pub(super) fn digits_of(name: &str) -> String {
+    let mut content = Content::new();
+    content.part(name.as_bytes());
+    content.finish().short()
 }
 
 /// A word for people from a name: `Dr. Max Möhrke` gives `dr-max-möhrke`.

@@ -5,7 +5,10 @@ use std::{collections::BTreeMap, io, path::Path};
 use allod_protocol::path::{FieldName, Kind};
 use serde::{Deserialize, Serialize};
 
-use super::super::{digest::Content, names::plain_name};
+use super::super::{
+    digest::Content,
+    names::{digits_of, plain_name},
+};
 use crate::store::home::replace_file;
 
 /// Where a home keeps the maps that it was given.
@@ -78,9 +81,7 @@ pub(super) fn plain_title(title: &str) -> String {
         if title.trim().is_empty() {
             return String::new();
         }
-        let mut content = Content::new();
-        content.part(title.trim().as_bytes());
-        format!("column_{}", content.finish().short())
+        format!("column_{}", digits_of(title.trim()))
     })
 }
 

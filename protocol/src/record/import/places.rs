@@ -144,24 +144,17 @@ fn numbers(slots: &[Slot], there: &BTreeSet<usize>, former: &impl Former) -> Res
     let mut free: BTreeSet<usize> = (1..=slots.len() + there.len()).chain(there.iter().copied()).collect();
     free.extend(slots.iter().map(|slot| slot.place.number));
 
-    // First what stands there already, then what has most in common with what stands there.
+    // First what stands there already, then what has most in common with what stands there. Labels tell equal numbers apart.
     let mut alike = Vec::new();
     for (at, slot) in slots.iter().enumerate() {
-        let mut same = None;
         for number in free.iter().copied() {
             let (common, all) = in_common(slot, number, former)?;
-            if all && (same.is_none() || number == slot.place.number) {
-                same = Some(number);
-            } else if common > 0 && there.contains(&number) {
-                alike.push((common, at, number));
+            if all || (common > 0 && there.contains(&number)) {
+                alike.push((Reverse((all, common, all && number == slot.place.number)), at, number));
             }
         }
-        if let Some(number) = same {
-            free.remove(&number);
-            given[at] = Some(number);
-        }
     }
-    alike.sort_by_key(|(common, at, number)| (Reverse(*common), *at, *number));
+    alike.sort_unstable();
     for (_, at, number) in alike {
         if given[at].is_none() && free.remove(&number) {
             given[at] = Some(number);

@@ -128,6 +128,16 @@ fn held(view: &[HeldBackView]) -> Vec<(String, &str, String, String)> {
 }
 
 #[test]
+fn a_number_that_stands_twice_keeps_its_labels_whatever_their_order() {
+    let (mut ours, _) = ours();
+    let labelled = |first, second| {
+        vec![with(with(card("a", "Jan", &["100", "100"]), "phone.label", first), "phone_2.label", second)]
+    };
+    did(&imports(&mut ours, labelled("home", "fax")), 1, 0, 0);
+    did(&imports(&mut ours, labelled("fax", "home")), 0, 0, 1);
+}
+
+#[test]
 fn two_of_one_name_keep_their_numbers_whatever_their_order() {
     let (mut ours, _) = ours();
     did(&imports(&mut ours, vec![card("a", "Jan Novak", &["100"]), card("b", "Jan Novak", &["200"])]), 2, 0, 0);
