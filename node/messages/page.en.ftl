@@ -57,6 +57,8 @@ page-kind-address = Addresses
 page-kind-identity = Papers
 page-kind-transaction = Money
 page-kind-consumption = Energy
+page-kind-event = Calendar
+page-kind-order = Orders
 page-kind-document = Documents
 page-kind-preference = Preferences
 page-kind-account = Accounts
@@ -263,16 +265,19 @@ page-removed = Removed.
 page-import-title = Bring in a file
 page-import-lead = Allod reads it on this computer. Nothing is sent to anyone.
 page-import-choose = Choose files, or drop them here
-page-import-several = Several at once, if you like.
+page-import-several = Several at once, or an archive as it came.
 page-import-read = Read them
 page-import-kind = Allod doesn’t know what is in the file?
 page-import-kind-what = What are the rows?
 page-import-kind-self = Let Allod find out
 page-import-where = Where to find such files
-page-import-phone = Your phone
-page-import-phone-how = In Contacts, choose Export. The file ends in .vcf.
-page-import-bank = Your bank
-page-import-bank-how = In your account’s payments, choose Download, then CSV.
+page-import-days = Does the day come first, or the month?
+page-import-day-first = The day: 03/04 is 3 April
+page-import-month-first = The month: 03/04 is 4 March
+page-import-passed-over = { $count ->
+        [one] One file of the archive was left out
+       *[other] { $count } files of the archive were left out
+    }
 page-import-brought = What you brought in
 page-import-nothing = Nothing was taken from { $file }
 page-import-new = { $count ->

@@ -57,6 +57,8 @@ page-kind-address = Adresses
 page-kind-identity = Papiers
 page-kind-transaction = Argent
 page-kind-consumption = Énergie
+page-kind-event = Agenda
+page-kind-order = Commandes
 page-kind-document = Documents
 page-kind-preference = Préférences
 page-kind-account = Comptes
@@ -262,16 +264,19 @@ page-removed = Supprimé.
 page-import-title = Ajouter un fichier
 page-import-lead = Allod le lit sur cet ordinateur. Rien n’est envoyé à personne.
 page-import-choose = Choisissez des fichiers, ou déposez-les ici
-page-import-several = Plusieurs à la fois, si vous voulez.
+page-import-several = Plusieurs à la fois, ou une archive telle que vous l’avez reçue.
 page-import-read = Les lire
 page-import-kind = Allod ne sait pas ce qu’il y a dans le fichier ?
 page-import-kind-what = Que sont les lignes ?
 page-import-kind-self = Laisser Allod trouver
 page-import-where = Où trouver de tels fichiers
-page-import-phone = Votre téléphone
-page-import-phone-how = Dans Contacts, choisissez Exporter. Le fichier finit par .vcf.
-page-import-bank = Votre banque
-page-import-bank-how = Dans les opérations de votre compte, choisissez Télécharger, puis CSV.
+page-import-days = Le jour vient-il en premier, ou le mois ?
+page-import-day-first = Le jour : 03/04 est le 3 avril
+page-import-month-first = Le mois : 03/04 est le 4 mars
+page-import-passed-over = { $count ->
+        [one] Un fichier de l’archive a été laissé de côté
+       *[other] { $count } fichiers de l’archive ont été laissés de côté
+    }
 page-import-brought = Ce que vous avez ajouté
 page-import-nothing = Rien n’a été pris de { $file }
 page-import-new = { $count ->

@@ -7,20 +7,33 @@
 //! Nothing is dropped in silence. What the schema does not name is kept under a name made from its own; what cannot be kept is listed
 //! with its line and the reason, and a file that gives no record at all is an error.
 
+mod amazon;
+mod archive;
+mod calendar;
+mod camt;
 mod csv;
 mod detect;
 mod digest;
 mod drafts;
+mod edf;
+mod enedis;
+mod formats;
+mod google_contacts;
+mod green_button;
 mod json;
 mod limits;
+mod markup;
+mod mt940;
 mod names;
+mod ofx;
+mod power;
+mod qif;
 mod reasons;
 mod text;
 mod vcard;
 mod words;
 mod written;
-
-use std::fmt;
+mod xlsx;
 
 use allod_protocol::{
     limits::FIELDS_PER_RECORD_MAX,
@@ -33,49 +46,10 @@ use crate::failure::{Failure, NodeRefusal};
 
 pub use allod_protocol::command::{Identity, ImportItem};
 
+pub use self::archive::{Archive, Member, unreadable};
 pub use self::csv::map::{TableMap, TableMaps};
+pub use self::formats::{EXPORTS, Format};
 pub use self::reasons::{JsonFault, LooksLike, Place, Reason, Skipped, said};
-
-/// What a file is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Format {
-    /// Contacts: vCard 2.1, 3.0, 4.0.
-    VCard,
-    /// A table with a header.
-    Csv,
-    /// One object, an array of them, or one a line.
-    Json,
-    /// Our own export.
-    Allod,
-}
-
-impl Format {
-    /// All of them.
-    pub const ALL: [Self; 4] = [Self::VCard, Self::Csv, Self::Json, Self::Allod];
-
-    /// The word for it on the command line and in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::VCard => "vcard",
-            Self::Csv => "csv",
-            Self::Json => "json",
-            Self::Allod => "allod",
-        }
-    }
-
-    /// The format of that word.
-    #[must_use]
-    pub fn parse(word: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|format| format.as_str() == word)
-    }
-}
-
-impl fmt::Display for Format {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.as_str())
-    }
-}
 
 /// What a file holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -216,16 +190,14 @@ pub fn read(bytes: &[u8], hints: Hints<'_>) -> Result<Imported, ImportError> {
     if bytes.len() > FILE_MAX_BYTES {
         return Err(ImportError::TooLarge { bytes: bytes.len() });
     }
-    let kind = hints.kind;
     let format = match hints.format {
         Some(format) => format,
         None => detect::format(bytes, hints.name).map_err(|looks_like| ImportError::UnknownFormat { looks_like })?,
     };
-    let imported = match format {
-        Format::VCard => vcard::read(bytes, kind)?,
-        Format::Csv => csv::read(bytes, &hints)?,
-        Format::Json | Format::Allod => json::read(bytes, kind)?,
-    };
+    if let Some(column) = hints.about.filter(|_| !matches!(format, Format::Csv | Format::Xlsx)) {
+        return Err(ImportError::NoColumn { column: column.to_owned() });
+    }
+    let imported = format.read(bytes, &hints)?;
     if imported.records.is_empty() {
         let looks_like = detect::empty_handed(bytes, imported.format);
         return Err(ImportError::NothingFound { looks_like, skipped: imported.skipped });

@@ -302,7 +302,7 @@ fn json_is_flattened_and_keeps_what_is_deeper() {
         &[
             ("venue.location.lat", Decimal, "38.456"),
             ("venue.location.formatted_address", List, "Address (at cross street), City, State, Zip, Country"),
-            ("entities", Text, r#"[{"indices":[31,38],"type":"user","id":"900"}]"#),
+            ("entities", Text, r#"[{"id":"900","indices":[31,38],"type":"user"}]"#),
             ("sticker.image.sizes", List, "60, 94, 150, 300"),
         ],
     );

@@ -260,7 +260,7 @@ fn a_broken_letter_is_named_and_spoils_no_other() {
         b"Datum;Empf\xc3\xa4nger;Betrag\n01.02.2024;B\xc3\xa4ckerei;-3,20\n02.02.2024;G\xc3\xa4rtnerei Gr\xc3;-4,20\n";
     let imported = read(text, "transaction");
     assert_eq!(column(&imported, "counterparty"), ["Bäckerei", "Gärtnerei Gr\u{fffd}"]);
-    assert_eq!(said(&imported), ["line 3: a letter is damaged in the file"]);
+    assert_eq!(said(&imported), ["line 3: one letter is damaged; the rest of the line came in"]);
 }
 
 #[test]

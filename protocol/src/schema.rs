@@ -1,7 +1,7 @@
 //! Schemas: what the fields of a well-known kind are called, which type each has, and how people read them.
 //!
 //! A schema advises and never forbids: a kind without one, and a field that none names, are kept all the same. What it decides is the
-//! type of a value that came without one, the name that a column of somebody's table gets, and the words on a screen. The nine built-in
+//! type of a value that came without one, the name that a column of somebody's table gets, and the words on a screen. The built-in
 //! ones are files under `schemas/`, one a version, so that a change is a new file and not another meaning of an old one.
 //!
 //! A second value of the same sort has a number behind its name: `email`, `email_2`, `email_3`. The number shares the field's line.
@@ -15,7 +15,7 @@ use crate::{
     value::Type,
 };
 
-const FILES: [&str; 9] = [
+const FILES: [&str; 11] = [
     include_str!("../schemas/contact.v1.toml"),
     include_str!("../schemas/identity.v1.toml"),
     include_str!("../schemas/address.v1.toml"),
@@ -25,6 +25,8 @@ const FILES: [&str; 9] = [
     include_str!("../schemas/preference.v1.toml"),
     include_str!("../schemas/intent.v1.toml"),
     include_str!("../schemas/document.v1.toml"),
+    include_str!("../schemas/event.v1.toml"),
+    include_str!("../schemas/order.v1.toml"),
 ];
 
 static BUILT_IN: LazyLock<Vec<Schema>> = LazyLock::new(|| {
@@ -166,7 +168,9 @@ mod tests {
                 "consumption.v1",
                 "preference.v1",
                 "intent.v1",
-                "document.v1"
+                "document.v1",
+                "event.v1",
+                "order.v1"
             ]
         );
         for schema in Schema::all() {

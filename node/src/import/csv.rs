@@ -9,6 +9,7 @@
 mod aside;
 mod balance;
 mod columns;
+pub(super) mod entries;
 mod header;
 mod identity;
 pub mod map;
@@ -17,9 +18,11 @@ mod rows;
 mod table;
 
 use allod_protocol::schema::Schema;
+use csv::StringRecord;
 
 use self::{
     columns::Columns,
+    entries::Entries,
     header::{Head, Known, is_money, is_value, most_common},
     map::{plain_title, shape},
     rows::{Quotes, Row, Rows, SEPARATORS, filled, with_plain_line_ends},
@@ -34,11 +37,41 @@ use super::{
 /// Stands for a letter that could not be read.
 const BROKEN: char = '\u{fffd}';
 
-/// Whether this looks like a table: two lines at least, each with the same number of cells, and that is more than one.
-pub(super) fn is_table(text: &str) -> bool {
+/// Whether this looks like a table: its lines have the same number of cells, or one of them names known columns.
+pub(super) fn recognises(text: &str) -> bool {
+    let text = &*with_plain_line_ends(text);
     let separator = header::separator(text, &SEPARATORS);
     let widths: Vec<_> = Rows::new(text, separator).take(HEADER_SEARCH_LINES).map(|row| row.cells.len()).collect();
-    widths.len() >= 2 && widths[0] > 1 && widths.iter().all(|width| *width == widths[0])
+    let is_even = widths.len() >= 2 && widths[0] > 1 && widths.iter().all(|width| *width == widths[0]);
+    is_even || header::kind(text, &SEPARATORS).is_some()
+}
+
+/// The rows that hold something, with their lines, for a reader that knows its table. Those with an open quotation mark are named.
+pub(super) fn sound_rows(bytes: &[u8], separator: char, entries: &mut Entries) -> Vec<(u64, StringRecord)> {
+    let mut rows = Vec::new();
+    for row in Rows::new(&with_plain_line_ends(&decode(bytes).0), separator).filter(|row| filled(&row.cells) > 0) {
+        match row.quotes {
+            Quotes::Sound if rows.len() > RECORDS_MAX => {
+                entries.skip(row.line, Reason::CutOff {});
+                break;
+            }
+            Quotes::Sound => rows.push((row.line, row.cells)),
+            Quotes::Open => entries.skip(row.line, Reason::OpenQuote {}),
+            Quotes::OpenThrough { last_line } => entries.skip(row.line, Reason::OpenQuotes { last_line }),
+        }
+    }
+    rows
+}
+
+/// The titles of a table with commas as field names, and the rows that fit below them.
+pub(super) fn titled_rows(bytes: &[u8], entries: &mut Entries) -> (Vec<String>, Vec<(u64, StringRecord)>) {
+    let mut rows = sound_rows(bytes, ',', entries).into_iter();
+    let titles: Vec<_> = rows.next().unwrap_or_default().1.iter().take(COLUMNS_MAX).map(super::field_name).collect();
+    let (rows, too_wide): (Vec<_>, Vec<_>) = rows.partition(|(_, cells)| filled(cells) <= titles.len());
+    for (line, cells) in too_wide {
+        entries.skip(line, Reason::OtherWidth { cells: filled(&cells) as u64, columns: titles.len() as u64 });
+    }
+    (titles, rows)
 }
 
 /// Reads a table.
@@ -50,8 +83,12 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
         None => (SEPARATORS.to_vec(), &*text, 1),
     };
     let kind = hints.kind.cloned().or_else(|| hints.map?.kind.clone());
-    let Head { separator, at, map } = header::find(text, &separators, kind.as_ref(), hints)?;
-    let kind = kind.or_else(|| map.as_ref()?.kind.clone()).ok_or(ImportError::NeedsKind { format: Format::Csv })?;
+    let by_titles = kind.clone().or_else(|| header::kind(text, &separators));
+    let Head { separator, at, map } = header::find(text, &separators, by_titles.as_ref(), hints)?;
+    let kind = kind
+        .or_else(|| map.as_ref()?.kind.clone())
+        .or(by_titles)
+        .ok_or(ImportError::NeedsKind { format: Format::Csv })?;
     let rows = || Rows::new(text, separator).starting_on(first_line);
     let mut collected = Collected::default();
     let notes = Notes { encoding: encoding.name(), separator: Some(separator), ..Notes::default() };

@@ -2,32 +2,30 @@
 
 use std::path::Path;
 
-use super::{Format, LooksLike, csv, limits::SNIFF_MAX_BYTES, text, vcard};
+use super::{Format, LooksLike, limits::SNIFF_MAX_BYTES, text, vcard, xlsx};
 
 /// The format of a file, or what it looks like if it is none of ours.
 pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
-    if let Some(known) = signature(bytes) {
-        return Err(known);
+    match signature(bytes) {
+        Some(LooksLike::Zip) if xlsx::is_workbook(bytes) => return Ok(Format::Xlsx),
+        Some(known) => return Err(known),
+        None => {}
     }
     let sample = sample(bytes);
     let first = sample.trim_start();
-    if sample.lines().any(vcard::begins_card) {
-        return Ok(Format::VCard);
-    }
-    if first.starts_with(['{', '[']) {
-        return Ok(Format::Json);
-    }
-    if let Some(known) = prefix(first) {
-        return Err(known);
+    match (Format::ALL.iter().find(|format| format.recognises(first)), prefix(first)) {
+        // A mail may hold a card, and a web page a table.
+        (_, Some(known @ LooksLike::Mail)) | (None | Some(Format::Csv), Some(known)) => return Err(known),
+        (Some(format), _) => return Ok(*format),
+        (None, None) => {}
     }
     let extension = Path::new(name).extension().and_then(|e| e.to_str()).unwrap_or_default().to_ascii_lowercase();
     match extension.as_str() {
-        "vcf" | "vcard" => return Ok(Format::VCard),
-        "json" | "jsonl" | "ndjson" => return Ok(Format::Json),
-        "csv" | "tsv" | "tab" => return Ok(Format::Csv),
-        _ => {}
+        "vcf" | "vcard" => Ok(Format::VCard),
+        "json" | "jsonl" | "ndjson" => Ok(Format::Json),
+        "csv" | "tsv" | "tab" => Ok(Format::Csv),
+        _ => Err(LooksLike::PlainText),
     }
-    if csv::is_table(&sample) { Ok(Format::Csv) } else { Err(LooksLike::PlainText) }
 }
 
 /// What a file of this format looks like in which no record is.
@@ -36,11 +34,11 @@ pub(super) fn empty_handed(bytes: &[u8], format: Format) -> LooksLike {
         return known;
     }
     match format {
-        Format::VCard if sample(bytes).lines().any(vcard::begins_card) => LooksLike::CutCards,
+        Format::VCard if vcard::recognises(&sample(bytes)) => LooksLike::CutCards,
         Format::VCard => LooksLike::NoCards,
         Format::Csv => LooksLike::NoRows,
         Format::Json => LooksLike::NoObjects,
-        Format::Allod => LooksLike::NoRecords,
+        _ => LooksLike::NoRecords,
     }
 }
 
@@ -82,13 +80,10 @@ fn signature(bytes: &[u8]) -> Option<LooksLike> {
 }
 
 fn prefix(text: &str) -> Option<LooksLike> {
-    const KNOWN: [(&str, LooksLike); 5] = [
-        ("BEGIN:VCALENDAR", LooksLike::Calendar),
-        ("OFXHEADER", LooksLike::Ofx),
-        ("!Type:", LooksLike::Qif),
-        ("ALLOD:", LooksLike::Invitation),
-        ("<", LooksLike::Markup),
-    ];
+    const KNOWN: [(&str, LooksLike); 2] = [("ALLOD:", LooksLike::Invitation), ("<", LooksLike::Markup)];
+    if text.starts_with("From ") && text.contains("\nFrom:") {
+        return Some(LooksLike::Mail);
+    }
     let starts = |prefix: &str| text.get(..prefix.len()).is_some_and(|head| head.eq_ignore_ascii_case(prefix));
     KNOWN.iter().find(|(prefix, _)| starts(prefix)).map(|(_, what)| *what)
 }
@@ -120,7 +115,7 @@ mod tests {
             (b"%PDF-1.7", LooksLike::Pdf),
             (b"PK\x03\x04\x14", LooksLike::Zip),
             (b"\x00\x01\x02\x03\x00", LooksLike::Binary),
-            (b"BEGIN:VCALENDAR\nEND:VCALENDAR\n", LooksLike::Calendar),
+            (b"From a@b Mon\nFrom: a@b\n\nBEGIN:VCARD\n", LooksLike::Mail),
             (b"<?xml version='1.0'?>", LooksLike::Markup),
             (b"Dear Ana,\nit was good to see you.\n", LooksLike::PlainText),
         ] {

@@ -23,7 +23,7 @@ use serde::{
 use serde_json::{Value as Json, error::Category, value::RawValue};
 
 use super::{
-    Collected, Format, ImportError, ImportItem, Imported, JsonFault, Notes, Place, Reason,
+    Collected, Format, Hints, ImportError, ImportItem, Imported, JsonFault, Notes, Place, Reason,
     digest::Content,
     drafts::{Draft, Drafts, uid},
     limits::{JSON_ITEM_MAX_BYTES, RECORDS_MAX},
@@ -47,8 +47,13 @@ const IDENTIFIERS: [&str; 6] = ["uid", "uuid", "guid", "id_str", "id", "_id"];
 /// From this length on an identifier is no other service's as well.
 const IDENTIFIER_MIN_BYTES: usize = 8;
 
+pub(super) fn recognises(text: &str) -> bool {
+    text.starts_with(['{', '['])
+}
+
 /// Reads JSON.
-pub(super) fn read(bytes: &[u8], kind: Option<&Kind>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
+    let kind = hints.kind;
     let (text, encoding) = decode(bytes);
     let schema = kind.and_then(Schema::of);
     let mut reader = Reader {

@@ -27,3 +27,9 @@ pub const JSON_ITEM_MAX_BYTES: usize = 8 * 1024 * 1024;
 pub const PROPERTY_MAX_BYTES: usize = 1024 * 1024;
 /// Properties of one vCard: many times what a record holds. Count.
 pub const PROPERTIES_PER_CARD_MAX: usize = 4_096;
+/// Elements of an XML file: twenty years of quarter hours. Each takes about 150 bytes of memory. Count.
+pub const ELEMENTS_MAX: usize = 4_000_000;
+/// How many times its own size an archive may unpack to. Exports reach 30, and bombs 1,000. Ratio.
+pub const RATIO_MAX: u64 = 200;
+/// All that is unpacked of one archive. Pictures and the like are passed over, and hardly count. Bytes.
+pub const ARCHIVE_MAX_BYTES: u64 = 4 * 1024 * 1024 * 1024;

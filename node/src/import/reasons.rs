@@ -17,6 +17,8 @@ pub enum Place {
     Item(u64),
     /// Of an object that holds several.
     List(String),
+    /// Of a workbook.
+    Sheet(String),
     /// Of our own export.
     Record(u64),
     /// A field of a record of our own export.
@@ -41,6 +43,7 @@ impl Place {
             Self::RecordField { item, field } => ("record-field", Some(("item", *item)), Some(field.clone())),
             Self::About { name } => ("about", None, Some(name.clone())),
             Self::List(name) => ("list", None, Some(name.clone())),
+            Self::Sheet(name) => ("sheet", None, Some(name.clone())),
             Self::FurtherOn => ("further-on", None, None),
         };
         let mut facts = vec![("place", Fact::Text(word.to_owned()))];
@@ -138,6 +141,16 @@ allod_protocol::refusals! {
     RecordFull { property: Text, most: Number } = "import-skip-record-full";
     /// Records about somebody who is no peer.
     NoPeer { records: Number } = "import-skip-no-peer";
+    /// A payment that is not booked yet, and could not be known again once it is.
+    Pending { } = "import-skip-pending";
+    /// The file ends or breaks in the middle of something.
+    CutOff { } = "import-skip-cut-off";
+    /// A part of the file that holds things of another sort, such as securities or tasks.
+    OtherThing { what: Text } = "import-skip-other-thing";
+    /// A time without a known zone; it came in as text.
+    NoZone { } = "import-skip-no-zone";
+    /// A sheet from which no record could be read.
+    NoTable { } = "import-skip-no-table";
     /// What is not listed.
     More { count: Number } = "import-skip-more";
 }
@@ -208,9 +221,11 @@ words! {
         OldOffice = "old-office",
         Empty = "empty",
         Binary = "binary",
-        Calendar = "calendar",
-        Ofx = "ofx",
-        Qif = "qif",
+        Mail = "mail",
+        /// An archive or a workbook that is damaged, or locked by a password.
+        Damaged = "damaged",
+        /// One that unpacks to more than is read.
+        TooLarge = "too-large",
         Invitation = "invitation",
         Markup = "markup",
         PlainText = "plain-text",

@@ -38,7 +38,7 @@ use self::{
     property::{Content as Held, OMITTED_YEAR, Property, soft_breaks},
 };
 use super::{
-    Collected, Format, ImportError, Imported, Notes, Place, Reason,
+    Collected, Format, Hints, ImportError, Imported, Notes, Place, Reason,
     drafts::{Draft, Drafts, content_of, uid},
     limits::PROPERTY_MAX_BYTES,
     names::{fitting, numbered, plain_name},
@@ -46,7 +46,7 @@ use super::{
     written::Days,
 };
 
-pub(super) use self::cards::begins_card;
+use self::cards::begins_card;
 
 /// What the parts of N become, in their order.
 const NAME_PARTS: [&str; 5] = ["family_name", "given_name", "additional_names", "name_prefix", "name_suffix"];
@@ -54,8 +54,13 @@ const NAME_PARTS: [&str; 5] = ["family_name", "given_name", "additional_names", 
 const ADDRESS_PARTS: [&str; 7] =
     ["post_office_box", "address_extra", "street", "city", "region", "postcode", "country"];
 
+pub(super) fn recognises(text: &str) -> bool {
+    text.lines().any(begins_card)
+}
+
 /// Reads a file of vCards.
-pub(super) fn read(bytes: &[u8], kind: Option<&Kind>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
+    let kind = hints.kind;
     let (encoding, mark) = text::encoding(bytes);
     let decoded;
     let body = if encoding.is_ascii_compatible() {

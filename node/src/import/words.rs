@@ -48,6 +48,7 @@ pub(super) struct Cells {
     total: HashSet<String>,
     balance: HashSet<String>,
     undone: HashSet<String>,
+    pending: HashSet<String>,
     nothing: HashSet<String>,
 }
 
@@ -107,6 +108,11 @@ impl Cells {
     /// `DECLINED`, `storniert`.
     pub(super) fn is_undone(&self, cell: &str) -> bool {
         plain_name(cell, "").is_some_and(|plain| self.undone.contains(&plain))
+    }
+
+    /// Whether it is the state of a payment that is not booked yet.
+    pub(super) fn is_pending(&self, cell: &str) -> bool {
+        plain_name(cell, "").is_some_and(|plain| self.pending.contains(&plain))
     }
 
     /// Blank, `-`, `n/a`.

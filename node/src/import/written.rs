@@ -334,7 +334,12 @@ impl Days {
             return date(first, second, third, None);
         }
         let day_first = match (self.day_first, self.month_first) {
-            _ if mark == '.' || is_over_12(first) || first == second => true,
+            _ if mark == '.'
+                || is_over_12(first)
+                || first.trim_start_matches('0') == second.trim_start_matches('0') =>
+            {
+                true
+            }
             _ if is_over_12(second) => false,
             (day_first, month_first) if day_first != month_first => day_first,
             _ => return None,
@@ -377,6 +382,21 @@ pub(super) fn instant(text: &str) -> Option<Moment> {
         _ => zone.to_owned(),
     };
     Moment::parse(&format!("{clock}{zone}"))
+}
+
+/// The day with which `20261231` or `20261231T1800` begins.
+pub(super) fn compact_day(text: &str) -> Option<Date> {
+    Date::parse(&format!("{}-{}-{}", text.get(..4)?, text.get(4..6)?, text.get(6..8)?))
+}
+
+/// A number of a format that has no thousands, with a point or a comma: `-6.60`, `107,`, `+.5`.
+pub(super) fn plain_number(text: &str) -> Option<Decimal> {
+    let text = text.trim();
+    let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let (whole, fraction) = digits.split_once(['.', ',']).unwrap_or((digits, ""));
+    let size =
+        Decimal::parse(&format!("0{whole}.{fraction}0")).filter(|_| !(whole.is_empty() && fraction.is_empty()))?;
+    Some(if text.starts_with('-') { size.negated() } else { size })
 }
 
 #[cfg(test)]

@@ -1,6 +1,9 @@
 //! Importing files, undoing an import, and exporting. The file readers are in [`crate::import`].
 
+mod batch;
 pub mod export;
+mod files;
+mod how;
 pub mod routes;
 pub mod table_map;
 pub mod verbs;
@@ -9,7 +12,7 @@ use self::routes::{ImportJson, ImportedJson, UndoneJson};
 use crate::cli::notes::Notes;
 
 super::verbs! {
-    Import(verbs::ImportArgs) => table_map::import,
+    Import(verbs::ImportArgs) => verbs::import,
         Notes::json::<ImportedJson>().or::<UndoneJson>("--undo").example("allod import contacts.vcf").reminding();
     Imports(verbs::ImportsArgs) => verbs::imports, Notes::items::<ImportJson>();
     Export(export::ExportArgs) => export::export,

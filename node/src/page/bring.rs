@@ -2,14 +2,16 @@
 
 use std::{
     collections::BTreeSet,
+    io::Cursor,
     sync::{Mutex, PoisonError},
 };
 
 use axum::{
     Router,
+    body::Bytes,
     extract::{DefaultBodyLimit, Multipart, Path},
     response::{IntoResponse, Redirect},
-    routing::get,
+    routing::{get, post},
 };
 use http_body_util::{BodyExt, Full};
 use maud::{Markup, html};
@@ -26,7 +28,9 @@ use super::{
 };
 use crate::{
     client::{Body, ClientError, Url},
+    import::{Archive, EXPORTS, Member},
     messages::{Facts, Messages},
+    nouns::imports::table_map::WHICH_DAY,
 };
 
 /// All files of one form. Bytes.
@@ -35,6 +39,8 @@ const FILES_MAX_BYTES: usize = 512 * 1024 * 1024;
 const IMPORTS_MAX: usize = 10_000;
 /// Left-out parts of a file that are shown.
 const SKIPPED_SHOWN: usize = 20;
+/// Left-out files of archives that are named.
+const FILES_SHOWN: usize = 200;
 /// Kinds that a file can be about which does not say so itself.
 const KINDS: [&str; 5] = ["transaction", "contact", "consumption", "measurement", "document"];
 
@@ -42,6 +48,8 @@ pub fn routes() -> Router<Page> {
     Router::new()
         .route("/import", get(choose).post(read).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)))
         .route("/import/done", get(done))
+        .route("/import/days", post(choose_days))
+        .route("/import/how/{export}", get(how))
         .route("/import/held", get(held).post(choose_values))
         .route("/import/{id}/undo", get(undo_first).post(undo))
 }
@@ -62,6 +70,10 @@ impl Brought {
 struct Outcome {
     name: String,
     read: Result<Value, String>,
+    /// Whether it came inside an archive, where files that cannot be read are to be expected.
+    is_packed: bool,
+    /// The file and its kind, until the person says whether its dates begin with the day.
+    waiting: Option<(Bytes, String)>,
 }
 
 async fn choose(guest: Guest) -> Shown {
@@ -75,8 +87,9 @@ async fn choose(guest: Guest) -> Shown {
         section.part {
             h2 { (speech.word("page-import-where")) }
             ul.ledger {
-                li { h3 { (speech.word("page-import-phone")) } p { (speech.word("page-import-phone-how")) } }
-                li { h3 { (speech.word("page-import-bank")) } p { (speech.word("page-import-bank-how")) } }
+                @for export in EXPORTS {
+                    li { h3 { a href={ "/import/how/" (export) } { (speech.word(&format!("import-from-{export}"))) } } }
+                }
             }
         }
         @if !brought.is_empty() {
@@ -98,6 +111,27 @@ async fn choose(guest: Guest) -> Shown {
         }
     };
     Ok(guest.screen(Room::Data, &speech.text("page-import-title", []), &content))
+}
+
+/// How to get one export, step by step.
+async fn how(guest: Guest, Path(export): Path<String>) -> Shown {
+    if !EXPORTS.contains(&export.as_str()) {
+        return Ok(Redirect::to("/import").into_response());
+    }
+    let speech = &guest.speech;
+    let (title, steps) =
+        (speech.text(&format!("import-from-{export}"), []), speech.text(&format!("import-how-{export}"), []));
+    let content = html! {
+        (back("/import", speech.word("page-import-title")))
+        div.top { h1 { (title) } }
+        ol.way {
+            @for (step, more) in steps.lines().map(|line| line.split_once(". ").unwrap_or((line, ""))) {
+                li.ahead { b { (step) } span.soft { (more) } }
+            }
+        }
+        (file_form(&guest))
+    };
+    Ok(guest.question(Room::Data, &title, &content))
 }
 
 fn file_form(guest: &Guest) -> Markup {
@@ -134,21 +168,65 @@ async fn read(guest: Guest, mut form: Multipart) -> Shown {
     }
     let mut outcomes = Vec::new();
     for (name, bytes) in files {
-        let url = Url::new("/v1/import")
-            .with("name", &name)
-            .with_some("kind", Some(kind.as_str()).filter(|kind| !kind.is_empty()));
-        let body = Body::Raw(Full::from(bytes).map_err(|never| match never {}).boxed_unsync());
-        let read = match guest.call(hyper::Method::POST, &url, body).await {
-            Ok(answer) => Ok(answer),
-            Err(ClientError::Answered(error)) if error["code"] != "locked" => Err(guest.reason(&error)),
-            Err(error) => return Err(guest.trouble(&error)),
-        };
-        outcomes.push(Outcome { name, read });
+        let brought = bring_all(&guest, name, bytes, &kind).await;
+        outcomes.extend(brought.map_err(|error| guest.trouble(&error))?);
     }
     if outcomes.is_empty() {
         return Ok(Redirect::to("/import").into_response());
     }
     *guest.page.0.brought.0.lock().unwrap_or_else(PoisonError::into_inner) = outcomes;
+    Ok(Redirect::to("/import/done").into_response())
+}
+
+/// Brings in a file, or all files of an archive as one import.
+async fn bring_all(guest: &Guest, name: String, bytes: Bytes, kind: &str) -> Result<Vec<Outcome>, ClientError> {
+    let Some(mut archive) = Archive::open(Cursor::new(bytes.clone()), bytes.len() as u64) else {
+        return Ok(vec![bring(guest, Url::new("/v1/import"), name, bytes, kind).await?]);
+    };
+    let (mut outcomes, mut import) = (Vec::new(), None);
+    while let Ok((Some(Member { name, content }), rest)) =
+        tokio::task::spawn_blocking(move || (archive.next(), archive)).await
+    {
+        archive = rest;
+        let url = Url::new("/v1/import").with_some("import", import.as_deref());
+        let outcome = match content {
+            Ok(bytes) => bring(guest, url, name, bytes.into(), kind).await?,
+            Err(looks_like) => {
+                let why = guest.speech.text("node-import-unknown", [("looks_like", looks_like.as_str().into())]);
+                Outcome { name, read: Err(why), is_packed: true, waiting: None }
+            }
+        };
+        import = import.or_else(|| Some(outcome.read.as_ref().ok()?["import"].as_str()?.to_owned()));
+        outcomes.push(Outcome { is_packed: true, ..outcome });
+    }
+    Ok(outcomes)
+}
+
+async fn bring(guest: &Guest, url: Url, name: String, bytes: Bytes, kind: &str) -> Result<Outcome, ClientError> {
+    let url = url.with("name", &name).with_some("kind", Some(kind).filter(|kind| !kind.is_empty()));
+    let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
+    let (read, waiting) = match guest.call(hyper::Method::POST, &url, body).await {
+        Ok(answer) => (Ok(answer), None),
+        Err(ClientError::Answered(error)) if error["code"] != "locked" => {
+            (Err(guest.reason(&error)), (error["id"] == WHICH_DAY).then(|| (bytes, kind.to_owned())))
+        }
+        Err(error) => return Err(error),
+    };
+    Ok(Outcome { name, read, is_packed: false, waiting })
+}
+
+/// Reads a file again, now that the person said whether its dates begin with the day.
+async fn choose_days(guest: Guest, sent: Sent) -> Shown {
+    let mut outcomes = guest.outcomes();
+    if let Some(outcome) =
+        outcomes.iter_mut().find(|outcome| outcome.waiting.is_some() && outcome.name == sent.one("file"))
+        && let Some((bytes, kind)) = outcome.waiting.take()
+    {
+        let url = Url::new("/v1/import").with("map", &format!("days = {:?}", sent.one("days")));
+        *outcome =
+            bring(&guest, url, outcome.name.clone(), bytes, &kind).await.map_err(|error| guest.trouble(&error))?;
+        *guest.page.0.brought.0.lock().unwrap_or_else(PoisonError::into_inner) = outcomes;
+    }
     Ok(Redirect::to("/import/done").into_response())
 }
 
@@ -279,25 +357,43 @@ async fn done(guest: Guest) -> Shown {
     let read = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count();
     let new: u64 =
         outcomes.iter().filter_map(|outcome| outcome.read.as_ref().ok()).map(|answer| number(&answer["new"])).sum();
+    let (passed_over, shown): (Vec<_>, Vec<_>) =
+        outcomes.iter().partition(|one| one.is_packed && one.read.is_err() && one.waiting.is_none());
     let title = match &outcomes[..] {
-        [Outcome { name, read: Err(_) }] => speech.say("page-import-nothing", [("file", name.into())]),
+        [Outcome { waiting: Some(_), .. }] => speech.word("page-import-days"),
+        [Outcome { name, read: Err(_), .. }] => speech.say("page-import-nothing", [("file", name.into())]),
         [_] => speech.say("page-import-new", [("count", new.into())]),
         several => speech.say("page-import-files", [("read", read.into()), ("count", several.len().into())]),
     };
     let content = html! {
         (back("/import", speech.word("page-import-title")))
         div.top { h1 { (title) } @if read > 0 { p.lead { (speech.word("page-import-only-here")) } } }
-        @for outcome in &outcomes {
+        @for outcome in &shown {
             section.part {
                 h2 { span.yours { (bdi(&outcome.name)) } }
                 @match &outcome.read {
+                    Err(why) if outcome.waiting.is_some() => {
+                        p { (why) }
+                        form.actions method="post" action=(guest.to("/import/days")) {
+                            input type="hidden" name="file" value=(outcome.name);
+                            @for order in ["day-first", "month-first"] { button name="days" value=(order) { (speech.word(&format!("page-import-{order}"))) } }
+                        }
+                    }
                     Err(why) => { div.note.bad role="alert" { p { b { (why) } " " (speech.word("page-trouble-safe")) } } }
                     Ok(answer) => (file(speech, answer)),
                 }
             }
         }
-        @if read == 0 { (file_form(&guest)) }
-        @else { div.actions { a.button href="/data" { (speech.word("page-import-see")) } a href="/import" { (speech.word("page-import-more")) } } }
+        @if !passed_over.is_empty() {
+            details {
+                summary { (speech.say("page-import-passed-over", [("count", passed_over.len().into())])) }
+                ul.opened { @for one in passed_over.iter().take(FILES_SHOWN) {
+                    li { span.yours { (bdi(&one.name)) } " " @if let Err(why) = &one.read { span.soft { (why) } } }
+                } }
+            }
+        }
+        @if read == 0 && shown.iter().all(|one| one.waiting.is_none()) { (file_form(&guest)) }
+        @else if read > 0 { div.actions { a.button href="/data" { (speech.word("page-import-see")) } a href="/import" { (speech.word("page-import-more")) } } }
     };
     Ok(guest.screen(Room::Data, &speech.text("page-import-title", []), &content))
 }

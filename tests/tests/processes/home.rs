@@ -429,7 +429,7 @@ fn a_node_with_nothing_in_it_refuses_as_its_table_says(engine: Engine) {
         ("set contact/*/city=x", 2, "usage"),
         ("set contact/me/city", 2, "usage"),
         ("import missing.vcf", 4, "not_found"),
-        ("import .", 1, "failed"),
+        ("set contact/me/note=@.", 1, "failed"),
         ("accept hello --yes", 1, "invalid"),
         ("accept ALLOD: --yes", 1, "invalid"),
         ("accept --image missing.png --yes", 4, "not_found"),

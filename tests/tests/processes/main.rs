@@ -19,6 +19,7 @@ mod denied;
 mod desktop;
 mod faults;
 mod home;
+mod ledger;
 mod lending;
 mod page;
 mod records;

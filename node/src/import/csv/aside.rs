@@ -29,6 +29,10 @@ impl Table<'_> {
         if self.state.and_then(|state| cells.get(state)).is_some_and(|cell| WORDS.cells.is_undone(cell)) {
             return Some(Reason::Undone {});
         }
+        let is_pending = self.state.and_then(|state| cells.get(state)).is_some_and(|cell| WORDS.cells.is_pending(cell));
+        if is_pending && self.identifier.and_then(|column| cells.get(column)).is_none_or(|id| id.trim().is_empty()) {
+            return Some(Reason::Pending {});
+        }
         let when = self.when?;
         let amounts = self.money.as_ref().map(|money| money.cells(cells).count());
         if self.day(cells, when).is_some() {

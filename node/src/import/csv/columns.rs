@@ -23,7 +23,7 @@ use super::{
         written::{Days, Numbers, is_day, without_hour},
     },
     header::is_money,
-    map::{self, DayOrder, Point, TableMap, plain_title},
+    map::{self, TableMap, plain_title},
 };
 
 /// What a column without a title is called.
@@ -347,11 +347,7 @@ impl Columns {
     /// # Errors
     /// Nothing tells.
     pub(super) fn agree(&mut self, map: Option<&TableMap>) -> Result<(), ImportError> {
-        let days = map.and_then(|map| map.days).map(|order| Days::in_order(order == DayOrder::DayFirst));
-        let point = map.and_then(|map| map.decimal).map(|point| match point {
-            Point::Dot => Numbers::with_point('.'),
-            Point::Comma => Numbers::with_point(','),
-        });
+        let (days, point) = (map.and_then(TableMap::day_order), map.and_then(TableMap::point));
         let of_type = |wanted: Type| self.0.iter().filter(move |column| column.value_type == Some(wanted));
         let all_days = of_type(Type::Date).fold(Days::default(), |all, column| all.and(column.days));
         let all_numbers = of_type(Type::Decimal).fold(Numbers::default(), |all, column| all.and(column.numbers));

@@ -83,6 +83,37 @@ pub(super) fn is_money(schema: &Schema) -> bool {
     schema.kind.as_str() == "transaction"
 }
 
+/// What the rows are, if the titles of the columns say so: payments and readings have a day and an amount, people a name and an address.
+pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
+    let candidates: Vec<_> = separators.iter().flat_map(|separator| candidates(text, *separator)).collect();
+    let score = |word: &str| {
+        let kind = Kind::parse(word).ok()?;
+        let (known, schema) = (Known::of(Some(&kind)), Schema::of(&kind)?);
+        let titles = &by_names(&candidates, &known)?.plain;
+        let has = |wanted: &[&str]| {
+            let fields = schema.fields.iter().filter(|field| wanted.contains(&field.name.as_str()));
+            fields
+                .into_iter()
+                .any(|field| titles.iter().any(|title| field.name.as_str() == title || field.also.contains(title)))
+        };
+        let (is_dated, names) = known.score(titles);
+        let has_unit = titles
+            .iter()
+            .any(|title| title == "kwh" || matches!(measured(title).1, Some("kWh" | "Wh" | "MWh" | "m³" | "m3")));
+        let fits = match word {
+            "transaction" => is_dated && !has_unit,
+            "consumption" => is_dated && (has_unit || has(&["meter", "reading", "commodity"])),
+            _ => has(&["name", "given_name", "family_name"]) && has(&["email", "phone", "street"]),
+        };
+        fits.then_some(((is_dated, names), kind))
+    };
+    ["contact", "consumption", "transaction"]
+        .into_iter()
+        .filter_map(score)
+        .max_by_key(|(score, _)| *score)
+        .map(|(_, kind)| kind)
+}
+
 /// Finds separator and header.
 pub(super) fn find(
     text: &str,

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::super::{
     digest::Content,
     names::{digits_of, plain_name},
+    written::{Days, Numbers},
 };
 use crate::store::home::replace_file;
 
@@ -64,6 +65,14 @@ impl TableMap {
     /// What is wrong with it, in English.
     pub fn parse(text: &str) -> Result<Self, String> {
         toml::from_str(text).map_err(|error| error.message().to_owned())
+    }
+
+    pub(in crate::import) fn day_order(&self) -> Option<Days> {
+        self.days.map(|order| Days::in_order(order == DayOrder::DayFirst))
+    }
+
+    pub(in crate::import) fn point(&self) -> Option<Numbers> {
+        self.decimal.map(|point| Numbers::with_point(if point == Point::Dot { '.' } else { ',' }))
     }
 
     /// The titles that a table must have for it.

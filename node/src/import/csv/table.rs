@@ -27,9 +27,9 @@ use super::{
 };
 
 /// What a payment is told by, the best first, beside its day and amount.
-const PAYMENT_TEXTS: [&str; 5] = ["description", "counterparty", "booking_text", "reference", "note"];
+pub(super) const PAYMENT_TEXTS: [&str; 5] = ["description", "counterparty", "booking_text", "reference", "note"];
 /// What a reading is told by: its value may be corrected later.
-const READING_TOLD_BY: [&str; 6] = ["from", "to", "date", "meter", "commodity", "direction"];
+pub(super) const READING_TOLD_BY: [&str; 6] = ["from", "to", "date", "meter", "commodity", "direction"];
 /// What stands behind a field's name for a cell that tells more than the day that the field holds.
 const AS_WRITTEN: &str = "_text";
 
@@ -50,7 +50,7 @@ pub(super) struct Table<'k> {
     pub(super) when: Option<usize>,
     /// The column that says whether a payment took place.
     pub(super) state: Option<usize>,
-    identifier: Option<usize>,
+    pub(super) identifier: Option<usize>,
     about: Option<usize>,
     /// The columns by which rows are told apart.
     pub(super) told_by: Vec<usize>,
@@ -59,16 +59,16 @@ pub(super) struct Table<'k> {
 
 /// A record before all rows are read: what its amount's sign is, and which of several equal ones it is, the others tell.
 pub(super) struct Draft {
-    line: u64,
+    pub(super) line: u64,
     pub(super) fields: Vec<(FieldName, Value)>,
-    paid: Option<Paid>,
+    pub(super) paid: Option<Paid>,
     pub(super) day: Option<String>,
     pub(super) account: String,
     /// What it is told by, beside day, account and amount.
     pub(super) told_by: Option<String>,
     /// The identifier that its writer gave it, and the title of its column.
     pub(super) given: Option<(String, String)>,
-    about: Option<String>,
+    pub(super) about: Option<String>,
     pub(super) content: Digest,
 }
 
@@ -302,18 +302,29 @@ impl<'k> Table<'k> {
             draft.fields.extend(amount.map(|amount| (field_name("amount"), Value::Scalar(Scalar::Decimal(amount)))));
         }
         check_balances(&drafts, &amounts, collected);
-        let (ids, identities) = identity::settle(self.schema, &drafts, &amounts);
-        for ((draft, id), identity) in drafts.into_iter().zip(ids).zip(identities) {
-            let place = Place::Line(draft.line);
-            let Some(id) = id else {
-                collected.skip(place, Reason::SameRow {});
-                continue;
-            };
-            let record = RecordPath { kind: self.kind.clone(), id };
-            collected.take(ImportItem { record, fields: draft.fields, identity, about: draft.about }, place)?;
-        }
-        Ok(())
+        take_settled(self.kind, self.schema, drafts, &amounts, collected)
     }
+}
+
+/// Gives rows their ids and identities, and makes records of them.
+pub(super) fn take_settled(
+    kind: &Kind,
+    schema: Option<&Schema>,
+    drafts: Vec<Draft>,
+    amounts: &[Option<Decimal>],
+    collected: &mut Collected,
+) -> Result<(), ImportError> {
+    let (ids, identities) = identity::settle(schema, &drafts, amounts);
+    for ((draft, id), identity) in drafts.into_iter().zip(ids).zip(identities) {
+        let place = Place::Line(draft.line);
+        let Some(id) = id else {
+            collected.skip(place, Reason::SameRow {});
+            continue;
+        };
+        let record = RecordPath { kind: kind.clone(), id };
+        collected.take(ImportItem { record, fields: draft.fields, identity, about: draft.about }, place)?;
+    }
+    Ok(())
 }
 
 fn field_name(name: &str) -> FieldName {

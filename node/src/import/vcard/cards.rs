@@ -26,7 +26,7 @@ pub(super) enum Piece<'b> {
 }
 
 /// Whether this line begins a card.
-pub(in crate::import) fn begins_card(line: &str) -> bool {
+pub(super) fn begins_card(line: &str) -> bool {
     is_mark(line.as_bytes(), b"BEGIN")
 }
 

@@ -89,6 +89,14 @@ import-things = { $count } { $kind ->
         [one] document
        *[other] documents
      }
+    [event] { $count ->
+        [one] event
+       *[other] events
+     }
+    [order] { $count ->
+        [one] ordered item
+       *[other] ordered items
+     }
    *[other] { $count ->
         [one] record
        *[other] records
@@ -110,6 +118,14 @@ import-added = { $count } { $kind ->
     [document] { $count ->
         [one] document added
        *[other] documents added
+     }
+    [event] { $count ->
+        [one] event added
+       *[other] events added
+     }
+    [order] { $count ->
+        [one] ordered item added
+       *[other] ordered items added
      }
    *[other] { $count ->
         [one] record added
@@ -135,6 +151,14 @@ import-changed = { $count } { $kind ->
     [document] { $count ->
         [one] document changed
        *[other] documents changed
+     }
+    [event] { $count ->
+        [one] event changed
+       *[other] events changed
+     }
+    [order] { $count ->
+        [one] ordered item changed
+       *[other] ordered items changed
      }
    *[other] { $count ->
         [one] record changed
@@ -226,6 +250,7 @@ import-where = { $place ->
     [record-field] record { $item }, { $field }
     [about] about { $field }
     [list] the list "{ $field }"
+    [sheet] the sheet "{ $field }"
    *[further-on] further on
  }
 import-looks-like = { $looks_like ->
@@ -237,9 +262,9 @@ import-looks-like = { $looks_like ->
     [old-office] an old office document
     [empty] an empty file
     [binary] binary data
-    [calendar] a calendar
-    [ofx] an OFX bank file
-    [qif] a QIF bank file
+    [mail] a mailbox
+    [damaged] an archive or a workbook that is damaged or has a password
+    [too-large] a file that unpacks to too much
     [invitation] an invitation
     [markup] XML or HTML
     [plain-text] plain text
@@ -265,7 +290,7 @@ import-skip-short-row = has { $cells } { $cells ->
    *[other] cells
  } where the header has { $columns }; the missing ones were taken as empty
 import-skip-stays-text = "{ $column }" cannot be read as a number or a date, and was kept as text
-import-skip-broken-letter = a letter is damaged in the file
+import-skip-broken-letter = one letter is damaged; the rest of the line came in
 import-skip-balance-gap = the balance does not follow from the line before; a payment may be missing
 import-skip-balances-unrelated = the balances do not follow from the amounts; payments may be missing
 import-skip-open-quote = a quotation mark that opens here never closes
@@ -318,6 +343,44 @@ import-skip-more = { $count } more { $count ->
     [one] was
    *[other] were
  } left out for reasons like these
+import-skip-pending = is not booked yet; a later file brings it
+import-skip-cut-off = the file is cut off or damaged here
+import-skip-other-thing = begins a part that Allod does not read ({ $what })
+import-skip-no-zone = the time has no known time zone, and was kept as text
+import-skip-no-table = holds no table that Allod recognises
+import-file-read = { $name }: { $count ->
+    [one] 1 record
+   *[other] { $count } records
+ } read.
+cli-import-no-file = Allod found no file there that it can read.
+    .try = allod import --how
+import-then = Then type: allod import FILE
+import-from-bank = Get your payments from your bank
+import-how-bank =
+    Open your bank’s web site and log in. Type the address yourself. Allod never asks for your bank’s password.
+    Choose your account, then Download or Export. It is usually above or below the list of payments.
+    Choose CSV and the longest time. OFX, QIF, MT940, CAMT and Excel (.xlsx) work too, but PDF does not.
+    Do it again every few months, in the same format. Banks keep 3 to 24 months, and files may overlap.
+import-from-contacts = Get your contacts from your phone
+import-how-contacts =
+    Open Contacts and choose Export. On an iPhone, open Lists and hold your finger on All Contacts.
+    Choose vCard. The file ends in .vcf. Google’s CSV works too.
+    Copy the file to this computer. You can also download it at contacts.google.com or icloud.com.
+import-from-energy = Get your electricity use from your supplier
+import-how-energy =
+    Log in at your supplier’s web site. In France, Enedis has your readings whoever your supplier is.
+    Open your consumption and choose Download. In North America, look for the Green Button.
+    Keep the file as it comes. Enedis gives a workbook, EDF an archive, and Octopus a table.
+import-from-calendar = Get your events from your calendar
+import-how-calendar =
+    Open your calendar on a computer. Most phone apps cannot export.
+    Choose Export. Google has it under Settings, and Apple and Outlook under File.
+    Keep the file as it comes. It ends in .ics or .zip.
+import-from-orders = Get your orders from Amazon
+import-how-orders =
+    Open Your Account, then Request Your Data. Choose Your Orders.
+    Confirm the e-mail that Amazon sends. The file is ready after some hours or days.
+    Download the archive. You do not need to unpack it.
 export-done = { $count } { $count ->
     [one] record
    *[other] records
@@ -328,7 +391,7 @@ no-imports = You have not brought in any files yet.
 ## Help.
 
 help-import = Brings in files; the same file twice changes nothing
-help-import-file = vCard, CSV, JSON, or what allod export wrote
+help-import-file = Files, folders or ZIP archives: bank statements, contacts, meter readings, calendars, orders, tables, JSON
 help-import-me = Save your own card from the file as contact/me
 help-import-dry-run = Show what would happen, and save nothing
 help-import-strict = Exit code 1 if something was left out or held back
@@ -336,7 +399,8 @@ help-import-undo = Undo a file, except what has changed since; allod imports lis
 help-import-yes = Also change things that you lend
 help-import-more = Allod asks before it changes anything that you lend. Without a terminal it leaves those things as they are and lists them in held_back. Add --yes to change them.
 help-imports = Lists the files that you brought in, newest first
-help-import-format = Read it as vcard, csv, json or allod [default: detect it]
+help-import-format = Read it in this format, such as csv or ofx [default: detect it]
+help-import-how = Say where to get such files: bank, contacts, energy, calendar or orders
 help-import-kind = Make records of this kind
 help-import-map = Read what the columns mean from this file, and remember it for similar tables
 help-import-about = The column that names the customer of each row

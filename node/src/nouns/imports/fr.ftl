@@ -89,6 +89,14 @@ import-things = { $count } { $kind ->
         [one] document
        *[other] documents
      }
+    [event] { $count ->
+        [one] événement
+       *[other] événements
+     }
+    [order] { $count ->
+        [one] achat
+       *[other] achats
+     }
    *[other] { $count ->
         [one] fiche
        *[other] fiches
@@ -110,6 +118,14 @@ import-added = { $count } { $kind ->
     [document] { $count ->
         [one] document ajouté
        *[other] documents ajoutés
+     }
+    [event] { $count ->
+        [one] événement ajouté
+       *[other] événements ajoutés
+     }
+    [order] { $count ->
+        [one] achat ajouté
+       *[other] achats ajoutés
      }
    *[other] { $count ->
         [one] fiche ajoutée
@@ -135,6 +151,14 @@ import-changed = { $count } { $kind ->
     [document] { $count ->
         [one] document modifié
        *[other] documents modifiés
+     }
+    [event] { $count ->
+        [one] événement modifié
+       *[other] événements modifiés
+     }
+    [order] { $count ->
+        [one] achat modifié
+       *[other] achats modifiés
      }
    *[other] { $count ->
         [one] fiche modifiée
@@ -226,6 +250,7 @@ import-where = { $place ->
     [record-field] fiche { $item }, { $field }
     [about] à propos de { $field }
     [list] la liste « { $field } »
+    [sheet] la feuille « { $field } »
    *[further-on] plus loin
  }
 import-looks-like = { $looks_like ->
@@ -237,9 +262,9 @@ import-looks-like = { $looks_like ->
     [old-office] un ancien document de bureautique
     [empty] un fichier vide
     [binary] des données binaires
-    [calendar] un calendrier
-    [ofx] un fichier bancaire OFX
-    [qif] un fichier bancaire QIF
+    [mail] une boîte de courrier
+    [damaged] une archive ou un classeur abîmé, ou protégé par un mot de passe
+    [too-large] trop gros une fois décompressé
     [invitation] une invitation
     [markup] du XML ou du HTML
     [plain-text] du texte simple
@@ -265,7 +290,7 @@ import-skip-short-row = a { $cells } { $cells ->
    *[other] cellules
  } là où l’en-tête en a { $columns } ; celles qui manquent comptent comme vides
 import-skip-stays-text = « { $column } » ne se lit ni comme un nombre ni comme une date, et reste du texte
-import-skip-broken-letter = une lettre est abîmée dans le fichier
+import-skip-broken-letter = une lettre est abîmée ; le reste de la ligne a été lu
 import-skip-balance-gap = le solde ne concorde pas avec la ligne précédente ; il manque peut-être une opération
 import-skip-balances-unrelated = les soldes ne concordent pas avec les montants ; il manque peut-être des opérations
 import-skip-open-quote = un guillemet s’ouvre ici et ne se ferme jamais
@@ -318,6 +343,44 @@ import-skip-more = { $count } de plus { $count ->
     [one] a été laissée
    *[other] ont été laissées
  } de côté pour des raisons semblables
+import-skip-pending = n’est pas encore comptabilisée ; un prochain fichier l’apportera
+import-skip-cut-off = le fichier est coupé ou abîmé à cet endroit
+import-skip-other-thing = ouvre une partie qu’Allod ne lit pas ({ $what })
+import-skip-no-zone = l’heure n’a pas de fuseau connu ; elle est gardée comme texte
+import-skip-no-table = ne contient aucun tableau qu’Allod reconnaisse
+import-file-read = { $name } : { $count ->
+    [one] { $count } fiche lue
+   *[other] { $count } fiches lues
+ }.
+cli-import-no-file = Allod n’y a trouvé aucun fichier qu’il sache lire.
+    .try = allod import --how
+import-then = Tapez ensuite : allod import FICHIER
+import-from-bank = Récupérer vos opérations à la banque
+import-how-bank =
+    Connectez-vous au site de votre banque. Tapez l’adresse vous-même. Allod ne demande jamais vos codes bancaires.
+    Choisissez votre compte, puis « Télécharger les opérations ». Le lien est en général en haut ou en bas de la liste.
+    Choisissez CSV et la période la plus longue. OFX, QIF, MT940, CAMT et Excel (.xlsx) conviennent aussi, mais pas le PDF.
+    Recommencez de temps en temps, dans le même format. Les banques gardent 3 à 24 mois, et les fichiers peuvent se recouper.
+import-from-contacts = Récupérer les contacts de votre téléphone
+import-how-contacts =
+    Ouvrez Contacts et choisissez Exporter. Sur un iPhone, ouvrez Listes et gardez le doigt sur Tous les contacts.
+    Choisissez vCard. Le fichier se termine par .vcf. Le CSV de Google convient aussi.
+    Copiez le fichier sur cet ordinateur. Vous pouvez aussi le télécharger sur contacts.google.com ou icloud.com.
+import-from-energy = Récupérer votre consommation d’électricité
+import-how-energy =
+    Connectez-vous au site de votre fournisseur. En France, Enedis a vos relevés quel que soit le fournisseur.
+    Ouvrez votre consommation et choisissez Télécharger. En Amérique du Nord, cherchez le Green Button.
+    Gardez le fichier tel quel. Enedis donne un classeur, EDF une archive et Octopus un tableau.
+import-from-calendar = Récupérer votre agenda
+import-how-calendar =
+    Ouvrez votre agenda sur un ordinateur. La plupart des téléphones ne savent pas l’exporter.
+    Choisissez Exporter. C’est dans Paramètres chez Google, dans Fichier chez Apple et Outlook.
+    Gardez le fichier tel quel. Il se termine par .ics ou .zip.
+import-from-orders = Récupérer vos commandes chez Amazon
+import-how-orders =
+    Ouvrez Votre compte, puis Demander vos données. Choisissez Vos commandes.
+    Confirmez l’e-mail qu’Amazon vous envoie. Le fichier est prêt en quelques heures ou quelques jours.
+    Téléchargez l’archive. Inutile de la décompresser.
 export-done = { $count } { $count ->
     [one] fiche écrite
    *[other] fiches écrites
@@ -328,7 +391,7 @@ no-imports = Vous n’avez encore ajouté aucun fichier.
 ## Aide.
 
 help-import = Ajoute des fichiers, sans créer de doublons
-help-import-file = vCard, CSV, JSON, ou ce que allod export a écrit
+help-import-file = Fichiers, dossiers ou archives ZIP : relevés bancaires, contacts, compteurs, agendas, commandes, tableaux, JSON
 help-import-me = Enregistrer votre propre carte dans contact/me
 help-import-dry-run = Montrer ce qui se passerait, sans rien enregistrer
 help-import-strict = Code de sortie 1 si quelque chose a été laissé de côté ou retenu
@@ -336,7 +399,8 @@ help-import-undo = Annuler un fichier, sauf ce qui a changé depuis ; allod impo
 help-import-yes = Modifier aussi les informations que vous prêtez
 help-import-more = Allod demande votre accord avant de modifier une information prêtée. Sans terminal, il la laisse telle quelle et la signale dans held_back. Ajoutez --yes pour la modifier.
 help-imports = Liste les fichiers ajoutés, du plus récent au plus ancien
-help-import-format = Le lire comme vcard, csv, json ou allod [par défaut : détection automatique]
+help-import-format = Le lire dans ce format, par exemple csv ou ofx [par défaut : détection automatique]
+help-import-how = Dire où trouver ces fichiers : bank, contacts, energy, calendar ou orders
 help-import-kind = Créer des fiches de cette catégorie
 help-import-map = Lire le sens des colonnes dans ce fichier, et le retenir pour les tableaux semblables
 help-import-about = La colonne qui donne le client de chaque ligne

@@ -190,7 +190,7 @@ impl From<Skipped> for SkippedJson {
     request_body(content = Vec<u8>, content_type = "application/octet-stream"),
     params(
         ("name" = Option<String>, Query, description = "The file's name: helps to tell what it is, and is kept as the source"),
-        ("format" = Option<String>, Query, description = "`vcard`, `csv`, `json` or `allod`; found out unless given"),
+        ("format" = Option<String>, Query, description = "A word of `allod import --format`, such as `csv`; found out unless given"),
         ("kind" = Option<String>, Query, description = "What the records are, where the format does not say"),
         ("map" = Option<String>, Query, description = "TOML that says what the columns of a table are; kept for others of its shape"),
         ("about" = Option<String>, Query, description = "The column that says whom each record is about"),

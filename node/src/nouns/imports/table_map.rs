@@ -3,27 +3,22 @@
 use std::{
     fs::File,
     io::{self, Read},
+    path::Path,
 };
 
-use super::verbs::{self, ImportArgs};
 use crate::cli::{
-    Session, asking,
+    asking,
     ending::{Done, Ending},
+    screen::Screen,
 };
 
 /// The largest map that goes with a request. Bytes.
 const MAP_MAX_BYTES: u64 = 16 * 1024;
 /// The node's refusal of a table in which only a person knows whether the day comes first.
-const WHICH_DAY: &str = "node-import-which-day";
+pub const WHICH_DAY: &str = "node-import-which-day";
 
-/// `import`, which asks in which order day and month stand where the file does not tell.
-pub async fn import(session: &Session, args: ImportArgs) -> Done {
-    let refused = match verbs::import(session, args.clone()).await {
-        Err(Ending::Failed(refused)) if refused.id() == WHICH_DAY && asking::has_terminal() => refused,
-        other => return other,
-    };
-    let screen = &session.screen;
-    screen.note(&refused.two_lines(screen.lang()).0);
+/// Asks whether the day or the month comes first.
+pub async fn ask_days(screen: &Screen) -> Done<&'static str> {
     let question = format!("{} ", screen.word("ask-day-order"));
     let days = loop {
         match asking::line(question.clone()).await?.trim().to_lowercase().as_str() {
@@ -32,13 +27,13 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
             _ => {}
         }
     };
-    verbs::import(session, ImportArgs { days: Some(days), ..args }).await
+    Ok(days)
 }
 
 /// The map as it goes to the node.
-pub fn text(args: &ImportArgs) -> Done<Option<String>> {
-    let mut text = args.days.map(|days| format!("days = \"{days}\"\n")).unwrap_or_default();
-    if let Some(path) = &args.map {
+pub fn text(map: Option<&Path>, days: Option<&str>) -> Done<Option<String>> {
+    let mut text = days.map(|days| format!("days = \"{days}\"\n")).unwrap_or_default();
+    if let Some(path) = map {
         let read = File::open(path).and_then(|file| file.take(MAP_MAX_BYTES + 1).read_to_string(&mut text));
         let read = read.and_then(|bytes| match bytes as u64 {
             0..=MAP_MAX_BYTES => Ok(()),

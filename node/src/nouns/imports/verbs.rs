@@ -1,28 +1,13 @@
 //! `import`, `imports`: a file goes to the node as it is, and the node says what is new, what it left out, and what waits for a yes.
-//!
-//! Progress is how much of the file the node has taken.
 
-use std::{
-    io,
-    path::{Path, PathBuf},
-    sync::{
-        Arc, Mutex, PoisonError,
-        atomic::{AtomicU64, Ordering},
-    },
-};
+use std::path::PathBuf;
 
 use allod_protocol::{id::SHOWN_LETTERS, refusal::Code};
 use clap::Args;
-use futures::stream;
-use http_body_util::{BodyExt, StreamBody};
-use hyper::{
-    Method,
-    body::{Bytes, Frame},
-};
+use hyper::Method;
 use serde_json::{Value, json};
-use tokio::{fs::File, io::AsyncReadExt};
 
-use super::table_map;
+use super::{batch::Batch, how};
 use crate::{
     cli::{
         Session,
@@ -31,18 +16,13 @@ use crate::{
         ending::{Done, Ending, facts_of},
         forms,
         listing::{self, Listing, Paging},
-        progress::with_progress,
         screen::{Screen, Table},
     },
     client::{Body, IMPORT_DEADLINE, Url},
-    import::said,
+    import::{Format, said},
     messages::{Facts, Lang, for_shell, plain},
 };
 
-/// The largest file that the node takes. Bytes.
-const FILE_MAX_BYTES: u64 = 256 * 1024 * 1024;
-/// What is read from the file and sent at once. Bytes.
-const PIECE_BYTES: usize = 64 * 1024;
 /// Skipped parts shown to people; JSON has all.
 const SKIPPED_SHOWN: usize = 20;
 /// The same of what others have.
@@ -52,21 +32,20 @@ const NAMES_SHOWN: usize = 3;
 
 #[derive(Args, Clone, Debug)]
 pub struct ImportArgs {
-    #[arg(value_name = "FILE", required_unless_present = "undo")]
+    #[arg(value_name = "FILE", required_unless_present_any = ["undo", "how"])]
     pub file: Vec<PathBuf>,
     #[arg(long)]
     pub me: bool,
-    #[arg(long, value_name = "FORMAT", value_parser = ["vcard", "csv", "json", "allod"])]
+    #[arg(long, value_name = "FORMAT", value_parser = Format::WORDS.to_vec())]
     pub format: Option<String>,
     #[arg(long, value_name = "KIND")]
     pub kind: Option<String>,
     #[arg(long, value_name = "FILE")]
     pub map: Option<PathBuf>,
-    /// What the person answered when asked.
-    #[arg(skip)]
-    pub days: Option<&'static str>,
     #[arg(long, value_name = "COLUMN")]
     pub about: Option<String>,
+    #[arg(long, conflicts_with = "undo")]
+    pub how: bool,
     #[arg(long)]
     pub dry_run: bool,
     #[arg(long)]
@@ -81,29 +60,16 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
     if let Some(id) = &args.undo {
         return undo(session, id, &args).await;
     }
-    let mut all = json!({});
-    let mut failed: Option<Ending> = None;
-    for path in &args.file {
-        match send(session, path, &args, args.yes, all["import"].as_str()).await {
-            Ok(answer) => add(&mut all, path, answer),
-            // Of several files each is worth a try.
-            Err(Ending::Failed(failure)) if args.file.len() > 1 => {
-                if !session.screen.is_json() {
-                    let (what, attempt) = failure.two_lines(session.screen.lang());
-                    let label = session.screen.word("label-try");
-                    session.screen.note(&format!("{}: {what}\n{label}{attempt}", path.display()));
-                }
-                add_unread(&mut all, path);
-                failed = failed.or(Some(Ending::Failed(failure)));
-            }
-            Err(ending) => return Err(ending),
-        }
-    }
     let screen = &session.screen;
+    if args.how {
+        return how::show(screen, &args);
+    }
+    let mut batch = Batch::new(session, &args);
+    let (mut all, failed) = batch.bring().await?;
     // People have read what is wrong with each.
     let failed = failed.map(|ending| Err(if screen.is_json() { ending } else { Ending::Reported(ending.exit()) }));
     if all["records"].is_null() {
-        return failed.unwrap_or(Ok(()));
+        return failed.unwrap_or_else(|| Err(Ending::failed(Code::Invalid, "cli-import-no-file", Facts::none())));
     }
     let is_asked = !args.yes && !args.dry_run && asking::has_terminal() && has_held_back(&all);
     if !screen.is_json() {
@@ -112,9 +78,7 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
     if is_asked && !held_back(session, &all, "import-would-reach").await? {
         screen.note(&screen.word("import-not-released"));
     } else if is_asked {
-        let read: Vec<&PathBuf> = args.file.iter().filter(|path| was_read(&all, path)).collect();
-        for path in read {
-            let answer = send(session, path, &args, true, all["import"].as_str()).await?;
+        for answer in batch.again_with_yes(all["import"].as_str()).await? {
             release(&mut all, &answer);
         }
         if !screen.is_json() {
@@ -122,9 +86,6 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
         }
     } else if has_held_back(&all) {
         show_held_back(screen, &all, if args.dry_run { "import-would-reach" } else { "import-held-back" }, &args)?;
-    }
-    if args.file.len() == 1 {
-        all.as_object_mut().expect("an object").shift_remove("files");
     }
     if screen.is_json() {
         screen.json(&all)?;
@@ -140,74 +101,6 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
         return Err(Ending::failed(Code::Failed, "cli-import-held-back", Facts::none()));
     }
     Ok(())
-}
-
-/// One file to the node, and what the node made of it. `import` is the import that the file belongs to.
-async fn send(session: &Session, path: &Path, args: &ImportArgs, yes: bool, import: Option<&str>) -> Done<Value> {
-    let file = File::open(path).await.map_err(|error| Ending::file(path, &error))?;
-    let about = file.metadata().await.map_err(|error| Ending::file(path, &error))?;
-    if about.is_dir() {
-        return Err(Ending::file(path, &io::ErrorKind::IsADirectory.into()));
-    }
-    if about.len() > FILE_MAX_BYTES {
-        let facts = Facts::none().text("path", path.display().to_string()).number("mebibytes", FILE_MAX_BYTES >> 20);
-        return Err(Ending::failed(Code::TooLarge, "cli-file-too-large", facts));
-    }
-    let name = file_name(path);
-    let mut url = Url::new("/v1/import")
-        .with("name", &name)
-        .with_some("format", args.format.as_deref())
-        .with_some("kind", args.kind.as_deref())
-        .with_some("map", table_map::text(args)?.as_deref())
-        .with_some("about", args.about.as_deref())
-        .with_some("import", import);
-    for (name, is_set) in [("dry_run", args.dry_run), ("me", args.me), ("yes", yes)] {
-        if is_set {
-            url = url.with(name, "true");
-        }
-    }
-    let reading = Arc::new(Reading::default());
-    let call = session.call(Method::POST, &url, body(file, Arc::clone(&reading)), IMPORT_DEADLINE);
-    let answer = with_progress(&session.screen, call, &reading.sent, about.len()).await;
-    // A file that ends in an error breaks the call off: no fault of the node.
-    let failed = reading.failed.lock().unwrap_or_else(PoisonError::into_inner).take();
-    failed.map_or(answer, |error| Err(Ending::file(path, &error)))
-}
-
-/// Adds what one file brought to what those before it did.
-fn add(all: &mut Value, path: &Path, answer: Value) {
-    add_file(all, path, "read", &answer["records"]);
-    let Value::Object(members) = answer else { return };
-    for (key, value) in members {
-        match (&mut all[key.as_str()], value) {
-            (Value::Array(known), Value::Array(more)) => known.extend(more),
-            (known @ Value::Number(_), Value::Number(more)) => {
-                *known = (forms::number(known) + more.as_u64().unwrap_or_default()).into();
-            }
-            (known @ Value::Null, value) => *known = value,
-            _ => {}
-        }
-    }
-}
-
-fn add_unread(all: &mut Value, path: &Path) {
-    add_file(all, path, "unknown", &0.into());
-}
-
-fn add_file(all: &mut Value, path: &Path, state: &str, records: &Value) {
-    let file = json!({ "name": file_name(path), "state": state, "records": records });
-    match &mut all["files"] {
-        Value::Array(files) => files.push(file),
-        files => *files = json!([file]),
-    }
-}
-
-fn was_read(all: &Value, path: &Path) -> bool {
-    listed(all, "files").iter().any(|file| file["name"] == *file_name(path) && file["state"] == "read")
-}
-
-fn file_name(path: &Path) -> String {
-    path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default()
 }
 
 /// What was held back came in after all.
@@ -239,13 +132,21 @@ fn show_held_back(screen: &Screen, answer: &Value, id: &str, args: &ImportArgs) 
     if screen.is_json() {
         return Ok(());
     }
+    screen.print(&reach(screen, answer, id, &typed_again(args)))
+}
+
+/// The same command, for a person to add an option to.
+fn typed_again(args: &ImportArgs) -> String {
     let mut again = vec!["allod import".to_owned()];
     again.extend(args.file.iter().map(|path| for_shell(&plain(&path.display().to_string()))));
     again.extend(args.me.then(|| "--me".to_owned()));
-    for (option, word) in [("--kind", &args.kind), ("--format", &args.format)] {
-        again.extend(word.iter().map(|word| format!("{option} {word}")));
+    let map = args.map.as_ref().map(|path| path.display().to_string());
+    for (option, word) in
+        [("--kind", &args.kind), ("--format", &args.format), ("--map", &map), ("--about", &args.about)]
+    {
+        again.extend(word.iter().map(|word| format!("{option} {}", for_shell(&plain(word)))));
     }
-    screen.print(&reach(screen, answer, id, &again.join(" ")))
+    again.join(" ")
 }
 
 /// The names of those whom a change would reach.
@@ -281,40 +182,14 @@ fn listed<'v>(answer: &'v Value, key: &str) -> &'v [Value] {
     answer[key].as_array().map_or(&[], Vec::as_slice)
 }
 
-/// How far a file was read, and why no further.
-#[derive(Default)]
-struct Reading {
-    sent: AtomicU64,
-    failed: Mutex<Option<io::Error>>,
-}
-
-fn body(file: File, reading: Arc<Reading>) -> Body {
-    let pieces = stream::unfold((file, reading), |(mut file, reading)| async move {
-        let mut piece = vec![0; PIECE_BYTES];
-        match file.read(&mut piece).await {
-            Ok(0) => None,
-            Ok(read) => {
-                piece.truncate(read);
-                reading.sent.fetch_add(read as u64, Ordering::Relaxed);
-                Some((Ok(Frame::data(Bytes::from(piece))), (file, reading)))
-            }
-            Err(error) => {
-                let told = io::Error::from(error.kind());
-                *reading.failed.lock().unwrap_or_else(PoisonError::into_inner) = Some(error);
-                Some((Err(told), (file, reading)))
-            }
-        }
-    });
-    Body::Raw(StreamBody::new(pieces).boxed_unsync())
-}
-
 /// Where and why, in the reader's language; in English where the catalogue lacks what a newer node says.
 fn skipped_row(screen: &Screen, item: &Value) -> [String; 2] {
     let known = item["id"].as_str().filter(|id| screen.lang() != Lang::English && screen.has(id));
-    match known {
-        Some(id) => said(screen.lang(), id, &facts_of(&item["facts"])).into(),
-        None => [forms::value(&item["where"]), forms::text(&item["why"])],
-    }
+    let (place, why) = match known {
+        Some(id) => said(screen.lang(), id, &facts_of(&item["facts"])),
+        None => (forms::value(&item["where"]), forms::text(&item["why"])),
+    };
+    [item["file"].as_str().map_or(place.clone(), |file| format!("{}, {place}", plain(file))), why]
 }
 
 /// What came in and where it went, in the words of its kind.

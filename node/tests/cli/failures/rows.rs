@@ -181,7 +181,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"excel\" is not a value for --format <FORMAT>. Choose from: vcard, csv, json, allod.",
+            "\"excel\" is not a value for --format <FORMAT>. Choose from: vcard, ics, mt940, json, allod, ofx, qif, camt053, green-button, enedis, edf, google-contacts, amazon, xlsx, csv.",
             "allod import --help",
         ),
         row(
@@ -322,7 +322,14 @@ pub fn lonely_rows() -> Vec<Row> {
             "another path",
         ),
         row("import missing.vcf", Alone, 4, "not_found", "There is no file missing.vcf.", "another path"),
-        row("import .", Alone, 1, "failed", ". could not be read or written: it is a folder.", "another path"),
+        row(
+            "set contact/me/note=@.",
+            Alone,
+            1,
+            "failed",
+            ". could not be read or written: it is a folder.",
+            "another path",
+        ),
         row("accept --image missing.png --yes", Alone, 4, "not_found", "There is no file missing.png.", "another path"),
         row(
             "accept --image home/vault --yes",

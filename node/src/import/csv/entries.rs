@@ -1,0 +1,143 @@
+//! Rows of formats that say themselves what each value is.
+//!
+//! They get their ids and identities by the same rules as the rows of a table, so overlapping exports bring nothing twice.
+
+use allod_protocol::{
+    path::{FieldName, ID_FIELD, Kind},
+    schema::Schema,
+    value::{Date, Decimal, Moment, Scalar, Value},
+};
+
+use super::{
+    super::{
+        Collected, Format, ImportError, Imported, Notes, Place, Reason,
+        drafts::content_of,
+        limits::{PROPERTIES_PER_CARD_MAX, RECORDS_MAX},
+        names::{SOURCE_ID, numbered},
+    },
+    identity::letters,
+    table::{Draft, PAYMENT_TEXTS, READING_TOLD_BY, take_settled},
+};
+
+/// One row. What is empty or missing becomes no field, and a second value of one name gets a number.
+#[derive(Default)]
+pub(in crate::import) struct Entry {
+    line: u64,
+    fields: Vec<(FieldName, Value)>,
+    /// The sort of identifier that its writer gave it, and the identifier.
+    pub(in crate::import) given: Option<(String, String)>,
+}
+
+impl Entry {
+    pub(in crate::import) fn on(line: u64) -> Self {
+        Self { line, ..Self::default() }
+    }
+
+    pub(in crate::import) fn text(&mut self, name: &str, text: &str) -> &mut Self {
+        self.add(name, Some(text.trim()).filter(|text| !text.is_empty()).map(Value::text))
+    }
+
+    pub(in crate::import) fn number(&mut self, name: &str, number: Option<Decimal>) -> &mut Self {
+        self.add(name, number.map(|number| Value::Scalar(Scalar::Decimal(number))))
+    }
+
+    pub(in crate::import) fn day(&mut self, name: &str, day: Option<Date>) -> &mut Self {
+        self.add(name, day.map(|day| Value::Scalar(Scalar::Date(day))))
+    }
+
+    pub(in crate::import) fn moment(&mut self, name: &str, moment: Option<Moment>) -> &mut Self {
+        self.add(name, moment.map(|moment| Value::Scalar(Scalar::Instant(moment))))
+    }
+
+    pub(in crate::import) fn add(&mut self, name: &str, value: Option<Value>) -> &mut Self {
+        // Far below this bound the record is refused, and named, for its number of fields.
+        let Some(value) = value.filter(|_| self.fields.len() < PROPERTIES_PER_CARD_MAX) else { return self };
+        let name = self.free_name(if name == ID_FIELD { SOURCE_ID } else { name });
+        self.fields.push((FieldName::parse(&name).expect("plain names are field names"), value));
+        self
+    }
+
+    /// The field that the next value of this name gets.
+    pub(in crate::import) fn free_name(&self, name: &str) -> String {
+        let number = |(field, _): &(FieldName, Value)| match field.as_str().strip_prefix(name)? {
+            "" => Some(1),
+            rest => rest.strip_prefix('_')?.parse::<u32>().ok(),
+        };
+        numbered(name, self.fields.iter().filter_map(number).max().map_or(1, |last| last as usize + 1))
+    }
+
+    /// The value of a field as text; empty if there is none.
+    pub(in crate::import) fn get(&self, name: &str) -> String {
+        let found = self.fields.iter().find(|(field, _)| field.as_str() == name);
+        found.map(|(_, value)| value.to_string()).unwrap_or_default()
+    }
+}
+
+/// The rows of one file.
+pub(in crate::import) struct Entries {
+    kind: Kind,
+    told_by: &'static [&'static str],
+    drafts: Vec<Draft>,
+    amounts: Vec<Option<Decimal>>,
+    collected: Collected,
+}
+
+impl Entries {
+    /// Rows of a kind, which are told apart by their day and these fields.
+    pub(in crate::import) fn of(kind: &str, told_by: &'static [&'static str]) -> Self {
+        let kind = Kind::parse(kind).expect("readers name built-in kinds");
+        Self { kind, told_by, drafts: Vec::new(), amounts: Vec::new(), collected: Collected::default() }
+    }
+
+    pub(in crate::import) fn of_payments() -> Self {
+        Self::of("transaction", &PAYMENT_TEXTS)
+    }
+
+    pub(in crate::import) fn of_readings() -> Self {
+        Self::of("consumption", &READING_TOLD_BY)
+    }
+
+    pub(in crate::import) fn skip(&mut self, line: u64, reason: Reason) {
+        self.collected.skip(Place::Line(line), reason);
+    }
+
+    /// Takes a row. A payment or a reading without a day or an amount is named and left out.
+    pub(in crate::import) fn push(&mut self, entry: Entry) -> Result<(), ImportError> {
+        if self.drafts.len() >= RECORDS_MAX {
+            return Err(ImportError::TooManyRecords);
+        }
+        let is_payment = self.kind.as_str() == "transaction";
+        let day = ["date", "from"].iter().find_map(|field| entry.get(field).get(..10).map(str::to_owned));
+        let amount = Decimal::parse(&entry.get("amount"));
+        if (is_payment || self.kind.as_str() == "consumption") && (day.is_none() || amount.is_none()) {
+            self.skip(entry.line, if day.is_none() { Reason::NoDay {} } else { Reason::NoAmount {} });
+            return Ok(());
+        }
+        let texts = self.told_by.iter().map(|field| letters(&entry.get(field))).filter(|text| !text.is_empty());
+        let told_by = texts.take(if is_payment { 1 } else { usize::MAX }).collect::<Vec<_>>().join("|");
+        let (account, place) = (letters(&entry.get("account")), Place::Line(entry.line));
+        let checked = |(name, value): (FieldName, Value)| {
+            self.collected.checked(value, &place, name.as_str()).map(|value| (name, value))
+        };
+        let fields: Vec<_> = entry.fields.into_iter().filter_map(checked).collect();
+        let (line, given, content) = (entry.line, entry.given, content_of(&fields));
+        self.amounts.push(amount.filter(|_| is_payment));
+        self.drafts.push(Draft {
+            line,
+            fields,
+            paid: None,
+            day,
+            account,
+            told_by: Some(told_by),
+            given,
+            about: None,
+            content,
+        });
+        Ok(())
+    }
+
+    pub(in crate::import) fn finish(mut self, format: Format) -> Result<Imported, ImportError> {
+        take_settled(&self.kind, Schema::of(&self.kind), self.drafts, &self.amounts, &mut self.collected)?;
+        Ok(self.collected.finish(format, Notes::default()))
+    }
+}

@@ -1,0 +1,98 @@
+//! The table of readers. A new format is one file beside this one and one line here.
+
+use std::fmt;
+
+use super::{
+    Hints, ImportError, Imported, amazon, calendar, camt, csv, edf, enedis, google_contacts, green_button, json, mt940,
+    ofx, qif, vcard, xlsx,
+};
+
+/// `Name = its word, whether a text begins like it, its reader, the export that it comes from`.
+macro_rules! formats {
+    ($( $(#[$doc:meta])* $name:ident = $word:literal, $recognises:expr, $read:expr, $export:expr; )*) => {
+        /// What a file is.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum Format { $( $(#[$doc])* $name, )* }
+
+        impl Format {
+            /// All of them, in the order in which they are tried.
+            pub const ALL: &'static [Self] = &[ $( Self::$name, )* ];
+            /// Their words on the command line and in JSON, in the same order.
+            pub const WORDS: &'static [&'static str] = &[ $( $word, )* ];
+
+            /// Where a person gets such a file: one of [`EXPORTS`].
+            #[must_use]
+            pub const fn export(self) -> Option<&'static str> {
+                match self { $( Self::$name => $export, )* }
+            }
+
+            pub(super) fn recognises(self, beginning: &str) -> bool {
+                match self { $( Self::$name => $recognises(beginning), )* }
+            }
+
+            pub(super) fn read(self, bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
+                match self { $( Self::$name => $read(bytes, hints), )* }
+            }
+        }
+    };
+}
+
+formats! {
+    /// Contacts: vCard 2.1, 3.0, 4.0.
+    VCard = "vcard", vcard::recognises, vcard::read, Some("contacts");
+    /// Events: iCalendar, RFC 5545.
+    Calendar = "ics", calendar::recognises, calendar::read, Some("calendar");
+    /// Payments: SWIFT MT940.
+    Mt940 = "mt940", mt940::recognises, mt940::read, Some("bank");
+    /// One object, an array of them, or one a line.
+    Json = "json", json::recognises, json::read, None;
+    /// Our own export, which the JSON reader tells from other JSON.
+    Allod = "allod", never, json::read, None;
+    /// Payments: OFX and QFX, as SGML or as XML.
+    Ofx = "ofx", ofx::recognises, ofx::read, Some("bank");
+    /// Payments: Quicken Interchange Format.
+    Qif = "qif", qif::recognises, qif::read, Some("bank");
+    /// Payments: ISO 20022 camt.053.
+    Camt = "camt053", camt::recognises, camt::read, Some("bank");
+    /// Meter readings: NAESB ESPI.
+    GreenButton = "green-button", green_button::recognises, green_button::read, Some("energy");
+    /// Meter readings of the French grid.
+    Enedis = "enedis", enedis::recognises, enedis::read, Some("energy");
+    /// Half hours of the French supplier EDF.
+    Edf = "edf", edf::recognises, edf::read, Some("energy");
+    /// Google's table of contacts.
+    GoogleContacts = "google-contacts", google_contacts::recognises, google_contacts::read, Some("contacts");
+    /// Amazon's history of orders.
+    Amazon = "amazon", amazon::recognises, amazon::read, Some("orders");
+    /// A workbook, each sheet of which is read as a table. It is no text, and is told by its parts.
+    Xlsx = "xlsx", never, xlsx::read, Some("bank");
+    /// Any other table.
+    Csv = "csv", csv::recognises, csv::read, Some("bank");
+}
+
+/// The exports whose steps stand in the catalogues, as `import-how-NAME`.
+pub const EXPORTS: [&str; 5] = ["bank", "contacts", "energy", "calendar", "orders"];
+
+const fn never(_: &str) -> bool {
+    false
+}
+
+impl Format {
+    /// The word for it on the command line and in JSON.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        Self::WORDS[self as usize]
+    }
+
+    /// The format of that word.
+    #[must_use]
+    pub fn parse(word: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|format| format.as_str() == word)
+    }
+}
+
+impl fmt::Display for Format {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.as_str())
+    }
+}

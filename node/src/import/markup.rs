@@ -1,0 +1,126 @@
+//! XML, and the SGML of old bank files, as a flat list of elements. No entity of a document type is ever expanded.
+
+use quick_xml::{Reader, escape::resolve_predefined_entity, events::Event};
+
+use super::{ImportError, limits::ELEMENTS_MAX};
+
+/// An element, without its prefix.
+pub(super) struct Element {
+    pub(super) name: String,
+    /// What stands between its start tag and the next tag.
+    pub(super) text: String,
+    pub(super) line: u64,
+    attributes: Vec<(String, String)>,
+    /// How many of the elements behind it are inside it; none if it is never closed.
+    inside: Option<usize>,
+}
+
+/// All elements of a text, in the order in which they begin.
+pub(super) struct Document {
+    elements: Vec<Element>,
+    /// The line from which on it cannot be read, or at which it ends too early.
+    pub(super) broken_at: Option<u64>,
+}
+
+/// An element followed by all that it holds, or nothing.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Tree<'d>(&'d [Element]);
+
+/// How far an end tag looks back for its start, past elements that SGML leaves open. Count.
+const LEFT_OPEN_MAX: usize = 64;
+
+impl Document {
+    pub(super) fn parse(text: &str) -> Result<Self, ImportError> {
+        let mut reader = Reader::from_str(text);
+        let config = reader.config_mut();
+        (config.check_end_names, config.allow_unmatched_ends) = (false, true);
+        (config.expand_empty_elements, config.allow_dangling_amp) = (true, true);
+        let (mut elements, mut open) = (Vec::<Element>::new(), Vec::<usize>::new());
+        let (mut line, mut counted, mut takes_text) = (1, 0, false);
+        loop {
+            let at = usize::try_from(reader.buffer_position()).unwrap_or(usize::MAX).clamp(counted, text.len());
+            line += text.as_bytes()[counted..at].iter().filter(|byte| **byte == b'\n').count() as u64;
+            counted = at;
+            let more = match reader.read_event() {
+                Ok(Event::Start(_)) if elements.len() == ELEMENTS_MAX => return Err(ImportError::TooManyRecords),
+                Ok(Event::Start(start)) => {
+                    let attributes = start.attributes().map_while(Result::ok);
+                    let attributes =
+                        attributes.map(|one| (one.key.as_ref().to_owned(), one.value.into_owned())).collect();
+                    let name = start.local_name().as_ref().to_owned();
+                    open.push(elements.len());
+                    elements.push(Element { name, text: String::new(), line, attributes, inside: None });
+                    takes_text = true;
+                    continue;
+                }
+                Ok(Event::End(end)) => {
+                    let starts = |at: &usize| elements[*at].name == end.local_name().as_ref();
+                    if let Some(back) = open.iter().rev().take(LEFT_OPEN_MAX).position(starts) {
+                        let start = open.split_off(open.len() - back - 1)[0];
+                        elements[start].inside = Some(elements.len() - start - 1);
+                    }
+                    takes_text = false;
+                    continue;
+                }
+                Ok(Event::Text(text)) => text.into_inner(),
+                Ok(Event::CData(text)) => text.into_inner(),
+                Ok(Event::GeneralRef(name)) => match (name.resolve_char_ref(), resolve_predefined_entity(&name)) {
+                    (Ok(Some(letter)), _) => letter.to_string().into(),
+                    (_, Some(letter)) => letter.into(),
+                    _ => format!("&{};", &*name).into(),
+                },
+                Ok(Event::Eof) if open.is_empty() => return Ok(Self { elements, broken_at: None }),
+                Ok(Event::Eof) | Err(_) => return Ok(Self { elements, broken_at: Some(line) }),
+                Ok(_) => continue,
+            };
+            if let Some(last) = elements.last_mut().filter(|_| takes_text) {
+                last.text.push_str(more.trim_matches(['\r', '\n']));
+            }
+        }
+    }
+
+    pub(super) fn root(&self) -> Tree<'_> {
+        Tree(&self.elements)
+    }
+}
+
+impl<'d> Tree<'d> {
+    /// The outermost elements of one of these names, at any depth. One that is never closed holds no others.
+    pub(super) fn all(self, names: &[&str]) -> Vec<Self> {
+        let (mut rest, mut found) = (self.0.get(1..).unwrap_or_default(), Vec::new());
+        while let Some(at) = rest.iter().position(|element| names.contains(&element.name.as_str())) {
+            let (one, behind) = rest[at..].split_at(1 + rest[at].inside.unwrap_or_default());
+            found.push(Self(one));
+            rest = behind;
+        }
+        found
+    }
+
+    /// The first element on a path such as `Acct/IBAN`; steps between the named ones are free.
+    pub(super) fn first(self, path: &str) -> Self {
+        path.split('/').fold(self, |tree, name| tree.all(&[name]).first().copied().unwrap_or_default())
+    }
+
+    /// The first text that is in the element on this path, or below it.
+    pub(super) fn text(self, path: &str) -> &'d str {
+        self.first(path).leaves().next().map_or("", |leaf| leaf.text.trim())
+    }
+
+    /// The elements that hold a text, itself included.
+    pub(super) fn leaves(self) -> impl Iterator<Item = &'d Element> {
+        self.0.iter().filter(|element| !element.text.trim().is_empty())
+    }
+
+    pub(super) fn attribute(self, name: &str) -> &'d str {
+        let found = self.0.first().and_then(|element| element.attributes.iter().find(|(key, _)| key == name));
+        found.map_or("", |(_, value)| value)
+    }
+
+    pub(super) fn name(self) -> &'d str {
+        self.0.first().map_or("", |element| &element.name)
+    }
+
+    pub(super) fn line(self) -> u64 {
+        self.0.first().map_or(1, |element| element.line)
+    }
+}

@@ -1,0 +1,106 @@
+//! SWIFT MT940: each `:61:` becomes a transaction, with the `:86:` behind it as its text. Closing balances check the import.
+
+use allod_protocol::value::{Date, Decimal};
+
+use super::{
+    Format, Hints, ImportError, Imported, Reason,
+    csv::entries::{Entries, Entry},
+    text::decode,
+    written::{compact_day, plain_number},
+};
+
+pub(super) fn recognises(text: &str) -> bool {
+    [":25:", ":60"].iter().all(|tag| text.lines().any(|line| line.starts_with(tag)))
+}
+
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
+    let text = decode(bytes).0;
+    let mut entries = Entries::of_payments();
+    let (mut account, mut currency, mut sum) = ("", "", None);
+    let mut tags = tags(&text).into_iter().peekable();
+    while let Some((line, tag, lines)) = tags.next() {
+        match &tag[..2] {
+            "25" => account = lines[0],
+            "60" => (currency, sum) = (lines[0].get(7..10).unwrap_or_default(), balance(lines[0])),
+            "61" => {
+                let mut entry = Entry::on(line);
+                let amount = movement(lines[0], &mut entry);
+                sum = sum.and_then(|sum: Decimal| sum.plus(amount?));
+                entry.number("amount", amount).text("account", account).text("currency", currency);
+                entry.text("note", &lines[1..].join(" "));
+                let texts = std::iter::from_fn(|| tags.next_if(|(_, tag, _)| *tag == "86"));
+                describe(&texts.flat_map(|(_, _, lines)| lines).collect::<Vec<_>>(), &mut entry);
+                // The last payment of a file that was cut off may lack a part of its text, by which it is known again.
+                if tags.peek().is_some() { entries.push(entry)? } else { entries.skip(line, Reason::CutOff {}) }
+            }
+            "62" if sum.is_some() && sum != balance(lines[0]) => entries.skip(line, Reason::BalancesUnrelated {}),
+            _ => {}
+        }
+    }
+    entries.finish(Format::Mt940)
+}
+
+/// Each tag with its line number and its lines.
+fn tags(text: &str) -> Vec<(u64, &str, Vec<&str>)> {
+    let mut tags: Vec<(u64, &str, Vec<&str>)> = Vec::new();
+    for (number, line) in (1..).zip(text.lines()) {
+        let is_tag =
+            |tag: &str| matches!(tag.as_bytes(), [b'1' | b'2' | b'6' | b'8', b'0'..=b'9', rest @ ..] if rest.len() < 2);
+        match (line.strip_prefix(':').and_then(|line| line.split_once(':')), tags.last_mut()) {
+            (Some((tag, rest)), _) if is_tag(tag) => tags.push((number, tag, vec![rest])),
+            (_, Some((_, _, lines))) => lines.push(line),
+            _ => {}
+        }
+    }
+    tags
+}
+
+/// `C110522EUR3236,28`.
+fn balance(text: &str) -> Option<Decimal> {
+    plain_number(text.get(10..)?).map(|size| if text.starts_with('D') { size.negated() } else { size })
+}
+
+/// Reads `1105210523D11,59N426NONREF` (value date, booking day, direction, amount, type, references), and returns the amount.
+fn movement(text: &str, entry: &mut Entry) -> Option<Decimal> {
+    let (days, rest) = text.split_at(text.find(|letter: char| !letter.is_ascii_digit())?);
+    let value_date = compact_day(&format!("20{}", days.get(..6)?));
+    entry.day("date", booking_day(days).or(value_date)).day("value_date", value_date);
+    let (direction, rest) = rest.split_at(rest.find(|letter: char| letter.is_ascii_digit())?);
+    let (size, rest) = rest.split_at(rest.find(|letter: char| letter.is_ascii_alphabetic()).unwrap_or(rest.len()));
+    let references = rest.get(4..).unwrap_or_default();
+    let (own, banks) = references.split_once("//").unwrap_or((references, ""));
+    entry.text("reference", own.trim_start_matches("NONREF")).text("bank_reference", banks);
+    // R in front is a reversal. A letter behind is the third one of the currency.
+    match direction.trim().as_bytes() {
+        [b'D', ..] | [b'R', b'C', ..] => plain_number(size).map(Decimal::negated),
+        [b'C', ..] | [b'R', b'D', ..] => plain_number(size),
+        _ => None,
+    }
+}
+
+/// The booking day has no year, and may lie on the other side of New Year from the value date.
+fn booking_day(days: &str) -> Option<Date> {
+    let part = |at: usize| days.get(at..at + 2)?.parse::<u8>().ok();
+    let years = (i16::from(part(2)?) - i16::from(part(6)?)) / 7;
+    Date::new(2000 + i16::from(part(0)?) + years, part(6)?, part(8)?)
+}
+
+/// Free text, or the numbered parts that German banks write: `051?00Transfer?20Rent?32Miller`.
+fn describe(lines: &[&str], entry: &mut Entry) {
+    let whole = lines.concat();
+    let Some(parts) = whole.trim_start().get(3..).and_then(|rest| rest.strip_prefix('?')) else {
+        let words: Vec<_> = lines.iter().flat_map(|line| line.split_whitespace()).collect();
+        entry.text("description", &words.join(" "));
+        return;
+    };
+    let joined = |numbers: &[&str], between: &str| {
+        let parts = parts.split('?').filter(|part| numbers.iter().any(|number| part.starts_with(number)));
+        parts.filter_map(|part| part.get(2..)).collect::<Vec<_>>().join(between)
+    };
+    entry
+        .text("booking_text", &joined(&["00"], ""))
+        .text("description", &joined(&["2", "6"], " "))
+        .text("counterparty_bank", &joined(&["30"], ""))
+        .text("counterparty_account", &joined(&["31"], ""))
+        .text("counterparty", &joined(&["32", "33"], ""));
+}

@@ -1,0 +1,124 @@
+//! Workbooks (Office Open XML). Each sheet is written out as a table and read like one, so a row's number is its line.
+
+use std::io::{self, Cursor, Read};
+
+use calamine::{DataRef, Reader, Xlsx};
+use zip::ZipArchive;
+
+use super::{
+    Format, Hints, ImportError, Imported, LooksLike, Place, Reason, Skipped, detect,
+    limits::{COLUMNS_MAX, FILE_MAX_BYTES, RECORDS_MAX},
+};
+
+/// The part that makes a ZIP archive a workbook.
+pub(super) const WORKBOOK: &str = "xl/workbook.xml";
+const DAMAGED: ImportError = ImportError::UnknownFormat { looks_like: LooksLike::Damaged };
+
+pub(super) fn is_workbook(bytes: &[u8]) -> bool {
+    ZipArchive::new(Cursor::new(bytes)).is_ok_and(|archive| archive.index_for_name(WORKBOOK).is_some())
+}
+
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
+    refuse_bombs(bytes)?;
+    let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
+    let (mut all, mut left_out, mut room) = (None::<Imported>, Vec::new(), FILE_MAX_BYTES);
+    for name in workbook.sheet_names() {
+        let table = table(&mut workbook, &name, room)?;
+        room -= table.len();
+        if table.is_empty() {
+            continue;
+        }
+        let format = detect::format(table.as_bytes(), "").unwrap_or(Format::Csv);
+        match (super::read(table.as_bytes(), Hints { name: &name, format: Some(format), ..*hints }), &mut all) {
+            (Ok(sheet), None) => all = Some(Imported { format: Format::Xlsx, ..sheet }),
+            (Ok(sheet), Some(all)) => {
+                all.records.extend(sheet.records);
+                all.skipped.extend(sheet.skipped);
+            }
+            (Err(question @ (ImportError::WhichDay { .. } | ImportError::WhichPoint { .. })), _) => {
+                return Err(question);
+            }
+            (Err(error), _) => left_out.push((table.len(), name, error)),
+        }
+    }
+    let Some(mut all) = all else {
+        let largest = left_out.into_iter().max_by_key(|(size, ..)| *size);
+        return Err(largest.map_or(ImportError::UnknownFormat { looks_like: LooksLike::Empty }, |(_, _, error)| error));
+    };
+    if all.records.len() > RECORDS_MAX {
+        return Err(ImportError::TooManyRecords);
+    }
+    all.skipped.extend(
+        left_out.into_iter().map(|(_, name, _)| Skipped { place: Place::Sheet(name), reason: Reason::NoTable {} }),
+    );
+    Ok(all)
+}
+
+/// Counts what the parts really unpack to, whatever sizes they claim.
+fn refuse_bombs(bytes: &[u8]) -> Result<(), ImportError> {
+    let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
+    let mut room = FILE_MAX_BYTES as u64;
+    for at in 0..archive.len() {
+        let part = archive.by_index(at).map_err(|_| DAMAGED)?;
+        let size = io::copy(&mut part.take(room + 1), &mut io::sink()).map_err(|_| DAMAGED)?;
+        room = room.checked_sub(size).ok_or(ImportError::UnknownFormat { looks_like: LooksLike::TooLarge })?;
+    }
+    Ok(())
+}
+
+/// A sheet as text of at most `room` bytes, with `;` between cells. It is read cell by cell: two far corners must not fill the memory.
+fn table(workbook: &mut Xlsx<Cursor<&[u8]>>, name: &str, room: usize) -> Result<String, ImportError> {
+    // A chart is a sheet without cells.
+    let Ok(mut cells) = workbook.worksheet_cells_reader(name) else { return Ok(String::new()) };
+    let (mut text, mut row, mut column, mut width) = (String::new(), 0, 0, 0);
+    while let Some(cell) = cells.next_cell().map_err(|_| DAMAGED)? {
+        let (written, (next_row, next_column)) = (written(cell.get_value()), cell.get_position());
+        let (next_row, next_column) = (next_row as usize, next_column as usize);
+        if written.is_empty() {
+            continue;
+        }
+        if next_column >= COLUMNS_MAX {
+            return Err(ImportError::TooManyColumns { columns: next_column + 1 });
+        }
+        if (next_row, next_column) < (row, column) {
+            return Err(DAMAGED);
+        }
+        if text.len() + (next_row - row) + 3 * COLUMNS_MAX + written.len() > room {
+            return Err(ImportError::UnknownFormat { looks_like: LooksLike::TooLarge });
+        }
+        if next_row > row {
+            text.extend([";".repeat(width - column), "\n".repeat(next_row - row)]);
+            column = 0;
+        }
+        text.extend([";".repeat(next_column - column), written]);
+        (row, column, width) = (next_row, next_column, width.max(next_column));
+    }
+    Ok(text + &";".repeat(width - column))
+}
+
+fn written(cell: &DataRef<'_>) -> String {
+    let quoted = |text: &str| {
+        let text = text.trim().replace(['\r', '\n'], " ");
+        if text.contains([';', '"']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text }
+    };
+    match cell {
+        DataRef::Empty => String::new(),
+        DataRef::SharedString(text) => quoted(text),
+        DataRef::String(text) | DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => quoted(text),
+        DataRef::Bool(truth) => truth.to_string(),
+        DataRef::Int(number) => number.to_string(),
+        DataRef::Error(error) => error.to_string(),
+        DataRef::Float(number) => {
+            // A spreadsheet shows 15 digits; what lies behind them is the noise of binary fractions.
+            let text = format!("{number:.14e}").parse().unwrap_or(*number).to_string();
+            // 1.234 could be thousands, and 1.2340 cannot.
+            if text.split_once('.').is_some_and(|(_, fraction)| fraction.len() == 3) { text + "0" } else { text }
+        }
+        DataRef::DateTime(time) => match time.to_ymd_hms_milli() {
+            (year, month, day, 0, 0, 0, _) => format!("{year:04}-{month:02}-{day:02}"),
+            (year, month, day, hour, minute, second, _) => {
+                format!("{year:04}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02}")
+            }
+        },
+    }
+}

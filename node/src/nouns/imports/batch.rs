@@ -1,0 +1,224 @@
+//! Sends the files of one `import` to the node, one after the other, and adds up its answers.
+
+use std::{
+    collections::BTreeMap,
+    io,
+    sync::{
+        Arc, Mutex, PoisonError,
+        atomic::{AtomicU64, Ordering},
+    },
+};
+
+use allod_protocol::refusal::Code;
+use futures::stream;
+use http_body_util::{BodyExt, Full, StreamBody};
+use hyper::{
+    Method,
+    body::{Bytes, Frame},
+};
+use serde_json::{Value, json};
+use tokio::{fs::File, io::AsyncReadExt};
+
+use super::{
+    files::{self, Content, Found},
+    table_map::{self, WHICH_DAY},
+    verbs::ImportArgs,
+};
+use crate::{
+    cli::{
+        Session, asking,
+        ending::{Done, Ending},
+        forms,
+        progress::with_progress,
+    },
+    client::{Body, IMPORT_DEADLINE, Url},
+    import::LooksLike,
+    messages::{Facts, plain},
+};
+
+/// The largest file that the node takes. Bytes.
+const FILE_MAX_BYTES: u64 = 256 * 1024 * 1024;
+/// What is read from the file and sent at once. Bytes.
+const PIECE_BYTES: usize = 64 * 1024;
+/// The node's refusal of a file that no reader takes.
+const UNKNOWN: &str = "node-import-unknown";
+/// Files inside folders and archives that are named to people as not readable; JSON has all.
+const LEFT_OUT_SHOWN: u64 = 20;
+
+/// The files of one command.
+pub struct Batch<'c> {
+    session: &'c Session,
+    args: &'c ImportArgs,
+    /// The files of which something was held back, by place and name, each with what the person said about its dates.
+    held: BTreeMap<(usize, String), Option<&'static str>>,
+}
+
+impl<'c> Batch<'c> {
+    pub const fn new(session: &'c Session, args: &'c ImportArgs) -> Self {
+        Self { session, args, held: BTreeMap::new() }
+    }
+
+    /// Returns what all files brought together, and the first failure of a file that the person named.
+    pub async fn bring(&mut self) -> Done<(Value, Option<Ending>)> {
+        let screen = &self.session.screen;
+        let note = |line: String| {
+            if !screen.is_json() {
+                screen.note(&line);
+            }
+        };
+        let (mut all, mut files, mut failed, mut left_out) = (json!({}), Vec::new(), None, 0);
+        for (place, file) in files::behind(&self.args.file).enumerate() {
+            let answer = self.ask_and_send(place, &file, all["import"].as_str()).await;
+            if file.is_named && self.args.file.len() == 1 {
+                return Ok((answer?, None));
+            }
+            let name = plain(&file.name);
+            let (state, records) = match answer {
+                Ok(answer) => {
+                    let records = forms::number(&answer["records"]);
+                    if !file.is_named {
+                        note(
+                            screen.text("import-file-read", &Facts::none().text("name", name).number("count", records)),
+                        );
+                    }
+                    add(&mut all, &file.name, answer);
+                    ("read", records)
+                }
+                Err(Ending::Failed(failure)) if !matches!(failure.code(), Code::NotRunning | Code::Locked) => {
+                    let (what, attempt) = failure.two_lines(screen.lang());
+                    let is_expected = !file.is_named && failure.id() == UNKNOWN;
+                    left_out += u64::from(is_expected);
+                    if !is_expected {
+                        note(format!("{name}: {what}\n{}{attempt}", screen.word("label-try")));
+                    } else if left_out <= LEFT_OUT_SHOWN {
+                        note(format!("{name}: {what}"));
+                    }
+                    failed = failed.or((file.is_named || self.args.strict).then_some(Ending::Failed(failure)));
+                    let is_known =
+                        matches!(file.content, Content::LeftOut(LooksLike::Pdf | LooksLike::Picture | LooksLike::Mail));
+                    (if is_known { "known" } else { "unknown" }, 0)
+                }
+                Err(ending) => return Err(ending),
+            };
+            files.push(json!({ "name": file.name, "state": state, "records": records }));
+        }
+        if left_out > LEFT_OUT_SHOWN {
+            note(screen.text("import-and-more", &Facts::none().number("count", left_out - LEFT_OUT_SHOWN)));
+        }
+        all["files"] = files.into();
+        Ok((all, failed))
+    }
+
+    /// Sends those files again of which something was held back, now that the person agreed.
+    pub async fn again_with_yes(&self, import: Option<&str>) -> Done<Vec<Value>> {
+        let mut answers = Vec::new();
+        for (place, file) in files::behind(&self.args.file).enumerate() {
+            if let Some(days) = self.held.get(&(place, file.name.clone())) {
+                answers.push(self.send(&file, *days, true, import).await?);
+            }
+        }
+        Ok(answers)
+    }
+
+    /// The order of day and month is asked for each file that leaves it open, since the next one may come from another country.
+    async fn ask_and_send(&mut self, place: usize, file: &Found, import: Option<&str>) -> Done<Value> {
+        let (screen, mut days) = (&self.session.screen, None);
+        let answer = match self.send(file, None, self.args.yes, import).await {
+            Err(Ending::Failed(refused)) if refused.id() == WHICH_DAY && asking::has_terminal() => {
+                screen.note(&format!("{}: {}", plain(&file.name), refused.two_lines(screen.lang()).0));
+                days = Some(table_map::ask_days(screen).await?);
+                self.send(file, days, self.args.yes, import).await?
+            }
+            other => other?,
+        };
+        if !answer["held_back"][0].is_null() {
+            self.held.insert((place, file.name.clone()), days);
+        }
+        Ok(answer)
+    }
+
+    /// One file to the node, and what the node made of it. `import` is the import that the file belongs to.
+    async fn send(&self, file: &Found, days: Option<&str>, yes: bool, import: Option<&str>) -> Done<Value> {
+        let Self { session, args, .. } = self;
+        let mut url = Url::new("/v1/import")
+            .with("name", &file.name)
+            .with_some("format", args.format.as_deref())
+            .with_some("kind", args.kind.as_deref())
+            .with_some("map", table_map::text(args.map.as_deref(), days)?.as_deref())
+            .with_some("about", args.about.as_deref())
+            .with_some("import", import);
+        for (name, is_set) in [("dry_run", args.dry_run), ("me", args.me), ("yes", yes)] {
+            if is_set {
+                url = url.with(name, "true");
+            }
+        }
+        let path = match &file.content {
+            Content::OnDisk(path) => path,
+            Content::Unpacked(bytes) => {
+                let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
+                return session.call(Method::POST, &url, body, IMPORT_DEADLINE).await;
+            }
+            Content::LeftOut(what) => {
+                return Err(Ending::failed(Code::Invalid, UNKNOWN, Facts::none().text("looks_like", what.as_str())));
+            }
+        };
+        let file = File::open(path).await.map_err(|error| Ending::file(path, &error))?;
+        let size = file.metadata().await.map_err(|error| Ending::file(path, &error))?.len();
+        if size > FILE_MAX_BYTES {
+            let facts =
+                Facts::none().text("path", path.display().to_string()).number("mebibytes", FILE_MAX_BYTES >> 20);
+            return Err(Ending::failed(Code::TooLarge, "cli-file-too-large", facts));
+        }
+        let reading = Arc::new(Reading::default());
+        let call = session.call(Method::POST, &url, body(file, Arc::clone(&reading)), IMPORT_DEADLINE);
+        let answer = with_progress(&session.screen, call, &reading.sent, size).await;
+        // A file that ends in an error breaks the call off: no fault of the node.
+        let failed = reading.failed.lock().unwrap_or_else(PoisonError::into_inner).take();
+        failed.map_or(answer, |error| Err(Ending::file(path, &error)))
+    }
+}
+
+/// Adds what one file brought to what those before it did.
+fn add(all: &mut Value, name: &str, mut answer: Value) {
+    for skipped in answer["skipped"].as_array_mut().into_iter().flatten() {
+        skipped["file"] = name.into();
+    }
+    let Value::Object(members) = answer else { return };
+    for (key, value) in members {
+        match (&mut all[key.as_str()], value) {
+            (Value::Array(known), Value::Array(more)) => known.extend(more),
+            (known @ Value::Number(_), Value::Number(more)) => {
+                *known = (forms::number(known) + more.as_u64().unwrap_or_default()).into();
+            }
+            (known @ Value::Null, value) => *known = value,
+            _ => {}
+        }
+    }
+}
+
+/// How far a file was read, and why no further.
+#[derive(Default)]
+struct Reading {
+    sent: AtomicU64,
+    failed: Mutex<Option<io::Error>>,
+}
+
+fn body(file: File, reading: Arc<Reading>) -> Body {
+    let pieces = stream::unfold((file, reading), |(mut file, reading)| async move {
+        let mut piece = vec![0; PIECE_BYTES];
+        match file.read(&mut piece).await {
+            Ok(0) => None,
+            Ok(read) => {
+                piece.truncate(read);
+                reading.sent.fetch_add(read as u64, Ordering::Relaxed);
+                Some((Ok(Frame::data(Bytes::from(piece))), (file, reading)))
+            }
+            Err(error) => {
+                let told = io::Error::from(error.kind());
+                *reading.failed.lock().unwrap_or_else(PoisonError::into_inner) = Some(error);
+                Some((Err(told), (file, reading)))
+            }
+        }
+    });
+    Body::Raw(StreamBody::new(pieces).boxed_unsync())
+}
