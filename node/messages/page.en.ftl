@@ -293,7 +293,7 @@ page-import-only-here = All of it is only here.
 page-import-is-new = New
 page-import-changed = Changed
 page-import-before = As before
-page-import-left-out = Left out
+page-import-left-out = Left out or worth a look
 page-import-held = { $count ->
         [one] One value waits for you.
        *[other] { $count } values wait for you.

@@ -292,7 +292,7 @@ page-import-only-here = Tout cela n’est qu’ici.
 page-import-is-new = Nouveau
 page-import-changed = Changé
 page-import-before = Comme avant
-page-import-left-out = Laissé de côté
+page-import-left-out = Laissé de côté ou à vérifier
 page-import-held = { $count ->
         [one] Une valeur vous attend.
        *[other] { $count } valeurs vous attendent.

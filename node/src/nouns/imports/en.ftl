@@ -199,9 +199,9 @@ import-look = To look at it: allod get { SHELL($record) }
 import-look-at-kind = To look at them: allod list { $kind }
 import-look-at-all = To look at them: allod list
 import-left-out = { $count } { $count ->
-    [one] part of the file was
-   *[other] parts of the file were
- } left out:
+    [one] part was left out or needs
+   *[other] parts were left out or need
+ } a look:
 import-would-reach = This would change what { $peers } { $count ->
     [one] has
    *[other] have

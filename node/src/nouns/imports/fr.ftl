@@ -199,8 +199,8 @@ import-look = Pour voir la fiche : allod get { SHELL($record) }
 import-look-at-kind = Pour voir les fiches : allod list { $kind }
 import-look-at-all = Pour voir les fiches : allod list
 import-left-out = { $count } { $count ->
-    [one] partie du fichier a été laissée de côté :
-   *[other] parties du fichier ont été laissées de côté :
+    [one] passage laissé de côté ou à vérifier :
+   *[other] passages laissés de côté ou à vérifier :
  }
 import-would-reach = Cela changerait ce que { $peers } { $count ->
     [one] a
