@@ -316,7 +316,7 @@ impl Actors<'_> {
             .collect();
         self.say(|world| format!("{} imports {count} records", world.name(node)));
         // Now and then nobody said yes: what others have stays as it was.
-        let consent = if count % 3 == 0 { Consent::Missing } else { Consent::Given };
+        let consent = if count.is_multiple_of(3) { Consent::Missing } else { Consent::Given };
         let source = "bank.csv".to_owned();
         let command = Command::Import(ImportPage { items, source, consent, ..ImportPage::default() });
         let done = self.long_job("import cut off", node, command);

@@ -96,6 +96,7 @@ pub enum Stopped {
 
 /// What came of a command.
 #[derive(Debug)]
+#[allow(clippy::large_enum_variant, reason = "nearly every one is an answer, and none is stored")]
 pub enum Came {
     Answer(Outcome),
     /// The node stopped before it answered: nobody knows whether it was done.

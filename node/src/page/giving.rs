@@ -63,7 +63,7 @@ async fn first(guest: Guest, Path(id): Path<String>) -> Shown {
         (false, _) => ("page-give-back-title", "page-give-back-what"),
     };
     let content = html! {
-        (back(&company_path(peer), &bdi(peer)))
+        (back(&company_path(peer), bdi(peer)))
         div.top {
             h1 { (speech.say(title, [("peer", bdi(peer).into())])) }
             p.lead { (mention_own(speech, &texts(&grant["selectors"]))) }

@@ -188,7 +188,8 @@ fn full_date(speech: &Speech, date: Date) -> String {
 /// Things for a person out of selectors and their values. Fields of one address become one thing where there are several of them.
 #[must_use]
 pub fn gather<'a>(speech: &Speech, fields: impl IntoIterator<Item = (&'a str, Option<&'a Value>)>) -> Vec<Thing> {
-    let mut things: Vec<(String, Thing, Vec<(usize, String)>)> = Vec::new();
+    type Parts = Vec<(usize, String)>;
+    let mut things: Vec<(String, Thing, Parts)> = Vec::new();
     for (selector, field) in fields {
         let value = field.map_or_else(String::new, |field| value(speech, field));
         let (kind, id, name) = parts(selector);
