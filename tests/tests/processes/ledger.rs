@@ -71,7 +71,7 @@ struct Payment {
 fn payment(number: usize) -> Payment {
     let number = number - usize::from(number % 11 == 1);
     let (bank, turn) = (number % BANKS.len(), number / BANKS.len());
-    let cents = (1 + number * 7919 % 250_000) as i64 * if turn % 5 == 0 { 1 } else { -1 };
+    let cents = (1 + number * 7919 % 250_000) as i64 * if turn.is_multiple_of(5) { 1 } else { -1 };
     Payment {
         bank,
         month: 1 + turn % 6,

@@ -431,7 +431,7 @@ proptest! {
                 let phones: Vec<String> = phones.iter().map(|phone| format!("{phone}{person}")).collect();
                 let phones: Vec<&str> = phones.iter().map(String::as_str).collect();
                 let uid = if uids { person.to_string() } else { String::new() };
-                let mut card = card(&uid, if person % 2 == 0 { "Jan Novak" } else { "Ana" }, &phones);
+                let mut card = card(&uid, if person.is_multiple_of(2) { "Jan Novak" } else { "Ana" }, &phones);
                 let fields = card.fields.clone();
                 // The name stays in front: the ids of this test's files follow from it.
                 card.fields.truncate(1);
