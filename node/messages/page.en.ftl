@@ -145,7 +145,7 @@ page-now-title = Allod is yours{ $named ->
        *[other] , { $name }
     }. What now?
 page-now-import = Bring in a file
-page-now-import-how = From your phone or your bank. Allod reads it on this computer, and you find everything again.
+page-now-import-how = From your phone or your bank. Allod reads it on this computer, and you can search all of it.
 page-now-connect = Connect a company
 page-now-connect-how = It gave you a code or a link for Allod. Connecting lends nothing.
 page-now-no-hurry = No hurry. Both are also under My data and Companies.
@@ -263,11 +263,11 @@ page-remove-not = Leave it
 page-removed = Removed.
 
 page-import-title = Bring in a file
-page-import-lead = Allod reads it on this computer. Nothing is sent to anyone.
+page-import-lead = Allod reads it on this computer. The file is not sent to anyone.
 page-import-choose = Choose files, or drop them here
 page-import-several = Several at once, or an archive as it came.
 page-import-read = Read them
-page-import-kind = Allod doesn’t know what is in the file?
+page-import-kind = If Allod doesn’t recognise your file
 page-import-kind-what = What are the rows?
 page-import-kind-self = Let Allod find out
 page-import-where = Where to find such files
@@ -286,10 +286,10 @@ page-import-new = { $count ->
        *[other] { $count } new records
     }
 page-import-files = { $read ->
-        [one] { $read } of { $count } files is read
-       *[other] { $read } of { $count } files are read
+        [one] { $read } of { $count } files was read
+       *[other] { $read } of { $count } files were read
     }
-page-import-only-here = All of it is only here.
+page-import-only-here = It is saved on this computer. Companies get only what you lend them.
 page-import-is-new = New
 page-import-changed = Changed
 page-import-before = As before
@@ -327,15 +327,15 @@ page-undo-held-do = Undo these too
 page-import-see = See what came in
 page-import-more = Bring in more
 page-undo = Undo
-page-undo-this = Undo this
+page-undo-this = Undo all that you just brought in
 page-undo-title = Undo what { $file } brought?
 page-undo-when = You brought it in: { $when }.
 page-undo-new = { $count ->
-        [0] It brought nothing that was not here before.
+        [0] It brought nothing new.
         [one] The record that it brought leaves My data.
        *[other] The { $count } records that it brought leave My data.
     }
-page-undo-changed = What it changed is again as it was.
+page-undo-changed = What it changed goes back to how it was.
 page-undo-by-hand = What you changed by hand since then stays.
 page-undo-file = The file itself stays where it is. You can bring it in again.
 page-undo-do = Undo it
@@ -470,7 +470,7 @@ page-taken-title = You took back { $things }
 page-taken-title-all = It is taken back
 page-taken-you = You took it back
 page-taken-you-at = { $at }. It gets nothing new.
-page-taken-heard = { $peer } has heard it
+page-taken-heard = { $peer } has been told
 page-taken-unheard = { $peer } has not heard it yet
 page-taken-away = { $peer } can’t be reached now. It hears of this when it is back.
 page-taken-waiting = Waiting: { $peer } says that it dropped its copy

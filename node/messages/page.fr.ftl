@@ -262,12 +262,12 @@ page-remove-not = Laisser
 page-removed = Supprimé.
 
 page-import-title = Ajouter un fichier
-page-import-lead = Allod le lit sur cet ordinateur. Rien n’est envoyé à personne.
+page-import-lead = Allod le lit sur cet ordinateur. Le fichier n’est envoyé à personne.
 page-import-choose = Choisissez des fichiers, ou déposez-les ici
 page-import-several = Plusieurs à la fois, ou une archive telle que vous l’avez reçue.
 page-import-read = Les lire
-page-import-kind = Allod ne sait pas ce qu’il y a dans le fichier ?
-page-import-kind-what = Que sont les lignes ?
+page-import-kind = Si Allod ne reconnaît pas votre fichier
+page-import-kind-what = Que représentent les lignes ?
 page-import-kind-self = Laisser Allod trouver
 page-import-where = Où trouver de tels fichiers
 page-import-days = Le jour vient-il en premier, ou le mois ?
@@ -285,10 +285,10 @@ page-import-new = { $count ->
        *[other] { $count } nouvelles fiches
     }
 page-import-files = { $read ->
-        [one] { $read } fichier sur { $count } est lu
-       *[other] { $read } fichiers sur { $count } sont lus
+        [one] { $read } fichier sur { $count } a été lu
+       *[other] { $read } fichiers sur { $count } ont été lus
     }
-page-import-only-here = Tout cela n’est qu’ici.
+page-import-only-here = Tout est enregistré sur cet ordinateur. Les entreprises ne reçoivent que ce que vous leur prêtez.
 page-import-is-new = Nouveau
 page-import-changed = Changé
 page-import-before = Comme avant
@@ -326,11 +326,11 @@ page-undo-held-do = Annuler cela aussi
 page-import-see = Voir ce qui est arrivé
 page-import-more = En ajouter d’autres
 page-undo = Annuler
-page-undo-this = Annuler cela
+page-undo-this = Annuler tout cet ajout
 page-undo-title = Annuler ce que { $file } a apporté ?
 page-undo-when = Vous l’avez ajouté : { $when }.
 page-undo-new = { $count ->
-        [0] Il n’a rien apporté qui n’était déjà là.
+        [0] Il n’a rien apporté de nouveau.
         [one] La fiche qu’il a apportée quitte Mes données.
        *[other] Les { $count } fiches qu’il a apportées quittent Mes données.
     }

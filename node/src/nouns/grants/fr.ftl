@@ -112,8 +112,8 @@ revoke-done = { $peer } ne reçoit plus { $things }.
 revoke-done-undelivered = { $peer } ne reçoit pas { $things } : rien n’était encore parti.
 revoke-still-lent = { $peer } reçoit encore { $thing }, que vous aviez prêté deux fois.
     .try = allod revoke { $grant }
-revoke-heard = { $peer } en est averti, mais n’a pas encore dit avoir supprimé sa copie.
-revoke-purge-confirmed = { $peer } en est averti, et dit avoir supprimé sa copie.
+revoke-heard = { $peer } est au courant, mais n’a pas encore dit avoir supprimé sa copie.
+revoke-purge-confirmed = { $peer } est au courant et dit avoir supprimé sa copie.
 revoke-away = { $peer } est hors ligne{ $has-until ->
     [yes] {" "}et peut lire sa copie jusqu’au { $until } au plus tard.
    *[no] , et le saura à son retour.

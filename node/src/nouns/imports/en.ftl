@@ -25,7 +25,7 @@ node-import-needs-kind = What are the rows of this { $format } file?
     .try = allod import FILE --kind contact, if they are people; else transaction, consumption, document…
 node-import-no-header = Line { $line } should name the columns, but "{ $cell }" is not a name.
     .try = add a first line that names the columns, as date;amount;description
-node-import-which-day = "{ $cell }" in the column "{ $column }" may be in either of two months: no line of the file tells whether the day or the month comes first.
+node-import-which-day = "{ $cell }" in the column "{ $column }" can be read in two ways: the file does not say whether the day or the month comes first.
     .try = echo days = \"day-first\" > map.toml; allod import FILE --map map.toml # or month-first
 node-import-which-point = "{ $cell }" in the column "{ $column }" can be read in two ways: the file does not show whether cents follow a point or a comma.
     .try = echo decimal = \",\" > map.toml; allod import FILE --map map.toml # or .
@@ -359,7 +359,7 @@ import-from-bank = Get your payments from your bank
 import-how-bank =
     Open your bank’s web site and log in. Type the address yourself. Allod never asks for your bank’s password.
     Choose your account, then Download or Export. It is usually above or below the list of payments.
-    Choose CSV and the longest time. OFX, QIF, MT940, CAMT and Excel (.xlsx) work too, but PDF does not.
+    Choose CSV and the longest period. OFX, QIF, MT940, CAMT and Excel (.xlsx) work too, but PDF does not.
     Do it again every few months, in the same format. Banks keep 3 to 24 months, and files may overlap.
 import-from-contacts = Get your contacts from your phone
 import-how-contacts =

@@ -25,7 +25,7 @@ node-import-needs-kind = Que représentent les lignes de ce fichier { $format } 
     .try = allod import FICHIER --kind contact, si ce sont des personnes ; sinon transaction, consumption, document…
 node-import-no-header = La ligne { $line } devrait nommer les colonnes, mais « { $cell } » n’est pas un nom.
     .try = ajouter une première ligne qui nomme les colonnes, comme date;montant;description
-node-import-which-day = « { $cell } », dans la colonne « { $column } », peut tomber dans deux mois différents : rien dans le fichier ne dit si le jour ou le mois vient en premier.
+node-import-which-day = « { $cell } », dans la colonne « { $column } », peut se lire de deux façons : rien dans le fichier ne dit si le jour ou le mois vient en premier.
     .try = echo days = \"day-first\" > map.toml; allod import FICHIER --map map.toml # ou month-first
 node-import-which-point = « { $cell } », dans la colonne « { $column } », peut se lire de deux façons : le fichier ne dit pas si les centimes suivent un point ou une virgule.
     .try = echo decimal = \",\" > map.toml; allod import FICHIER --map map.toml # ou .

@@ -123,7 +123,7 @@ doctor-listen-ok = à l’écoute sur { $addresses } { $addresses ->
  }
 doctor-listen-local = Personne ne peut vous joindre depuis un autre ordinateur.
     .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
-doctor-listen-here = Personne ne peut vous joindre depuis un autre ordinateur, mais vous pouvez joindre les autres. Pour vous laisser joindre : allod invite
+doctor-listen-here = Personne ne peut vous joindre depuis un autre ordinateur, mais vous pouvez joindre les autres. Pour qu’on puisse vous joindre : allod invite
 doctor-listen-none = Personne ne peut vous joindre, pas même depuis cet ordinateur.
     .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-peers-ok = { $peers }, dont { $online } en ligne
@@ -131,7 +131,7 @@ doctor-peers-refused = { $peers } a répondu sans vous reconnaître. Son Allod e
     .try = l’autre ordinateur, s’il y en a un ; sinon, leur poser la question
 doctor-peers-waiting = Impossible de joindre { $peers }
     .try = allod peers show NOM
-doctor-peers-older = Vos données sont une copie plus ancienne que celle que d’autres connaissent : { $peers }. Plus rien n’est partagé avec eux.
+doctor-peers-older = Vos données sont une copie plus ancienne que celle connue de { $peers }. Plus rien n’est partagé entre vous.
     .try = la copie plus récente de vos données, si vous l’avez ; sinon allod forget NOM sur les deux ordinateurs, puis vous relier de nouveau
 doctor-peers-frozen = Votre historique diffère de celui de { $peers }.
     .try = allod forget NOM sur les deux ordinateurs, puis vous relier de nouveau

@@ -73,7 +73,7 @@ peer-pending = Vous n’êtes pas encore en relation avec { $peer } : chacun doi
 
 no-peers = Vous n’êtes encore en relation avec personne.
 calls-itself = { $name } (non vérifié)
-unproven = Ce contact dit s’appeler { $name } ; personne ne l’a vérifié.
+unproven = Son nom déclaré est { $name } ; personne ne l’a vérifié.
 about-peer = Ceci concerne { $peer }.
 online = en ligne
 never-seen = pas encore vu
