@@ -275,7 +275,7 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
         panic!("a log")
     };
     let kinds: Vec<&str> = entries.items.iter().map(|entry| entry.kind.as_str()).collect();
-    for kind in ["unreadable kind 5", "unknown kind 15"] {
+    for kind in ["unreadable kind 5", "unknown kind 4242"] {
         assert!(kinds.contains(&kind), "{kinds:?}");
     }
     for entry in &entries.items {

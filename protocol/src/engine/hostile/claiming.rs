@@ -111,7 +111,7 @@ fn a_peer_that_fills_the_disk_does_not_keep_out_the_revocation_of_another() {
     for _ in 0..10 {
         peers[0].claims(&mut ours, &Body::Unknown { kind: 999, bytes: vec![1; 8_000] }, None).unwrap();
     }
-    assert_eq!(standing(&mut ours, &peers[0]).1, [Concern::OverQuota]);
+    assert_eq!(standing(&mut ours, &peers[0]).1, [Concern::OverQuota, Concern::Newer]);
     peers[1].claims(&mut ours, &Body::Revoked(Revoked { grant: id(), selectors: vec![0] }), None).unwrap();
     assert_eq!(reads(&mut ours, &peers[1]), Err(Code::Revoked));
     assert_eq!(standing(&mut ours, &peers[1]).1, []);
