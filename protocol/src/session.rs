@@ -385,7 +385,7 @@ impl Sessions {
 
     /// Drops a session. What follows from that is the same whoever drops it: see [`Self::take_ended`].
     pub fn remove(&mut self, id: SessionRef) {
-        let Some(Session { relationship, link, renew_every, .. }) = self.live.remove(&id) else { return };
+        let Some(Session { relationship, link, renew_every, proved, .. }) = self.live.remove(&id) else { return };
         self.requests.retain(|_, (request, _)| *request != id);
         let was_newest = self.newest.get(&relationship) == Some(&id);
         if was_newest {
@@ -397,6 +397,10 @@ impl Sessions {
                 self.stirred.push(other);
                 self.newest.insert(relationship, other);
             }
+        }
+        // What was on its way in this session may be lost. A request in the one that remains shows what has to be resent.
+        if proved && let Some(remaining) = self.of(relationship).and_then(|id| self.get_mut(id)) {
+            remaining.wanted = true;
         }
         let gone = (was_newest && !self.is_live(relationship)).then_some(relationship);
         self.ended.push(EndedSession { link, gone });

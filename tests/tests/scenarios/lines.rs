@@ -160,3 +160,19 @@ fn a_change_reaches_a_vendor_by_a_hint_over_a_third_node() {
     world.run_for(Duration::from_secs(10));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Nice");
 }
+
+#[test]
+fn what_a_dead_connection_carried_is_resent_over_the_one_that_remains() {
+    let (mut world, alice, shop, grant) = super::restoring::lent(190);
+    let [_, newest] = [(); 2].map(|()| {
+        let mut peer = allod_tests::evil::Evil::takes_over(&mut world, shop, alice);
+        let level = peer.message(&world, Vec::new());
+        peer.says(&mut world, &level);
+        peer.link()
+    });
+    world.revoke(alice, &grant);
+    world.wiretap = Some(Vec::new());
+    world.break_link(newest);
+    world.run_for(Duration::from_secs(5));
+    assert!(world.wiretap.iter().flatten().any(|frame| frame.from == alice && !frame.is_answer));
+}

@@ -20,9 +20,23 @@ fn two_seeds_live_two_lives() {
 /// Each found a fault once: of the engine, or of what was expected of it.
 #[test]
 fn lives_that_failed_once_do_not_fail_again() {
-    for seed in
-        [44, 83, 160, 167, 837, 1_823, 1_911, 2_623, 101_175, 900_000_254, 900_001_975, 910_000_229, 910_003_029]
-    {
+    for seed in [
+        44,
+        83,
+        160,
+        167,
+        837,
+        1_823,
+        1_911,
+        2_623,
+        101_175,
+        900_000_254,
+        900_001_975,
+        910_000_229,
+        910_003_029,
+        940_000_041,
+        940_000_225,
+    ] {
         Life::of(seed).live();
     }
 }
