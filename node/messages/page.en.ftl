@@ -375,6 +375,7 @@ page-resume = Lend it again
 page-doubt-paused = { $peer } says it restored its data from a copy. In case that copy was stolen, it gets nothing from you until { $at }. Before you say yes, ask { $peer } whether it did this.
 page-doubt-backup-waits = A computer says it is { $peer }, restored from a copy that last heard from you on { $at }. It gets nothing unless you say yes. Before you say yes, ask { $peer } whether it did this.
 page-doubt-rival = On { $at } a second computer said it was { $peer }, and was turned away. Somebody may have a copy of that data. Ask { $peer }. If a copy was stolen, end the connection and connect again.
+page-doubt-rival-let-in = On { $at } two computers said they were { $peer }, and a restored copy has since taken its place. If you do nothing, it gets what you lend within three days. Ask { $peer }.
 page-doubt-contested = Two computers say they are { $peer }. Nothing more is shared with either of them. End the connection, then connect again with the real { $peer }.
 page-doubt-we-are-replaced = { $peer } says that another computer has taken your place with a copy of your data. Nothing more is shared with { $peer }. Tell { $peer }. End the connection on both sides, then connect again.
 page-doubt-we-are-contested = { $peer } has met two computers that say they are you, and shares nothing more with either. Stop Allod on your old computer. End the connection, then connect again.

@@ -49,9 +49,10 @@ impl Doubts {
     pub(crate) fn shown(&self, now: Timestamp) -> impl Iterator<Item = DoubtView> {
         let is_recent = |at: &Timestamp| now.since(*at) < FORMER_KEYS_KEPT;
         let waiting = self.waiting.filter(|offer| !offer.is_accepted && is_recent(&offer.last_offered));
+        let rival = if self.paused_until.is_some() { "doubt-rival-let-in" } else { "doubt-rival" };
         let all = [
             waiting.map(|offer| ("doubt-backup-waits", Some(offer.backup_at))),
-            self.rival_at.filter(is_recent).map(|at| ("doubt-rival", Some(at))),
+            self.rival_at.filter(is_recent).map(|at| (rival, Some(at))),
             self.paused_until.map(|until| ("doubt-paused", Some(until))),
             match self.theirs {
                 Some((Doubt::Contested, _)) => Some(("doubt-we-are-contested", None)),

@@ -54,6 +54,7 @@ const LINES: Lines = &[
     ("doubt-contested", &["peer"]),
     ("doubt-backup-waits", &["peer", "at"]),
     ("doubt-rival", &["peer", "at"]),
+    ("doubt-rival-let-in", &["peer", "at"]),
     ("doubt-paused", &["peer", "at"]),
     ("doubt-we-are-replaced", &["peer"]),
     ("doubt-we-are-contested", &["peer"]),

@@ -96,6 +96,7 @@ impl Admitted {
     /// To be called once the keys are replaced, and before any entry of the new log is acted upon.
     pub(crate) fn taken(self, tx: &mut Tx<'_>, relationship: &mut Relationship) {
         let was_restored = relationship.frozen == Some(Freeze::ContestedWhileRestored);
+        let rival_at = relationship.doubts.rival_at;
         relationship.doubts = Doubts::default();
         if relationship.is_contested() {
             // Our person chose between the claimants, so the others can't freeze the relationship again.
@@ -105,6 +106,7 @@ impl Admitted {
         } else if relationship.state != PeerState::Closed {
             self.former.keep(tx, relationship.id, self.replaces);
             if !self.by_our_person {
+                relationship.doubts.rival_at = rival_at;
                 relationship.doubts.paused_until = Some(tx.wall().after(RESTORE_PAUSE));
             }
         }

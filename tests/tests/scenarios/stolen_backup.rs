@@ -64,7 +64,7 @@ fn a_thief_is_passed_over_while_the_owner_is_connected_and_all_three_are_told() 
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
     world.stop(alice);
     world.run_for(A_WHILE);
-    assert_eq!(doubts(&mut world, shop, alice), ["doubt-paused"], "he is no longer said to be turned away");
+    assert_eq!(doubts(&mut world, shop, alice), ["doubt-rival-let-in", "doubt-paused"]);
 }
 
 #[test]

@@ -18,7 +18,7 @@ pub const BACKUP_WAITS: &str = "doubt-backup-waits";
 /// One doubt.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct DoubtJson {
-    /// Ours about the peer: `doubt-paused`, `doubt-backup-waits`, `doubt-rival`, `doubt-contested`. The peer's about us begin with `doubt-we-`.
+    /// Ours about the peer: `doubt-paused`, `doubt-backup-waits`, `doubt-rival`, `doubt-rival-let-in`, `doubt-contested`. The peer's about us begin with `doubt-we-`.
     pub id: String,
     /// The end of the pause, the date of the backup, or when the second computer was seen.
     pub at: Option<String>,
