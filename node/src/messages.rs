@@ -197,6 +197,15 @@ impl Messages {
                         arguments.set(name.clone(), self.word(&format!("purpose-{text}")));
                         continue;
                     }
+                    if name == "purposes" {
+                        // The term stays beside its words, since it is what --purpose takes.
+                        let said = |term: &str| match format!("purpose-{term}") {
+                            id if self.has(&id) => format!("{} ({term})", self.word(&id)),
+                            _ => plain(term),
+                        };
+                        arguments.set(name.clone(), text.split(", ").map(said).collect::<Vec<_>>().join(", "));
+                        continue;
+                    }
                     if name == SKIP && text.starts_with(SKIPS) && self.has(text) {
                         arguments.set(name.clone(), self.text(text, &facts.without(SKIP)));
                         continue;

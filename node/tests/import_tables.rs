@@ -132,6 +132,11 @@ fn what_only_a_person_knows_is_asked_once() {
     let hints = Hints { maps: Some(&maps), ..Hints::of("x.csv", None, None) };
     let next = import::read("Details;Date;Amount\nTea;06/03/2024;-3,10\n".as_bytes(), hints).unwrap();
     assert_eq!(column(&next, "date amount"), ["2024-03-06 -3.1"], "the same columns in another order");
+    let other = import::read(b"Date;Details;Amount\n03/04/2024;Tea;-1\n03/25/2024;Bus;-2\n", hints).unwrap();
+    assert_eq!(column(&other, "date"), ["2024-03-04", "2024-03-25"], "a file that proves its order is believed");
+
+    TableMaps::load(home.path()).forget_days(home.path()).unwrap();
+    assert!(TableMaps::load(home.path()).is_empty());
 }
 
 #[test]

@@ -30,7 +30,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
         days.observe(&payment.day());
         numbers.observe(payment.amount());
     }
-    let days = hints.map.and_then(|map| map.day_order()).unwrap_or(days);
+    let days = days.or_said(hints.map.and_then(|map| map.day_order()));
     let numbers = hints.map.and_then(|map| map.point()).unwrap_or(numbers);
     let number = |text: &str| numbers.amount(text).map(|amount| amount.signed());
     for payment in payments {

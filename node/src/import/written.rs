@@ -314,6 +314,11 @@ impl Days {
         Self { day_first: self.day_first || other.day_first, month_first: self.month_first || other.month_first }
     }
 
+    /// What the cells prove, or else what a person said: that may have been about another file.
+    pub(super) fn or_said(self, said: Option<Self>) -> Self {
+        said.filter(|_| self.day_first == self.month_first).unwrap_or(self)
+    }
+
     /// Whether this is a day that the others do not tell how to read.
     pub(super) fn is_unclear(self, text: &str) -> bool {
         self.date(text, Some(20)).is_none() && Self::in_order(true).date(text, Some(20)).is_some()

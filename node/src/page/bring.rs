@@ -168,8 +168,7 @@ async fn read(guest: Guest, mut form: Multipart) -> Shown {
     }
     let mut outcomes = Vec::new();
     for (name, bytes) in files {
-        let brought = bring_all(&guest, name, bytes, &kind).await;
-        outcomes.extend(brought.map_err(|error| guest.trouble(&error))?);
+        bring_all(&guest, name, bytes, &kind, &mut outcomes).await.map_err(|error| guest.trouble(&error))?;
     }
     if outcomes.is_empty() {
         return Ok(Redirect::to("/import").into_response());
@@ -178,17 +177,34 @@ async fn read(guest: Guest, mut form: Multipart) -> Shown {
     Ok(Redirect::to("/import/done").into_response())
 }
 
-/// Brings in a file, or all files of an archive as one import.
-async fn bring_all(guest: &Guest, name: String, bytes: Bytes, kind: &str) -> Result<Vec<Outcome>, ClientError> {
+/// The files of one form are one import, and are undone together.
+fn import_of(outcomes: &[Outcome]) -> Option<&str> {
+    outcomes.iter().find_map(|outcome| outcome.read.as_ref().ok()?["import"].as_str())
+}
+
+/// Where the next file of that import goes.
+fn next_of(outcomes: &[Outcome]) -> Url {
+    Url::new("/v1/import").with_some("import", import_of(outcomes))
+}
+
+/// Brings in a file, or all files of an archive.
+async fn bring_all(
+    guest: &Guest,
+    name: String,
+    bytes: Bytes,
+    kind: &str,
+    outcomes: &mut Vec<Outcome>,
+) -> Result<(), ClientError> {
     let Some(mut archive) = Archive::open(Cursor::new(bytes.clone()), bytes.len() as u64) else {
-        return Ok(vec![bring(guest, Url::new("/v1/import"), name, bytes, kind).await?]);
+        let outcome = bring(guest, next_of(outcomes), name, bytes, kind).await?;
+        outcomes.push(outcome);
+        return Ok(());
     };
-    let (mut outcomes, mut import) = (Vec::new(), None);
     while let Ok((Some(Member { name, content }), rest)) =
         tokio::task::spawn_blocking(move || (archive.next(), archive)).await
     {
         archive = rest;
-        let url = Url::new("/v1/import").with_some("import", import.as_deref());
+        let url = next_of(outcomes);
         let outcome = match content {
             Ok(bytes) => bring(guest, url, name, bytes.into(), kind).await?,
             Err(looks_like) => {
@@ -196,10 +212,9 @@ async fn bring_all(guest: &Guest, name: String, bytes: Bytes, kind: &str) -> Res
                 Outcome { name, read: Err(why), is_packed: true, waiting: None }
             }
         };
-        import = import.or_else(|| Some(outcome.read.as_ref().ok()?["import"].as_str()?.to_owned()));
         outcomes.push(Outcome { is_packed: true, ..outcome });
     }
-    Ok(outcomes)
+    Ok(())
 }
 
 async fn bring(guest: &Guest, url: Url, name: String, bytes: Bytes, kind: &str) -> Result<Outcome, ClientError> {
@@ -218,11 +233,11 @@ async fn bring(guest: &Guest, url: Url, name: String, bytes: Bytes, kind: &str) 
 /// Reads a file again, now that the person said whether its dates begin with the day.
 async fn choose_days(guest: Guest, sent: Sent) -> Shown {
     let mut outcomes = guest.outcomes();
+    let url = next_of(&outcomes).with("map", &format!("days = {:?}", sent.one("days")));
     if let Some(outcome) =
         outcomes.iter_mut().find(|outcome| outcome.waiting.is_some() && outcome.name == sent.one("file"))
         && let Some((bytes, kind)) = outcome.waiting.take()
     {
-        let url = Url::new("/v1/import").with("map", &format!("days = {:?}", sent.one("days")));
         *outcome =
             bring(&guest, url, outcome.name.clone(), bytes, &kind).await.map_err(|error| guest.trouble(&error))?;
         *guest.page.0.brought.0.lock().unwrap_or_else(PoisonError::into_inner) = outcomes;
@@ -234,6 +249,9 @@ async fn choose_days(guest: Guest, sent: Sent) -> Shown {
 fn files_of(speech: &Speech, import: &Value) -> String {
     match &texts(&import["files"])[..] {
         [] => speech.text("page-import-unnamed", []),
+        [first, others @ ..] if others.len() > 2 => {
+            speech.text("import-names-more", [("names", (&first[..]).into()), ("count", others.len().into())])
+        }
         files => files.join(", "),
     }
 }
@@ -393,7 +411,9 @@ async fn done(guest: Guest) -> Shown {
             }
         }
         @if read == 0 && shown.iter().all(|one| one.waiting.is_none()) { (file_form(&guest)) }
-        @else if read > 0 { div.actions { a.button href="/data" { (speech.word("page-import-see")) } a href="/import" { (speech.word("page-import-more")) } } }
+        @else if read > 0 { div.actions { a.button href="/data" { (speech.word("page-import-see")) } a href="/import" { (speech.word("page-import-more")) }
+            @if let Some(id) = import_of(&outcomes) { a href={ "/import/" (id) "/undo" } { (speech.word("page-undo-this")) } }
+        } }
     };
     Ok(guest.screen(Room::Data, &speech.text("page-import-title", []), &content))
 }
@@ -409,7 +429,11 @@ fn file(speech: &Speech, answer: &Value) -> Markup {
         if count > 4 && !names.is_empty() {
             names.push(speech.say("page-others", [("count", (count - names.len() as u64).into())]));
         }
-        html! { @if !names.is_empty() { p.yours { (speech.list(&names)) } } }
+        let kind = text(&answer["brought"][0]["record"]).split_once('/').filter(|_| state == "new");
+        html! {
+            @if !names.is_empty() { p.yours { (speech.list(&names)) } }
+            @else if let Some((kind, _)) = kind { p.soft { (things::kind_label(speech, kind)) } }
+        }
     };
     let line = |id: &str, state: &str| html! { @let count = number(&answer[state]); @if count > 0 { li { div.row { h3.name { (speech.word(id)) } p.end { (speech.amount(&count.to_string())) } } (names(state, count)) } } };
     html! {
@@ -430,7 +454,6 @@ fn file(speech: &Speech, answer: &Value) -> Markup {
                 }
             }
         }
-        @if let Some(id) = answer["import"].as_str() { p { a href={ "/import/" (id) "/undo" } { (speech.word("page-undo-this")) } } }
     }
 }
 

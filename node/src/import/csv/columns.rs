@@ -352,7 +352,7 @@ impl Columns {
         let all_days = of_type(Type::Date).fold(Days::default(), |all, column| all.and(column.days));
         let all_numbers = of_type(Type::Decimal).fold(Numbers::default(), |all, column| all.and(column.numbers));
         for column in &mut self.0 {
-            column.days = days.unwrap_or_else(|| column.days.or(all_days));
+            column.days = column.days.or(all_days).or_said(days);
             column.numbers = point.unwrap_or_else(|| column.numbers.or(all_numbers));
             let title = || column.title.clone();
             match (column.value_type, &column.seen.unclear_day, &column.seen.unclear_number) {

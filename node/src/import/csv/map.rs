@@ -137,6 +137,17 @@ impl TableMaps {
             return Ok(());
         }
         self.0.insert(shape, map);
+        self.save(home)
+    }
+
+    /// Forgets the maps that only say the order of day and month, so that a wrong answer can be given again after an undo.
+    pub fn forget_days(&mut self, home: &Path) -> io::Result<()> {
+        let before = self.0.len();
+        self.0.retain(|_, map| map.days.is_none() || map.decimal.is_some() || !map.columns.is_empty());
+        if self.0.len() == before { Ok(()) } else { self.save(home) }
+    }
+
+    fn save(&self, home: &Path) -> io::Result<()> {
         let text = toml::to_string(self).expect("titles and words are TOML");
         replace_file(&home.join(FILE), text.as_bytes())
     }

@@ -227,10 +227,7 @@ async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(f
         let imported = import::read(&file, hints)?;
         if let (Some(map), Some(shape), false) = (map, &imported.shape, dry_run) {
             let map = TableMap { kind: kind.or_else(|| map.kind.clone()), ..map.clone() };
-            maps.remember(&home, shape.clone(), map).map_err(|error| {
-                let path = home.display().to_string();
-                Failure::from(NodeRefusal::HomeIo { path, detail: error.to_string() })
-            })?;
+            maps.remember(&home, shape.clone(), map).map_err(|error| unwritten(&home, &error))?;
         }
         Ok(imported)
     };
@@ -272,6 +269,10 @@ async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(f
         held_back: all.held_back.into_iter().map(HeldBackJson::from).collect(),
         held_back_more: all.held_back_more,
     }))
+}
+
+fn unwritten(home: &std::path::Path, error: &std::io::Error) -> Failure {
+    NodeRefusal::HomeIo { path: home.display().to_string(), detail: error.to_string() }.into()
 }
 
 fn add(all: &mut ImportedView, page: ImportedView) {
@@ -347,6 +348,9 @@ async fn undo(State(api): State<Api>, PathPart(id): PathPart, Body(request): Bod
         kept += page.kept;
         hold_back(&mut held_back, &mut held_back_more, page.held_back, page.held_back_more);
         if page.next.is_none() {
+            let home = api.node().home().to_owned();
+            let forget = move || TableMaps::load(&home).forget_days(&home).map_err(|error| unwritten(&home, &error));
+            tokio::task::spawn_blocking(forget).await.unwrap_or_else(|_| Err(unexpected("undo")))?;
             // The index begins anew: it may have been in any record.
             *api.index().lock().await = None;
             return Ok(Json(UndoneJson {
