@@ -19,7 +19,7 @@ use crate::{
 /// which grants have something to say, and of whom they are.
 ///
 /// # Errors
-/// [`Refusal::NoRecord`].
+/// [`crate::refusal::Refusal::NoRecord`].
 pub(crate) fn records(
     tx: &mut Tx<'_>,
     records: &[(RecordPath, Whose)],

@@ -2,7 +2,7 @@
 //!
 //! No bank has a reader of its own. What tables call things stands in `protocol/schemas` and in `words.toml`; the rest is found in the file:
 //! the encoding, the separator, the line that names the columns, how days and numbers are written, which way money went. What the file
-//! does not tell is asked, see [`map::Map`]. Each line that is left out is named with the reason.
+//! does not tell is asked, see [`map::TableMap`]. Each line that is left out is named with the reason.
 //!
 //! Reading goes twice over the text: once for what the columns hold, once for the rows.
 

@@ -1,8 +1,8 @@
 //! Records that come in many at once: what one step of an import does.
 //!
-//! An import never hands out a wrong value. Which record an item is follows from what identifies it ([`who`]), which field a value belongs to
-//! from the values that are there ([`places`]). A value that the last import brought too is no news: what a person made of it since stays
-//! ([`brought`]). Where news would reach somebody who has the field, it waits until our person says yes ([`holders`]).
+//! An import never hands out a wrong value. Which record an item is follows from what identifies it (`who`), which field a value belongs to
+//! from the values that are there (`places`). A value that the last import brought too is no news: what a person made of it since stays
+//! (`brought`). Where news would reach somebody who has the field, it waits until our person says yes (`holders`).
 
 mod holders;
 mod places;
