@@ -195,7 +195,7 @@ impl Source {
     /// # Errors
     /// As [`Source::read`], and when both are not the same.
     pub async fn read_new(&self, screen: &Screen) -> Done<Zeroizing<String>> {
-        let new = self.read(screen, screen.word("ask-new-passphrase")).await?;
+        let new = crate::daemon::passphrase::checked(self.read(screen, screen.word("ask-new-passphrase")).await?)?;
         if matches!(self, Self::Terminal) && hidden(screen.word("ask-passphrase-again")).await? != new {
             return Err(Ending::failed(Code::Locked, "cli-passphrases-differ", Facts::none()));
         }

@@ -419,6 +419,30 @@ fn a_weak_passphrase_is_warned_of_and_a_wrong_one_refused_before_a_new_one_is_ty
 }
 
 #[test]
+fn an_empty_passphrase_is_refused_at_once() {
+    if !has_script() {
+        return;
+    }
+    let talk = talk(&[], "passphrase", &[(": ", "first"), ("New passphrase: ", "")]);
+    assert!(talk.status == 2 && !talk.screen.contains("Type it again"), "{}", talk.screen);
+}
+
+#[test]
+fn who_asks_and_why_is_said_before_the_first_question() {
+    if !has_script() {
+        return;
+    }
+    let asked = answer(
+        ("GET", "/v1/asks/a-9k"),
+        r#"{"ask": "a-9k2m3n4p", "peer": "acme", "direction": "in", "state": "open", "reason": "order 7",
+            "selectors": [{"selector": "contact/me/phone", "required": true}],
+            "alike": [{"selector": "contact/me/phone", "path": "contact/moi/tel", "value": "0611"}]}"#,
+    );
+    let screen = talk(&[asked, acme()], "answer a-9k", &[(YES_NO, "n")]).screen;
+    assert!(screen.split_once("Copy it to").is_some_and(|(before, _)| before.contains("order 7")), "{screen}");
+}
+
+#[test]
 fn two_passphrases_that_differ_are_none() {
     if !has_script() {
         return;

@@ -310,16 +310,16 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
     if detail.ask.state != "open" {
         return Err(Refusal::AskIsOver { id: detail.ask.ask, state: detail.ask.state }.into());
     }
-    let AskDetailJson { ask, mut values, .. } = with_alike(session, detail, consent == Consent::Asked).await?;
-    let peer = forms::text(&ask.peer);
+    let peer = forms::text(&detail.ask.peer);
     let mut unproven = None;
     if consent != Consent::Given {
         let known = session.fetch(&Url::new("/v1/peers").part(&peer)).await?;
         shown::can_be_lent_to(&known)?;
         consent.required()?;
         unproven = Some(shown::unproven(screen, &known));
-        say_who_asks(screen, &ask);
+        say_who_asks(screen, &detail.ask);
     }
+    let AskDetailJson { ask, mut values, .. } = with_alike(session, detail, consent == Consent::Asked).await?;
     let unset = unset(&ask, &values);
     let chosen = choose(session, &ask, &unset, args.only, consent).await?;
     if chosen.is_empty() {

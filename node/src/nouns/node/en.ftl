@@ -18,6 +18,7 @@ cli-doctor-found = { $count } { $count ->
 
 init-done = Allod is ready, { $name }. Your data is in { $home }.
 init-phrase = These 24 words open your data if you forget the passphrase. Write them on paper: they are not shown again.
+init-phrase-alone = You need these 24 words to open a copy of your data. Write them on paper: they are not shown again.
 init-next = What to do next:
     {"  "}allod run       starts Allod. Leave that window open, and open another one for the rest.
     {"  "}allod me        notes your name, address and phone, for you to lend.

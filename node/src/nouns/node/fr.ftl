@@ -18,6 +18,7 @@ cli-doctor-found = { $count } { $count ->
 
 init-done = C’est prêt, { $name }. Vos données sont dans { $home }.
 init-phrase = Ces 24 mots ouvrent vos données si vous oubliez la phrase de passe. Écrivez-les sur papier : ils ne seront plus montrés.
+init-phrase-alone = Il vous faudra ces 24 mots pour ouvrir une copie de vos données. Écrivez-les sur papier : ils ne seront plus montrés.
 init-next = Et maintenant :
     {"  "}allod run       démarre Allod. Laissez cette fenêtre ouverte et ouvrez-en une autre pour la suite.
     {"  "}allod me        note votre nom, votre adresse et votre téléphone, que vous pourrez prêter.

@@ -84,7 +84,8 @@ pub async fn init(session: &Session, args: InitArgs) -> Done {
     daemon::init(options, |made| {
         // A reader that has gone away saw no phrase either: no home is made for nobody.
         let unseen = || Ending::failed(Code::Failed, "cli-phrase-unseen", Facts::none().text("home", &home));
-        show_new(screen, made, args.kind, &home).map_err(|_| unseen())
+        show_new(screen, made, args.kind, &home, if args.no_passphrase { "init-phrase-alone" } else { "init-phrase" })
+            .map_err(|_| unseen())
     })
 }
 
@@ -104,14 +105,14 @@ async fn own_name(screen: &Screen, kind: Kind) -> Done<String> {
     }
 }
 
-fn show_new(screen: &Screen, made: &daemon::Initialised, kind: Kind, home: &str) -> Done {
+fn show_new(screen: &Screen, made: &daemon::Initialised, kind: Kind, home: &str, about_words: &str) -> Done {
     let words: Vec<&str> = made.phrase.split_whitespace().collect();
     if screen.is_json() {
         return screen.json(&json!({ "node": made.node, "name": made.name, "phrase": words, "home": home }));
     }
     screen.say("init-done", &Facts::none().text("name", &made.name).text("home", home))?;
     screen.print("")?;
-    screen.say("init-phrase", &Facts::none())?;
+    screen.say(about_words, &Facts::none())?;
     for (row, four) in words.chunks(4).enumerate() {
         let numbered: Vec<String> =
             four.iter().enumerate().map(|(place, word)| format!("{:>2} {word:<10}", row * 4 + place + 1)).collect();

@@ -279,7 +279,7 @@ pub fn lonely_rows() -> Vec<Row> {
             1,
             "already_exists",
             "Allod is already set up in HOME.",
-            "the same command with another --home",
+            "the same command with another --home; to change your name, edit config.toml there and restart Allod",
         ),
         row(
             "--home other init --no-passphrase",
