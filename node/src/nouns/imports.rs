@@ -16,5 +16,5 @@ super::verbs! {
         Notes::json::<ImportedJson>().or::<UndoneJson>("--undo").example("allod import contacts.vcf").reminding();
     Imports(verbs::ImportsArgs) => verbs::imports, Notes::items::<ImportJson>();
     Export(export::ExportArgs) => export::export,
-        Notes::keys(r#"{"items":[{"record","fields":{…},"about"?}]}; --to: {"records","file"}"#);
+        Notes::keys(r#"{"allod","exported","records":[{"record","fields":{…},"about"?}]}; --to: {"records","file"}"#);
 }

@@ -124,8 +124,8 @@ fn counts_and_monthly_sums_are_right_to_the_cent() {
         assert!(answer["files"].as_array().unwrap().iter().all(|file| file["state"] == "read"), "{}", answer["files"]);
     }
 
-    let export = alice.items("export");
-    let found = export.iter().map(|record| {
+    let export = alice.does("export");
+    let found = export["records"].as_array().unwrap().iter().map(|record| {
         let value = |field: &str| record["fields"][field]["value"].as_str().unwrap();
         (value("date")[5..7].parse().unwrap(), (value("amount").parse::<f64>().unwrap() * 100.0).round() as i64)
     });
