@@ -104,6 +104,7 @@ fn a_revocation_writes_few_rows_and_none_of_anyone_else_whatever_was_lent() {
         let peer = Relationship::named(&tx, &petname(0)).unwrap();
         let grant = allod_protocol::grant::Grant::named(&tx, &id).unwrap();
         let ours = [*peer.id.as_bytes(), *peer.my_log.as_bytes(), *grant.id.as_bytes()];
+        let ours = [ours, ours.map(|id| *peer.id.scope(id).as_bytes())].concat();
         for (key, _) in writes.writes() {
             assert!(ours.iter().any(|id| key.windows(16).any(|part| part == id)), "a row of table {}", key[0] as char);
         }
