@@ -177,7 +177,7 @@ pub struct Peer {
     pub ours: RelationshipId,
     pub link: Link,
     session: SessionId,
-    keys: Option<SessionKeys>,
+    pub keys: Option<SessionKeys>,
     counter: u64,
 }
 
@@ -522,6 +522,27 @@ impl Peer {
         self.counter += 1;
         let sealed = keys.seal_message(counter, MessageKind::Request, &sync.encode(), &mut self.dice);
         ours.asked(self.link, &SessionRequest::Sealed { session: self.session, counter, sealed })
+    }
+
+    /// Takes in and answers the requests that a step sends. Returns the links that they came over.
+    pub fn answers(&mut self, ours: &mut Ours, step: Step) -> Vec<Link> {
+        let mut links = Vec::new();
+        for effect in step.effects {
+            let Effect::Send { errand, link, message, .. } = effect else { continue };
+            let now = ours.now();
+            let bytes = ours.engine.message_bytes(message, now, &mut ours.dice, &ours.memory).unwrap().unwrap();
+            let Ok(SessionRequest::Sealed { counter, sealed, .. }) = SessionRequest::decode(&bytes) else {
+                panic!("a sealed request")
+            };
+            let keys = self.keys.take().expect("it said hello");
+            self.hears(Sync::decode(&keys.open_message(counter, MessageKind::Request, &sealed).unwrap()).unwrap());
+            let sealed =
+                keys.seal_message(counter, MessageKind::Answer, &self.message(Vec::new()).encode(), &mut self.dice);
+            self.keys = Some(keys);
+            ours.takes(Event::Answered { errand, bytes: SessionAnswer::Sealed { sealed }.encode() });
+            links.push(link);
+        }
+        links
     }
 
     /// Says entries of its own. None if they were met with silence.

@@ -244,7 +244,7 @@ fn a_reader_that_fetches_nothing_fills_neither_the_disk_nor_the_grants_row() {
 fn a_head_goes_on_being_renewed_when_the_newer_of_two_lines_breaks() {
     let (mut ours, mut peer) = one(PeerState::Paired);
     sets(&mut ours, CITY, "Paris");
-    let older = peer.link;
+    let (older, older_keys) = (peer.link, peer.keys.take());
     ours.greeted_by(&mut peer);
     let message = peer.message(Vec::new());
     assert!(matches!(peer.says(&mut ours, &message), Some(SessionAnswer::Sealed { .. })));
@@ -256,7 +256,9 @@ fn a_head_goes_on_being_renewed_when_the_newer_of_two_lines_breaks() {
         mode: Mode::Follow,
     };
     ours.does(Command::Grant { lending, lease: Some(Duration::from_secs(20)) }).unwrap();
-    ours.takes(Event::LinkDown { link: peer.link });
+    let broken = ours.takes(Event::LinkDown { link: peer.link });
+    peer.keys = older_keys;
+    assert_eq!(peer.answers(&mut ours, broken), [older], "what the broken line carried is resent at once");
     let mut renewed = Vec::new();
     for seconds in 1..=12 {
         ours.late = Duration::from_secs(seconds);
