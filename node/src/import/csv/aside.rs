@@ -47,8 +47,7 @@ impl Table<'_> {
         if WORDS.cells.begins_total(first) {
             return Some(Reason::Total {});
         }
-        let is_number = |(index, cell): (usize, &str)| columns[index].numbers.amount(cell).is_some();
-        let has_number = cells.iter().enumerate().any(is_number);
+        let has_number = columns.iter().zip(cells).any(|(column, cell)| column.numbers.amount(cell).is_some());
         if is_first && !has_number && !cells.iter().any(is_value) {
             return Some(Reason::Units {});
         }
