@@ -51,7 +51,7 @@ use verbs;
 /// Joins the nouns' verbs, routes and sentences. `allod --help` lists the verbs in this order.
 /// `NOUN + page` adds the screens of `NOUN/page.rs` to the page.
 macro_rules! nouns {
-    ($($noun:ident $(+ $page:ident)?),+) => {
+    ($($noun:ident $(+ $page:ident)?,)+) => {
         #[derive(clap::Subcommand, Debug)]
         #[allow(non_camel_case_types, reason = "each variant is named after its module")]
         pub enum Verb {
@@ -84,4 +84,16 @@ macro_rules! nouns {
     };
 }
 
-nouns! { node, records, imports, pairing, peers, asks, grants, rights + page, log, events, backup }
+nouns! {
+    node,
+    records,
+    imports,
+    pairing,
+    peers,
+    asks,
+    grants,
+    rights + page,
+    log,
+    events,
+    backup,
+}
