@@ -6,7 +6,10 @@
 //! ]}
 //! ```
 //! `docs/EXPORT.md` describes it for those who write readers. The mark comes first, so that a reader knows the document before its
-//! records, and both [`Document`] and `import` hold one record at a time.
+//! records, and both [`Document`] and `import` hold one record at a time. For other programs there are vCard, CSV and iCalendar.
+
+mod lines;
+mod table;
 
 use std::io::{self, Write};
 
@@ -34,40 +37,97 @@ pub fn field_to_json(value: &Value, version: u64, at: &str, source: &str) -> Jso
     })
 }
 
-/// An export that is being written, one record a line, so that it may be larger than memory.
+/// What an export is written as. Only JSON holds everything.
+#[derive(clap::ValueEnum, serde::Deserialize, Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[serde(rename_all = "lowercase")]
+pub enum ExportFormat {
+    #[default]
+    Json,
+    Vcard,
+    Csv,
+    Ics,
+}
+
+impl ExportFormat {
+    /// The kind that it is made for.
+    #[must_use]
+    pub fn kind(self) -> Option<&'static str> {
+        match self {
+            Self::Vcard => Some("contact"),
+            Self::Ics => Some("event"),
+            Self::Json | Self::Csv => None,
+        }
+    }
+
+    /// Its file extension and media type.
+    #[must_use]
+    pub fn file(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Json => ("json", "application/json"),
+            Self::Vcard => ("vcf", "text/vcard"),
+            Self::Csv => ("csv", "text/csv"),
+            Self::Ics => ("ics", "text/calendar"),
+        }
+    }
+}
+
+/// An export that is being written. Except as CSV, it holds one record at a time and may be larger than memory.
 pub struct Document<W> {
     out: W,
+    format: ExportFormat,
+    exported: String,
+    table: table::Table,
     records: u64,
 }
 
 impl<W: Write> Document<W> {
     /// Begins it; `exported` is the time, RFC 3339.
-    ///
-    /// # Errors
-    /// What the writer reports.
-    pub fn begin(mut out: W, exported: &str) -> io::Result<Self> {
-        write!(out, r#"{{"{MARK}":{VERSION},"exported":{},"{RECORDS}":["#, Json::from(exported))?;
-        Ok(Self { out, records: 0 })
+    pub fn begin(mut out: W, format: ExportFormat, exported: &str) -> io::Result<Self> {
+        match format {
+            ExportFormat::Json => {
+                write!(out, r#"{{"{MARK}":{VERSION},"exported":{},"{RECORDS}":["#, Json::from(exported))?
+            }
+            ExportFormat::Ics => out.write_all(b"BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Allod//Export//EN\r\n")?,
+            ExportFormat::Vcard | ExportFormat::Csv => {}
+        }
+        Ok(Self { out, format, exported: exported.to_owned(), table: table::Table::default(), records: 0 })
     }
 
-    /// Adds `{"record","fields"}`.
-    ///
-    /// # Errors
-    /// What the writer reports.
-    pub fn add(&mut self, record: &Json) -> io::Result<()> {
-        let separator = if self.records == 0 { "\n" } else { ",\n" };
+    /// Adds `{"record","fields"}`. False if it is left out, which happens to an event without a day.
+    pub fn add(&mut self, record: &Json) -> io::Result<bool> {
+        match self.format {
+            ExportFormat::Json => write!(self.out, "{}\n{record}", if self.records == 0 { "" } else { "," })?,
+            ExportFormat::Vcard => self.out.write_all(lines::card(record).as_bytes())?,
+            ExportFormat::Csv => self.table.add(record),
+            ExportFormat::Ics => match lines::event(record, &self.exported) {
+                Some(event) => self.out.write_all(event.as_bytes())?,
+                None => return Ok(false),
+            },
+        }
         self.records += 1;
-        write!(self.out, "{separator}{record}")
+        Ok(true)
     }
 
     /// Ends it, and says how many records are in it.
-    ///
-    /// # Errors
-    /// What the writer reports.
     pub fn end(mut self) -> io::Result<(W, u64)> {
-        self.out.write_all(b"\n]}\n")?;
+        match self.format {
+            ExportFormat::Json => self.out.write_all(b"\n]}\n")?,
+            ExportFormat::Ics => self.out.write_all(b"END:VCALENDAR\r\n")?,
+            ExportFormat::Csv => self.table.write(&mut self.out)?,
+            ExportFormat::Vcard => {}
+        }
         self.out.flush()?;
         Ok((self.out, self.records))
+    }
+}
+
+/// A field's value as text, or one text for each member of a list or map.
+fn texts(field: &Json) -> Vec<String> {
+    match &field["value"] {
+        Json::String(text) => vec![text.clone()],
+        Json::Array(members) => members.iter().flat_map(texts).collect(),
+        Json::Object(members) => members.iter().map(|(name, one)| format!("{name}: {}", texts(one).concat())).collect(),
+        other => vec![other.to_string()],
     }
 }
 
@@ -111,7 +171,11 @@ mod tests {
     }
 
     fn written(records: &[(RecordPath, Vec<(FieldName, Value)>)]) -> Vec<u8> {
-        let mut document = Document::begin(Vec::new(), "2026-11-24T06:00:00Z").unwrap();
+        written_as(ExportFormat::Json, records)
+    }
+
+    fn written_as(format: ExportFormat, records: &[(RecordPath, Vec<(FieldName, Value)>)]) -> Vec<u8> {
+        let mut document = Document::begin(Vec::new(), format, "2026-11-24T06:00:00Z").unwrap();
         for (record, fields) in records {
             let fields: crate::json::Members = fields
                 .iter()
@@ -132,6 +196,47 @@ mod tests {
             assert_eq!((&back.record, &back.fields), (record, fields));
         }
         assert_eq!(imported.records.len(), records().len());
+    }
+
+    fn read(bytes: &[u8]) -> Vec<(RecordPath, Vec<(FieldName, Value)>)> {
+        let records = import::read(bytes, import::Hints::of("file", None, None)).map(|read| read.records);
+        records.unwrap_or_default().into_iter().map(|item| (item.record, item.fields)).collect()
+    }
+
+    #[test]
+    fn real_contacts_and_events_come_back_with_every_field_of_their_schema() {
+        let samples = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/samples")).unwrap();
+        let files = samples.flat_map(|folder| std::fs::read_dir(folder.unwrap().path())).flatten();
+        let files: Vec<_> = files.map(|file| file.unwrap().path()).collect();
+        let known = |(record, fields): &(RecordPath, Vec<(FieldName, Value)>)| {
+            let schema = allod_protocol::schema::Schema::of(&record.kind).unwrap();
+            let known =
+                fields.iter().filter_map(|(name, value)| Some(format!("{}={value:?}", schema.field(name)?.name)));
+            known.collect::<std::collections::BTreeSet<_>>()
+        };
+        for format in [ExportFormat::Vcard, ExportFormat::Ics] {
+            let files = files.iter().filter(|file| file.extension().is_some_and(|end| end == format.file().0));
+            let records: Vec<_> = files.flat_map(|file| read(&std::fs::read(file).unwrap())).collect();
+            assert!(records.len() > 2, "{format:?}");
+            for record in records.chunks(1) {
+                let file = written_as(format, record);
+                assert!(file.split(|byte| *byte == b'\n').all(|line| line.len() <= 76));
+                assert_eq!(read(&file).iter().map(known).collect::<Vec<_>>(), [known(&record[0])]);
+            }
+        }
+    }
+
+    #[test]
+    fn a_value_begins_no_property_and_no_formula() {
+        let fields = [("date", "2026-01-02"), ("note", "=cmd|A0"), ("phone", "+33 1"), ("url", "x\r\nTEL:2")];
+        let fields = fields.map(|(name, text)| (FieldName::parse(name).unwrap(), Value::text(text)));
+        let text =
+            |format| String::from_utf8(written_as(format, &[("a/b".parse().unwrap(), fields.to_vec())])).unwrap();
+        for format in [ExportFormat::Vcard, ExportFormat::Ics] {
+            assert!(text(format).contains("TEL:2") && !text(format).contains("\nTEL:2"));
+        }
+        let table = "\u{feff}id,date,note,phone,url\r\nb,2026-01-02,'=cmd|A0,+33 1,\"x\r\nTEL:2\"\r\n";
+        assert_eq!(text(ExportFormat::Csv), table);
     }
 
     #[test]

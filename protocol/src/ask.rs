@@ -318,7 +318,8 @@ impl Said for Asked {
     }
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
-        if said.body().mode == Mode::Give {
+        let mut asked = said.body().required.iter().chain(&said.body().optional);
+        if said.body().mode == Mode::Give || asked.any(|selector| selector.kind().is_reserved()) {
             return Ok(());
         }
         // One more than may be open is kept in the log and shown to nobody.

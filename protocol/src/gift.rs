@@ -13,7 +13,7 @@ use crate::{
     command::Mode,
     grant::Grant,
     id::{GrantId, Pseudonym, Scoped},
-    path::{FieldName, FieldPath, RecordId, RecordPath, Selector},
+    path::{FieldName, FieldPath, Kind, RecordId, RecordPath, Selector},
     record::{self, Gone},
     refusal::Refusal,
     relationship::Relationship,
@@ -71,7 +71,12 @@ pub fn path_of(giver: &Relationship, selector: &Selector, record: Option<Pseudon
         field if field.is_id() => FieldName::parse("their_id").expect("a plain name"),
         field => field.clone(),
     };
-    named(&format!("{ID_PREFIX}{letters}")).field(field)
+    let mut record = named(&format!("{ID_PREFIX}{letters}"));
+    if record.kind.is_reserved() {
+        // Otherwise a company could write the person's rules, or the address that their letters go to.
+        record.kind = Kind::parse(&format!("their_{}", record.kind)).expect("a plain name");
+    }
+    record.field(field)
 }
 
 /// Whether a record is named as given ones are.

@@ -304,6 +304,9 @@ pub fn check_terms(
     if selectors.is_empty() || selectors.len() > SELECTORS_MAX || twice {
         return Err(Refusal::BadSelection { most: SELECTORS_MAX as u64 });
     }
+    if let Some(reserved) = selectors.iter().map(Selector::kind).find(|kind| kind.is_reserved()) {
+        return Err(Refusal::ReservedKind { kind: reserved.to_string() });
+    }
     if until.is_some_and(|until| until <= now) {
         return Err(Refusal::BadEnd {});
     }

@@ -242,6 +242,8 @@ refusals! {
     OnlyCompaniesGive { } = "only-companies-give", Usage;
     /// Mode give in an ask.
     GiftAsked { } = "gift-asked", Usage;
+    /// Records of this kind can't be asked for, lent or given.
+    ReservedKind { kind: Text } = "reserved-kind", Usage;
     /// The grant is one that we gave, so we cannot give it back.
     OwnGrant { id: Text } = "own-grant", Usage;
     /// The grant was ended before.

@@ -11,7 +11,7 @@ use std::sync::LazyLock;
 use serde::{Deserialize, Deserializer, de::Error};
 
 use crate::{
-    path::{FieldName, Kind},
+    path::{FieldName, Kind, Selector},
     value::Type,
 };
 
@@ -52,6 +52,11 @@ pub struct Schema {
     /// number that somebody assigned. None where there is no such field, as with transactions.
     #[serde(default)]
     pub key: Vec<Vec<FieldName>>,
+    /// The fields that are delicate ([`is_delicate`]).
+    #[serde(default)]
+    delicate: Vec<String>,
+    /// For a kind that holds other people's data: the id of the one record that is the person's own.
+    delicate_except: Option<String>,
     /// The fields, in the order in which a screen shows them.
     pub fields: Vec<Field>,
 }
@@ -133,6 +138,47 @@ impl Schema {
     }
 }
 
+/// Whether a field is about health, an identity or account number, a place where somebody was, or another person. `id` may be `*`.
+///
+/// A delicate field is lent only by a yes of its own, is never preselected, and is named in no notification.
+#[must_use]
+pub fn is_delicate(kind: &Kind, id: &str, field: &FieldName) -> bool {
+    #[derive(Deserialize)]
+    struct Delicate {
+        words: Vec<String>,
+    }
+    static WORDS: LazyLock<Vec<String>> = LazyLock::new(|| {
+        let file: Delicate = toml::from_str(include_str!("../schemas/delicate.toml")).expect("a test reads this file");
+        file.words.iter().map(|word| format!("_{word}_")).collect()
+    });
+    let base = field.as_str().split('.').next().unwrap_or_default();
+    let is_marked = Schema::of(kind).is_some_and(|schema| {
+        schema.delicate_except.as_ref().is_some_and(|own| own != id)
+            || schema.delicate.iter().any(|marked| marked == unnumbered(base).unwrap_or(base))
+    });
+    let names = format!("_{kind}_{id}_{field}_").to_lowercase().replace(['-', '.'], "_");
+    is_marked || WORDS.iter().any(|word| names.contains(word))
+}
+
+impl Selector {
+    /// Whether it names something delicate ([`is_delicate`]).
+    #[must_use]
+    pub fn is_delicate(&self) -> bool {
+        match self {
+            Self::Field(path) => is_delicate(&path.record.kind, path.record.id.as_str(), &path.field),
+            Self::Column { kind, field } => is_delicate(kind, "*", field),
+        }
+    }
+}
+
+impl Kind {
+    /// Whether Allod keeps the person's own affairs in this kind. Such records can't be asked for, lent or given.
+    #[must_use]
+    pub fn is_reserved(&self) -> bool {
+        matches!(self.as_str(), "company" | "request" | "terms" | "rule" | "intent")
+    }
+}
+
 /// `email` of `email_2`; nothing if there is no such number from 2 on.
 pub(crate) fn unnumbered(name: &str) -> Option<&str> {
     let (base, number) = name.rsplit_once('_')?;
@@ -152,6 +198,18 @@ mod tests {
 
     fn type_of(kind: &str, field: &str) -> Option<Type> {
         schema(kind).type_of(&FieldName::parse(field).unwrap())
+    }
+
+    #[test]
+    fn health_numbers_places_and_other_people_are_delicate() {
+        let delicate = "health/*/pulse preference/allergies/value contact/me/iban_2 account/main/number \
+            identity/card/document_number event/*/place event/*/attendee_3 contact/zoe/name contact/*/email";
+        let plain = "contact/me/street contact/me/email identity/card/over_18 transaction/*/amount order/*/shipping";
+        for (selectors, expected) in [(delicate, true), (plain, false)] {
+            for selector in selectors.split(' ') {
+                assert_eq!(selector.parse::<Selector>().unwrap().is_delicate(), expected, "{selector}");
+            }
+        }
     }
 
     #[test]

@@ -143,17 +143,18 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
     Ok(guest.question(Room::Companies, &speech.text("page-ask-title-plain", [("peer", (&peer).into())]), &content))
 }
 
-/// A thing that is asked for. What is needed and there is ticked; what is not needed is left to the person.
+/// A thing that is asked for. What is needed and there is ticked; what is delicate or not needed is left to the person.
 fn item(speech: &Speech, ask: &Value, peer: &str, place: usize, thing: &Thing, needed: bool) -> Markup {
     let id = format!("thing{place}");
     html! {
         div.item {
-            input type="checkbox" id=(id) name="lend" value=(thing.selectors.join(" ")) checked[needed && !thing.value.is_empty()];
+            input type="checkbox" id=(id) name="lend" value=(thing.selectors.join(" ")) checked[needed && !thing.is_delicate() && !thing.value.is_empty()];
             label for=(id) {
                 span.what { (bdi(&thing.label)) " " @if needed { b { (speech.word("page-ask-needed")) } } @else { span { (speech.word("page-ask-choice")) } } }
                 " " span.value { @if thing.value.is_empty() { span.soft { (speech.word("page-value-none")) } } @else { (marked(&thing.value)) } }
                 " " span.stays {
                     @if needed { (speech.say("page-ask-stays-needed", [("peer", bdi(peer).into())])) } @else { (speech.word("page-ask-stays")) }
+                    @if thing.is_delicate() { " " (speech.word("page-ask-delicate")) }
                     @if let Some(benefit) = ask["benefit"].as_str().filter(|benefit| !needed && !benefit.is_empty()) {
                         " " (speech.say("page-ask-benefit", [("peer", bdi(peer).into()), ("benefit", benefit.into())]))
                     }

@@ -20,7 +20,7 @@ use super::{
 };
 use crate::{
     client::{ClientError, Url},
-    export::Document,
+    export::{Document, ExportFormat},
     messages::{Facts, Lang},
     time_text,
 };
@@ -105,6 +105,9 @@ async fn settings(guest: Guest) -> Shown {
         }
         section.part {
             h2 { (speech.word("page-leaving")) } p { (speech.word("page-leaving-what")) } p { a href="/settings/everything" { (speech.word("page-leaving-do")) } }
+            @for (wanted, id) in [("vcard", "page-export-contacts"), ("ics", "page-export-events"), ("csv&kind=transaction", "page-export-payments"), ("csv&kind=consumption", "page-export-energy")] {
+                p { a href={ "/settings/everything?format=" (wanted) } { (speech.word(id)) } }
+            }
         }
     };
     Ok(guest.screen(Room::Settings, &speech.text("page-place-settings", []), &content))
@@ -207,23 +210,30 @@ async fn copy(guest: Guest) -> Shown {
     Ok(attached("backup", "application/octet-stream", Body::from_stream(pieces)))
 }
 
-/// All records as one document for other programs.
-async fn everything(guest: Guest) -> Shown {
-    let mut url = Url::new("/v1/export").with("limit", "500");
-    let first: Value = guest.get(&url).await?;
+#[derive(serde::Deserialize)]
+struct Wanted {
+    #[serde(default)]
+    format: ExportFormat,
+    kind: Option<String>,
+}
+
+/// All records, or those of one kind, as one document for other programs.
+async fn everything(guest: Guest, Query(Wanted { format, kind }): Query<Wanted>) -> Shown {
+    let url = || Url::new("/v1/export").with("limit", "500").with_some("kind", kind.as_deref().or(format.kind()));
+    let first: Value = guest.get(&url()).await?;
     let broken = |_| guest.trouble(&ClientError::Broken(String::new()));
-    let mut document = Document::begin(Vec::new(), text(&first["exported"])).map_err(broken)?;
+    let mut document = Document::begin(Vec::new(), format, text(&first["exported"])).map_err(broken)?;
     let mut page = first;
     loop {
         for record in items(&page) {
             document.add(record).map_err(broken)?;
         }
         let Some(next) = page["next"].as_str() else { break };
-        url = Url::new("/v1/export").with("limit", "500").with("after", next);
-        page = guest.get(&url).await?;
+        page = guest.get(&url().with("after", next)).await?;
     }
     let (written, _) = document.end().map_err(broken)?;
-    Ok(attached("json", "application/json", written.into()))
+    let (extension, media_type) = format.file();
+    Ok(attached(extension, media_type, written.into()))
 }
 
 async fn lock(guest: Guest) -> Shown {

@@ -1,7 +1,7 @@
 //! Fields as a person sees them: "Address", not `contact/me/street` and two others; "17 April 1991", not `1991-04-17`.
 
 use allod_protocol::{
-    path::{FieldName, Kind},
+    path::{FieldName, Kind, Selector},
     schema::Schema,
 };
 use jiff::civil::Date;
@@ -26,6 +26,14 @@ pub struct Thing {
     pub selectors: Vec<String>,
     /// Empty where there is none yet.
     pub value: String,
+}
+
+impl Thing {
+    /// Whether it must not be preselected, nor named in a notification.
+    #[must_use]
+    pub fn is_delicate(&self) -> bool {
+        self.selectors.iter().any(|selector| selector.parse().as_ref().is_ok_and(Selector::is_delicate))
+    }
 }
 
 /// The parts of `kind/id/field`.

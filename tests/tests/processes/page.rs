@@ -364,3 +364,23 @@ fn a_move_changes_the_home_address_only_while_it_is_the_same() {
         assert_eq!([alice.get("contact/me/city"), alice.get("address/home/city")], ["Lyon", then]);
     }
 }
+
+#[test]
+fn a_delicate_thing_is_not_preselected_and_goes_only_when_it_is_named() {
+    let world = World::new(Engine::Sled);
+    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    pair(&shop, &alice);
+    alice.does("set contact/me/name=Ana contact/me/iban=FR76");
+    let ask = || {
+        shop.does("ask alice contact/me/name contact/me/iban --purpose delivery")["ask"].as_str().unwrap().to_owned()
+    };
+    let (door, first) = (Door::of(&alice), ask());
+    let page = door.get(&door.host, &format!("/asks/{first}"), &door.enter().0);
+    assert!(
+        page.contains(r#"value="contact/me/name" checked>"#) && page.contains(r#"value="contact/me/iban">"#),
+        "{page}"
+    );
+    assert_eq!(alice.does(&format!("answer {first} --yes"))["selectors"].to_string(), r#"["contact/me/name"]"#);
+    let named = alice.does(&format!("answer {} --only contact/me/iban --yes", ask()));
+    assert_eq!(named["selectors"].to_string(), r#"["contact/me/iban"]"#);
+}

@@ -4,12 +4,13 @@ use std::time::Duration;
 
 use allod_protocol::{
     agreement,
-    command::{Answer, Command, Direction, ImportItem, Mode, Purge},
+    command::{Answer, Command, Direction, ImportItem, Lending, Mode, Purge},
     gift,
     id::{AskId, GrantId},
     kinds::Body,
     limits::FIELDS_PER_RECORD_MAX,
-    path::{FieldName, FieldPath},
+    path::{FieldName, FieldPath, Selector},
+    purpose::Purpose,
     refusal::{Code, Refusal},
     relationship::Relationship,
     value::Value,
@@ -248,4 +249,27 @@ fn a_person_gives_nothing_and_is_not_asked_to() {
     evil.tells(&mut world, &Body::Granted(granted), None);
     assert_eq!(world.peer(shop, alice).theirs_seq, evil.written(&world));
     assert!(world.asks(shop).is_empty() && world.grants(shop, Direction::Held).is_empty());
+}
+
+#[test]
+fn a_reserved_kind_is_never_asked_for_lent_or_written_by_a_gift() {
+    let (mut world, alice, shop) = invoiced(1_740);
+    let selectors: Vec<Selector> = vec!["company/*/name".parse().unwrap()];
+    let (purpose, mode) = (Purpose::parse("delivery").unwrap(), Mode::Follow);
+    let lending =
+        Lending { peer: "shop".into(), selectors: selectors.clone(), purpose: purpose.clone(), until: None, mode };
+    let refusal = world.outcome(alice, Command::Grant { lending, lease: None }).unwrap_err();
+    assert_eq!(refusal, Refusal::ReservedKind { kind: "company".into() });
+
+    let place = world.inspect(alice, |tx| {
+        gift::path_of(&Relationship::named(tx, "shop").unwrap(), &"rule/all/lend".parse().unwrap(), None)
+    });
+    assert_eq!(place.record.kind.as_str(), "their_rule");
+
+    let (ask, reason, benefit) = (AskId::from_bytes([1; 16]), String::new(), String::new());
+    let asked = Asked { ask, required: selectors, optional: Vec::new(), purpose, reason, benefit, until: None, mode };
+    let mut evil = Evil::takes_over(&mut world, shop, alice);
+    evil.tells(&mut world, &Body::Asked(asked), None);
+    assert_eq!(world.peer(alice, shop).theirs_seq, evil.written(&world));
+    assert!(world.asks(alice).is_empty());
 }

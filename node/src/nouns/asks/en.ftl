@@ -31,6 +31,8 @@ cli-nothing-chosen = You chose nothing from request { $ask }.
 ## Output.
 
 answer-optional-ask = Lend { $selector } too? It is your choice.
+answer-delicate-ask = { $selector } is delicate. Lend it all the same?
+answer-delicate-left-out = { $selector } is delicate and stays with you. It is lent only when you name it with --only.
 answer-who = { $peer } asks for { $selectors }.
 answer-reason = why: "{ $reason }"
 answer-benefit = what you get: "{ $benefit }"
@@ -84,5 +86,5 @@ help-asks-show = Shows a request, and exactly what you would lend
 help-answer = Lends what was asked for, or a part of it
 help-answer-only = Lend only this; can be repeated [default: what is needed, and what you say yes to]
 help-answer-until = Lend until another day than they asked for
-help-answer-more = You see the values before they are sent. --yes without --only lends everything in the request, even what is your choice.
+help-answer-more = You see the values before they are sent. --yes without --only lends everything in the request, even what is your choice, but nothing delicate.
 help-decline = Says no to a request

@@ -31,6 +31,8 @@ cli-nothing-chosen = Vous n’avez rien choisi dans la demande { $ask }.
 ## Affichage.
 
 answer-optional-ask = Prêter aussi { $selector } ? C’est au choix.
+answer-delicate-ask = { $selector } est une information sensible. La prêter quand même ?
+answer-delicate-left-out = { $selector } est une information sensible et reste chez vous. Elle n’est prêtée que si vous la nommez avec --only.
 answer-who = { $peer } vous demande { $selectors }.
 answer-reason = pourquoi : « { $reason } »
 answer-benefit = ce que vous y gagnez : « { $benefit } »
@@ -84,5 +86,5 @@ help-asks-show = Affiche une demande et ce que vous prêteriez exactement
 help-answer = Prête ce qui est demandé, ou une partie
 help-answer-only = Ne prêter que ceci ; peut être répété [par défaut : le nécessaire, et ce que vous acceptez en plus]
 help-answer-until = Prêter jusqu’à une autre date que celle demandée
-help-answer-more = Vous voyez les valeurs avant l’envoi. Sans --only, --yes prête tout ce qui est demandé, même ce qui est au choix.
+help-answer-more = Vous voyez les valeurs avant l’envoi. Sans --only, --yes prête tout ce qui est demandé, même ce qui est au choix, mais rien de sensible.
 help-decline = Dit non à une demande

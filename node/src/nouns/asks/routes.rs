@@ -85,6 +85,9 @@ pub struct AskJson {
 pub struct AskedSelectorJson {
     pub selector: String,
     pub required: bool,
+    /// It is lent only if the answer names it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub delicate: bool,
 }
 
 impl From<AskView> for AskJson {
@@ -92,6 +95,7 @@ impl From<AskView> for AskJson {
         let selector = |(selector, required): (allod_protocol::path::Selector, bool)| AskedSelectorJson {
             selector: selector.to_string(),
             required,
+            delicate: selector.is_delicate(),
         };
         Self {
             ask: ask.ask,
@@ -131,7 +135,7 @@ pub struct AskDetailJson {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AnswerRequest {
-    /// All that was asked unless given, optional selectors too. It must name something.
+    /// All that was asked unless given, optional selectors too, but nothing delicate. It must name something.
     only: Option<Vec<String>>,
     /// RFC 3339; as asked unless given.
     until: Option<String>,
@@ -219,10 +223,18 @@ async fn answer(
     let until = request.until.as_deref().map(read_time).transpose()?;
     let mode = request.mode.as_deref().map(|mode| read_mode(Some(mode))).transpose()?;
     let only = match request.only {
-        // A form in which nothing was ticked lends nothing.
-        Some(only) if only.is_empty() => return Err(bad_parameter("only", "names nothing")),
-        only => selectors(&only.unwrap_or_default())?,
+        Some(only) => selectors(&only)?,
+        None => match api.ask(Command::AskDetail { ask: id.clone() }).await? {
+            Answer::Ask { ask, .. } => {
+                ask.selectors.into_iter().map(|asked| asked.0).filter(|one| !one.is_delicate()).collect()
+            }
+            _ => return Err(unexpected("ask detail")),
+        },
     };
+    // A form in which nothing was ticked lends nothing.
+    if only.is_empty() {
+        return Err(bad_parameter("only", "names nothing"));
+    }
     granted(api.ask(Command::AnswerAsk { ask: id, only, until, mode }).await?)
 }
 

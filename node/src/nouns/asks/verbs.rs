@@ -200,7 +200,7 @@ async fn show(session: &Session, id: &str) -> Done {
     if is_ours_to_answer(&ask) {
         // What is optional is lent by a yes of its own: it stands in no line to copy.
         let mut lent = lendable(&ask, &unset);
-        lent.retain(|selector| is_required(&ask, selector));
+        lent.retain(|selector| is_preselected(&ask, selector));
         let lent = only(&lent);
         let part = unset.iter().any(|selector| is_field(selector)) && !lent.is_empty();
         let facts = Facts::none().text("ask", &ask.ask).text("lent", lent);
@@ -254,9 +254,9 @@ fn asked(ask: &AskJson) -> impl Iterator<Item = &str> {
     ask.selectors.iter().map(|item| item.selector.as_str())
 }
 
-fn is_required(ask: &AskJson, selector: &str) -> bool {
+fn is_preselected(ask: &AskJson, selector: &str) -> bool {
     let mut items = ask.selectors.iter();
-    items.any(|item| item.selector == selector && item.required)
+    items.any(|item| item.selector == selector && item.required && !item.delicate)
 }
 
 /// The selectors of an ask that is ours to answer for which there is no value here.
@@ -402,7 +402,7 @@ fn say_who_asks(screen: &Screen, ask: &AskJson) {
     screen.note(&format!("{}\n", lines.into_iter().flatten().collect::<Vec<_>>().join("\n")));
 }
 
-/// What is lent: what `--only` names, else what is required and each optional selector that the person says yes to.
+/// What is lent: what `--only` names, else what is required and each optional or delicate selector that the person says yes to.
 ///
 /// An optional field without a value is not asked about: it is said that it stays out.
 async fn choose(
@@ -423,9 +423,16 @@ async fn choose(
             session.screen.note(&session.screen.text("answer-left-out", &Facts::none().text("selector", selector)));
             continue;
         }
-        let lent = item.required || consent == Consent::Given || {
-            let facts = Facts::none().text("selector", selector.clone());
-            asking::confirm(session, "answer-optional-ask", &facts).await?
+        let facts = Facts::none().text("selector", selector.clone());
+        let lent = match (item.delicate, consent) {
+            (true, Consent::Given) if session.screen.is_json() => false,
+            (true, Consent::Given) => {
+                session.screen.note(&session.screen.text("answer-delicate-left-out", &facts));
+                false
+            }
+            (true, _) => asking::confirm(session, "answer-delicate-ask", &facts).await?,
+            (false, Consent::Given) => true,
+            (false, _) => item.required || asking::confirm(session, "answer-optional-ask", &facts).await?,
         };
         if lent {
             chosen.push(selector);

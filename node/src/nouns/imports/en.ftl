@@ -385,7 +385,10 @@ export-done = { $count } { $count ->
     [one] record
    *[other] records
  } written to { $file }.
-export-nothing = You have no records of your own. What others lend you is theirs, and is not exported.
+export-needs-kind = A CSV file holds one kind of records.
+    .try = allod export --format csv --kind transaction
+export-no-day = { $path } is left out: it has no day.
+export-nothing = You have no such records of your own. What others lend you is theirs, and is not exported.
 no-imports = You have not brought in any files yet.
 
 ## Help.
@@ -404,5 +407,6 @@ help-import-how = Say where to get such files: bank, contacts, energy, calendar 
 help-import-kind = Make records of this kind
 help-import-map = Read what the columns mean from this file, and remember it for similar tables
 help-import-about = The column that names the customer of each row
-help-export = Exports your own records as JSON, without what is lent to you
+help-export = Exports your own records, without what is lent to you
+help-export-format = json holds everything, vcard contacts, ics events, csv one kind [default: by the name of the file, else json]
 help-export-to = Write to this new file, which only you can read [default: stdout]

@@ -1,4 +1,4 @@
-//! `export`: everything, as one JSON document, on stdout or in a file of our own.
+//! `export`: own records as JSON, vCard, CSV or iCalendar, on stdout or in a file of our own.
 //!
 //! The document is written page by page, as [`Document`] says, and a file appears when it is whole.
 
@@ -7,7 +7,7 @@ use std::{
     path::PathBuf,
 };
 
-use clap::Args;
+use clap::{Args, ValueEnum};
 use serde_json::json;
 
 use crate::{
@@ -20,12 +20,14 @@ use crate::{
         new_file::{Former, NewFile},
     },
     client::Url,
-    export::Document,
+    export::{Document, ExportFormat},
     messages::Facts,
 };
 
 #[derive(Args, Debug)]
 pub struct ExportArgs {
+    #[arg(long, value_name = "FORMAT")]
+    pub format: Option<ExportFormat>,
     #[arg(long, value_name = "FILE")]
     pub to: Option<PathBuf>,
     #[arg(long, value_name = "KIND")]
@@ -33,17 +35,23 @@ pub struct ExportArgs {
 }
 
 pub async fn export(session: &Session, args: ExportArgs) -> Done {
-    let url = Url::new("/v1/export").with_some("kind", args.kind.as_deref());
+    let extension = args.to.as_ref().and_then(|to| to.extension()).unwrap_or_default();
+    let named = ExportFormat::value_variants().iter().find(|format| extension.eq_ignore_ascii_case(format.file().0));
+    let format = args.format.or(named.copied()).unwrap_or_default();
+    if format == ExportFormat::Csv && args.kind.is_none() {
+        return Err(Ending::usage("export-needs-kind", Facts::none()));
+    }
+    let url = Url::new("/v1/export").with_some("kind", args.kind.as_deref().or(format.kind()));
     let mut pages = Pages::new(session, url, Paging::ByNode, &Page::default());
     let Some(to) = args.to else {
         let mut out = io::stdout();
-        let records = write_document(&mut pages, &mut out, |error| error.into()).await?;
+        let records = write_document(session, format, &mut pages, &mut out, |error| error.into()).await?;
         say_if_nothing(session, records);
         return Ok(());
     };
     let failed = |error: io::Error| Ending::file(&to, &error);
     let mut out = BufWriter::new(NewFile::begin(&to, Former::Kept)?);
-    let records = write_document(&mut pages, &mut out, failed).await?;
+    let records = write_document(session, format, &mut pages, &mut out, failed).await?;
     out.into_inner().map_err(|error| failed(error.into_error()))?.finish()?;
     let screen = &session.screen;
     if screen.is_json() {
@@ -64,15 +72,20 @@ fn say_if_nothing(session: &Session, records: u64) {
 
 /// Writes the document, and says how many records there were.
 async fn write_document(
+    session: &Session,
+    format: ExportFormat,
     pages: &mut Pages<'_>,
     out: &mut impl Write,
     failed: impl Fn(io::Error) -> Ending,
 ) -> Done<u64> {
     let mut items = pages.next().await?.unwrap_or_default();
-    let mut document = Document::begin(out, &forms::text(&pages.about()["exported"])).map_err(&failed)?;
+    let mut document = Document::begin(out, format, &forms::text(&pages.about()["exported"])).map_err(&failed)?;
     loop {
         for item in &items {
-            document.add(item).map_err(&failed)?;
+            if !document.add(item).map_err(&failed)? {
+                let facts = Facts::none().text("path", forms::text(&item["record"]));
+                session.screen.note(&session.screen.text("export-no-day", &facts));
+            }
         }
         match pages.next().await? {
             Some(next) => items = next,

@@ -385,7 +385,10 @@ export-done = { $count } { $count ->
     [one] fiche écrite
    *[other] fiches écrites
  } dans { $file }.
-export-nothing = Vous n’avez pas de fiches à vous. Ce que d’autres vous prêtent est à eux, et n’est pas exporté.
+export-needs-kind = Un fichier CSV ne contient qu’une sorte de fiches.
+    .try = allod export --format csv --kind transaction
+export-no-day = { $path } n’a pas de date et n’est pas exporté.
+export-nothing = Vous n’avez pas de telles fiches à vous. Ce que d’autres vous prêtent est à eux, et n’est pas exporté.
 no-imports = Vous n’avez encore ajouté aucun fichier.
 
 ## Aide.
@@ -404,5 +407,6 @@ help-import-how = Dire où trouver ces fichiers : bank, contacts, energy, calen
 help-import-kind = Créer des fiches de cette catégorie
 help-import-map = Lire le sens des colonnes dans ce fichier, et le retenir pour les tableaux semblables
 help-import-about = La colonne qui donne le client de chaque ligne
-help-export = Exporte vos fiches en JSON, sans ce qu’on vous prête
+help-export = Exporte vos fiches, sans ce qu’on vous prête
+help-export-format = json contient tout, vcard les contacts, ics l’agenda, csv une sorte de fiches [par défaut : selon le nom du fichier, sinon json]
 help-export-to = Écrire dans ce nouveau fichier, que personne d’autre ne pourra lire [par défaut : la sortie standard]
