@@ -132,3 +132,5 @@ pub const BACKUP_AGE_MAX: Duration = Duration::from_secs(396 * 86_400);
 pub const OFFER_KEEPS_ITS_PLACE: Duration = Duration::from_secs(3_600);
 /// A peer is told of a second node in its name at most this often.
 pub const RIVAL_TOLD_EVERY: Duration = Duration::from_secs(86_400);
+/// How long a request, its answer or an agreement stays as proof after the last word on it: five years, the usual limitation period.
+pub const PROOF_KEPT: Duration = Duration::from_secs(1_827 * 86_400);

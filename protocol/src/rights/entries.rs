@@ -29,6 +29,37 @@ const ITEM_MAX_BYTES: usize = 258;
 pub enum Right {
     Access,
     Erase,
+    Port,
+    Rectify,
+    Restrict,
+    Object,
+    /// A human is to look again at an automated decision.
+    Review,
+    /// Ends a running contract.
+    Cancel,
+    /// Withdraws from a purchase.
+    Undo,
+}
+
+impl Right {
+    /// All rights, in the order of their numbers.
+    pub const ALL: [Self; 9] = [
+        Self::Access,
+        Self::Erase,
+        Self::Port,
+        Self::Rectify,
+        Self::Restrict,
+        Self::Object,
+        Self::Review,
+        Self::Cancel,
+        Self::Undo,
+    ];
+
+    /// Its name in commands and in JSON.
+    #[must_use]
+    pub fn word(self) -> &'static str {
+        ["access", "erase", "port", "rectify", "restrict", "object", "review", "cancel", "undo"][self as usize]
+    }
 }
 
 /// A request.
@@ -97,11 +128,29 @@ impl WithinLimits for Requested {
         let is_path = |text: &String| text.len() <= ITEM_MAX_BYTES && check_path(text).is_ok();
         self.paths.len() <= SELECTORS_MAX && self.paths.iter().all(is_path) && self.text.len() <= TEXT_MAX_BYTES
     }
+
+    fn version(&self) -> u16 {
+        if matches!(self.right, Right::Access | Right::Erase) { 1 } else { 2 }
+    }
+
+    fn newest_version() -> u16 {
+        2
+    }
 }
 
 impl Said for Requested {
     type Row = ();
-    const LINES: Lines = &[("log-right-access", &[]), ("log-right-erase", &[])];
+    const LINES: Lines = &[
+        ("log-right-access", &[]),
+        ("log-right-erase", &[]),
+        ("log-right-port", &[]),
+        ("log-right-rectify", &[]),
+        ("log-right-restrict", &[]),
+        ("log-right-object", &[]),
+        ("log-right-review", &[]),
+        ("log-right-cancel", &[]),
+        ("log-right-undo", &[]),
+    ];
 
     fn after_end(&self) -> AfterEnd {
         AfterEnd::Counts

@@ -25,11 +25,19 @@ pub fn routes() -> OpenApiRouter<Api> {
         .routes(routes!(withdraw_right))
 }
 
-#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema, ValueEnum)]
+/// One of the nine rights.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, ValueEnum)]
 #[serde(rename_all = "lowercase")]
 pub enum RightWord {
     Access,
     Erase,
+    Port,
+    Rectify,
+    Restrict,
+    Object,
+    Review,
+    Cancel,
+    Undo,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, ValueEnum)]
@@ -44,10 +52,20 @@ pub enum OutcomeWord {
 impl RightWord {
     /// The id of one of its sentences.
     pub fn message(self, family: &str) -> String {
-        match self {
-            Self::Access => format!("{family}-access"),
-            Self::Erase => format!("{family}-erase"),
-        }
+        format!("{family}-{}", Right::from(self).word())
+    }
+}
+
+// Both enums list the rights in the same order.
+impl From<RightWord> for Right {
+    fn from(word: RightWord) -> Self {
+        Self::ALL[word as usize]
+    }
+}
+
+impl From<Right> for RightWord {
+    fn from(right: Right) -> Self {
+        Self::value_variants()[right as usize]
     }
 }
 
@@ -158,10 +176,7 @@ impl From<View> for RequestJson {
             }),
             who: peer,
             direction: direction.to_owned(),
-            right: match request.body.right {
-                Right::Access => RightWord::Access,
-                Right::Erase => RightWord::Erase,
-            },
+            right: request.body.right.into(),
             paths: request.body.paths,
             text: request.body.text,
             state: format!("{state:?}").to_lowercase(),
@@ -183,11 +198,7 @@ fn sent((view, peers): (View, Vec<Told>)) -> Json<SentRequestJson> {
 #[utoipa::path(post, path = "/v1/rights", tag = "rights", request_body = NewRightRequest,
     responses((status = 200, body = SentRequestJson), (status = "default", body = ErrorJson)))]
 async fn request_right(State(api): State<Api>, Body(new): Body<NewRightRequest>) -> Reply<SentRequestJson> {
-    let right = match new.right {
-        RightWord::Access => Right::Access,
-        RightWord::Erase => Right::Erase,
-    };
-    api.run(rights::New { peer: new.who, right, paths: new.paths, text: new.text }).await.map(sent)
+    api.run(rights::New { peer: new.who, right: new.right.into(), paths: new.paths, text: new.text }).await.map(sent)
 }
 
 /// Requests both ways, oldest first.
