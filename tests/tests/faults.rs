@@ -1,4 +1,4 @@
-//! The short forms of all faults, as every check of a change runs them.
+//! The short forms of all faults. Every change is checked by the quick ones, and `.ci/long slow` runs the others.
 //!
 //! Each is done by the program `faults` on the release binary; what it prints stands in the test's output. What takes root, a tracer or a
 //! false clock says so and is left out where that is missing; with `ALLOD_FAULTS_STRICT` set that fails.
@@ -42,6 +42,7 @@ fn a_node_killed_at_any_moment_has_whatever_it_acknowledged() {
 }
 
 #[test]
+#[ignore = "slow: .ci/long slow"]
 fn a_node_whose_disk_fails_says_so_ends_and_has_lost_nothing() {
     finds_nothing("disk");
 }
@@ -62,11 +63,13 @@ fn a_clock_that_jumps_by_years_brings_nothing_back() {
 }
 
 #[test]
+#[ignore = "slow: .ci/long slow"]
 fn an_honest_pair_goes_on_while_a_node_is_attacked() {
     finds_nothing("hostile");
 }
 
 #[test]
+#[ignore = "slow: .ci/long slow"]
 fn bad_networks_deliver_everything_once() {
     finds_nothing("network");
 }
@@ -77,11 +80,13 @@ fn what_a_relay_changes_and_says_again_is_never_taken_in() {
 }
 
 #[test]
+#[ignore = "slow: .ci/long slow"]
 fn of_a_crowd_with_one_invitation_one_begins() {
     finds_nothing("scanners");
 }
 
 #[test]
+#[ignore = "slow: .ci/long slow"]
 fn a_flood_of_hints_costs_no_memory_and_leads_to_nothing() {
     finds_nothing("hints");
 }

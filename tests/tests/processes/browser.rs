@@ -58,6 +58,7 @@ fn the_main_job_and_all_other_screens_in_english() {
 }
 
 #[test]
+#[ignore = "slow: .ci/long browser"]
 fn the_main_job_and_all_other_screens_in_french() {
     main_job(RUNS[1], Code::Text, true);
 }
@@ -68,16 +69,19 @@ fn the_main_job_with_a_picture_of_the_code() {
 }
 
 #[test]
+#[ignore = "slow: .ci/long browser"]
 fn the_main_job_with_a_link_that_the_desktop_opens() {
     main_job(RUNS[3], Code::DesktopLink, false);
 }
 
 #[test]
+#[ignore = "slow: .ci/long browser"]
 fn the_main_job_with_pasted_text() {
     main_job(RUNS[4], Code::Text, false);
 }
 
 #[test]
+#[ignore = "slow: .ci/long browser"]
 fn the_main_job_with_a_link_that_the_browser_opens() {
     main_job(RUNS[5], Code::BrowserLink, false);
 }
