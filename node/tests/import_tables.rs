@@ -449,3 +449,10 @@ fn neither_order_nor_encoding_nor_line_ends_change_a_record() {
         }
     }
 }
+
+#[test]
+fn a_line_without_a_day_may_end_in_more_empty_cells_than_there_are_columns() {
+    let imported =
+        payments("Date,Description,Amount\n2026-01-02,Bread,-2.10\nsee overleaf,,,,,\n2026-01-03,Milk,-1.10\n");
+    assert_eq!((imported.records.len(), imported.skipped.len()), (2, 1));
+}

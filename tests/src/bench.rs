@@ -4,6 +4,7 @@
 //! a column, W9 bytes on the wire and on the disk, W10 the binary. All of it below the control API, through the engine, the store and the
 //! order of steps that the daemon has. Each workload prints what its figure and its floor hold.
 
+pub mod bank;
 pub mod binary;
 pub mod bytes;
 pub mod change;
@@ -31,7 +32,7 @@ pub const ENGINES: [EngineName; 2] = [EngineName::Sled, EngineName::Redb];
 type Workload = (&'static str, fn());
 
 /// All of them, quick ones first: long imports use up the disk's allowance, and what follows would be measured on a slow disk.
-const WORKLOADS: [Workload; 11] = [
+const WORKLOADS: [Workload; 12] = [
     ("W9", bytes::run),
     ("W10", binary::run),
     ("W1", read::run),
@@ -41,6 +42,7 @@ const WORKLOADS: [Workload; 11] = [
     ("W8", column::run),
     ("W6", memory::run),
     ("W5", import::run),
+    ("BANK", bank::run),
     ("W7", start::run),
     ("PAGE", page::run),
 ];

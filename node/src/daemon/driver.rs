@@ -460,7 +460,23 @@ impl Running {
                 self.driver.ring.changes.note(&writes);
             }
         }
-        together.effects.into_iter().try_for_each(|effect| self.perform(effect))
+        self.perform_all(together.effects)
+    }
+
+    fn perform_all(&mut self, effects: Vec<Effect>) -> Result<(), Ended> {
+        let mut effects = effects.into_iter().peekable();
+        while let Some(effect) = effects.next() {
+            self.perform(effect)?;
+            // An import makes an event of each field. Those that stand together wake the watchers once.
+            let mut events = Vec::new();
+            while let Some(Effect::Happened(event)) = effects.next_if(|next| matches!(next, Effect::Happened(_))) {
+                events.push(event);
+            }
+            if !events.is_empty() {
+                self.driver.ring.push(events);
+            }
+        }
+        Ok(())
     }
 
     fn perform(&mut self, effect: Effect) -> Result<(), Ended> {
@@ -472,7 +488,7 @@ impl Running {
                     let _ = told.send(outcome.map_err(Failure::from));
                 }
             }
-            Effect::Happened(happening) => self.driver.ring.push(happening),
+            Effect::Happened(happening) => self.driver.ring.push([happening]),
             Effect::Send { errand, link, channel, message } => {
                 if let Some(bytes) = self.bytes_of(message)? {
                     self.driver.bridge.request(errand, link, channel, bytes);

@@ -32,12 +32,21 @@ pub struct Ring {
 struct Kept {
     /// The number of the oldest that is kept; numbers begin at 1.
     first: u64,
-    happenings: VecDeque<Arc<Told>>,
+    happenings: VecDeque<Arc<Happening>>,
 }
 
-struct Told {
-    event: &'static str,
-    json: String,
+/// An event as a watcher gets it. It is written only then: an import makes many that nobody reads.
+fn json_of(happening: &Happening) -> serde_json::Value {
+    let Happening { at, event, peer, id, grant, ask, selectors, path } = happening.clone();
+    let mut json = json!({ "event": event, "at": known_time(at) });
+    let facts = [("peer", peer), ("grant", grant), ("ask", ask), ("id", id), ("path", path)];
+    for (name, fact) in facts.into_iter().filter_map(|(name, fact)| Some((name, fact?))) {
+        json[name] = fact.into();
+    }
+    if !selectors.is_empty() {
+        json["selectors"] = selectors.into();
+    }
+    json
 }
 
 impl Ring {
@@ -52,23 +61,16 @@ impl Ring {
         }
     }
 
-    /// Tells all watchers.
-    pub fn push(&self, happening: Happening) {
-        let Happening { at, event, peer, id, grant, ask, selectors, path } = happening;
-        let mut json = json!({ "event": event, "at": known_time(at) });
-        let facts = [("peer", peer), ("grant", grant), ("ask", ask), ("id", id), ("path", path)];
-        for (name, fact) in facts.into_iter().filter_map(|(name, fact)| Some((name, fact?))) {
-            json[name] = fact.into();
-        }
-        if !selectors.is_empty() {
-            json["selectors"] = selectors.into();
-        }
+    /// Tells all watchers, and wakes them once.
+    pub fn push(&self, happenings: impl IntoIterator<Item = Happening>) {
         let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
-        if kept.happenings.len() == RING_MAX {
-            kept.happenings.pop_front();
-            kept.first += 1;
+        for happening in happenings {
+            if kept.happenings.len() == RING_MAX {
+                kept.happenings.pop_front();
+                kept.first += 1;
+            }
+            kept.happenings.push_back(Arc::new(happening));
         }
-        kept.happenings.push_back(Arc::new(Told { event, json: json.to_string() }));
         let newest = kept.first + kept.happenings.len() as u64 - 1;
         drop(kept);
         self.newest.send_replace(newest);
@@ -94,7 +96,7 @@ impl Ring {
             newest.mark_unchanged();
             match self.next(after) {
                 Ok(Some((number, told))) if told.event == event => {
-                    return (number, serde_json::from_str(&told.json).unwrap_or_default());
+                    return (number, json_of(&told));
                 }
                 Ok(Some((number, _))) => after = number,
                 Err(gone) => after = gone.resume_after,
@@ -118,7 +120,7 @@ impl Ring {
     }
 
     /// The next one after this number, with its own number; `Err` with how many are gone if some are.
-    fn next(&self, after: u64) -> Result<Option<(u64, Arc<Told>)>, Gone> {
+    fn next(&self, after: u64) -> Result<Option<(u64, Arc<Happening>)>, Gone> {
         let kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
         let newest = kept.first + kept.happenings.len() as u64 - 1;
         if after > newest {
@@ -167,7 +169,7 @@ impl Watcher {
                 Ok(Some((number, told))) => {
                     self.after = number;
                     let id = format!("{}.{number}", self.ring.run);
-                    return Some(Event::default().id(id).event(told.event).data(&told.json));
+                    return Some(Event::default().id(id).event(told.event).data(json_of(&told).to_string()));
                 }
                 Ok(None) => {}
                 Err(Gone { resume_after, count }) => {
@@ -214,13 +216,13 @@ mod tests {
     #[test]
     fn a_watcher_hears_each_once_and_in_order() {
         let ring = Ring::new("a".to_owned());
-        ring.push(happening("granted"));
+        ring.push([happening("granted")]);
         let after = ring.after(None);
         assert_eq!(ring.next(after).unwrap().map(|told| told.0), None);
-        ring.push(happening("revoked"));
+        ring.push([happening("revoked")]);
         let (number, told) = ring.next(after).unwrap().unwrap();
         assert_eq!((number, told.event), (2, "revoked"));
-        assert_eq!(told.json, r#"{"event":"revoked","at":"1970-01-01T00:00:00.000Z","peer":"shop"}"#);
+        assert_eq!(json_of(&told).to_string(), r#"{"event":"revoked","at":"1970-01-01T00:00:00.000Z","peer":"shop"}"#);
         assert!(ring.next(number).unwrap().is_none());
     }
 
@@ -239,7 +241,7 @@ mod tests {
                 while seen.load(Ordering::Acquire) < number {
                     std::thread::yield_now();
                 }
-                ring.push(happening("used"));
+                ring.push([happening("used")]);
             }
         });
         for number in 1..=TIMES {
@@ -254,7 +256,7 @@ mod tests {
     fn one_that_comes_back_hears_what_it_missed_while_it_is_kept() {
         let ring = Ring::new("a".to_owned());
         for _ in 0..RING_MAX + 10 {
-            ring.push(happening("used"));
+            ring.push([happening("used")]);
         }
         assert_eq!(ring.next(ring.after(Some("a.500"))).unwrap().unwrap().0, 501);
         assert_eq!(ring.next(ring.after(Some("a.3"))).err(), Some(Gone { resume_after: 10, count: Some(7) }));
@@ -263,13 +265,13 @@ mod tests {
     #[test]
     fn what_was_forgotten_is_missing_and_the_next_is_heard() {
         let ring = Ring::new("a".to_owned());
-        ring.push(happening("granted"));
+        ring.push([happening("granted")]);
         ring.clear();
         for last_id in ["a.0", "b.1"] {
             let gone = ring.next(ring.after(Some(last_id))).err().unwrap();
             assert!(ring.next(gone.resume_after).unwrap().is_none(), "{last_id}");
         }
-        ring.push(happening("revoked"));
+        ring.push([happening("revoked")]);
         assert_eq!(ring.next(1).unwrap().unwrap().1.event, "revoked");
     }
 

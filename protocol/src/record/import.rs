@@ -63,6 +63,20 @@ pub struct Imported {
     pub gone: Vec<Removed>,
 }
 
+/// Where the store keeps these records, as keys to sort them by.
+///
+/// Keys are blinded, so the rows of a file land all over the store. Written in this order, each page of the store is loaded once.
+#[derive(Debug)]
+pub struct StoreOrder(pub Vec<RecordPath>);
+
+impl crate::task::Task for StoreOrder {
+    type Output = Vec<u64>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<u64>, Stop> {
+        Ok(self.0.iter().map(|record| short(tx.record_tag(record))).collect())
+    }
+}
+
 /// An import under way, for as long as one step goes.
 pub struct Import {
     import: Option<ImportId>,

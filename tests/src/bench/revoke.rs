@@ -164,7 +164,14 @@ fn bytes_of_others(person: &Node, writes: &Batch, grant: &str) -> usize {
     let tx = Tx::new(person.view(), &vault, &mut dice, person.now());
     let relationship = Relationship::named(&tx, &petname(0)).expect("we met");
     let grant = allod_protocol::grant::Grant::named(&tx, grant).expect("it stays on record");
-    let ours = [*relationship.id.as_bytes(), *relationship.my_log.as_bytes(), *grant.id.as_bytes()];
+    let (peer, log) = (relationship.id, relationship.my_log);
+    let ours = [
+        *peer.as_bytes(),
+        *log.as_bytes(),
+        *peer.scope(log).as_bytes(),
+        *grant.id.as_bytes(),
+        *peer.scope(grant.id).as_bytes(),
+    ];
     writes
         .writes()
         .filter(|(key, _)| key[0] != allod_protocol::table::Table::Jobs.byte())

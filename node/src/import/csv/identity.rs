@@ -56,7 +56,7 @@ pub(super) fn settle(
             let way = amounts[at].map_or("", |amount| if amount.is_negative() { "-" } else { "+" });
             format!("{title}:{}:{way}:{value}", draft.account)
         });
-        let mut likely = Vec::new();
+        let mut likely = Vec::with_capacity(2);
         if is_named {
             likely.extend(people(&draft.fields));
             found[at] = ids.give(schema, &draft.fields, None, content);

@@ -221,6 +221,8 @@ impl<'k> Table<'k> {
             }
         }
         self.complete(&mut fields, paid.as_ref(), &row.cells);
+        // The amount is added later. Unused room in 100,000 rows is tens of megabytes.
+        fields.shrink_to(fields.len() + usize::from(paid.is_some()));
         if fields.len() + usize::from(paid.is_some()) > FIELDS_PER_RECORD_MAX {
             // Said here, before an id is drawn for it.
             collected.skip(place, too_many_fields(fields.len()));

@@ -240,7 +240,7 @@ async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(f
         false => None,
     };
     let found = records.len();
-    let records = newest(records);
+    let records = in_store_order(&api, newest(records)).await?;
     let superseded = (found - records.len()) as u64;
     let mut all = ImportedView { so_far: ImportSoFar::of(import), ..ImportedView::default() };
     let mine = mine.into_iter().map(|item| (vec![item], true));
@@ -366,6 +366,21 @@ async fn undo(State(api): State<Api>, PathPart(id): PathPart, Body(request): Bod
         import = page.import.import.long();
         after = page.next;
     }
+}
+
+/// Sorts the records of a large file as the store keeps them. A small file keeps its order, in which its records are named afterwards.
+async fn in_store_order(api: &Api, records: Vec<ImportItem>) -> Result<Vec<ImportItem>, Failure> {
+    if records.len() <= IMPORT_WRITES_MAX {
+        return Ok(records);
+    }
+    let mut places = Vec::with_capacity(records.len());
+    for some in records.chunks(IMPORT_WRITES_MAX) {
+        let paths = some.iter().map(|item| item.record.clone()).collect();
+        places.extend(api.run(allod_protocol::record::import::StoreOrder(paths)).await?.0);
+    }
+    let mut placed: Vec<_> = places.into_iter().zip(records).collect();
+    placed.sort_by_cached_key(|(place, _)| *place);
+    Ok(placed.into_iter().map(|(_, item)| item).collect())
 }
 
 /// Records in pages that each fit one step of the engine. A record that alone is larger goes alone.
