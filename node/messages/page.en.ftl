@@ -109,10 +109,17 @@ page-today-title = { $part ->
         [0] {""}
        *[other] , { $name }
     }. { $count ->
-        [0] Nothing needs you.
+        [0] { $news ->
+            [0] Nothing needs you.
+            [one] One thing this week.
+           *[other] { $news } things this week.
+        }
         [one] One thing needs you.
        *[other] { $count } things need you.
     }
+page-today-more = See { $count } more
+page-today-nothing-else = Nothing else needs you this week.
+page-today-incomplete = Allod has not read all your data yet, so there may be more.
 page-company-asks = { $peer } asks for { $count } { $count ->
         [one] thing
        *[other] things

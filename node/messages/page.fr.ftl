@@ -108,10 +108,17 @@ page-today-title = { $part ->
         [0] {""}
        *[other] {" "}{ $name }
     }. { $count ->
-        [0] Rien ne vous attend.
+        [0] { $news ->
+            [0] Rien ne vous attend.
+            [one] Une chose cette semaine.
+           *[other] { $news } choses cette semaine.
+        }
         [one] Une chose vous attend.
        *[other] { $count } choses vous attendent.
     }
+page-today-more = En voir { $count } de plus
+page-today-nothing-else = Rien d’autre ne vous attend cette semaine.
+page-today-incomplete = Allod n’a pas encore lu toutes vos données : il y a peut-être autre chose.
 page-company-asks = { $peer } vous demande { $count } { $count ->
         [one] information
        *[other] informations

@@ -19,6 +19,7 @@ pub mod messages;
 pub mod network;
 mod nouns;
 pub mod page;
+pub mod payee;
 pub mod program;
 pub mod qr;
 pub mod run;

@@ -24,6 +24,7 @@ pub(crate) mod json;
 mod lent;
 mod live;
 mod moving;
+pub mod news;
 mod notices;
 mod overview;
 mod paging;
@@ -90,7 +91,7 @@ struct Place {
     /// Whether the person chose that the keyring opens Allod.
     #[serde(default)]
     keyring: bool,
-    /// When a notification last said that a loan ends, RFC 3339.
+    /// When the weekly notification was last sent, RFC 3339.
     reminded: Option<String>,
 }
 

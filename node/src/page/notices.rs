@@ -4,29 +4,31 @@
 
 use std::{
     collections::HashMap,
+    hash::{BuildHasher, RandomState},
     time::{Duration, Instant},
 };
 
+use futures::future::join_all;
+use maud::Markup;
 use serde_json::Value;
 use tokio::{runtime::Handle, sync::Semaphore, time::sleep};
 
 use super::{
     Page,
     frame::company_path,
-    json::{items, text, time},
+    json::{text, time},
+    news::{self, Item, NEAR, Rank, Reader},
     speech::Speech,
 };
 use crate::{
-    client::Url,
+    client::{ClientError, Url},
     desktop::{self, notification::Notification},
     time_text,
 };
 
 /// A company that asks again within this time gets no second notification.
 const QUIET: Duration = Duration::from_secs(10 * 60);
-/// A deadline is near from this long before it.
-const NEAR: Duration = Duration::from_secs(3 * 86_400);
-/// Nobody waits for the news that a loan ends, so it comes once a week at most.
+/// News that nobody waits for comes once a week at most.
 const WEEK: Duration = Duration::from_secs(7 * 86_400);
 /// How often deadlines are looked at, and how soon again if the node was locked.
 const DEADLINES_EVERY: Duration = Duration::from_secs(3_600);
@@ -71,76 +73,32 @@ impl Page {
                     "/".to_owned(),
                 );
             }
-            self.tell_of_deadlines().await;
+            self.tell_of_news().await;
         };
         tokio::join!(self.tell_of_asks(), start);
     }
 
-    async fn tell_of_deadlines(&self) {
-        let mut told = Vec::new();
+    async fn tell_of_news(&self) {
+        let mut told = Told::default();
         loop {
-            let looked = self.tell_of_an_ending_loan().await.and(self.tell_of_requests(&mut told).await);
-            sleep(if looked.is_some() { DEADLINES_EVERY } else { LOCKED_AGAIN }).await;
-        }
-    }
-
-    /// The items of a listing whose time under `key` is near, the nearest first. None if the node does not answer.
-    async fn near(&self, listing: Url, key: &str) -> Option<Vec<Value>> {
-        let (now, mut found, mut after) = (time_text::now(), Vec::new(), None::<String>);
-        loop {
-            let page = self
-                .0
-                .client
-                .get(&listing.clone().with("limit", "1000").with_some("after", after.as_deref()))
-                .await
-                .ok()?;
-            found.extend(
-                items(&page)
-                    .iter()
-                    .filter(|item| time(&item[key]).is_some_and(|at| (now..now.after(NEAR)).contains(&at)))
-                    .cloned(),
-            );
-            after = page["next"].as_str().map(str::to_owned);
-            if after.is_none() {
-                found.sort_by_key(|item| time(&item[key]));
-                return Some(found);
+            let reader = Reader::unattended(self);
+            let Ok(ending) = ending_loan(&reader).await else {
+                sleep(LOCKED_AGAIN).await;
+                continue;
+            };
+            let items = join_all(news::sources(&reader)).await.into_iter().flatten().flatten().chain(ending).collect();
+            let (now, last) = (time_text::now(), self.place().reminded.as_deref().and_then(time_text::parse_rfc3339));
+            for item in told.choose(items, last.is_none_or(|last| now >= last.after(WEEK))) {
+                if !item.rank.is_pressing() {
+                    self.place().reminded = Some(time_text::rfc3339(now));
+                    self.settle();
+                }
+                if let Some((title, line)) = item.notice {
+                    self.notify(title, line, item.link);
+                }
             }
+            sleep(DEADLINES_EVERY).await;
         }
-    }
-
-    /// Tells of each request whose answer is soon due, once while the node runs.
-    async fn tell_of_requests(&self, told: &mut Vec<String>) -> Option<()> {
-        let near = self.near(Url::new("/v1/rights").with("direction", "out"), "due").await?;
-        let (before, speech) = (std::mem::take(told), Speech::new(self.lang()));
-        for request in near.iter().filter(|request| !request["next"].is_null()) {
-            let screen = format!("/requests/{}", text(&request["request"]));
-            if !before.contains(&screen) {
-                // The deadline is the end of a day in UTC, and that day is named in every time zone.
-                let day = speech.date(time(&request["due"])?.before(Duration::from_secs(12 * 3_600)));
-                let title =
-                    speech.text("page-notice-due", [("peer", text(&request["who"]).into()), ("day", day.into())]);
-                self.notify(title, speech.text("page-notice-no-answer", []), screen.clone());
-            }
-            told.push(screen);
-        }
-        Some(())
-    }
-
-    async fn tell_of_an_ending_loan(&self) -> Option<()> {
-        let (now, last) = (time_text::now(), self.place().reminded.as_deref().and_then(time_text::parse_rfc3339));
-        if last.is_some_and(|last| now < last.after(WEEK)) {
-            return Some(());
-        }
-        let ending = self.near(Url::new("/v1/grants").with("direction", "given"), "until").await?;
-        if let Some(grant) = ending.iter().find(|grant| grant["state"] == "active") {
-            self.place().reminded = Some(time_text::rfc3339(now));
-            self.settle();
-            let (speech, peer) = (Speech::new(self.lang()), text(&grant["peer"]));
-            let title = speech
-                .text("page-notice-ends", [("peer", peer.into()), ("day", speech.date(time(&grant["until"])?).into())]);
-            self.notify(title, speech.text("page-notice-ends-then", []), company_path(peer));
-        }
-        Some(())
     }
 
     async fn tell_of_asks(&self) {
@@ -173,5 +131,65 @@ impl Page {
             }
             sleep(PAUSE).await;
         }
+    }
+}
+
+/// The loan that ends next, if that is soon. Today shows the ends of loans elsewhere, so this is only a notification.
+async fn ending_loan(reader: &Reader) -> Result<Option<Item>, ClientError> {
+    let (speech, now) = (&reader.speech, time_text::now());
+    let grants = reader.all(&Url::new("/v1/grants").with("direction", "given")).await?;
+    let active = grants.iter().filter(|grant| grant["state"] == "active");
+    let ends = active.filter_map(|grant| Some((time(&grant["until"])?, text(&grant["peer"]))));
+    Ok(ends.filter(|(end, _)| (now..now.after(NEAR)).contains(end)).min().map(|(end, peer)| {
+        let title = speech.text("page-notice-ends", [("peer", peer.into()), ("day", speech.date(end).into())]);
+        Item::new(Rank::Ends, Markup::default(), company_path(peer), Markup::default())
+            .notice(title, speech.text("page-notice-ends-then", []))
+    }))
+}
+
+/// The news that was notified while the node runs. It is hashed, so that no name stays in memory when the node is locked.
+#[derive(Default)]
+struct Told {
+    hasher: RandomState,
+    hashes: Vec<u64>,
+}
+
+impl Told {
+    /// What to notify now: all that is pressing and new, and the best of the rest if a week has passed.
+    fn choose(&mut self, mut items: Vec<Item>, mut is_week_over: bool) -> Vec<Item> {
+        let before = std::mem::take(&mut self.hashes);
+        items.sort_by_key(|item| item.rank);
+        items.retain(|item| {
+            let Some((title, _)) = &item.notice else { return false };
+            let hash = self.hasher.hash_one((item.rank as u8, &item.link, title));
+            let is_old = before.contains(&hash);
+            let is_chosen = !is_old && (item.rank.is_pressing() || std::mem::take(&mut is_week_over));
+            if is_old || is_chosen {
+                self.hashes.push(hash);
+            }
+            is_chosen
+        });
+        items
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn pressing_news_is_told_once_and_of_the_rest_the_best_each_week() {
+        let item = |rank| Item::new(rank, Markup::default(), String::new(), Markup::default());
+        let mut told = Told::default();
+        let mut choose = |is_week_over| {
+            let items =
+                [Rank::Dearer, Rank::Renews, Rank::Due].map(|rank| item(rank).notice(String::new(), String::new()));
+            let items = items.into_iter().chain([item(Rank::Figure)]).collect();
+            told.choose(items, is_week_over).iter().map(|item| item.rank).collect::<Vec<_>>()
+        };
+        assert_eq!(choose(true), [Rank::Due, Rank::Renews]);
+        assert_eq!(choose(false), []);
+        assert_eq!(choose(true), [Rank::Dearer]);
+        assert_eq!(choose(true), []);
     }
 }

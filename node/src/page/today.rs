@@ -1,6 +1,7 @@
 //! Today: what needs the person, what happened, and who has what.
 
 use axum::{Router, response::Response, routing::get};
+use futures::future::join_all;
 use maud::{Markup, html};
 use serde_json::Value;
 
@@ -12,6 +13,7 @@ use super::{
     happened,
     json::{items, text},
     lent::Lent,
+    news::{self, Item, Rank, Reader},
     speech::{Speech, bdi},
     things::ME,
 };
@@ -19,6 +21,8 @@ use crate::client::{ClientError, Url};
 
 /// What needs the person that is shown at once; the rest is behind a link.
 const NEEDS_SHOWN: usize = 3;
+/// How long Today waits for a source of news. After unlocking, the search index may take a minute to fill.
+const NEWS_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
 const HAPPENED_SHOWN: usize = 5;
 const HOLDERS_SHOWN: usize = 8;
 
@@ -58,8 +62,12 @@ async fn today(guest: Guest) -> Shown {
     let events = happened::of_late(&guest, None, HAPPENED_SHOWN).await?;
     let doubts = super::doubts::of_all(&guest).await?;
     let has_address = find("street").is_some();
-    let is_new = doubts.0.is_empty() && asks.is_empty() && lent.grants().is_empty() && events.is_empty();
-    if is_new {
+    let (mut news, is_complete) = gather(&guest).await;
+    let pressing = asks.len() + news.iter().filter(|item| item.rank.is_pressing()).count();
+    news.extend(ask_items(&guest.speech, &asks));
+    news.sort_by_key(|item| item.rank);
+    let is_alone = lent.grants().is_empty() && events.is_empty();
+    if is_alone && doubts.0.is_empty() && news.is_empty() && is_complete {
         return Ok(if has_address { what_now(&guest, &first_name) } else { begin(&guest, &first_name) });
     }
     let speech = &guest.speech;
@@ -69,16 +77,30 @@ async fn today(guest: Guest) -> Shown {
             ("part", speech.part_of_day().to_owned().into()),
             ("name", bdi(&first_name).into()),
             ("named", u64::from(!first_name.is_empty()).into()),
-            ("count", asks.len().into()),
+            ("count", pressing.into()),
+            ("news", news.len().into()),
         ],
     );
     let holdings = lent.by_company();
+    let (shown, rest) = news.split_at(news.len().min(NEEDS_SHOWN));
+    let first = html! {
+        (doubts)
+        @if !shown.is_empty() { ul.needs { @for item in shown { (item) } } }
+        @if !rest.is_empty() {
+            details { summary { (speech.say("page-today-more", [("count", rest.len().into())])) } ul.needs { @for item in rest { (item) } } }
+        }
+        (all_asks(speech, &asks))
+        @if !is_complete { p.soft { (speech.word("page-today-incomplete")) " " a href="/" { (speech.word("page-look-again")) } } }
+    };
     let content = html! {
         div.top { p.soft { (speech.today()) } h1 { (greeting) } }
-        div.sides {
+        @if is_alone {
+            (first)
+            @if is_complete { p.soft { (speech.word("page-today-nothing-else")) } }
+            (ways(speech))
+        } @else { div.sides {
             div.stack {
-                (doubts)
-                @if !asks.is_empty() { (needs(speech, &asks)) }
+                (first)
                 section.part {
                     h2 { (speech.word("page-happened-short")) }
                     @if events.is_empty() { p { (speech.word("page-happened-nothing")) } }
@@ -97,26 +119,42 @@ async fn today(guest: Guest) -> Shown {
                 @if holdings.len() > HOLDERS_SHOWN { p { a href="/companies" { (speech.say("page-all-companies", [("count", holdings.len().into())])) } } }
                 @if has_address && !holdings.is_empty() { p.small.soft { (speech.word("page-moving")) } }
             }
-        }
+        } }
     };
     Ok(guest.screen(Room::Today, &speech.text("page-place-today", []), &content))
 }
 
+/// The news of all sources that answer in time, and whether all did.
+async fn gather(guest: &Guest) -> (Vec<Item>, bool) {
+    let reader = Reader::of(guest);
+    let mut awaited = Vec::new();
+    for source in news::sources(&reader) {
+        awaited.push(tokio::time::timeout(NEWS_AWAITED, source));
+    }
+    let answers = join_all(awaited).await;
+    let is_complete = answers.iter().all(|answer| matches!(answer, Ok(Ok(_))));
+    (answers.into_iter().flatten().flatten().flatten().collect(), is_complete)
+}
+
 /// The first asks, and a link to all of them.
 pub fn needs(speech: &Speech, asks: &[Value]) -> Markup {
-    html! {
-        ul.needs {
-            @for (place, ask) in asks.iter().take(NEEDS_SHOWN).enumerate() {
-                @let path = format!("/asks/{}", text(&ask["ask"]));
-                li {
-                    h2.name { a href=(path) { (asks_title(speech, ask)) } }
-                    p { (speech.say("page-ask-why-short", [("needed", super::asks::things(speech, ask, &[]).iter().filter(|(_, needed)| *needed).count().into()), ("purpose", super::asks::purpose(speech, ask).into())])) }
-                    @if place == 0 { div.actions { a.button href=(path) { (speech.word("page-ask-see")) } } }
-                }
-            }
-        }
-        @if asks.len() > NEEDS_SHOWN { p { a href="/asks" { (speech.say("page-asks-all", [("count", asks.len().into())])) } } }
-    }
+    html! { ul.needs { @for item in ask_items(speech, asks) { (item) } } (all_asks(speech, asks)) }
+}
+
+fn all_asks(speech: &Speech, asks: &[Value]) -> Markup {
+    html! { @if asks.len() > NEEDS_SHOWN { p { a href="/asks" { (speech.say("page-asks-all", [("count", asks.len().into())])) } } } }
+}
+
+fn ask_items(speech: &Speech, asks: &[Value]) -> Vec<Item> {
+    let item = |(place, ask): (usize, &Value)| {
+        let path = format!("/asks/{}", text(&ask["ask"]));
+        let needed = super::asks::things(speech, ask, &[]).iter().filter(|(_, needed)| *needed).count();
+        let parts = [("needed", needed.into()), ("purpose", super::asks::purpose(speech, ask).into())];
+        let item =
+            Item::new(Rank::Asks, asks_title(speech, ask), path.clone(), speech.say("page-ask-why-short", parts));
+        if place == 0 { item.actions(html! { a.button href=(path) { (speech.word("page-ask-see")) } }) } else { item }
+    };
+    asks.iter().take(NEEDS_SHOWN).enumerate().map(item).collect()
 }
 
 /// "Trois Ponts asks for 5 things about you".

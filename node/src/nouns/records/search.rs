@@ -68,7 +68,7 @@ fn failed(error: rusqlite::Error) -> Failure {
 }
 
 /// The index as records are now.
-async fn up_to_date(api: &Api) -> Result<MutexGuard<'_, Option<Index>>, Failure> {
+pub async fn up_to_date(api: &Api) -> Result<MutexGuard<'_, Option<Index>>, Failure> {
     // In a task of its own, so that the work is not lost when a caller hangs up.
     let own = api.clone();
     api.node().to_its_end(|_| async move { refresh(&own).await }).await?;

@@ -1,0 +1,174 @@
+//! What is worth the person's attention: one ranked list behind Today and the notifications.
+//!
+//! A noun adds to it with a function `async fn(&Reader) -> Result<Vec<Item>, ClientError>` and one line in `sources!`.
+
+use std::time::Duration;
+
+use futures::{FutureExt, future::BoxFuture};
+use maud::{Markup, Render, html};
+use serde_json::Value;
+
+use super::{
+    Page,
+    door::Guest,
+    json::{items, text, time},
+    speech::Speech,
+};
+use crate::{
+    client::{ClientError, Url},
+    time_text,
+};
+
+/// A deadline is near from this long before it.
+pub const NEAR: Duration = Duration::from_secs(3 * 86_400);
+
+macro_rules! sources {
+    ($($source:path,)+) => {
+        /// Each source's items, still to be awaited.
+        pub(super) fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientError>>> {
+            vec![$($source(reader).boxed()),+]
+        }
+    };
+}
+
+sources! {
+    requests,
+}
+
+/// What sort of news an item is, the most important first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Rank {
+    /// A rule lent something.
+    ByRule,
+    Asks,
+    /// A company's answer is late.
+    Overdue,
+    Due,
+    /// Something waits for the person's decision.
+    Waits,
+    Renews,
+    Dearer,
+    NewCompany,
+    /// A loan ends by itself.
+    Ends,
+    /// A figure that is good to know.
+    Figure,
+}
+
+impl Rank {
+    /// Whether somebody waits. Such news is notified within the hour; of the rest, one item a week.
+    pub fn is_pressing(self) -> bool {
+        self <= Self::Waits
+    }
+}
+
+/// One piece of news.
+pub struct Item {
+    pub(super) rank: Rank,
+    pub(super) link: String,
+    pub(super) notice: Option<(String, String)>,
+    title: Markup,
+    line: Markup,
+    end: Option<Markup>,
+    actions: Option<Markup>,
+}
+
+impl Item {
+    /// A title that links to a screen, and a line below it.
+    pub fn new(rank: Rank, title: Markup, link: String, line: Markup) -> Self {
+        Self { rank, link, notice: None, title, line, end: None, actions: None }
+    }
+
+    /// What stands at the end of the title's row: a day or an amount.
+    pub fn end(self, end: Markup) -> Self {
+        Self { end: Some(end), ..self }
+    }
+
+    /// Buttons, links or forms below the line.
+    pub fn actions(self, actions: Markup) -> Self {
+        Self { actions: Some(actions), ..self }
+    }
+
+    /// The item as a notification. Others may see the screen, so it holds no value and names nothing delicate.
+    pub fn notice(self, title: String, line: String) -> Self {
+        Self { notice: Some((title, line)), ..self }
+    }
+}
+
+impl Render for Item {
+    fn render(&self) -> Markup {
+        let title = html! { h2.name { a href=(self.link) { (self.title) } } };
+        html! {
+            li {
+                @if let Some(end) = &self.end { div.row { (title) p.end.until { (end) } } } @else { (title) }
+                p { (self.line) }
+                @if let Some(actions) = &self.actions { div.actions { (actions) } }
+            }
+        }
+    }
+}
+
+/// What a source works with. Notifications are made without a browser, so this is less than a `Guest`.
+pub struct Reader {
+    pub speech: Speech,
+    page: Page,
+    token: String,
+}
+
+impl Reader {
+    /// For a screen.
+    pub fn of(guest: &Guest) -> Self {
+        Self { speech: guest.speech.clone(), page: guest.page.clone(), token: guest.token.clone() }
+    }
+
+    pub(super) fn unattended(page: &Page) -> Self {
+        Self { speech: Speech::new(page.lang()), page: page.clone(), token: String::new() }
+    }
+
+    /// Asks the control API.
+    pub async fn get(&self, url: &Url) -> Result<Value, ClientError> {
+        self.page.0.client.get(url).await
+    }
+
+    /// The items of all pages of a listing.
+    pub async fn all(&self, url: &Url) -> Result<Vec<Value>, ClientError> {
+        let (mut found, mut after) = (Vec::new(), None::<String>);
+        loop {
+            let page = self.get(&url.clone().with("limit", "1000").with_some("after", after.as_deref())).await?;
+            found.extend_from_slice(items(&page));
+            after = page["next"].as_str().map(str::to_owned);
+            if after.is_none() {
+                return Ok(found);
+            }
+        }
+    }
+
+    /// Where a form is sent, with its token.
+    pub fn to(&self, path: &str) -> String {
+        Url::new(path).with("token", &self.token).as_str().to_owned()
+    }
+}
+
+/// Answers that companies owe, the nearest first.
+async fn requests(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let (speech, now) = (&reader.speech, time_text::now());
+    let mut open = reader.all(&Url::new("/v1/rights").with("direction", "out")).await?;
+    open.retain(|request| !request["next"].is_null());
+    open.sort_by_key(|request| time(&request["due"]));
+    let item = |request: &Value| {
+        let due = time(&request["due"])?;
+        // The deadline is the end of a day in UTC, and that day is named in every time zone.
+        let day = speech.date(due.before(Duration::from_secs(12 * 3_600)));
+        let parts = || [("peer", text(&request["who"]).into()), ("day", day.clone().into())];
+        let (rank, id) =
+            if due < now { (Rank::Overdue, "page-request-is-overdue") } else { (Rank::Due, "page-notice-due") };
+        let link = format!("/requests/{}", text(&request["request"]));
+        let item = Item::new(rank, speech.say(id, parts()), link, speech.word("page-notice-no-answer"));
+        Some(if (now..now.after(NEAR)).contains(&due) {
+            item.notice(speech.text(id, parts()), speech.text("page-notice-no-answer", []))
+        } else {
+            item
+        })
+    };
+    Ok(open.iter().filter_map(item).collect())
+}
