@@ -178,6 +178,7 @@ cli-file-exists = { $path } existe déjà et n’a pas été remplacé.
     .try = un autre nom
 cli-no-space = Le disque est plein ; { $path } n’a pas été écrit.
     .try = libérer de la place, puis recommencer
+letter-font-lacks = Le PDF ne sait pas dessiner { $letters } et affiche un code entre crochets à la place. L’e-mail et le texte brut sont exacts.
 cli-file-failed = { $path } n’a pas pu être lu ou écrit : { $why }.
     .try = un autre chemin
 cli-needs-yes = Cette commande a besoin de votre accord, et ne peut pas le demander sans terminal.

@@ -15,6 +15,7 @@ pub mod import;
 pub mod index;
 pub mod json;
 pub mod lang;
+pub mod letter;
 pub mod messages;
 pub mod network;
 mod nouns;
