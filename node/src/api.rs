@@ -29,6 +29,7 @@ pub mod document;
 pub mod errors;
 pub mod input;
 pub mod reply;
+pub(crate) mod rows;
 pub mod server;
 
 /// What handlers share.

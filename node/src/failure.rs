@@ -134,6 +134,16 @@ allod_protocol::refusals! {
     NoOwnCard { cards: Number } = "node-no-own-card", Invalid;
     /// Several cards could be the person's own.
     SeveralOwnCards { fits: Text } = "node-several-own-cards", Invalid;
+    /// Neither the register nor the relationships have this name.
+    NoCompany { name: Text } = "node-no-company", NotFound;
+    /// `what` is `name`, `thing`, `email`, `address` or `web`.
+    BadCompanyDetail { what: Text } = "node-bad-company-detail", Usage;
+    /// A company stays in the register while its relationship runs.
+    CompanyConnected { name: Text } = "node-company-connected", Conflict;
+    /// The public list did not come; `fault` is a word of [`crate::web::WebError`].
+    ListNotFetched { from: Text, fault: Text } = "node-list-not-fetched", Unreachable;
+    /// The file is neither of the two public lists.
+    NotAList { from: Text } = "node-not-a-list", Invalid;
     /// A backup is being made or fetched already.
     BackupUnderWay { } = "node-backup-under-way", Conflict;
     /// The disk has no room for a backup beside the home.

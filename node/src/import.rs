@@ -22,6 +22,7 @@ mod google_contacts;
 mod green_button;
 mod json;
 mod limits;
+pub mod mail;
 mod markup;
 mod mt940;
 mod names;

@@ -27,3 +27,4 @@ pub mod run;
 pub mod store;
 pub mod time_text;
 pub mod typed;
+pub mod web;

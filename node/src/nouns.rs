@@ -6,6 +6,7 @@
 // These stand outside the table because rustfmt does not follow modules that a macro declares.
 pub mod asks;
 pub mod backup;
+pub mod companies;
 pub mod events;
 pub mod grants;
 pub mod imports;
@@ -92,6 +93,7 @@ nouns! {
     peers,
     asks,
     grants,
+    companies,
     rights + page,
     log,
     events,

@@ -47,7 +47,7 @@ pub async fn with_progress<T>(
         tokio::select! {
             answer = &mut call => break answer,
             _ = ticks.tick() => {
-                let done = read.load(Ordering::Relaxed);
+                let done = read.load(Ordering::Relaxed).min(size_bytes);
                 let percent = (done * 100).checked_div(size_bytes).unwrap_or(100);
                 match &progress {
                     Progress::Bar(bar) => bar.set_position(done),

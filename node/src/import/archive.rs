@@ -7,6 +7,7 @@ use zip::ZipArchive;
 use super::{
     LooksLike, detect,
     limits::{ARCHIVE_MAX_BYTES, FILE_MAX_BYTES, RATIO_MAX, SNIFF_MAX_BYTES},
+    mail::Survey,
 };
 
 /// Parts by which an office document is told from an archive.
@@ -16,14 +17,62 @@ const OFFICE: [&str; 3] = [super::xlsx::WORKBOOK, "[Content_Types].xml", "mimety
 pub struct Archive<R> {
     zip: ZipArchive<R>,
     next: usize,
-    /// What may still be unpacked. Bytes.
-    room: u64,
+    room: Room,
+}
+
+/// What may still be unpacked of an archive. Mail passes through without being kept, so only the ratio limits it. Bytes.
+pub struct Room {
+    kept: u64,
+    all: u64,
+}
+
+impl Room {
+    /// For an archive of this size.
+    #[must_use]
+    pub const fn of(size_bytes: u64) -> Self {
+        Self { kept: ARCHIVE_MAX_BYTES, all: size_bytes.saturating_mul(RATIO_MAX) }
+    }
+
+    /// Reads a file that claims to have this size, as far as it is worth reading.
+    pub fn unpack(&mut self, file: &mut dyn Read, name: String, claimed: u64) -> Member {
+        let most = self.all.min(self.kept).min(FILE_MAX_BYTES as u64);
+        let (mut file, mut bytes, mut mail) = (file.take(self.all.saturating_add(1)), Vec::new(), None);
+        let left_out = match unreadable(&mut file, &name, &mut bytes) {
+            Some(LooksLike::Mail) => Some(match Survey::read(&mut bytes.chain(&mut file)) {
+                Ok(_) if file.limit() == 0 => LooksLike::TooLarge,
+                Ok(survey) => {
+                    mail = Some(survey);
+                    LooksLike::Mail
+                }
+                Err(_) => LooksLike::Damaged,
+            }),
+            None if claimed > most => Some(LooksLike::TooLarge),
+            None => match file.by_ref().take(most + 1).read_to_end(&mut bytes) {
+                Ok(_) => (bytes.len() as u64 > most).then_some(LooksLike::TooLarge),
+                Err(_) => Some(LooksLike::Damaged),
+            },
+            what => what,
+        };
+        self.all = file.limit().saturating_sub(1);
+        self.kept = self.kept.saturating_sub(bytes.len() as u64);
+        Member { name, content: left_out.map_or(Ok(bytes), Err), mail }
+    }
 }
 
 /// A file of an archive: its bytes, or why it is not worth unpacking.
 pub struct Member {
     pub name: String,
     pub content: Result<Vec<u8>, LooksLike>,
+    /// What its headers show, if it is mail.
+    pub mail: Option<Survey>,
+}
+
+impl Member {
+    /// One that is not read.
+    #[must_use]
+    pub const fn left_out(name: String, why: LooksLike) -> Self {
+        Self { name, content: Err(why), mail: None }
+    }
 }
 
 impl<R: Read + Seek> Archive<R> {
@@ -32,20 +81,8 @@ impl<R: Read + Seek> Archive<R> {
         let mut magic = [0; 4];
         file.read_exact(&mut magic).ok().filter(|()| &magic == b"PK\x03\x04")?;
         let zip = ZipArchive::new(file).ok()?;
-        let room = size_bytes.saturating_mul(RATIO_MAX).min(ARCHIVE_MAX_BYTES);
+        let room = Room::of(size_bytes);
         OFFICE.iter().all(|part| zip.index_for_name(part).is_none()).then_some(Self { zip, next: 0, room })
-    }
-
-    fn unpack(&mut self, at: usize, name: &str, bytes: &mut Vec<u8>) -> Result<(), LooksLike> {
-        let most = self.room.min(FILE_MAX_BYTES as u64);
-        let file = self.zip.by_index(at).map_err(|_| LooksLike::Damaged)?;
-        let claimed = file.size();
-        let mut file = file.take(most + 1);
-        if let Some(what) = unreadable(&mut file, name, bytes).or((claimed > most).then_some(LooksLike::TooLarge)) {
-            return Err(what);
-        }
-        file.read_to_end(bytes).map_err(|_| LooksLike::Damaged)?;
-        if bytes.len() as u64 > most { Err(LooksLike::TooLarge) } else { Ok(()) }
     }
 }
 
@@ -59,10 +96,11 @@ impl<R: Read + Seek> Iterator for Archive<R> {
             if name.ends_with('/') || name.starts_with("__MACOSX/") {
                 continue;
             }
-            let mut bytes = Vec::new();
-            let unpacked = self.unpack(self.next - 1, &name, &mut bytes);
-            self.room = self.room.saturating_sub(bytes.len() as u64);
-            return Some(Member { name, content: unpacked.map(|()| bytes) });
+            let Ok(mut file) = self.zip.by_index(self.next - 1) else {
+                return Some(Member::left_out(name, LooksLike::Damaged));
+            };
+            let claimed = file.size();
+            return Some(self.room.unpack(&mut file, name, claimed));
         }
     }
 }

@@ -6,6 +6,10 @@ use super::{Format, LooksLike, limits::SNIFF_MAX_BYTES, text, vcard, xlsx};
 
 /// The format of a file, or what it looks like if it is none of ours.
 pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
+    // A mail may hold a card, or bytes that are no text.
+    if super::mail::recognises(&bytes[..bytes.len().min(SNIFF_MAX_BYTES)]) {
+        return Err(LooksLike::Mail);
+    }
     match signature(bytes) {
         Some(LooksLike::Zip) if xlsx::is_workbook(bytes) => return Ok(Format::Xlsx),
         Some(known) => return Err(known),
@@ -14,7 +18,7 @@ pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
     let sample = sample(bytes);
     let first = sample.trim_start();
     match (Format::ALL.iter().find(|format| format.recognises(first)), prefix(first)) {
-        // A mail may hold a card, and a web page a table.
+        // A web page may hold a table.
         (_, Some(known @ LooksLike::Mail)) | (None | Some(Format::Csv), Some(known)) => return Err(known),
         (Some(format), _) => return Ok(*format),
         (None, None) => {}

@@ -71,7 +71,7 @@ formats! {
 }
 
 /// The exports whose steps stand in the catalogues, as `import-how-NAME`.
-pub const EXPORTS: [&str; 5] = ["bank", "contacts", "energy", "calendar", "orders"];
+pub const EXPORTS: [&str; 6] = ["bank", "contacts", "energy", "calendar", "orders", "mail"];
 
 const fn never(_: &str) -> bool {
     false

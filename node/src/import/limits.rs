@@ -33,3 +33,9 @@ pub const ELEMENTS_MAX: usize = 4_000_000;
 pub const RATIO_MAX: u64 = 200;
 /// All that is unpacked of one archive. Pictures and the like are passed over, and hardly count. Bytes.
 pub const ARCHIVE_MAX_BYTES: u64 = 4 * 1024 * 1024 * 1024;
+/// The headers of one mail. Those of large providers reach 20 KiB. Bytes.
+pub const MAIL_HEAD_MAX_BYTES: usize = 64 * 1024;
+/// What is read of an mbox at once: it stays in the processor's cache. Bytes.
+pub const MAIL_BLOCK_BYTES: usize = 512 * 1024;
+/// Companies of one reading of mail, and people. Twenty years of mail have a few thousand. Count.
+pub const SENDERS_MAX: usize = 20_000;

@@ -1,8 +1,8 @@
 //! Importing files, undoing an import, and exporting. The file readers are in [`crate::import`].
 
-mod batch;
+pub mod batch;
 pub mod export;
-mod files;
+pub mod files;
 mod how;
 pub mod routes;
 pub mod table_map;

@@ -200,7 +200,7 @@ async fn bring_all(
         outcomes.push(outcome);
         return Ok(());
     };
-    while let Ok((Some(Member { name, content }), rest)) =
+    while let Ok((Some(Member { name, content, .. }), rest)) =
         tokio::task::spawn_blocking(move || (archive.next(), archive)).await
     {
         archive = rest;

@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 use tokio::{fs::File, io::AsyncReadExt};
 
 use super::{
-    files::{self, Content, Found},
+    files::{Content, Files, Found},
     table_map::{self, WHICH_DAY},
     verbs::ImportArgs,
 };
@@ -34,6 +34,7 @@ use crate::{
     client::{Body, IMPORT_DEADLINE, Url},
     import::LooksLike,
     messages::{Facts, plain},
+    nouns::companies::mail,
 };
 
 /// The largest file that the node takes. Bytes.
@@ -67,7 +68,9 @@ impl<'c> Batch<'c> {
             }
         };
         let (mut all, mut files, mut failed, mut left_out) = (json!({}), Vec::new(), None, 0);
-        for (place, file) in files::behind(&self.args.file).enumerate() {
+        let mut found = Files::behind(&self.args.file);
+        for place in 0.. {
+            let Some(file) = found.next(screen).await? else { break };
             let answer = self.ask_and_send(place, &file, all["import"].as_str()).await;
             if file.is_named && self.args.file.len() == 1 {
                 return Ok((answer?, None));
@@ -94,8 +97,7 @@ impl<'c> Batch<'c> {
                         note(format!("{name}: {what}"));
                     }
                     failed = failed.or((file.is_named || self.args.strict).then_some(Ending::Failed(failure)));
-                    let is_known =
-                        matches!(file.content, Content::LeftOut(LooksLike::Pdf | LooksLike::Picture | LooksLike::Mail));
+                    let is_known = matches!(file.content, Content::LeftOut(LooksLike::Pdf | LooksLike::Picture));
                     (if is_known { "known" } else { "unknown" }, 0)
                 }
                 Err(ending) => return Err(ending),
@@ -112,7 +114,9 @@ impl<'c> Batch<'c> {
     /// Sends those files again of which something was held back, now that the person agreed.
     pub async fn again_with_yes(&self, import: Option<&str>) -> Done<Vec<Value>> {
         let mut answers = Vec::new();
-        for (place, file) in files::behind(&self.args.file).enumerate() {
+        let mut found = Files::behind(&self.args.file);
+        for place in 0.. {
+            let Some(file) = found.next(&self.session.screen).await? else { break };
             if let Some(days) = self.held.get(&(place, file.name.clone())) {
                 answers.push(self.send(&file, *days, true, import).await?);
             }
@@ -158,6 +162,10 @@ impl<'c> Batch<'c> {
                 let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
                 return session.call(Method::POST, &url, body, IMPORT_DEADLINE).await;
             }
+            Content::Mail(survey) => {
+                let sent = mail::send(&session.client, &file.name, survey, import, args.dry_run).await;
+                return sent.map_err(|error| session.explain(error));
+            }
             Content::LeftOut(what) => {
                 return Err(Ending::failed(Code::Invalid, UNKNOWN, Facts::none().text("looks_like", what.as_str())));
             }
@@ -179,7 +187,7 @@ impl<'c> Batch<'c> {
 }
 
 /// Adds what one file brought to what those before it did.
-fn add(all: &mut Value, name: &str, mut answer: Value) {
+pub fn add(all: &mut Value, name: &str, mut answer: Value) {
     for skipped in answer["skipped"].as_array_mut().into_iter().flatten() {
         skipped["file"] = name.into();
     }

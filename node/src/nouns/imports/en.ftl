@@ -73,6 +73,10 @@ cli-import-skipped = { $count } { $count ->
 
 ask-day-order = Does the day come first, or the month? [day/month]
 import-things = { $count } { $kind ->
+    [company] { $count ->
+        [one] company
+       *[other] companies
+     }
     [contact] { $count ->
         [one] contact
        *[other] contacts
@@ -103,6 +107,10 @@ import-things = { $count } { $kind ->
      }
  }
 import-added = { $count } { $kind ->
+    [company] { $count ->
+        [one] company added
+       *[other] companies added
+     }
     [contact] { $count ->
         [one] contact added
        *[other] contacts added
@@ -136,6 +144,10 @@ import-added = { $count } { $kind ->
    *[no] {""}
  }.
 import-changed = { $count } { $kind ->
+    [company] { $count ->
+        [one] company updated
+       *[other] companies updated
+     }
     [contact] { $count ->
         [one] contact changed
        *[other] contacts changed

@@ -2,12 +2,28 @@
 
 use std::{
     fs::{self, File},
-    io::BufReader,
+    io::{self, BufReader, Read, Seek, SeekFrom},
     iter::once,
     path::{Path, PathBuf},
+    sync::{
+        Arc,
+        atomic::{AtomicU64, Ordering},
+    },
 };
 
-use crate::import::{Archive, LooksLike, Member, unreadable};
+use crate::{
+    cli::{
+        ending::{Done, Ending},
+        progress::with_progress,
+        screen::Screen,
+    },
+    import::{Archive, LooksLike, Member, mail::Survey, unreadable},
+};
+
+/// The mailboxes in which mail programs keep what says nothing about the person's companies.
+const MAIL_ASIDE: [&str; 4] = ["Junk", "Spam", "Sent", "Drafts"];
+
+pub type Opened = Box<dyn Iterator<Item = Found> + Send>;
 
 /// One file to bring in.
 pub struct Found {
@@ -22,42 +38,140 @@ pub struct Found {
 pub enum Content {
     OnDisk(PathBuf),
     Unpacked(Vec<u8>),
+    /// Mail, whose headers have been read.
+    Mail(Survey),
     LeftOut(LooksLike),
 }
 
-/// All of them, folders in the order of their names. Archives are unpacked one file at a time.
-pub fn behind(paths: &[PathBuf]) -> impl Iterator<Item = Found> {
-    paths.iter().flat_map(|path| within(path.clone(), last_part(path), true))
+/// The files of one command, folders in the order of their names. Archives are unpacked one file at a time.
+pub struct Files {
+    rest: Option<Opened>,
+    read_bytes: Arc<AtomicU64>,
+    size_bytes: u64,
 }
 
-fn within(path: PathBuf, name: String, is_named: bool) -> Box<dyn Iterator<Item = Found> + Send> {
-    if let Ok(folder) = fs::read_dir(&path) {
-        // Links may lead in a circle, and reading a pipe may never end.
-        let plain =
-            folder.flatten().filter(|entry| entry.file_type().is_ok_and(|sort| sort.is_file() || sort.is_dir()));
-        let mut paths: Vec<_> =
-            plain.map(|entry| entry.path()).filter(|path| !last_part(path).starts_with('.')).collect();
-        paths.sort();
-        return Box::new(paths.into_iter().flat_map(move |path| {
-            let name = Path::new(&name).join(last_part(&path)).display().to_string();
-            within(path, name, false)
-        }));
-    }
-    let size = fs::metadata(&path).ok().filter(fs::Metadata::is_file).map(|about| about.len());
-    match size.and_then(|size| Archive::open(BufReader::new(File::open(&path).ok()?), size)) {
-        Some(archive) => Box::new(archive.map(move |Member { name: inner, content }| Found {
-            name: format!("{name}/{inner}"),
-            content: content.map_or_else(Content::LeftOut, Content::Unpacked),
-            is_named: false,
-        })),
-        None => {
-            let left_out =
-                size.filter(|_| !is_named).and_then(|_| unreadable(File::open(&path).ok()?, &name, &mut Vec::new()));
-            Box::new(once(Found { name, content: left_out.map_or(Content::OnDisk(path), Content::LeftOut), is_named }))
+impl Files {
+    pub fn behind(paths: &[PathBuf]) -> Self {
+        let (read_bytes, mut size_bytes, mut opened) = (Arc::default(), 0, Vec::new());
+        for path in paths {
+            let files: Vec<_> = Unopened::within(path, usize::MAX).collect();
+            size_bytes += files.iter().flat_map(|file| fs::metadata(&file.path)).map(|about| about.len()).sum::<u64>();
+            let read = Arc::clone(&read_bytes);
+            opened.push(with_mails_joined(
+                Box::new(files.into_iter().flat_map(move |file| file.open(&read))),
+                last_part(path),
+            ));
         }
+        Self { rest: Some(Box::new(opened.into_iter().flatten())), read_bytes, size_bytes }
+    }
+
+    /// The next file. Reading mail may take minutes, so it shows its progress and can be interrupted.
+    pub async fn next(&mut self, screen: &Screen) -> Done<Option<Found>> {
+        let Some(mut rest) = self.rest.take() else { return Ok(None) };
+        let read = tokio::task::spawn_blocking(move || (rest.next(), rest));
+        let read = async { read.await.map_err(|error| Ending::internal(&error.to_string())) };
+        let (found, rest) = with_progress(screen, read, &self.read_bytes, self.size_bytes).await?;
+        self.rest = Some(rest);
+        Ok(found)
     }
 }
 
-fn last_part(path: &Path) -> String {
+/// A Maildir has a file for each mail. They come last, as one mailbox.
+fn with_mails_joined(mut files: Opened, name: String) -> impl Iterator<Item = Found> {
+    let mut mails: Option<Survey> = None;
+    std::iter::from_fn(move || {
+        for file in files.by_ref() {
+            match file.content {
+                Content::Mail(mail) if mail.mails == 1 && !file.is_named => mails.get_or_insert_default().add(mail),
+                _ => return Some(file),
+            }
+        }
+        mails.take().map(|mails| Found { name: name.clone(), content: Content::Mail(mails), is_named: false })
+    })
+}
+
+/// A file on disk.
+#[derive(Clone)]
+pub struct Unopened {
+    pub path: PathBuf,
+    pub name: String,
+    is_named: bool,
+}
+
+impl Unopened {
+    /// The file at `path`, or those in that folder and so many levels of folders below it.
+    pub fn within(path: &Path, levels: usize) -> impl Iterator<Item = Self> {
+        let mut waiting = vec![(Self { path: path.to_owned(), name: last_part(path), is_named: true }, Some(levels))];
+        std::iter::from_fn(move || {
+            loop {
+                let (this, levels) = waiting.pop()?;
+                let Some((levels, Ok(folder))) = levels.map(|levels| (levels, fs::read_dir(&this.path))) else {
+                    return Some(this);
+                };
+                let from = waiting.len();
+                for (sort, path) in folder.flatten().filter_map(|entry| Some((entry.file_type().ok()?, entry.path()))) {
+                    // Links may lead in a circle, and reading a pipe may never end.
+                    if (sort.is_file() || sort.is_dir() && levels > 0) && !is_passed_over(&path) {
+                        let name = Path::new(&this.name).join(last_part(&path)).display().to_string();
+                        waiting.push((Self { path, name, is_named: false }, sort.is_dir().then(|| levels - 1)));
+                    }
+                }
+                waiting[from..].sort_by(|one, other| other.0.name.cmp(&one.0.name));
+            }
+        })
+    }
+
+    /// What is in it. The bytes that are read for that are added to `read_bytes`.
+    pub fn open(self, read_bytes: &Arc<AtomicU64>) -> Opened {
+        let Self { path, name, is_named } = self;
+        let size = fs::metadata(&path).ok().filter(fs::Metadata::is_file).map(|about| about.len());
+        let open = || Some(Counted(File::open(&path).ok()?, Arc::clone(read_bytes)));
+        if let Some(archive) = size.and_then(|size| Archive::open(BufReader::new(open()?), size)) {
+            return Box::new(archive.map(move |Member { name: inner, content, mail }| Found {
+                name: format!("{name}/{inner}"),
+                content: mail.map_or_else(|| content.map_or_else(Content::LeftOut, Content::Unpacked), Content::Mail),
+                is_named: false,
+            }));
+        }
+        let content = size.and_then(|_| {
+            let (mut file, mut beginning) = (open()?, Vec::new());
+            match unreadable(&mut file, &name, &mut beginning)? {
+                LooksLike::Mail => {
+                    let mail = Survey::read(&mut beginning.chain(file));
+                    Some(mail.map_or(Content::LeftOut(LooksLike::Damaged), Content::Mail))
+                }
+                what => (!is_named).then_some(Content::LeftOut(what)),
+            }
+        });
+        Box::new(once(Found { name, content: content.unwrap_or(Content::OnDisk(path)), is_named }))
+    }
+}
+
+/// Hidden files are passed over, though the folders of a Maildir begin with a dot too. Its `tmp` holds mails that are half written.
+fn is_passed_over(path: &Path) -> bool {
+    let (name, is_maildir) = (last_part(path), || path.join("cur").is_dir());
+    if MAIL_ASIDE.contains(&name.trim_start_matches('.')) && (is_maildir() || path.is_file()) {
+        return true;
+    }
+    name.starts_with('.') && !is_maildir() || name == "tmp" && path.with_file_name("cur").is_dir()
+}
+
+pub fn last_part(path: &Path) -> String {
     path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default()
+}
+
+struct Counted(File, Arc<AtomicU64>);
+
+impl Read for Counted {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let read = self.0.read(buffer)?;
+        self.1.fetch_add(read as u64, Ordering::Relaxed);
+        Ok(read)
+    }
+}
+
+impl Seek for Counted {
+    fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
+        self.0.seek(to)
+    }
 }

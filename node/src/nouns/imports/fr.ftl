@@ -73,6 +73,10 @@ cli-import-skipped = { $count } { $count ->
 
 ask-day-order = Le jour vient-il en premier, ou le mois ? [jour/mois]
 import-things = { $count } { $kind ->
+    [company] { $count ->
+        [one] entreprise
+       *[other] entreprises
+     }
     [contact] { $count ->
         [one] contact
        *[other] contacts
@@ -103,6 +107,10 @@ import-things = { $count } { $kind ->
      }
  }
 import-added = { $count } { $kind ->
+    [company] { $count ->
+        [one] entreprise ajoutée
+       *[other] entreprises ajoutées
+     }
     [contact] { $count ->
         [one] contact ajouté
        *[other] contacts ajoutés
@@ -136,6 +144,10 @@ import-added = { $count } { $kind ->
    *[no] {""}
  }.
 import-changed = { $count } { $kind ->
+    [company] { $count ->
+        [one] entreprise mise à jour
+       *[other] entreprises mises à jour
+     }
     [contact] { $count ->
         [one] contact modifié
        *[other] contacts modifiés

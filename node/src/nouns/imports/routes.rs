@@ -57,20 +57,20 @@ pub fn routes() -> OpenApiRouter<Api> {
 #[derive(Serialize, ToSchema)]
 pub struct ImportedJson {
     /// Its id: `allod import --undo` takes it. None where nothing was to be written.
-    import: Option<String>,
+    pub import: Option<String>,
     #[schema(value_type = String)]
     format: &'static str,
-    records: u64,
-    new: u64,
-    changed: u64,
-    unchanged: u64,
+    pub records: u64,
+    pub new: u64,
+    pub changed: u64,
+    pub unchanged: u64,
     /// How many of those unchanged a person had removed: they stay removed.
     stay_removed: u64,
     /// The new and the changed ones, a hundred at most.
     brought: Vec<BroughtJson>,
     skipped: Vec<SkippedJson>,
     /// What stays as it was, since others have it: the same request with `yes` changes it.
-    held_back: Vec<HeldBackJson>,
+    pub held_back: Vec<HeldBackJson>,
     /// How much more is held back than listed.
     held_back_more: u64,
 }
@@ -208,17 +208,13 @@ async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(f
     let kind = parameters.one("kind")?.map(|text| read_kind(&text)).transpose()?;
     let mut flag = |name| Ok::<_, Failure>(parameters.read(name, "true or false")?.unwrap_or(false));
     let (has_mine, yes, dry_run) = (flag("me")?, flag("yes")?, flag("dry_run")?);
-    let whole_id = |text: String| match ImportId::beginning(&text).and_then(|bytes| bytes.try_into().ok()) {
-        Some(bytes) => Ok(ImportId::from_bytes(bytes)),
-        None => Err(Failure::from(Refusal::NoSuchImport { id: text })),
-    };
     let import = parameters.one("import")?.map(whole_id).transpose()?;
     let map = parameters.one("map")?.map(|text| TableMap::parse(&text)).transpose();
     let map = map.map_err(|why| Failure::from(NodeRefusal::ImportBadMap { why }))?;
     let about = parameters.one("about")?;
     parameters.finish()?;
 
-    let source = if name.is_empty() { SOURCE.to_owned() } else { format!("{SOURCE}:{name}") };
+    let writing = Writing { name: name.clone(), import, dry_run, yes };
     let home = api.node().home().to_owned();
     let read = move || {
         let mut maps = TableMaps::load(&home);
@@ -239,36 +235,68 @@ async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(f
         true => Some(records.remove(me::own_card(format, &records, &own_details(&api).await?)?)),
         false => None,
     };
-    let found = records.len();
-    let records = in_store_order(&api, newest(records)).await?;
-    let superseded = (found - records.len()) as u64;
-    let mut all = ImportedView { so_far: ImportSoFar::of(import), ..ImportedView::default() };
-    let mine = mine.into_iter().map(|item| (vec![item], true));
-    for (items, is_me) in mine.chain(pages(records).map(|items| (items, false))) {
-        let consent = if yes { Consent::Given } else { Consent::Missing };
-        let so_far = std::mem::take(&mut all.so_far);
-        let command = Command::Import(ImportPage { items, source: source.clone(), dry_run, consent, is_me, so_far });
-        let Answer::Imported(page) = api.ask(command).await? else { return Err(unexpected("import")) };
-        if !dry_run {
-            api.changed(page.brought.iter().map(|brought| brought.record.to_string())).await;
-        }
-        add(&mut all, page);
+    let imported = writing.write(&api, format.as_str(), mine, records).await?;
+    Ok(Json(ImportedJson { skipped: skipped.into_iter().map(SkippedJson::from).collect(), ..imported }))
+}
+
+pub fn whole_id(text: String) -> Result<ImportId, Failure> {
+    match ImportId::beginning(&text).and_then(|bytes| bytes.try_into().ok()) {
+        Some(bytes) => Ok(ImportId::from_bytes(bytes)),
+        None => Err(Failure::from(Refusal::NoSuchImport { id: text })),
     }
-    let _ = tokio::task::spawn_blocking(hygiene::give_back_memory).await;
-    let ImportCounts { records, new, changed, unchanged } = all.counts;
-    Ok(Json(ImportedJson {
-        import: all.so_far.import.map(|import| import.long()),
-        format: format.as_str(),
-        records: records + superseded,
-        new,
-        changed,
-        unchanged: unchanged + superseded,
-        stay_removed: all.stay_removed,
-        brought: all.brought.into_iter().map(BroughtJson::from).collect(),
-        skipped: skipped.into_iter().map(SkippedJson::from).collect(),
-        held_back: all.held_back.into_iter().map(HeldBackJson::from).collect(),
-        held_back_more: all.held_back_more,
-    }))
+}
+
+/// How the records of one file are written.
+pub struct Writing {
+    pub name: String,
+    pub import: Option<ImportId>,
+    pub dry_run: bool,
+    /// Whether what others have may change.
+    pub yes: bool,
+}
+
+impl Writing {
+    pub async fn write(
+        self,
+        api: &Api,
+        format: &'static str,
+        mine: Option<ImportItem>,
+        records: Vec<ImportItem>,
+    ) -> Result<ImportedJson, Failure> {
+        let Self { name, import, dry_run, yes } = self;
+        let source = if name.is_empty() { SOURCE.to_owned() } else { format!("{SOURCE}:{name}") };
+        let found = records.len();
+        let records = in_store_order(api, newest(records)).await?;
+        let superseded = (found - records.len()) as u64;
+        let mut all = ImportedView { so_far: ImportSoFar::of(import), ..ImportedView::default() };
+        let mine = mine.into_iter().map(|item| (vec![item], true));
+        for (items, is_me) in mine.chain(pages(records).map(|items| (items, false))) {
+            let consent = if yes { Consent::Given } else { Consent::Missing };
+            let so_far = std::mem::take(&mut all.so_far);
+            let command =
+                Command::Import(ImportPage { items, source: source.clone(), dry_run, consent, is_me, so_far });
+            let Answer::Imported(page) = api.ask(command).await? else { return Err(unexpected("import")) };
+            if !dry_run {
+                api.changed(page.brought.iter().map(|brought| brought.record.to_string())).await;
+            }
+            add(&mut all, page);
+        }
+        let _ = tokio::task::spawn_blocking(hygiene::give_back_memory).await;
+        let ImportCounts { records, new, changed, unchanged } = all.counts;
+        Ok(ImportedJson {
+            import: all.so_far.import.map(|import| import.long()),
+            format,
+            records: records + superseded,
+            new,
+            changed,
+            unchanged: unchanged + superseded,
+            stay_removed: all.stay_removed,
+            brought: all.brought.into_iter().map(BroughtJson::from).collect(),
+            skipped: Vec::new(),
+            held_back: all.held_back.into_iter().map(HeldBackJson::from).collect(),
+            held_back_more: all.held_back_more,
+        })
+    }
 }
 
 fn unwritten(home: &std::path::Path, error: &std::io::Error) -> Failure {

@@ -198,6 +198,9 @@ fn show(screen: &Screen, args: &ImportArgs, answer: &Value) -> Done {
     let is_new = |item: &&Value| item["state"] == "new";
     let dry = args.dry_run;
     let counted = |key: &str| forms::number(&answer[key]);
+    if answer["mails"].is_number() {
+        screen.say("companies-mail-read", &Facts::none().number("count", counted("mails")))?;
+    }
     for (id, count, items) in [
         (
             if dry { "import-would-add" } else { "import-added" },
@@ -226,6 +229,7 @@ fn show(screen: &Screen, args: &ImportArgs, answer: &Value) -> Done {
     }
     match brought {
         _ if args.dry_run => screen.say("import-dry", &Facts::none())?,
+        _ if answer["format"] == "mail" => screen.say("companies-next-list", &Facts::none())?,
         [] => {}
         [only] => screen.say("import-look", &Facts::none().text("record", forms::text(&only["record"])))?,
         many => match kind_of(&many.iter().collect::<Vec<_>>()) {

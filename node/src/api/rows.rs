@@ -1,0 +1,63 @@
+//! Sealed rows in which a noun keeps state that is no record of the person: it is neither searched nor exported, and no file can bring it in.
+
+use allod_protocol::{
+    codec::Coded,
+    table::Key,
+    task::Task,
+    tx::{Stop, Tx},
+};
+
+use super::Api;
+use crate::failure::Failure;
+
+type Work<T> = Box<dyn FnOnce(&mut Tx<'_>) -> Result<T, Stop> + Send + Sync>;
+
+struct Step<T>(Work<T>);
+
+impl<T> std::fmt::Debug for Step<T> {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Step(..)")
+    }
+}
+
+impl<T: Send + Sync + 'static> Task for Step<T> {
+    type Output = T;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<T, Stop> {
+        self.0(tx)
+    }
+}
+
+/// A row that exists once in a home, and is its default until it is written.
+pub trait Row: Coded + Default + Clone + PartialEq + Send + Sync + 'static {
+    const NAME: &'static str;
+}
+
+impl Api {
+    pub(crate) async fn row<R: Row>(&self) -> Result<R, Failure> {
+        self.change_row(|_| {}).await
+    }
+
+    /// Changes a row in one durable step, and returns it as it was before.
+    pub(crate) async fn change_row<R: Row>(
+        &self,
+        change: impl FnOnce(&mut R) + Send + Sync + 'static,
+    ) -> Result<R, Failure> {
+        let step = Step(Box::new(|tx| {
+            let before: R = tx.get(&Key::meta(R::NAME))?.unwrap_or_default();
+            let mut row = before.clone();
+            change(&mut row);
+            if row != before {
+                tx.put(&Key::meta(R::NAME), &row);
+            }
+            Ok(before)
+        }));
+        Ok(self.run(step).await?.0)
+    }
+}
+
+/// A short digest that is the same in every version, for rows that only need to recognise something.
+pub(crate) fn fingerprint(bytes: &[u8]) -> u64 {
+    let digest = <sha2::Sha256 as sha2::Digest>::digest(bytes);
+    digest.iter().take(8).fold(0, |number, byte| number << 8 | u64::from(*byte))
+}

@@ -1,0 +1,160 @@
+//! Mail archives: who wrote, how often and when. Only headers are read, and neither a subject nor a text is kept.
+//!
+//! An mbox has gigabytes, so it is not sent to the node like other files. Whoever has it open streams it through [`Survey::read`] and sends
+//! the node one [`Sender`] for each company.
+
+mod headers;
+#[cfg(test)]
+mod tests;
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    io::{self, Read},
+};
+
+use memchr::memmem::Finder;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use self::headers::Author;
+pub use self::headers::{is_filler, key, label};
+use super::limits::{MAIL_BLOCK_BYTES, MAIL_HEAD_MAX_BYTES, SENDERS_MAX};
+
+/// What the mail of one company shows.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(default, deny_unknown_fields)]
+pub struct Sender {
+    /// Its registrable domain, or its whole address if it writes from a mail provider.
+    pub sender: String,
+    pub name: String,
+    /// Whether the person's mail provider confirmed the sender.
+    pub proven: bool,
+    pub mails: u32,
+    /// How many of these are about a bill, an order or a parcel.
+    pub purchases: u32,
+    /// How many of the others are newsletters.
+    pub ads: u32,
+    /// RFC 3339; empty if no mail had a date.
+    pub first: String,
+    pub last: String,
+    /// The person's address to which it wrote last.
+    pub to: String,
+    /// An address of the company that seems to take replies.
+    pub reply: String,
+}
+
+impl Sender {
+    /// Adds what another reading found. Where the periods overlap, both may have seen the same mails, so the larger count stands.
+    pub fn merge(&mut self, other: Self) {
+        let before = |one: &Self, next: &Self| !one.last.is_empty() && one.last < next.first;
+        let are_apart = before(self, &other) || before(&other, self);
+        self.join(other, if are_apart { u32::saturating_add } else { u32::max });
+    }
+
+    fn join(&mut self, mut other: Self, count: fn(u32, u32) -> u32) {
+        // Anybody can write an unconfirmed mail in a company's name, so it adds nothing to confirmed ones.
+        if self.proven != other.proven {
+            if other.proven {
+                *self = other;
+            }
+            return;
+        }
+        if self.name != other.name && self.name == headers::name_of_domain(&self.sender) {
+            self.name.clone_from(&other.name);
+        }
+        if other.last > self.last {
+            other.name.clone_from(&self.name);
+            std::mem::swap(self, &mut other);
+        }
+        if !other.first.is_empty() && other.first < self.first {
+            self.first = other.first;
+        }
+        self.mails = count(self.mails, other.mails);
+        self.purchases = count(self.purchases, other.purchases);
+        self.ads = count(self.ads, other.ads);
+        for (newer, older) in [(&mut self.to, other.to), (&mut self.reply, other.reply)] {
+            if newer.is_empty() {
+                *newer = older;
+            }
+        }
+    }
+}
+
+/// What some mail shows.
+#[derive(Clone, Debug, Default)]
+pub struct Survey {
+    pub mails: u64,
+    pub senders: BTreeMap<String, Sender>,
+    /// The names of private senders. They are shown once and never stored.
+    pub people: BTreeSet<String>,
+}
+
+/// Whether a file that begins like this is an mbox, or one mail as a Maildir keeps it.
+#[must_use]
+pub fn recognises(beginning: &[u8]) -> bool {
+    headers::is_mail(after_postmark(beginning).unwrap_or(beginning))
+}
+
+/// What follows the line `From …` with which an mbox begins each mail.
+fn after_postmark(bytes: &[u8]) -> Option<&[u8]> {
+    let line = bytes.strip_prefix(b"From ")?;
+    Some(&line[memchr::memchr(b'\n', line)? + 1..])
+}
+
+impl Survey {
+    /// Reads an mbox or a single mail, in memory that does not grow with the file.
+    ///
+    /// # Errors
+    /// The file's own.
+    pub fn read(file: &mut dyn Read) -> io::Result<Self> {
+        const SEPARATOR: &[u8] = b"\nFrom ";
+        let (mut survey, separator) = (Self::default(), Finder::new(SEPARATOR));
+        let mut block = vec![b'\n'];
+        file.take(MAIL_HEAD_MAX_BYTES as u64).read_to_end(&mut block)?;
+        if !block.trim_ascii_start().starts_with(b"From ") {
+            survey.count(&block[1..]);
+            return Ok(survey);
+        }
+        loop {
+            let is_last = file.take(MAIL_BLOCK_BYTES as u64).read_to_end(&mut block)? < MAIL_BLOCK_BYTES;
+            // A mail that begins near the end of the block waits for the next one, which has the rest of its headers.
+            let end = if is_last { block.len() } else { block.len() - MAIL_HEAD_MAX_BYTES };
+            for at in separator.find_iter(&block).take_while(|at| *at < end) {
+                let mail = &block[at + 1..block.len().min(at + MAIL_HEAD_MAX_BYTES)];
+                survey.count(after_postmark(mail).unwrap_or_default());
+            }
+            if is_last {
+                return Ok(survey);
+            }
+            block.drain(..end);
+        }
+    }
+
+    /// Adds another file. Two mailboxes may hold the same mails, while the files of a Maildir hold one each.
+    pub fn add(&mut self, other: Self) {
+        self.mails += other.mails;
+        other.senders.into_values().for_each(|sender| self.add_sender(sender, other.mails == 1));
+        self.people.extend(other.people.into_iter().take(SENDERS_MAX.saturating_sub(self.people.len())));
+    }
+
+    fn count(&mut self, mail: &[u8]) {
+        let Some(author) = headers::author(mail) else { return };
+        self.mails += 1;
+        match author {
+            Author::Company(sender) => self.add_sender(sender, true),
+            Author::Person(name) if self.people.len() < SENDERS_MAX => drop(self.people.insert(name)),
+            Author::Person(_) | Author::Ignored => {}
+        }
+    }
+
+    fn add_sender(&mut self, sender: Sender, is_one_mail: bool) {
+        // Unconfirmed senders get half of the room, so that years of spam cannot crowd out a real company.
+        let has_room = self.senders.len() < if sender.proven { SENDERS_MAX } else { SENDERS_MAX / 2 };
+        match self.senders.get_mut(&sender.sender) {
+            Some(known) if is_one_mail => known.join(sender, u32::saturating_add),
+            Some(known) => known.merge(sender),
+            None if has_room => drop(self.senders.insert(sender.sender.clone(), sender)),
+            None => {}
+        }
+    }
+}

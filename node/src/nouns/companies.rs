@@ -1,0 +1,16 @@
+//! The register of companies: who has something of the person, how that is known, and where a letter goes.
+
+mod directory;
+pub mod mail;
+mod register;
+pub mod routes;
+pub mod things;
+pub mod verbs;
+pub mod who;
+
+use crate::cli::notes::Notes;
+
+super::verbs! {
+    Companies(verbs::CompaniesArgs) => verbs::companies,
+        Notes::items::<who::CompanyJson>().or::<routes::DirectoryJson>("find, update").example("allod companies note 'Corner Shop' address");
+}

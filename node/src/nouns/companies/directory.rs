@@ -1,0 +1,224 @@
+//! The public lists of companies: the one of datenanfragen.de, and the CNIL's file of organisations with a data protection officer.
+//!
+//! A list is fetched whole and searched here, so nobody learns whom the person looks for. It says nothing about the person, and is kept
+//! as a plain file in the home.
+
+use std::{
+    collections::HashMap,
+    fs::{self, File},
+    io::Read,
+    path::Path,
+    time::Duration,
+};
+
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use utoipa::ToSchema;
+
+use super::register::{Entry, now, short_key};
+use crate::{
+    api::Api,
+    daemon::node::blocking,
+    failure::{Failure, NodeRefusal},
+    import::mail::key,
+    messages::plain_lines,
+    store::home::replace_file,
+    web::{self, Reach},
+};
+
+pub const SOURCE: &str = "https://www.datenanfragen.de/offline-data.json";
+/// Each list has its own file, so that updating one leaves the other.
+const FILES: [&str; 2] = ["public-companies.json", "public-companies-cnil.json"];
+/// Four times the CNIL's file. Bytes.
+const LIST_MAX_BYTES: u64 = 128 * 1024 * 1024;
+const FETCH_WITHIN: Duration = Duration::from_secs(80);
+
+/// A company of a public list.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ListedJson {
+    pub company: String,
+    pub email: Option<String>,
+    pub address: Option<String>,
+    /// Its form for requests, or else its site.
+    pub web: Option<String>,
+    pub domain: Option<String>,
+    /// Other services for which it answers.
+    pub runs: Vec<String>,
+    /// Where it answers for them: country codes, or `all`.
+    pub countries: Vec<String>,
+    /// Its name in the person's register, if it is there.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub known_as: Option<String>,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+pub struct Directory {
+    pub date: Option<String>,
+    /// Each with the keys of its names, its own first.
+    pub companies: Vec<(ListedJson, Vec<String>)>,
+}
+
+impl Directory {
+    pub async fn load(api: &Api) -> Result<Self, Failure> {
+        let home = api.node().home().to_owned();
+        blocking(move || {
+            let read = |name: &&str| serde_json::from_slice::<Self>(&fs::read(home.join(name)).ok()?).ok();
+            Ok(FILES.iter().filter_map(read).fold(Self::default(), |mut all, list| {
+                all.companies.extend(list.companies);
+                Self { date: all.date.or(list.date), ..all }
+            }))
+        })
+        .await
+    }
+
+    /// Replaces a list by the one at this URL or absolute path. If that is none, the old one stays.
+    pub async fn update(api: &Api, from: String) -> Result<(), Failure> {
+        let fetched = match Path::new(&from).is_absolute() {
+            true => None,
+            false => {
+                Some(web::get(&from, LIST_MAX_BYTES, FETCH_WITHIN, Reach::Any).await.map_err(|error| match error {
+                    web::WebError::NotAllowed => NodeRefusal::BadCompanyDetail { what: "web".to_owned() },
+                    _ => NodeRefusal::ListNotFetched { from: from.clone(), fault: error.as_str().to_owned() },
+                })?)
+            }
+        };
+        let (home, now) = (api.node().home().to_owned(), now(api));
+        blocking(move || {
+            let bytes = fetched.or_else(|| read_file(Path::new(&from))).unwrap_or_default();
+            let read =
+                datenanfragen(&bytes).map(|list| (FILES[0], list)).or_else(|| Some((FILES[1], (now, cnil(&bytes)?))));
+            let read = read.filter(|(_, (_, companies))| !companies.is_empty());
+            let (file, (date, companies)) = read.ok_or(NodeRefusal::NotAList { from })?;
+            let list = Self { date: Some(date), companies: companies.into_iter().map(with_keys).collect() };
+            replace_file(&home.join(file), &serde_json::to_vec(&list).unwrap_or_default()).map_err(|error| {
+                NodeRefusal::HomeIo { path: home.display().to_string(), detail: error.to_string() }.into()
+            })
+        })
+        .await
+    }
+
+    /// The companies in whose names or domain all of these words stand, closest first.
+    pub fn find(&self, text: &str) -> Vec<&ListedJson> {
+        let words: Vec<String> = text.split_whitespace().map(key).filter(|word| !word.is_empty()).collect();
+        let fits = |name: &String| !words.is_empty() && words.iter().all(|word| name.contains(word));
+        let mut found: Vec<_> = self.companies.iter().filter(|(_, keys)| keys.iter().any(fits)).collect();
+        let whole = words.concat();
+        found.sort_by_key(|(_, keys)| {
+            (!keys.contains(&whole), !keys[0].starts_with(&whole), !fits(&keys[0]), keys[0].len())
+        });
+        found.into_iter().map(|(listed, _)| listed).collect()
+    }
+
+    /// For each entry, the listed company that has its domain or else its name. Where several fit, none is guessed.
+    pub fn matches(&self, entries: &[Entry]) -> Vec<Option<&ListedJson>> {
+        let mut by_key: HashMap<&str, Vec<&ListedJson>> = HashMap::new();
+        for (listed, keys) in &self.companies {
+            keys.iter().for_each(|key| by_key.entry(key).or_default().push(listed));
+        }
+        let only = |key: String| {
+            let found = by_key.get(key.as_str())?;
+            found
+                .iter()
+                .all(|other| (&other.company, &other.email) == (&found[0].company, &found[0].email))
+                .then(|| found[0])
+        };
+        let of = |entry: &Entry| {
+            let by_domain = entry.senders.first().and_then(|best| only(key(&best.sender)));
+            by_domain.or_else(|| only(key(&entry.name))).or_else(|| only(short_key(&entry.name)))
+        };
+        entries.iter().map(of).collect()
+    }
+}
+
+fn with_keys(listed: ListedJson) -> (ListedJson, Vec<String>) {
+    let mut keys = vec![key(&listed.company), short_key(&listed.company)];
+    keys.extend(listed.domain.iter().chain(&listed.runs).map(|name| key(name)));
+    // A bank says "Netflix" for Netflix International B.V., whose site is netflix.com.
+    let brand = listed.domain.as_deref().map(|domain| key(crate::import::mail::label(domain)));
+    keys.extend(brand.filter(|brand| key(&listed.company).starts_with(brand)));
+    keys.dedup();
+    (listed, keys)
+}
+
+fn read_file(path: &Path) -> Option<Vec<u8>> {
+    fs::metadata(path).ok().filter(|about| about.is_file() && about.len() <= LIST_MAX_BYTES)?;
+    let mut bytes = Vec::new();
+    File::open(path).ok()?.take(LIST_MAX_BYTES).read_to_end(&mut bytes).ok()?;
+    Some(bytes)
+}
+
+fn filled(text: &str) -> Option<String> {
+    Some(plain_lines(text.trim())).filter(|text| !text.is_empty())
+}
+
+/// Whether this is one mail address, with nothing that could add a recipient or a header.
+pub fn is_email(text: &str) -> bool {
+    let is_plain = |part: &str| !part.is_empty() && part.chars().all(|c| c.is_alphanumeric() || ".-_+'&=".contains(c));
+    text.split_once('@').is_some_and(|(local, host)| is_plain(local) && is_plain(host) && host.contains('.'))
+}
+
+/// A web address with its scheme, if the text is one.
+pub fn web_address(text: &str) -> Option<String> {
+    let url = if text.contains("://") { text.to_owned() } else { format!("https://{text}") };
+    let uri: hyper::Uri = url.parse().ok()?;
+    (matches!(uri.scheme_str(), Some("http" | "https")) && uri.host()?.contains('.')).then_some(url)
+}
+
+/// The domain of a site, unless the site is only a part of it: aws.amazon.com does not answer for amazon.com.
+fn domain_of(site: &str) -> Option<String> {
+    let host = web_address(site)?.parse::<hyper::Uri>().ok()?.host()?.to_ascii_lowercase();
+    psl::domain_str(&host).filter(|domain| *domain == host.trim_start_matches("www.")).map(str::to_owned)
+}
+
+fn datenanfragen(bytes: &[u8]) -> Option<(String, Vec<ListedJson>)> {
+    let file: Value = serde_json::from_slice(bytes).ok()?;
+    let companies: Vec<Value> = serde_json::from_str(file["companies"].as_str()?).ok()?;
+    let read = |company: &Value| {
+        let text = |name: &str| filled(company[name].as_str()?);
+        let texts = |name: &str| {
+            company[name].as_array().into_iter().flatten().filter_map(|one| filled(one.as_str()?)).collect()
+        };
+        Some(ListedJson {
+            company: text("name")?,
+            email: text("email").filter(|email| is_email(email)),
+            address: text("address"),
+            web: text("webform").or_else(|| text("web")).and_then(|web| web_address(&web)),
+            domain: text("web").and_then(|site| domain_of(&site)),
+            runs: texts("runs"),
+            countries: texts("relevant-countries"),
+            known_as: None,
+        })
+    };
+    Some((filled(file["date"].as_str()?)?, companies.iter().filter_map(read).collect()))
+}
+
+/// Columns are found by the words of their titles. The names of the officers are left out.
+fn cnil(bytes: &[u8]) -> Option<Vec<ListedJson>> {
+    let encoding = if str::from_utf8(bytes).is_ok() { encoding_rs::UTF_8 } else { encoding_rs::WINDOWS_1252 };
+    let text = encoding.decode(bytes).0;
+    let mut table = csv::ReaderBuilder::new().delimiter(b';').flexible(true).from_reader(text.as_bytes());
+    let titles: Vec<String> =
+        table.headers().ok()?.iter().map(|title| key(title).replace("codepostal", "cp")).collect();
+    let column =
+        |whose: &str, what: &str| titles.iter().position(|title| title.contains(whose) && title.contains(what));
+    let (name, email, web) = (column("organisme", "nom")?, column("contact", "mail")?, column("contact", "url"));
+    let addresses = ["contact", "organisme"].map(|whose| ["adresse", "cp", "ville"].map(|what| column(whose, what)));
+    let read = |row: csv::StringRecord| {
+        let cell = |column: Option<usize>| filled(row.get(column?)?);
+        let address = |[street, postcode, city]: [Option<usize>; 3]| {
+            Some(format!("{}\n{} {}", cell(street)?, cell(postcode)?, cell(city)?))
+        };
+        Some(ListedJson {
+            company: cell(Some(name))?,
+            email: cell(Some(email)).filter(|email| is_email(email)),
+            address: addresses.into_iter().find_map(address),
+            web: cell(web).and_then(|web| web_address(&web)),
+            // The officer's site may be a law firm's.
+            domain: None,
+            runs: Vec::new(),
+            countries: vec!["fr".to_owned()],
+            known_as: None,
+        })
+    };
+    Some(table.records().flatten().filter_map(read).collect())
+}

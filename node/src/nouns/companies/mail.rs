@@ -1,0 +1,127 @@
+//! Brings the senders of a mail archive into the register. They are written as an import, which can be undone like any other.
+
+use std::collections::{HashMap, HashSet};
+
+use allod_protocol::{
+    command::{Answer, Command, ImportItem},
+    path::{FieldName, RecordId, RecordPath},
+    value::{Scalar, Value},
+};
+use axum::{Json, extract::State};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use utoipa::ToSchema;
+
+use super::{directory::is_email, register::Stored, routes::Turn};
+use crate::{
+    api::{
+        Api,
+        errors::ErrorJson,
+        input::{Body, bad_parameter, path},
+        reply::Reply,
+    },
+    client::{Client, ClientError, Url},
+    failure::Failure,
+    import::mail::{Sender, Survey, key, label},
+    nouns::{
+        imports::routes::{ImportedJson, Writing, whole_id},
+        records::routes::read_kind,
+    },
+};
+
+/// Senders in one request: with the longest names they fit its body. Count.
+const SENT_AT_ONCE: usize = 1_000;
+
+/// What `POST /v1/senders` takes.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SendersRequest {
+    /// The name of the archive.
+    pub name: String,
+    pub senders: Vec<Sender>,
+    /// The whole id of an import that they belong to.
+    pub import: Option<String>,
+    #[serde(default)]
+    pub dry_run: bool,
+}
+
+/// Sends a survey to the node. The answer is that of an import, with the number of `mails`.
+pub async fn send(
+    client: &Client,
+    name: &str,
+    survey: &Survey,
+    import: Option<&str>,
+    dry_run: bool,
+) -> Result<serde_json::Value, ClientError> {
+    let (mut all, mut senders) = (json!({ "import": import, "mails": survey.mails }), survey.senders.values());
+    loop {
+        let some: Vec<_> = senders.by_ref().take(SENT_AT_ONCE).collect();
+        let request = json!({ "name": name, "senders": some, "import": all["import"], "dry_run": dry_run });
+        crate::nouns::imports::batch::add(&mut all, name, client.post(&Url::new("/v1/senders"), request).await?);
+        if senders.len() == 0 {
+            return Ok(all);
+        }
+    }
+}
+
+/// Adds what the headers of a mail archive show to the register. Repeating it changes nothing.
+#[utoipa::path(post, path = "/v1/senders", tag = "companies", request_body = SendersRequest,
+    responses((status = 200, body = ImportedJson), (status = "default", body = ErrorJson)))]
+pub async fn companies_senders(State(api): State<Api>, Body(request): Body<SendersRequest>) -> Reply<ImportedJson> {
+    Ok(Json(keep(&api, request).await?))
+}
+
+pub async fn keep(api: &Api, request: SendersRequest) -> Result<ImportedJson, Failure> {
+    let turn = api.kept::<Turn>();
+    let _turn = turn.0.lock().await;
+    let stored = Stored::all(api, "company").await?;
+    let removed: HashSet<&str> = stored.iter().flat_map(Stored::removed).collect();
+    let known: HashMap<_, _> =
+        stored.iter().filter_map(Stored::sender).map(|known| (known.sender.clone(), known)).collect();
+    let own = match api.ask(Command::get(vec![path("contact/me/email")?], None)).await {
+        Ok(Answer::Fields(fields)) => fields.first().map(|field| field.value.to_string().to_lowercase()),
+        _ => None,
+    };
+    let (mut items, mut unchanged) = (Vec::new(), 0);
+    for mut sender in request.senders {
+        // Nobody confirms the copies of sent mail, which is how they differ from what the provider of that domain writes.
+        let is_own = !sender.proven && own.as_ref().is_some_and(|own| own.ends_with(&format!("@{}", sender.sender)));
+        if is_own || [&sender.name, label(&sender.sender)].iter().any(|name| removed.contains(key(name).as_str())) {
+            continue;
+        }
+        if !is_email(&sender.reply) {
+            sender.reply.clear();
+        }
+        let before = known.get(&sender.sender);
+        if let Some(mut merged) = before.cloned() {
+            merged.merge(sender);
+            sender = merged;
+        }
+        if before == Some(&sender) {
+            unchanged += 1;
+        } else {
+            items.push(item(sender)?);
+        }
+    }
+    let import = request.import.map(whole_id).transpose()?;
+    let writing = Writing { name: request.name, import, dry_run: request.dry_run, yes: false };
+    let mut imported = writing.write(api, "mail", None, items).await?;
+    imported.records += unchanged;
+    imported.unchanged += unchanged;
+    Ok(imported)
+}
+
+fn item(sender: Sender) -> Result<ImportItem, Failure> {
+    let Sender { sender, name, proven, mails, purchases, ads, first, last, to, reply } = sender;
+    let id = RecordId::escape(&sender).ok().filter(|_| sender.contains('.'));
+    let record =
+        RecordPath { kind: read_kind("company")?, id: id.ok_or_else(|| bad_parameter("sender", "is no domain"))? };
+    let texts = [("name", name), ("sender", sender), ("first", first), ("last", last), ("to", to), ("reply", reply)];
+    let counts = [("mails", mails), ("purchases", purchases), ("ads", ads)];
+    let fields =
+        (texts.into_iter().filter(|(_, text)| !text.is_empty()).map(|(name, text)| (name, Scalar::Text(text))))
+            .chain(counts.map(|(name, count)| (name, Scalar::Integer(count.into()))))
+            .chain([("proven", Scalar::Boolean(proven))])
+            .map(|(name, value)| (FieldName::parse(name).expect("these names are plain words"), Value::Scalar(value)));
+    Ok(ImportItem::new(record, fields.collect()))
+}

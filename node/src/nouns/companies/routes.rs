@@ -1,0 +1,250 @@
+//! `/v1/companies`, `/v1/discover`, `/v1/directory`: the register, and the public list.
+
+use std::collections::BTreeSet;
+
+use allod_protocol::{
+    codec::Coded,
+    command::PeerState,
+    value::{Scalar, Value},
+};
+use axum::{Json, extract::State};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_axum::{router::OpenApiRouter, routes};
+
+pub use super::directory::ListedJson;
+use super::{
+    directory::{self, Directory},
+    register::{Entry, Register, Stored, now},
+    things,
+    who::{self, CompanyJson},
+};
+use crate::{
+    api::{
+        Api,
+        errors::ErrorJson,
+        input::{Body, Parameters, PathPart},
+        reply::{Items, Reply},
+        rows::{Row, fingerprint},
+    },
+    failure::{Failure, NodeRefusal},
+    import::mail::key,
+    messages::{plain, plain_lines},
+};
+
+/// A name, or a thing that is noted. Characters.
+const WORDS_MAX: usize = 200;
+/// A postal or web address. Bytes.
+const DETAIL_MAX_BYTES: usize = 1_000;
+/// Companies that a search of the public list gives. Count.
+const FOUND_MAX: usize = 200;
+/// Companies of which it is remembered that `discover` listed them: they fit one row. Count.
+const DISCOVERED_MAX: usize = 25_000;
+
+pub fn routes() -> OpenApiRouter<Api> {
+    OpenApiRouter::new()
+        .routes(routes!(companies_list, companies_add))
+        .routes(routes!(companies_show))
+        .routes(routes!(companies_note))
+        .routes(routes!(companies_remove))
+        .routes(routes!(companies_discover))
+        .routes(routes!(companies_find, companies_update))
+        .routes(routes!(super::mail::companies_senders))
+}
+
+/// A change reads the register before it writes, so changes take turns.
+#[derive(Default)]
+pub(super) struct Turn(pub tokio::sync::Mutex<()>);
+
+/// What `POST /v1/companies` takes. What is left out stays as it is, and an empty text clears it.
+#[derive(clap::Args, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[command(about = None, long_about = None)]
+pub struct CompanyRequest {
+    pub name: String,
+    #[arg(long)]
+    pub email: Option<String>,
+    #[arg(long)]
+    pub address: Option<String>,
+    #[arg(long, value_name = "URL")]
+    pub web: Option<String>,
+}
+
+/// What `POST /v1/companies/{who}/note` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CompanyNoteRequest {
+    what: Vec<String>,
+    /// The company does not have these. This ends a note or a guess, but not what is proven.
+    #[serde(default)]
+    not: bool,
+}
+
+/// What `POST /v1/directory` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DirectoryRequest {
+    /// A URL or an absolute path; the list of datenanfragen.de unless given.
+    from: Option<String>,
+}
+
+/// The public list, and what was found in it.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct DirectoryJson {
+    /// How many it has; 0 until it is fetched.
+    pub companies: usize,
+    pub date: Option<String>,
+    /// How many fit. The closest 200 are listed.
+    pub found: usize,
+    pub items: Vec<ListedJson>,
+}
+
+/// Who has something of the person, by name.
+#[utoipa::path(get, path = "/v1/companies", tag = "companies",
+    params(
+        ("has" = Option<String>, Query, description = "Only those that have or may have this: a word like `address`, or a path"),
+        ("brief" = Option<bool>, Query, description = "Only those that are not connected, without requests and the public list")),
+    responses((status = 200, body = Items<CompanyJson>), (status = "default", body = ErrorJson)))]
+async fn companies_list(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<CompanyJson>> {
+    let has = parameters.one("has")?;
+    let is_brief = has.is_none() && parameters.read("brief", "true or false")?.unwrap_or(false);
+    parameters.finish()?;
+    Ok(Json(Items::all(match has {
+        Some(what) => who::having(&api, &what).await?,
+        None if is_brief => {
+            let mut entries = Register::without_allod(&api).await?;
+            entries.sort_by_cached_key(|entry| key(&entry.name));
+            entries.iter().map(|entry| CompanyJson::of(entry, &[], None)).collect()
+        }
+        None => who::all(&api).await?,
+    })))
+}
+
+/// One company, by its name or its domain.
+#[utoipa::path(get, path = "/v1/companies/{who}", tag = "companies", params(("who" = String, Path)),
+    responses((status = 200, body = CompanyJson), (status = "default", body = ErrorJson)))]
+async fn companies_show(State(api): State<Api>, PathPart(who): PathPart) -> Reply<CompanyJson> {
+    who::one(&api, &who).await.map(Json)
+}
+
+fn bad(what: &str) -> Failure {
+    NodeRefusal::BadCompanyDetail { what: what.to_owned() }.into()
+}
+
+fn words(text: &str, what: &str) -> Result<String, Failure> {
+    let text = plain(text).trim().to_owned();
+    if key(&text).is_empty() || text.chars().count() > WORDS_MAX { Err(bad(what)) } else { Ok(text) }
+}
+
+/// Adds a company, or says where the letters to a known one go.
+#[utoipa::path(post, path = "/v1/companies", tag = "companies", request_body = CompanyRequest,
+    responses((status = 200, body = CompanyJson), (status = "default", body = ErrorJson)))]
+async fn companies_add(State(api): State<Api>, Body(request): Body<CompanyRequest>) -> Reply<CompanyJson> {
+    let (name, mut fields) = (words(&request.name, "name")?, Vec::new());
+    for (what, text) in [("email", request.email), ("address", request.address), ("web", request.web)] {
+        let Some(text) = text else { continue };
+        let text = plain_lines(text.replace("\r\n", "\n").trim());
+        let checked = match what {
+            _ if text.len() > DETAIL_MAX_BYTES => None,
+            "email" if !text.is_empty() => directory::is_email(&text).then_some(text),
+            "web" if !text.is_empty() => directory::web_address(&text),
+            _ => Some(text),
+        };
+        fields.push((what, Value::text(checked.ok_or_else(|| bad(what))?)));
+    }
+    let turn = api.kept::<Turn>();
+    let _turn = turn.0.lock().await;
+    Register::read(&api).await?.take(&name).unwrap_or_else(|_| Entry::named(&name)).write(&api, fields).await?;
+    who::one(&api, &name).await.map(Json)
+}
+
+/// Notes what a company has, or does not have.
+#[utoipa::path(post, path = "/v1/companies/{who}/note", tag = "companies", params(("who" = String, Path)), request_body = CompanyNoteRequest,
+    responses((status = 200, body = CompanyJson), (status = "default", body = ErrorJson)))]
+async fn companies_note(
+    State(api): State<Api>,
+    PathPart(who): PathPart,
+    Body(request): Body<CompanyNoteRequest>,
+) -> Reply<CompanyJson> {
+    let turn = api.kept::<Turn>();
+    let _turn = turn.0.lock().await;
+    let entry = who::entry(&api, &who).await?;
+    let mut notes = entry.typed.as_ref().map(Stored::notes).unwrap_or_default();
+    for what in &request.what {
+        let what = words(what, "thing")?;
+        let what = if things::is_path(&what) { &what } else { things::thing(&what) };
+        if request.not {
+            notes.retain(|noted, _| !things::answers(noted, what));
+            notes.insert(what.to_owned(), None);
+        } else {
+            notes.entry(what.to_owned()).or_default().get_or_insert_with(|| now(&api));
+        }
+    }
+    let notes = notes.into_iter().map(|(what, since)| (what, since.map_or(Scalar::Boolean(false), Scalar::Text)));
+    entry.write(&api, vec![("has", Value::Map(notes.collect()))]).await?;
+    who::one(&api, &entry.name).await.map(Json)
+}
+
+/// Takes a company off the list until the person adds it again. The company is told nothing.
+#[utoipa::path(post, path = "/v1/companies/{who}/remove", tag = "companies", params(("who" = String, Path)),
+    responses((status = 200, body = CompanyJson), (status = "default", body = ErrorJson)))]
+async fn companies_remove(State(api): State<Api>, PathPart(who): PathPart) -> Reply<CompanyJson> {
+    let turn = api.kept::<Turn>();
+    let _turn = turn.0.lock().await;
+    let entry = who::entry(&api, &who).await?;
+    if entry.peer.as_ref().is_some_and(|peer| peer.state != PeerState::Closed) {
+        return Err(NodeRefusal::CompanyConnected { name: entry.name }.into());
+    }
+    entry.remove(&api).await?;
+    Ok(Json(CompanyJson::of(&entry, &[], None)))
+}
+
+/// The fingerprints of the companies that `discover` listed last.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+struct Discovered(BTreeSet<u64>);
+
+impl Coded for Discovered {}
+
+impl Row for Discovered {
+    const NAME: &'static str = "discovered";
+}
+
+/// The companies that mail and payments show, and which of them are new since the last time that this was asked.
+#[utoipa::path(post, path = "/v1/discover", tag = "companies",
+    responses((status = 200, body = Items<CompanyJson>), (status = "default", body = ErrorJson)))]
+async fn companies_discover(State(api): State<Api>) -> Reply<Items<CompanyJson>> {
+    let mut entries = Register::read(&api).await?.entries;
+    entries.retain(|entry| entry.paid.is_some() || !entry.senders.is_empty());
+    let mut companies = who::described(&api, &entries).await?;
+    let listed = entries.iter().map(|entry| fingerprint(key(&entry.name).as_bytes())).take(DISCOVERED_MAX).collect();
+    let before = api.change_row(move |row| *row = Discovered(listed)).await?;
+    entries.retain(|entry| !entry.keys.iter().any(|key| before.0.contains(&fingerprint(key.as_bytes()))));
+    let new: BTreeSet<&String> = entries.iter().map(|entry| &entry.name).collect();
+    companies.iter_mut().for_each(|company| company.new = Some(new.contains(&company.who.company)));
+    Ok(Json(Items::all(companies)))
+}
+
+/// Searches the public list on this computer.
+#[utoipa::path(get, path = "/v1/directory", tag = "companies", params(("q" = Option<String>, Query)),
+    responses((status = 200, body = DirectoryJson), (status = "default", body = ErrorJson)))]
+async fn companies_find(State(api): State<Api>, mut parameters: Parameters) -> Reply<DirectoryJson> {
+    let text = parameters.one("q")?.unwrap_or_default();
+    parameters.finish()?;
+    let (entries, directory) = (Register::read(&api).await?.entries, Directory::load(&api).await?);
+    let (matches, found) = (directory.matches(&entries), directory.find(&text));
+    let item = |listed: &&ListedJson| {
+        let place = matches.iter().position(|known| known.is_some_and(|known| std::ptr::eq(known, *listed)));
+        ListedJson { known_as: place.map(|place| entries[place].name.clone()), ..(*listed).clone() }
+    };
+    let (found, items) = (found.len(), found.iter().take(FOUND_MAX).map(item).collect());
+    Ok(Json(DirectoryJson { companies: directory.companies.len(), date: directory.date, found, items }))
+}
+
+/// Fetches the public list, or reads it or the CNIL's from a file.
+#[utoipa::path(post, path = "/v1/directory", tag = "companies", request_body = DirectoryRequest,
+    responses((status = 200, body = DirectoryJson), (status = "default", body = ErrorJson)))]
+async fn companies_update(State(api): State<Api>, Body(request): Body<DirectoryRequest>) -> Reply<DirectoryJson> {
+    Directory::update(&api, request.from.unwrap_or_else(|| directory::SOURCE.to_owned())).await?;
+    let Directory { date, companies } = Directory::load(&api).await?;
+    Ok(Json(DirectoryJson { companies: companies.len(), date, found: 0, items: Vec::new() }))
+}

@@ -1,0 +1,233 @@
+//! `companies`: lists who has something of the person, and adds, finds and discovers companies.
+
+use std::path::{Path, PathBuf};
+
+use allod_protocol::refusal::Code;
+use clap::{Args, Subcommand};
+use jiff::tz::TimeZone;
+use serde_json::json;
+
+use super::{
+    mail,
+    routes::{CompanyRequest, DirectoryJson, ListedJson},
+    things,
+    who::CompanyJson,
+};
+use crate::{
+    cli::{
+        Session, answers,
+        arguments::Page,
+        ending::{Done, Ending},
+        forms,
+        listing::{self, Listing, Paging},
+        screen::Screen,
+    },
+    client::Url,
+    import::mail::Survey,
+    messages::{Facts, plain},
+    nouns::imports::files::{Content, Files, last_part},
+    time_text,
+};
+
+#[derive(Args, Debug)]
+pub struct CompaniesArgs {
+    #[command(subcommand)]
+    action: Option<Action>,
+    #[arg(long, value_name = "WHAT")]
+    has: Option<String>,
+    #[command(flatten)]
+    page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+enum Action {
+    Show {
+        who: String,
+    },
+    Add(CompanyRequest),
+    Note {
+        who: String,
+        #[arg(required = true)]
+        what: Vec<String>,
+        #[arg(long)]
+        not: bool,
+    },
+    Remove {
+        who: String,
+    },
+    Find {
+        #[arg(required = true)]
+        text: Vec<String>,
+    },
+    Update {
+        #[arg(long, value_name = "FILE|URL")]
+        from: Option<String>,
+    },
+    Discover {
+        file: Vec<PathBuf>,
+    },
+}
+
+pub async fn companies(session: &Session, args: CompaniesArgs) -> Done {
+    let (screen, url) = (&session.screen, Url::new("/v1/companies"));
+    let (answer, done) = match args.action {
+        None => {
+            let empty = if args.has.is_some() { "companies-nobody-has" } else { "companies-none" };
+            let url = url.with_some("has", args.has.as_deref());
+            return Listing { url, paging: Paging::Here, columns: COLUMNS, row: &row, empty }
+                .show(session, &args.page)
+                .await;
+        }
+        Some(Action::Find { text }) => return find(session, &text.join(" ")).await,
+        Some(Action::Update { from }) => return update(session, from).await,
+        Some(Action::Discover { file }) => return discover(session, &file).await,
+        Some(Action::Remove { who }) => {
+            let answer = session.post(&url.part(&who).word("remove"), json!({})).await?;
+            return screen.json_or_say(
+                &answer,
+                "companies-removed",
+                &Facts::none().text("name", forms::text(&answer["company"])),
+            );
+        }
+        Some(Action::Show { who }) => (session.get(&url.part(&who)).await?, None),
+        Some(Action::Add(new)) => (session.post(&url, json!(new)).await?, Some("companies-added")),
+        Some(Action::Note { who, what, not }) => {
+            let noted = session.post(&url.part(&who).word("note"), json!({ "what": what, "not": not })).await?;
+            (noted, Some("companies-noted"))
+        }
+    };
+    let Some(company) = screen.json_or::<CompanyJson>(&answer)? else { return Ok(()) };
+    let facts = Facts::none().text("name", &company.who.company);
+    if let Some(done) = done {
+        screen.say(done, &facts)?;
+    }
+    show(screen, &company)?;
+    let next = match &company.who {
+        who if who.peer.is_none() && who.guessed => "companies-next-check",
+        who if who.peer.is_none() && !who.is_reachable() => "companies-next-address",
+        _ => "companies-next-ask",
+    };
+    screen.say(next, &facts)
+}
+
+const COLUMNS: [&str; 6] = [
+    "companies-company",
+    "companies-has",
+    "companies-may-have",
+    "companies-known-by",
+    "companies-first",
+    "companies-last",
+];
+
+fn row(screen: &Screen, company: &CompanyJson) -> [String; 6] {
+    let holds = |sure| {
+        let names = company.holds.iter().filter(|hold| hold.sure == sure).map(|hold| match &hold.what {
+            what if things::known().any(|known| known == what) => screen.word(&format!("companies-your-{what}")),
+            what => plain(&forms::thing(screen, what)),
+        });
+        names.collect::<Vec<_>>().join(", ")
+    };
+    let evidence = |way: &String| {
+        let count = if way == "bank" { company.bank.as_ref().map_or(0, |paid| paid.payments) } else { company.mails() };
+        screen.text(&format!("companies-by-{way}"), &Facts::none().number("count", count))
+    };
+    let evidence = company.known_by.iter().map(evidence).collect::<Vec<_>>().join(", ");
+    let [first, last] = [&company.first, &company.last].map(|time| day(screen, time.as_deref()));
+    [plain(&company.who.company), holds(true), holds(false), evidence, first, last]
+}
+
+fn day(screen: &Screen, time: Option<&str>) -> String {
+    let shown = time.and_then(time_text::parse_rfc3339).map(|at| time_text::show(at, screen.lang(), &TimeZone::UTC));
+    shown.unwrap_or_default().split(' ').next().unwrap_or_default().to_owned()
+}
+
+fn one_line(text: &Option<String>) -> String {
+    plain(&text.as_deref().unwrap_or_default().replace('\n', ", "))
+}
+
+fn show(screen: &Screen, company: &CompanyJson) -> Done {
+    let who = &company.who;
+    let senders: Vec<_> = company.mail.iter().map(|mail| plain(&mail.sender)).collect();
+    let mut lines: Vec<_> = COLUMNS.into_iter().zip(row(screen, company)).collect();
+    lines.extend([
+        ("companies-writes-from", senders.join(", ")),
+        ("companies-legal-name", one_line(&who.legal_name)),
+        ("companies-thing-email", one_line(&who.email)),
+        ("companies-thing-address", one_line(&who.address)),
+        ("companies-web", one_line(&who.web)),
+    ]);
+    lines.extend((company.requests > 0).then(|| ("companies-requests", company.requests.to_string())));
+    lines.retain(|(_, text)| !text.is_empty());
+    screen.properties(&lines)
+}
+
+async fn find(session: &Session, text: &str) -> Done {
+    let (screen, answer) = (&session.screen, session.get(&Url::new("/v1/directory").with("q", text)).await?);
+    if answer["companies"] == 0 {
+        return Err(Ending::failed(Code::NotFound, "companies-no-list", Facts::none()));
+    }
+    let Some(list) = screen.json_or::<DirectoryJson>(&answer)? else { return Ok(()) };
+    let Some(first) = list.items.first() else {
+        return screen.say("companies-not-listed", &Facts::none().text("name", text));
+    };
+    let row = |_: &Screen, listed: &ListedJson| {
+        [plain(&listed.company), one_line(&listed.domain), one_line(&listed.email), one_line(&listed.address)]
+    };
+    let columns = ["companies-company", "companies-web", "companies-thing-email", "companies-thing-address"];
+    screen.table(listing::table(screen, &columns, &row, &list.items))?;
+    if list.found > list.items.len() {
+        screen.say("import-and-more", &Facts::none().number("count", (list.found - list.items.len()) as u64))?;
+    }
+    screen.say("companies-next-add", &Facts::none().text("name", &first.company))
+}
+
+async fn update(session: &Session, mut from: Option<String>) -> Done {
+    if let Some(file) = from.as_deref().filter(|from| !from.contains("://")).map(Path::new) {
+        from = Some(file.canonicalize().map_err(|error| Ending::file(file, &error))?.display().to_string());
+    }
+    let (screen, list) = (&session.screen, session.post(&Url::new("/v1/directory"), json!({ "from": from })).await?);
+    let facts = Facts::none().number("count", forms::number(&list["companies"]));
+    screen.json_or_say(&list, "companies-updated", &facts.text("day", day(screen, list["date"].as_str())))
+}
+
+async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
+    let (screen, mut survey) = (&session.screen, Survey::default());
+    // A node that is stopped or locked says so before gigabytes are read.
+    session.get(&Url::new("/v1/imports").with("limit", "1")).await?;
+    for path in paths {
+        std::fs::metadata(path).map_err(|error| Ending::file(path, &error))?;
+    }
+    let mut files = Files::behind(paths);
+    while let Some(file) = files.next(screen).await? {
+        match file.content {
+            Content::Mail(mail) => survey.add(mail),
+            _ if file.is_named => return Err(no_mail(&file.name)),
+            _ => {}
+        }
+    }
+    if let Some(name) = paths.first().map(|path| last_part(path)) {
+        if survey.mails == 0 {
+            return Err(no_mail(&name));
+        }
+        mail::send(&session.client, &name, &survey, None, false).await.map_err(|error| session.explain(error))?;
+    }
+    let mut answer = session.post(&Url::new("/v1/discover"), json!({})).await?;
+    let all: Vec<CompanyJson> = answers::items(&answer)?;
+    let (count, new): (_, Vec<_>) = (all.len() as u64, all.into_iter().filter(|one| one.new == Some(true)).collect());
+    if screen.is_json() {
+        (answer["mails"], answer["new"]) = (survey.mails.into(), new.len().into());
+        return screen.json(&answer);
+    }
+    screen.table(listing::table(screen, &COLUMNS, &row, &new))?;
+    if survey.mails > 0 {
+        screen.say("companies-mail-read", &Facts::none().number("count", survey.mails))?;
+    }
+    if count > 0 {
+        screen.say("companies-discovered", &Facts::none().number("count", count).number("new", new.len() as u64))?;
+    }
+    screen.say(if count == 0 { "companies-none" } else { "companies-next-list" }, &Facts::none())
+}
+
+fn no_mail(name: &str) -> Ending {
+    Ending::failed(Code::Invalid, "companies-no-mail", Facts::none().text("name", name))
+}
