@@ -136,6 +136,8 @@ mod contract {
             "post /v1/rights",
             "get /v1/rights/{id}",
             "post /v1/rights/{id}/answer",
+            "get /v1/rights/{id}/preview",
+            "get /v1/rights/{id}/values",
             "post /v1/rights/{id}/withdraw",
             "get /v1/used",
             "get /v1/access",

@@ -13,7 +13,7 @@ mod caller;
 pub(crate) mod companies;
 mod concerns;
 mod connect;
-mod data;
+pub mod data;
 pub(crate) mod door;
 mod doubts;
 mod first;
@@ -32,7 +32,7 @@ mod restart;
 mod settings;
 pub(crate) mod speech;
 mod taking;
-mod things;
+pub mod things;
 mod today;
 mod usual;
 

@@ -53,6 +53,11 @@ pub trait Case: Coded {
     /// The deadline has come. This should end the case, or save it with a later deadline or none.
     fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop>;
 
+    /// A deadline has come after the case ended. A case that is kept only for a time deletes itself here.
+    fn expire(self, _peer: &Relationship, _tx: &mut Tx<'_>) -> Result<(), Stop> {
+        Ok(())
+    }
+
     /// How far it has come, for the statement after a restore.
     fn state(&self) -> Vec<(u16, u32)>;
 

@@ -29,6 +29,7 @@ cases! {
     crate::ask::Ask,
     crate::grant::Grant,
     crate::rights::Request,
+    crate::rights::Parcel,
 }
 
 /// Deadlines that one step looks at.
@@ -77,7 +78,8 @@ pub(crate) fn statement(tx: &Tx<'_>, peer: RelationshipId) -> Result<Resumed, St
 
 /// Holds each case against the peer's statement.
 pub(crate) fn resume(tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> Result<(), Stop> {
-    CASES.iter().try_for_each(|(_, of)| of.resume(tx, peer, said))
+    CASES.iter().try_for_each(|(_, of)| of.resume(tx, peer, said))?;
+    crate::rights::repeat_undone(tx, peer)
 }
 
 /// Whether something remains to be settled after the end of a relationship.
@@ -104,6 +106,7 @@ impl<C: Case> CaseType for PhantomData<C> {
     fn wake(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16]) -> Result<(), Stop> {
         match C::find(tx, peer.id, id.into())? {
             Some(case) if !case.is_over() && case.due().is_some_and(|due| due <= tx.wall()) => case.overdue(peer, tx),
+            Some(case) if case.is_over() => case.expire(peer, tx),
             _ => Ok(()),
         }
     }

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     about,
+    case::Case,
     codec::Coded,
     command::Mode,
     grant::Grant,
@@ -89,7 +90,7 @@ pub fn is_given(record: &RecordPath) -> bool {
 pub(crate) fn keep(
     tx: &mut Tx<'_>,
     giver: &Relationship,
-    grant: &Grant,
+    by: Scoped<GrantId>,
     values: Vec<(FieldPath, Value)>,
 ) -> Result<(), Stop> {
     if values.is_empty() {
@@ -105,7 +106,7 @@ pub(crate) fn keep(
             // The person made a record of this name, perhaps by importing an export.
             continue;
         }
-        let last = Some((grant.scoped(), tx.value_tag(&value)));
+        let last = Some((by, tx.value_tag(&value)));
         let known = tx.get::<GiftRow>(&of_field)?;
         if known.as_ref().is_some_and(|known| known.last == last) {
             // A value that is only resent does not undo what the person typed or removed since.
@@ -125,6 +126,34 @@ pub(crate) fn keep(
         tx.received.push(written);
     }
     Ok(())
+}
+
+/// Writes values that answer a rights request, each named as the giver names it. Returns where they are among our records.
+pub(crate) fn keep_answer(
+    tx: &mut Tx<'_>,
+    giver: &Relationship,
+    request: [u8; 16],
+    values: Vec<(FieldPath, Option<Pseudonym>, Value)>,
+) -> Result<Vec<FieldPath>, Stop> {
+    let running: Vec<_> = Grant::open_with(tx, giver.id)?.iter().map(Grant::scoped).collect();
+    let (mut paths, mut new) = (Vec::new(), Vec::new());
+    for (theirs, pseudonym, value) in values {
+        let column = Selector::Column { kind: theirs.record.kind.clone(), field: theirs.field.clone() };
+        let mut path = path_of(giver, &Selector::Field(theirs), None);
+        // A record goes where a gift by name has put it, and otherwise where a gift by `*` would.
+        if pseudonym.is_some() && !tx.has(&key(tx, &path.record, &FieldName::id()))? {
+            path = path_of(giver, &column, pseudonym);
+        }
+        // An answer may be weeks old. It replaces neither what a running gift keeps up to date, nor a correction of the same value.
+        let last = tx.get::<GiftRow>(&key(tx, &path.record, &path.field))?.and_then(|row| row.last);
+        let is_known = last.is_some_and(|(by, digest)| running.contains(&by) || digest == tx.value_tag(&value));
+        if !is_known || record::present(tx, &path)?.is_none() {
+            new.push((path.clone(), value));
+        }
+        paths.push(path);
+    }
+    keep(tx, giver, giver.id.scope(GrantId::from_bytes(request)), new)?;
+    Ok(paths)
 }
 
 /// Whether a selector of a grant of ours must leave out this record, because it is a `*` and the field was given to us later.

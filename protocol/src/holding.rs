@@ -217,7 +217,7 @@ pub fn cells(
         }
         grant.delivered_through = grant.delivered_through.max(cell.version);
     }
-    gift::keep(tx, relationship, grant, given)?;
+    gift::keep(tx, relationship, grant.scoped(), given)?;
     grant.last_delivery = Some(order.at());
     grant.save(tx);
     if !gone.is_empty() {

@@ -89,6 +89,8 @@ kinds! {
     22 => Speaks(Speaks),
     23 => GaveBack(body::GaveBack),
     24 => Doubt(Doubt),
+    25 => RightFetch(crate::rights::Fetch),
+    26 => RightPart(crate::rights::Part),
     #[cfg(test)]
     9_000 => Greeted(crate::made_up::Greeted),
 }

@@ -114,6 +114,7 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
     suspended::forget(tx, relationship.id)?;
     relationship.state = PeerState::Closed;
     relationship.save(tx);
+    crate::rights::parcel::release(tx, relationship)?;
     tx.note(Note::Closed(relationship.id));
     if !was_closed {
         happening::tell(tx, relationship, "closed", None, tx.wall());

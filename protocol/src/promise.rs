@@ -135,6 +135,9 @@ fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> Result<Grant
 pub fn may_leave(tx: &Tx<'_>, relationship: &Relationship, sequence: u64) -> Result<bool, StoreFault> {
     let own = tx.get::<OwnLog>(&Key::own_log(relationship.id))?.expect("I3: something would leave in no log");
     let flight = tx.get::<FlightRow>(&Key::flight(own.log, sequence))?;
+    if flight.is_none() && crate::rights::parcel::is_part(tx, relationship.id, (own.log, sequence))? {
+        return Ok(relationship.frozen.is_none());
+    }
     let flight = flight.expect("I1: something would leave under no grant");
     Ok(lends(tx, relationship.id, flight.grant)?.is_active(tx.wall()))
 }

@@ -210,6 +210,18 @@ refusals! {
     CannotExtend { id: Text } = "cannot-extend", Conflict;
     /// A refusal, a partial answer or an extension comes without a reason.
     NeedsGround { } = "needs-ground", Usage;
+    /// A conclusion is about no single peer, so no answer would hold it, or it has no criteria.
+    ConcludedAboutWhom { record: Text } = "concluded-about-whom", Usage;
+    /// An answer is to keep something that the company does not hold about the person.
+    NothingToKeep { path: Text, id: Text } = "rights-nothing-to-keep", NotFound;
+    /// Only a partial answer to a request about records keeps some of them.
+    KeepsOnlyPartly { id: Text } = "rights-keeps-only-partly", Usage;
+    /// The request came without a usable key for its answer.
+    TakesNoAnswer { peer: Text, id: Text } = "rights-takes-no-answer", Conflict;
+    /// Nothing is erased or corrected for somebody who may not be who they were.
+    AskerInDoubt { peer: Text } = "rights-asker-in-doubt", Conflict;
+    /// The values of a rectification are not here.
+    CorrectionsMissing { peer: Text, id: Text } = "rights-corrections-missing", Conflict;
     /// No ask has that id.
     NoSuchAsk { id: Text } = "no-such-ask", NotFound;
     /// The ask is not open.

@@ -71,6 +71,7 @@ impl Incarnation {
                 grant.save(tx);
             }
         }
+        crate::rights::parcel::recall(tx, relationship.id)?;
         // The two statements settle what is open, and what is still wanted is sent again.
         Backlog::of(tx, relationship.id)?.remove(tx, |_| true)?;
         self.former.push(FormerLog { log: own.log, sent: true, next: own.next, last: own.last });

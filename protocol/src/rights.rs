@@ -1,36 +1,55 @@
-//! Rights requests: a person asks a company for access or erasure, and the company answers within a calendar month.
+//! Rights requests: a person uses one of their rights towards a company, and the company answers within a calendar month.
 //!
 //! The company's node signs a receipt by itself, which starts the month. The company may extend it once by two months. An answer or a
 //! withdrawal is final. All of it also counts in a relationship that is closed or frozen, since people often ask after they have left.
+//! The company's node carries out access, portability, erasure and rectification itself: see [`Fulfil`].
 
+mod contents;
 mod entries;
+mod fulfil;
+mod holdings;
+mod outcome;
+pub(crate) mod parcel;
+mod rows;
 mod tasks;
 
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+pub use contents::{AnswerKey, Contents, Item, Place};
 pub use entries::{Answered, Explanation, Requested, Right, Step};
-pub use tasks::{List, New, Reply, Show, View};
+pub use fulfil::{Correction, Fulfil, Plan, Preview};
+pub use holdings::{COMPANY_LOG, CONCLUDED, FORMER_VALUE, LENT_COPY, names};
+pub use outcome::{Outcome, Tally};
+pub use parcel::{Fetch, Parcel, Part, Transfer};
+use rows::Slot;
+pub(crate) use rows::note_restore;
+pub use tasks::{Arrived, List, New, Reply, Show, View};
 
 use crate::{
-    case::Case,
+    case::{Case, Shelf},
     codec::Coded,
+    deadline::Deadline,
     happening,
     id::{LogId, RelationshipId, id},
+    limits::PROOF_KEPT,
     log,
     refusal::Refusal,
-    relationship::Relationship,
+    relationship::{Freeze, Relationship},
+    said::{LogLine, Names},
     store::StoreFault,
     time::Timestamp,
     tx::{Stop, Tx},
-    wire::statement::Open,
+    wire::{extras::Extras, kind::Draft, statement::Open},
 };
 
 /// Requests of one peer that may be open at once.
 pub const OPEN_MAX: usize = 32;
 /// How long after a missed deadline the two sides of a closed relationship keep calling each other.
 const PATIENCE: Duration = Duration::from_secs(90 * 86_400);
+/// A seller has this many days to refund a purchase (Directive 2011/83, Article 13).
+const REFUND_DAYS: u64 = 14;
 /// In the statement after a restore: the deadline was extended.
 const EXTENDED: (u16, u32) = (0, 1);
 /// The verb that lists requests, for refusals.
@@ -56,6 +75,10 @@ pub struct Request {
     alarm: Alarm,
     /// Where a request of ours first stood in our log.
     entry: Option<(LogId, u64)>,
+    /// The key that the answer's values are sealed to, while the request is open.
+    answer_key: Option<AnswerKey>,
+    /// What the company's node did; none if the answer is only words.
+    pub outcome: Option<Outcome>,
 }
 
 impl Coded for Request {}
@@ -91,13 +114,19 @@ impl Request {
             end: None,
             alarm: Alarm::AnswerDue,
             entry: None,
+            answer_key: None,
+            outcome: None,
         }
     }
 
     /// The last second for the answer. Without a receipt the month runs from the asking, so that silence cannot stop the clock.
     #[must_use]
     pub fn answer_due(&self) -> Timestamp {
-        period_end(self.body.received.unwrap_or(self.body.asked), if self.body.extended { 3 } else { 1 })
+        let start = self.body.received.unwrap_or(self.body.asked);
+        match self.body.right {
+            Right::Undo => end_of_working_day(start.day() + REFUND_DAYS),
+            _ => period_end(start, if self.body.extended { 3 } else { 1 }),
+        }
     }
 
     fn state_at(&self, now: Timestamp) -> State {
@@ -113,11 +142,11 @@ impl Request {
     }
 
     fn can_be_extended(&self, at: Timestamp) -> bool {
-        !self.body.extended && at < self.answer_due()
+        !matches!(self.body.right, Right::Cancel | Right::Undo) && !self.body.extended && at < self.answer_due()
     }
 
     /// Records a step of either side.
-    fn take(&mut self, tx: &mut Tx<'_>, step: Answered) {
+    fn take(&mut self, tx: &mut Tx<'_>, step: Answered) -> Result<(), StoreFault> {
         match step.step {
             Step::Received => self.body.received = Some(step.at),
             Step::Extended => (self.body.extended, self.extension) = (true, Some(step)),
@@ -126,7 +155,39 @@ impl Request {
         if tx.wall() < self.answer_due() {
             self.alarm = Alarm::AnswerDue;
         }
+        if let Some(until) = self.proof_until() {
+            Deadline::new(self.relationship, Self::TYPE).set(tx, until, self.body.request);
+            self.answer_key = None;
+            Slot::Corrections.shred(tx, self.key())?;
+            match Parcel::find(tx, self.relationship, self.body.request)? {
+                Some(parcel) if self.body.right == Right::Rectify => parcel.close(tx)?,
+                Some(_) => {}
+                None => Slot::Secret.shred(tx, self.key())?,
+            }
+        }
         self.save(tx);
+        Ok(())
+    }
+
+    /// Until when a request that has ended stays as proof.
+    #[must_use]
+    pub fn proof_until(&self) -> Option<Timestamp> {
+        // The asker chooses the times of its request and of its withdrawal, but not that of the receipt.
+        self.end.as_ref().map(|end| end.at.max(self.body.received.unwrap_or(end.at)).after(PROOF_KEPT))
+    }
+
+    fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<u64, Stop> {
+        log::append_with(tx, peer, &self.body, &Extras::of(self.answer_key.as_ref()), None)
+    }
+
+    /// Whether the company changed records of its own for it. Restoring an older backup undoes that.
+    fn changed_records(&self) -> bool {
+        let changed = |outcome: &Outcome| outcome.done.iter().any(|tally| !tally.lent);
+        !self.body.right.brings_records() && self.outcome.as_ref().is_some_and(changed)
+    }
+
+    fn line(names: &Names<'_, '_>, line: &'static str, id: RequestId) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new(line).fact("id", names.case::<Self>(id)?.map_or(id, |request| request.shown)))
     }
 
     /// A step that needs no explanation.
@@ -137,6 +198,28 @@ impl Request {
     fn has_room(tx: &Tx<'_>, peer: &Relationship, is_ours: bool) -> Result<bool, StoreFault> {
         Ok(Self::open_with(tx, peer.id)?.iter().filter(|request| request.is_ours == is_ours).count() < OPEN_MAX)
     }
+}
+
+/// Appends an entry unless the peer does not read it, or we are an older copy of a home, which would fork its log.
+fn offer(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    body: impl Into<Draft>,
+    payload: Option<&[u8]>,
+) -> Result<Option<u64>, Stop> {
+    if peer.frozen == Some(Freeze::WeAreOlder) {
+        return Ok(None);
+    }
+    match log::append(tx, peer, body, payload) {
+        Err(Stop::Refused(Refusal::PeerTooOld { .. })) => Ok(None),
+        appended => appended.map(Some),
+    }
+}
+
+/// After a restore, repeats the requests for which a company erased or corrected records. One that still knows them ignores that.
+pub(crate) fn repeat_undone(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+    let mut all = Request::with(tx, peer.id)?.into_iter().filter(|one| one.is_ours && one.changed_records());
+    all.try_for_each(|request| offer(tx, peer, &request.body, None).map(drop))
 }
 
 impl Case for Request {
@@ -189,6 +272,17 @@ impl Case for Request {
         Ok(())
     }
 
+    fn expire(self, _: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        if self.proof_until().is_some_and(|until| until <= tx.wall()) {
+            for ended in [Self::prefix(Shelf::Ended), Parcel::prefix(Shelf::Ended)] {
+                tx.delete(&ended.and(self.relationship.as_bytes()).and(self.body.request.as_bytes()));
+            }
+            tx.delete(&Self::prefix(Shelf::Ids).and(self.shown.as_bytes()));
+            Slot::Arrived.shred(tx, self.key())?;
+        }
+        Ok(())
+    }
+
     fn state(&self) -> Vec<(u16, u32)> {
         Vec::from_iter(self.body.extended.then_some(EXTENDED))
     }
@@ -196,7 +290,9 @@ impl Case for Request {
     /// Each side resends what the other may have lost. A restore alone never ends a request.
     fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
         let steps = match (self.is_ours, theirs) {
-            (true, None) => return log::append(tx, peer, &self.body, None).map(drop),
+            (true, None) => return self.send(tx, peer).map(drop),
+            // The company has the old records again, so the request stays in its queue.
+            (true, Some(_)) if self.changed_records() => Vec::new(),
             (true, Some(_)) => {
                 let ours = |end: &Answered| {
                     if end.step == Step::Withdrawn { end.clone() } else { self.step(Step::Settled, end.at) }
@@ -210,7 +306,10 @@ impl Case for Request {
                 vec![self.body.received.map(|at| self.step(Step::Received, at)), self.extension, self.end]
             }
         };
-        steps.iter().flatten().try_for_each(|step| log::append(tx, peer, step, None).map(drop))
+        steps.iter().flatten().try_for_each(|step| {
+            let outcome = self.outcome.as_ref().filter(|_| matches!(step.step, Step::Done | Step::Partly));
+            log::append_with(tx, peer, step, &Extras::of(outcome), None).map(drop)
+        })
     }
 
     fn agrees_with(&self, theirs: &Self) -> bool {
@@ -219,7 +318,7 @@ impl Case for Request {
         let crossed = matches!(ours, Some((Step::Withdrawn, _))) && other.is_some();
         let clock = self.is_over() || self.body.received.is_some() && (theirs.body.extended || !self.body.extended);
         (self.body.right, &self.body.paths) == (theirs.body.right, &theirs.body.paths)
-            && (ours == other || crossed)
+            && (ours == other && self.outcome == theirs.outcome || crossed)
             && clock
     }
 }
@@ -227,7 +326,10 @@ impl Case for Request {
 /// The last second of a period of months, counted as Regulation 1182/71 does, in UTC: it ends with the same date or the month's last
 /// day, and a Saturday or Sunday moves it to Monday. Public holidays differ by country, and are not counted.
 fn period_end(start: Timestamp, months: u8) -> Timestamp {
-    let day = start.day_after_months(months);
+    end_of_working_day(start.day_after_months(months))
+}
+
+fn end_of_working_day(day: u64) -> Timestamp {
     // Day 0 was a Thursday.
     let weekend = match day % 7 {
         2 => 2,

@@ -158,6 +158,8 @@ tables! {
     EndedCases = b'4', Tight;
     /// The shown ids of these.
     CaseIds = b'5', Tight;
+    /// The keys and values that belong to rights requests.
+    Rights = b'k', Padded;
 }
 
 impl Table {

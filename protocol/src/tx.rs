@@ -109,6 +109,8 @@ pub struct Tx<'a> {
     notes: Vec<Note>,
     /// Fields of ours that a peer's entry changed. Their followers are told at the end of the step.
     pub(crate) received: Vec<Written>,
+    /// What a task removed of our records. The engine tells their followers and shreds the old bytes.
+    pub(crate) removed: Vec<crate::record::Gone>,
     /// Rows as they stand that were read.
     stood: InClear,
     /// Rows as they were put.
@@ -155,6 +157,7 @@ impl<'a> Tx<'a> {
             effects: Vec::new(),
             touched: BTreeSet::new(),
             received: Vec::new(),
+            removed: Vec::new(),
             erased: Vec::new(),
             started_job: false,
             notes: Vec::new(),

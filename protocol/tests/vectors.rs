@@ -28,6 +28,8 @@ mod log;
 mod pairing;
 #[path = "vectors/rekey.rs"]
 mod rekey;
+#[path = "vectors/rights.rs"]
+mod rights;
 #[path = "vectors/session.rs"]
 mod session;
 

@@ -2,6 +2,7 @@
 
 mod scenarios {
     mod alike;
+    mod answering;
     mod asking;
     mod calling;
     mod companies;

@@ -17,7 +17,7 @@ import traceback
 sys.dont_write_bytecode = True
 
 import pairing
-from codec import (BODIES, CAPS, CELL_CONTENT, PAIR_ANSWER, PAIR_REQUEST, PROFILE, RESUMPTION, SELECTOR, SESSION_ANSWER, SESSION_REQUEST,
+from codec import (BODIES, CAPS, CELL_CONTENT, CONTENTS, PAIR_ANSWER, PAIR_REQUEST, PROFILE, RESUMPTION, SELECTOR, SESSION_ANSWER, SESSION_REQUEST,
                    SYNC, WIRE_BODY, Reader, decode, encode, is_canonical, raw, read_body, selector_text, write_body)
 from holder import (CROCKFORD, GRANT_KIND, HOUR_MS, SERVED, Holder, Window, answer_hello, cell_aad, entry_aad, head_layout, header_hash,
                     header_layout, hint_layout, hint_tag, open_cell, open_request, pseudonym, read_message, record_key, shown_pseudonym,
@@ -334,6 +334,18 @@ def protocol_extras(check, file, _):
             check.same(name, verifies(un(extra["key"]), b"allod/domain/1", signed, un(extra["signature"])), True)
     for case in file["cases"]:
         check.refused(case["name"], case["outcome"], read, case)
+
+
+def protocol_rights(check, file, _):
+    for case in file["requests"]:
+        check.same(case["body"]["right"], write_body(15, case["body"]), case["bytes"])
+        check.same(case["body"]["right"], write_body(15, *read_body(15, un(case["bytes"]))), case["bytes"])
+    part = file["part"]
+    ciphertext, sealed = un(part["sealed"])[:1120], un(part["sealed"])[1120:]
+    shared = xwing_decapsulate(un(part["seed"]), ciphertext)
+    key = hkdf(un(part["tag"]), shared, b"allod/right-answer/1" + un(part["request"]) + sha256(ciphertext))
+    plain = unseal(key, "allod/entry-payload/1", aad(b"right-part", u32(part["part"])), sealed, "padme")
+    check.same("a sealed part", plain, encode(CONTENTS, part["contents"]).hex())
 
 
 def _place(case):

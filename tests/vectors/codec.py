@@ -302,6 +302,9 @@ CELL_REF = Struct(selector=U16, record=Maybe(ID), epoch=U32, version=U64, gone=B
 KEYS_PAYLOAD = Struct(keys=Many(HASH))
 CELLS_PAYLOAD = Struct(cells=Many(OPEN))
 SERVED_PAYLOAD = Struct(key=HASH, cell=OPEN)
+RIGHT = Enum(Access=None, Erase=None, Port=None, Rectify=None, Restrict=None, Object=None, Review=None, Cancel=None, Undo=None)
+TALLIES = Many(Struct(kind=NAME, lent=Bool(), records=U32, fields=Many(NAME)))
+CONTENTS = Many(Struct(path=Struct(record=RECORD, field=NAME), pseudonym=Maybe(ID), value=VALUE))
 CELL_CONTENT = Struct(at_s=U64, value=VALUE)
 GRANTED = Struct(grant=ID, ask=Maybe(ID), selectors=Many(SELECTOR), purpose=STRING, mode=MODE, not_before=U64,
                  not_after=Maybe(U64), lease_ms=Maybe(U64), reads_per_hour=U32, agreement=HASH)
@@ -331,7 +334,7 @@ BODIES = {
     13: Struct(grant=ID, selector=U16, record=Maybe(ID), nonce=ID,
                outcome=Enum(Value=Struct(version=U64), Nothing=None, Refused=None, TooMany=Struct(refused=U32))),
     14: Struct(lines=Many(Struct(grant=ID, selector=U16, purpose=STRING, count=U64, **{"from": U64}, to=U64))),
-    15: Struct(request=ID, right=Enum(Access=None, Erase=None), paths=Many(STRING), text=STRING, asked=U64, received=Maybe(U64),
+    15: Struct(request=ID, right=RIGHT, paths=Many(STRING), text=STRING, asked=U64, received=Maybe(U64),
                extended=Bool()),
     16: Struct(request=ID, step=Enum(Received=None, Extended=None, Done=None, Partly=None, Refused=None, Withdrawn=None, Settled=None),
                at=U64, explanation=Struct(ground=STRING, text=STRING, told=Many(STRING))),
@@ -343,6 +346,8 @@ BODIES = {
     21: Struct(open=Many(Struct(case=U16, id=ID, mine=Bool(), state=Many(Tuple(U16, U32))))),
     22: SPEAKS,
     23: Struct(grant=ID),
+    25: Struct(request=ID, part=U32),
+    26: Struct(request=ID, part=U32, gone=Bool()),
     24: Enum(Lifted=None, Rival=None, Paused=Struct(until=U64), Contested=None),
 }
 
@@ -462,6 +467,10 @@ EXTRAS = {
     11: Extra((12,), STRING, lambda reason: _fits(reason, 128)),
     13: Extra((14,), Many(Struct(reason=STRING, kept=Bool())),
               lambda notes: len(notes) <= 256 and all(_fits(note["reason"], 128) for note in notes)),
+    15: Extra((15,), OPEN, lambda key: len(key) == 1216),
+    17: Extra((16,), Struct(parts=U32, done=TALLIES, kept=TALLIES, until=Maybe(U64)),
+              lambda outcome: outcome["parts"] <= 16_384 and all(
+                  len(tallies) <= 256 and all(len(one["fields"]) <= 512 for one in tallies) for tallies in (outcome["done"], outcome["kept"]))),
 }
 
 
@@ -472,9 +481,13 @@ class Unreadable(Refused):
         super().__init__("unreadable")
 
 
+def _version(kind, body):
+    return b"\2\0" if kind == 15 and body["right"] not in ("Access", "Erase") else VERSION
+
+
 def write_body(kind, body, extras=None):
     written = (EXTRA.write((number, EXTRAS[number].type.write(extra))) for number, extra in sorted((extras or {}).items()))
-    return encode(BODIES[kind], body) + b"".join(written)
+    return _version(kind, body) + BODIES[kind].write(body) + b"".join(written)
 
 
 def read_body(kind, data):
@@ -483,7 +496,7 @@ def read_body(kind, data):
         raise Unreadable
     if len(data) < 2 or data[:2] == b"\0\0":
         raise Refused("malformed")
-    if data[:2] != VERSION:
+    if data[:2] != VERSION and (kind, data[:2]) != (15, b"\2\0"):
         raise Unreadable
     reader, listed = Reader(data[2:]), []
     try:
@@ -500,5 +513,7 @@ def read_body(kind, data):
         raise Unreadable
     extras = {number: _read_whole(known[number].type, content) for number, content in listed if number in known}
     if not _within_limits(kind, body) or not all(known[number].within_limits(extra) for number, extra in extras.items()):
+        raise Refused("malformed")
+    if data[:2] != _version(kind, body):
         raise Refused("malformed")
     return body, extras

@@ -1,6 +1,10 @@
 //! Rights requests: what a company has about a person, and its erasure.
 
+pub mod outcome;
+pub mod outcome_page;
+mod outcome_verbs;
 pub mod page;
+pub mod queue_page;
 pub mod routes;
 pub mod verbs;
 

@@ -218,6 +218,8 @@ impl Live {
     /// Runs a task, and answers once the peers that it wrote to have received that, or cannot now.
     fn task(&mut self, tx: &mut Tx<'_>, ticket: Ticket, task: Box<dyn AnyTask>) -> Result<(), Stop> {
         let output = task.run_boxed(tx)?;
+        let removed = std::mem::take(&mut tx.removed);
+        self.withdraw(tx, removed)?;
         let mut telling = Vec::new();
         for id in tx.take_touched() {
             let peer = Relationship::load(tx, id)?;

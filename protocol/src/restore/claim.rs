@@ -15,6 +15,7 @@ use crate::{
     log,
     refusal::Refusal,
     relationship::{Freeze, Relationship},
+    rights,
     said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
     store::StoreFault,
     time::Timestamp,
@@ -109,6 +110,8 @@ impl Admitted {
                 relationship.doubts.rival_at = rival_at;
                 relationship.doubts.paused_until = Some(tx.wall().after(RESTORE_PAUSE));
             }
+        } else if !self.by_our_person {
+            rights::note_restore(tx, relationship.id);
         }
         relationship.save(tx);
     }
@@ -132,6 +135,7 @@ pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<b
     relationship.doubts.rival_at = None;
     relationship.save(tx);
     say(tx, relationship, Doubt::Lifted)?;
+    rights::parcel::release(tx, relationship)?;
     if relationship.state == PeerState::Paired {
         happening::tell(tx, relationship, "resumed", None, tx.wall());
     }

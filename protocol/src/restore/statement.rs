@@ -77,6 +77,7 @@ fn lends(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
 pub(crate) fn go_on(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<Vec<Grant>, Stop> {
     relationship.state = PeerState::Paired;
     relationship.save(tx);
+    crate::rights::parcel::release(tx, relationship)?;
     let mut going = Vec::new();
     for mut grant in Grant::open_with(tx, relationship.id)? {
         if grant.direction == Direction::Given && grant.is_active(tx.wall()) {

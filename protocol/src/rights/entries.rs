@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Request, RequestId};
+use super::{Outcome, Parcel, Request, RequestId, offer};
 use crate::{
     about,
     case::Case,
@@ -11,7 +11,7 @@ use crate::{
     log,
     path::{Path, Selector},
     refusal::Refusal,
-    relationship::{Freeze, Relationship},
+    relationship::Relationship,
     said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
     store::StoreFault,
     time::Timestamp,
@@ -54,6 +54,18 @@ impl Right {
         Self::Cancel,
         Self::Undo,
     ];
+
+    /// Whether the answer brings the person records.
+    #[must_use]
+    pub fn brings_records(self) -> bool {
+        matches!(self, Self::Access | Self::Port)
+    }
+
+    /// Whether a company's node can carry it out.
+    #[must_use]
+    pub fn is_about_records(self) -> bool {
+        self.brings_records() || matches!(self, Self::Erase | Self::Rectify)
+    }
 
     /// Its name in commands and in JSON.
     #[must_use]
@@ -107,6 +119,13 @@ pub struct Explanation {
     pub text: String,
     /// Others to whom the company passed the request on.
     pub told: Vec<String>,
+}
+
+impl Requested {
+    /// Whether the person has a parcel with the right values.
+    pub(super) fn has_corrections(&self) -> bool {
+        self.right == Right::Rectify && !self.paths.is_empty()
+    }
 }
 
 impl Step {
@@ -167,17 +186,14 @@ impl Said for Requested {
         let earlier = if incarnation::is_resumed(tx, peer)? { body.received } else { None };
         let received = Some(earlier.map_or(now, |at| at.max(peer.since).min(now)));
         let mut request = Request::new(peer, false, Self { received, asked: body.asked.min(now), ..body });
+        request.answer_key = said.extras().get();
         request.begin(tx)?;
         happening::of_case(tx, peer, "right_requested", request.shown);
-        // A resent request has its receipt, and an older copy of a home would fork its log by writing one.
-        if earlier.is_some() || peer.frozen == Some(Freeze::WeAreOlder) {
-            return Ok(());
+        // A resent request has its receipt.
+        if earlier.is_none() {
+            offer(tx, peer, &request.step(Step::Received, now), None)?;
         }
-        match log::append(tx, peer, &request.step(Step::Received, now), None) {
-            // Failing here would block the peer's log.
-            Err(Stop::Refused(Refusal::PeerTooOld { .. })) => Ok(()),
-            appended => appended.map(drop),
-        }
+        if request.body.has_corrections() { Parcel::expect(tx, peer, &request, 1) } else { Ok(()) }
     }
 
     fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
@@ -241,7 +257,14 @@ impl Said for Answered {
         let is_prompt = request.entry.is_some_and(|(log, sequence)| log == own.log && sequence > own.acknowledged);
         let latest = if step == Step::Received && !is_prompt { request.body.asked } else { tx.wall() };
         let at = body.at.min(latest).max(request.body.asked);
-        request.take(tx, Self { step, at, ..body });
+        if matches!(step, Step::Done | Step::Partly) {
+            request.outcome = said.extras().get::<Outcome>();
+            let parts = request.outcome.as_ref().map_or(0, |outcome| outcome.parts);
+            if parts > 0 && request.body.right.brings_records() {
+                Parcel::expect(tx, peer, &request, parts)?;
+            }
+        }
+        request.take(tx, Self { step, at, ..body })?;
         let event = match step {
             Step::Received => "right_received",
             Step::Extended => "right_extended",
@@ -253,7 +276,6 @@ impl Said for Answered {
     }
 
     fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
-        let shown = names.case::<Request>(self.request)?.map_or(self.request, |request| request.shown);
-        Ok(LogLine::new(Self::LINES[self.step as usize].0).fact("id", shown))
+        Request::line(names, Self::LINES[self.step as usize].0, self.request)
     }
 }

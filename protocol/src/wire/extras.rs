@@ -69,6 +69,8 @@ extras! {
     9 => AskTerms, on [5];
     11 => ReadReason, on [12];
     13 => UseNotes, on [14];
+    15 => crate::rights::AnswerKey, on [15];
+    17 => crate::rights::Outcome, on [16];
     #[cfg(test)]
     9_000 => crate::made_up::Condition, on crate::made_up::kinds_with_condition();
 }

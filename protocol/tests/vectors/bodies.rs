@@ -132,6 +132,8 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
         one("Granted, give", granted(&["invoice/*/total"], Mode::Give, None), Body::Granted),
         one("RightRequested", right_requested("invoice/*/total"), Body::RightRequested),
         one("RightAnswered", right_answered(1), Body::RightAnswered),
+        one("RightFetch", rights::Fetch { request: bytes16("request").into(), part: 300 }, Body::RightFetch),
+        one("RightPart", rights::Part { request: bytes16("request").into(), part: 300, gone: false }, Body::RightPart),
         one("GaveBack", GaveBack { grant: grant() }, Body::GaveBack),
         one("Keys", KeysChanged { grant: grant(), keys: vec![(0, 1), (255, 70_000)] }, Body::Keys),
         one(

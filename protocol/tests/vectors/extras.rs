@@ -3,6 +3,8 @@
 use allod_crypto::{Role, SigningIdentity};
 use allod_protocol::{
     kinds::Body,
+    path::{FieldName, Kind},
+    rights::{AnswerKey, Outcome, Tally},
     wire::extras::{
         AcceptedTerms, Account, AskTerms, Clause, DomainProof, Extra, Extras, ReadReason, Speaks, Spoken, UseNote,
         UseNotes,
@@ -53,7 +55,19 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
     };
     let notes = |reason: &str| UseNotes(vec![UseNote { reason: reason.into(), kept: true }]);
     let long = "x".repeat(129);
+    let kept = Tally {
+        kind: Kind::parse("order").unwrap(),
+        lent: false,
+        records: 2,
+        fields: vec![FieldName::parse("total").unwrap()],
+    };
+    let outcome_of =
+        |parts| Outcome { parts, done: Vec::new(), kept: vec![kept.clone()], until: Some(at(2_000_000_000_000)) };
     let extras = [
+        on("RightRequested", &AnswerKey(vec![7; 1_216]), "read"),
+        on("RightRequested", &AnswerKey(vec![7; 32]), "malformed"),
+        on("RightAnswered", &outcome_of(2), "read"),
+        on("RightAnswered", &outcome_of(16_385), "malformed"),
         on("Paired", &speaks(), "read"),
         on("Resumed", &speaks(), "read"),
         on("Paired", &Speaks { kinds: speaks().kinds.into_iter().rev().collect() }, "malformed"),

@@ -3,12 +3,15 @@
 use allod_protocol::{
     case::Case,
     command::Command,
-    rights::{Explanation, New, Reply, Request, Right, Step},
+    relationship::Relationship,
+    rights::{Explanation, Fulfil, New, Reply, Request, Right, Step},
     task::AnyTask,
 };
 
 use super::Actors;
-use crate::inspect::intact;
+use crate::{inspect::intact, model::Acknowledged, whose::Whom};
+
+const RIGHTS: [Right; 6] = [Right::Access, Right::Erase, Right::Port, Right::Access, Right::Rectify, Right::Undo];
 
 pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
@@ -22,14 +25,29 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             };
             let step = *actors.dice.pick(steps).expect("there are steps");
             let explanation = Explanation { ground: "the law on bills".to_owned(), ..Explanation::default() };
-            Box::new(Reply { request: one.shown.long(), step, explanation })
+            let reply = Reply { request: one.shown.long(), step, explanation };
+            Box::new(Fulfil { reply, keep: Vec::new(), until: None })
         }
         None => {
             let Some((_, peer)) = actors.peer(node) else { return };
-            let right = *actors.dice.pick(&[Right::Access, Right::Erase]).expect("there are rights");
-            Box::new(New { peer, right, paths: Vec::new(), text: String::new() })
+            let right = *actors.dice.pick(&RIGHTS).expect("there are rights");
+            // Nobody lends invoices, so the model need not know of those that an answer brings.
+            let paths = Vec::from_iter((right != Right::Rectify).then(|| "invoice/*/total".to_owned()));
+            Box::new(New { peer, right, paths, text: String::new() })
         }
     };
     actors.say(|world| format!("{} runs {task:?}", world.name(node)));
+    let invoices =
+        actors.model.present(node).filter(|(path, now)| now.is_some() && path.record.kind.as_str() == "invoice");
+    let mut erasable: Vec<_> = invoices.map(|(path, _)| path.clone()).collect();
+    let erasing = open.iter().filter(|one| !one.is_ours && one.body.right == Right::Erase);
+    let askers: Vec<Whom> = actors
+        .world
+        .inspect(node, |tx| erasing.map(|one| Whom::Peer(intact(Relationship::load(tx, one.key().0)).tag)).collect());
+    erasable.retain(|path| askers.contains(&actors.world.whom(node, &path.record)));
     actors.command(node, Command::Task(task));
+    // Any other record that is gone now breaks I5.
+    for path in erasable {
+        actors.model.removed(actors.world, node, &path, Acknowledged::Perhaps);
+    }
 }

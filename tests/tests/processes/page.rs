@@ -23,13 +23,13 @@ fn routes() -> Vec<String> {
 }
 
 /// The page of a node as any program on this computer reaches it.
-struct Door {
-    host: String,
+pub struct Door {
+    pub host: String,
     link: String,
 }
 
 impl Door {
-    fn of(node: &Node) -> Self {
+    pub fn of(node: &Node) -> Self {
         let url = node.does("open")["url"].as_str().unwrap().to_owned();
         let (host, link) = url.strip_prefix("http://").unwrap().split_once('/').unwrap();
         Self { host: host.to_owned(), link: format!("/{link}") }
@@ -45,11 +45,11 @@ impl Door {
         String::from_utf8_lossy(&answer).into_owned()
     }
 
-    fn get(&self, host: &str, path: &str, headers: &str) -> String {
+    pub fn get(&self, host: &str, path: &str, headers: &str) -> String {
         self.ask(&format!("GET {path} HTTP/1.1\r\nHost: {host}\r\n{headers}Connection: close\r\n\r\n"))
     }
 
-    fn post(&self, path: &str, headers: &str, form: &str) -> String {
+    pub fn post(&self, path: &str, headers: &str, form: &str) -> String {
         let (host, length) = (&self.host, form.len());
         self.ask(&format!(
             "POST {path} HTTP/1.1\r\nHost: {host}\r\n{headers}Content-Type: application/x-www-form-urlencoded\r\n\
@@ -58,7 +58,7 @@ impl Door {
     }
 
     /// The cookie that the link gives, and all that stands beside it.
-    fn enter(&self) -> (String, String) {
+    pub fn enter(&self) -> (String, String) {
         let answer = self.get(&self.host, &self.link, "");
         let line =
             answer.lines().find_map(|line| line.strip_prefix("set-cookie: ")).unwrap_or_else(|| panic!("{answer}"));
@@ -67,11 +67,11 @@ impl Door {
     }
 }
 
-fn status(answer: &str) -> u16 {
+pub fn status(answer: &str) -> u16 {
     answer.split(' ').nth(1).and_then(|number| number.parse().ok()).unwrap_or_else(|| panic!("{answer}"))
 }
 
-fn token(page: &str) -> &str {
+pub fn token(page: &str) -> &str {
     page.split_once("token=").unwrap_or_else(|| panic!("no form: {page}")).1.split('"').next().unwrap()
 }
 

@@ -17,10 +17,10 @@ use allod_tests::{World, evil::Evil, network::NodeId, story::all};
 
 use super::restoring::backup;
 
-const A_WHILE: Duration = Duration::from_secs(900);
+pub const A_WHILE: Duration = Duration::from_secs(900);
 
 /// Every world begins on 24 November 2026.
-fn paired(seed: u64) -> (World, NodeId, NodeId) {
+pub fn paired(seed: u64) -> (World, NodeId, NodeId) {
     let mut world = World::seeded(seed);
     let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
     world.pair(alice, shop);
@@ -43,7 +43,7 @@ fn reply(world: &mut World, node: NodeId, id: RequestId, step: Step) -> Result<S
     world.task(node, Reply { request: id.long(), step, explanation }).map(|view| view.state)
 }
 
-fn show(world: &mut World, node: NodeId, id: RequestId) -> View {
+pub fn show(world: &mut World, node: NodeId, id: RequestId) -> View {
     world.task(node, Show(id.long())).unwrap()
 }
 
@@ -56,14 +56,14 @@ fn expect(world: &mut World, nodes: &[NodeId], id: RequestId, state: State, last
     }
 }
 
-fn both_are_off(world: &mut World, nodes: [NodeId; 2], days: u64) {
+pub fn both_are_off(world: &mut World, nodes: [NodeId; 2], days: u64) {
     nodes.into_iter().for_each(|node| world.stop(node));
     world.run_for(Duration::from_secs(days * 86_400));
     nodes.into_iter().for_each(|node| world.start(node));
     world.run_for(A_WHILE);
 }
 
-fn restore(world: &mut World, node: NodeId, backup: allod_tests::disk::SimDisk) {
+pub fn restore(world: &mut World, node: NodeId, backup: allod_tests::disk::SimDisk) {
     world.put_back(node, backup);
     world.run_for(A_WHILE);
 }

@@ -78,6 +78,9 @@ set-done = { $count } { $count ->
     [one] thing
    *[other] things
  } saved.
+set-concluded = This is marked as your conclusion. The customer gets it with your criteria when they ask what you have.
+concluded-about-whom = A conclusion needs criteria, and { $record } must be a company’s record about one customer.
+    .try = the same with --about NAME --concluded TEXT
 set-about = { $about ->
     [everybody] This is about everybody: you can lend it to any customer.
     [nobody] This is about nobody: a customer gets it only if you lend it by its own name, without a *.
@@ -119,6 +122,7 @@ event-field-changed = { $has-peer ->
 help-me = Asks for your name, address, phone and e-mail, or shows them
 help-me-change = Ask again, also for what is there
 help-set = Saves one or more things
+help-set-concluded = For a company: you concluded these values about the customer, by these criteria
 help-set-about = For a company: the only customer who can get the record, or everybody, or nobody
 help-set-fields = PATH[:TYPE]=VALUE, PATH=@FILE, or PATH alone (asks for the value, or reads stdin)
 help-set-more = Either all values are saved, or none. A value in an argument shows in the process list and in the shell's history: give PATH alone and type the value, or send it on stdin. One PATH takes all of stdin, several take a line each; one last line end is dropped. A value that begins with @ is written with two. TYPE is text, integer, decimal, boolean, date, instant, bytes, list or map; without it Allod takes the usual type for that path, then the type of its current value, then text.

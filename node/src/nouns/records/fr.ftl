@@ -78,6 +78,9 @@ set-done = { $count } { $count ->
     [one] information enregistrée
    *[other] informations enregistrées
  }.
+set-concluded = C’est marqué comme une déduction. La personne la reçoit avec vos critères si elle demande ce que vous savez d’elle.
+concluded-about-whom = Une déduction demande des critères, et { $record } doit être la fiche d’une entreprise sur un seul client.
+    .try = la même chose avec --about NOM --concluded TEXTE
 set-about = { $about ->
     [everybody] Ceci concerne tout le monde : tout client à qui vous le prêtez le reçoit.
     [nobody] Ceci ne concerne personne : un client ne le reçoit que si vous le prêtez par son propre nom, sans *.
@@ -119,6 +122,7 @@ event-field-changed = { $has-peer ->
 help-me = Demande votre nom, votre adresse, votre téléphone et votre courriel, ou les montre
 help-me-change = Demander de nouveau, même ce qui est déjà là
 help-set = Enregistre une ou plusieurs informations
+help-set-concluded = Pour une entreprise : vous avez déduit ces valeurs sur le client, selon ces critères
 help-set-about = Pour une entreprise : le seul client qui peut recevoir la fiche, everybody (tous) ou nobody (aucun)
 help-set-fields = CHEMIN[:TYPE]=VALEUR, CHEMIN=@FICHIER, ou CHEMIN seul (demande la valeur, ou lit l’entrée standard)
 help-set-more = Tout est enregistré, ou rien. Une valeur dans un argument se voit dans la liste des processus et dans l’historique du shell : donnez CHEMIN seul et tapez la valeur, ou envoyez-la sur l’entrée standard. Un seul CHEMIN prend toute l’entrée, plusieurs en prennent une ligne chacun ; une dernière fin de ligne est enlevée. Une valeur qui commence par @ s’écrit avec deux. TYPE est text, integer, decimal, boolean, date, instant, bytes, list ou map ; sans lui, Allod prend le type habituel de ce chemin, à défaut celui de la valeur actuelle, à défaut text.

@@ -3,7 +3,9 @@
 use allod_protocol::{
     command::{Answer, Command, ExportedRecord, FieldView, Input, RecordView, SetItem, Why, WrittenView},
     path::{FieldPath, Kind, Path},
-    refusal::Refusal,
+    petname::{EVERYBODY, NOBODY},
+    refusal::{Code, Refusal},
+    rights::CONCLUDED,
     schema::Schema,
     value::{Scalar, Type, Value},
 };
@@ -63,6 +65,8 @@ pub struct SetItemJson {
     bytes: Option<String>,
     /// On a company's node: whom the record is about, by a peer's name, `everybody` or `nobody`. It stays as it is unless given.
     about: Option<String>,
+    /// On a company's node: the value is a conclusion about that peer, drawn by these criteria. They are written to `FIELD.concluded`.
+    concluded: Option<String>,
 }
 
 /// What was written.
@@ -197,6 +201,7 @@ async fn set(State(api): State<Api>, headers: HeaderMap, Body(request): Body<Set
     let lang = headers.get(CONTENT_LANGUAGE).and_then(|lang| lang.to_str().ok()).map_or(Lang::English, Lang::of_locale);
     let (mut items, mut about) = (Vec::new(), Vec::new());
     for mut item in request.items {
+        items.extend(criteria(&api, &item).await?);
         if let Some(whom) = item.about.take() {
             let record = match path(&item.path)? {
                 Path::Record(record) => record,
@@ -216,6 +221,26 @@ async fn set(State(api): State<Api>, headers: HeaderMap, Body(request): Body<Set
         }
         _ => Err(unexpected("set")),
     }
+}
+
+/// The field that marks a value as concluded. Its record must be about one peer, or no answer to a request would hold it.
+async fn criteria(api: &Api, item: &SetItemJson) -> Result<Option<SetItem>, Failure> {
+    let Some(criteria) = &item.concluded else { return Ok(None) };
+    let (path, mut about) = (field_path(&format!("{}{CONCLUDED}", item.path))?, item.about.clone());
+    if about.is_none() {
+        match api
+            .ask(Command::Get { paths: vec![Path::Record(path.record.clone())], from: None, why: Why::default() })
+            .await
+        {
+            Ok(Answer::Fields(mut fields)) => about = fields.pop().and_then(|field| field.about),
+            Err(failure) if failure.code != Code::NotFound => return Err(failure),
+            _ => {}
+        }
+    }
+    if criteria.trim().is_empty() || about.is_none_or(|whom| [EVERYBODY, NOBODY].contains(&whom.as_str())) {
+        return Err(Refusal::ConcludedAboutWhom { record: path.record.to_string() }.into());
+    }
+    Ok(Some(SetItem { path, explicit: None, schema: None, input: Input::Typed(Value::text(criteria)) }))
 }
 
 fn set_item(item: SetItemJson, lang: Lang) -> Result<SetItem, Failure> {
@@ -379,6 +404,7 @@ mod tests {
     fn a_value_is_taken_as_it_is_given_out_and_as_the_persons_language_writes_it() {
         let reads_as = |path: &str, word: Option<&str>, value: serde_json::Value, expected: Type, lang| {
             let item = SetItemJson {
+                concluded: None,
                 path: path.to_owned(),
                 r#type: word.map(str::to_owned),
                 value: Some(value),

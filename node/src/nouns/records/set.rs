@@ -65,11 +65,17 @@ pub struct SetArgs {
     pub fields: Vec<String>,
     #[arg(long, value_name = "PEER|everybody")]
     pub about: Option<String>,
+    #[arg(long, value_name = "TEXT")]
+    pub concluded: Option<String>,
 }
 
 pub async fn set(session: &Session, args: SetArgs) -> Done {
     let about = args.about.as_deref();
-    let items = args.fields.iter().map(|typed| parse(typed, about.is_some())).collect::<Done<Vec<Item>>>()?;
+    let items = args
+        .fields
+        .iter()
+        .map(|typed| parse(typed, about.is_some() && args.concluded.is_none()))
+        .collect::<Done<Vec<Item>>>()?;
     let mut asked = read_asked(session, &items).await?.into_iter();
     let mut bodies = Vec::with_capacity(items.len());
     for item in &items {
@@ -85,6 +91,9 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
         let mut body = body(item, content)?;
         if let Some(about) = about {
             body["about"] = about.into();
+        }
+        if let Some(criteria) = &args.concluded {
+            body["concluded"] = criteria.as_str().into();
         }
         bodies.push(body);
     }
@@ -102,6 +111,9 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
     }
     if let Some(about) = about {
         session.screen.say("set-about", &Facts::none().text("about", about))?;
+    }
+    if args.concluded.is_some() {
+        session.screen.say("set-concluded", &Facts::none())?;
     }
     forms::say_told(&session.screen, &answer.told)?;
     for item in &items {

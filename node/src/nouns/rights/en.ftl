@@ -2,7 +2,7 @@
 
 not-a-company = { $peer } is not a company, and only companies get these requests.
     .try = allod peers
-cannot-extend = You can extend a deadline only once, and only during the first month.
+cannot-extend = You can extend a deadline only once, only during the first month, and not for a contract or a purchase.
     .try = allod rights show { $id }
 needs-ground = You must say why you refuse, do only a part, or need more time.
     .try = the same with --ground TEXT
@@ -23,7 +23,7 @@ rights-ask = Send this request to { $peer }?
 rights-requested = { $peer } must answer by { $day }. To follow it: allod rights show { $id }
 rights-withdrawn = You withdrew your request to { $peer }.
 rights-extended = You now have until { $day } to answer { $peer }.
-rights-answered = You answered { $peer }. The answer itself sends and removes no records.
+rights-answered = You answered { $peer }.
 rights-delivered = { $peer } has received it.
 rights-queued = { $peer } has not received it yet. Allod keeps trying.
 rights-stuck = This can't reach { $peer } until your connection is repaired.
@@ -32,10 +32,10 @@ rights-none = There are no requests.
 rights-no-receipt = { $peer } has not confirmed that it got your request. Until it does, the month counts from the day you asked.
 rights-late = You can remind { $peer }, or complain to your data protection authority.
 rights-in-doubt = Somebody else may be using a copy of the data of { $peer }. Check in another way who is asking before you act.
-rights-how-access = Send { $peer } what you have (while you are connected: allod grant --mode give). Then answer: allod rights answer { $id } done
-rights-how-erase = Remove what you have (allod remove, allod give-back, and your other systems). Then answer: allod rights answer { $id } done
-rights-how-port = Send { $peer } the data that they gave you. Then answer: allod rights answer { $id } done
-rights-how-rectify = Correct the data, and tell everybody who got it from you. Then answer: allod rights answer { $id } done
+rights-how-access = First bring in what your other systems have about { $peer } (allod import --about). Then hand it over: allod rights answer { $id } done
+rights-how-erase = Delete it in your other systems too. Then: allod rights answer { $id } done (or: partly --keep PATH --ground TEXT --until TIME)
+rights-how-port = First bring in what your other systems have about { $peer } (allod import --about). Then hand it over: allod rights answer { $id } done
+rights-how-rectify = Correct your other systems too, and tell everybody who got the data from you. Then: allod rights answer { $id } done --told NAME
 rights-how-restrict = Keep the data, and stop using it in all your systems. Then answer: allod rights answer { $id } done
 rights-how-object = Stop the use that { $peer } objects to. For advertising you can't refuse. Then answer: allod rights answer { $id } done
 rights-how-review = Have a person look at the decision again, and give the result with --text. Then answer: allod rights answer { $id } done
@@ -59,6 +59,128 @@ rights-column-paths = Only about
 rights-column-text = Message
 rights-column-ground = Reason
 rights-column-passed = Passed on to
+
+## Answers over Allod.
+
+rights-nothing-to-keep = You have nothing like { $path } about this person, so nothing was done.
+    .try = allod rights show { $id }
+rights-keeps-only-partly = You can leave records out only when you give, delete or correct a part of them.
+    .try = allod rights answer { $id } partly --keep PATH --ground TEXT
+rights-takes-no-answer = { $peer } asked with an older Allod, which can’t receive records with an answer.
+    .try = send them with allod grant --mode give, then: allod rights answer { $id } done --by-hand
+rights-asker-in-doubt = Allod can’t be sure now that this request comes from { $peer }, so it deleted and changed nothing.
+    .try = allod doctor; after a restored copy, wait three days. Or check who is asking, do it yourself and add --by-hand
+rights-corrections-missing = The right values from { $peer } have not arrived.
+    .try = allod rights show { $id }
+rights-nothing-to-lend = The answer to this request has brought nothing like that to lend.
+    .try = allod rights show { $id }
+rights-not-told = The Allod of { $peer } no longer reads requests. Tell the company in another way.
+rights-heading = { $heading }:
+rights-list-given = What was handed over
+rights-list-erased = What was deleted
+rights-list-corrected = What was corrected
+rights-list-kept = What is kept
+rights-list-withheld = What was not handed over
+rights-list-unchanged = What was not corrected
+rights-list-nothing = Nothing in Allod.
+rights-would-access = What a full answer hands over
+rights-would-port = What a full answer hands over
+rights-would-erase = What a full answer deletes for good
+rights-would-rectify = What a full answer corrects
+rights-tally = { $kind }: { $count ->
+    [one] one record
+   *[other] { $count } records
+ } ({ $what })
+rights-tally-lent = { $kind }: { $count ->
+    [one] one lent copy
+   *[other] { $count } lent copies
+ } ({ $what })
+rights-kept-until = This is kept until { $until }.
+rights-kept-no-end = The answer does not say until when this is kept.
+rights-column-old = You have
+rights-column-new = It should be
+rights-not-found = no clear match: correct it yourself
+rights-concluded = { $peer } concluded: { $thing } = { $value }. Its criteria: “{ $criteria }”
+rights-yours = These records are yours now. To see some: allod list { $kind }
+rights-yours-lend = To lend them to another company: allod rights lend { $id } NAME --purpose PURPOSE
+rights-lend-delicate = These are delicate, and stay with you unless you name them: { $paths }
+rights-data-coming = The data from { $peer } is still on its way. After you restore a copy of your data, this takes three days.
+rights-data-ready = The data waits here until { $peer } fetches it.
+rights-data-held = Allod holds the data back while it is not sure who { $peer } is. After a restored copy, this lasts three days.
+rights-data-lost = Some of the data never arrived. It takes a new request to send it again.
+rights-proof-until = This request stays here as proof until { $until }.
+event-right-data-arrived = the data from { $peer } has arrived ({ $id })
+event-right-data-lost = some data from { $peer } did not arrive ({ $id })
+log-right-fetch = is ready for the data of request { $id }
+log-right-part = sent data for request { $id }
+log-right-part-gone = no longer has the data of request { $id }
+help-rights-answer-keep = With partly: a kind, record or thing to leave out [when deleting: all your own records]
+help-rights-answer-until = With partly: until when you keep it
+help-rights-answer-by-hand = You did it yourself: Allod only signs the answer
+help-rights-lend = Lends what an answer brought to another company
+help-rights-lend-paths = Only this kind, record or thing [else all that is not delicate]
+page-kind-lent_copy = Copies of what you lent
+page-kind-former_value = Earlier values
+page-kind-company_log = History of the connection
+page-answer-lent = (lent copies)
+page-answer-records = { $count ->
+    [one] one record
+   *[other] { $count } records
+ }
+page-answer-concluded = What { $peer } concluded about you
+page-answer-criteria = Its criteria:
+page-answer-has = What { $peer } has about you
+page-answer-yours = All of this is now in <a href="/data">My data</a>. It stays yours, whatever { $peer } does.
+page-answer-wrong = Have it corrected
+page-answer-now = What now?
+page-answer-lend = Lend it to another company
+page-answer-erase = Have it deleted
+page-answer-enough = That is enough
+page-answer-its-word = { $peer } signed this answer. Allod can’t see into its other systems.
+page-answer-back = The answer
+page-answer-more = and { $count } more
+page-answer-tick-one = Nothing was sent. Tick at least one thing.
+page-answer-lend-title = Lend what { $peer } gave you
+page-answer-lend-nobody = Connect another company first
+page-answer-lend-to = To which company?
+page-answer-lend-what = What does it get?
+page-answer-lend-stays = What the first company concluded about you stays here. Delicate things go only if you tick them.
+page-answer-lend-for = What for?
+page-answer-lend-done = You lent { $count ->
+    [one] one thing
+   *[other] { $count } things
+ } to { $peer }.
+page-correct-title = What should { $peer } correct?
+page-correct-how = { $peer } gets what you tick, as it stands here.
+page-correct-first = If it is wrong here too, change it first.
+page-correct-keeps = This is not a loan: { $peer } writes it into its own records.
+page-queue = Requests from customers
+page-queue-title = { $count ->
+    [0] No request waits for your answer
+    [one] One request waits for your answer
+   *[other] { $count } requests wait for your answer
+ }
+page-queue-is-waiting = Answer { $peer } by { $day }
+page-queue-is-overdue = You should have answered { $peer } by { $day }
+page-queue-is-answered = You answered { $peer }
+page-queue-is-partly = You did part of what { $peer } asked
+page-queue-is-refused = You refused the request from { $peer }
+page-queue-is-withdrawn = { $peer } withdrew the request
+page-queue-answer = Your answer
+page-queue-elsewhere = Allod does this for the records that are marked as being about this person. Your other systems are up to you.
+page-queue-only-words = Allod can’t do this for you. Do it in your own systems, then answer here.
+page-queue-done = Yes, all of it
+page-queue-partly = Only a part
+page-queue-refuse = No
+page-queue-extend = We need two more months
+page-queue-keep = If only a part: what do you leave out?
+page-queue-until = Until when do you keep it?
+page-queue-ground = Your reason, unless you do all of it
+page-queue-told = Who else did you tell? Put commas between the names
+page-queue-text = A message, if you like
+page-queue-by-hand = We did it ourselves. Allod only signs the answer.
+page-queue-final = An answer is signed and final. What it deletes is gone, and what it hands over belongs to the person.
+page-queue-send = Sign and send the answer
 
 ## Events and history.
 
@@ -95,7 +217,7 @@ help-rights-request-who = The company's name
 help-rights-request-right = access (see what it has) or erase (ask it to delete that)
 help-rights-request-paths = What the request is about [else everything]
 help-rights-show = Shows one request with its deadline and its answer
-help-rights-answer = Signs the company's answer; sends and removes no records
+help-rights-answer = Answers a request: hands over, deletes or corrects the records, and signs that
 help-rights-answer-outcome = done, partly, refuse, or extend (two more months)
 help-rights-answer-ground = Why you refuse, keep something, or need more time
 help-rights-answer-told = Somebody to whom you passed the request on

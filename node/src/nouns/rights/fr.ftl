@@ -2,7 +2,7 @@
 
 not-a-company = { $peer } n’est pas une entreprise, et ces demandes ne s’adressent qu’aux entreprises.
     .try = allod peers
-cannot-extend = Le délai ne peut être prolongé qu’une fois, pendant le premier mois.
+cannot-extend = Le délai ne peut être prolongé qu’une fois, pendant le premier mois, et jamais pour un contrat ou un achat.
     .try = allod rights show { $id }
 needs-ground = Vous devez dire pourquoi vous refusez, ne faites qu’une partie ou prenez plus de temps.
     .try = la même chose avec --ground TEXTE
@@ -23,7 +23,7 @@ rights-ask = Envoyer cette demande à { $peer } ?
 rights-requested = { $peer } doit répondre au plus tard le { $day }. Pour suivre la demande : allod rights show { $id }
 rights-withdrawn = Vous avez retiré votre demande à { $peer }.
 rights-extended = Vous avez maintenant jusqu’au { $day } pour répondre à { $peer }.
-rights-answered = Vous avez répondu à { $peer }. La réponse elle-même n’envoie et ne supprime aucune fiche.
+rights-answered = Vous avez répondu à { $peer }.
 rights-delivered = { $peer } a bien reçu votre message.
 rights-queued = { $peer } n’a pas encore reçu votre message. Allod continue d’essayer.
 rights-stuck = Rien ne parviendra à { $peer } tant que votre liaison n’est pas réparée.
@@ -32,10 +32,10 @@ rights-none = Il n’y a aucune demande.
 rights-no-receipt = { $peer } n’a pas accusé réception. En attendant, le mois court depuis le jour de votre demande.
 rights-late = Vous pouvez relancer { $peer }, ou porter plainte auprès de votre autorité de protection des données (en France, la CNIL).
 rights-in-doubt = Quelqu’un d’autre utilise peut-être une copie des données de { $peer }. Vérifiez autrement qui fait la demande avant d’agir.
-rights-how-access = Envoyez à { $peer } ce que vous avez (tant que la liaison existe : allod grant --mode give). Répondez ensuite : allod rights answer { $id } done
-rights-how-erase = Supprimez ce que vous avez (allod remove, allod give-back et vos autres systèmes). Répondez ensuite : allod rights answer { $id } done
-rights-how-port = Envoyez à { $peer } les données que cette personne vous a fournies. Répondez ensuite : allod rights answer { $id } done
-rights-how-rectify = Corrigez les données et prévenez ceux à qui vous les avez transmises. Répondez ensuite : allod rights answer { $id } done
+rights-how-access = Ajoutez d’abord ce que vos autres systèmes savent de { $peer } (allod import --about). Remettez ensuite le tout : allod rights answer { $id } done
+rights-how-erase = Supprimez-le aussi dans vos autres systèmes. Ensuite : allod rights answer { $id } done (ou : partly --keep CHEMIN --ground TEXTE --until DATE)
+rights-how-port = Ajoutez d’abord ce que vos autres systèmes savent de { $peer } (allod import --about). Remettez ensuite le tout : allod rights answer { $id } done
+rights-how-rectify = Corrigez aussi vos autres systèmes, et prévenez ceux à qui vous avez transmis ces données. Ensuite : allod rights answer { $id } done --told NOM
 rights-how-restrict = Gardez les données et cessez de les utiliser dans tous vos systèmes. Répondez ensuite : allod rights answer { $id } done
 rights-how-object = Cessez l’utilisation à laquelle { $peer } s’oppose. Pour la publicité, vous ne pouvez pas refuser. Répondez ensuite : allod rights answer { $id } done
 rights-how-review = Faites réexaminer la décision par une personne, et donnez le résultat avec --text. Répondez ensuite : allod rights answer { $id } done
@@ -59,6 +59,128 @@ rights-column-paths = Limitée à
 rights-column-text = Message
 rights-column-ground = Motif
 rights-column-passed = Transmise à
+
+## Réponses par Allod.
+
+rights-nothing-to-keep = Vous n’avez rien de tel que { $path } sur cette personne. Rien n’a donc été fait.
+    .try = allod rights show { $id }
+rights-keeps-only-partly = Vous ne pouvez écarter des fiches que si vous en remettez, supprimez ou corrigez une partie.
+    .try = allod rights answer { $id } partly --keep CHEMIN --ground TEXTE
+rights-takes-no-answer = { $peer } a utilisé un Allod plus ancien, qui ne peut pas recevoir de fiches avec une réponse.
+    .try = envoyez-les avec allod grant --mode give, puis : allod rights answer { $id } done --by-hand
+rights-asker-in-doubt = Allod ne peut pas s’assurer pour l’instant que cette demande vient de { $peer }. Rien n’a été supprimé ni modifié.
+    .try = allod doctor ; après une copie restaurée, attendez trois jours. Ou vérifiez qui demande, faites-le vous-même et ajoutez --by-hand
+rights-corrections-missing = Les bonnes valeurs de { $peer } ne sont pas arrivées.
+    .try = allod rights show { $id }
+rights-nothing-to-lend = La réponse à cette demande n’a rien apporté de tel à prêter.
+    .try = allod rights show { $id }
+rights-not-told = L’Allod de { $peer } ne lit plus les demandes. Prévenez l’entreprise autrement.
+rights-heading = { $heading } :
+rights-list-given = Ce qui a été remis
+rights-list-erased = Ce qui a été supprimé
+rights-list-corrected = Ce qui a été corrigé
+rights-list-kept = Ce qui est conservé
+rights-list-withheld = Ce qui n’a pas été remis
+rights-list-unchanged = Ce qui n’a pas été corrigé
+rights-list-nothing = Rien dans Allod.
+rights-would-access = Ce que remet une réponse complète
+rights-would-port = Ce que remet une réponse complète
+rights-would-erase = Ce qu’une réponse complète supprime définitivement
+rights-would-rectify = Ce que corrige une réponse complète
+rights-tally = { $kind } : { $count ->
+    [one] { $count } fiche
+   *[other] { $count } fiches
+ } ({ $what })
+rights-tally-lent = { $kind } : { $count ->
+    [one] { $count } copie prêtée
+   *[other] { $count } copies prêtées
+ } ({ $what })
+rights-kept-until = Cela est conservé jusqu’au { $until }.
+rights-kept-no-end = La réponse ne dit pas jusqu’à quand cela est conservé.
+rights-column-old = Vous avez
+rights-column-new = Il faudrait
+rights-not-found = pas de correspondance claire : à corriger vous-même
+rights-concluded = { $peer } a déduit : { $thing } = { $value }. Ses critères : « { $criteria } »
+rights-yours = Ces fiches sont désormais à vous. Pour en voir : allod list { $kind }
+rights-yours-lend = Pour les prêter à une autre entreprise : allod rights lend { $id } NOM --purpose FINALITÉ
+rights-lend-delicate = Ces informations sont sensibles, et restent chez vous si vous ne les nommez pas : { $paths }
+rights-data-coming = Les données de { $peer } sont encore en route. Si vous venez de restaurer une copie de vos données, cela prend trois jours.
+rights-data-ready = Les données attendent ici que { $peer } les récupère.
+rights-data-held = Allod retient les données tant qu’il y a un doute sur l’identité de { $peer }. Après une copie restaurée, cela dure trois jours.
+rights-data-lost = Une partie des données n’est jamais arrivée. Il faut une nouvelle demande pour les renvoyer.
+rights-proof-until = Cette demande reste ici comme preuve jusqu’au { $until }.
+event-right-data-arrived = les données de { $peer } sont arrivées ({ $id })
+event-right-data-lost = des données de { $peer } ne sont pas arrivées ({ $id })
+log-right-fetch = attend les données de la demande { $id }
+log-right-part = a envoyé des données pour la demande { $id }
+log-right-part-gone = n’a plus les données de la demande { $id }
+help-rights-answer-keep = Avec partly : un type, une fiche ou une information à écarter [pour une suppression : toutes vos propres fiches]
+help-rights-answer-until = Avec partly : jusqu’à quand vous le conservez
+help-rights-answer-by-hand = Vous l’avez fait vous-même : Allod ne fait que signer la réponse
+help-rights-lend = Prête à une autre entreprise ce qu’une réponse a apporté
+help-rights-lend-paths = Seulement ce type, cette fiche ou cette information [sinon tout ce qui n’est pas sensible]
+page-kind-lent_copy = Copies de ce que vous avez prêté
+page-kind-former_value = Anciennes valeurs
+page-kind-company_log = Historique de la liaison
+page-answer-lent = (copies prêtées)
+page-answer-records = { $count ->
+    [one] { $count } fiche
+   *[other] { $count } fiches
+ }
+page-answer-concluded = Ce que { $peer } a déduit à votre sujet
+page-answer-criteria = Ses critères :
+page-answer-has = Ce que { $peer } sait de vous
+page-answer-yours = Tout cela est maintenant dans <a href="/data">Mes données</a>, et reste à vous quoi que fasse { $peer }.
+page-answer-wrong = Faire corriger
+page-answer-now = Et maintenant ?
+page-answer-lend = Prêter à une autre entreprise
+page-answer-erase = Faire supprimer
+page-answer-enough = Cela me suffit
+page-answer-its-word = { $peer } a signé cette réponse. Allod ne voit pas ses autres systèmes.
+page-answer-back = La réponse
+page-answer-more = et { $count } de plus
+page-answer-tick-one = Rien n’est parti. Cochez au moins une information.
+page-answer-lend-title = Prêter ce que { $peer } vous a remis
+page-answer-lend-nobody = Reliez d’abord une autre entreprise
+page-answer-lend-to = À quelle entreprise ?
+page-answer-lend-what = Que reçoit-elle ?
+page-answer-lend-stays = Ce que la première entreprise a déduit à votre sujet reste ici. Les informations sensibles ne partent que si vous les cochez.
+page-answer-lend-for = Pour quoi faire ?
+page-answer-lend-done = Vous avez prêté { $count ->
+    [one] une information
+   *[other] { $count } informations
+ } à { $peer }.
+page-correct-title = Que doit corriger { $peer } ?
+page-correct-how = { $peer } reçoit ce que vous cochez, tel que c’est écrit ici.
+page-correct-first = Si c’est faux ici aussi, modifiez-le d’abord.
+page-correct-keeps = Ce n’est pas un prêt : { $peer } l’inscrit dans ses propres fiches.
+page-queue = Demandes de vos clients
+page-queue-title = { $count ->
+    [0] Aucune demande n’attend votre réponse
+    [one] Une demande attend votre réponse
+   *[other] { $count } demandes attendent votre réponse
+ }
+page-queue-is-waiting = Répondez à { $peer } au plus tard le { $day }
+page-queue-is-overdue = Vous auriez dû répondre à { $peer } au plus tard le { $day }
+page-queue-is-answered = Vous avez répondu à { $peer }
+page-queue-is-partly = Vous avez fait une partie de ce que demandait { $peer }
+page-queue-is-refused = Vous avez refusé la demande de { $peer }
+page-queue-is-withdrawn = { $peer } a retiré sa demande
+page-queue-answer = Votre réponse
+page-queue-elsewhere = Allod le fait pour les fiches marquées comme concernant cette personne. À vous de le faire dans vos autres systèmes.
+page-queue-only-words = Allod ne peut pas le faire à votre place. Faites-le dans vos systèmes, puis répondez ici.
+page-queue-done = Oui, en entier
+page-queue-partly = En partie seulement
+page-queue-refuse = Non
+page-queue-extend = Il nous faut deux mois de plus
+page-queue-keep = Si c’est en partie : qu’écartez-vous ?
+page-queue-until = Jusqu’à quand le conservez-vous ?
+page-queue-ground = Votre motif, si vous ne faites pas tout
+page-queue-told = Qui d’autre avez-vous prévenu ? Séparez les noms par des virgules
+page-queue-text = Un message, si vous le souhaitez
+page-queue-by-hand = Nous l’avons fait nous-mêmes. Allod ne fait que signer la réponse.
+page-queue-final = Une réponse est signée et définitive. Ce qu’elle supprime disparaît, et ce qu’elle remet appartient à la personne.
+page-queue-send = Signer et envoyer la réponse
 
 ## Événements et historique.
 
@@ -95,7 +217,7 @@ help-rights-request-who = Le nom de l’entreprise
 help-rights-request-right = access (voir ce qu’elle a) ou erase (le faire supprimer)
 help-rights-request-paths = Ce que la demande concerne [sinon tout]
 help-rights-show = Montre une demande, sa date limite et sa réponse
-help-rights-answer = Signe la réponse de l’entreprise, sans envoyer ni supprimer de fiches
+help-rights-answer = Répond à une demande : remet, supprime ou corrige les fiches, et le signe
 help-rights-answer-outcome = done (fait), partly (en partie), refuse (refus) ou extend (deux mois de plus)
 help-rights-answer-ground = Pourquoi vous refusez, gardez quelque chose ou prenez plus de temps
 help-rights-answer-told = Un tiers à qui vous avez transmis la demande

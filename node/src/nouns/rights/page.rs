@@ -35,6 +35,8 @@ pub fn routes() -> Router<Page> {
         .route("/requests/new", get(new))
         .route("/requests/{id}", get(one))
         .route("/requests/{id}/withdraw", post(withdraw))
+        .merge(super::outcome_page::routes())
+        .merge(super::queue_page::routes())
 }
 
 async fn all(guest: Guest) -> Shown {
@@ -45,6 +47,7 @@ async fn all(guest: Guest) -> Shown {
     let (speech, open) = (&guest.speech, requests.iter().filter(|request| request.next.is_some()).count());
     let content = html! {
         div.top { h1 { (speech.say("page-requests-title", [("count", open.into())])) } (places(speech, "/requests")) }
+        (super::queue_page::link(&guest).await?)
         @if requests.is_empty() { p { (speech.word("page-requests-none")) } } @else {
             ul.ledger {
                 @for request in guest.paged(&requests) {
@@ -132,9 +135,10 @@ async fn send(guest: Guest, sent: Sent) -> Shown {
 
 async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
     let found = RequestJson::deserialize(guest.get(&Url::new("/v1/rights").part(&id)).await?);
-    let Some(request) = found.ok().filter(|request| request.direction == "out") else {
-        return Ok(nothing_there(guest).await);
-    };
+    let Ok(request) = found else { return Ok(nothing_there(guest).await) };
+    if request.direction == "in" {
+        return super::queue_page::one(&guest, &request, None).await;
+    }
     let (speech, is_open) = (&guest.speech, request.next.is_some());
     let say = |id| speech.say(id, [("peer", bdi(&request.who).into()), ("day", last_day(speech, &request).into())]);
     let day = |at: &str| html! { span.soft { (parse_rfc3339(at).map(|at| speech.date(at)).unwrap_or_default()) } };
@@ -166,6 +170,7 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
                 li.ahead { b { (say(if request.state == "overdue" { "rights-late" } else { "page-request-last-day" })) } }
             }
         }
+        (super::outcome_page::outcome(&guest, &request).await?)
         @if is_open {
             details {
                 summary.button.second { (say("page-request-withdraw")) }
@@ -190,7 +195,7 @@ fn standing(speech: &Speech, request: &RequestJson) -> Markup {
 }
 
 /// The deadline is a day in UTC. Its noon has the same date in local time.
-fn last_day(speech: &Speech, request: &RequestJson) -> String {
+pub(super) fn last_day(speech: &Speech, request: &RequestJson) -> String {
     parse_rfc3339(&request.due).map(|due| speech.date(due.before(Duration::from_secs(12 * 3_600)))).unwrap_or_default()
 }
 

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use utoipa_axum::{router::OpenApiRouter, routes};
 
+use super::outcome::{self, RightOutcomeJson};
 use crate::api::{
     Api,
     errors::ErrorJson,
@@ -18,7 +19,7 @@ use crate::api::{
 };
 
 pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new()
+    outcome::routes()
         .routes(routes!(request_right, list_rights))
         .routes(routes!(show_right))
         .routes(routes!(answer_right))
@@ -99,6 +100,14 @@ pub struct RightAnswerRequest {
     #[serde(default)]
     #[schema(max_items = 64)]
     pub told: Vec<String>,
+    /// With `partly`: the kinds, records, fields or columns to leave out. A partial erasure without any keeps all own records.
+    #[serde(default)]
+    pub keep: Vec<String>,
+    /// With `partly`: until when they are kept, as RFC 3339.
+    pub until: Option<String>,
+    /// The company did it in another way, and its node only signs the answer.
+    #[serde(default)]
+    pub by_hand: bool,
 }
 
 /// One request.
@@ -124,6 +133,8 @@ pub struct RequestJson {
     pub answer: Option<ExplanationJson>,
     /// The other side is frozen or was restored lately, so it may not be who it was.
     pub in_doubt: bool,
+    #[serde(flatten)]
+    pub outcome: RightOutcomeJson,
 }
 
 /// What our side should do next.
@@ -158,7 +169,7 @@ pub struct SentRequestJson {
 }
 
 impl From<View> for RequestJson {
-    fn from(View { request, peer, state, in_doubt }: View) -> Self {
+    fn from(View { request, peer, state, in_doubt, transfer }: View) -> Self {
         let due = known_time(request.answer_due());
         let (direction, what) = if request.is_ours { ("out", "remind") } else { ("in", "answer") };
         let explained = |Answered { at, explanation: Explanation { ground, text, told }, .. }| ExplanationJson {
@@ -168,6 +179,7 @@ impl From<View> for RequestJson {
             passed_to: told,
         };
         Self {
+            outcome: RightOutcomeJson::of(&request, transfer),
             request: request.shown.long(),
             next: request.end.is_none().then(|| NextStepJson {
                 what: what.to_owned(),
@@ -226,7 +238,7 @@ async fn show_right(State(api): State<Api>, PathPart(id): PathPart) -> Reply<Req
     Ok(Json(api.run(rights::Show(id)).await?.0.into()))
 }
 
-/// Signs the company's answer, or takes two more months. It sends and erases no records.
+/// Signs the company's answer, or takes two more months. `done` and `partly` give, erase or correct the records about the person.
 #[utoipa::path(post, path = "/v1/rights/{id}/answer", tag = "rights", params(("id" = String, Path)), request_body = RightAnswerRequest,
     responses((status = 200, body = SentRequestJson), (status = "default", body = ErrorJson)))]
 async fn answer_right(
@@ -234,14 +246,7 @@ async fn answer_right(
     PathPart(request): PathPart,
     Body(answer): Body<RightAnswerRequest>,
 ) -> Reply<SentRequestJson> {
-    let RightAnswerRequest { outcome, ground, text, told } = answer;
-    let step = match outcome {
-        OutcomeWord::Done => Step::Done,
-        OutcomeWord::Partly => Step::Partly,
-        OutcomeWord::Refuse => Step::Refused,
-        OutcomeWord::Extend => Step::Extended,
-    };
-    api.run(rights::Reply { request, step, explanation: Explanation { ground, text, told } }).await.map(sent)
+    outcome::answer(&api, request, answer).await.map(sent)
 }
 
 /// Withdraws a request of ours.

@@ -4,6 +4,7 @@ use clap::{Args, Subcommand};
 use jiff::tz::TimeZone;
 use serde_json::json;
 
+use super::outcome_verbs::{self, CompanyOptions, LendArgs};
 use super::routes::{
     ExplanationJson, NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, RightWord, SentRequestJson,
 };
@@ -40,6 +41,7 @@ enum Action {
     Request(RequestArgs),
     Show { request: String },
     Answer(AnswerArgs),
+    Lend(LendArgs),
     Withdraw { request: String },
 }
 
@@ -65,6 +67,8 @@ struct AnswerArgs {
     told: Vec<String>,
     #[arg(long)]
     text: Option<String>,
+    #[command(flatten)]
+    company: CompanyOptions,
 }
 
 pub async fn rights(session: &Session, args: RightsArgs) -> Done {
@@ -72,14 +76,18 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
     let (url, body, done) = match args.action {
         None => return list(session, &args).await,
         Some(Action::Show { request }) => return show(session, &url.part(&request)).await,
+        Some(Action::Lend(args)) => return outcome_verbs::lend(session, args).await,
         Some(Action::Request(args)) => (url, json!(confirmed(session, args).await?), "rights-requested"),
         Some(Action::Withdraw { request }) => (url.part(&request).word("withdraw"), json!({}), "rights-withdrawn"),
-        Some(Action::Answer(AnswerArgs { request, outcome, ground, told, text })) => {
+        Some(Action::Answer(AnswerArgs { request, outcome, ground, told, text, company })) => {
             let answer = RightAnswerRequest {
                 outcome,
                 ground: ground.unwrap_or_default(),
                 text: text.unwrap_or_default(),
                 told,
+                keep: company.keep,
+                until: forms::end(session, company.until.as_deref())?,
+                by_hand: company.by_hand,
             };
             let done = if outcome == OutcomeWord::Extend { "rights-extended" } else { "rights-answered" };
             (url.part(&request).word("answer"), json!(answer), done)
@@ -88,7 +96,9 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
     let Some(sent) = screen.json_or::<SentRequestJson>(&session.post(&url, body).await?)? else { return Ok(()) };
     let facts = facts(screen, &sent.request);
     screen.say(done, &facts)?;
+    outcome_verbs::say(screen, &sent.request, &facts)?;
     match sent.told.first().and_then(|told| told.because.as_deref()) {
+        None if sent.told.is_empty() => screen.say("rights-not-told", &facts),
         None => screen.say("rights-delivered", &facts),
         Some("offline" | "unanswered") => screen.say("rights-queued", &facts),
         Some(_) => forms::say_with_try(screen, "rights-stuck", &facts),
@@ -111,6 +121,7 @@ async fn confirmed(session: &Session, args: RequestArgs) -> Done<NewRightRequest
         {
             screen.note(&format!("  {line}"));
         }
+        outcome_verbs::note_corrections(session, &new).await?;
     }
     asking::confirm_or_end(session, consent, "rights-ask", &facts).await?;
     Ok(new)
@@ -159,6 +170,7 @@ async fn show(session: &Session, url: &Url) -> Done {
     lines.extend(request.extension.iter().flat_map(|one| explained("rights-column-extended", one)));
     lines.extend(request.answer.iter().flat_map(|one| explained("column-ended", one)));
     screen.properties(&lines)?;
+    outcome_verbs::show(session, &request, &facts(screen, &request)).await?;
     let is_ours = request.direction == "out";
     let notes = [
         (request.received.is_none(), "rights-no-receipt"),

@@ -190,6 +190,7 @@ impl Live {
         self.wait_for(tx, &relationship)?;
         relationship.state = PeerState::Closed;
         relationship.save(tx);
+        crate::rights::parcel::release(tx, &relationship)?;
         let telling = vec![self.telling(&relationship, sequence)];
         let answer = Answer::Forgotten { peer: peer.to_owned(), revoked, told: Vec::new() };
         self.waits.tell(tx, ticket, answer, telling);

@@ -1,0 +1,213 @@
+//! What an answer over Allod gave, erased, corrected and kept: its JSON, what it would do, and the values that it brought.
+
+use allod_protocol::{
+    command::Told,
+    rights::{
+        self, COMPANY_LOG, CONCLUDED, Explanation, FORMER_VALUE, LENT_COPY, Outcome, Right, Step, Tally, Transfer, View,
+    },
+};
+use axum::{Json, extract::State};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_axum::{router::OpenApiRouter, routes};
+
+use super::routes::{OutcomeWord, RightAnswerRequest};
+use crate::{
+    api::{
+        Api,
+        errors::ErrorJson,
+        input::{PathPart, bad_parameter},
+        reply::{Items, Reply, known_time},
+    },
+    failure::Failure,
+    json,
+    nouns::records::routes::FieldJson,
+    page::things::parts,
+    time_text::parse_rfc3339,
+};
+
+pub fn routes() -> OpenApiRouter<Api> {
+    OpenApiRouter::new().routes(routes!(preview_right)).routes(routes!(right_values))
+}
+
+/// What an answer did. All of it is absent where the answer is only words.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+pub struct RightOutcomeJson {
+    /// How many records the answer gives.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub records: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub given: Option<Vec<RightTallyJson>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub erased: Option<Vec<RightTallyJson>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub corrected: Option<Vec<RightTallyJson>>,
+    /// What the request covers and the company left as it is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub kept: Option<Vec<RightTallyJson>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub kept_until: Option<String>,
+    /// How far the values have come: `under_way`, `held`, `complete` or `lost`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub transfer: Option<String>,
+    /// Until when request and answer stay as proof.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub proof_until: Option<String>,
+}
+
+/// Some records of one kind.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct RightTallyJson {
+    pub kind: String,
+    /// They are copies of what the person lent.
+    pub lent: bool,
+    pub records: u64,
+    pub fields: Vec<String>,
+}
+
+/// What the answer `done` would do now.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+pub struct RightPreviewJson {
+    /// What it would give, erase or correct; none if the answer is only words.
+    pub touches: Option<Vec<RightTallyJson>>,
+    pub corrections: Vec<RightCorrectionJson>,
+}
+
+/// One value that a person wants corrected.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct RightCorrectionJson {
+    pub path: String,
+    /// None if no single field is meant. Then the answer writes nothing.
+    pub old: Option<serde_json::Value>,
+    pub new: serde_json::Value,
+}
+
+fn tallies(list: &[Tally]) -> Vec<RightTallyJson> {
+    let one = |tally: &Tally| RightTallyJson {
+        kind: tally.kind.to_string(),
+        lent: tally.lent,
+        records: tally.records.into(),
+        fields: tally.fields.iter().map(ToString::to_string).collect(),
+    };
+    list.iter().map(one).collect()
+}
+
+impl RightOutcomeJson {
+    pub fn of(request: &rights::Request, transfer: Option<Transfer>) -> Self {
+        let transfer = transfer.map(|transfer| match transfer {
+            Transfer::UnderWay => "under_way",
+            Transfer::Held => "held",
+            Transfer::Complete => "complete",
+            Transfer::Lost => "lost",
+        });
+        let proof_until = request.proof_until().map(known_time);
+        let plain = Self { transfer: transfer.map(str::to_owned), proof_until, ..Self::default() };
+        let Some(Outcome { done, kept, until, .. }) = &request.outcome else { return plain };
+        let right = request.body.right;
+        Self {
+            records: right.brings_records().then(|| done.iter().map(|tally| u64::from(tally.records)).sum()),
+            given: right.brings_records().then(|| tallies(done)),
+            erased: (right == Right::Erase).then(|| tallies(done)),
+            corrected: (right == Right::Rectify).then(|| tallies(done)),
+            kept: Some(tallies(kept)),
+            kept_until: until.map(known_time),
+            ..plain
+        }
+    }
+
+    /// The lists that it has, each with the id of its heading.
+    pub fn lists(&self) -> Vec<(&'static str, &[RightTallyJson])> {
+        let kept = match (&self.given, &self.corrected) {
+            (Some(_), _) => "rights-list-withheld",
+            (_, Some(_)) => "rights-list-unchanged",
+            _ => "rights-list-kept",
+        };
+        let all = [
+            ("rights-list-given", self.given.as_deref()),
+            ("rights-list-erased", self.erased.as_deref()),
+            ("rights-list-corrected", self.corrected.as_deref()),
+            (kept, self.kept.as_deref().filter(|kept| !kept.is_empty())),
+        ];
+        all.into_iter().filter_map(|(id, list)| Some((id, list?))).collect()
+    }
+
+    /// Whether an erasure keeps something and names no end for that.
+    pub fn keeps_without_end(&self) -> bool {
+        self.erased.is_some() && self.kept_until.is_none() && self.kept.as_ref().is_some_and(|kept| !kept.is_empty())
+    }
+}
+
+impl super::routes::RequestJson {
+    /// The sentence for values that are not where they should be yet.
+    pub fn transfer_message(&self) -> Option<&'static str> {
+        let is_answer = self.outcome.given.is_some();
+        let we_receive = is_answer == (self.direction == "out");
+        match (self.outcome.transfer.as_deref().filter(|_| is_answer || self.next.is_some())?, we_receive) {
+            ("under_way", true) => Some("rights-data-coming"),
+            ("under_way", false) => Some("rights-data-ready"),
+            ("held", _) => Some("rights-data-held"),
+            ("lost", _) => Some("rights-data-lost"),
+            _ => None,
+        }
+    }
+}
+
+/// Whether records of this kind only describe what a company keeps.
+pub fn is_annex(kind: &str) -> bool {
+    [LENT_COPY, FORMER_VALUE, COMPANY_LOG].contains(&kind)
+}
+
+/// What may be lent on from an answer. The first company's conclusions stay behind, and so do its ids, by which two companies could match a person.
+pub fn lendable(mut values: Vec<FieldJson>) -> Vec<FieldJson> {
+    let concluded: std::collections::BTreeSet<String> =
+        values.iter().filter_map(|one| one.path.strip_suffix(CONCLUDED)).map(str::to_owned).collect();
+    values.retain(|one| {
+        let (kind, _, field) = parts(&one.path);
+        !is_annex(kind) && field != "their_id" && !concluded.contains(one.path.trim_end_matches(CONCLUDED))
+    });
+    values
+}
+
+/// Answers a request that came over Allod.
+pub async fn answer(api: &Api, request: String, answer: RightAnswerRequest) -> Result<(View, Vec<Told>), Failure> {
+    let step = match answer.outcome {
+        OutcomeWord::Done => Step::Done,
+        OutcomeWord::Partly => Step::Partly,
+        OutcomeWord::Refuse => Step::Refused,
+        OutcomeWord::Extend => Step::Extended,
+    };
+    let explanation = Explanation { ground: answer.ground, text: answer.text, told: answer.told };
+    let reply = rights::Reply { request, step, explanation };
+    if answer.by_hand {
+        if !answer.keep.is_empty() || answer.until.is_some() {
+            return Err(bad_parameter("by_hand", "does not go with keep or until"));
+        }
+        return api.run(reply).await;
+    }
+    let until =
+        answer.until.map(|until| parse_rfc3339(&until).ok_or_else(|| bad_parameter("until", "is not RFC 3339")));
+    let ((view, changed), told) =
+        api.run(rights::Fulfil { reply, keep: answer.keep, until: until.transpose()? }).await?;
+    api.changed(changed.iter().map(ToString::to_string)).await;
+    Ok((view, told))
+}
+
+/// What the answer `done` to a request would give, erase or correct now.
+#[utoipa::path(get, path = "/v1/rights/{id}/preview", tag = "rights", params(("id" = String, Path)),
+    responses((status = 200, body = RightPreviewJson), (status = "default", body = ErrorJson)))]
+async fn preview_right(State(api): State<Api>, PathPart(id): PathPart) -> Reply<RightPreviewJson> {
+    let Some(plan) = api.run(rights::Preview(id)).await?.0 else { return Ok(Json::default()) };
+    let corrections = plan.corrections.iter().map(|one| RightCorrectionJson {
+        path: one.path.to_string(),
+        old: one.old.as_ref().map(json::to_json),
+        new: json::to_json(&one.new),
+    });
+    Ok(Json(RightPreviewJson { touches: Some(tallies(&plan.outcome.done)), corrections: corrections.collect() }))
+}
+
+/// Our fields that the answer to a request brought, as they are now.
+#[utoipa::path(get, path = "/v1/rights/{id}/values", tag = "rights", params(("id" = String, Path)),
+    responses((status = 200, body = Items<FieldJson>), (status = "default", body = ErrorJson)))]
+async fn right_values(State(api): State<Api>, PathPart(id): PathPart) -> Reply<Items<FieldJson>> {
+    Ok(Json(Items::all(api.run(rights::Arrived(id)).await?.0)))
+}

@@ -1,0 +1,47 @@
+//! One part of an answer sealed to the key of its request, and a request for each right.
+
+use allod_crypto::XWingSecret;
+use allod_protocol::{
+    kinds::Body,
+    rights::{AnswerKey, Contents, Item, Place, Requested, Right},
+    value::Value,
+};
+use serde_json::json;
+
+use crate::{Stuck, bodies::at, bytes16, bytes32, check, hex, home::tag, shown};
+
+#[test]
+fn requests_and_a_sealed_part_keep_to_their_vectors() {
+    let (seed, request) = (bytes32("answer key"), bytes16("request").into());
+    let (secret, place) = (|| XWingSecret::from_bytes(&seed), Place { tag: &tag(), request, part: 1 });
+    let (path, pseudonym) = ("order/7/item".parse().unwrap(), Some(bytes16("pseudonym").into()));
+    let contents = Contents(vec![Item { path, pseudonym, value: Value::text("lamp") }]);
+    let sealed = contents.seal(&AnswerKey(secret().public().to_vec()), place, &mut Stuck(7)).unwrap();
+    assert_eq!(Contents::open(&sealed, secret(), place).as_ref(), Some(&contents));
+    for elsewhere in
+        [Place { part: 0, ..place }, Place { tag: &[0; 32], ..place }, Place { request: [0; 16].into(), ..place }]
+    {
+        assert_eq!(Contents::open(&sealed, secret(), elsewhere), None);
+    }
+    let requests = Right::ALL.map(|right| {
+        let body = Requested {
+            request,
+            right,
+            paths: Vec::new(),
+            text: String::new(),
+            asked: at(1),
+            received: None,
+            extended: false,
+        };
+        json!({ "body": shown(&body), "bytes": hex(&Body::RightRequested(body).encode()) })
+    });
+    let part = json!({
+        "tag": hex(&tag()), "seed": hex(&seed), "request": hex(&bytes16("request")), "part": 1,
+        "contents": shown(&contents), "sealed": hex(&sealed),
+    });
+    check(
+        "rights.json",
+        "A request for each right, and a sealed part of an answer.",
+        json!({ "requests": requests, "part": part }),
+    );
+}
