@@ -124,12 +124,12 @@ page-company-asks = { $peer } asks for { $count } { $count ->
         [one] thing
        *[other] things
     } about you
-page-ask-why-short = It wants this { $purpose }. { $needed ->
+page-ask-why-short = This is { $purpose }. { $needed ->
         [0] All of it is your choice.
-        [one] It says that it needs one thing.
-       *[other] It says that it needs { $needed } things.
+        [one] One thing is said to be needed.
+       *[other] { $needed } things are said to be needed.
     }
-page-ask-see = See what it asks
+page-ask-see = See what is asked
 page-asks-all = See all { $count }
 page-asks-title = { $count ->
         [0] Nobody asks you for anything
@@ -417,6 +417,7 @@ page-refuse-remove = Refuse, and remove it
 page-give-back = Give back
 page-give-back-title = Give this back to { $peer }?
 page-give-back-what = Your copy is dropped, and the company is told.
+page-gift-stays = What you gave for good stays with { $peer }. Only later changes stop.
 page-give-back-leave = Change nothing
 page-happened-gift = { $peer } gave you something to keep: { $things }.
 page-happened-gift-stopped = { $peer } sends no more changes of { $things }.
@@ -426,7 +427,7 @@ page-happened-gave-back = { $peer } gave back { $things }.
 page-company-told = What it told you
 page-company-rename = Call it something else
 page-company-call = What do you want to call it?
-page-renamed = It is called { $peer } now.
+page-renamed = The name is { $peer } now.
 page-used-title = { $count ->
         [one] It used your things once in { $month }
        *[other] It used your things { $count } times in { $month }
@@ -515,7 +516,7 @@ page-ask-may-remember = You can take it back on any day. From then on { $peer } 
 page-ask-lend = Lend what is marked
 page-ask-no = Say no
 page-ask-later = Decide later
-page-ask-back = What it asks
+page-ask-back = What is asked
 page-ask-nothing-ticked = Nothing was ticked, so nothing was lent. Tick what may go, or say no.
 page-lent-title = Lent to { $peer } { $until }
 page-lent-has = { $count ->
@@ -573,12 +574,12 @@ page-words-differ = No, they differ
 page-words-stopped = Not connected. You did right.
 page-words-stopped-why = <b>The words were different, so somebody may stand between you and the company.</b>
 page-waiting-title = Now { $peer } has to say yes
-page-waiting-how = It sees the same six words and confirms them on its side.
+page-waiting-how = The other side sees the same six words and confirms them there.
 page-waiting-you = You said yes
 page-waiting-them = Waiting for { $peer }
 page-waiting-open = Keep this page open.
 page-waiting-then = Connected
-page-waiting-nothing = Nothing is lent yet. It can then ask you for something, and you can say no.
+page-waiting-nothing = Nothing is lent yet. The other side can then ask you for something, and you can say no.
 page-link-title = A company wants to connect with you
 
 page-move-title = Change your address once

@@ -123,12 +123,12 @@ page-company-asks = { $peer } vous demande { $count } { $count ->
         [one] information
        *[other] informations
     }
-page-ask-why-short = Elle demande cela { $purpose }. { $needed ->
+page-ask-why-short = C’est { $purpose }. { $needed ->
         [0] Tout est au choix.
-        [one] Elle dit avoir besoin d’une information.
-       *[other] Elle dit avoir besoin de { $needed } informations.
+        [one] Une information serait nécessaire.
+       *[other] { $needed } informations seraient nécessaires.
     }
-page-ask-see = Voir ce qu’elle demande
+page-ask-see = Voir la demande
 page-asks-all = Voir les { $count }
 page-asks-title = { $count ->
         [0] Personne ne vous demande rien
@@ -416,6 +416,7 @@ page-refuse-remove = Refuser et supprimer
 page-give-back = Rendre
 page-give-back-title = Rendre ceci à { $peer } ?
 page-give-back-what = Vous n’y aurez plus accès, et l’entreprise sera prévenue.
+page-gift-stays = Ce que vous avez donné reste à { $peer }. Seules les mises à jour s’arrêtent.
 page-give-back-leave = Ne rien changer
 page-happened-gift = { $peer } vous a donné quelque chose : { $things }.
 page-happened-gift-stopped = { $peer } ne met plus à jour { $things }.
@@ -425,7 +426,7 @@ page-happened-gave-back = { $peer } vous a rendu { $things }.
 page-company-told = Ce qu’elle vous a dit
 page-company-rename = Lui donner un autre nom
 page-company-call = Comment voulez-vous l’appeler ?
-page-renamed = Elle s’appelle maintenant { $peer }.
+page-renamed = Son nom est maintenant { $peer }.
 page-used-title = { $count ->
         [one] Une utilisation en { $month }
        *[other] { $count } utilisations en { $month }
@@ -511,7 +512,7 @@ page-ask-may-remember = Vous pouvez tout reprendre n’importe quel jour. Dès l
 page-ask-lend = Prêter ce qui est surligné
 page-ask-no = Dire non
 page-ask-later = Décider plus tard
-page-ask-back = Ce qu’elle demande
+page-ask-back = La demande
 page-ask-nothing-ticked = Rien n’était coché : rien n’est prêté. Cochez ce qui peut partir, ou dites non.
 page-lent-title = Prêté à { $peer } { $until }
 page-lent-has = { $count ->
@@ -569,12 +570,12 @@ page-words-differ = Non, ils diffèrent
 page-words-stopped = Pas reliée. Vous avez bien fait.
 page-words-stopped-why = <b>Les mots étaient différents : quelqu’un est peut-être entre vous et l’entreprise.</b>
 page-waiting-title = C’est à { $peer } de dire oui
-page-waiting-how = Elle voit les mêmes six mots et les confirme de son côté.
+page-waiting-how = L’autre voit les mêmes six mots et les confirme de son côté.
 page-waiting-you = Vous avez dit oui
 page-waiting-them = En attente de { $peer }
 page-waiting-open = Laissez cette page ouverte.
 page-waiting-then = Reliée
-page-waiting-nothing = Rien n’est encore prêté. Elle peut ensuite vous demander quelque chose, et vous pouvez dire non.
+page-waiting-nothing = Rien n’est encore prêté. L’autre peut ensuite vous demander quelque chose, et vous pouvez dire non.
 page-link-title = Une entreprise veut se relier à vous
 
 page-move-title = Changez d’adresse une seule fois

@@ -95,6 +95,7 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
     let ask = guest.get(&Url::new("/v1/asks").part(&id)).await?;
     let peer = text(&ask["peer"]).to_owned();
     let view = guest.get(&Url::new("/v1/peers").part(&peer)).await?;
+    let guest = guest.about(&peer).await;
     let speech = &guest.speech;
     if ask["state"] != "open" {
         let content = html! {
@@ -266,6 +267,7 @@ async fn lent(guest: Guest, Path(id): Path<String>) -> Shown {
         .post(&Url::new("/v1/preview"), json!({ "peer": ask["peer"], "selectors": selectors, "skip_missing": true }))
         .await?;
     let peer = text(&ask["peer"]);
+    let guest = guest.about(text(&ask["peer"])).await;
     let (speech, shown) = (&guest.speech, bdi(peer));
     let (all, values) = (things(speech, &ask, super::json::items(&preview)), super::json::items(&preview));
     let is_lent = |thing: &Thing| thing.selectors.iter().any(|selector| selectors.contains(&selector.as_str()));

@@ -156,6 +156,7 @@ fn standing(speech: &Speech, peer: &Value) -> Option<Markup> {
 }
 
 async fn one(guest: Guest, Named(name): Named) -> Shown {
+    let guest = guest.about(&name).await;
     let peer = guest.get(&Url::new("/v1/peers").part(&name)).await?;
     let lent = Lent::to(&guest, &name).await?;
     let events = happened::of_late(&guest, Some(&name), 8).await?;
@@ -410,6 +411,7 @@ async fn resume(guest: Guest, Named(name): Named) -> Shown {
 }
 
 async fn end_first(guest: Guest, Named(name): Named) -> Shown {
+    let guest = guest.about(&name).await;
     let (lent, speech) = (Lent::to(&guest, &name).await?, &guest.speech);
     let count = lent.by_company().first().map_or(0, |holding| things_until(speech, holding).0);
     let shown = bdi(&name);

@@ -147,6 +147,13 @@ impl Guest {
         ([(REFRESH, closes)], document(StatusCode::OK, speech.lang(), title, class, &body)).into_response()
     }
 
+    /// The same guest on a screen about this peer, so that a person is not called "it".
+    pub async fn about(mut self, peer: &str) -> Self {
+        self.speech.of_person =
+            self.get(&Url::new("/v1/peers").part(peer)).await.is_ok_and(|peer| peer["kind"] == "person");
+        self
+    }
+
     /// A screen with its places.
     pub fn screen(&self, room: Room, title: &str, content: &Markup) -> Response {
         self.framed(room, "frame", title, content)

@@ -15,7 +15,7 @@ use super::{
     Page,
     door::Guest,
     frame::{Room, Sent, Shown, back, company_path},
-    happened::mention_own,
+    happened::mention_theirs,
     json::{text, texts},
     speech::{Speech, bdi},
     things::parts,
@@ -40,7 +40,7 @@ pub fn held(speech: &Speech, grants: &[Value]) -> Markup {
                         @let (state, action) = words(grant);
                         li { div.row {
                             span {
-                                (mention_own(speech, &selectors)) br; span.soft { (speech.word(state)) }
+                                (mention_theirs(speech, &selectors)) br; span.soft { (speech.word(state)) }
                                 @for kind in kinds.into_iter().filter(|_| is_gift(grant)) {
                                     " " a href=(Url::new("/data").part(kind).as_str()) { (speech.word("page-gift-see")) }
                                 }
@@ -56,6 +56,7 @@ pub fn held(speech: &Speech, grants: &[Value]) -> Markup {
 
 async fn first(guest: Guest, Path(id): Path<String>) -> Shown {
     let grant = guest.get(&Url::new("/v1/grants").part(&id)).await?;
+    let guest = guest.about(text(&grant["peer"])).await;
     let (speech, peer, (_, action)) = (&guest.speech, text(&grant["peer"]), words(&grant));
     let (title, outcome) = match (is_gift(&grant), is_active(&grant)) {
         (true, true) => ("page-refuse-title", "page-refuse-what"),
@@ -66,7 +67,7 @@ async fn first(guest: Guest, Path(id): Path<String>) -> Shown {
         (back(&company_path(peer), bdi(peer)))
         div.top {
             h1 { (speech.say(title, [("peer", bdi(peer).into())])) }
-            p.lead { (mention_own(speech, &texts(&grant["selectors"]))) }
+            p.lead { (mention_theirs(speech, &texts(&grant["selectors"]))) }
         }
         p { (speech.word(outcome)) }
         form.actions method="post" action=(guest.to(path(&grant).as_str())) {

@@ -93,6 +93,9 @@ fn tell(speech: &Speech, entry: &Value) -> Option<Markup> {
         ("log-paired", false) => "page-happened-connected",
         ("log-closed", true) => "page-happened-ended",
         ("log-closed", false) => "page-happened-ended-there",
+        ("log-right-done" | "log-right-partly" | "log-right-refused", false) => "page-happened-answered",
+        (_, true) if entry["kind"] == "RightRequested" => "page-happened-you-requested",
+        (_, false) if entry["kind"] == "RightRequested" => "page-happened-requested",
         _ => return None,
     };
     let facts = &entry["summary_of"]["facts"];
@@ -101,7 +104,13 @@ fn tell(speech: &Speech, entry: &Value) -> Option<Markup> {
         some => some,
     };
     let is_held = matches!(id, "page-happened-used" | "page-happened-read" | "page-happened-lent");
-    let things = if is_held { mention(speech, &selectors) } else { mention_own(speech, &selectors) };
+    let things = if is_held {
+        mention(speech, &selectors)
+    } else if matches!(id, "page-happened-lent-you" | "page-happened-took-back" | "page-happened-you-gave-back") {
+        mention_theirs(speech, &selectors)
+    } else {
+        mention_own(speech, &selectors)
+    };
     let purpose = format!("page-for-{}", text(&facts["purpose"]));
     let purpose = if speech.has(&purpose) { speech.text(&purpose, []) } else { String::new() };
     // A report counts each field, and one look at an address is one use.
@@ -130,6 +139,13 @@ pub fn mention(speech: &Speech, selectors: &[&str]) -> Markup {
 #[must_use]
 pub fn mention_own(speech: &Speech, selectors: &[&str]) -> Markup {
     speech.some_of(&named(speech, selectors))
+}
+
+/// "Phone and Address", where they are the other side's.
+#[must_use]
+pub fn mention_theirs(speech: &Speech, selectors: &[&str]) -> Markup {
+    let things = things::gather(speech, selectors.iter().map(|selector| (*selector, None)));
+    speech.some_of(&things.iter().map(|thing| bdi(&thing.label)).collect::<Vec<_>>())
 }
 
 fn named(speech: &Speech, selectors: &[&str]) -> Vec<Markup> {

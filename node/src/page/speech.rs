@@ -63,6 +63,8 @@ impl From<Markup> for Part<'_> {
 pub struct Speech {
     lang: Lang,
     now: ZonedDateTime,
+    /// The screen is about a person. A sentence that has a form ending in `-person` is said in that form.
+    pub of_person: bool,
 }
 
 impl Speech {
@@ -73,7 +75,7 @@ impl Speech {
     }
 
     fn at(lang: Lang, now: ZonedDateTime) -> Self {
-        Self { lang, now }
+        Self { lang, now, of_person: false }
     }
 
     /// The reader's language.
@@ -86,6 +88,10 @@ impl Speech {
         Messages::of(self.lang)
     }
 
+    fn form(&self, id: &str) -> String {
+        self.of_person.then(|| format!("{id}-person")).filter(|form| self.has(form)).unwrap_or_else(|| id.to_owned())
+    }
+
     /// Whether the catalogue has such a sentence.
     #[must_use]
     pub fn has(&self, id: &str) -> bool {
@@ -95,7 +101,7 @@ impl Speech {
     /// A sentence without anything put in.
     #[must_use]
     pub fn word(&self, id: &str) -> Markup {
-        PreEscaped(self.messages().word(id))
+        PreEscaped(self.messages().word(&self.form(id)))
     }
 
     /// A sentence.
@@ -107,7 +113,7 @@ impl Speech {
             Part::Name(text) => facts.text(name, bdi(text).into_string()),
             Part::Marked(markup) => facts.text(name, markup.into_string()),
         });
-        PreEscaped(self.messages().text(id, &facts))
+        PreEscaped(self.messages().text(&self.form(id), &facts))
     }
 
     /// A sentence as plain text: for titles, labels that are read aloud, and notifications.

@@ -38,6 +38,7 @@ async fn first(guest: Guest, RawQuery(query): RawQuery) -> Shown {
     let (peer, what) = (asked.one("from"), asked.all("what"));
     let lent = Lent::to(&guest, peer).await?;
     let values = super::companies::values(&guest, &lent).await?;
+    let guest = guest.about(peer).await;
     let speech = &guest.speech;
     let is_taken = |selector: &str| what.is_empty() || what.iter().any(|path| super::lent::covers(selector, path));
     let part = |taken: bool| {
@@ -59,6 +60,10 @@ async fn first(guest: Guest, RawQuery(query): RawQuery) -> Shown {
         "page-take-back-title",
         [("things", mention_own(speech, &selectors).into()), ("peer", shown.clone().into())],
     );
+    let ends = |is_gift: bool| {
+        let mut grants = lent.grants().iter().filter(|grant| (grant["mode"] == "give") == is_gift);
+        grants.any(|grant| texts(&grant["selectors"]).into_iter().any(is_taken))
+    };
     let content = html! {
         (back(&company_path(peer), &shown))
         div.top {
@@ -67,7 +72,8 @@ async fn first(guest: Guest, RawQuery(query): RawQuery) -> Shown {
         }
         ul.terms {
             li { span { (speech.word("page-take-back-nothing-new")) } }
-            li { span { (speech.word("page-take-back-drop")) } }
+            @if ends(false) { li { span { (speech.word("page-take-back-drop")) } } }
+            @if ends(true) { li { span { (speech.say("page-gift-stays", [("peer", peer.into())])) } } }
             li { span { (speech.word("page-may-remember")) } }
         }
         @if !kept.is_empty() {
@@ -104,13 +110,14 @@ async fn taken_back(guest: Guest, RawQuery(query): RawQuery) -> Shown {
         grants.push(guest.get(&Url::new("/v1/grants").part(id)).await?);
     }
     let view = guest.get(&Url::new("/v1/peers").part(peer)).await?;
+    let guest = guest.about(peer).await;
     let speech = &guest.speech;
     let dropped = grants.iter().all(|grant: &Value| grant["purge"] != "awaited");
-    let heard = dropped || view["queued"] == 0;
+    let heard = dropped && grants.iter().all(|grant| grant["mode"] != "give") || view["queued"] == 0;
     let at = time(&json!(asked.one("at"))).map(|at| speech.moment(at)).unwrap_or_default();
     let until = time(&json!(asked.one("until"))).map(|until| speech.date(until));
     let shown = bdi(peer);
-    let steps = [
+    let mut steps = vec![
         (true, speech.word("page-taken-you"), speech.say("page-taken-you-at", [("at", at.into())])),
         (
             heard,
@@ -133,6 +140,9 @@ async fn taken_back(guest: Guest, RawQuery(query): RawQuery) -> Shown {
             }),
         ),
     ];
+    if grants.iter().all(|grant| grant["mode"] == "give") && !grants.is_empty() {
+        steps[2] = (true, speech.say("page-gift-stays", [("peer", peer.into())]), html! {});
+    }
     let done = steps.iter().take_while(|(done, ..)| *done).count();
     let title = if what.is_empty() {
         speech.word("page-taken-title-all")

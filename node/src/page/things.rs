@@ -56,6 +56,9 @@ fn schema(kind: &str) -> Option<&'static Schema> {
 /// What a field is called: by its schema, else by its own name as words. `phone_2` is the second phone.
 #[must_use]
 pub fn field_label(speech: &Speech, kind: &str, field: &str) -> String {
+    if let Some(concluded) = field.strip_suffix(allod_protocol::rights::CONCLUDED) {
+        return speech.text("page-answer-criteria-of", [("thing", field_label(speech, kind, concluded).into())]);
+    }
     let (base, number) = match field.rsplit_once('_') {
         Some((base, number)) if number.bytes().all(|b| b.is_ascii_digit()) && !number.is_empty() => (base, number),
         _ => (field, ""),
@@ -67,6 +70,7 @@ pub fn field_label(speech: &Speech, kind: &str, field: &str) -> String {
     match known(base) {
         Some(label) if number.is_empty() => label,
         Some(label) => format!("{label} {number}"),
+        None if field == "their_id" => speech.text("page-answer-their-id", []),
         None => as_words(field),
     }
 }
@@ -98,8 +102,11 @@ pub fn kind_label(speech: &Speech, kind: &str) -> String {
     }
 }
 
-/// `chloé-besson` as `Chloé Besson`.
-fn as_name(id: &str) -> String {
+/// `chloé-besson` as `Chloé Besson`. The id of a given record says nothing, so its kind stands in for it.
+fn as_name(speech: &Speech, kind: &str, id: &str) -> String {
+    if id.starts_with("given-") {
+        return kind_label(speech, kind);
+    }
     id.split('-').map(as_words).collect::<Vec<_>>().join(" ")
 }
 
@@ -117,7 +124,7 @@ pub fn selector_label(speech: &Speech, selector: &str) -> String {
     match id {
         _ if format!("{kind}/{id}") == ME => label,
         "*" => speech.text("page-thing-all", [("thing", label.into()), ("kind", kind_label(speech, kind).into())]),
-        _ => speech.text("page-thing-of", [("thing", label.into()), ("record", as_name(id).into())]),
+        _ => speech.text("page-thing-of", [("thing", label.into()), ("record", as_name(speech, kind, id).into())]),
     }
 }
 
@@ -242,7 +249,7 @@ fn address(speech: &Speech, group: &str, thing: Thing, mut lines: Vec<(usize, St
     let label = if own {
         label
     } else {
-        speech.text("page-thing-of", [("thing", label.into()), ("record", as_name(id).into())])
+        speech.text("page-thing-of", [("thing", label.into()), ("record", as_name(speech, kind, id).into())])
     };
     Thing { label, value: written, ..thing }
 }

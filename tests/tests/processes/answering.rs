@@ -6,19 +6,19 @@ use serde_json::{Value, json};
 use super::page::{Door, status, token};
 
 /// Waits until a request shows this at a node, and returns it.
-fn awaits(node: &Node, id: &str, key: &str, value: &str) -> Value {
+pub fn awaits(node: &Node, id: &str, key: &str, value: &str) -> Value {
     let line = format!("rights show {id}");
     until(&format!("{key} is {value}"), 20, || node.tries(&line).is_ok_and(|request| request[key] == value));
     node.does(&line)
 }
 
-fn asks(alice: &Node, shop: &Node, what: &str) -> String {
+pub fn asks(alice: &Node, shop: &Node, what: &str) -> String {
     let id = alice.does(&format!("rights request shop {what} --yes"))["request"].as_str().unwrap().to_owned();
     awaits(shop, &id, "state", "waiting");
     id
 }
 
-fn three(world: &World) -> [Node; 3] {
+pub fn three(world: &World) -> [Node; 3] {
     let [alice, shop, rival] = [world.person("alice"), world.vendor("shop"), world.vendor("rival")];
     pair(&alice, &shop);
     pair(&alice, &rival);
@@ -108,4 +108,18 @@ fn a_company_answers_on_its_page_and_the_person_goes_on_from_there() {
     its.post(&format!("/requests/{id}/reply"), "outcome=done&told=Carrier,+Post");
     assert_eq!(awaits(&alice, &id, "state", "answered")["answer"]["passed_to"], json!(["Carrier", "Post"]));
     assert_eq!(shop.get("contact/17/city"), "Lyon");
+}
+
+#[test]
+fn a_companys_page_speaks_of_a_customer_as_a_person_and_of_a_gift_as_hers() {
+    let world = World::new(Engine::Sled);
+    let [alice, shop, _] = three(&world);
+    alice.does("grant shop contact/me/city --purpose delivery --yes");
+    shop.awaits("contact/me/city", "alice", "Lyon");
+    shop.does("grant alice order/7/item --purpose care --mode give --yes");
+    let its = Tab::of(&shop);
+    let (customer, stopping) = (its.get("/companies/alice"), its.get("/take-back?from=alice"));
+    assert!(customer.contains("They call themselves") && !customer.contains("your city"));
+    assert!(stopping.contains("gave for good stays") && !stopping.contains("must drop"));
+    assert!(Tab::of(&alice).get("/companies/shop").contains("It calls itself"));
 }

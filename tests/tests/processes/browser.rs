@@ -1,5 +1,6 @@
 //! The page in a real browser: the main job from the menu entry on, every other screen, and what strangers can try.
 
+mod answers;
 mod other_screens;
 
 use std::{

@@ -154,3 +154,49 @@ help-resume = Resumes paused loans, after showing what would be sent
 help-resume-more = Restoring your data pauses all your loans. You can resume them once the other side has been online. A company's older loans with a * are paused too: check each customer's rows, and name the customer where it is missing with allod set RECORD --about NAME.
 help-forget = Disconnects from someone, and ends everything that you lend each other
 help-forget-more = They may remember what they have already read.
+
+## The page, where the other side is a person.
+
+page-calls-itself-person = They call themselves “{ $name }”; nobody has checked this.
+page-company-it-asks-person = They ask for { $count ->
+    [one] one thing
+   *[other] { $count } things
+ }.
+page-company-away-person = <b>Can’t be reached { $since }.</b> What you change waits here and goes out when they are back.
+page-company-pending-person = <b>Not connected yet:</b> they have not said yes.
+page-company-told-person = What they told you
+page-company-rename-person = Call them something else
+page-company-call-person = What do you want to call them?
+page-gifts-title-person = What they lend you
+page-held-lent-person = Lent to you. They can take it back.
+page-give-back-what-person = Your copy is dropped, and they are told.
+page-used-title-person = They used your things { $count ->
+    [one] once
+   *[other] { $count } times
+ } in { $month }
+page-used-what-person = What they used
+page-used-counted-person = { $peer } counts this and signs it.
+page-end-what-person = You take back whatever you lend, and { $peer } can’t ask you to lend anything again.
+page-end-silence-person = { $peer } can’t ask you to lend anything again, unless you two connect anew.
+page-take-back-nothing-new-person = From now on they get nothing new.
+page-take-back-drop-person = They must drop their copy and say so. You see when they have.
+page-may-remember-person = What they have read before, they may remember.
+page-taken-you-at-person = { $at }. They get nothing new.
+page-taken-away-person = { $peer } can’t be reached now. They hear of this when they are back.
+page-taken-waiting-person = Waiting: { $peer } says that the copy is dropped
+page-taken-dropped-person = { $peer } says that the copy is dropped
+page-taken-until-person = Usually within minutes. If they don’t answer, they may read their copy until { $day }.
+page-ask-purpose-person = They want this { $purpose }.
+page-ask-words-person = You compared the six words with them on { $day }.
+page-ask-stays-needed-person = <b>Stays with you.</b> { $peer } says that this is needed.
+page-ask-until-shorter-person = In 3 months. They can ask you again.
+page-ask-once-person = They get this once, as it is now.
+page-ask-reference-person = They keep no copy: each time they look, they ask this computer.
+page-ask-may-remember-person = You can take it back on any day. From then on { $peer } gets nothing new. What they have read before, they may remember.
+page-lent-waits-person = They get this as soon as they can be reached.
+page-lent-see-person = Each time they use something, you see it under <a href="/">Today</a>.
+page-lent-has-person = They have { $count ->
+    [one] it
+   *[other] these { $count } things
+ } now.
+page-end-takes-person = You take back what { $peer } has. They must drop their copies of what you lent.

@@ -154,3 +154,49 @@ help-resume = Relance les prêts en pause, après avoir affiché ce qui serait e
 help-resume-more = Une restauration met tous vos prêts en pause. Vous pouvez les relancer dès que leur destinataire a été en ligne. Les anciens prêts d’une entreprise avec * sont aussi en pause : vérifiez les lignes de chaque client, et complétez avec allod set FICHE --about NOM.
 help-forget = Met fin à une relation et à tous les prêts entre vous
 help-forget-more = Le destinataire peut se souvenir de ce qu’il a déjà lu.
+
+## La page, quand l’autre est une personne.
+
+page-calls-itself-person = Cette personne se présente comme « { $name } » ; rien ne le prouve.
+page-company-it-asks-person = Cette personne vous demande { $count ->
+    [one] une information
+   *[other] { $count } informations
+ }.
+page-company-away-person = <b>Injoignable { $since }.</b> Ce que vous modifiez attend ici et partira à son retour.
+page-company-pending-person = <b>Pas encore de liaison :</b> cette personne n’a pas dit oui.
+page-company-told-person = Ce que cette personne vous a dit
+page-company-rename-person = Lui donner un autre nom
+page-company-call-person = Quel nom lui donnez-vous ?
+page-gifts-title-person = Ce que cette personne vous prête
+page-held-lent-person = C’est un prêt, que cette personne peut reprendre.
+page-give-back-what-person = Vous n’y aurez plus accès, et cette personne sera prévenue.
+page-used-title-person = Vos informations ont servi { $count ->
+    [one] une fois
+   *[other] { $count } fois
+ } en { $month }
+page-used-what-person = Ce qui a servi
+page-used-counted-person = C’est { $peer } qui compte, et qui signe.
+page-end-what-person = Vous reprenez ce que vous prêtez, et { $peer } ne peut plus vous demander de prêt.
+page-end-silence-person = { $peer } ne peut plus vous demander de prêt, sauf si vous refaites la liaison.
+page-take-back-nothing-new-person = Dès maintenant, cette personne ne reçoit plus rien de nouveau.
+page-take-back-drop-person = Cette personne doit supprimer sa copie et le dire. Vous voyez quand c’est fait.
+page-may-remember-person = Cette personne peut se souvenir de ce qu’elle a déjà lu.
+page-taken-you-at-person = { $at }. Cette personne ne reçoit plus rien de nouveau.
+page-taken-away-person = { $peer } est injoignable pour l’instant, et l’apprendra à son retour.
+page-taken-waiting-person = En attente : { $peer } dit avoir supprimé sa copie
+page-taken-dropped-person = { $peer } dit avoir supprimé sa copie
+page-taken-until-person = D’habitude en quelques minutes. Sans réponse, sa copie reste lisible jusqu’au { $day }.
+page-ask-purpose-person = Cette personne demande cela { $purpose }.
+page-ask-words-person = Vous avez comparé les six mots ensemble le { $day }.
+page-ask-stays-needed-person = <b>Reste chez vous.</b> { $peer } dit en avoir besoin.
+page-ask-until-shorter-person = Dans 3 mois. Cette personne pourra vous redemander.
+page-ask-once-person = Cette personne le reçoit une fois, tel que c’est maintenant.
+page-ask-reference-person = Cette personne n’en garde pas de copie : à chaque lecture, elle demande à cet ordinateur.
+page-ask-may-remember-person = Vous pouvez tout reprendre n’importe quel jour. Dès lors, { $peer } ne reçoit plus rien de nouveau, mais peut se souvenir de ses lectures.
+page-lent-waits-person = Cette personne le reçoit dès qu’on peut la joindre.
+page-lent-see-person = Vous voyez chaque utilisation dans <a href="/">Aujourd’hui</a>.
+page-lent-has-person = Cette personne a maintenant { $count ->
+    [one] cette information
+   *[other] ces { $count } informations
+ }.
+page-end-takes-person = Vous reprenez ce que { $peer } a. Cette personne doit supprimer ses copies de ce que vous avez prêté.

@@ -154,6 +154,11 @@ page-correct-title = What should { $peer } correct?
 page-correct-how = { $peer } gets what you tick, as it stands here.
 page-correct-first = If it is wrong here too, change it first.
 page-correct-keeps = This is not a loan: { $peer } writes it into its own records.
+page-happened-you-requested = You sent { $peer } a request.
+page-happened-requested = { $peer } sent you a <a href="/requests/received">request</a>.
+page-happened-answered = { $peer } answered <a href="/requests">your request</a>.
+page-answer-their-id = The company’s reference
+page-answer-criteria-of = { $thing }: criteria
 page-queue = Requests from customers
 page-queue-title = { $count ->
     [0] No request waits for your answer

@@ -154,6 +154,11 @@ page-correct-title = Que doit corriger { $peer } ?
 page-correct-how = { $peer } reçoit ce que vous cochez, tel que c’est écrit ici.
 page-correct-first = Si c’est faux ici aussi, modifiez-le d’abord.
 page-correct-keeps = Ce n’est pas un prêt : { $peer } l’inscrit dans ses propres fiches.
+page-happened-you-requested = Vous avez envoyé une demande à { $peer }.
+page-happened-requested = { $peer } vous a envoyé une <a href="/requests/received">demande</a>.
+page-happened-answered = { $peer } a répondu à <a href="/requests">votre demande</a>.
+page-answer-their-id = Référence de l’entreprise
+page-answer-criteria-of = { $thing } : critères
 page-queue = Demandes de vos clients
 page-queue-title = { $count ->
     [0] Aucune demande n’attend votre réponse
