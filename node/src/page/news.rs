@@ -32,6 +32,7 @@ macro_rules! sources {
 }
 
 sources! {
+    crate::nouns::rights::queue_page::news,
     requests,
 }
 

@@ -90,11 +90,13 @@ fn a_company_answers_on_its_page_and_the_person_goes_on_from_there() {
     let (hers, its, id) = (Tab::of(&alice), Tab::of(&shop), asks(&alice, &shop, "access"));
     let (path, reply) = (format!("/requests/{id}"), format!("/requests/{id}/reply"));
     assert!(its.get("/requests").contains("/requests/received") && its.get("/requests/received").contains(&path));
+    assert!(its.get("/").contains("One request waits"));
     let again = its.post(&reply, "outcome=refuse&told=Carrier");
     assert!(again.contains("You must say why") && again.contains("value=\"Carrier\""));
     assert_eq!(status(&its.post(&reply, "outcome=done")), 303);
     awaits(&alice, &id, "transfer", "complete");
     assert!(hers.get(&path).contains("&lt;b&gt;two late payments"));
+    assert!(hers.get("/").contains(&path));
     let form = hers.get(&format!("{path}/lend"));
     assert!(form.contains("\"order/*/item\" checked") && !form.contains("\"order/*/iban\" checked"));
     let loan = "peer=rival&what=order/*/item&what=order/*/risk&purpose=VendorSelectionAssessment&day=2999-01-01";

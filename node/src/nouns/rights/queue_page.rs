@@ -22,9 +22,11 @@ use crate::{
         Page,
         door::Guest,
         frame::{Field, Room, Sent, Shown, Trouble, back},
+        news::{Item, NEAR, Rank, Reader},
         speech::{Speech, bdi},
         things::{self, kind_label},
     },
+    time_text,
 };
 
 const QUEUE: &str = "/requests/received";
@@ -48,6 +50,31 @@ fn title(speech: &Speech, requests: &[RequestJson]) -> Markup {
 pub async fn link(guest: &Guest) -> Result<Markup, Trouble> {
     let requests = received(guest).await?;
     Ok(html! { @if !requests.is_empty() { p.lead { a href=(QUEUE) { (title(&guest.speech, &requests)) } } } })
+}
+
+/// For Today: the most urgent request to us, and the answers that we got in the last days.
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let (speech, listed) = (&reader.speech, reader.all(&Url::new("/v1/rights")).await?);
+    let (ours, theirs): (Vec<_>, Vec<_>) =
+        listed.iter().flat_map(RequestJson::deserialize).partition(|one| one.direction == "out");
+    let urgent = theirs.iter().filter(|one| one.next.is_some()).min_by_key(|one| &one.due).map(|one| {
+        let rank = if one.state == "overdue" { Rank::Overdue } else { Rank::Due };
+        Item::new(rank, title(speech, &theirs), QUEUE.to_owned(), standing(speech, one))
+    });
+    let is_new = |one: &&RequestJson| {
+        let at = one.answer.as_ref().and_then(|answer| time_text::parse_rfc3339(&answer.at));
+        // Only an answer over Allod has a date for its proof. One by post was filed by the person.
+        one.outcome.proof_until.is_some()
+            && one.state != "withdrawn"
+            && at.is_some_and(|at| time_text::now().since(at) < NEAR)
+    };
+    let answers = ours.iter().filter(is_new).map(|one| {
+        let (id, right, peer) =
+            (format!("page-request-is-{}", one.state), one.right.message("right"), || [("peer", (&one.who).into())]);
+        Item::new(Rank::Waits, speech.say(&id, peer()), format!("/requests/{}", one.request), speech.word(&right))
+            .notice(speech.text(&id, peer()), speech.text(&right, []))
+    });
+    Ok(urgent.into_iter().chain(answers).collect())
 }
 
 fn standing(speech: &Speech, request: &RequestJson) -> Markup {
