@@ -40,6 +40,7 @@ pub fn router(node: Arc<Node>) -> Router {
     let (router, openapi) = with_routes().split_for_parts();
     let document = document::completed(&openapi).to_string();
     let api = Api::new(node, document);
+    tokio::spawn(nouns::domain::check::keep_checking(api.clone()));
     tokio::spawn(search::prepare(api.clone()));
     router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api)
 }
@@ -90,6 +91,11 @@ mod contract {
             "get /v1/fields",
             "get /v1/records",
             "get /v1/history",
+            "get /v1/domain",
+            "post /v1/domain",
+            "post /v1/domain/remove",
+            "get /v1/domain/lost",
+            "post /v1/peers/{name}/check",
             "post /v1/remove",
             "post /v1/import",
             "get /v1/imports",

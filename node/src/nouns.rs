@@ -7,6 +7,7 @@
 pub mod asks;
 pub mod backup;
 pub mod companies;
+pub mod domain;
 pub mod events;
 pub mod grants;
 pub mod imports;
@@ -91,6 +92,7 @@ nouns! {
     imports,
     pairing,
     peers,
+    domain + page,
     asks,
     grants,
     companies,

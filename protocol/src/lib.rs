@@ -19,6 +19,7 @@ pub mod concern;
 mod deadline;
 pub mod delivery;
 pub mod dialler;
+pub mod domain;
 pub mod door;
 pub mod doubts;
 pub mod effect;

@@ -216,6 +216,7 @@ impl Pairings {
         };
         let mut relationship = Relationship::create(tx, new, tx.wall().after(PENDING_LIFETIME))?;
         relationship.describe(their_profile, &extras);
+        crate::domain::plan_check(tx, &relationship)?;
         relationship.save(tx);
         if pairing.role == Role::Scanner {
             pairing.account = extras.get();

@@ -3,6 +3,7 @@
 use crate::{
     case::Case,
     command::{Direction, PeerState},
+    domain,
     grant::{Ended, Grant},
     happening,
     holding::drop_all,
@@ -33,6 +34,7 @@ impl Said for Paired {
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
         peer.confirmed_there = true;
         peer.describe(said.body().profile.clone(), said.extras());
+        domain::plan_check(tx, peer)?;
         vocabulary::heard(tx, peer.id, said.extras().get().unwrap_or_default())?;
         peer.save(tx);
         tx.note(Note::Confirmed(peer.id));
@@ -58,6 +60,7 @@ impl Said for Profile {
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
         peer.describe(said.body().clone(), said.extras());
+        domain::plan_check(tx, peer)?;
         peer.save(tx);
         Ok(())
     }

@@ -224,6 +224,12 @@ refusals! {
     CorrectionsMissing { peer: Text, id: Text } = "rights-corrections-missing", Conflict;
     /// No ask has that id.
     NoSuchAsk { id: Text } = "no-such-ask", NotFound;
+    /// A person's node has no domain, since its key would be the same for all companies.
+    OnlyCompaniesProve { } = "domain-only-companies", Usage;
+    /// The text is no host name.
+    BadDomain { name: Text } = "domain-bad", Usage;
+    /// This node has named no domain.
+    NoDomain { } = "domain-none", NotFound;
     /// The ask is not open.
     AskIsOver { id: Text, state: Text } = "ask-is-over", Conflict;
     /// The ask came from us, and only the other side can answer it.

@@ -1,7 +1,7 @@
 //! The entries by which nodes of different versions get along: the list of what each reads, and notices.
 
 use crate::{
-    happening,
+    domain, happening,
     id::GrantId,
     kinds::Body,
     log,
@@ -11,16 +11,18 @@ use crate::{
     tx::{Stop, Tx},
     vocabulary::{self, Vocabulary},
     wire::{
+        body::Paired,
         extras::{Extras, Speaks},
-        kind::Draft,
+        kind::{Draft, EntryKind},
         notice::Notice,
     },
 };
 
-/// Appends the first entry of a log, with our list.
+/// Appends the first entry of a log, with our list. A profile also gets the proof of our domain.
 pub fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) -> Result<(), Stop> {
-    let told = Body::spoken();
-    log::append_with(tx, peer, first, &Extras::of(Some(&told)), None)?;
+    let (told, first) = (Body::spoken(), first.into());
+    let proof = if first.kind == Paired::KIND { domain::tell(tx, peer)? } else { None };
+    log::append_with(tx, peer, first, &Extras::of(Some(&told)).with_some(proof), None)?;
     Vocabulary { told, ..Vocabulary::of(tx, peer.id)? }.save(tx, peer.id);
     Ok(())
 }

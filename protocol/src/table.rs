@@ -160,6 +160,8 @@ tables! {
     CaseIds = b'5', Tight;
     /// The keys and values that belong to rights requests.
     Rights = b'k', Padded;
+    /// What the checks of a peer's domain showed (0), and which domain of ours a peer was told (1).
+    Domains = b'8', Tight;
 }
 
 impl Table {

@@ -87,6 +87,8 @@ pub enum Note {
     Confirmed(RelationshipId),
     /// The key of its hints may have changed.
     Rekeyed(RelationshipId),
+    /// What we tell peers about ourselves has changed.
+    ProfileChanged,
     /// The peer ended the relationship.
     Closed(RelationshipId),
     /// It answered a live read. The value has no path yet, and a forged one counts only if a read waits for it.

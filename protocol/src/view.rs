@@ -99,6 +99,7 @@ pub fn peer(
         peer: relationship.petname.clone(),
         kind: confirmed.then_some(relationship.their_profile.kind),
         calls_itself: relationship.their_profile.name.clone(),
+        domain: crate::domain::standing(tx, relationship)?,
         since: relationship.since,
         online: sessions.is_live(relationship.id),
         last_seen: their.last_seen,

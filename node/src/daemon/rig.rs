@@ -226,6 +226,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         peer: name.to_owned(),
         kind: None,
         calls_itself: name.to_owned(),
+        domain: None,
         since: Timestamp::from_millis(0),
         online: true,
         last_seen: None,

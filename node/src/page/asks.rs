@@ -121,7 +121,7 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
                     br; (speech.say("page-ask-reason", [("reason", reason.into())]))
                 }
             }
-            p.soft { (speech.say("page-calls-itself", [("name", text(&view["calls_itself"]).into())])) " " (speech.say("page-ask-words", [("day", connected.into())])) }
+            p.soft { (crate::nouns::domain::page::identity(speech, &view)) " " (speech.say("page-ask-words", [("day", connected.into())])) }
         }
         @if !missing.is_empty() { (write_down(&guest, &id, &missing, &ask, &mine)) }
         form.stack method="post" action=(guest.to(&format!("/asks/{id}"))) {

@@ -179,7 +179,7 @@ async fn one(guest: Guest, Named(name): Named) -> Shown {
             @if let Some(holding) = &holding { p.lead.sentence { (why(speech, &lent, holding)) } }
             p.soft {
                 (speech.say("page-company-since", [("since", since.into()), ("heard", heard.into())]))
-                " " (speech.say("page-calls-itself", [("name", text(&peer["calls_itself"]).into())]))
+                " " (crate::nouns::domain::page::identity(speech, &peer))
             }
             (super::doubts::notes(&guest, &peer))
             @if let Some(state) = standing(speech, &peer) { div.note { p { (state) } @if peer["state"] == "restored" { (resume_form(&guest, &name)) } } }

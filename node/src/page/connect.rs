@@ -222,7 +222,10 @@ async fn stage(guest: Guest, Path(id): Path<String>, Query(renamed): Query<Renam
     let peer = renamed.name.as_deref().unwrap_or_else(|| text(&view["peer"]));
     let title = speech.text("page-connect-title", []);
     Ok(match text(&view["stage"]) {
-        "comparing" => guest.question(Room::Companies, &title, &compare(&guest, &id, &view)),
+        "comparing" => {
+            let company = crate::nouns::domain::page::checked(&guest, text(&view["peer"])).await?;
+            guest.question(Room::Companies, &title, &compare(&guest, &id, &view, &company))
+        }
         "waiting" => guest.question(Room::Companies, &title, &waiting(speech, &guest.here.to_string(), peer)),
         "paired" => {
             guest.say_next(html! { span.best { (speech.say("page-connected", [("peer", peer.into())])) } });
@@ -242,7 +245,7 @@ async fn stage(guest: Guest, Path(id): Path<String>, Query(renamed): Query<Renam
     })
 }
 
-fn compare(guest: &Guest, id: &str, view: &Value) -> Markup {
+fn compare(guest: &Guest, id: &str, view: &Value, company: &Value) -> Markup {
     let (speech, peer) = (&guest.speech, text(&view["peer"]));
     let others = number(&view["others_tried"]);
     html! {
@@ -253,7 +256,7 @@ fn compare(guest: &Guest, id: &str, view: &Value) -> Markup {
         @if others > 0 { div.note.bad role="alert" { p { (speech.say("page-words-others", [("count", others.into())])) } } }
         form.part method="post" action=(guest.to(&format!("/connect/{id}/words"))) {
             input type="hidden" name="peer" value=(peer);
-            (Field { name: "name", label: html! { (speech.word("page-company-call")) " " span.hint { (speech.say("page-calls-itself", [("name", peer.into())])) } }, kind: "text", complete: "off", value: peer })
+            (Field { name: "name", label: html! { (speech.word("page-company-call")) " " span.hint { (crate::nouns::domain::page::identity(speech, company)) } }, kind: "text", complete: "off", value: peer })
             div.actions { button name="same" value="yes" { (speech.word("page-words-same")) } button.second name="same" value="no" { (speech.word("page-words-differ")) } }
         }
     }

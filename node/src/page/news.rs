@@ -33,6 +33,7 @@ macro_rules! sources {
 
 sources! {
     crate::nouns::rights::queue_page::news,
+    crate::nouns::domain::page::news,
     requests,
 }
 

@@ -168,6 +168,7 @@ pub struct PeerView {
     pub peer: String,
     pub kind: Option<NodeKind>,
     pub calls_itself: String,
+    pub domain: Option<crate::domain::Standing>,
     pub since: Timestamp,
     pub online: bool,
     pub last_seen: Option<Timestamp>,

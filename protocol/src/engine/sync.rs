@@ -4,7 +4,7 @@ use crate::{
     case::Case,
     command::{Concern, Direction, FieldView, Mode, NodeKind, PeerState},
     concern::{Noted, Quota},
-    delivery, door,
+    delivery, domain, door,
     effect::{Effect, SessionRef},
     grant::Grant,
     holding,
@@ -24,6 +24,7 @@ use crate::{
     usage,
     wire::{
         body::{Paired, Served, ServedOutcome},
+        extras::Extras,
         session::Sync,
     },
 };
@@ -87,6 +88,8 @@ impl Live {
             happened(tx, &relationship, "peer_online");
         }
         if matches!(relationship.state, PeerState::Paired | PeerState::Restored) {
+            // An older program stored claims without checking them.
+            domain::plan_check(tx, &relationship)?;
             self.tell_profile(tx, Relationship::load(tx, id)?)?;
             usage::report(tx, &relationship)?;
             delivery::leaves(tx, &relationship)?;
@@ -138,12 +141,14 @@ impl Live {
             // Where it found us it may find us again.
             profile.addresses.clone_from(&told.addresses);
         }
-        let stale = relationship.told_profile.as_ref().is_some_and(|told| *told != profile);
+        let stale = relationship.told_profile.as_ref().is_some_and(|told| *told != profile)
+            || domain::is_untold(tx, relationship.id)?;
         // Before the network is up, and while addresses come and go, there is nothing true to tell.
         let settled = self.is_network_up && self.settles_at.is_none();
         let may = matches!(relationship.state, PeerState::Paired | PeerState::Restored);
         if stale && may && settled {
-            log::append(tx, &relationship, &profile, None)?;
+            let extras = Extras::of(domain::tell(tx, &relationship)?.as_ref());
+            log::append_with(tx, &relationship, &profile, &extras, None)?;
             self.wait_for(tx, &relationship)?;
             relationship.told_profile = Some(profile);
             relationship.save(tx);
@@ -355,6 +360,7 @@ impl Live {
                 Note::Deadline(at) => self.ends_at = Some(self.ends_at.map_or(at, |known| known.min(at))),
                 Note::Confirmed(id) => self.pair_if_both(tx, Relationship::load(tx, id)?)?,
                 Note::Rekeyed(id) => self.hints.learn(&Relationship::load(tx, id)?, tx),
+                Note::ProfileChanged => self.tell_where_we_are(tx)?,
                 Note::Closed(id) => self.wait_for(tx, &Relationship::load(tx, id)?)?,
                 Note::Served { peer, body, value } => {
                     self.read_served(tx, &Relationship::load(tx, peer)?, &body, value.map(|value| *value))?

@@ -12,6 +12,7 @@ use crate::{
     address::dial_address,
     codec::Coded,
     command::{InvitationView, PairingStage},
+    domain,
     id::{InvitationId, Link},
     limits::{INVITATIONS_MAX, PENDING_MAX, SHORT_TEXT_MAX_BYTES},
     pairing::invitation::{InvitationRow, InvitationState, cancel},
@@ -116,12 +117,14 @@ impl Pairings {
                 else {
                     return self.broken(tx, id);
                 };
-                let ours = Extras::of(pairing.account.as_ref()).behind(profile.encode());
+                let extras = Extras::of(pairing.account.as_ref());
                 let Ok(paired) = state.on_fifth(&noise) else { return self.broken(tx, id) };
                 let (keys, rest) = take_keys(paired);
                 let Ok(theirs) = open_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &theirs) else {
                     return self.broken(tx, id);
                 };
+                let ours =
+                    extras.with_some(domain::proof(tx, &rest.transcript, Role::Inviter)?).behind(profile.encode());
                 let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &ours, tx);
                 self.compare(tx, id, keys, rest, theirs)?;
                 Ok(PairingWork::Answer(PairAnswer::Done { profile: sealed }))

@@ -9,6 +9,7 @@ use super::{Handshake, Pairing, PairingWork, Pairings, STEP_DEADLINE, open_profi
 use crate::{
     address::multiaddr,
     codec::Coded,
+    domain,
     id::{InvitationId, Link},
     limits::PENDING_MAX,
     pairing::invitation::{InvitationRow, read_invitation},
@@ -18,6 +19,7 @@ use crate::{
     tx::{Stop, Tx},
     wire::{
         body::Profile,
+        extras::Extras,
         pair::{PairAnswer, PairRequest},
     },
 };
@@ -129,8 +131,9 @@ impl Pairings {
                 match state.on_fourth(&noise, &mut *tx.dice) {
                     Ok((paired, noise)) => {
                         let (keys, rest) = take_keys(paired);
-                        let sealed =
-                            seal_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &profile.encode(), tx);
+                        let proof = domain::proof(tx, &rest.transcript, Role::Scanner)?;
+                        let ours = Extras::of(proof.as_ref()).behind(profile.encode());
+                        let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &ours, tx);
                         pairing.handshake = Handshake::ScannerAwaitsDone { keys: Box::new(keys), rest: Box::new(rest) };
                         Ok(PairingWork::Send { link, request: PairRequest::Fifth { attempt, noise, profile: sealed } })
                     }

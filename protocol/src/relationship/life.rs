@@ -117,6 +117,7 @@ impl Relationship {
         }
         crate::log::erase(tx, self)?;
         about::forget(tx, self.id)?;
+        crate::domain::erase(tx, self.id);
         self.forget_hint_keys(tx);
         tx.delete(&Key::waiting(self.id));
         tx.delete(&Key::concerns(self.id));

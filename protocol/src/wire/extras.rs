@@ -95,6 +95,12 @@ impl Extras {
         self
     }
 
+    /// Adds an extra, if there is one.
+    #[must_use]
+    pub fn with_some<T: Extra>(self, extra: Option<T>) -> Self {
+        extra.iter().fold(self, Self::with)
+    }
+
     /// Reads what follows the parts of a body of this kind.
     pub(crate) fn decode(kind: u16, mut bytes: &[u8]) -> Result<Self, DecodeError> {
         let mut extras = Self::default();

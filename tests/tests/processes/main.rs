@@ -18,6 +18,7 @@ mod browser;
 mod contract;
 mod denied;
 mod desktop;
+mod domain;
 mod faults;
 mod home;
 mod ledger;

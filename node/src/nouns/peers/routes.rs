@@ -42,6 +42,8 @@ pub struct PeerJson {
     pub kind: Option<String>,
     /// Its own name for itself, which nothing proves.
     pub calls_itself: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub domain: Option<crate::nouns::domain::routes::DomainJson>,
     pub since: String,
     pub online: bool,
     pub last_seen: Option<String>,
@@ -116,6 +118,7 @@ impl From<PeerView> for PeerJson {
             peer: peer.peer,
             kind: peer.kind.map(|kind| kind.as_str()).map(Into::into),
             calls_itself: peer.calls_itself,
+            domain: peer.domain.map(Into::into),
             since: known_time(peer.since),
             online: peer.online,
             last_seen: peer.last_seen.and_then(time),

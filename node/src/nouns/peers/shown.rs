@@ -7,14 +7,18 @@ use super::{
     routes::{PeerJson, ProblemJson},
 };
 use crate::{
-    cli::{Session, ending::Done, forms, screen::Screen},
+    cli::{Session, answers, ending::Done, forms, screen::Screen},
     client::Url,
     messages::Facts,
+    nouns::domain::verbs::sentence,
 };
 
-/// What a peer calls itself, and that nobody has proved it; a column or line says what the name is.
+/// What a peer calls itself, and what was checked; a column or line says what the name is.
 #[must_use]
 pub fn calls_itself(screen: &Screen, peer: &PeerJson) -> String {
+    if let Some(checked) = sentence(screen, peer.domain.as_ref()) {
+        return format!("{}. {checked}", own_name(peer));
+    }
     match own_name(peer) {
         name if name.is_empty() => name,
         name => screen.text("calls-itself", &Facts::none().text("name", name)),
@@ -26,24 +30,38 @@ fn own_name(peer: &PeerJson) -> String {
     unadorned(peer.calls_itself.as_str())
 }
 
-/// What is said of a peer wherever a person decides something about it, right behind the sentence that names it: what it calls itself, and that
-/// nobody has checked this.
+/// What is said of a peer wherever a person decides something about it, right behind the sentence that names it: what it calls itself, and what
+/// the check of its domain showed, or that nobody has checked.
 #[must_use]
 pub fn unproven(screen: &Screen, peer: &PeerJson) -> String {
     let name = match own_name(peer) {
         name if name.is_empty() => forms::text(&peer.peer),
         name => name,
     };
-    screen.text("unproven", &Facts::none().text("name", name))
+    let facts = Facts::none().text("name", name);
+    match sentence(screen, peer.domain.as_ref()) {
+        Some(checked) => format!("{} {checked}", screen.text("domain-name", &facts)),
+        None => screen.text("unproven", &facts),
+    }
 }
 
 /// The same of a peer by its name here.
 pub async fn unproven_of(session: &Session, name: &str) -> String {
     // Whoever can't be looked up is not proven either.
-    match session.fetch(&Url::new("/v1/peers").part(name)).await {
+    match checked(session, name).await {
         Ok(peer) => unproven(&session.screen, &peer),
         Err(_) => session.screen.text("unproven", &Facts::none().text("name", name)),
     }
+}
+
+/// A peer, once the first check of its domain has ended.
+async fn checked(session: &Session, name: &str) -> Done<PeerJson> {
+    let url = Url::new("/v1/peers").part(name);
+    let peer: PeerJson = session.fetch(&url).await?;
+    if peer.domain.as_ref().is_some_and(|domain| domain.state == "checking") {
+        return answers::read(&session.post(&url.word("check"), serde_json::json!({})).await?);
+    }
+    Ok(peer)
 }
 
 /// Whom the rest is about.

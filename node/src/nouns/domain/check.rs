@@ -1,0 +1,73 @@
+//! Fetches a domain's file and compares it with a claim, on demand and whenever the engine says that a check is due.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    domain::{Check, Checked, Claim, Due, Found},
+    grant::hex,
+};
+use serde_json::Value;
+use tokio::time::timeout;
+
+use crate::{
+    api::Api,
+    failure::Failure,
+    web::{self, Reach, WebError},
+};
+
+const FILE_MAX_BYTES: u64 = 16 * 1_024;
+const ANSWER_WITHIN: Duration = Duration::from_secs(10);
+/// The wait after the start, when the network may not be up, and while the node is locked.
+const LATER: Duration = Duration::from_secs(60);
+/// Timers stand still while the computer sleeps, so no wait is longer than this.
+const WAIT_MAX: Duration = Duration::from_secs(3_600);
+
+pub fn url(claim: &Claim) -> String {
+    format!("https://{}/.well-known/allod.json", claim.domain)
+}
+
+/// A key as the file names it.
+pub fn key_text(key: &[u8; 32]) -> String {
+    format!("ed25519:{}", hex(key))
+}
+
+pub async fn fetch(claim: &Claim) -> Found {
+    match web::get(&url(claim), FILE_MAX_BYTES, ANSWER_WITHIN, Reach::PublicOnly).await {
+        Ok(bytes) => {
+            let (file, key): (Value, _) = (serde_json::from_slice(&bytes).unwrap_or_default(), key_text(&claim.key));
+            let is_named = file["keys"].as_array().is_some_and(|keys| keys.iter().any(|named| *named == key));
+            if is_named && file["format"] == 1 { Found::Named } else { Found::NotNamed }
+        }
+        Err(WebError::Status(404 | 410) | WebError::Redirected | WebError::TooLarge) => Found::NotNamed,
+        _ => Found::NoAnswer,
+    }
+}
+
+/// Checks one claim and stores the result.
+pub async fn run(api: &Api, check: Check) -> Result<(), Failure> {
+    let found = fetch(&check.claim).await;
+    api.run(Checked(check, found)).await.map(drop)
+}
+
+/// Runs the checks that are due, one at a time, until the node stops.
+pub async fn keep_checking(api: Api) {
+    let (ring, mut stopping) = (api.ring(), api.stopping());
+    let checking = async {
+        let (mut seen, mut wait) = (0, LATER);
+        loop {
+            let _ = timeout(wait, ring.next_of("domain_named", seen)).await;
+            seen = ring.newest();
+            wait = match api.run(Due(None)).await {
+                Ok((Some(check), _)) if check.wait.is_zero() => {
+                    run(&api, check).await.map_or(LATER, |()| Duration::ZERO)
+                }
+                Ok((check, _)) => check.map_or(WAIT_MAX, |check| check.wait.min(WAIT_MAX)),
+                Err(_) => LATER,
+            };
+        }
+    };
+    tokio::select! {
+        () = checking => {}
+        _ = stopping.wait_for(|stopping| *stopping) => {}
+    }
+}

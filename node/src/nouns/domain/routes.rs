@@ -1,0 +1,163 @@
+//! `/v1/domain`: our own domain, and checks of those that peers name.
+
+use allod_protocol::{
+    command::{Answer, Command},
+    domain::{self, Due, Found, Lost, Ours, Standing},
+    refusal::Refusal,
+};
+use axum::{Json, extract::State};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use utoipa::ToSchema;
+use utoipa_axum::{router::OpenApiRouter, routes};
+
+use super::check;
+use crate::{
+    api::{
+        Api,
+        errors::{ErrorJson, unexpected},
+        input::{Body, PathPart},
+        reply::{DoneJson, Items, Reply, known_time},
+    },
+    nouns::peers::routes::PeerJson,
+};
+
+pub fn routes() -> OpenApiRouter<Api> {
+    OpenApiRouter::new()
+        .routes(routes!(prove_domain, show_domain))
+        .routes(routes!(remove_domain))
+        .routes(routes!(lost_domains))
+        .routes(routes!(check_domain))
+}
+
+/// What `POST /v1/domain` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DomainRequest {
+    domain: String,
+}
+
+/// Our own domain.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct OwnDomainJson {
+    pub domain: String,
+    pub key: String,
+    /// Where the file has to be.
+    pub url: String,
+    /// The text of the file.
+    pub file: String,
+    /// What this node found there just now: `proven`, `denied`, or `unchecked` if there was no answer.
+    pub state: String,
+}
+
+/// The domain that a peer names.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct DomainJson {
+    /// In ASCII, so that letters of other scripts show as punycode.
+    pub name: String,
+    pub key: String,
+    /// `checking`, `unchecked` (it never answered), `denied`, `proven`, `stale` (no answer lately) or `gone` (it was proven before).
+    pub state: String,
+    /// When the domain last named the key.
+    pub checked: Option<String>,
+}
+
+impl From<Standing> for DomainJson {
+    fn from(standing: Standing) -> Self {
+        let state = match standing.state {
+            domain::State::Checking => "checking",
+            domain::State::Unchecked => "unchecked",
+            domain::State::NotNamed => "denied",
+            domain::State::Proven => "proven",
+            domain::State::Stale => "stale",
+            domain::State::Gone => "gone",
+        };
+        let (key, checked) = (check::key_text(&standing.key), standing.checked.map(known_time));
+        Self { name: standing.domain, key, state: state.to_owned(), checked }
+    }
+}
+
+impl DomainJson {
+    /// The registered domain comes first, so that `bank.example.thief.example` does not read as the bank's.
+    pub fn site(&self) -> String {
+        match psl::domain_str(&self.name).filter(|registered| *registered != self.name) {
+            Some(registered) => format!("{registered} ({})", self.name),
+            None => self.name.clone(),
+        }
+    }
+
+    /// The id of its sentence. A domain that was never checked has none, since showing it would lend it credit.
+    pub fn message(&self, is_today: bool) -> Option<&'static str> {
+        match self.state.as_str() {
+            "proven" if is_today => Some("domain-today"),
+            "proven" => Some("domain-proven"),
+            "stale" => Some("domain-stale"),
+            "denied" => Some("domain-denied"),
+            "gone" => Some("domain-gone"),
+            _ => None,
+        }
+    }
+}
+
+/// A peer whose proof is gone.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct LostDomainJson {
+    pub peer: String,
+    pub domain: DomainJson,
+}
+
+async fn own(api: &Api, task: Ours) -> Reply<OwnDomainJson> {
+    let claim = api.run(task).await?.0.ok_or(Refusal::NoDomain {})?;
+    let state = match check::fetch(&claim).await {
+        Found::Named => "proven",
+        Found::NotNamed => "denied",
+        Found::NoAnswer => "unchecked",
+    };
+    let (key, url) = (check::key_text(&claim.key), check::url(&claim));
+    let file = json!({ "format": 1, "keys": [key] }).to_string();
+    Ok(Json(OwnDomainJson { domain: claim.domain, key, url, file, state: state.to_owned() }))
+}
+
+/// Names our domain to all peers from now on, and looks whether its file is in place.
+#[utoipa::path(post, path = "/v1/domain", tag = "domain", request_body = DomainRequest,
+    responses((status = 200, body = OwnDomainJson), (status = "default", body = ErrorJson)))]
+async fn prove_domain(State(api): State<Api>, Body(request): Body<DomainRequest>) -> Reply<OwnDomainJson> {
+    own(&api, Ours::Prove(request.domain)).await
+}
+
+/// Our domain, and whether its file is in place.
+#[utoipa::path(get, path = "/v1/domain", tag = "domain",
+    responses((status = 200, body = OwnDomainJson), (status = "default", body = ErrorJson)))]
+async fn show_domain(State(api): State<Api>) -> Reply<OwnDomainJson> {
+    own(&api, Ours::Show).await
+}
+
+/// Drops our domain and its key.
+#[utoipa::path(post, path = "/v1/domain/remove", tag = "domain",
+    responses((status = 200, body = DoneJson), (status = "default", body = ErrorJson)))]
+async fn remove_domain(State(api): State<Api>) -> Reply<DoneJson> {
+    api.run(Ours::Show).await?.0.ok_or(Refusal::NoDomain {})?;
+    api.run(Ours::Remove).await?;
+    Ok(Json(DoneJson::done()))
+}
+
+/// The peers that proved a domain and no longer do.
+#[utoipa::path(get, path = "/v1/domain/lost", tag = "domain",
+    responses((status = 200, body = Items<LostDomainJson>), (status = "default", body = ErrorJson)))]
+async fn lost_domains(State(api): State<Api>) -> Reply<Items<LostDomainJson>> {
+    let lost = api.run(Lost).await?.0.into_iter().map(|(peer, domain)| LostDomainJson { peer, domain: domain.into() });
+    Ok(Json(Items::all(lost.collect())))
+}
+
+/// Checks a peer's domain now.
+#[utoipa::path(post, path = "/v1/peers/{name}/check", tag = "domain", params(("name" = String, Path)),
+    responses((status = 200, body = PeerJson), (status = "default", body = ErrorJson)))]
+async fn check_domain(State(api): State<Api>, PathPart(name): PathPart) -> Reply<PeerJson> {
+    if let (Some(due), _) = api.run(Due(Some(name.clone()))).await? {
+        check::run(&api, due).await?;
+    }
+    match api.ask(Command::Peer { name }).await? {
+        Answer::Peer(peer) => Ok(Json((*peer).into())),
+        _ => Err(unexpected("peer")),
+    }
+}

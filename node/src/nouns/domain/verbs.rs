@@ -1,0 +1,68 @@
+//! `domain`: proves our own, or checks a company's.
+
+use clap::{Args, Subcommand};
+use serde_json::json;
+
+use super::routes::{DomainJson, OwnDomainJson};
+use crate::{
+    cli::{Session, asking, ending::Done, screen::Screen},
+    client::Url,
+    messages::Facts,
+    nouns::peers::shown,
+    time_text,
+};
+
+#[derive(Args, Debug)]
+pub struct DomainArgs {
+    #[command(subcommand)]
+    action: Option<Action>,
+}
+
+#[derive(Subcommand, Debug)]
+enum Action {
+    Prove {
+        name: String,
+    },
+    Check {
+        who: String,
+    },
+    Remove {
+        #[arg(long, short)]
+        yes: bool,
+    },
+}
+
+pub async fn domain(session: &Session, args: DomainArgs) -> Done {
+    let (screen, url) = (&session.screen, Url::new("/v1/domain"));
+    let answer = match args.action {
+        None => session.get(&url).await?,
+        Some(Action::Prove { name }) => session.post(&url, json!({ "domain": name })).await?,
+        Some(Action::Check { who }) => {
+            let peer = session.post(&Url::new("/v1/peers").part(&who).word("check"), json!({})).await?;
+            return screen.json_or(&peer)?.map_or(Ok(()), |peer| screen.print(&shown::unproven(screen, &peer)));
+        }
+        Some(Action::Remove { yes }) => {
+            asking::confirm_or_end(session, asking::consent(yes), "domain-remove-ask", &Facts::none()).await?;
+            let answer = session.post(&url.word("remove"), json!({})).await?;
+            return screen.json_or_say(&answer, "domain-removed", &Facts::none());
+        }
+    };
+    let Some(own) = screen.json_or::<OwnDomainJson>(&answer)? else { return Ok(()) };
+    // Only the file goes to stdout, so that it can be redirected to its place.
+    let facts = Facts::none().text("site", &own.domain).text("url", &own.url);
+    screen.note(&screen.text(&format!("domain-own-{}", own.state), &facts));
+    screen.print(&own.file)?;
+    if own.state != "proven" {
+        screen.note(&screen.word("domain-own-next"));
+    }
+    Ok(())
+}
+
+/// What a check showed: "Its web site is shop.example, checked today."
+pub fn sentence(screen: &Screen, domain: Option<&DomainJson>) -> Option<String> {
+    let domain = domain?;
+    let date = |time: String| time.split(' ').next().unwrap_or_default().to_owned();
+    let day = date(screen.time(&domain.checked));
+    let id = domain.message(day == date(screen.moment(time_text::now())))?;
+    Some(screen.text(id, &Facts::none().text("site", domain.site()).text("day", day)))
+}

@@ -1,0 +1,357 @@
+//! A company proves its domain: its key names the domain in each relationship, and a file on the domain names the key.
+//!
+//! The engine keeps the company's key, and what was found out about each peer's claim. The daemon fetches the file: it asks [`Due`] what
+//! to fetch, and reports with [`Checked`].
+
+use std::time::Duration;
+
+use allod_crypto::{Role, SigningIdentity};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    about,
+    codec::Coded,
+    command::{NodeKind, PeerState},
+    happening,
+    id::RelationshipId,
+    limits::DOMAIN_MAX_BYTES,
+    refusal::Refusal,
+    relationship::Relationship,
+    secret::StoredKey,
+    store::StoreFault,
+    table::{Key, Table},
+    task::Task,
+    time::Timestamp,
+    tx::{Note, Stop, Tx},
+    wire::{extras::DomainProof, header::Hash},
+};
+
+const DAY: Duration = Duration::from_secs(86_400);
+/// The wait after the first check that proves nothing. It doubles each time, up to a day.
+const RETRY: Duration = Duration::from_secs(10);
+
+/// A domain, and the key that its file has to name.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Claim {
+    pub domain: String,
+    pub key: [u8; 32],
+}
+
+impl Coded for Claim {}
+
+/// Whether this is a host name with at least two labels, and no IP address.
+fn is_domain(name: &str) -> bool {
+    let is_label = |label: &str| {
+        (1..=63).contains(&label.len())
+            && label.trim_matches('-') == label
+            && label.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
+    };
+    name.len() <= DOMAIN_MAX_BYTES
+        && name.split('.').all(is_label)
+        && name.rsplit_once('.').is_some_and(|(_, last)| last.starts_with(char::is_alphabetic))
+}
+
+/// Our own domain and its secret key.
+#[derive(Debug, Serialize, Deserialize)]
+struct Own {
+    claim: Claim,
+    seed: StoredKey,
+}
+
+impl Coded for Own {}
+
+fn own(tx: &Tx<'_>) -> Result<Option<Own>, StoreFault> {
+    tx.get(&Key::meta("domain"))
+}
+
+/// A signature by our domain's key.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Signed {
+    pub domain: String,
+    pub key: [u8; 32],
+    pub signature: [u8; 64],
+}
+
+/// Signs with our domain's key, if we have one.
+pub fn sign(tx: &Tx<'_>, signed_as: &'static str, bytes: &[u8]) -> Result<Option<Signed>, StoreFault> {
+    Ok(own(tx)?.map(|Own { claim: Claim { domain, key }, seed }| Signed {
+        domain,
+        key,
+        signature: tx.sign(seed.bytes(), signed_as, bytes),
+    }))
+}
+
+/// Our proof for one side of a pairing. It has no end, since the company ends it by taking the key out of its file.
+pub(crate) fn proof(tx: &Tx<'_>, tag: &Hash, role: Role) -> Result<Option<DomainProof>, StoreFault> {
+    Ok(own(tx)?.map(|Own { claim: Claim { domain, key }, seed }| {
+        let unsigned = DomainProof { domain, key, until: Timestamp::NEVER, signature: Vec::new() };
+        let signature = tx.sign(seed.bytes(), DomainProof::SIGNED_AS, &unsigned.statement(tag, role));
+        DomainProof { signature: signature.to_vec(), ..unsigned }
+    }))
+}
+
+/// Our proof in a relationship, if we have a domain.
+pub fn proof_for(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<DomainProof>, StoreFault> {
+    proof(tx, &peer.tag, peer.side.role())
+}
+
+fn told_key(peer: RelationshipId) -> Key {
+    Key::bucket_prefix(Table::Domains, 1).and(peer.as_bytes())
+}
+
+/// Whether our domain or its key changed since this peer got our profile.
+pub(crate) fn is_untold(tx: &Tx<'_>, peer: RelationshipId) -> Result<bool, StoreFault> {
+    Ok(own(tx)?.map(|own| own.claim) != tx.get(&told_key(peer))?)
+}
+
+/// Our proof for a profile that is appended in this step.
+pub(crate) fn tell(tx: &mut Tx<'_>, peer: &Relationship) -> Result<Option<DomainProof>, StoreFault> {
+    if is_untold(tx, peer.id)? {
+        match own(tx)? {
+            Some(own) => tx.put(&told_key(peer.id), &own.claim),
+            None => tx.delete(&told_key(peer.id)),
+        }
+    }
+    proof_for(tx, peer)
+}
+
+/// What a company does with its own domain. The output is its claim afterwards.
+#[derive(Debug)]
+pub enum Ours {
+    Show,
+    /// Names the domain. A key that exists is kept.
+    Prove(String),
+    /// Drops the domain and its key.
+    Remove,
+}
+
+impl Task for Ours {
+    type Output = Option<Claim>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Claim>, Stop> {
+        match self {
+            Self::Show => {}
+            Self::Prove(_) if !about::is_companys(tx)? => return Err(Refusal::OnlyCompaniesProve {}.into()),
+            Self::Prove(name) => {
+                let domain = name.trim_start_matches("https://").trim_end_matches(['/', '.']).to_ascii_lowercase();
+                if !is_domain(&domain) {
+                    return Err(Refusal::BadDomain { name }.into());
+                }
+                let seed = match own(tx)? {
+                    Some(own) => own.seed,
+                    None => StoredKey::from_bytes(&SigningIdentity::random(&mut *tx.dice).to_bytes()),
+                };
+                let key = SigningIdentity::from_bytes(seed.bytes()).public().to_bytes();
+                tx.put(&Key::meta("domain"), &Own { claim: Claim { domain, key }, seed });
+                tx.note(Note::ProfileChanged);
+            }
+            Self::Remove => {
+                tx.delete(&Key::meta("domain"));
+                tx.note(Note::ProfileChanged);
+            }
+        }
+        Ok(own(tx)?.map(|own| own.claim))
+    }
+}
+
+/// What fetching a domain's file showed about a key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Found {
+    Named,
+    NotNamed,
+    NoAnswer,
+}
+
+/// What we know about the claims of one peer.
+#[derive(Debug, Default, Serialize, Deserialize)]
+struct Checks {
+    last: Option<(Claim, Found)>,
+    /// The claim that was confirmed last, and when.
+    proven: Option<(Claim, Timestamp)>,
+    /// When it proved another domain than the one before.
+    moved: Option<Timestamp>,
+    /// Checks in a row that proved nothing. A new claim does not reset it, so a peer cannot make us call host after host.
+    failures: u8,
+    next: Timestamp,
+}
+
+impl Coded for Checks {}
+
+impl Checks {
+    fn all() -> Key {
+        Key::bucket_prefix(Table::Domains, 0)
+    }
+
+    fn key(peer: RelationshipId) -> Key {
+        Self::all().and(peer.as_bytes())
+    }
+
+    fn of(tx: &Tx<'_>, peer: RelationshipId) -> Result<Self, StoreFault> {
+        Ok(tx.get(&Self::key(peer))?.unwrap_or_default())
+    }
+
+    fn found(&self, claim: &Claim) -> Option<Found> {
+        self.last.as_ref().filter(|(checked, _)| checked == claim).map(|(_, found)| *found)
+    }
+}
+
+fn claim_of(tx: &Tx<'_>, peer: &Relationship) -> Option<Claim> {
+    let proof = peer.their_domain.as_ref().filter(|proof| tx.wall() < proof.until && is_domain(&proof.domain))?;
+    (peer.their_profile.kind == NodeKind::Vendor).then(|| Claim { domain: proof.domain.clone(), key: proof.key })
+}
+
+/// Plans a check if the peer's profile holds a claim that has not had one.
+pub(crate) fn plan_check(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StoreFault> {
+    let Some(claim) = claim_of(tx, peer) else { return Ok(()) };
+    let mut checks = Checks::of(tx, peer.id)?;
+    if checks.found(&claim).is_none() {
+        if checks.failures == 0 {
+            checks.next = tx.wall();
+        }
+        tx.put(&Checks::key(peer.id), &checks);
+        happening::of_case(tx, peer, "domain_named", claim.domain);
+    }
+    Ok(())
+}
+
+/// Drops the rows of a relationship that is erased.
+pub(crate) fn erase(tx: &mut Tx<'_>, peer: RelationshipId) {
+    tx.delete(&Checks::key(peer));
+    tx.delete(&told_key(peer));
+}
+
+/// How far a peer's domain can be believed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum State {
+    /// The first check has not ended.
+    Checking,
+    /// The domain has never answered.
+    Unchecked,
+    Proven,
+    /// It was proven, and has not answered or been asked lately.
+    Stale,
+    /// The domain does not name the key, and never did.
+    NotNamed,
+    /// It was proven. Now the domain does not name the key, or the peer does not show it.
+    Gone,
+}
+
+/// A peer's domain as people see it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Standing {
+    pub domain: String,
+    pub key: [u8; 32],
+    pub state: State,
+    /// When the domain last named the key.
+    pub checked: Option<Timestamp>,
+    /// When this domain took the place of another proven one.
+    pub moved: Option<Timestamp>,
+}
+
+/// Where a peer's domain stands; none if it claims none and never proved one.
+pub fn standing(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Standing>, StoreFault> {
+    let (claim, checks) = (claim_of(tx, peer), Checks::of(tx, peer.id)?);
+    let found = claim.as_ref().and_then(|claim| checks.found(claim));
+    let state = match (&checks.proven, found) {
+        (None, None) => State::Checking,
+        (None, Some(Found::NotNamed)) => State::NotNamed,
+        (None, Some(_)) => State::Unchecked,
+        (Some((_, at)), Some(Found::Named)) if tx.wall().since(*at) < 8 * DAY => State::Proven,
+        (Some(_), Some(Found::Named | Found::NoAnswer)) => State::Stale,
+        (Some(_), Some(Found::NotNamed) | None) => State::Gone,
+    };
+    let (proven, checked) = checks.proven.unzip();
+    Ok(proven.or(claim).map(|Claim { domain, key }| Standing { domain, key, state, checked, moved: checks.moved }))
+}
+
+/// One claim to check.
+#[derive(Clone, Debug)]
+pub struct Check {
+    pub peer: RelationshipId,
+    pub claim: Claim,
+    /// How long it is until the check is due.
+    pub wait: Duration,
+}
+
+/// The check that is due first, or that of the peer with this name.
+#[derive(Debug)]
+pub struct Due(pub Option<String>);
+
+impl Task for Due {
+    type Output = Option<Check>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Check>, Stop> {
+        let check = |peer: Relationship, wait| claim_of(tx, &peer).map(|claim| Check { peer: peer.id, claim, wait });
+        if let Some(name) = self.0 {
+            return Ok(check(Relationship::named(tx, &name)?, Duration::ZERO));
+        }
+        let mut rows = tx.scan::<Checks>(&Checks::all(), None, usize::MAX)?;
+        rows.sort_by_key(|(_, checks)| checks.next);
+        for (key, checks) in rows {
+            let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
+            if peer.state != PeerState::Closed
+                && let Some(check) = check(peer, checks.next.since(tx.wall()))
+            {
+                return Ok(Some(check));
+            }
+        }
+        Ok(None)
+    }
+}
+
+/// Stores the result of a check, and plans the next one.
+#[derive(Debug)]
+pub struct Checked(pub Check, pub Found);
+
+impl Task for Checked {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let Self(Check { peer, claim, .. }, mut found) = self;
+        let Some(peer) = Relationship::find(tx, peer)? else { return Ok(()) };
+        let (mut checks, now) = (Checks::of(tx, peer.id)?, tx.wall());
+        let before = checks.found(&claim);
+        // Silence neither lifts a denial nor passes an earlier proof on to another claim.
+        if found == Found::NoAnswer && before.map_or(checks.proven.is_some(), |before| before == Found::NotNamed) {
+            found = Found::NotNamed;
+        }
+        if found == Found::Named {
+            let former = checks.proven.replace((claim.clone(), now));
+            if former.is_some_and(|(former, _)| former.domain != claim.domain) {
+                checks.moved = Some(now);
+            }
+            // The hour is random, so that the web host cannot tell by it whose check this is.
+            let hour = Duration::from_secs(tx.dice.next_u64() % DAY.as_secs());
+            (checks.failures, checks.next) = (0, now.after(6 * DAY + hour));
+        } else {
+            checks.next = now.after(DAY.min(RETRY * (1 << checks.failures.min(16))));
+            checks.failures = checks.failures.saturating_add(1);
+        }
+        if let Some((proven, _)) = checks.proven.as_ref().filter(|_| found == Found::NotNamed && before != Some(found))
+        {
+            happening::of_case(tx, &peer, "domain_gone", &proven.domain);
+        }
+        checks.last = Some((claim, found));
+        tx.put(&Checks::key(peer.id), &checks);
+        // The peer may have changed its claim while the file was fetched.
+        Ok(plan_check(tx, &peer)?)
+    }
+}
+
+/// The running relationships whose proof is gone: each peer's name, and its standing.
+#[derive(Debug)]
+pub struct Lost;
+
+impl Task for Lost {
+    type Output = Vec<(String, Standing)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let mut lost = Vec::new();
+        for (key, _) in tx.scan_raw(&Checks::all(), None, usize::MAX)? {
+            let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
+            let gone = standing(tx, &peer)?.filter(|one| one.state == State::Gone && peer.state != PeerState::Closed);
+            lost.extend(gone.map(|gone| (peer.petname, gone)));
+        }
+        Ok(lost)
+    }
+}
