@@ -17,6 +17,8 @@ pub mod pairing;
 pub mod peers;
 pub mod records;
 pub mod rights;
+pub mod rules;
+pub mod watching;
 
 use axum::Router;
 use utoipa_axum::router::OpenApiRouter;
@@ -96,6 +98,8 @@ nouns! {
     asks,
     grants,
     companies,
+    rules + page,
+    watching + page,
     rights + page,
     log,
     events,

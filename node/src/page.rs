@@ -7,7 +7,7 @@
 //! Every web site and every program on this computer can reach a port of it. So the page has a name that nobody can guess and a port of its
 //! own, both kept in `page.toml`; who comes in has a link that `allod open` made, good once; and `door` looks at each request first.
 
-mod asks;
+pub(crate) mod asks;
 mod bring;
 mod caller;
 pub(crate) mod companies;
@@ -19,7 +19,7 @@ mod doubts;
 mod first;
 pub(crate) mod frame;
 mod giving;
-mod happened;
+pub(crate) mod happened;
 pub(crate) mod json;
 mod lent;
 mod live;

@@ -20,7 +20,7 @@ use crate::{
     store::StoreFault,
     table::{Key, Table},
     time::Timestamp,
-    tx::{Stop, Tx},
+    tx::{Note, Stop, Tx},
     wire::{
         body::{Answered, AskEnd, Asked},
         extras::{AskTerms, Extras},
@@ -347,6 +347,7 @@ impl Said for Asked {
         };
         ask.begin(tx)?;
         tell(tx, peer, &ask, "asked");
+        tx.note(Note::Asked(peer.id, ask.id));
         Ok(())
     }
 

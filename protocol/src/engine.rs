@@ -21,6 +21,7 @@ mod links;
 mod new_keys;
 mod presence;
 mod resuming;
+mod ruling;
 #[cfg(test)]
 mod strangers;
 mod sync;

@@ -10,6 +10,7 @@ mod alike;
 mod answer;
 pub mod ask;
 mod backlog;
+pub mod breach;
 pub mod case;
 pub mod cases;
 pub mod cell;
@@ -62,6 +63,7 @@ pub mod restore;
 #[cfg(test)]
 mod rig;
 pub mod rights;
+pub mod rules;
 pub mod said;
 pub mod schema;
 pub mod secret;

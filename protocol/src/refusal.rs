@@ -230,6 +230,14 @@ refusals! {
     BadDomain { name: Text } = "domain-bad", Usage;
     /// This node has named no domain.
     NoDomain { } = "domain-none", NotFound;
+    /// The rule would apply to everybody and everything, or lend to anybody.
+    EmptyRule { } = "rules-empty", Usage;
+    /// No rule answers an assistant.
+    NoRuleForAgent { peer: Text } = "rules-agent", Usage;
+    /// The person lent this peer nothing that a rule may lend again.
+    NothingToLendAgain { peer: Text } = "rules-nothing-lent", NoGrant;
+    /// A notice of a breach lacks its selectors or its text, or begins in the future.
+    BadBreach { } = "watching-bad-breach", Usage;
     /// The ask is not open.
     AskIsOver { id: Text, state: Text } = "ask-is-over", Conflict;
     /// The ask came from us, and only the other side can answer it.

@@ -1,7 +1,7 @@
 //! The entries by which nodes of different versions get along: the list of what each reads, and notices.
 
 use crate::{
-    domain, happening,
+    breach, domain, happening,
     id::GrantId,
     kinds::Body,
     log,
@@ -76,7 +76,7 @@ impl Said for Notice {
             Vocabulary { too_old: Some(tx.wall()), ..Vocabulary::of(tx, peer.id)? }.save(tx, peer.id);
         }
         happening::tell(tx, peer, "notice", None, tx.wall());
-        Ok(())
+        Ok(breach::heard(tx, peer, said.body())?)
     }
 
     fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {

@@ -162,6 +162,10 @@ tables! {
     Rights = b'k', Padded;
     /// What the checks of a peer's domain showed (0), and which domain of ours a peer was told (1).
     Domains = b'8', Tight;
+    /// The asks that a rule answered.
+    Ruled = b'9', Tight;
+    /// The notices of breaches that we received.
+    Breaches = b'7', Tight;
 }
 
 impl Table {

@@ -15,7 +15,7 @@ use crate::{
     answer::{FieldView, Happening, Outcome, Ticket, Written},
     codec::Coded,
     effect::Effect,
-    id::RelationshipId,
+    id::{AskId, RelationshipId},
     path::{FieldName, Kind, RecordPath, Selector},
     refusal::Refusal,
     store::{Batch, Overlay, StoreFault, View},
@@ -83,6 +83,8 @@ impl From<Misbehaviour> for Stop {
 pub enum Note {
     /// Something is due at this time.
     Deadline(Timestamp),
+    /// The peer asked for something.
+    Asked(RelationshipId, AskId),
     /// The peer confirmed the pairing.
     Confirmed(RelationshipId),
     /// The key of its hints may have changed.

@@ -25,6 +25,7 @@ use crate::{
     table::Key,
     time::{Now, Timestamp},
     tx::{Stop, Tx},
+    value::month_of,
     wire::{
         body::{UseLine, Used},
         extras::{Extras, ReadReason, UseNote, UseNotes},
@@ -194,19 +195,47 @@ pub(crate) fn answered(
     Ok(())
 }
 
+/// A month with more than three times the usual use.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Unusual {
+    pub count: u64,
+    /// The median of the earlier months that had any use.
+    pub usual: u64,
+}
+
+/// Judges a month, from the third after the first use on.
+fn unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<Unusual> {
+    months.keys().next().filter(|first| month - **first >= 3)?;
+    let mut earlier: Vec<u64> = months.range(..month).map(|(_, count)| *count).collect();
+    earlier.sort_unstable();
+    let (count, usual) = (*months.get(&month)?, earlier[earlier.len() / 2]);
+    (count > usual.saturating_mul(3)).then_some(Unusual { count, usual })
+}
+
 /// Reports with a peer, of one grant or of all, oldest first.
 ///
 /// # Errors
 /// [`StoreFault`].
 pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Result<Vec<UsedView>, StoreFault> {
     let mut views = Vec::new();
-    for (_, report) in tx.scan::<Report>(&Key::use_reports_of(relationship.id), None, usize::MAX)? {
+    let reports = tx.scan::<Report>(&Key::use_reports_of(relationship.id), None, usize::MAX)?;
+    // The peer dates its own reports, and must not invent a past or a future for itself.
+    let month = |report: &Report| month_of(report.at.max(relationship.since).min(tx.wall()).day());
+    let mut months = BTreeMap::<i32, u64>::new();
+    for (_, report) in
+        reports.iter().filter(|(_, report)| report.direction == Direction::Given && report.line.count > 0)
+    {
+        let sum = months.entry(month(report)).or_default();
+        *sum = sum.saturating_add(report.line.count);
+    }
+    for (_, report) in reports {
         if of.is_some_and(|of| of != report.line.grant) {
             continue;
         }
         let Some(grant) = Grant::find(tx, relationship.id, report.line.grant)? else { continue };
         let Some(lent) = grant.lent(report.line.selector) else { continue };
         views.push(UsedView {
+            unusual: unusual(&months, month(&report)).filter(|_| report.direction == Direction::Given),
             at: report.at,
             peer: relationship.petname.clone(),
             direction: report.direction,
@@ -271,6 +300,18 @@ impl Said for Used {
 mod tests {
     use super::*;
     use crate::{command::PeerState, relationship::Side, rig::Ours};
+
+    #[test]
+    fn a_month_is_unusual_only_against_a_habit() {
+        let usual = |counts: &[u64]| {
+            let months: BTreeMap<i32, u64> = (1..).zip(counts.iter().copied()).collect();
+            unusual(&months, *months.keys().last().unwrap()).map(|unusual| unusual.usual)
+        };
+        assert_eq!(
+            [usual(&[2, 30, 1, 7]), usual(&[2, 2, 2, 6]), usual(&[2, 2, 70]), usual(&[1, 9])],
+            [Some(2), None, None, None]
+        );
+    }
 
     #[test]
     fn reads_with_ever_new_reasons_are_all_counted_and_fit_one_report() {

@@ -292,6 +292,12 @@ pub(crate) fn months_later(day: u64, months: u8) -> u64 {
     days_since_1970(Date { year, month, day: date.day.min(days_in_month(year, month)) }).unsigned_abs()
 }
 
+/// The number of the calendar month that a day lies in.
+pub(crate) fn month_of(day: u64) -> i32 {
+    let date = civil_from_days(day.min(2_568_100).cast_signed());
+    i32::from(date.year) * 12 + i32::from(date.month)
+}
+
 /// Days from civil, by Howard Hinnant's algorithm.
 fn days_since_1970(date: Date) -> i64 {
     let (year, month, day) =

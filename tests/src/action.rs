@@ -4,6 +4,7 @@ mod at_once;
 mod giving;
 mod rare;
 mod rights;
+mod telling;
 mod told;
 
 use std::{collections::BTreeSet, time::Duration};
@@ -108,6 +109,7 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("rare", 6, |actors| actors.act_rarely()),
     ("about", 3, |actors| actors.say_whom()),
     ("gift", 8, |actors| actors.give_or_give_back()),
+    ("telling", 3, telling::act),
     ("rights", 8, rights::act),
 ];
 

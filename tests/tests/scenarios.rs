@@ -29,6 +29,7 @@ mod scenarios {
     mod restoring;
     mod revoking;
     mod rights;
+    mod rules;
     mod sizes;
     mod stolen_backup;
     mod versions;

@@ -123,6 +123,7 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
             }
             p.soft { (crate::nouns::domain::page::identity(speech, &view)) " " (speech.say("page-ask-words", [("day", connected.into())])) }
         }
+        (crate::nouns::rules::page::flags(speech, &ask))
         @if !missing.is_empty() { (write_down(&guest, &id, &missing, &ask, &mine)) }
         form.stack method="post" action=(guest.to(&format!("/asks/{id}"))) {
             fieldset.part {

@@ -27,8 +27,12 @@ use crate::client::Url;
 
 /// Values of one company that a page shows; the rest is in its list.
 const VALUES_SHOWN: usize = 200;
-const PLACES: &[(&str, &str)] =
-    &[("/companies", "page-companies-all"), ("/requests", "page-requests"), ("/connect", "page-companies-connect")];
+const PLACES: &[(&str, &str)] = &[
+    ("/companies", "page-companies-all"),
+    ("/requests", "page-requests"),
+    ("/rules", "page-rules"),
+    ("/connect", "page-companies-connect"),
+];
 
 pub fn routes() -> Router<Page> {
     Router::new()
@@ -192,6 +196,7 @@ async fn one(guest: Guest, Named(name): Named) -> Shown {
             }
         }
         (uses(speech, &name, &used))
+        (crate::nouns::watching::page::why_form(&guest, &name, &used))
         @if !told.is_empty() {
             // Each look at these values is counted and reported, so the page does not look by itself.
             section.part data-still {
@@ -314,9 +319,10 @@ fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
     let Some((newest, times)) = months.iter().next_back().map(|(month, times)| ((*month).to_owned(), *times)) else {
         return html! {};
     };
-    let mut rows: BTreeMap<(&str, &str), u64> = BTreeMap::new();
+    let mut rows: BTreeMap<(&str, &str, &str), u64> = BTreeMap::new();
     for use_of in used.iter().filter(|used| text(&used["at"]).starts_with(&newest)) {
-        *rows.entry((text(&use_of["path"]), text(&use_of["purpose"]))).or_default() += usual::count(use_of);
+        *rows.entry((text(&use_of["path"]), text(&use_of["purpose"]), text(&use_of["reason"]))).or_default() +=
+            usual::count(use_of);
     }
     let names = speech.text("page-months", []);
     let month_name = |month: &str| {
@@ -330,7 +336,7 @@ fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
     html! {
         section.part #used {
             h2 { (title) }
-            @if let Some(usual) = usual::exceeded(&months) { p { (speech.say("page-used-unusual", [("count", usual.into())])) } }
+            @if let Some(usual) = usual::exceeded(used) { p { (speech.say("page-used-unusual", [("count", usual.into())])) } }
             @if shown.len() > 1 {
                 figure.chart {
                     svg height="150" role="img" aria-label=(speech.text("page-used-chart", [])) {
@@ -353,10 +359,10 @@ fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
                         caption { (speech.say("page-used-caption", [("month", month_name(&newest).into())])) }
                         thead { tr { th scope="col" { (speech.word("page-used-what")) } th scope="col" { (speech.word("page-used-for")) } th.number scope="col" { (speech.word("page-used-times")) } } }
                         tbody {
-                            @for ((path, purpose), times) in &rows {
+                            @for ((path, purpose, reason), times) in &rows {
                                 tr {
                                     th scope="row" { (things::selector_label(speech, path)) }
-                                    td { (speech.text(&format!("purpose-{purpose}"), [])) }
+                                    td { (speech.text(&format!("purpose-{purpose}"), [])) @if !reason.is_empty() { " " q { (bdi(reason)) } } }
                                     td.number { (times) }
                                 }
                             }

@@ -45,7 +45,7 @@ pub async fn of_late(guest: &Guest, peer: Option<&str>, most: usize) -> Result<V
     for event in &mut events {
         let Some(peer) = event.used_by.take().filter(|peer| !judged.contains(peer)) else { continue };
         let used = guest.all(&crate::client::Url::new("/v1/used").with("peer", &peer), usize::MAX).await?;
-        if let Some(usual) = usual::exceeded(&usual::by_month(&used)) {
+        if let Some(usual) = usual::exceeded(&used) {
             event.said = html! {
                 (event.said) br;
                 span.small { (speech.say("page-used-unusual", [("count", usual.into())])) " " a href={ (frame::company_path(&peer)) "#used" } { (speech.word("page-used-see")) } }

@@ -33,6 +33,8 @@ macro_rules! sources {
 
 sources! {
     crate::nouns::rights::queue_page::news,
+    crate::nouns::rules::page::news,
+    crate::nouns::watching::page::news,
     crate::nouns::domain::page::news,
     requests,
 }
@@ -42,6 +44,8 @@ sources! {
 pub enum Rank {
     /// A rule lent something.
     ByRule,
+    /// A company reported a data leak.
+    Breach,
     Asks,
     /// A company's answer is late.
     Overdue,

@@ -234,4 +234,6 @@ pub struct UsedView {
     pub reason: Option<String>,
     /// The holder keeps it in its own database, where reads are not counted.
     pub kept: bool,
+    /// Set if the peer used our things far more than usual in the month of this report.
+    pub unusual: Option<crate::usage::Unusual>,
 }

@@ -627,7 +627,7 @@ impl Live {
     }
 
     /// Lends, and hands over what can be.
-    fn lend(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Result<Grant, Stop> {
+    pub(super) fn lend(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Result<Grant, Stop> {
         if relationship.doubts.paused_until.is_some() {
             return Err(Refusal::PeerPaused { peer: relationship.petname.clone() }.into());
         }

@@ -8,7 +8,7 @@ use crate::{
     effect::{Effect, SessionRef},
     grant::Grant,
     holding,
-    id::{Link, RelationshipId},
+    id::{AskId, Link, RelationshipId},
     limits::{ALL_QUOTAS_BYTES, QUOTA_BYTES},
     log::{
         self, HeadReceived, Received,
@@ -39,6 +39,8 @@ pub(super) enum Heard {
     Arrived { relationship: RelationshipId, through: u64 },
     /// A live read was answered.
     Served { nonce: [u8; 16], answer: Box<Result<FieldView, Refusal>> },
+    /// An ask came that a rule may answer.
+    Asked(RelationshipId, AskId),
     /// Both sides confirmed.
     Paired(RelationshipId),
     /// Our log to a peer ended, and what is waited for stands in it: nobody has it now.
@@ -358,6 +360,7 @@ impl Live {
         for note in tx.take_notes() {
             match note {
                 Note::Deadline(at) => self.ends_at = Some(self.ends_at.map_or(at, |known| known.min(at))),
+                Note::Asked(peer, ask) => self.heard.push(Heard::Asked(peer, ask)),
                 Note::Confirmed(id) => self.pair_if_both(tx, Relationship::load(tx, id)?)?,
                 Note::Rekeyed(id) => self.hints.learn(&Relationship::load(tx, id)?, tx),
                 Note::ProfileChanged => self.tell_where_we_are(tx)?,
@@ -448,6 +451,7 @@ impl Live {
                     }
                     Err(refusal) => self.waits.refused(tx, &nonce, refusal),
                 },
+                Heard::Asked(peer, ask) => self.apply_rules(tx, peer, ask)?,
                 Heard::Paired(id) => self.pairings.paired(tx, id),
                 Heard::Ended(id) => self.waits.gone(tx, id),
             }

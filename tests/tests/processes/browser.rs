@@ -2,6 +2,7 @@
 
 mod answers;
 mod other_screens;
+mod rules;
 
 use std::{
     fs,

@@ -26,6 +26,7 @@ mod lending;
 mod page;
 mod records;
 mod roads;
+mod rules;
 mod secrecy;
 mod strangers;
 mod taking_back;

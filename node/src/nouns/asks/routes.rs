@@ -17,6 +17,7 @@ use crate::{
     nouns::{
         grants::routes::{GrantedJson, granted},
         records::routes::FieldJson,
+        rules::routes::AskFlagJson,
     },
 };
 
@@ -126,6 +127,8 @@ pub struct AskDetailJson {
     #[serde(flatten)]
     pub ask: AskJson,
     pub values: Vec<FieldJson>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub flags: Vec<AskFlagJson>,
     /// Where something like a value is that is asked for and missing.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub alike: Vec<AlikeJson>,
@@ -203,9 +206,10 @@ async fn asks(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items
 async fn detail(State(api): State<Api>, PathPart(id): PathPart) -> Reply<AskDetailJson> {
     match api.ask(Command::AskDetail { ask: id }).await? {
         Answer::Ask { ask, values } => {
+            let flags = AskFlagJson::of(api.run(allod_protocol::rules::FlagsOf(ask.ask.clone())).await?.0);
             let alike = alike::find(&api, &ask, &values).await?;
             let values = values.into_iter().map(FieldJson::from).collect();
-            Ok(Json(AskDetailJson { ask: (*ask).into(), values, alike }))
+            Ok(Json(AskDetailJson { ask: (*ask).into(), values, flags, alike }))
         }
         _ => Err(unexpected("ask detail")),
     }

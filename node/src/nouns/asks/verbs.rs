@@ -20,7 +20,7 @@ use crate::{
     },
     client::Url,
     messages::{Facts, for_shell},
-    nouns::{grants, peers::shown, records::routes::FieldJson},
+    nouns::{grants, peers::shown, records::routes::FieldJson, rules::verbs::note_flags},
 };
 
 #[derive(Args, Debug)]
@@ -187,6 +187,7 @@ async fn show(session: &Session, id: &str) -> Done {
         ("column-declined-because", forms::text(&ask.declined_because)),
         ("column-grant", forms::text(&ask.grant)),
     ])?;
+    note_flags(screen, &detail.flags);
     let AskDetailJson { ask, mut values, .. } = with_alike(session, detail, asking::has_terminal()).await?;
     let unset = unset(&ask, &values);
     values.extend(unset.iter().map(|selector| no_value_yet(screen, selector)));
@@ -318,6 +319,9 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
         consent.required()?;
         unproven = Some(shown::unproven(screen, &known));
         say_who_asks(screen, &detail.ask);
+    }
+    if consent == Consent::Asked || !screen.is_json() {
+        note_flags(screen, &detail.flags);
     }
     let AskDetailJson { ask, mut values, .. } = with_alike(session, detail, consent == Consent::Asked).await?;
     let unset = unset(&ask, &values);

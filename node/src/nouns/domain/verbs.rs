@@ -39,7 +39,13 @@ pub async fn domain(session: &Session, args: DomainArgs) -> Done {
         Some(Action::Prove { name }) => session.post(&url, json!({ "domain": name })).await?,
         Some(Action::Check { who }) => {
             let peer = session.post(&Url::new("/v1/peers").part(&who).word("check"), json!({})).await?;
-            return screen.json_or(&peer)?.map_or(Ok(()), |peer| screen.print(&shown::unproven(screen, &peer)));
+            let Some(peer) = screen.json_or(&peer)? else { return Ok(()) };
+            screen.print(&shown::unproven(screen, &peer))?;
+            return match peer.domain.as_ref().map(|domain| domain.state.as_str()) {
+                None => screen.say("domain-names-none", &Facts::none()),
+                Some("unchecked" | "stale") => screen.say("domain-silent", &Facts::none()),
+                Some(_) => Ok(()),
+            };
         }
         Some(Action::Remove { yes }) => {
             asking::confirm_or_end(session, asking::consent(yes), "domain-remove-ask", &Facts::none()).await?;

@@ -144,6 +144,15 @@ pub struct UsedJson {
     pub reason: Option<String>,
     /// The reader keeps it in its own database, where reads are not counted.
     pub kept: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unusual: Option<UnusualJson>,
+}
+
+/// In the month of a report (UTC), the peer used our things more than three times as often as usual.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct UnusualJson {
+    pub count: u64,
+    pub usual: u64,
 }
 
 impl From<UsedView> for UsedJson {
@@ -160,6 +169,7 @@ impl From<UsedView> for UsedJson {
             to: known_time(used.to),
             reason: used.reason,
             kept: used.kept,
+            unusual: used.unusual.map(|month| UnusualJson { count: month.count, usual: month.usual }),
         }
     }
 }

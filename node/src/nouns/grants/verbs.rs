@@ -356,6 +356,7 @@ pub async fn used(session: &Session, args: UsedArgs) -> Done {
         return screen.say("no-use", &Facts::none());
     }
     screen.table(used_table(screen, &reports))?;
+    crate::nouns::watching::verbs::say_unusual(screen, &reports)?;
     if let Some(next) = pages.rest() {
         screen.note(&screen.text("more-follow", &Facts::none().text("cursor", next)));
     }

@@ -1,0 +1,100 @@
+## Errors.
+
+rules-empty = Pour prêter, une règle doit nommer une entreprise. Pour refuser, il lui faut une entreprise, un but ou une information.
+    .try = allod rules add --help
+rules-agent = { $peer } est un assistant, et aucune règle ne répond à un assistant.
+    .try = allod asks --in
+rules-nothing-lent = Une règle ne peut rien prêter à { $peer }. Elle ne prête que des informations précises, non sensibles, que vous avez prêtées vous-même à une entreprise sans les reprendre.
+    .try = allod access { $peer }
+
+## Output.
+
+rules-none = Vous n’avez pas encore de règle.
+rules-added = Allod suit désormais cette règle. Pour y mettre fin : allod rules remove { $id }
+rules-ended = La règle a pris fin. Ce qui est prêté reste prêté.
+rules-kept = Allod ne vous rappellera plus ce prêt.
+rules-limits = Elle ne reçoit que ce que vous lui avez prêté vous-même, dans le même but et pas plus longtemps. Jamais votre santé, vos papiers ni vos numéros de compte.
+rules-lent = Votre règle a prêté { $things } à { $peer } ({ $when }).
+rules-loan-over = Ce prêt est terminé.
+rules-keep = Si cela vous convient : allod rules keep { $id }
+rules-refuses = Toujours non
+rules-lends = Reçoit de nouveau
+rules-anybody = n’importe qui
+rules-stranger = Une entreprise qui n’est pas reliée ici
+rules-anything = tout
+rules-nothing = rien pour l’instant
+rules-any-purpose = peu importe
+rules-same-purpose = comme avant
+rules-column-rule = Règle
+rules-column-does = Réponse
+rules-column-answered = Utilisations
+rules-beyond-purpose = Elle demande plus que ce qu’il faut d’habitude dans ce but : { $things }.
+rules-beyond-before = Elle demande plus que les autres fois : { $things }.
+
+## Events.
+
+event-rule-lent = Votre règle a de nouveau prêté à { $peer } ({ $id })
+event-rule-refused = Votre règle a dit non à { $peer } ({ $id })
+
+## The page.
+
+page-rules = Vos règles
+page-rules-title = { $no ->
+        [0] Aucune règle ne dit non
+        [one] Une règle dit non
+       *[other] { $no } règles disent non
+    }, { $yes ->
+        [0] et aucune ne dit oui
+        [one] et une dit oui
+       *[other] et { $yes } disent oui
+    }
+page-rules-lead = Une règle répond sans vous consulter. Toutes les autres demandes vous parviennent.
+page-rules-today = Chaque prêt apparaît en tête de la page Aujourd’hui, où vous pouvez le reprendre.
+page-rules-lend-first = Quand vous aurez prêté vous-même à une entreprise, vous pourrez la choisir ici.
+page-rules-whoever = Quiconque demande { $wish }
+page-rules-when = { $peer }, quand elle demande { $wish }
+page-rules-something = quelque chose
+page-rules-or = ou
+page-rules-ads = pour de la publicité
+page-rules-what-contacts = vos contacts
+page-rules-what-identity = vos papiers
+page-rules-what-account = vos comptes
+page-rules-what-transaction = vos paiements
+page-rules-end = Arrêter cette règle
+page-rules-gets = Elle reçoit { $things } à sa prochaine demande.
+page-rules-idle = Elle ne reçoit rien pour l’instant : vous répondrez vous-même à sa prochaine demande.
+page-rules-answered = { $count ->
+        [0] Cette règle n’a pas encore servi.
+        [one] Cette règle a répondu à { $peer } le { $day }.
+       *[other] Cette règle a répondu { $count } fois, la dernière à { $peer } le { $day }.
+    }
+page-rules-refuse = Ajouter un refus
+page-rules-who = À qui dire toujours non ?
+page-rules-who-hint = Une entreprise, ou ce qu’elle veut. Elle apprend seulement que vous dites non.
+page-rules-choose = Choisir
+page-rules-by-thing = Quiconque demande
+page-rules-by-purpose = Quiconque demande quelque chose
+page-rules-refuse-do = Toujours dire non
+page-rules-lend = Choisir une entreprise
+page-rules-which = Quelle entreprise reçoit de nouveau ce qu’elle avait ?
+page-rules-lend-do = Prêter de nouveau sans me consulter
+page-rules-added = Allod suit désormais cette règle.
+page-rules-lent = Votre règle a de nouveau prêté à { $peer }
+page-rules-lent-what = Le { $day }, cette entreprise a reçu { $things }, { $purpose }.
+page-rules-take-back = Reprendre
+page-rules-keep = Cela me convient
+page-rules-notice = Vous pouvez reprendre ce prêt.
+page-rules-flags = Avant de répondre
+
+## Help.
+
+help-rules = Montre à qui vous dites toujours non, et qui reçoit de nouveau
+help-rules-add = Ajoute une règle, qui répond désormais sans vous consulter
+help-rules-add-action = refuse (dire non) ou lend (prêter de nouveau ce que vous avez prêté vous-même)
+help-rules-add-who = Le nom de l’entreprise [sinon n’importe qui, seulement pour refuser]
+help-rules-add-purpose = Seulement dans ce but, par exemple marketing
+help-rules-add-what = Seulement pour ces informations : contact/me/phone, transaction, ou "contact/*" pour vos contacts
+help-rules-remove = Met fin à une règle
+help-rules-remove-rule = L’identifiant de la règle
+help-rules-keep = Approuve un prêt fait par une règle, pour ne plus le voir en tête
+help-rules-keep-grant = L’identifiant du prêt

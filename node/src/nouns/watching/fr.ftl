@@ -1,0 +1,66 @@
+## Errors.
+
+watching-bad-breach = Un signalement doit dire ce qui a fuité et ce qui s’est passé, et la fuite ne peut pas commencer dans le futur.
+    .try = allod breach --help
+
+## Output.
+
+watching-touched = { $count ->
+        [0] Personne ne vous a prêté ces informations sur cette période : rien n’a été envoyé.
+        [one] La fuite touche une personne.
+       *[other] La fuite touche { $count } personnes.
+    }
+watching-told = Votre signalement est parvenu à { $peers }.
+watching-queued = Il n’est pas encore parvenu à { $peers }. Allod réessaie ; utilisez aussi un autre moyen.
+watching-untold = Rien n’a été envoyé à { $peers }.
+watching-authority = Allod ne prévient pas votre autorité de protection des données. Vous devez peut-être le faire, dans les 72 heures après la découverte.
+watching-none = Aucune entreprise n’a signalé de fuite de données.
+watching-reported = { $peer } a signalé une fuite de données ({ $when }) : « { $text } »
+watching-things = Quelqu’un d’autre a peut-être { $things }.
+watching-loans = Prêts concernés : { $loans }
+watching-since = La fuite a commencé le { $day }.
+watching-advice-messages = Méfiez-vous des appels et des messages qui semblent venir de { $peer }. Ne donnez ni code ni mot de passe.
+watching-advice-bank = Prévenez votre banque, et cherchez dans vos relevés des paiements inconnus.
+watching-advice-identity = Surveillez les contrats ouverts à votre nom. Si vous en trouvez un, portez plainte avec ce signalement.
+watching-advice-others = Prévenez les personnes dont vous avez prêté les coordonnées.
+watching-take-back = Pour reprendre : { $line }
+watching-access = Pour demander ce qu’elle a sur vous : allod rights request { $name } access
+watching-erase = Pour en demander l’effacement : allod rights request { $name } erase
+watching-close = Quand c’est réglé : allod breaches done { $id }
+watching-done = Allod ne vous rappellera plus cette fuite. Le signalement reste dans votre historique.
+watching-unusual = Plus que d’habitude : { $peer } a utilisé vos informations { $count } fois en { $month }, contre { $usual } par mois d’ordinaire.
+watching-question = Vous avez utilisé mes données { $count } fois en { $month }, contre { $usual } par mois en temps normal. Quand, dans quel but, et qui les a reçues ?
+watching-ask-why = Pour demander pourquoi : { $line }
+
+## Events.
+
+event-breach = { $peer } signale une fuite de données. Pour savoir que faire : allod breaches
+
+## The page.
+
+page-leak-title = { $peer } signale une fuite de données
+page-leak-see = Voir ce que vous pouvez faire
+page-leak-wrote = Son signalement est arrivé le { $day } :
+page-leak-loans = Les prêts concernés
+page-leak-loan = Prêt du { $day }, { $purpose }
+page-leak-do = Ce que vous pouvez faire
+page-leak-take-back = Reprenez ces informations.
+page-leak-stays = { $peer } ne recevra plus rien de nouveau. Ce qui a fuité ne peut pas être repris.
+page-leak-access = Demandez à { $peer } ce qu’elle a sur vous.
+page-leak-erase = Demandez à { $peer } de l’effacer.
+page-leak-done = C’est réglé
+page-why = Demander pourquoi à { $peer }
+page-why-text = Votre question
+page-why-how = Elle accompagne une demande d’accès à vos données. L’entreprise a un mois pour répondre.
+page-why-send = Envoyer la question
+
+## Help.
+
+help-breach = Signale une fuite à toutes les personnes dont elle touche les prêts
+help-breach-selectors = Ce qui a fuité, par exemple contact/me/email
+help-breach-since = Le début de la fuite [sinon tous les prêts passés comptent]
+help-breach-text = Ce qui s’est passé, les risques, les mesures prises et qui contacter
+help-breach-dry-run = Montrer seulement qui est touché
+help-breaches = Montre les fuites signalées par des entreprises, et ce que vous pouvez faire
+help-breaches-done = Marque un signalement comme réglé
+help-breaches-done-id = L’identifiant du signalement

@@ -1,0 +1,128 @@
+//! `breach` and `breaches`, and what `used` says about an unusual month.
+
+use std::collections::BTreeMap;
+
+use clap::{Args, Subcommand};
+use hyper::Method;
+use serde_json::json;
+
+use super::routes::{BreachJson, BreachToldJson};
+use crate::{
+    cli::{
+        Session,
+        arguments::Page,
+        ending::Done,
+        forms,
+        listing::{self, Pages, Paging},
+        screen::Screen,
+    },
+    client::{Body, IMPORT_DEADLINE, Url},
+    messages::{Facts, for_shell},
+    nouns::grants::routes::UsedJson,
+    time_text::Meaning,
+};
+
+#[derive(Args, Debug)]
+pub struct BreachArgs {
+    #[arg(value_name = "SELECTOR", required = true)]
+    selectors: Vec<String>,
+    #[arg(long, value_name = "TIME")]
+    since: Option<String>,
+    #[arg(long)]
+    text: String,
+    #[arg(long)]
+    dry_run: bool,
+}
+
+pub async fn breach(session: &Session, args: BreachArgs) -> Done {
+    let screen = &session.screen;
+    let since = forms::time(session, "--since", args.since.as_deref(), Meaning::Since)?;
+    let new = json!({ "selectors": args.selectors, "since": since, "text": args.text, "dry_run": args.dry_run });
+    // Telling many customers takes as long as a large import.
+    let answer = session.call(Method::POST, &Url::new("/v1/breaches"), Body::Json(new), IMPORT_DEADLINE).await?;
+    let Some(BreachToldJson { told, untold }) = screen.json_or(&answer)? else { return Ok(()) };
+    screen.say("watching-touched", &Facts::none().number("count", (told.len() + untold.len()) as u64))?;
+    let names = |state: &str| told.iter().filter(|one| one.state == state).map(|one| one.peer.clone()).collect();
+    let groups =
+        [("watching-told", names("delivered")), ("watching-queued", names("queued")), ("watching-untold", untold)];
+    for (id, peers) in groups.iter().filter(|(_, peers): &&(_, Vec<String>)| !peers.is_empty()) {
+        screen.say(id, &Facts::none().text("peers", forms::texts(peers)))?;
+    }
+    screen.say("watching-authority", &Facts::none())
+}
+
+#[derive(Args, Debug)]
+pub struct BreachesArgs {
+    #[command(subcommand)]
+    action: Option<Action>,
+    #[command(flatten)]
+    page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+enum Action {
+    Done { id: String },
+}
+
+pub async fn breaches(session: &Session, args: BreachesArgs) -> Done {
+    let (screen, url) = (&session.screen, Url::new("/v1/breaches"));
+    if let Some(Action::Done { id }) = args.action {
+        let answer = session.post(&url.part(&id).word("done"), json!({})).await?;
+        return screen.json_or_say(&answer, "watching-done", &Facts::none());
+    }
+    let mut pages = Pages::new(session, url, Paging::Here, &args.page);
+    if screen.is_json() {
+        return listing::json(session, &mut pages).await;
+    }
+    let all: Vec<BreachJson> = pages.all().await?;
+    if all.is_empty() {
+        return screen.say("watching-none", &Facts::none());
+    }
+    all.iter().try_for_each(|breach| show(screen, breach))
+}
+
+fn show(screen: &Screen, breach: &BreachJson) -> Done {
+    let facts = Facts::none()
+        .text("peer", &breach.peer)
+        .text("name", for_shell(&breach.peer))
+        .text("text", &breach.text)
+        .text("when", screen.time(&breach.at))
+        .text("day", screen.time(&breach.since))
+        .text("things", forms::things(screen, &breach.selectors))
+        .text("loans", breach.grants.iter().filter_map(|id| id.get(..10)).collect::<Vec<_>>().join(", "))
+        .text("line", revoke_line(&breach.peer, &breach.still_lent))
+        .text("id", &breach.breach);
+    screen.say("watching-reported", &facts)?;
+    let advice: Vec<String> = breach.advice.iter().map(|advice| format!("watching-advice-{advice}")).collect();
+    let mut lines = vec!["watching-things", "watching-loans"];
+    lines.extend(breach.since.as_ref().map(|_| "watching-since"));
+    if !breach.done {
+        lines.extend(advice.iter().map(String::as_str));
+        lines.extend(breach.still_lent.first().map(|_| "watching-take-back"));
+        lines.extend(["watching-access", "watching-erase", "watching-close"]);
+    }
+    lines.iter().try_for_each(|id| screen.print(&format!("  {}", screen.text(id, &facts))))
+}
+
+/// The command that takes these things back from a peer, under whichever grants it has them.
+pub fn revoke_line(peer: &str, selectors: &[String]) -> String {
+    selectors.iter().fold(format!("allod revoke {}", for_shell(peer)), |line, one| format!("{line} {}", for_shell(one)))
+}
+
+/// Names each company's latest unusual month among these reports, and how to ask about it.
+pub fn say_unusual(screen: &Screen, reports: &[UsedJson]) -> Done {
+    let latest: BTreeMap<_, _> =
+        reports.iter().filter_map(|one| Some((&one.peer, (&one.at, one.unusual.as_ref()?)))).collect();
+    for (peer, (at, unusual)) in latest {
+        let facts = Facts::none()
+            .text("peer", peer)
+            .text("month", at.get(..7).unwrap_or_default())
+            .number("count", unusual.count)
+            .number("usual", unusual.usual);
+        screen.say("watching-unusual", &facts)?;
+        let question = screen.text("watching-question", &facts);
+        let line = format!("allod rights request {} access --text {}", for_shell(peer), for_shell(&question));
+        screen.say("watching-ask-why", &Facts::none().text("line", line))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,40 @@
+//! Lets the person's rules answer an ask, in the step that received it.
+
+use super::Live;
+use crate::{
+    ask::{self, Ask},
+    case::Case,
+    happening,
+    id::{AskId, RelationshipId},
+    relationship::Relationship,
+    rules::{self, Ruled},
+    tx::{Stop, Tx},
+    wire::body::AskEnd,
+};
+
+impl Live {
+    /// This runs once the whole message is read, since a later entry may withdraw the ask or report a breach.
+    pub(super) fn apply_rules(&mut self, tx: &mut Tx<'_>, peer: RelationshipId, ask: AskId) -> Result<(), Stop> {
+        let Some(mut ask) = Ask::find(tx, peer, ask)?.filter(|ask| !ask.is_over() && !self.is_short_of_room) else {
+            return Ok(());
+        };
+        let peer = Relationship::load(tx, peer)?;
+        let Some((rule, terms)) = rules::decide(tx, &peer, &ask)? else { return Ok(()) };
+        let answered = tx.attempt(|tx| match terms {
+            Some(terms) => self.lend(tx, &peer, terms).map(|grant| ("rule_lent", grant.shown.to_string())),
+            None => {
+                ask::end(tx, &peer, &mut ask, AskEnd::Declined, None).map(|_| ("rule_refused", ask.shown.to_string()))
+            }
+        });
+        match answered {
+            Ok((event, id)) => {
+                Ruled::note(tx, &ask, rule);
+                happening::of_case(tx, &peer, event, id);
+                self.read_notes(tx)
+            }
+            // The ask waits for the person. Failing here would block the peer's log.
+            Err(Stop::Refused(_)) => Ok(()),
+            Err(stop) => Err(stop),
+        }
+    }
+}

@@ -1,0 +1,44 @@
+//! The screens of rules, flags and breaches.
+
+use allod_tests::process::{
+    Engine, World,
+    browser::{Browser, Habits},
+    pair, until,
+};
+
+#[test]
+#[ignore = "the long form"]
+fn rules_and_breaches_in_both_languages() {
+    for habits in super::RUNS[..2].iter().copied() {
+        let world = World::new(Engine::Sled);
+        let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        (browser.audits, browser.habits.keyboard) = (true, false);
+        let (mut ana, shop) = (world.home("ana", "person"), world.vendor("Tilleul"));
+        ana.environment.extend(browser.habits.french.then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())));
+        ana.start();
+        pair(&shop, &ana);
+        ana.does("set contact/me/name=Ana contact/me/email=ana@example.org contact/me/birthday=1991-04-02");
+        ana.does("grant Tilleul contact/me/name contact/me/email --purpose delivery --until 1y --yes");
+        ana.does("rules add refuse --purpose marketing --purpose advertising");
+        browser.go(ana.does("open")["url"].as_str().unwrap());
+        browser.awaits(".sides", "");
+        browser.go("/rules");
+        browser.run("document.querySelectorAll('details').forEach(one => one.open = true)");
+        browser.click("input[name=again]");
+        browser.look("rules-forms");
+        browser.follow("fieldset + .actions button");
+        for asked in ["birthday", "email"] {
+            shop.does(&format!("ask ana contact/me/{asked} --purpose delivery"));
+        }
+        until("the rule lends", 60, || ana.items("grants").len() == 2);
+        shop.does("breach contact/me/email --since 7d --text 'Our mailing list was copied.'");
+        until("the notice arrives", 60, || !ana.items("breaches").is_empty());
+        for screen in ["rules", "asks", "leaks"] {
+            browser.go("/");
+            browser.follow(&format!(".needs a[href^='/{screen}']"));
+            browser.look(&format!("rules-{screen}"));
+        }
+        browser.go("/");
+        browser.look("rules-today");
+    }
+}

@@ -1,0 +1,96 @@
+//! Rules, flags, unusual use and breaches, as a person meets them on the page and in the terminal.
+
+use allod_tests::process::{Engine, Node, World, has_tool, http::Http, pair, until};
+
+fn lent(ana: &Node, shop: &Node) {
+    pair(shop, ana);
+    ana.does("set contact/me/email=ana@example.org contact/me/birthday=1991-04-02");
+    ana.does("grant shop contact/me/email --purpose delivery --yes");
+}
+
+fn page(node: &Node) -> Http {
+    Http::entering(node.does("open")["url"].as_str().unwrap())
+}
+
+#[track_caller]
+fn in_order(text: &str, parts: &[&str]) {
+    let mut rest = text;
+    for part in parts {
+        rest = rest.split_once(part).unwrap_or_else(|| panic!("no {part}: {text}")).1;
+    }
+}
+
+#[test]
+fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
+    let world = World::new(Engine::Sled);
+    let (ana, shop) = (world.person("ana"), world.vendor("shop"));
+    lent(&ana, &shop);
+    let mut page = page(&ana);
+    page.submit("/rules", "/rules", "again=shop");
+    page.submit("/rules", "/rules", "no=for+DirectMarketing+TargetedAdvertising");
+    let more = shop.does("ask ana contact/me/birthday --purpose delivery")["ask"].as_str().unwrap().to_owned();
+    shop.does("ask ana contact/me/email --purpose marketing");
+    shop.does("ask ana contact/me/email --purpose delivery");
+    until("both rules answer", 60, || ana.items("rules").iter().all(|rule| rule["answered"] == 1));
+    in_order(&page.get("/rules").body, &["One rule says no, and one says yes", "ads", "<mark>your email"]);
+    in_order(&page.get("/").body, &["Your rule lent", "/take-back?", "Take it back", &more]);
+    in_order(&page.get(&format!("/asks/{more}")).body, &["usually needs", "did before", "Lend what is marked"]);
+    in_order(
+        &ana.types(&format!("answer {more} --yes")).good().stderr,
+        &["usually needs: your birthday", "did before"],
+    );
+
+    assert_eq!(shop.does("breach contact/me/email --text '<b>Copied'")["told"][0]["peer"], "ana");
+    until("the notice arrives", 60, || !ana.items("breaches").is_empty());
+    let leak = format!("/leaks/{}", ana.items("breaches")[0]["breach"].as_str().unwrap());
+    in_order(&page.get("/").body, &["Your rule lent", &leak]);
+    in_order(
+        &page.get(&leak).body,
+        &["your email", "&lt;b&gt;Copied", "to deliver your order", "/take-back?", "right=erase"],
+    );
+    in_order(&ana.types("breaches").said(), &["your email", "allod revoke shop contact/me/email"]);
+    ana.does("revoke shop contact/me/email");
+    page.submit(&leak, &leak, "");
+    let today = page.get("/").body;
+    assert!(!today.contains("Your rule lent") && !today.contains(&leak), "{today}");
+    ana.does(&format!("rules remove {}", ana.items("rules")[0]["rule"].as_str().unwrap()));
+    assert_eq!(ana.items("rules").len(), 1);
+}
+
+#[test]
+fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
+    if !has_tool("faketime") {
+        return;
+    }
+    let world = World::new(Engine::Sled);
+    let (mut ana, mut shop) = (world.home("ana", "person"), world.home("shop", "vendor"));
+    let start = |node: &mut Node, day: &str| {
+        let clock = [
+            ("LD_PRELOAD", "/usr/$LIB/faketime/libfaketimeMT.so.1"),
+            ("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
+            ("FAKETIME", &format!("@{day} 12:00:00")),
+        ];
+        node.environment = clock.map(|(name, value)| (name.to_owned(), value.to_owned())).to_vec();
+        node.start();
+    };
+    let reads = |shop: &Node, ana: &Node, times, sum: u64| {
+        for _ in 0..times {
+            until("a read", 60, || shop.tries("get contact/me/email --from ana --reason 'order 7'").is_ok());
+        }
+        until("the report", 60, || {
+            ana.items("used").iter().filter_map(|one| one["count"].as_u64()).sum::<u64>() == sum
+        });
+    };
+    [&mut shop, &mut ana].into_iter().for_each(|node| start(node, "2027-01-10"));
+    lent(&ana, &shop);
+    reads(&shop, &ana, 1, 1);
+    ana.stop();
+    shop.stop();
+    [&mut shop, &mut ana].into_iter().for_each(|node| start(node, "2027-04-10"));
+    reads(&shop, &ana, 4, 5);
+    in_order(&ana.types("used").said(), &["order 7", "4 times in 2027-04", "allod rights request shop access"]);
+    let mut page = page(&ana);
+    in_order(&page.get("/companies/shop").body, &["More than usual", "order 7", "/why?", "4 times in April"]);
+    page.submit("/companies/shop", "/companies/shop/why", "text=Why");
+    until("the question arrives", 60, || shop.items("rights --in").iter().any(|request| request["text"] == "Why"));
+}
