@@ -98,6 +98,14 @@ allod_protocol::refusals! {
     TooManyWatchers { most: Number } = "node-too-many-watchers", Conflict;
     /// Someone other than the node's owner called.
     OtherUser { } = "node-other-user", Declined;
+    /// SQLite does not accept a query.
+    BadQuery { why: Text } = "node-bad-query", Usage;
+    /// A query is something else than one `SELECT`.
+    QueryOnlyReads { } = "node-query-only-reads", Usage;
+    /// A query ran out of time or memory.
+    QueryTooLarge { } = "node-query-too-large", TooLarge;
+    /// No payment names this payee.
+    NeverPaid { name: Text } = "node-never-paid", NotFound;
     /// Not a time.
     BadTime { text: Text } = "node-bad-time", Usage;
     /// The file is larger than one may be.

@@ -4,21 +4,34 @@
 //! after unlocking, in the background, and whatever the API writes afterwards is looked at again before the next answer. What others lend is
 //! never in it.
 
+pub mod query;
+
+use std::{collections::HashSet, sync::Arc};
+
 use allod_protocol::{
     command::{ExportedRecord, FieldView},
     value::{Type, Value},
 };
-use rusqlite::{Connection, params};
+use rusqlite::{Connection, OptionalExtension, params};
 use serde_json::Value as Json;
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
-use crate::{json, time_text::known_time};
+use crate::{
+    books::{self, Books},
+    json, payee,
+    time_text::known_time,
+};
 
 /// What of a text is looked at. Bytes.
 const TEXT_MAX_BYTES: usize = 4_096;
 
 /// Matches among which the best are chosen. A word may stand in a million fields, and ranking them all takes seconds.
 const RANKED_MAX: i64 = 2_000;
+
+/// Beginnings of up to this many letters have an index of their own.
+const PREFIX_INDEXED: usize = 3;
+/// Words that are searched for in place of a longer beginning.
+const COMPLETIONS_MAX: usize = 16;
 
 const TABLES: &str = "
     PRAGMA temp_store = MEMORY;
@@ -28,6 +41,7 @@ const TABLES: &str = "
         text TEXT NOT NULL, at TEXT NOT NULL, source TEXT NOT NULL);
     CREATE INDEX by_record ON fields (record);
     CREATE VIRTUAL TABLE words USING fts5 (text, content = 'fields', content_rowid = 'id', tokenize = 'unicode61 remove_diacritics 2', prefix = '1 2 3', columnsize = 0);
+    CREATE VIRTUAL TABLE terms USING fts5vocab (words, instance);
 ";
 
 /// Fields by which a person would name a record, best first.
@@ -36,6 +50,31 @@ const NAMES: [&str; 7] = ["name", "label", "title", "counterparty", "description
 /// The index of an unlocked node.
 pub struct Index {
     tables: Connection,
+    books: Option<Arc<Books>>,
+}
+
+/// A record with its values in their written form.
+#[derive(Default)]
+pub struct Row {
+    pub id: String,
+    /// Where its first field came from.
+    pub source: String,
+    pub cells: Vec<Cell>,
+}
+
+/// One field of a [`Row`].
+pub struct Cell {
+    pub field: String,
+    pub of: Option<Type>,
+    pub text: String,
+}
+
+impl Row {
+    /// A field's value; empty if there is none.
+    #[must_use]
+    pub fn text(&self, field: &str) -> &str {
+        self.cells.iter().find(|cell| cell.field == field).map_or("", |cell| &cell.text)
+    }
 }
 
 /// A field that was found.
@@ -57,16 +96,16 @@ impl Index {
     pub fn new() -> rusqlite::Result<Self> {
         let tables = Connection::open_in_memory()?;
         tables.execute_batch(TABLES)?;
-        Ok(Self { tables })
+        Ok(Self { tables, books: None })
     }
 
-    /// Puts records in as they are now.
+    /// Puts records in as they are now. One without fields is taken out.
     ///
     /// # Errors
     /// There is no memory for it.
     pub fn put(&mut self, records: &[ExportedRecord]) -> rusqlite::Result<()> {
-        for record in records {
-            self.forget(&record.record.to_string())?;
+        if records.iter().any(|exported| books::KINDS.contains(&exported.record.kind.as_str())) {
+            self.books = None;
         }
         let step = self.tables.transaction()?;
         {
@@ -77,6 +116,10 @@ impl Index {
             let mut words = step.prepare_cached("INSERT INTO words (rowid, text) VALUES (?1, ?2)")?;
             for exported in records {
                 let record = exported.record.to_string();
+                forget(&step, &record)?;
+                if exported.fields.is_empty() {
+                    continue;
+                }
                 let named = |name: &&str| exported.fields.iter().find(|(field, _)| field.as_str() == *name);
                 let name = NAMES.iter().find_map(named).map(|(_, view)| text_of(&view.value));
                 let day = named(&"date").map(|(_, view)| text_of(&view.value));
@@ -100,19 +143,55 @@ impl Index {
         step.commit()
     }
 
-    /// Takes a record out.
+    /// The memory that its tables take.
     ///
     /// # Errors
     /// There is no memory for it.
-    pub fn forget(&mut self, record: &str) -> rusqlite::Result<()> {
-        if self.tables.execute("DELETE FROM records WHERE record = ?1", [record])? == 0 {
-            return Ok(());
-        }
-        self.tables.execute(
-            "INSERT INTO words (words, rowid, text) SELECT 'delete', id, text FROM fields WHERE record = ?1",
-            [record],
+    pub fn bytes(&self) -> rusqlite::Result<u64> {
+        let pragma = |name| self.tables.pragma_query_value(None, name, |row| row.get::<_, i64>(0));
+        Ok((pragma("page_count")? * pragma("page_size")?).unsigned_abs())
+    }
+
+    /// The payments and readings, cached until one of them changes.
+    ///
+    /// # Errors
+    /// There is no memory for it.
+    pub fn books(&mut self) -> rusqlite::Result<Arc<Books>> {
+        let books = match self.books.take() {
+            Some(books) => books,
+            None => Arc::new(Books::read(self)?),
+        };
+        Ok(Arc::clone(self.books.insert(books)))
+    }
+
+    /// Visits each record of a kind.
+    ///
+    /// # Errors
+    /// There is no memory for it.
+    pub fn each(&self, kind: &str, visit: &mut dyn FnMut(&Row)) -> rusqlite::Result<()> {
+        // '0' is the character after '/'. `text` may be cut short, so the value is read from its JSON.
+        let mut query = self.tables.prepare_cached(
+            "SELECT substr(record, length(?1) + 2), source, field, type, iif(type IN ('text', 'list', 'map'), value ->> '$', text)
+             FROM fields WHERE record > ?1 || '/' AND record < ?1 || '0' ORDER BY record",
         )?;
-        self.tables.execute("DELETE FROM fields WHERE record = ?1", [record])?;
+        let (mut fields, mut row) = (query.query([kind])?, Row::default());
+        while let Some(field) = fields.next()? {
+            let id: String = field.get(0)?;
+            if id != row.id {
+                if !row.cells.is_empty() {
+                    visit(&row);
+                }
+                row = Row { id, source: field.get(1)?, cells: Vec::new() };
+            }
+            row.cells.push(Cell {
+                field: field.get(2)?,
+                of: Type::parse(&field.get::<_, String>(3)?),
+                text: field.get(4)?,
+            });
+        }
+        if !row.cells.is_empty() {
+            visit(&row);
+        }
         Ok(())
     }
 
@@ -140,21 +219,48 @@ impl Index {
         query.query_map(params![kind, limit, skip], read)?.collect()
     }
 
-    /// Fields in which all of these words begin a word, shortest first. Whole words are enough where they fill the answer.
+    /// Fields in which all of these words begin a word: those with the whole words first, and then the shortest.
     ///
     /// # Errors
     /// There is no memory for it.
     pub fn search(&self, text: &str, kind: Option<&str>, limit: usize) -> rusqlite::Result<Vec<Found>> {
-        let words: Vec<String> = text
-            .split(|letter: char| !letter.is_alphanumeric())
-            .filter(|word| !word.is_empty())
-            .map(|word| format!("\"{word}\""))
-            .collect();
+        let text: String = text.nfc().collect();
+        let words: Vec<&str> =
+            text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
         if words.is_empty() {
             return Ok(Vec::new());
         }
-        let whole = self.matching(&words.join(" "), kind, limit)?;
-        if whole.len() == limit { Ok(whole) } else { self.matching(&(words.join("* ") + "*"), kind, limit) }
+        let mut found = self.matching(&format!("\"{}\"", words.join("\" \"")), kind, limit)?;
+        if found.len() < limit {
+            let begun = words.iter().map(|word| self.beginning(word)).collect::<Result<Vec<_>, _>>()?;
+            let whole: HashSet<String> = found.iter().map(|found| found.path.clone()).collect();
+            found.extend(
+                self.matching(&begun.join(" AND "), kind, limit)?
+                    .into_iter()
+                    .filter(|more| !whole.contains(&more.path)),
+            );
+            found.truncate(limit);
+        }
+        Ok(found)
+    }
+
+    /// The query for words that begin so. FTS5 collects every match of a prefix before it gives the first, but reads whole words only as
+    /// far as needed. So a prefix is replaced by its words where they are few.
+    fn beginning(&self, word: &str) -> rusqlite::Result<String> {
+        let (start, prefix) = (payee::key(word), format!("\"{word}\"*"));
+        // Beyond ASCII, our folding may differ from that of FTS5.
+        if start.len() <= PREFIX_INDEXED || !start.is_ascii() {
+            return Ok(prefix);
+        }
+        let mut next = self.tables.prepare_cached("SELECT term FROM terms WHERE term >= ?1 || char(1) LIMIT 1")?;
+        let mut terms = vec![start.clone()];
+        while terms.len() <= COMPLETIONS_MAX {
+            match next.query_row([terms.last()], |row| row.get::<_, String>(0)).optional()? {
+                Some(term) if term.starts_with(&start) => terms.push(term),
+                _ => return Ok(format!("(\"{}\")", terms.join("\" OR \""))),
+            }
+        }
+        Ok(prefix)
     }
 
     fn matching(&self, words: &str, kind: Option<&str>, limit: usize) -> rusqlite::Result<Vec<Found>> {
@@ -178,6 +284,15 @@ impl Index {
             })?;
         found.collect()
     }
+}
+
+fn forget(tables: &Connection, record: &str) -> rusqlite::Result<()> {
+    let run = |sql| tables.prepare_cached(sql)?.execute([record]);
+    if run("DELETE FROM records WHERE record = ?1")? > 0 {
+        run("INSERT INTO words (words, rowid, text) SELECT 'delete', id, text FROM fields WHERE record = ?1")?;
+        run("DELETE FROM fields WHERE record = ?1")?;
+    }
+    Ok(())
 }
 
 fn text_of(value: &Value) -> String {
@@ -230,9 +345,20 @@ mod tests {
         assert_eq!(index.kinds().unwrap(), [("contact".to_owned(), 2)]);
         index.put(&[record("contact/1", &[("city", "Lille")])]).unwrap();
         assert_eq!(paths(&index, "lyon"), Vec::<String>::new());
-        index.forget("contact/1").unwrap();
+        index.put(&[record("contact/1", &[])]).unwrap();
         assert_eq!(paths(&index, "lille"), Vec::<String>::new());
         assert_eq!(index.kinds().unwrap(), [("contact".to_owned(), 1)]);
+    }
+
+    #[test]
+    fn a_beginning_finds_all_its_words_whether_they_are_few_or_many() {
+        let mut index = Index::new().unwrap();
+        for count in 1..=COMPLETIONS_MAX + 2 {
+            index
+                .put(&[record(&format!("note/{count}"), &[("a", &format!("Quick{count} fox")), ("b", "quid fox")])])
+                .unwrap();
+            assert_eq!(index.search("QUÎC fo", None, 100).unwrap().len(), count);
+        }
     }
 
     #[test]

@@ -2,6 +2,7 @@
 
 pub mod api;
 pub mod backup;
+pub mod books;
 mod cli;
 pub mod client;
 pub mod config;

@@ -11,6 +11,7 @@ pub mod domain;
 pub mod events;
 pub mod grants;
 pub mod imports;
+pub mod insights;
 pub mod log;
 pub mod node;
 pub mod pairing;
@@ -91,6 +92,7 @@ macro_rules! nouns {
 nouns! {
     node,
     records,
+    insights + page,
     imports,
     pairing,
     peers,

@@ -688,6 +688,16 @@ fn take_out(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> 
     Ok(gone)
 }
 
+/// The record whose row has this key in the store, if there is one.
+///
+/// # Errors
+/// [`StoreFault`].
+pub fn stored_at(tx: &Tx<'_>, key: &[u8]) -> Result<Option<RecordPath>, StoreFault> {
+    let Some((front, record)) = key.split_last_chunk() else { return Ok(None) };
+    let Some(kind) = front.last_chunk() else { return Ok(None) };
+    Ok(tx.get::<RecordRow>(&Key::record(*kind, *record))?.map(|row| RecordPath { kind: row.kind, id: row.id }))
+}
+
 /// A page of whole records with their values.
 ///
 /// # Errors

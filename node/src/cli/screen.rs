@@ -64,6 +64,13 @@ impl Table {
         Self { headers: columns.iter().map(|id| screen.word(id)).collect(), rows: Vec::new() }
     }
 
+    /// A table whose columns are not known beforehand. Each row has a cell for each header.
+    #[must_use]
+    pub fn of(headers: Vec<String>, rows: Vec<Vec<String>>) -> Self {
+        let stripped = |cells: Vec<String>| cells.iter().map(|cell| plain(cell)).collect();
+        Self { headers: stripped(headers), rows: rows.into_iter().map(stripped).collect() }
+    }
+
     /// One more row. Cells are stripped of what could move a cursor.
     pub fn row<const N: usize>(&mut self, cells: [String; N]) {
         debug_assert_eq!(N, self.headers.len());

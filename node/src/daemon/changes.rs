@@ -1,7 +1,7 @@
-//! Which relationships the last commits have changed, so that a client with a cache reads only those again.
+//! Which relationships and given records the last commits have changed, so that a client with a cache reads only those again.
 
 use std::{
-    collections::VecDeque,
+    collections::{BTreeSet, VecDeque},
     sync::{Mutex, PoisonError},
 };
 
@@ -23,11 +23,17 @@ struct Kept {
     asks: u64,
     /// Each with the revision of its last change, oldest first.
     changed: VecDeque<(u64, RelationshipId)>,
+    /// The store keys of records that gifts have written since the search index last looked.
+    given: BTreeSet<Vec<u8>>,
 }
 
 impl Changes {
     /// Notes a commit. This must happen before anybody is told of it.
     pub fn note(&self, batch: &Batch) {
+        if batch.writes().any(|(key, _)| Table::of(key) == Some(Table::Gifts)) {
+            let records = batch.writes().filter(|(key, _)| Table::of(key) == Some(Table::Records));
+            self.0.lock().unwrap_or_else(PoisonError::into_inner).given.extend(records.map(|(key, _)| key.to_vec()));
+        }
         // The row of a log is also written when a peer was only heard from.
         let has_entries = batch.writes().any(|(key, _)| Table::of(key) == Some(Table::Entries));
         for (key, _) in batch.writes() {
@@ -58,6 +64,11 @@ impl Changes {
         {
             kept.forgotten = revision;
         }
+    }
+
+    /// Takes the store keys of the records that gifts have written. They come from the network, so no route knows of them.
+    pub fn take_given(&self) -> Vec<Vec<u8>> {
+        std::mem::take(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner).given).into_iter().collect()
     }
 
     /// A number that changes whenever the list of open asks may have.

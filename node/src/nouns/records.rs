@@ -5,6 +5,7 @@ pub mod me;
 pub mod remove;
 pub mod routes;
 pub mod search;
+mod search_lent;
 pub mod set;
 
 use self::routes::{FieldJson, RecordJson, RemovedJson, WrittenJson};

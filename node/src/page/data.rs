@@ -39,7 +39,8 @@ const FIELDS_ASKED: [&[&str]; 5] = [
     &["name", "value", "note"],
     &["title", "category", "date", "expires", "amount", "currency"],
 ];
-const PLACES: [(&str, &str); 2] = [("/data", "page-data-records"), ("/import", "page-data-import")];
+const PLACES: [(&str, &str); 3] =
+    [("/data", "page-data-records"), ("/insights", "insights-place"), ("/import", "page-data-import")];
 
 pub fn routes() -> Router<Page> {
     Router::new()
@@ -77,7 +78,7 @@ fn search_box(speech: &Speech, value: &str) -> Markup {
 }
 
 /// Asks the search index. After unlocking or a large import it is still being filled, and a page says so instead.
-async fn indexed(guest: &Guest, url: &Url) -> Result<Value, Trouble> {
+pub async fn indexed(guest: &Guest, url: &Url) -> Result<Value, Trouble> {
     tokio::time::timeout(INDEX_AWAITED, guest.get(url)).await.unwrap_or_else(|_| {
         let speech = &guest.speech;
         let content = html! {

@@ -36,6 +36,7 @@ sources! {
     crate::nouns::rules::page::news,
     crate::nouns::watching::page::news,
     crate::nouns::domain::page::news,
+    crate::nouns::insights::news::news,
     requests,
 }
 

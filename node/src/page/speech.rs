@@ -197,7 +197,8 @@ impl Speech {
     }
 
     /// The name of a day without its year, or with it if that is another than this one and more than a year away.
-    fn date_text(&self, date: Date) -> String {
+    #[must_use]
+    pub fn date_text(&self, date: Date) -> String {
         let months = self.messages().word("page-months");
         let month = months.split('|').nth(usize::from(date.month().unsigned_abs()) - 1).unwrap_or_default().to_owned();
         let day = if self.lang == Lang::French && date.day() == 1 { "1er".to_owned() } else { date.day().to_string() };

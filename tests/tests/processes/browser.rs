@@ -94,6 +94,27 @@ fn all_screens_with_every_combination_of_habits() {
     (0..32).for_each(|bits| main_job(bits, Code::Text, true));
 }
 
+#[test]
+#[ignore = "the long form"]
+fn the_screens_of_money_and_energy() {
+    for habits in &RUNS[..2] {
+        let world = World::new(Engine::Sled);
+        let Some(mut browser) = Browser::start(world.place(), Habits::of(*habits)) else { return };
+        let Some(ana) = super::insights::household(&world) else { return };
+        browser.audits = browser.habits.scripts;
+        if browser.habits.french {
+            super::insights::enter(&ana).submit("/settings", "/settings/language", "lang=fr");
+        }
+        browser.go(ana.does("open --print")["url"].as_str().unwrap());
+        browser.look("today-quiet");
+        for screen in ["insights", "insights/renews", "insights/Ondelle", "insights/energy"] {
+            browser.go(&format!("/{screen}"));
+            browser.find("table");
+            browser.look(&screen.replace('/', "-"));
+        }
+    }
+}
+
 fn main_job(habits: u8, code: Code, all_screens: bool) {
     let world = World::new(Engine::Sled);
     let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };

@@ -227,6 +227,23 @@ fn the_keyring_opens_allod_after_a_restart_for_as_long_as_the_person_wants() {
 }
 
 #[test]
+fn the_weekly_notification_names_no_company_and_no_amount() {
+    let world = World::new(Engine::Sled);
+    let mut desktop = Desktop::new(&world, "ana");
+    let Some(session) = Session::begin(&mut desktop).filter(|_| has_tool("faketime")) else { return };
+    desktop.node.init(&["--no-passphrase"]);
+    desktop.node.start();
+    let paid = "2029-03-01;PRLV CLINIQUE DU PARC;-390,00;EUR\n2030-03-01;PRLV CLINIQUE DU PARC;-390,00;EUR\n";
+    super::insights::bring_statement(&world, &desktop.node, paid);
+    desktop.node.stop();
+    desktop.environment.extend(super::insights::clock_at("2031-02-03"));
+    restart(&desktop);
+    assert_eq!(session.click(), "One thing this week | A contract renews on 1 March.");
+    assert!(desktop.opened().contains("%2Finsights%2F"));
+    assert!(fs::read_to_string(desktop.node.home.join("page.toml")).unwrap().contains("reminded = \"2031-02-03"));
+}
+
+#[test]
 fn a_notification_tells_that_a_deadline_is_near() {
     let world = World::new(Engine::Sled);
     let mut desktop = Desktop::new(&world, "ana");

@@ -130,6 +130,21 @@ fn counts_and_monthly_sums_are_right_to_the_cent() {
         (value("date")[5..7].parse().unwrap(), (value("amount").parse::<f64>().unwrap() * 100.0).round() as i64)
     });
     assert_eq!(by_month(found), by_month(ledger.iter().map(|payment| (payment.month, payment.cents))));
+
+    // SQL and the insights come to the same sums.
+    let cents = |sum: &serde_json::Value| {
+        let (whole, fraction) = sum.as_str().map(|sum| sum.split_once('.').unwrap_or((sum, ""))).unwrap();
+        format!("{whole}{fraction:0<2}").parse::<i64>().unwrap()
+    };
+    let spent =
+        by_month(ledger.iter().filter(|payment| payment.cents < 0).map(|payment| (payment.month, -payment.cents)));
+    let rows =
+        alice.items("query 'SELECT -sum(amount) AS out FROM transaction WHERE amount < 0 GROUP BY substr(date, 1, 7)'");
+    let sums = alice.items("insights spend");
+    for (month, (_, expected)) in spent {
+        let of_month = sums.iter().filter(|sum| sum["from"] == format!("2026-{month:02}-01"));
+        assert_eq!([of_month.map(|sum| cents(&sum["value"])).sum(), cents(&rows[month - 1]["out"])], [expected; 2]);
+    }
 }
 
 /// The count and the sum of each month.

@@ -21,6 +21,7 @@ mod desktop;
 mod domain;
 mod faults;
 mod home;
+mod insights;
 mod ledger;
 mod lending;
 mod page;

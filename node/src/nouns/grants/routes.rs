@@ -374,6 +374,10 @@ async fn give_back(
             return Err(unexpected("remove gift"));
         };
         *sum += removed;
+        if removed > 0 {
+            // The index is filled again, without what was removed.
+            *api.index().lock().await = None;
+        }
         after = next;
         if after.is_none() {
             break;

@@ -62,6 +62,7 @@ status-due-value = { $due } { $due ->
  } to send
 status-store = On disk
 status-store-value = { $kib } KiB
+status-index = Search index
 status-memory = Memory
 check-ok = ok: { $name }: { $detail }
 check-not-ok = not ok: { $name }: { $detail }

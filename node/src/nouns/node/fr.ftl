@@ -62,6 +62,7 @@ status-due-value = { $due } { $due ->
  } à envoyer
 status-store = Sur le disque
 status-store-value = { $kib } Kio
+status-index = Index de recherche
 status-memory = Mémoire
 check-ok = ok : { $name } : { $detail }
 check-not-ok = à voir : { $name } : { $detail }

@@ -72,6 +72,9 @@ pub struct StatusJson {
     pub vault: String,
     pub store: StoreJson,
     pub rss_bytes: u64,
+    /// The part of that memory which the search index takes; absent while it is being filled or used.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub index_bytes: Option<u64>,
     pub process: u32,
     /// A disk that is nearly full, or what went wrong last with a peer that is not connected; that is only looked for where there are few.
     pub last_problem: Option<ProblemJson>,
@@ -135,6 +138,7 @@ async fn status(State(api): State<Api>) -> Reply<StatusJson> {
         vault: if counts.is_some() { "open".into() } else { "sealed".into() },
         store: StoreJson { engine: store.engine.into(), bytes: store.size_bytes },
         rss_bytes: hygiene::resident_bytes(),
+        index_bytes: api.index().try_lock().ok().and_then(|index| index.as_ref()?.bytes().ok()),
         process: std::process::id(),
         last_problem,
     }))

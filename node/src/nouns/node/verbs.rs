@@ -213,6 +213,7 @@ pub async fn status(session: &Session, _: NoArgs) -> Done {
         ("status-due", counted("status-due-value", &[("due", status.due)])),
         ("status-store", size(status.store.bytes)),
         ("status-memory", size(status.rss_bytes)),
+        ("status-index", status.index_bytes.map(size).unwrap_or_default()),
     ])?;
     if paired.is_some_and(|paired| paired > 0) {
         let peers = session.get(&Url::new("/v1/peers")).await?;

@@ -1,21 +1,25 @@
 //! `/v1/search`, `/v1/kinds`: finding own values, and how much there is.
 
 use allod_protocol::{
-    command::{Answer, Command, Page},
-    path::{FieldName, Path, RecordPath},
+    command::{Answer, Command, ExportedRecord, FieldView, Page},
+    path::{FieldName, RecordPath},
+    record,
+    task::Task,
+    tx::{Stop, Tx},
 };
 use axum::{Json, extract::State};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use tokio::sync::MutexGuard;
 use utoipa::ToSchema;
 use utoipa_axum::{router::OpenApiRouter, routes};
 
+use super::{routes::read_kind, search_lent::LentSearch};
 use crate::{
     api::{
         Api,
         errors::{ErrorJson, unexpected},
-        input::{Parameters, PathPart, bad_parameter},
-        reply::{Items, Reply},
+        input::{Parameters, PathPart, bad_parameter, read_purpose},
+        reply::{Items, Reply, known_time},
     },
     failure::{Failure, NodeRefusal},
     index::{Found, Index},
@@ -31,22 +35,33 @@ pub fn routes() -> OpenApiRouter<Api> {
 }
 
 /// A field that was found.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct FoundJson {
-    path: String,
+    pub path: String,
     /// What the record is called, where the value does not say it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    record: Option<String>,
-    value: serde_json::Value,
+    pub record: Option<String>,
+    pub value: serde_json::Value,
     r#type: String,
     at: String,
     source: String,
+    /// Who lends it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    peer: Option<String>,
+}
+
+impl From<FieldView> for FoundJson {
+    fn from(view: FieldView) -> Self {
+        let FieldView { path, value, at, source, peer, .. } = view;
+        let r#type = value.kind_of().as_str().to_owned();
+        Self { path, record: None, value: crate::json::to_json(&value), r#type, at: known_time(at), source, peer }
+    }
 }
 
 impl From<Found> for FoundJson {
     fn from(found: Found) -> Self {
         let Found { path, record, value, value_type, at, source } = found;
-        Self { path, record, value, r#type: value_type, at, source }
+        Self { path, record, value, r#type: value_type, at, source, peer: None }
     }
 }
 
@@ -69,34 +84,75 @@ fn failed(error: rusqlite::Error) -> Failure {
 
 /// The index as records are now.
 pub async fn up_to_date(api: &Api) -> Result<MutexGuard<'_, Option<Index>>, Failure> {
-    // In a task of its own, so that the work is not lost when a caller hangs up.
-    let own = api.clone();
-    api.node().to_its_end(|_| async move { refresh(&own).await }).await?;
+    with_index(api, |_| Ok(())).await?;
     Ok(api.index().lock().await)
 }
 
-async fn refresh(api: &Api) -> Result<(), Failure> {
-    let mut held = api.index().lock().await;
-    if held.is_none() {
-        api.take_stale().await;
-        *held = Some(filled(api).await?);
+/// Works with the index as records are now, on a thread that may block. If an update fails, the index is filled anew next time.
+pub async fn with_index<T: Send + 'static>(
+    api: &Api,
+    work: impl FnOnce(&mut Index) -> rusqlite::Result<T> + Send + 'static,
+) -> Result<T, Failure> {
+    let own = api.clone();
+    // In a task of its own, so that the index is not lost when a caller hangs up.
+    let done = api.node().to_its_end(|_| async move {
+        let mut held = own.index().lock().await;
+        let mut index = refreshed(&own, held.take()).await?;
+        let worked = tokio::task::spawn_blocking(move || (work(&mut index), index));
+        let (outcome, index) = worked.await.map_err(|_| unexpected("index"))?;
+        *held = Some(index);
+        outcome.map_err(failed)
+    });
+    done.await
+}
+
+async fn refreshed(api: &Api, index: Option<Index>) -> Result<Index, Failure> {
+    let (written, given) = (api.take_stale().await, api.ring().changes.take_given());
+    let Some(mut index) = index else { return filled(api).await };
+    let mut stale: Vec<Stale> = written.iter().flat_map(|record| record.parse()).map(Stale::Path).collect();
+    stale.extend(given.into_iter().map(Stale::Key));
+    for some in stale.chunks(PAGE_RECORDS) {
+        index = put(index, api.run(ReadAgain(some.to_vec())).await?.0).await?;
     }
-    let index = held.as_mut().expect("it was filled");
-    for record in api.take_stale().await {
-        let path: RecordPath = record.parse().map_err(|_| unexpected("index"))?;
-        index.forget(&record).map_err(failed)?;
-        let Ok(Answer::Fields(fields)) = api.ask(Command::get(vec![Path::Record(path.clone())], None)).await else {
-            // It was removed.
-            continue;
-        };
-        let named = |view: allod_protocol::command::FieldView| {
-            let name = FieldName::parse(view.path.rsplit('/').next()?).ok()?;
-            Some((name, view))
-        };
-        let fields = fields.into_iter().filter_map(named).collect();
-        index.put(&[allod_protocol::command::ExportedRecord { record: path, fields, about: None }]).map_err(failed)?;
+    Ok(index)
+}
+
+/// A record that has changed, by its path or by its key in the store.
+#[derive(Clone, Debug)]
+enum Stale {
+    Path(RecordPath),
+    Key(Vec<u8>),
+}
+
+/// Reads records as they are now. One that was removed has no fields.
+#[derive(Debug)]
+struct ReadAgain(Vec<Stale>);
+
+impl Task for ReadAgain {
+    type Output = Vec<ExportedRecord>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let named = |view: FieldView| Some((FieldName::parse(view.path.rsplit('/').next()?).ok()?, view));
+        let mut records = Vec::new();
+        for stale in self.0 {
+            let path = match stale {
+                Stale::Path(path) => Some(path),
+                Stale::Key(key) => record::stored_at(tx, &key)?,
+            };
+            let Some(record) = path else { continue };
+            let fields = match record::fields(tx, &record) {
+                Err(Stop::Refused(_)) => Vec::new(),
+                fields => fields?.into_iter().filter_map(named).collect(),
+            };
+            records.push(ExportedRecord { record, fields, about: None });
+        }
+        Ok(records)
     }
-    Ok(())
+}
+
+async fn put(mut index: Index, records: Vec<ExportedRecord>) -> Result<Index, Failure> {
+    let put = tokio::task::spawn_blocking(move || index.put(&records).map(|()| index));
+    put.await.map_err(|_| unexpected("index"))?.map_err(failed)
 }
 
 async fn filled(api: &Api) -> Result<Index, Failure> {
@@ -107,8 +163,7 @@ async fn filled(api: &Api) -> Result<Index, Failure> {
         let Answer::Exported(listing) = api.ask(Command::Export { kind: None, page }).await? else {
             return Err(unexpected("export"));
         };
-        let put = tokio::task::spawn_blocking(move || index.put(&listing.items).map(|()| index));
-        index = put.await.map_err(|_| unexpected("index"))?.map_err(failed)?;
+        index = put(index, listing.items).await?;
         after = listing.next;
         if after.is_none() {
             return Ok(index);
@@ -118,21 +173,33 @@ async fn filled(api: &Api) -> Result<Index, Failure> {
 
 /// Fills the index before anybody asks; a locked node has none.
 pub async fn prepare(api: Api) {
-    let _ = up_to_date(&api).await;
+    let _ = with_index(&api, Index::books).await;
 }
 
-/// Own values in which these words stand, best first. Nothing that others lend.
+/// Own values in which these words stand, best first. With `from`, what that peer lends; each value then counts as a read.
 #[utoipa::path(get, path = "/v1/search", tag = "records",
-    params(("q" = String, Query), ("kind" = Option<String>, Query), ("limit" = Option<usize>, Query)),
+    params(("q" = String, Query), ("kind" = Option<String>, Query), ("from" = Option<String>, Query),
+        ("purpose" = Option<String>, Query), ("limit" = Option<usize>, Query), ("after" = Option<usize>, Query)),
     responses((status = 200, body = Items<FoundJson>), (status = "default", body = ErrorJson)))]
 async fn search(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<FoundJson>> {
     let text = parameters.one("q")?.ok_or_else(|| bad_parameter("q", "is missing"))?;
-    let kind = parameters.one("kind")?;
+    let kind = parameters.one("kind")?.as_deref().map(read_kind).transpose()?;
+    let from = parameters.one("from")?;
+    let purpose = parameters.one("purpose")?.as_deref().map(read_purpose).transpose()?;
     let limit = parameters.read("limit", "a number")?.unwrap_or(50).min(FOUND_MAX);
+    let skip: usize = parameters.read("after", "a cursor")?.unwrap_or(0);
     parameters.finish()?;
-    let index = up_to_date(&api).await?;
-    let found = index.as_ref().map(|index| index.search(&text, kind.as_deref(), limit)).transpose().map_err(failed)?;
-    Ok(Json(Items::all(found.unwrap_or_default())))
+    let end = skip.saturating_add(limit);
+    let (items, has_more) = if let Some(peer) = from {
+        let (found, has_more) = LentSearch { peer, text, kind, purpose, after: None }.read(&api, skip, limit).await?;
+        (found.into_iter().map(Into::into).collect(), has_more)
+    } else {
+        let kind = kind.map(|kind| kind.to_string());
+        let found = with_index(&api, move |index| index.search(&text, kind.as_deref(), end.saturating_add(1))).await?;
+        let has_more = found.len() > end;
+        (found.into_iter().take(end).skip(skip).map(Into::into).collect(), has_more)
+    };
+    Ok(Json(Items { items, next: has_more.then(|| end.to_string()) }))
 }
 
 /// Each kind with how many records it has.

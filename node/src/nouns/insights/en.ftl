@@ -1,0 +1,195 @@
+## Help
+
+help-search = Finds words in your own things, best match first
+help-search-text = Words, or their first letters; accents and capitals don’t matter
+help-search-from = Search what this company or person lends you; each value shown counts as a use
+help-search-purpose = What you read it for; needed if it is lent for several purposes
+help-search-limit = Show at most N values [default: 50]
+help-search-more = A search finds up to 2,000 of your own values; allod query finds all. What is lent to you by reference has no copy here, so it is not searched.
+help-query = Reads your own records with SQL
+help-query-sql = One SELECT, as SQLite reads it
+help-query-more = Each kind is a table and each thing a column, with id first. sum() is exact, except in a query with OVER. To see the tables: allod query "SELECT sql FROM sqlite_schema"
+help-insights = Shows what you spent and used, and what renews
+help-insights-what = spend, renews, energy, steps, or a company’s name [default: spend]
+help-insights-since = The first day: a date, or how long ago (90d)
+help-insights-until = The last day
+help-insights-by = day, month or year [default: month; year for a company]
+help-insights-more = { insights-guessed } Each currency is added up by itself.
+
+## Refusals, and empty answers
+
+node-bad-query = SQLite can’t run this query: { $why }.
+    .try = allod query "SELECT sql FROM sqlite_schema"
+node-query-only-reads = A query is one SELECT, and can only read.
+    .try = allod query "SELECT name, city FROM contact"
+node-query-too-large = This query needs too much time or memory, so Allod stopped it.
+    .try = ask for fewer rows, with WHERE or LIMIT
+node-never-paid = None of your payments went to "{ $name }".
+    .try = allod search { $name }
+insights-renews-no-period = The list of contracts takes no --since, --until or --by.
+    .try = allod insights renews
+search-nothing = Nothing was found. Try fewer words or letters.
+search-nothing-lent = Nothing was found in the copies that you may read now.
+query-nothing = No row matches.
+insights-none-spend = There are no payments yet. To get a file from your bank: allod import --how
+insights-none-energy = There are no meter readings yet. To get a file of them: allod import --how
+insights-none-steps = There are no steps yet. Bring in a table with the columns date and steps: allod import FILE --kind steps
+insights-none-then = There is nothing for these days.
+insights-none-renews = Allod needs three months of payments to find a monthly contract, and two years for a yearly one. It has found none so far.
+insights-empty = Bring in a file from your bank or your electricity supplier. You then see where your money goes, what renews and what became dearer.
+insights-no-readings = There are no meter readings yet. Your supplier’s website has them as a file.
+
+## Spending
+
+insights-place = Insights
+insights-title = Your year in figures
+insights-lead = Worked out on this computer from your own files. Nobody else sees it.
+insights-missing = Missing something?
+insights-as-table = The same as a table
+insights-months = Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec
+insights-spent = You spent { $amount } in { $month }
+insights-spent-so-far = You have spent { $amount } so far in { $month }
+insights-total = You spent { $amount } in { $count ->
+        [one] one payment
+       *[other] { $count } payments
+    }.
+insights-average = The dotted line is the average of the earlier months: { $amount }.
+insights-no-currency = The file of these payments names no currency.
+insights-by-month = Spending by month
+insights-by-category = Where the money went
+insights-guessed = Categories are guessed from your bank’s labels. Transfers to your savings are left out, and refunds are not taken off.
+insights-week = You spent { $amount } in the week to { $day }
+insights-week-count = Your bank’s files show { $count ->
+        [one] one payment
+       *[other] { $count } payments
+    }.
+insights-week-most = The largest part went to { $name }.
+insights-stale = Bring in a newer file to see what came since.
+
+## Contracts
+
+insights-contracts = { $count ->
+        [0] No regular payments so far
+        [one] You have one regular payment
+       *[other] You have { $count } regular payments
+    }
+insights-renew-soon = { $count ->
+        [one] One contract renews
+       *[other] { $count } contracts renew
+    } within two months
+insights-renews-lead = Allod reads this from your payments. No company tells it.
+insights-renews = { $name } renews for { $months ->
+        [12] a year
+       *[other] { $months } months
+    }
+insights-renews-on = about { $amount } on <b>{ $day }</b>
+insights-renews-why = Your payments suggest it: you pay { $months ->
+        [12] once a year
+       *[other] every { $months } months
+    }, and last paid { $amount } on { $day }.
+insights-price = { $amount } { $months ->
+        [1] a month
+        [12] a year
+       *[other] every { $months } months
+    }
+insights-end-it = Write to end it
+insights-keep = I want to keep it
+insights-kept = You keep { $name }. Allod will remind you before the renewal after this one.
+page-kind-renewal = Contracts that you keep
+insights-dearer = { $name } became dearer
+insights-dearer-by = <b>{ $amount } more</b> a year
+insights-dearer-why = You have paid { $price } since { $day }. Before, it was { $before }.
+insights-dearer-title = What became dearer
+insights-dearer-count = and { $count } became dearer
+insights-rose = on { $day }, from { $before }
+insights-all-title = All your regular payments
+insights-all-cost = { $count ->
+        [one] It costs
+       *[other] These { $count } cost
+    } you about { $amount } a month.
+insights-all-caption = By what they cost a year
+insights-notice = One thing this week
+insights-notice-renews = A contract renews on { $day }.
+insights-notice-dearer = A contract became dearer.
+
+## One company
+
+insights-charged = You have paid { $name } { $amount } since { $year }
+insights-you-pay = You pay about { $price }.
+insights-each-by-year = An average payment to { $name }, year by year
+insights-total-by-year = What you paid { $name } each year
+insights-can-do = What you can do
+insights-see-payments = Find its payments
+insights-see-company = See what { $name } has about you
+
+## Energy
+
+insights-used = { $group ->
+        [electricity] You used { $amount } of electricity
+        [steps] You walked { $amount }
+       *[other] { $what }: { $amount }
+    } in { $month }
+insights-used-by-month = { $what } by month
+insights-beside = See it beside the year before
+insights-way = { $percent }% { $way ->
+        [less] less
+       *[more] more
+    }
+insights-against = { $percent ->
+        [0] { $what }: about the same as
+       *[other] { insights-differs } than
+    } in { $year }
+insights-differs = { $group ->
+        [electricity] You used { insights-way } electricity
+       *[other] { $what }: { insights-way }
+    }
+insights-against-line = { $amount } in { $year } and { $before } the year before, over the { $days ->
+        [one] one day
+       *[other] { $days } days
+    } with readings in both years.
+insights-one-year = Bring in the readings of the year before, and Allod compares the two.
+insights-pairs = Each pair: { $before } on the left, { $year } on the right.
+insights-sources = Where the figures come from
+insights-unit-steps = steps
+
+## Columns and groups
+
+insights-column-months = In { $count } { $count ->
+        [one] month
+       *[other] months
+    }
+insights-column-day = Day
+insights-column-month = Month
+insights-column-year = Year
+insights-column-spent = Spent
+insights-column-amount = Amount
+insights-column-before = A year before
+insights-column-category = Category
+insights-column-company = Paid to
+insights-column-next = Expected
+insights-column-yearly = A year
+insights-column-payments = Payments
+insights-column-price = Price
+insights-column-rose = Became dearer
+insights-group-cash = Cash
+insights-group-taxes = Taxes
+insights-group-insurance = Insurance
+insights-group-home = Housing
+insights-group-energy = Energy and water
+insights-group-phone = Phone and internet
+insights-group-restaurants = Eating out
+insights-group-groceries = Groceries
+insights-group-transport = Transport
+insights-group-travel = Travel
+insights-group-health = Health
+insights-group-leisure = Leisure
+insights-group-shopping = Shopping
+insights-group-bank = Bank fees
+insights-group-transfers = Transfers
+insights-group-other = Other
+insights-group-electricity = Electricity
+insights-group-gas = Gas
+insights-group-water = Water
+insights-group-fed-in = Electricity fed in
+insights-group-net = Net electricity
+insights-group-steps = Steps

@@ -1,0 +1,195 @@
+## Help
+
+help-search = Cherche des mots dans vos informations, le meilleur résultat d’abord
+help-search-text = Des mots, ou leurs premières lettres ; accents et majuscules ne comptent pas
+help-search-from = Chercher dans ce que cette entreprise ou personne vous prête ; chaque valeur affichée compte comme une utilisation
+help-search-purpose = Pourquoi vous le lisez ; nécessaire si c’est prêté pour plusieurs usages
+help-search-limit = Afficher au plus N valeurs [par défaut : 50]
+help-search-more = Une recherche trouve jusqu’à 2 000 de vos valeurs ; allod query les trouve toutes. Ce qui vous est prêté par référence n’a pas de copie ici et n’est donc pas parcouru.
+help-query = Lit vos fiches avec SQL
+help-query-sql = Un seul SELECT, tel que SQLite le comprend
+help-query-more = Chaque sorte de fiche est une table et chaque information une colonne, id en premier. sum() est exact, sauf dans une requête avec OVER. Pour voir les tables : allod query "SELECT sql FROM sqlite_schema"
+help-insights = Montre vos dépenses, votre consommation et ce qui se renouvelle
+help-insights-what = spend (dépenses), renews (contrats), energy, steps (pas), ou le nom d’une entreprise [par défaut : spend]
+help-insights-since = Le premier jour : une date, ou une durée écoulée (90d)
+help-insights-until = Le dernier jour
+help-insights-by = day (jour), month (mois) ou year (année) [par défaut : month ; year pour une entreprise]
+help-insights-more = { insights-guessed } Chaque devise est additionnée à part.
+
+## Refusals, and empty answers
+
+node-bad-query = SQLite ne peut pas exécuter cette requête : { $why }.
+    .try = allod query "SELECT sql FROM sqlite_schema"
+node-query-only-reads = Une requête est un seul SELECT, et ne peut que lire.
+    .try = allod query "SELECT name, city FROM contact"
+node-query-too-large = Cette requête demande trop de temps ou de mémoire : Allod l’a arrêtée.
+    .try = demandez moins de lignes, avec WHERE ou LIMIT
+node-never-paid = Aucun de vos paiements n’est allé à « { $name } ».
+    .try = allod search { $name }
+insights-renews-no-period = La liste des contrats ne prend ni --since, ni --until, ni --by.
+    .try = allod insights renews
+search-nothing = Rien n’a été trouvé. Essayez avec moins de mots ou de lettres.
+search-nothing-lent = Rien n’a été trouvé dans les copies que vous pouvez lire en ce moment.
+query-nothing = Aucune ligne ne correspond.
+insights-none-spend = Il n’y a pas encore de paiements. Pour obtenir un fichier de votre banque : allod import --how
+insights-none-energy = Il n’y a pas encore de relevés de compteur. Pour en obtenir : allod import --how
+insights-none-steps = Aucun pas n’est encore enregistré. Ajoutez un tableau avec les colonnes date et steps : allod import FICHIER --kind steps
+insights-none-then = Il n’y a rien pour cette période.
+insights-none-renews = Il faut trois mois de paiements pour repérer un contrat mensuel, et deux ans pour un contrat annuel. Allod n’en a pas encore trouvé.
+insights-empty = Ajoutez un fichier de votre banque ou de votre fournisseur d’électricité. Vous verrez où va votre argent, ce qui se renouvelle et ce qui a augmenté.
+insights-no-readings = Il n’y a pas encore de relevés de compteur. Vous pouvez les télécharger sur le site de votre fournisseur.
+
+## Spending
+
+insights-place = En chiffres
+insights-title = Votre année en chiffres
+insights-lead = Calculé sur cet ordinateur à partir de vos fichiers. Personne d’autre ne le voit.
+insights-missing = Il manque quelque chose ?
+insights-as-table = Les mêmes chiffres en tableau
+insights-months = janv.|févr.|mars|avr.|mai|juin|juil.|août|sept.|oct.|nov.|déc.
+insights-spent = Vous avez dépensé { $amount } en { $month }
+insights-spent-so-far = Vous avez dépensé { $amount } jusqu’ici en { $month }
+insights-total = Vous avez dépensé { $amount } en { $count ->
+        [one] un paiement
+       *[other] { $count } paiements
+    }.
+insights-average = La ligne pointillée est la moyenne des mois précédents : { $amount }.
+insights-no-currency = Le fichier de ces paiements n’indique pas de devise.
+insights-by-month = Dépenses par mois
+insights-by-category = Où est allé l’argent
+insights-guessed = Les catégories sont déduites des libellés de votre banque. Les virements vers votre épargne et les remboursements ne sont pas comptés.
+insights-week = Vous avez dépensé { $amount } en sept jours, jusqu’au { $day }
+insights-week-count = Vos relevés montrent { $count ->
+        [one] un paiement
+       *[other] { $count } paiements
+    }.
+insights-week-most = La plus grosse part est allée à { $name }.
+insights-stale = Ajoutez un relevé plus récent pour voir la suite.
+
+## Contracts
+
+insights-contracts = { $count ->
+        [0] Pas encore de paiement régulier
+        [one] Vous avez un paiement régulier
+       *[other] Vous avez { $count } paiements réguliers
+    }
+insights-renew-soon = { $count ->
+        [one] Un contrat se renouvelle
+       *[other] { $count } contrats se renouvellent
+    } d’ici deux mois
+insights-renews-lead = Allod le déduit de vos paiements. Aucune entreprise ne le lui dit.
+insights-renews = { $name } se renouvelle pour { $months ->
+        [12] un an
+       *[other] { $months } mois
+    }
+insights-renews-on = environ { $amount } le <b>{ $day }</b>
+insights-renews-why = Vos paiements le laissent penser : vous payez { $months ->
+        [12] une fois par an
+       *[other] tous les { $months } mois
+    }, la dernière fois { $amount } le { $day }.
+insights-price = { $amount } { $months ->
+        [1] par mois
+        [12] par an
+       *[other] tous les { $months } mois
+    }
+insights-end-it = Écrire pour résilier
+insights-keep = Je le garde
+insights-kept = Vous gardez { $name }. Allod vous préviendra avant le renouvellement suivant.
+page-kind-renewal = Contrats que vous gardez
+insights-dearer = { $name } a augmenté
+insights-dearer-by = <b>{ $amount } de plus</b> par an
+insights-dearer-why = Vous payez { $price } depuis le { $day }. Avant, c’était { $before }.
+insights-dearer-title = Ce qui a augmenté
+insights-dearer-count = et { $count } { $count ->
+        [one] a
+       *[other] ont
+    } augmenté
+insights-rose = le { $day } ; avant : { $before }
+insights-all-title = Tous vos paiements réguliers
+insights-all-cost = { $count ->
+        [one] Il vous coûte
+       *[other] Ces { $count } paiements vous coûtent
+    } environ { $amount } par mois.
+insights-all-caption = Classés par coût annuel
+insights-notice = Une chose cette semaine
+insights-notice-renews = Un contrat se renouvelle le { $day }.
+insights-notice-dearer = Un contrat a augmenté.
+
+## One company
+
+insights-charged = Vous avez payé { $amount } à { $name } depuis { $year }
+insights-you-pay = Vous payez environ { $price }.
+insights-each-by-year = Le paiement moyen à { $name }, année par année
+insights-total-by-year = Ce que vous avez payé à { $name } chaque année
+insights-can-do = Ce que vous pouvez faire
+insights-see-payments = Retrouver ces paiements
+insights-see-company = Voir ce que { $name } a sur vous
+
+## Energy
+
+insights-used = { $group ->
+        [electricity] Vous avez consommé { $amount } d’électricité
+        [steps] Vous avez fait { $amount }
+       *[other] { $what } : { $amount }
+    } en { $month }
+insights-used-by-month = { $what } par mois
+insights-beside = Comparer avec l’année précédente
+insights-way = { $percent } % de { $way ->
+        [less] moins
+       *[more] plus
+    }
+insights-against = { $percent ->
+        [0] { $what } : à peu près autant
+       *[other] { insights-differs }
+    } qu’en { $year }
+insights-differs = { $group ->
+        [electricity] En électricité, vous avez consommé { insights-way }
+       *[other] { $what } : { insights-way }
+    }
+insights-against-line = { $amount } en { $year } contre { $before } un an plus tôt, sur { $days ->
+        [one] le seul jour relevé
+       *[other] les { $days } jours relevés
+    } les deux années.
+insights-one-year = Ajoutez les relevés de l’année précédente : Allod comparera les deux.
+insights-pairs = Pour chaque mois : { $before } à gauche, { $year } à droite.
+insights-sources = D’où viennent ces chiffres
+insights-unit-steps = pas
+
+## Columns and groups
+
+insights-column-months = Sur { $count } mois
+insights-column-day = Jour
+insights-column-month = Mois
+insights-column-year = Année
+insights-column-spent = Dépensé
+insights-column-amount = Quantité
+insights-column-before = Un an plus tôt
+insights-column-category = Catégorie
+insights-column-company = Payé à
+insights-column-next = Prévu le
+insights-column-yearly = Par an
+insights-column-payments = Paiements
+insights-column-price = Prix
+insights-column-rose = A augmenté
+insights-group-cash = Espèces
+insights-group-taxes = Impôts
+insights-group-insurance = Assurances
+insights-group-home = Logement
+insights-group-energy = Énergie et eau
+insights-group-phone = Téléphone et internet
+insights-group-restaurants = Restaurants
+insights-group-groceries = Courses
+insights-group-transport = Transports
+insights-group-travel = Voyages
+insights-group-health = Santé
+insights-group-leisure = Loisirs
+insights-group-shopping = Achats
+insights-group-bank = Frais bancaires
+insights-group-transfers = Virements
+insights-group-other = Autres
+insights-group-electricity = Électricité
+insights-group-gas = Gaz
+insights-group-water = Eau
+insights-group-fed-in = Électricité injectée
+insights-group-net = Électricité nette
+insights-group-steps = Pas

@@ -1,0 +1,324 @@
+//! Insights on the page: the year in figures, what renews, what a company charged, and energy against last year.
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use axum::{
+    Router,
+    extract::Path,
+    response::{IntoResponse, Redirect},
+    routing::get,
+};
+use maud::{Markup, html};
+use rust_decimal::Decimal;
+use serde::Deserialize;
+use serde_json::json;
+
+use super::{
+    chart::{Chart, Column, table},
+    figures::{Series, day, group_name, measure, money, month, month_name, months_before, number},
+    news::{self, KEPT, charges_path},
+    routes::{By, ContractJson, InsightsJson, MeterJson, SumJson},
+};
+use crate::{
+    client::Url,
+    page::{
+        Page,
+        data::{indexed, places},
+        door::Guest,
+        frame::{Room, Sent, Shown, Trouble, back, company_path},
+        json::items,
+        speech::{Speech, bdi},
+    },
+};
+
+/// How far the list of contracts looks ahead for renewals, and back for higher prices. Days.
+const AHEAD: i64 = 61;
+const BACK: i64 = 365;
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/insights", get(year))
+        .route("/insights/renews", get(renews).post(keep))
+        .route("/insights/energy", get(energy))
+        .route("/insights/{name}", get(charges))
+}
+
+async fn overview(guest: &Guest) -> Result<InsightsJson, Trouble> {
+    Ok(InsightsJson::deserialize(indexed(guest, &Url::new("/v1/insights/overview")).await?).unwrap_or_default())
+}
+
+async fn sums(guest: &Guest, of: &str, by: By) -> Result<Vec<SumJson>, Trouble> {
+    let answer = guest.get(&Url::new("/v1/insights").with("of", of).with("by", by.word())).await?;
+    Ok(items(&answer).iter().flat_map(SumJson::deserialize).collect())
+}
+
+fn titles(speech: &Speech, columns: &[&str]) -> Vec<String> {
+    columns.iter().map(|column| speech.text(&format!("insights-column-{column}"), [])).collect()
+}
+
+async fn year(guest: Guest) -> Shown {
+    let contracts = overview(&guest).await?.contracts;
+    let spent = sums(&guest, "spend", By::Month).await?;
+    let mut measured = sums(&guest, "energy", By::Month).await?;
+    measured.extend(sums(&guest, "steps", By::Month).await?);
+    let speech = &guest.speech;
+    let dearer = contracts.iter().filter(|contract| contract.rose_within(speech, BACK)).count();
+    let content = html! {
+        div.top { h1 { (speech.word("insights-title")) } (places(speech, "/insights")) p.lead { (speech.word("insights-lead")) } }
+        @if !contracts.is_empty() {
+            ul.ledger { li { div.row {
+                a href="/insights/renews" { (renews_title(speech, &contracts)) }
+                @if dearer > 0 { span.end.soft { (speech.say("insights-dearer-count", [("count", dearer.into())])) } }
+            } } }
+        }
+        @for series in Series::by_unit(&spent) { (spending(speech, &series)) }
+        @for series in Series::by_group(&measured) { (usage(speech, &series)) }
+        @if spent.is_empty() && measured.is_empty() { (nothing_yet(speech, "insights-empty")) } @else {
+            p.soft { (speech.word("insights-missing")) " " a href="/import" { (speech.word("page-data-import")) } }
+        }
+    };
+    Ok(guest.screen(Room::Data, &speech.text("insights-place", []), &content))
+}
+
+fn nothing_yet(speech: &Speech, id: &str) -> Markup {
+    html! { p { (speech.word(id)) } div.actions { a.button href="/import" { (speech.word("page-data-import")) } } }
+}
+
+/// The last twelve months, or as many as there are.
+fn months(speech: &Speech, series: &Series<'_>) -> Vec<Column> {
+    let periods = series.periods();
+    let firsts = (0..12).rev().map(|ago| months_before(series.last(), ago));
+    let column = |first| Column {
+        short: month_name(speech, "insights-months", first),
+        long: month(speech, first),
+        values: vec![periods.get(&first).copied()],
+    };
+    firsts.skip_while(|first| !periods.contains_key(first)).map(column).collect()
+}
+
+fn spending(speech: &Speech, series: &Series<'_>) -> Markup {
+    let (last, columns) = (series.last(), months(speech, series));
+    let written = |amount| money(speech, amount, series.unit);
+    // The last month may not be whole, so the average is of the others.
+    let earlier: Vec<Decimal> = columns.iter().rev().skip(1).filter_map(|column| column.values[0]).collect();
+    let average =
+        (earlier.len() > 1).then(|| (earlier.iter().sum::<Decimal>() / Decimal::from(earlier.len())).round_dp(2));
+    let latest: BTreeMap<_, _> = series.groups(last).into_iter().collect();
+    let row = |(group, total)| {
+        (
+            html! { (group_name(speech, group)) },
+            vec![written(latest.get(group).copied().unwrap_or_default()), written(total)],
+        )
+    };
+    let rows = series.groups(months_before(last, 11)).into_iter().map(row).collect();
+    let span = speech.text("insights-column-months", [("count", columns.len().into())]);
+    let heads = [speech.text("insights-column-category", []), month(speech, last), span];
+    let is_running = last == speech.day_ahead(0).first_of_month();
+    let title = [("amount", written(latest.values().sum()).into()), ("month", month(speech, last).into())];
+    let chart = Chart {
+        caption: speech.text("insights-by-month", []),
+        titles: titles(speech, &["month", "spent"]),
+        columns,
+        average,
+        note: average.map(|average| speech.text("insights-average", [("amount", written(average).into())])),
+        written: &written,
+    };
+    html! {
+        section.part {
+            h2 { (speech.say(if is_running { "insights-spent-so-far" } else { "insights-spent" }, title)) }
+            @if series.unit.is_empty() { p { (speech.word("insights-no-currency")) } }
+            (chart.draw(speech))
+            (table(&speech.text("insights-by-category", []), &heads, rows))
+            p.soft.small { (speech.word("insights-guessed")) }
+        }
+    }
+}
+
+/// "You used 212 kWh of electricity in December 2026".
+pub fn used(speech: &Speech, group: &str, amount: String, day: jiff::civil::Date) -> String {
+    let (what, month) = (group_name(speech, group), month(speech, day));
+    speech.text(
+        "insights-used",
+        [("group", group.into()), ("what", what.into()), ("amount", amount.into()), ("month", month.into())],
+    )
+}
+
+fn usage(speech: &Speech, series: &Series<'_>) -> Markup {
+    let written = |amount| measure(speech, amount, series.unit);
+    let chart = Chart {
+        caption: speech.text("insights-used-by-month", [("what", group_name(speech, series.group).into())]),
+        titles: titles(speech, &["month", "amount"]),
+        columns: months(speech, series),
+        average: None,
+        note: None,
+        written: &written,
+    };
+    html! {
+        section.part {
+            h2 { (used(speech, series.group, written(series.periods()[&series.last()]), series.last())) }
+            @if series.group != "steps" { p { a href="/insights/energy" { (speech.word("insights-beside")) } } }
+            (chart.draw(speech))
+        }
+    }
+}
+
+fn renews_title(speech: &Speech, contracts: &[ContractJson]) -> String {
+    match contracts.iter().filter(|contract| contract.renews_within(speech, AHEAD)).count() {
+        0 => speech.text("insights-contracts", [("count", contracts.len().into())]),
+        soon => speech.text("insights-renew-soon", [("count", soon.into())]),
+    }
+}
+
+async fn renews(guest: Guest) -> Shown {
+    let (contracts, speech) = (overview(&guest).await?.contracts, &guest.speech);
+    let soon: Vec<_> = contracts.iter().filter(|contract| contract.renews_within(speech, AHEAD)).collect();
+    let (title, rises) = (renews_title(speech, &contracts), news::rises(speech, &contracts, BACK));
+    let content = html! {
+        (back("/insights", speech.word("insights-place")))
+        div.top { h1 { (title) } p.lead { (speech.word("insights-renews-lead")) } }
+        @if !soon.is_empty() {
+            ul.needs { @for contract in soon { (news::renewal(speech, contract).actions(news::end_it(speech, contract))) } }
+        }
+        @if !rises.is_empty() { section.part { h2 { (speech.word("insights-dearer-title")) } ul.ledger { @for rise in rises { (rise) } } } }
+        @if contracts.is_empty() { (nothing_yet(speech, "insights-none-renews")) } @else { (all_contracts(speech, &contracts)) }
+    };
+    Ok(guest.screen(Room::Data, &title, &content))
+}
+
+fn all_contracts(speech: &Speech, contracts: &[ContractJson]) -> Markup {
+    let mut sorted: Vec<_> = contracts.iter().map(|contract| (contract, contract.yearly(&contract.value))).collect();
+    sorted.sort_by_key(|&(contract, yearly)| (&contract.unit, Reverse(yearly)));
+    let totals = sorted.chunk_by(|one, other| one.0.unit == other.0.unit).map(|same| {
+        let monthly = same.iter().map(|(_, yearly)| yearly).sum::<Decimal>() / Decimal::from(12);
+        html! { (money(speech, monthly.round_dp(2), &same[0].0.unit)) }
+    });
+    let rows = sorted.iter().map(|(contract, yearly)| {
+        let name = html! { a href=(charges_path(&contract.group)) { (bdi(&contract.group)) } };
+        (name, vec![speech.date_text(day(&contract.to)), money(speech, *yearly, &contract.unit)])
+    });
+    let cost = [("count", contracts.len().into()), ("amount", speech.list(&totals.collect::<Vec<_>>()).into())];
+    html! {
+        section.part {
+            h2 { (speech.word("insights-all-title")) }
+            p { (speech.say("insights-all-cost", cost)) }
+            (table(&speech.text("insights-all-caption", []), &titles(speech, &["company", "next", "yearly"]), rows.collect()))
+        }
+    }
+}
+
+/// Notes that the person wants one renewal, so that Today stops showing it.
+async fn keep(guest: Guest, sent: Sent) -> Shown {
+    let (name, date) = (sent.one("name"), sent.one("date"));
+    let record = format!("{KEPT}/{}", crate::import::record_name(&format!("{date} {name}")));
+    let fields = [("name", "text", name), ("date", "date", date)]
+        .map(|(field, of, text)| json!({ "path": format!("{record}/{field}"), "type": of, "text": text }));
+    guest.post(&Url::new("/v1/set"), json!({ "items": fields })).await?;
+    guest.say_next(guest.speech.say("insights-kept", [("name", name.into())]));
+    Ok(Redirect::to("/").into_response())
+}
+
+async fn charges(guest: Guest, Path(name): Path<String>) -> Shown {
+    let mut contracts = overview(&guest).await?.contracts;
+    let paid = sums(&guest, &name, By::Year).await?;
+    contracts.retain(|contract| paid.iter().any(|sum| sum.group == contract.group));
+    let is_registered = guest.get(&Url::new("/v1/companies").part(&name)).await.is_ok();
+    let (speech, all) = (&guest.speech, Series::by_unit(&paid));
+    let totals: Vec<Markup> = all.iter().map(|series| html! { (money(speech, series.total(), series.unit)) }).collect();
+    let since = paid.first().map(|sum| day(&sum.from).year().to_string()).unwrap_or_default();
+    let title = [("name", (&name).into()), ("amount", speech.list(&totals).into()), ("year", since.into())];
+    let content = html! {
+        (back("/insights/renews", speech.word("insights-all-title")))
+        div.top {
+            h1 { (speech.say("insights-charged", title)) }
+            @for contract in &contracts {
+                p.lead { (news::rise(speech, contract).unwrap_or_else(|| speech.text("insights-you-pay", [("price", contract.price(speech).into())]))) }
+            }
+        }
+        @for series in Series::by_group(&paid) { section.part { (by_year(speech, &series, &contracts)) } }
+        section.part {
+            h2 { (speech.word("insights-can-do")) }
+            ul.ledger {
+                li { a href=(Url::new("/data").with("q", &name).as_str()) { (speech.word("insights-see-payments")) } }
+                @if is_registered { li { a href=(company_path(&name)) { (speech.say("insights-see-company", [("name", (&name).into())])) } } }
+            }
+            @if let Some(contract) = contracts.first() { div.actions { (news::end_it(speech, contract)) } }
+        }
+    };
+    Ok(guest.screen(Room::Data, &name, &content))
+}
+
+/// A contract's chart shows its price, because a year that has only begun would look cheap. Others show each year's total.
+fn by_year(speech: &Speech, series: &Series<'_>, contracts: &[ContractJson]) -> Markup {
+    let is_contract = contracts.iter().any(|contract| contract.group == series.group && contract.unit == series.unit);
+    let written = |amount| money(speech, amount, series.unit);
+    let year = |sum: &SumJson| day(&sum.from).year().to_string();
+    let each = |sum: &SumJson| (number(&sum.value) / Decimal::from(sum.count.max(1))).round_dp(2);
+    let column = |sum: &&SumJson| Column {
+        short: year(sum),
+        long: year(sum),
+        values: vec![Some(if is_contract { each(sum) } else { number(&sum.value) })],
+    };
+    let caption = |id| speech.text(id, [("name", series.group.into())]);
+    let drawn = caption(if is_contract { "insights-each-by-year" } else { "insights-total-by-year" });
+    let chart = Chart {
+        note: Some(drawn.clone()),
+        caption: drawn,
+        titles: titles(speech, &["year", "spent"]),
+        columns: series.sums.iter().map(column).collect(),
+        average: None,
+        written: &written,
+    };
+    let rows =
+        series.sums.iter().map(|sum| (html! { (year(sum)) }, vec![sum.count.to_string(), written(number(&sum.value))]));
+    html! {
+        (chart.draw(speech))
+        @if is_contract { (table(&caption("insights-total-by-year"), &titles(speech, &["year", "payments", "spent"]), rows.collect())) }
+    }
+}
+
+async fn energy(guest: Guest) -> Shown {
+    let meters = overview(&guest).await?.meters;
+    let measured = sums(&guest, "energy", By::Month).await?;
+    let speech = &guest.speech;
+    let content = html! {
+        (back("/insights", speech.word("insights-place")))
+        @if measured.is_empty() { div.top { h1 { (speech.word("page-kind-consumption")) } } (nothing_yet(speech, "insights-no-readings")) }
+        @for (place, series) in Series::by_group(&measured).iter().enumerate() {
+            @if let Some(meter) = meters.iter().find(|meter| meter.group == series.group && meter.unit == series.unit) {
+                @let (title, line) = meter.comparison(speech).unwrap_or_else(|| (group_name(speech, series.group), speech.text("insights-one-year", [])));
+                div.top { @if place == 0 { h1 { (title) } } @else { h2 { (title) } } p.lead { (line) } }
+                (two_years(speech, series, meter))
+            }
+        }
+    };
+    Ok(guest.screen(Room::Data, &speech.text("page-kind-consumption", []), &content))
+}
+
+fn two_years(speech: &Speech, series: &Series<'_>, meter: &MeterJson) -> Markup {
+    let (periods, december) = (series.periods(), series.last().last_of_year().first_of_month());
+    let [before, year] = [december.year() - 1, december.year()].map(|year| year.to_string());
+    let column = |first| Column {
+        short: month_name(speech, "insights-months", first),
+        long: month_name(speech, "page-months", first),
+        values: [months_before(first, 12), first].iter().map(|first| periods.get(first).copied()).collect(),
+    };
+    let written = |amount| measure(speech, amount, series.unit);
+    let chart = Chart {
+        caption: speech.text("insights-used-by-month", [("what", group_name(speech, series.group).into())]),
+        note: Some(speech.text("insights-pairs", [("before", (&before).into()), ("year", (&year).into())])),
+        titles: vec![speech.text("insights-column-month", []), before, year],
+        columns: (0..12).rev().map(|ago| column(months_before(december, ago))).collect(),
+        average: None,
+        written: &written,
+    };
+    html! {
+        section.part { (chart.draw(speech)) }
+        section.part {
+            h2 { (speech.word("insights-sources")) }
+            ul.ledger { @for one in &meter.sources { li { div.row {
+                span.yours { (one.source.split_once(':').map_or_else(|| speech.word("page-source-typed"), |(_, name)| bdi(name))) }
+                span.end.soft { (month(speech, day(&one.from))) " – " (month(speech, day(&one.to))) }
+            } } } }
+        }
+    }
+}

@@ -1,0 +1,241 @@
+//! `search`, `query` and `insights` in the terminal.
+
+use clap::Args;
+use jiff::civil::Date;
+use rust_decimal::Decimal;
+use serde_json::{Value, json};
+
+use super::{
+    figures::{Series, day, group_name, measure, money, month, months_before, number, share},
+    routes::{By, ContractJson, InsightsJson, SumJson},
+};
+use crate::{
+    cli::{
+        Session,
+        arguments::Page,
+        ending::{Done, Ending},
+        forms,
+        listing::{self, Listing, Pages, Paging},
+        screen::{Screen, Table},
+    },
+    client::Url,
+    messages::Facts,
+    nouns::records::search::FoundJson,
+    page::{json::items, speech::Speech},
+    time_text::Meaning,
+};
+
+/// Values that a search shows unless it is told otherwise, and letters of each.
+const FOUND_SHOWN: u32 = 50;
+const LETTERS_SHOWN: usize = 120;
+/// Characters of the longest bar.
+const BAR_WIDTH: usize = 30;
+
+#[derive(Args, Debug)]
+pub struct SearchArgs {
+    #[arg(required = true, value_name = "TEXT", allow_negative_numbers = true)]
+    pub text: Vec<String>,
+    #[arg(long, value_name = "KIND")]
+    pub kind: Option<String>,
+    #[arg(long, value_name = "PEER")]
+    pub from: Option<String>,
+    #[arg(long, value_name = "PURPOSE", requires = "from")]
+    pub purpose: Option<String>,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn search(session: &Session, args: SearchArgs) -> Done {
+    let url = Url::new("/v1/search").with("q", &args.text.join(" ")).with_some("kind", args.kind.as_deref());
+    let short = |text: &str| match text.char_indices().nth(LETTERS_SHOWN) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    };
+    let row = |_: &Screen, found: &FoundJson| {
+        [found.path.clone(), short(&forms::value(&found.value)), short(&forms::text(&found.record))]
+    };
+    Listing {
+        url: url.with_some("from", args.from.as_deref()).with_some("purpose", args.purpose.as_deref()),
+        paging: Paging::ByNode,
+        columns: ["column-path", "column-value", "column-record"],
+        row: &row,
+        empty: if args.from.is_some() { "search-nothing-lent" } else { "search-nothing" },
+    }
+    .show(session, &Page { limit: args.page.limit.or(Some(FOUND_SHOWN)), ..args.page })
+    .await
+}
+
+#[derive(Args, Debug)]
+pub struct QueryArgs {
+    #[arg(value_name = "SQL")]
+    pub sql: String,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn query(session: &Session, args: QueryArgs) -> Done {
+    let request = json!({ "sql": args.sql, "limit": args.page.limit, "after": args.page.after });
+    let (answer, screen) = (session.post(&Url::new("/v1/query"), request).await?, &session.screen);
+    let rows: Vec<_> = items(&answer).iter().filter_map(Value::as_object).collect();
+    let Some(first) = rows.first().filter(|_| !screen.is_json()) else {
+        return screen.json_or_say(&answer, "query-nothing", &Facts::none());
+    };
+    let cell = |value: &Value| if value.is_null() { "-".to_owned() } else { forms::value(value) };
+    let cells = rows.iter().map(|row| row.values().map(cell).collect()).collect();
+    screen.table(Table::of(first.keys().cloned().collect(), cells))?;
+    note_more(screen, answer["next"].as_str());
+    Ok(())
+}
+
+fn note_more(screen: &Screen, next: Option<&str>) {
+    if let Some(next) = next {
+        screen.note(&screen.text("more-follow", &Facts::none().text("cursor", next)));
+    }
+}
+
+#[derive(Args, Debug)]
+pub struct InsightsArgs {
+    #[arg(value_name = "WHAT")]
+    pub what: Option<String>,
+    #[arg(long, value_name = "TIME")]
+    pub since: Option<String>,
+    #[arg(long, value_name = "TIME")]
+    pub until: Option<String>,
+    #[arg(long, value_name = "PERIOD")]
+    pub by: Option<By>,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
+    let (screen, what) = (&session.screen, args.what.as_deref().unwrap_or("spend"));
+    let is_whole = args.since.is_none() && args.until.is_none();
+    if what == "renews" {
+        if !is_whole || args.by.is_some() {
+            return Err(Ending::usage("insights-renews-no-period", Facts::none()));
+        }
+        return contracts(session, &args.page).await;
+    }
+    let is_measured = matches!(what, "energy" | "steps");
+    let by = args.by.unwrap_or(if is_measured || what == "spend" { By::Month } else { By::Year });
+    let mut url = Url::new("/v1/insights").with("of", what).with("by", by.word());
+    for (option, typed, meaning) in [("--since", &args.since, Meaning::Since), ("--until", &args.until, Meaning::Until)]
+    {
+        if let Some(at) = forms::time(session, option, typed.as_deref(), meaning)?.and_then(|at| at.parse().ok()) {
+            url = url.with(&option[2..], &screen.zone().to_datetime(at).date().to_string());
+        }
+    }
+    let mut pages = Pages::new(session, url, Paging::Here, &args.page);
+    if screen.is_json() {
+        return listing::json(session, &mut pages).await;
+    }
+    let sums: Vec<SumJson> = pages.all().await?;
+    if sums.is_empty() {
+        let id = if is_whole && args.page.after.is_none() { what } else { "then" };
+        return screen.say(&format!("insights-none-{id}"), &Facts::none());
+    }
+    let charts = Charts { screen, speech: Speech::new(screen.lang()), by };
+    let mut parts = Vec::new();
+    if is_measured {
+        let overview: InsightsJson = session.fetch(&Url::new("/v1/insights/overview")).await?;
+        for series in Series::by_group(&sums) {
+            parts.push(charts.used(&series));
+            let meter = overview.meters.iter().find(|meter| meter.group == series.group && meter.unit == series.unit);
+            let comparison = meter.filter(|_| is_whole).and_then(|meter| meter.comparison(&charts.speech));
+            parts.extend(comparison.map(|(title, line)| format!("{title}.\n{line}")));
+        }
+    } else {
+        let group = if what == "spend" { "insights-column-category" } else { "insights-column-company" };
+        parts.extend(Series::by_unit(&sums).iter().map(|series| charts.spent(series, group)));
+    }
+    screen.print(&parts.join("\n\n"))?;
+    note_more(screen, pages.rest().as_deref());
+    Ok(())
+}
+
+struct Charts<'c> {
+    screen: &'c Screen,
+    speech: Speech,
+    by: By,
+}
+
+impl Charts<'_> {
+    fn period(&self, first: Date) -> String {
+        match self.by {
+            By::Day => first.to_string(),
+            By::Month => month(&self.speech, first),
+            By::Year => first.year().to_string(),
+        }
+    }
+
+    fn period_title(&self) -> String {
+        format!("insights-column-{}", self.by.word())
+    }
+
+    fn spent(&self, series: &Series<'_>, group_title: &str) -> String {
+        let written = |amount| money(&self.speech, amount, series.unit);
+        let total = [("amount", written(series.total()).into()), ("count", series.count().into())];
+        let mut title = self.speech.text("insights-total", total);
+        if series.unit.is_empty() {
+            title = format!("{title} {}", self.screen.word("insights-no-currency"));
+        }
+        let periods = series.periods().into_iter().map(|(first, sum)| (self.period(first), sum, None));
+        let groups =
+            series.groups(Date::MIN).into_iter().map(|(group, sum)| (group_name(&self.speech, group), sum, None));
+        let spent = self.screen.word("insights-column-spent");
+        let periods = self.bars(&self.period_title(), &spent, periods.collect(), &written);
+        [title, periods, self.bars(group_title, &spent, groups.collect(), &written)].join("\n\n")
+    }
+
+    fn used(&self, series: &Series<'_>) -> String {
+        let periods = series.periods();
+        let before = |first| periods.get(&months_before(first, 12)).copied().filter(|_| self.by != By::Year);
+        let rows = periods.iter().map(|(first, sum)| (self.period(*first), *sum, before(*first))).collect();
+        let written = |amount| measure(&self.speech, amount, series.unit);
+        self.bars(&self.period_title(), &group_name(&self.speech, series.group), rows, &written)
+    }
+
+    /// Rows of a name, an amount and the amount of a year before. A screen reader gets no bars.
+    fn bars(
+        &self,
+        names: &str,
+        amounts: &str,
+        rows: Vec<(String, Decimal, Option<Decimal>)>,
+        written: &dyn Fn(Decimal) -> String,
+    ) -> String {
+        let most = rows.iter().map(|(_, amount, _)| *amount).max().unwrap_or_default().max(Decimal::ZERO);
+        let widest = rows.iter().map(|(_, amount, _)| written(*amount).chars().count()).max().unwrap_or(0);
+        let (width, steps) = if self.screen.is_accessible() { (0, 0) } else { (widest, BAR_WIDTH) };
+        let aligned = |amount| format!("{:>width$}", written(amount));
+        let cells = rows.into_iter().map(|(name, amount, before)| {
+            vec![name, aligned(amount), before.map(aligned).unwrap_or_default(), "▇".repeat(share(amount, most, steps))]
+        });
+        let titles = vec![
+            self.screen.word(names),
+            amounts.to_owned(),
+            self.screen.word("insights-column-before"),
+            String::new(),
+        ];
+        self.screen.draw(Table::of(titles, cells.collect()))
+    }
+}
+
+async fn contracts(session: &Session, page: &Page) -> Done {
+    let speech = Speech::new(session.screen.lang());
+    let row = |_: &Screen, contract: &ContractJson| {
+        let rise = contract.before.as_ref().zip(contract.since.as_ref()).map(|(before, since)| {
+            let before = money(&speech, number(before), &contract.unit);
+            speech.text("insights-rose", [("before", before.into()), ("day", speech.date_text(day(since)).into())])
+        });
+        [contract.group.clone(), contract.price(&speech), speech.date_text(day(&contract.to)), rise.unwrap_or_default()]
+    };
+    Listing {
+        url: Url::new("/v1/insights/contracts"),
+        paging: Paging::Here,
+        columns: ["insights-column-company", "insights-column-price", "insights-column-next", "insights-column-rose"],
+        row: &row,
+        empty: "insights-none-renews",
+    }
+    .show(session, page)
+    .await
+}

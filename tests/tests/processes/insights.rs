@@ -1,0 +1,198 @@
+//! Search, SQL and sums over own records, and what Today makes of them week after week.
+
+use std::{fs, process::Command};
+
+use allod_tests::process::{Engine, Node, World, eventually, has_tool, http::Http, pair, until};
+use serde_json::{Value, json};
+
+/// The variables with which a daemon starts on the morning of this day.
+pub fn clock_at(day: &str) -> Vec<(String, String)> {
+    let library = Command::new("faketime").args(["-m", "now", "printenv", "LD_PRELOAD"]).output().unwrap().stdout;
+    let (library, morning) = (String::from_utf8(library).unwrap(), format!("@{day} 09:00:00"));
+    [("LD_PRELOAD", library.trim()), ("FAKETIME", &morning), ("FAKETIME_DONT_FAKE_MONOTONIC", "1"), ("TZ", "UTC")]
+        .map(|(name, value)| (name.to_owned(), value.to_owned()))
+        .to_vec()
+}
+
+fn bring(world: &World, node: &Node, name: &str, text: &str) {
+    let file = world.place().join(name);
+    fs::write(&file, text).unwrap();
+    node.does(&format!("import {}", file.display()));
+}
+
+pub fn bring_statement(world: &World, node: &Node, lines: &str) {
+    bring(world, node, "bank.csv", &format!("Date;Libellé;Montant;Devise\n{lines}"));
+}
+
+pub fn enter(node: &Node) -> Http {
+    Http::entering(node.does("open --print")["url"].as_str().unwrap())
+}
+
+/// Ana on Monday 6 January 2031, with two years of payments and readings.
+pub fn household(world: &World) -> Option<Node> {
+    if !has_tool("faketime") {
+        return None;
+    }
+    let mut ana = world.home("Ana", "person");
+    ana.environment = clock_at("2031-01-06");
+    ana.start();
+    let (mut paid, mut used) = (String::new(), "PRM;12345678901234\nDate;Valeur (en kWh)\n".to_owned());
+    for (year, phone, percent) in [(2029, 19, 100), (2030, 23, 92)] {
+        paid += &format!("{year}-03-01;PRLV SEPA SALLE OURCQ ECH/0103 REF {year};-390,00;EUR\n");
+        for month in 1..=12_u32 {
+            paid += &format!("{year}-{month:02}-05;PRLV SEPA ONDELLE REF {year}{month};-{phone},99;EUR\n");
+            paid += &format!("{year}-{month:02}-24;CB CINELUNE 23/{month:02};-9,99;EUR\n");
+            paid += &format!("{year}-{month:02}-12;CARTE X1234 MONOPRIX;-{},10;EUR\n", 200 + month * 37 % 90);
+            used += &format!("01/{month:02}/{year};{}\n", percent * (1 + month.abs_diff(7)));
+        }
+    }
+    paid += "2030-12-02;VIR LIVRET A;-500,00;EUR\n2030-12-03;VIR SALAIRE;2000,00;EUR\n2030-12-04;CB TESCO;-7,50;GBP\n";
+    bring_statement(world, &ana, &paid);
+    bring(world, &ana, "days.csv", &used);
+    Some(ana)
+}
+
+/// A screen's text without its markup, once all data is read.
+fn read(page: &mut Http, path: &str) -> String {
+    let is_whole = |body: &String| !body.contains("not read all your data") && !body.contains("data-wait");
+    let body = eventually("the index is filled", 60, || Some(page.get(path).body).filter(is_whole));
+    body.split('<').filter_map(|part| Some(part.split_once('>')?.1)).collect::<String>().replace('\u{a0}', " ")
+}
+
+fn columns(items: &[Value], keys: &[&str]) -> Vec<String> {
+    items.iter().map(|item| keys.iter().map(|key| item[key].as_str().unwrap()).collect::<Vec<_>>().join(" ")).collect()
+}
+
+#[test]
+fn sums_keep_currencies_apart_and_count_a_meter_once() {
+    let world = World::new(Engine::Sled);
+    let Some(ana) = household(&world) else { return };
+    let sums = |line| columns(&ana.items(line), &["from", "value", "unit", "group"]);
+    assert_eq!(
+        sums("insights --since 2030-12-01 --until 2030-12-12"),
+        ["2030-12-01 284.1 EUR groceries", "2030-12-01 23.99 EUR other", "2030-12-01 7.5 GBP groceries"]
+    );
+    assert_eq!(sums("insights ondelle"), ["2029-01-01 239.88 EUR Ondelle", "2030-01-01 287.88 EUR Ondelle"]);
+    let halves = "PRM;12345678901234\nDébut;Fin;Valeur (en kW)\n01/12/2030 10:00;01/12/2030 10:30;4\n02/12/2030 10:00;02/12/2030 10:30;6\n";
+    bring(&world, &ana, "halves.csv", halves);
+    assert_eq!(sums("insights energy --since 2030-12-01"), ["2030-12-01 555 kWh electricity"]);
+    assert_eq!(ana.refused("insights nobody").code, "not_found");
+    assert!(ana.types("insights energy").good().said().contains("You used 8% less electricity than in 2029."));
+
+    let mut page = enter(&ana);
+    for (path, text) in [
+        ("/insights", "You spent €318.08 in December 2030"),
+        ("/insights", "You spent £7.50 in December 2030"),
+        ("/insights/renews", "These 3 cost you about €66.48 a month."),
+        ("/insights/Ondelle", "You have paid Ondelle €527.76 since 2029"),
+        ("/insights/energy", "December600 kWh555 kWh"),
+    ] {
+        let screen = read(&mut page, path);
+        assert!(screen.contains(text), "{text}: {screen}");
+    }
+}
+
+#[test]
+fn sql_adds_exactly_and_only_reads() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("Ana");
+    ana.does("set transaction/a/amount=1000000.1 transaction/b/amount=-1000000.3 transaction/c/amount=9.2 transaction/c/note=x");
+    let stolen = world.place().join("stolen");
+    let [attach, vacuum] =
+        [format!("ATTACH '{}' AS x", stolen.display()), format!("VACUUM INTO '{}'", stolen.display())];
+    for sql in [
+        &attach,
+        &vacuum,
+        "DELETE FROM transaction RETURNING id",
+        "PRAGMA temp_store",
+        "SELECT 1; SELECT 2",
+        "SELECT * FROM fields",
+        " ",
+    ] {
+        assert_eq!(ana.command(&["query", sql]).output().unwrap().status.code(), Some(2), "{sql}");
+    }
+    assert!(!stolen.exists());
+    assert_eq!(
+        ana.items("query 'SELECT sum(amount) AS s, count(*) AS n FROM transaction'"),
+        [json!({ "s": "9", "n": 3 })]
+    );
+    let page = ana.does("query 'SELECT * FROM transaction ORDER BY amount' --limit 1 --after 1");
+    assert_eq!(page.to_string(), r#"{"items":[{"id":"c","amount":"9.2","note":"x"}],"next":"2"}"#);
+    until("status has the index", 60, || ana.does("status")["index_bytes"].as_u64() > Some(0));
+}
+
+#[test]
+fn a_gift_is_found_as_ones_own_and_a_loan_only_by_a_counted_read() {
+    let world = World::new(Engine::Sled);
+    let (ana, shop) = (world.person("Ana"), world.vendor("shop"));
+    pair(&shop, &ana);
+    ana.does("set contact/me/city=Orléans contact/me/name=Ana contact/me/street='rue Orléans'");
+    let first = ana.does("search orle --limit 1");
+    assert_eq!((&first["items"][0]["value"], &first["next"]), (&json!("Orléans"), &json!("1")));
+    assert_eq!(columns(&ana.items("search orle --after 1"), &["path"]), ["contact/me/street"]);
+
+    shop.does("set order/1/item=lamp --about Ana");
+    shop.does("grant Ana order/1/item --purpose delivery --mode give --yes");
+    until("the gift is found", 60, || ana.items("search lamp").len() == 1);
+    ana.does(&format!("give-back {} --remove", ana.items("grants --held")[0]["grant"].as_str().unwrap()));
+    assert!(ana.items("search lamp").is_empty());
+
+    ana.does("grant shop contact/me/city contact/me/name --purpose delivery --yes");
+    let found = eventually("the loan is found", 60, || {
+        Some(shop.items("search orle --from Ana")).filter(|found| !found.is_empty())
+    });
+    assert_eq!(columns(&found, &["value", "peer"]), ["Orléans Ana"]);
+    assert!(shop.items("search orle").is_empty() && shop.items("query 'SELECT * FROM contact'").is_empty());
+    let used = eventually("the read is reported", 60, || {
+        Some(ana.does("used").to_string()).filter(|used| used.contains("me/city"))
+    });
+    assert!(!used.contains("me/name"), "{used}");
+    ana.does("revoke shop --yes");
+    until("it is found no more", 60, || shop.items("search orle --from Ana").is_empty());
+}
+
+#[test]
+fn on_four_mondays_today_says_something_new_and_true() {
+    let world = World::new(Engine::Sled);
+    let Some(mut ana) = household(&world) else { return };
+    let mondays = [
+        (
+            6,
+            "2031-01-05;PRLV SEPA ONDELLE REF 311;-26,99;EUR\n",
+            "Ondelle became dearer€36.00 more a year",
+            "€68.09 in the week to 5 January",
+        ),
+        (13, "2031-01-12;CB SNCF;-58,00;EUR\n", "The largest part went to SNCF", "€99.10 in the week to 12 January"),
+        (
+            20,
+            "2031-01-19;CB MONOPRIX;-3,00;EUR\n",
+            "Salle Ourcq renews for a yearabout €390.00 on 1 March",
+            "€44.10 in the week to 19 January",
+        ),
+        (
+            27,
+            "2031-01-26;CB CINELUNE 25/01;-11,99;EUR\n",
+            "€11.99 a month since 26 January. Before, it was €9.99",
+            "€53.09 in the week to 26 January",
+        ),
+    ];
+    let (mut statement, mut earlier) = (String::new(), String::new());
+    for (monday, paid, news, spent) in mondays {
+        ana.stop();
+        ana.environment = clock_at(&format!("2031-01-{monday:02}"));
+        ana.start();
+        // Each file overlaps with the one before it.
+        statement += &format!("2031-01-{:02};CB MONOPRIX;-41,10;EUR\n{paid}", monday - 2);
+        bring_statement(&world, &ana, &statement);
+        let today = read(&mut enter(&ana), "/");
+        for text in [&format!("Monday {monday} January"), news, spent] {
+            assert!(today.contains(text) && !earlier.contains(text), "{text}: {today}");
+        }
+        assert!(!today.contains("Monoprix became") && !today.contains("Monoprix renews"), "{today}");
+        earlier += &today;
+    }
+    let mut page = enter(&ana);
+    assert!(read(&mut page, "/").contains("Salle Ourcq renews"));
+    page.submit("/", "/insights/renews", "name=Salle+Ourcq&date=2031-03-01");
+    assert!(!read(&mut page, "/").contains("Salle Ourcq renews"));
+}
