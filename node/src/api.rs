@@ -27,6 +27,7 @@ use crate::{
 
 pub mod document;
 pub mod errors;
+pub mod gate;
 pub mod input;
 pub mod reply;
 pub(crate) mod rows;

@@ -7,6 +7,7 @@ use std::{
     collections::VecDeque,
     io,
     path::{Path, PathBuf},
+    sync::{Arc, OnceLock},
     time::Duration,
 };
 
@@ -20,11 +21,15 @@ use hyper::{
 use hyper_util::rt::TokioIo;
 use serde_json::Value;
 use tokio::{
+    io::{AsyncRead, AsyncWrite, DuplexStream},
     net::UnixStream,
+    sync::mpsc,
     time::{sleep, timeout},
 };
+use zeroize::Zeroizing;
 
 use crate::{
+    api::gate,
     daemon::{SOCKET, limits::LONG_POLL},
     messages::Lang,
 };
@@ -47,6 +52,8 @@ const STREAM_SILENCE: Duration = Duration::from_secs(60);
 const ANSWER_MAX_BYTES: usize = 512 * 1024 * 1024;
 /// One line of a stream: an event names paths, never values. Bytes.
 const LINE_MAX_BYTES: usize = 1024 * 1024;
+/// What a connection in memory holds before the writer waits: about as much as a socket. Bytes.
+const INSIDE_BUFFER_BYTES: usize = 256 * 1024;
 
 /// Why there is no answer.
 #[derive(Debug)]
@@ -71,10 +78,48 @@ pub enum Body {
     Raw(UnsyncBoxBody<Bytes, io::Error>),
 }
 
-/// A node's control socket.
-#[derive(Clone, Debug)]
+/// How the node is reached.
+#[derive(Clone)]
+enum Way {
+    Socket(PathBuf),
+    /// From its own process, once it has started.
+    Inside(Arc<OnceLock<mpsc::Sender<DuplexStream>>>),
+}
+
+trait Stream: AsyncRead + AsyncWrite + Send + Unpin {}
+
+impl<T: AsyncRead + AsyncWrite + Send + Unpin> Stream for T {}
+
+impl Way {
+    async fn open(&self) -> Result<Box<dyn Stream>, ClientError> {
+        let socket = match self {
+            Self::Socket(socket) => socket,
+            Self::Inside(node) => {
+                let (ours, theirs) = tokio::io::duplex(INSIDE_BUFFER_BYTES);
+                node.get().ok_or(ClientError::NotRunning)?.send(theirs).await.map_err(|_| ClientError::NotRunning)?;
+                return Ok(Box::new(ours));
+            }
+        };
+        let stream = timeout(CONNECT_DEADLINE, connect(socket))
+            .await
+            .map_err(|_| ClientError::Silent(CONNECT_DEADLINE))?
+            .map_err(|error| match error.kind() {
+                io::ErrorKind::NotFound | io::ErrorKind::ConnectionRefused | io::ErrorKind::NotADirectory => {
+                    ClientError::NotRunning
+                }
+                _ => ClientError::Refused(error),
+            })?;
+        Ok(Box::new(stream))
+    }
+}
+
+/// A node's control API.
+#[derive(Clone)]
 pub struct Client {
-    socket: PathBuf,
+    way: Way,
+    /// Goes with each request, in Base64.
+    passphrase: OnceLock<Zeroizing<String>>,
+    from_file: bool,
     /// In which values are typed.
     lang: Lang,
 }
@@ -83,7 +128,41 @@ impl Client {
     /// The client of the node in that home.
     #[must_use]
     pub fn new(home: &Path) -> Self {
-        Self { socket: home.join(SOCKET), lang: Lang::English }
+        Self::at(home.join(SOCKET))
+    }
+
+    /// The client of this socket.
+    #[must_use]
+    pub fn at(socket: PathBuf) -> Self {
+        Self::by(Way::Socket(socket))
+    }
+
+    /// A client inside the daemon. No node runs for it until [`Client::attach`].
+    #[must_use]
+    pub fn inside() -> Self {
+        Self::by(Way::Inside(Arc::default()))
+    }
+
+    fn by(way: Way) -> Self {
+        Self { way, passphrase: OnceLock::new(), from_file: false, lang: Lang::English }
+    }
+
+    /// Connects a client inside the daemon, and all its clones.
+    pub fn attach(&self, callers: mpsc::Sender<DuplexStream>) {
+        if let Way::Inside(node) = &self.way {
+            node.get_or_init(|| callers);
+        }
+    }
+
+    /// Sends this passphrase with each further request. Clones that were made before do not.
+    pub fn prove(&self, passphrase: &str) {
+        self.passphrase.get_or_init(|| Zeroizing::new(data_encoding::BASE64.encode(passphrase.as_bytes())));
+    }
+
+    /// The same client, which tells the node whether the passphrase in its request was read from a file.
+    #[must_use]
+    pub fn having_read_a_file(&self, from_file: bool) -> Self {
+        Self { from_file, ..self.clone() }
     }
 
     /// The same for a person of that language.
@@ -158,19 +237,17 @@ impl Client {
         url: &Url,
         body: Body,
     ) -> Result<hyper::Response<Incoming>, ClientError> {
-        let stream = timeout(CONNECT_DEADLINE, connect(&self.socket))
-            .await
-            .map_err(|_| ClientError::Silent(CONNECT_DEADLINE))?
-            .map_err(|error| match error.kind() {
-                io::ErrorKind::NotFound | io::ErrorKind::ConnectionRefused | io::ErrorKind::NotADirectory => {
-                    ClientError::NotRunning
-                }
-                _ => ClientError::Refused(error),
-            })?;
+        let stream = self.way.open().await?;
         let (mut sender, connection) =
             http1::handshake(TokioIo::new(stream)).await.map_err(|error| ClientError::Broken(error.to_string()))?;
         tokio::spawn(connection);
-        let builder = builder.uri(url.as_str()).header(HOST, "allod");
+        let mut builder = builder.uri(url.as_str()).header(HOST, "allod");
+        if let Some(passphrase) = self.passphrase.get() {
+            builder = builder.header(gate::PASSPHRASE, passphrase.as_str());
+        }
+        if self.from_file {
+            builder = builder.header(gate::FROM_FILE, "true");
+        }
         let builder = match body {
             Body::Json(_) => {
                 builder.header(CONTENT_TYPE, "application/json").header(CONTENT_LANGUAGE, self.lang.as_str())

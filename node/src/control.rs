@@ -22,7 +22,9 @@ fn with_routes() -> OpenApiRouter<Api> {
     let info = InfoBuilder::new()
         .title("Allod's control API")
         .version(env!("CARGO_PKG_VERSION"))
-        .description(Some("HTTP/1.1 over the Unix socket `control.sock` in the node's home. Times are RFC 3339, UTC."))
+        .description(Some("HTTP/1.1 over the Unix socket `control.sock` in the node's home. Times are RFC 3339, UTC. \
+             While an assistant is connected, requests need the header `allod-passphrase` with the passphrase in Base64, \
+             except to see the status, stop, lock, decline and revoke."))
         .build();
     OpenApiRouter::with_openapi(OpenApiBuilder::new().info(info).build())
         .merge(nouns::routes())
@@ -42,7 +44,9 @@ pub fn router(node: Arc<Node>) -> Router {
     let api = Api::new(node, document);
     tokio::spawn(nouns::domain::check::keep_checking(api.clone()));
     tokio::spawn(search::prepare(api.clone()));
-    router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api)
+    nouns::agents::sockets::start(api.clone());
+    let node = Arc::clone(api.node());
+    crate::api::gate::around(router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api), node)
 }
 
 /// This document.
@@ -89,6 +93,9 @@ mod contract {
             "get /v1/kinds",
             "get /v1/kinds/{kind}",
             "get /v1/doctor",
+            "get /v1/agents",
+            "post /v1/agents",
+            "post /v1/agents/{name}/remove",
             "get /v1/openapi.json",
             "get /v1/watch",
             "post /v1/set",

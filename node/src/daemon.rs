@@ -8,6 +8,7 @@ pub mod clock;
 pub mod doctor;
 pub mod driver;
 pub mod engine;
+pub mod gate;
 pub mod hygiene;
 pub mod init;
 pub mod limits;

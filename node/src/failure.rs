@@ -96,6 +96,20 @@ allod_protocol::refusals! {
     TooSlow { seconds: Number } = "node-too-slow", Failed;
     /// As many watchers as there may be.
     TooManyWatchers { most: Number } = "node-too-many-watchers", Conflict;
+    /// The request needs the passphrase because of an assistant.
+    AgentGate { } = "node-agent-gate", Locked;
+    /// A home without a passphrase can't have an assistant.
+    AgentUnprotected { } = "node-agent-unprotected", Conflict;
+    /// Nor can one whose passphrase is in a file.
+    AgentFile { } = "node-agent-file", Conflict;
+    /// Nor can one whose passphrase is in the keyring.
+    AgentKeyring { } = "node-agent-keyring", Conflict;
+    /// The place where a model runs is empty or too long.
+    AgentWhere { most: Number } = "node-agent-where", Usage;
+    /// The passphrase can't be removed while an assistant is connected.
+    AgentKeepsPassphrase { } = "node-agent-keeps-passphrase", Conflict;
+    /// The vault's file is another home's.
+    VaultSwapped { } = "node-vault-swapped", Damaged;
     /// Someone other than the node's owner called.
     OtherUser { } = "node-other-user", Declined;
     /// SQLite does not accept a query.

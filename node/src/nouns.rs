@@ -4,6 +4,7 @@
 //! with their options, and `NOUN/{en,fr}.ftl` its sentences. The table at the end of this file joins them into one program.
 
 // These stand outside the table because rustfmt does not follow modules that a macro declares.
+pub mod agents;
 pub mod asks;
 pub mod backup;
 pub mod companies;
@@ -103,6 +104,7 @@ nouns! {
     rules + page,
     watching + page,
     rights + page,
+    agents + page,
     log,
     events,
     backup,

@@ -147,7 +147,7 @@ impl Page {
         let place = Place::load(home).unwrap_or_else(|| Place::new(lang));
         Self(Arc::new(Inner {
             home: home.to_owned(),
-            client: Client::new(home),
+            client: Client::inside(),
             door: Door::default(),
             place: Mutex::new(place),
             listening: AsyncMutex::new(JoinSet::new()),
@@ -156,6 +156,12 @@ impl Page {
             brought: bring::Brought::default(),
             overview: overview::Cache::default(),
         }))
+    }
+
+    /// Connects the page with its node, once that has started.
+    pub fn attach(&self, callers: tokio::sync::mpsc::Sender<tokio::io::DuplexStream>, gate: Arc<daemon::gate::Gate>) {
+        self.0.door.gate.get_or_init(|| gate);
+        self.0.client.attach(callers);
     }
 
     /// Listens again where it did, if it was ever opened. A port that somebody else has is no reason not to run.
@@ -191,6 +197,7 @@ impl Page {
         self.0.codes.clear();
         self.0.brought.clear();
         self.0.door.forget_said();
+        self.0.door.forget_proofs();
         self.0.overview.clear().await;
     }
 

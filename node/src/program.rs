@@ -159,6 +159,7 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
             let tells_of_asks = matches.subcommand_name().is_some_and(|name| nouns::notes(name).reminds);
             let outcome = runtime.block_on(async {
                 let work = async {
+                    nouns::agents::verbs::before(&session, matches.subcommand_name().unwrap_or_default()).await?;
                     let outcome = verb.run(&session).await;
                     if outcome.is_ok() && tells_of_asks {
                         asks::verbs::say_waiting(&session).await;

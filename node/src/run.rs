@@ -38,7 +38,9 @@ use crate::{
         clock::{self, Clock},
         dice,
         driver::{Driver, Ended},
-        engine, home_failure, hygiene, init,
+        engine,
+        gate::{Gate, fingerprint},
+        home_failure, hygiene, init,
         limits::{GOODBYE, NETWORK_EVENTS_MAX, PREDECESSOR},
         logging,
         node::{Stages, blocking, reached},
@@ -143,11 +145,15 @@ impl Daemon {
         let protection = vault_file.read()?.protection();
         // What opens by itself is not locked.
         let locked = locked && protection != ProtectionKind::None;
+        let from_file = protection == ProtectionKind::Passphrase && passphrase.has_file();
         let key = if locked { None } else { Some(passphrase.key(protection)?) };
         let Opened { vault, store, store_is_new } = {
             let (file, settings, dir) = (Arc::clone(&vault_file), settings.clone(), dir.clone());
             blocking(move || open_store(&file, key.as_ref(), &settings, &dir)).await?
         };
+        let known = vault.as_ref().map(|vault| fingerprint(vault).into()).unwrap_or_default();
+        let gate = Arc::new(Gate { vault: known, from_file: from_file.into(), ..Gate::default() });
+        gate.follow(&*store).map_err(|fault| store_failure(&fault))?;
         let store_place = store::place(settings.store.engine, &dir.join(init::STORE))
             .map_err(|error| init::io_failure(&dir, &error))?;
 
@@ -162,6 +168,7 @@ impl Daemon {
         let ring = Arc::new(Ring::new(format!("{:x}", clock.now().wall.as_millis())));
         let under = dir.clone();
         let driver = Driver {
+            gate: Arc::clone(&gate),
             store,
             bridge: Bridge::new(network.clone(), listening.clone()),
             network: events,
@@ -187,6 +194,7 @@ impl Daemon {
             listening,
             network: network.clone(),
             door,
+            gate,
             ring,
             vault_file,
             make_opener,
@@ -206,6 +214,7 @@ impl Daemon {
             }
         };
         let router = crate::control::router(Arc::clone(&node));
+        node.page.attach(api::server::serve_inside(router.clone(), node.stopping()), Arc::clone(&node.gate));
         let premises = Premises {
             home,
             store: store_place,

@@ -150,6 +150,7 @@ pub struct LogQuery {
 #[derive(Debug)]
 pub enum Command {
     Task(Box<dyn AnyTask>),
+    Agent(crate::agent::AgentCommand),
     Status,
     // Records.
     /// Writes fields, and says whom records are about: a peer's name, `everybody` or `nobody`. All of it or nothing.

@@ -49,6 +49,7 @@ pub struct Terms {
 /// [`Stop::Refused`] if the terms are not ones to lend on, or a named field is not there, or about another.
 pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Result<Grant, Stop> {
     check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
+    crate::agent::check_terms(tx, relationship, &terms)?;
     if terms.mode == Mode::Give && !about::is_companys(tx)? {
         return Err(Refusal::OnlyCompaniesGive {}.into());
     }

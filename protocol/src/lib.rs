@@ -5,6 +5,7 @@
 
 pub mod about;
 pub mod address;
+pub mod agent;
 pub mod agreement;
 mod alike;
 mod answer;

@@ -107,6 +107,12 @@ pub const FALSE_CLAIM_SHOWN_FOR: Duration = Duration::from_secs(30 * 86_400);
 pub const QUOTA_BYTES: u64 = 32 * 1024;
 /// The same for all peers together, in one run: an eighth of the least that is kept for the owner. Bytes.
 pub const ALL_QUOTAS_BYTES: u64 = 2 * 1024 * 1024;
+/// Assistants of one home: each has an engine in memory and a socket. Count.
+pub const AGENTS_MAX: usize = 16;
+/// The longest loan to an assistant unless the person names an end: enough for one task.
+pub const AGENT_LOAN: Duration = Duration::from_secs(3_600);
+/// The longest loan to an assistant.
+pub const AGENT_LOAN_MAX: Duration = Duration::from_secs(86_400);
 /// Live reads an hour under one reference grant.
 pub const READS_PER_HOUR: u32 = 60;
 /// Answers to live reads under one grant that lie ready for their reader: twice what it may ask for in an hour. Count.

@@ -314,6 +314,11 @@ refusals! {
     BrokenOff { } = "broken-off", Declined;
     /// The peer has not said that it reads what would be sent.
     PeerTooOld { peer: Text } = "peer-too-old", Conflict;
+    NoAgent { name: Text } = "agent-unknown", NotFound;
+    AgentNameTaken { name: Text } = "agent-name-taken", AlreadyExists;
+    TooManyAgents { most: Number } = "agent-too-many", Conflict;
+    /// An assistant can't be lent to in this way.
+    AgentTerms { peer: Text } = "agent-terms", Usage;
     /// The relationship is closed.
     PeerClosed { peer: Text } = "peer-closed", Conflict;
     /// Pairing with that peer is not finished.

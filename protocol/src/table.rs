@@ -166,6 +166,12 @@ tables! {
     Ruled = b'9', Tight;
     /// The notices of breaches that we received.
     Breaches = b'7', Tight;
+    /// The person's assistants.
+    Agents = b'@', Tight;
+    /// The vault of each assistant's engine.
+    AgentVaults = b'$', Tight;
+    /// The rows of these engines, sealed under their own vaults.
+    AgentRows = b'#', Raw;
 }
 
 impl Table {

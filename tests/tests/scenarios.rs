@@ -4,6 +4,7 @@ mod scenarios {
     mod alike;
     mod answering;
     mod asking;
+    mod assistants;
     mod calling;
     mod companies;
     mod corpus;

@@ -22,9 +22,9 @@ use http_body_util::BodyExt;
 use hyper::{body::Incoming, server::conn::http1, service::service_fn};
 use hyper_util::rt::{TokioIo, TokioTimer};
 use tokio::{
-    io::AsyncWriteExt,
+    io::{AsyncRead, AsyncWrite, AsyncWriteExt, DuplexStream},
     net::{UnixListener, UnixStream},
-    sync::{Notify, watch},
+    sync::{Notify, mpsc, watch},
     task::JoinSet,
     time::Instant,
 };
@@ -167,6 +167,21 @@ pub async fn serve(mut socket: Socket, owner: u32, router: Router, pace: Pace, m
     let _ = tokio::time::timeout(GOODBYE, async { while connections.join_next().await.is_some() {} }).await;
 }
 
+/// Answers the daemon's own page over connections in memory, which no other program can make or intercept.
+pub fn serve_inside(router: Router, stopping: watch::Receiver<bool>) -> mpsc::Sender<DuplexStream> {
+    let (callers, mut streams) = mpsc::channel(CONNECTIONS_MAX);
+    let router = router.layer(axum::Extension(super::gate::Inside));
+    tokio::spawn(async move {
+        loop {
+            tokio::select! {
+                Some(stream) = streams.recv() => tokio::spawn(connection(stream, router.clone(), Pace::default(), stopping.clone())),
+                () = crate::daemon::node::reached(stopping.clone()) => break,
+            };
+        }
+    });
+    callers
+}
+
 async fn turn_away(mut stream: UnixStream, pace: Pace) {
     let error = ErrorJson::of(&NodeRefusal::OtherUser {}.into());
     let body = serde_json::to_string(&error).expect("an error's JSON has string keys only");
@@ -175,7 +190,12 @@ async fn turn_away(mut stream: UnixStream, pace: Pace) {
     let _ = tokio::time::timeout(pace.deadline, stream.write_all(whole.as_bytes())).await;
 }
 
-async fn connection(stream: UnixStream, router: Router, pace: Pace, mut stopping: watch::Receiver<bool>) {
+async fn connection(
+    stream: impl AsyncRead + AsyncWrite + Unpin,
+    router: Router,
+    pace: Pace,
+    mut stopping: watch::Receiver<bool>,
+) {
     let served = http1::Builder::new()
         .timer(TokioTimer::new())
         // Nobody needs a date here, and a clock that leaps before 1970 has none.

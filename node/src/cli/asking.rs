@@ -71,6 +71,12 @@ pub fn has_terminal() -> bool {
     io::stdin().is_terminal() && io::stderr().is_terminal()
 }
 
+/// Whether the command was started at a terminal, with some of its streams redirected or not.
+#[must_use]
+pub fn is_attended() -> bool {
+    io::stdin().is_terminal() || io::stderr().is_terminal()
+}
+
 /// A terminal that shows a question and takes an answer, whatever stdin is.
 fn has_keyboard() -> bool {
     io::stderr().is_terminal() && File::open("/dev/tty").is_ok()

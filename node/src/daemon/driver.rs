@@ -33,6 +33,7 @@ use allod_protocol::{
     event::Event,
     refusal::Refusal,
     store::{Batch, Counted, Overlay, Store, StoreFault, View},
+    table::Table,
     time::Now,
 };
 use rand_core::CryptoRng;
@@ -49,6 +50,7 @@ use super::{
     backup::Made,
     bridge::Bridge,
     clock::Clock,
+    gate::Gate,
     hygiene,
     limits::{BATCH_EVENTS_MAX, BATCH_MAX_BYTES, ORDERS_MAX, ROOM_LOOKED_AT, TICKETS_MAX},
     ring::Ring,
@@ -272,6 +274,7 @@ pub struct Driver {
     pub dice: Box<dyn CryptoRng + Send>,
     pub vault_file: Arc<VaultFile>,
     pub room: Room,
+    pub gate: Arc<Gate>,
 }
 
 impl Driver {
@@ -458,6 +461,9 @@ impl Running {
             if !writes.is_empty() {
                 self.driver.store.commit(&writes).map_err(Ended::Store)?;
                 self.driver.ring.changes.note(&writes);
+                if writes.writes().any(|(key, _)| Table::of(key) == Some(Table::Agents)) {
+                    self.driver.gate.follow(&*self.driver.store)?;
+                }
             }
         }
         self.perform_all(together.effects)

@@ -4,8 +4,9 @@ use std::{sync::Arc, time::Duration};
 
 use allod_crypto::Vault;
 use allod_protocol::{
+    agent::Host,
     effect::Message,
-    engine::{self, Engine, Step},
+    engine::{self, Step},
     event::Event,
     store::{StoreFault, View},
     time::Now,
@@ -15,7 +16,7 @@ use rand_core::CryptoRng;
 use super::{MakeOpener, driver::Machine};
 use crate::config::Settings;
 
-impl Machine for Engine {
+impl Machine for Host {
     fn handle(
         &mut self,
         event: Event,
@@ -23,7 +24,7 @@ impl Machine for Engine {
         dice: &mut dyn CryptoRng,
         view: &dyn View,
     ) -> Result<Step, StoreFault> {
-        Engine::handle(self, event, now, dice, view)
+        Host::handle(self, event, now, dice, view)
     }
 
     fn message_bytes(
@@ -33,15 +34,15 @@ impl Machine for Engine {
         dice: &mut dyn CryptoRng,
         view: &dyn View,
     ) -> Result<Option<Vec<u8>>, StoreFault> {
-        Engine::message_bytes(self, message, now, dice, view)
+        self.person().message_bytes(message, now, dice, view)
     }
 
     fn wake_in(&self, now: Now) -> Option<Duration> {
-        Engine::wake_in(self, now)
+        Host::wake_in(self, now)
     }
 
     fn vault(&mut self) -> &mut Vault {
-        self.vault_mut()
+        self.person().vault_mut()
     }
 }
 
@@ -53,7 +54,7 @@ pub fn make_opener(settings: &Settings) -> MakeOpener {
     Arc::new(move |vault| {
         let settings = settings.clone();
         Box::new(move |view, now, dice| {
-            let (engine, step) = Engine::open(view, vault, settings, now, dice)?;
+            let (engine, step) = Host::open(view, vault, settings, now, dice)?;
             let machine: Box<dyn Machine> = Box::new(engine);
             Ok((machine, step))
         })

@@ -9,6 +9,7 @@ use std::{
 };
 
 use allod_crypto::Vault;
+use allod_protocol::refusal::Refusal;
 use tokio::sync::{Mutex, mpsc, oneshot, watch};
 use zeroize::Zeroizing;
 
@@ -19,6 +20,7 @@ use super::{
     clock::Clock,
     dice,
     driver::{Door, Opener},
+    gate::{Gate, fingerprint},
     passphrase,
     ring::Ring,
     start_failure,
@@ -42,6 +44,7 @@ pub struct Node {
     pub(crate) listening: Listening,
     pub(crate) network: mpsc::Sender<NetworkCommand>,
     pub(crate) door: Door,
+    pub(crate) gate: Arc<Gate>,
     pub(crate) ring: Arc<Ring>,
     pub(crate) vault_file: Arc<VaultFile>,
     pub(crate) make_opener: MakeOpener,
@@ -106,6 +109,12 @@ impl Node {
         &self.door
     }
 
+    /// Whether callers must give the passphrase.
+    #[must_use]
+    pub fn gate(&self) -> &Gate {
+        &self.gate
+    }
+
     /// The vault's file.
     #[must_use]
     pub fn vault_file(&self) -> &VaultFile {
@@ -160,7 +169,18 @@ impl Node {
         if self.store_is_new.load(Ordering::Relaxed) {
             vault = self.confirm_store(vault).await?;
         }
-        self.door.unlock((self.make_opener)(vault)).await
+        let opened = fingerprint(&vault);
+        self.door.unlock((self.make_opener)(vault)).await?;
+        self.gate.vault.get_or_init(|| opened);
+        Ok(())
+    }
+
+    /// Checks that this is the passphrase of the vault that the engine was opened with.
+    pub async fn check_passphrase(&self, passphrase: Zeroizing<String>) -> Result<(), Failure> {
+        let _turn = self.gate.checking.lock().await;
+        // Before the first unlocking, nothing says that the file is this home's.
+        self.gate.vault.get().ok_or(Refusal::Locked {})?;
+        self.open(Key::Passphrase(passphrase)).await.map(drop)
     }
 
     /// Changes how the vault opens; `None` leaves it open to whoever reads its file.
@@ -171,6 +191,9 @@ impl Node {
         let _turn = self.turn.lock().await;
         let new = new.map(passphrase::checked).transpose()?;
         let mut vault = self.open(old).await?;
+        if new.is_none() && self.gate.is_closed() {
+            return Err(NodeRefusal::AgentKeepsPassphrase {}.into());
+        }
         let locked = self.door.store().await.ok_or(NodeRefusal::Stopping {})?.locked;
         if !locked {
             // The engine's own vault is what will be written again.
@@ -259,7 +282,12 @@ impl Node {
 
     async fn open(&self, key: Key) -> Result<Vault, Failure> {
         let file = Arc::clone(&self.vault_file);
-        blocking(move || file.open(&key)).await
+        let vault = blocking(move || file.open(&key)).await?;
+        // Any program of this user can put a vault there whose passphrase it knows.
+        if self.gate.vault.get().is_some_and(|ours| *ours != fingerprint(&vault)) {
+            return Err(NodeRefusal::VaultSwapped {}.into());
+        }
+        Ok(vault)
     }
 }
 

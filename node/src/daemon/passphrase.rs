@@ -42,6 +42,13 @@ impl Ways {
         self.key_from(protection, env::var_os(CREDENTIALS))
     }
 
+    /// Whether [`Ways::key`] would read a file.
+    #[must_use]
+    pub fn has_file(&self) -> bool {
+        self.file.is_some()
+            || env::var_os(CREDENTIALS).is_some_and(|folder| Path::new(&folder).join(CREDENTIAL).exists())
+    }
+
     fn key_from(self, protection: ProtectionKind, credentials: Option<OsString>) -> Result<Key, Failure> {
         if protection == ProtectionKind::None {
             return Ok(Key::None);

@@ -105,6 +105,9 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
         };
         return Ok(guest.question(Room::Companies, &speech.text("page-ask-over", []), &content));
     }
+    if ask["agent"].is_object() {
+        return Ok(crate::nouns::agents::question::screen(&guest, &ask, None));
+    }
     let things = things(speech, &ask, list(&ask["values"]));
     let shown = bdi(&peer);
     let missing: Vec<&Thing> =

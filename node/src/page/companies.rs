@@ -23,7 +23,7 @@ use super::{
     things::{self, gather},
     usual,
 };
-use crate::client::Url;
+use crate::{client::Url, nouns::agents::page as assistants};
 
 /// Values of one company that a page shows; the rest is in its list.
 const VALUES_SHOWN: usize = 200;
@@ -78,6 +78,10 @@ async fn all(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
             overview.companies.iter().filter(|(_, company)| !company.is_closed).map(|(name, _)| name.as_str()).collect()
         }
     };
+    let agents = assistants::all(&guest).await?;
+    names.retain(|name| wanted.has.is_some() || agents.iter().all(|agent| agent.agent != *name));
+    let lent_to = holdings.len() - agents.iter().filter(|agent| holdings.contains_key(&agent.agent)).count();
+    let agents = assistants::section(&guest, &agents).await?;
     let known = names.len();
     names.retain(|name| name.to_lowercase().contains(&words));
     names.sort_by_cached_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
@@ -86,7 +90,7 @@ async fn all(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
         |name: &str| overview.companies.get(name)?.grants.iter().filter_map(|grant| time(&grant["last_use"])).max();
     let title = match &wanted.has {
         Some(_) => speech.say("page-have", [("count", names.len().into())]),
-        None if words.is_empty() => speech.say("page-companies-title", [("count", holdings.len().into())]),
+        None if words.is_empty() => speech.say("page-companies-title", [("count", lent_to.into())]),
         None => speech.say("page-companies-found", [("count", names.len().into()), ("words", (&wanted.q).into())]),
     };
     let content = html! {
@@ -123,6 +127,7 @@ async fn all(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
         }
         (guest.pager(names.len()))
         @if !peers.is_empty() { div.actions { a.button href="/connect" { (speech.word("page-connect-title")) } } }
+        (agents)
     };
     Ok(guest.screen(Room::Companies, &speech.text("page-place-companies", []), &content))
 }
@@ -161,6 +166,9 @@ fn standing(speech: &Speech, peer: &Value) -> Option<Markup> {
 
 async fn one(guest: Guest, Named(name): Named) -> Shown {
     let guest = guest.about(&name).await;
+    if assistants::all(&guest).await?.iter().any(|agent| agent.agent == name) {
+        return Ok(Redirect::to(&assistants::path(&name, "")).into_response());
+    }
     let peer = guest.get(&Url::new("/v1/peers").part(&name)).await?;
     let lent = Lent::to(&guest, &name).await?;
     let events = happened::of_late(&guest, Some(&name), 8).await?;

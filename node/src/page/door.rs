@@ -3,10 +3,11 @@
 //! A request must name our own host, which only a browser that was sent here knows; one that changes something must come from our own page
 //! and carry the token of the session. A session begins with a link that is good once, lives in a cookie that no script and no other site
 //! gets at. After half an hour without a click the page closes for every session, new ones included, until the passphrase is typed.
+//! While an assistant is connected, a link is not enough: each session stays closed until the passphrase is typed in it.
 
 use std::{
     collections::VecDeque,
-    sync::{Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError},
     time::{Duration, Instant, SystemTime},
 };
 
@@ -25,10 +26,15 @@ use axum::{
 };
 use maud::{Markup, html};
 use serde::Deserialize;
+use serde_json::Value;
 use subtle::ConstantTimeEq;
 
 use super::{Page, frame, letters, speech::Speech};
-use crate::client::Url;
+use crate::{
+    client::{ClientError, Url},
+    daemon::gate::Gate,
+    nouns::agents,
+};
 
 /// How long a link is good.
 const TICKET_LIFETIME: Duration = Duration::from_secs(60);
@@ -54,6 +60,7 @@ const PUBLIC: [&str; 2] = ["/link", "/style.css"];
 /// Links and sessions. They live in memory: after a restart `allod open` makes another.
 #[derive(Default)]
 pub struct Door {
+    pub(super) gate: OnceLock<Arc<Gate>>,
     tickets: Mutex<VecDeque<(String, Instant)>>,
     sessions: Mutex<VecDeque<Session>>,
     /// The last click, on both clocks: the monotonic one stops while a laptop sleeps, and the wall clock can be set back.
@@ -63,6 +70,8 @@ pub struct Door {
 struct Session {
     id: String,
     token: String,
+    /// The passphrase was typed in this session while an assistant was connected.
+    proved: bool,
     /// What was done, for the next page to say.
     said: Option<Markup>,
 }
@@ -98,6 +107,20 @@ impl Door {
         clicked.is_some_and(|(running, wall)| running.elapsed().max(wall.elapsed().unwrap_or_default()) > IDLE_MAX)
     }
 
+    /// Whether an assistant is connected.
+    pub fn is_guarded(&self) -> bool {
+        self.gate.get().is_some_and(|gate| gate.is_closed())
+    }
+
+    fn lacks_proof(&self, headers: &HeaderMap) -> bool {
+        self.is_guarded() && self.with(headers, |session| session.proved) != Some(true)
+    }
+
+    /// Every session has to give the passphrase again.
+    pub fn forget_proofs(&self) {
+        self.sessions().iter_mut().for_each(|session| session.proved = false);
+    }
+
     fn click(&self) {
         *self.clicked.lock().unwrap_or_else(PoisonError::into_inner) = Some((Instant::now(), SystemTime::now()));
     }
@@ -108,7 +131,7 @@ impl Door {
     }
 
     fn begin(&self) -> String {
-        let session = Session { id: letters(), token: letters(), said: None };
+        let session = Session { id: letters(), token: letters(), proved: false, said: None };
         let id = session.id.clone();
         let mut sessions = self.sessions();
         if sessions.len() == SESSIONS_MAX {
@@ -137,7 +160,7 @@ fn token_of(uri: &Uri) -> Option<&str> {
 
 /// Whether these headers carry a session that is awake. It stays as it is.
 pub fn is_known(page: &Page, headers: &HeaderMap) -> bool {
-    page.0.door.with(headers, |_| ()).is_some() && !page.0.door.is_closed()
+    page.0.door.with(headers, |_| ()).is_some() && !page.0.door.is_closed() && !page.0.door.lacks_proof(headers)
 }
 
 /// Where a request comes from.
@@ -185,7 +208,7 @@ pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Re
             Redirect::to(&format!("http://{host}/in/{}?launched=true&{query}", page.0.door.ticket())).into_response()
         }
         Verdict::Foreign => frame::come_in_first(&page),
-        Verdict::Ours => next.run(request).await,
+        Verdict::Ours => until_guarded(&page, request, next).await,
     };
     let headers = response.headers_mut();
     for (name, value) in [
@@ -197,6 +220,17 @@ pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Re
         headers.insert(name, HeaderValue::from_static(value));
     }
     response
+}
+
+/// Answers, unless the first assistant is added meanwhile: a program could begin a form before that and finish it later.
+async fn until_guarded(page: &Page, request: Request, next: Next) -> Response {
+    let gate = page.0.door.gate.get().filter(|gate| !gate.is_closed() && request.uri().path() != agents::page::NEW);
+    let Some(gate) = gate else { return next.run(request).await };
+    tokio::select! {
+        biased;
+        () = gate.closed() => Redirect::to("/open").into_response(),
+        response = next.run(request) => response,
+    }
 }
 
 /// A one-time link as it may stand on a browser's command line, which other users can read. It leads to the same page by a redirect.
@@ -260,7 +294,7 @@ impl Guest {
     fn find(page: &Page, parts: &Parts) -> Option<(Self, bool)> {
         let (door, headers) = (&page.0.door, &parts.headers);
         // Writing down the 24 words may take long, and no node could check a passphrase yet.
-        let asleep = door.is_closed() && !page.0.first.is_under_way();
+        let asleep = door.is_closed() && !page.0.first.is_under_way() || door.lacks_proof(headers);
         let is_click = !asleep && !headers.contains_key(BY_ITSELF);
         let (token, said) =
             door.with(headers, |session| (session.token.clone(), session.said.take_if(|_| is_click)))?;
@@ -284,7 +318,19 @@ impl Guest {
 
     /// The passphrase was right: the session is awake again.
     pub fn wake(&self) {
-        self.page.0.door.click();
+        let door = &self.page.0.door;
+        if door.is_closed() {
+            door.forget_proofs();
+        }
+        door.with(&self.headers, |session| session.proved = door.is_guarded());
+        door.click();
+    }
+
+    /// Asks the API for something that takes the passphrase each time.
+    pub async fn post_proved(&self, url: &Url, body: Value, passphrase: &str) -> Result<Value, ClientError> {
+        let client = self.page.0.client.clone();
+        client.prove(passphrase);
+        client.post(url, body).await
     }
 }
 

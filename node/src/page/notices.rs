@@ -115,6 +115,10 @@ impl Page {
                 // Hashed, so that no name stays in memory when the node is locked.
                 let peer = std::hash::BuildHasher::hash_one(&names, text(&event["peer"]));
                 told.retain(|_, at| at.elapsed() < QUIET);
+                // The person waits for an assistant's next question, so a yes ends the quiet time.
+                if event["event"] == "answered" && self.0.door.is_guarded() {
+                    told.remove(&peer);
+                }
                 if event["event"] != "asked" || told.contains_key(&peer) {
                     continue;
                 }

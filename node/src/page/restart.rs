@@ -64,7 +64,7 @@ pub fn choice(speech: &Speech, ticked: bool) -> Markup {
     html! {
         div.choice {
             input #auto type="checkbox" name="auto" value="yes" checked[ticked];
-            label for="auto" { b { (speech.word("page-keyring")) } " " span.hint { (speech.word("page-keyring-means")) } }
+            label for="auto" { b { (speech.word("page-keyring")) } " " span.hint { (speech.word("page-keyring-means")) " " (speech.word("agent-keyring-means")) } }
         }
     }
 }

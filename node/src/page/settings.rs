@@ -261,13 +261,17 @@ async fn ask(guest: &Guest, then: &Then, words: &str, wrong: Option<&str>) -> Re
     let speech = &guest.speech;
     let status = guest.page.0.client.get(&Url::new("/v1/status")).await.unwrap_or_default();
     let sealed = status["vault"] != "open";
-    let title = if sealed { "page-locked-title" } else { "page-closed-title" };
+    let (title, lead) = match (sealed, guest.page.0.door.is_guarded()) {
+        (true, _) => ("page-locked-title", "page-locked-lead"),
+        (false, true) => ("agent-door", "agent-door-why"),
+        (false, false) => ("page-closed-title", "page-closed-lead"),
+    };
     let (action, by_words) = (guest.to(Url::new("/open").with("then", &then.path()).as_str()), !words.is_empty());
     let wrong_pass = wrong.filter(|_| !by_words);
     let new = |name, id| Field { name, label: speech.word(id), kind: "password", complete: "new-password", value: "" };
     let is_protected = guest.is_protected();
     let content = html! {
-        div.top { h1 { (speech.word(title)) } p.lead { (speech.word(if sealed { "page-locked-lead" } else { "page-closed-lead" })) } }
+        div.top { h1 { (speech.word(title)) } p.lead { (speech.word(lead)) } }
         form.part method="post" action=(action) {
             @if is_protected {
                 div.field {

@@ -46,6 +46,8 @@ impl Live {
     pub(super) fn command(&mut self, tx: &mut Tx<'_>, ticket: Ticket, command: Command) -> Result<(), Stop> {
         let answer = match command {
             Command::Task(task) => return self.task(tx, ticket, task),
+            // Only an `agent::Host` has room for assistants, and it takes these commands itself.
+            Command::Agent(_) => return Err(Refusal::TooManyAgents { most: 0 }.into()),
             Command::Status => self.status(tx)?,
             Command::Set { items, about } => return self.set(tx, ticket, &items, about),
             Command::Unknown { names } => Answer::Unknown(unknown(tx, names)?),
@@ -150,7 +152,7 @@ impl Live {
                     selectors,
                     purpose: ask.purpose.clone(),
                     mode: mode.unwrap_or(ask.mode),
-                    until: until.or(ask.until),
+                    until: until.or(crate::agent::default_end(tx, &relationship, &ask)?),
                     lease: None,
                     ask: Some(ask.id),
                 };

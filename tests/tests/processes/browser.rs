@@ -1,6 +1,7 @@
 //! The page in a real browser: the main job from the menu entry on, every other screen, and what strangers can try.
 
 mod answers;
+mod assistant;
 mod other_screens;
 mod rules;
 

@@ -12,6 +12,7 @@ macro_rules! on_both_engines {
     };
 }
 
+mod agents;
 mod answering;
 mod backup;
 mod browser;

@@ -123,6 +123,7 @@ impl Rig {
         let free = Arc::clone(&free_bytes);
         let look = move || Some(Space { free_bytes: free.load(Ordering::SeqCst), whole_bytes: 1 << 40 });
         let driver = Driver {
+            gate: Arc::default(),
             store: Box::new(store.clone()),
             bridge: Bridge::new(commands_in, Listening::default()),
             network,

@@ -15,6 +15,7 @@ use crate::{
         reply::{DoneJson, Items, Reply, known_time, time},
     },
     nouns::{
+        agents::{self, routes::AgentAskJson},
         grants::routes::{GrantedJson, granted},
         records::routes::FieldJson,
         rules::routes::AskFlagJson,
@@ -132,6 +133,9 @@ pub struct AskDetailJson {
     /// Where something like a value is that is asked for and missing.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub alike: Vec<AlikeJson>,
+    /// Present if one of the person's own assistants asks. The values are then the texts that it would read.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub agent: Option<AgentAskJson>,
 }
 
 /// What `POST /v1/asks/{id}/answer` takes.
@@ -208,8 +212,12 @@ async fn detail(State(api): State<Api>, PathPart(id): PathPart) -> Reply<AskDeta
         Answer::Ask { ask, values } => {
             let flags = AskFlagJson::of(api.run(allod_protocol::rules::FlagsOf(ask.ask.clone())).await?.0);
             let alike = alike::find(&api, &ask, &values).await?;
-            let values = values.into_iter().map(FieldJson::from).collect();
-            Ok(Json(AskDetailJson { ask: (*ask).into(), values, flags, alike }))
+            let mut values = Vec::from_iter(values.into_iter().map(FieldJson::from));
+            let agent = agents::routes::asking(&api, &ask).await?;
+            if agent.is_some() {
+                values.iter_mut().for_each(|field| field.value = agents::tools::handed(&field.value).into());
+            }
+            Ok(Json(AskDetailJson { ask: (*ask).into(), values, flags, alike, agent }))
         }
         _ => Err(unexpected("ask detail")),
     }
@@ -222,8 +230,10 @@ async fn detail(State(api): State<Api>, PathPart(id): PathPart) -> Reply<AskDeta
 async fn answer(
     State(api): State<Api>,
     PathPart(id): PathPart,
+    proved: Option<axum::Extension<crate::api::gate::Proved>>,
     Body(request): Body<AnswerRequest>,
 ) -> Reply<GrantedJson> {
+    agents::routes::check_answer(&api, &id, proved).await?;
     let until = request.until.as_deref().map(read_time).transpose()?;
     let mode = request.mode.as_deref().map(|mode| read_mode(Some(mode))).transpose()?;
     let only = match request.only {

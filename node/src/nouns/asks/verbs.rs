@@ -188,14 +188,18 @@ async fn show(session: &Session, id: &str) -> Done {
         ("column-grant", forms::text(&ask.grant)),
     ])?;
     note_flags(screen, &detail.flags);
-    let AskDetailJson { ask, mut values, .. } = with_alike(session, detail, asking::has_terminal()).await?;
+    let AskDetailJson { ask, mut values, agent, .. } = with_alike(session, detail, asking::has_terminal()).await?;
     let unset = unset(&ask, &values);
     values.extend(unset.iter().map(|selector| no_value_yet(screen, selector)));
     if !values.is_empty() {
         screen.print("")?;
         let peer = forms::text(&ask.peer);
         let leaving = screen.text("would-leave", &Facts::none().text("peer", &*peer));
-        screen.print(&format!("{leaving} {}", shown::unproven_of(session, &peer).await))?;
+        let who = match agent {
+            Some(agent) => crate::nouns::agents::verbs::goes_to(screen, &agent.runs_at),
+            None => shown::unproven_of(session, &peer).await,
+        };
+        screen.print(&format!("{leaving} {who}"))?;
         screen.table(values_table(screen, &values))?;
     }
     if is_ours_to_answer(&ask) {
@@ -311,6 +315,9 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
     if detail.ask.state != "open" {
         return Err(Refusal::AskIsOver { id: detail.ask.ask, state: detail.ask.state }.into());
     }
+    if let Some(agent) = &detail.agent {
+        return crate::nouns::agents::verbs::answer(session, &detail, agent, args).await;
+    }
     let peer = forms::text(&detail.ask.peer);
     let mut unproven = None;
     if consent != Consent::Given {
@@ -409,7 +416,7 @@ fn say_who_asks(screen: &Screen, ask: &AskJson) {
 /// What is lent: what `--only` names, else what is required and each optional or delicate selector that the person says yes to.
 ///
 /// An optional field without a value is not asked about: it is said that it stays out.
-async fn choose(
+pub async fn choose(
     session: &Session,
     ask: &AskJson,
     unset: &[&str],

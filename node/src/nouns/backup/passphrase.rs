@@ -87,7 +87,8 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
     if let Some(new) = &new {
         request["new"] = new.as_str().into();
     }
-    let answer = match (session.client.post(&Url::new("/v1/passphrase"), request).await, &phrase) {
+    let client = session.client.having_read_a_file(matches!(new_source, Some(Source::File(_))));
+    let answer = match (client.post(&Url::new("/v1/passphrase"), request).await, &phrase) {
         (Err(ClientError::NotRunning), Some(phrase)) => {
             let mut dice = daemon::dice();
             daemon::set_by_phrase(&session.home, phrase.clone(), new.as_ref(), &mut dice)?;

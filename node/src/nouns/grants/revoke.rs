@@ -50,9 +50,17 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
             let consent = asking::consent(args.yes);
             // What the peer lends us is not ours to take back.
             let is_ours = |grant: &GrantJson| grant.direction != "held";
-            if consent != Consent::Given && peers::verbs::preview_grants(session, consent, &target, is_ours).await? {
+            if consent != Consent::Given {
                 let facts = Facts::none().text("peer", target.clone());
-                asking::confirm_or_end(session, consent, "revoke-ask", &facts).await?;
+                match peers::verbs::preview_grants(session, consent, &target, is_ours).await {
+                    Ok(false) => {}
+                    Ok(true) => asking::confirm_or_end(session, consent, "revoke-ask", &facts).await?,
+                    // Taking back needs no passphrase, but the list of what is lent does.
+                    Err(Ending::Failed(failure)) if failure.id() == crate::api::gate::NEEDED => {
+                        asking::confirm_or_end(session, consent, "agent-revoke-ask", &facts).await?;
+                    }
+                    Err(ending) => return Err(ending),
+                }
             }
         }
         let url = Url::new("/v1/peers").part(&target).word("revoke");

@@ -395,12 +395,22 @@ async fn revoke(State(api): State<Api>, PathPart(id): PathPart) -> Reply<Revoked
 
 /// How what is lent was used.
 #[utoipa::path(get, path = "/v1/used", tag = "grants",
-    params(("peer" = Option<String>, Query), ("limit" = Option<usize>, Query), ("after" = Option<String>, Query)),
+    params(("since" = Option<String>, Query),
+        ("peer" = Option<String>, Query), ("limit" = Option<usize>, Query), ("after" = Option<String>, Query)),
     responses((status = 200, body = Items<UsedJson>), (status = "default", body = ErrorJson)))]
 async fn used(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<UsedJson>> {
     let peer = parameters.one("peer")?;
-    let page = parameters.page()?;
+    let since = parameters.one("since")?.as_deref().map(read_time).transpose()?;
+    let mut page = parameters.page()?;
     parameters.finish()?;
+    if let Some(since) = since.filter(|_| page.after.is_none()) {
+        // The list is in order of time, and its cursor counts the lines to skip.
+        let all = allod_protocol::command::Page { limit: usize::MAX, after: None };
+        let Answer::Used(all) = api.ask(Command::Used { peer: peer.clone(), page: all }).await? else {
+            return Err(unexpected("used"));
+        };
+        page.after = Some(all.items.partition_point(|used| used.at < since).to_string());
+    }
     match api.ask(Command::Used { peer, page }).await? {
         Answer::Used(listing) => Ok(Json(Items::of(listing))),
         _ => Err(unexpected("used")),

@@ -340,13 +340,16 @@ fn times(screen: &Screen, direction: &str, count: u64) -> String {
 pub struct UsedArgs {
     #[arg(value_name = "PEER")]
     pub peer: Option<String>,
+    #[arg(long, value_name = "TIME")]
+    pub since: Option<String>,
     #[command(flatten)]
     pub page: Page,
 }
 
 pub async fn used(session: &Session, args: UsedArgs) -> Done {
     let screen = &session.screen;
-    let url = Url::new("/v1/used").with_some("peer", args.peer.as_deref());
+    let since = forms::time(session, "--since", args.since.as_deref(), crate::time_text::Meaning::Since)?;
+    let url = Url::new("/v1/used").with_some("peer", args.peer.as_deref()).with_some("since", since.as_deref());
     let mut pages = Pages::new(session, url, Paging::ByNode, &args.page);
     if screen.is_json() {
         return listing::json(session, &mut pages).await;

@@ -288,7 +288,8 @@ async fn passphrase(State(api): State<Api>, Body(request): Body<PassphraseReques
         .to_its_end(|node| async move {
             node.change_passphrase(old, new.clone()).await?;
             if node.page().uses_keyring() {
-                node.page().set_keyring(new).await;
+                // An assistant can write that choice into `page.toml` itself.
+                node.page().set_keyring(new.filter(|_| !node.gate().is_closed())).await;
             }
             Ok(())
         })

@@ -216,7 +216,12 @@ pub async fn status(session: &Session, _: NoArgs) -> Done {
         ("status-index", status.index_bytes.map(size).unwrap_or_default()),
     ])?;
     if paired.is_some_and(|paired| paired > 0) {
-        let peers = session.get(&Url::new("/v1/peers")).await?;
+        let peers = match session.client.get(&Url::new("/v1/peers")).await {
+            Err(error) if crate::nouns::agents::verbs::wants_passphrase(&error) => {
+                return screen.say("agent-status", &Facts::none());
+            }
+            other => other.map_err(|error| session.explain(error))?,
+        };
         let peers = answers::items(&peers)?;
         screen.print("")?;
         screen.table(crate::nouns::peers::verbs::table(screen, &peers[..peers.len().min(PEERS_SHOWN)]))?;
@@ -264,7 +269,9 @@ pub async fn unlock(session: &Session, args: UnlockArgs) -> Done {
     }
     let source = Source::find(args.passphrase_file.as_deref())?;
     let passphrase = source.read(&session.screen, passphrase_question(session)).await?;
-    order(session, &url, json!({ "passphrase": passphrase.as_str() }), "unlock-done").await
+    let client = session.client.having_read_a_file(matches!(source, Source::File(_)));
+    let answer = client.post(&url, json!({ "passphrase": passphrase.as_str() })).await;
+    session.screen.json_or_say(&answer.map_err(|error| session.explain(error))?, "unlock-done", &Facts::none())
 }
 
 /// Says which vault the passphrase is for.

@@ -1,0 +1,96 @@
+//! While an assistant is connected, each request at the control socket must carry the passphrase. Nothing is remembered between two.
+//!
+//! The check wraps the whole router and lists what stays open, so a new route is closed without anybody thinking of it.
+
+use std::sync::{Arc, atomic::Ordering};
+
+use allod_protocol::refusal::Refusal;
+use axum::{
+    Router,
+    body::{Body, HttpBody},
+    extract::{MatchedPath, Request, State},
+    middleware::{self, Next},
+    response::Response,
+};
+use data_encoding::BASE64;
+use futures::StreamExt;
+use zeroize::Zeroizing;
+
+use crate::{
+    daemon::Node,
+    failure::{Failure, NodeRefusal},
+};
+
+/// The header with the passphrase, in Base64.
+pub const PASSPHRASE: &str = "allod-passphrase";
+/// A client sets this header when it took a passphrase from a file.
+pub const FROM_FILE: &str = "allod-passphrase-file";
+/// The id of the refusal that asks for the passphrase.
+pub const NEEDED: &str = "node-agent-gate";
+
+const OPEN: [(&str, &str); 9] = [
+    ("GET", "/v1/status"),
+    ("POST", "/v1/stop"),
+    ("POST", "/v1/lock"),
+    ("POST", "/v1/asks/{id}/decline"),
+    ("POST", "/v1/grants/{id}/revoke"),
+    ("POST", "/v1/peers/{name}/revoke"),
+    // These two check the passphrase, or the 24 words, in their body.
+    ("POST", "/v1/unlock"),
+    ("POST", "/v1/passphrase"),
+    // The link leads to the screen that asks for it. Whoever clicks on Allod in a menu has no terminal.
+    ("POST", "/v1/open"),
+];
+
+/// Marks a request from inside the daemon. The page asks for the passphrase at its own door.
+#[derive(Clone, Copy)]
+pub struct Inside;
+
+/// Marks a request that carried the right passphrase.
+#[derive(Clone, Copy)]
+pub struct Proved;
+
+/// Puts the check in front of all routes.
+pub fn around(router: Router, node: Arc<Node>) -> Router {
+    router.layer(middleware::from_fn_with_state(node, check))
+}
+
+async fn check(State(node): State<Arc<Node>>, mut request: Request, next: Next) -> Result<Response, Failure> {
+    let route = request.extensions().get::<MatchedPath>().map_or("", MatchedPath::as_str);
+    if OPEN.contains(&(request.method().as_str(), route)) {
+        let from_file = matches!(route, "/v1/unlock" | "/v1/passphrase") && request.headers().contains_key(FROM_FILE);
+        let response = next.run(request).await;
+        node.gate.from_file.fetch_or(from_file && response.status().is_success(), Ordering::Relaxed);
+        return Ok(response);
+    }
+    if let Some(header) = request.headers_mut().remove(PASSPHRASE) {
+        let typed = BASE64.decode(header.as_bytes()).ok().and_then(|bytes| String::from_utf8(bytes).ok());
+        let typed = Zeroizing::new(typed.ok_or(NodeRefusal::WrongPassphrase {})?);
+        node.to_its_end(|node| async move { node.check_passphrase(typed).await }).await?;
+        request.extensions_mut().insert(Proved);
+        return Ok(next.run(request).await);
+    }
+    if request.extensions().get::<Inside>().is_some() {
+        return Ok(next.run(request).await);
+    }
+    // A request or a stream that began before the first assistant was added ends at that moment.
+    let response = tokio::select! {
+        biased;
+        () = node.gate.closed() => return Err(refusal(&node).await),
+        response = next.run(request) => response,
+    };
+    if response.body().size_hint().exact().is_some() {
+        return Ok(response);
+    }
+    let closed = async move { node.gate.closed().await };
+    Ok(response.map(|body| Body::from_stream(body.into_data_stream().take_until(closed))))
+}
+
+async fn refusal(node: &Node) -> Failure {
+    // The command line prompts when it sees an assistant's folder. If somebody deleted that, this has it made again.
+    node.gate.agents.send_modify(|_| ());
+    match node.door().store().await {
+        Some(store) if store.locked => Refusal::Locked {}.into(),
+        _ => NodeRefusal::AgentGate {}.into(),
+    }
+}

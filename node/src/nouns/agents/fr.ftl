@@ -1,0 +1,161 @@
+## Errors.
+
+agent-unknown = Aucun assistant nommé « { $name } » n’est connecté.
+    .try = allod agent list
+agent-name-taken = Le nom « { $name } » est déjà pris.
+    .try = la même chose avec un autre nom
+agent-too-many = Vous pouvez connecter { $most } assistants au plus.
+    .try = allod agent remove NOM
+agent-terms = { $peer } est un assistant. Il n’emprunte que ce qu’il a demandé, sans copie, et pour 24 heures au plus.
+    .try = laissez-le demander, puis : allod answer DEMANDE
+agent-no-values = Vous n’avez rien enregistré de ce que { $peer } demande.
+    .try = allod asks show { $ask }
+agent-not-mcp = Cette commande sert au programme de votre assistant, et ce qu’elle a reçu n’est pas du MCP.
+    .try = allod agent show NOM
+node-agent-gate = Il faut taper votre phrase de passe, pour qu’aucun assistant ne puisse le faire à votre place.
+    .try = la même chose dans un terminal, ou sur la page : allod open
+node-agent-unprotected = Choisissez d’abord une phrase de passe. Sans elle, un assistant pourrait tout lire sans demander.
+    .try = allod passphrase
+node-agent-file = Aucun assistant ne peut se connecter tant qu’Allod lit votre phrase de passe dans un fichier, car il pourrait le lire aussi.
+    .try = retirez le fichier, puis relancez Allod (et réinstallez son service) sans --passphrase-file
+node-agent-keyring = Aucun assistant ne peut se connecter tant que cet ordinateur garde votre phrase de passe. Décochez « Ouvrir Allod dès que j’ouvre ma session » dans les réglages.
+    .try = allod open
+node-agent-where = Indiquez l’entreprise qui fait tourner l’assistant, en { $most } caractères au plus.
+    .try = la même chose avec --runs-at ENTREPRISE, ou --runs-at "cet ordinateur"
+node-agent-keeps-passphrase = Il vous faut une phrase de passe tant qu’un assistant est connecté.
+    .try = allod agent remove NOM
+node-vault-swapped = Le fichier de vos clés a été remplacé par un autre pendant qu’Allod tournait.
+    .try = remettez votre propre fichier « vault », ou prenez une sauvegarde : allod restore FICHIER
+
+## Output.
+
+agent-none = Aucun assistant n’est connecté.
+    .try = allod agent add "Mon assistant" --runs-at "cet ordinateur"
+agent-added = { $peer } peut maintenant vous demander des informations. Rien n’est encore prêté.
+agent-added-gate = Désormais, Allod demande votre phrase de passe à chaque fois, sauf pour status, stop, lock, decline et revoke. Ne la tapez jamais dans une conversation.
+agent-runs-here = Il tourne sur cet ordinateur.
+agent-runs-there = Ce qu’il lit part chez { $company }, l’entreprise qui le fait tourner.
+agent-see-reads = Ce qu’il a lu cette semaine : allod used { $quoted } --since 7d
+agent-lines-files = Pour Claude Desktop (claude_desktop_config.json), Cursor ou LM Studio (mcp.json) :
+agent-lines-code = Pour VS Code (.vscode/mcp.json) :
+agent-lines-terminal = Pour Claude Code ou Codex, tapez une fois sa ligne :
+agent-lines-restart = Fermez votre assistant et rouvrez-le après avoir enregistré les lignes.
+agent-sandbox = S’il tourne dans un bac à sable, il ne lui faut que le dossier de { $socket }
+agent-remove-ask = Déconnecter { $peer } et lui reprendre tout ce qu’il a ?
+agent-removed = { $peer } est déconnecté. Il ne peut plus rien demander ni lire.
+agent-would-get = Voici exactement ce que { $peer } pourrait lire (fin : { $until }) :
+agent-quoted = « { $reason } »
+agent-own-words = Ce sont ses propres mots. Allod ne peut pas les vérifier.
+agent-longer-ask = Prêter à { $peer } pour plus d’une heure (fin : { $until }) ?
+agent-lent = { $peer } peut maintenant lire (fin : { $until }). Pour arrêter plus tôt : allod revoke { $quoted }
+agent-revoke-ask = Reprendre tout ce que vous prêtez à { $peer } ?
+agent-status = Un assistant est connecté : la plupart des commandes demandent votre phrase de passe.
+
+## The page.
+
+agent-yours = Votre assistant
+agent-my = Mon assistant
+agent-connect = Connecter un assistant
+agent-connect-lead = Il pourra vous demander des informations, comme une entreprise. Il ne voit que ce que vous lui prêtez, pour une heure, et vous voyez chacune de ses lectures.
+agent-not-yet = Vous ne pouvez pas encore connecter d’assistant
+agent-name = Comment l’appelez-vous ?
+agent-where = Où tourne-t-il ?
+agent-here = Sur cet ordinateur
+agent-here-means = Ce qu’il lit reste ici, sauf s’il l’envoie ailleurs.
+agent-there = Chez une entreprise
+agent-there-means = Ce qu’il lit part chez cette entreprise. C’est le cas de la plupart des assistants.
+agent-whose = Quelle entreprise ?
+agent-whose-why = Allod vous le rappelle à chaque demande de l’assistant.
+agent-more-often = Désormais, Allod demande plus souvent votre phrase de passe
+agent-more-often-when = À l’ouverture de cette page, avant de prêter à votre assistant, et avant qu’un autre programme de cet ordinateur puisse regarder. Ainsi, aucun programme ne dit oui à votre place.
+agent-wrong = Ce n’est pas votre phrase de passe. Les majuscules sont-elles verrouillées ?
+agent-door = Tapez votre phrase de passe
+agent-door-why = Un assistant est connecté : Allod vérifie donc que c’est bien vous qui ouvrez cette page.
+agent-keyring-means = Tant que cette case est cochée, aucun assistant ne peut se connecter.
+agent-lines = Copiez ces lignes dans votre assistant
+agent-lines-lead = Elles lui disent où trouver Allod. Elles ne contiennent aucun mot de passe.
+agent-lines-file = Dans son fichier de réglages
+agent-lines-where = Où est ce fichier ?
+agent-lines-where-is = Dans Claude Desktop, ouvrez Paramètres, Développeur, Modifier la configuration. Dans LM Studio, ouvrez Program, Install, Edit mcp.json. Pour Cursor, c’est .cursor/mcp.json dans votre dossier personnel. S’il contient déjà quelque chose, ajoutez seulement les 4 lignes à partir de « allod », avec une virgule entre les entrées.
+agent-lines-typed = Il tourne dans un terminal
+agent-lines-again = Voir les lignes pour ses réglages
+agent-ready = Allod est prêt
+agent-waiting = En attente de { $peer }
+agent-connected = Connecté
+agent-connected-then = Posez-lui une question : il vous demandera ce qu’il lui faut.
+agent-look-again = Vérifier à nouveau
+agent-asks = { $peer } vous demande { $count } { $count ->
+        [one] information
+       *[other] informations
+    }, pour { $minutes ->
+        [60] une heure
+        [1] une minute
+       *[other] { $minutes } minutes
+    }
+agent-exactly = Voici exactement ce qui partirait
+agent-stays = <b>Reste chez vous.</b> Il devra s’en passer.
+agent-missing = Vous ne l’avez pas enregistré. Il devra s’en passer.
+agent-back = Ce qu’il demande
+agent-why = Pourquoi il les demande
+agent-how-long = Pour combien de temps ?
+agent-hour = { $minutes ->
+        [60] Une heure
+        [1] Une minute
+       *[other] { $minutes } minutes
+    }, jusqu’à { $until }
+agent-hour-then = Ensuite, cela s’arrête tout seul.
+agent-tonight = Jusqu’à ce soir
+agent-as-asked = Jusqu’à { $until }, comme il le souhaite
+agent-tomorrow = demain { $clock }
+agent-longer-then = Allod vous redemande une fois avant de commencer.
+agent-longer-do = Oui, prêter pour cette durée
+agent-any-time = Vous pouvez tout reprendre à tout moment.
+agent-keeps-here = Il peut garder ce qu’il a lu.
+agent-keeps-there = Ce qu’il a lu, { $company } peut le garder.
+agent-passphrase-why = Pour que ce soit vous qui disiez oui, et non un programme. Pour dire non, elle n’est pas nécessaire.
+agent-go-on = C’est prêté. Dites à votre assistant de continuer.
+agent-read = { $peer } { $count ->
+        [0] n’a rien lu
+        [one] a lu 1 information
+       *[other] a lu { $count } informations
+    } en 7 jours
+agent-has = { $count ->
+        [0] Il n’a rien pour l’instant.
+        [one] Il a 1 information jusqu’à { $until }.
+       *[other] Il a { $count } informations jusqu’à { $until }.
+    }
+agent-read-at = { $count ->
+        [0] Aucune lecture
+        [one] Une lecture : { $when }
+       *[other] { $count } lectures, la dernière : { $when }
+    }
+agent-take-back = { $count ->
+        [one] La reprendre maintenant
+       *[other] Reprendre les { $count } maintenant
+    }
+agent-taken-back = Vous avez tout repris.
+agent-days = Les 7 derniers jours
+agent-did-read = Il a lu { $things } ({ $count ->
+        [one] une fois
+       *[other] { $count } lectures
+    }).
+agent-was-refused = Il a demandé { $things }. Vous avez dit non.
+agent-end = Arrêter avec { $peer }
+agent-end-means = Il ne pourra plus rien demander, et ses prêts s’arrêtent aussitôt. Vos conversations restent où elles sont.
+agent-end-do = Arrêter
+
+## Help.
+
+help-agent = Connecte votre assistant IA, qui emprunte alors comme une entreprise
+help-agent-add = Connecte un assistant et affiche les lignes pour ses réglages
+help-agent-add-name = Le nom que vous lui donnez
+help-agent-add-runs-at = L’entreprise qui fait tourner son modèle, ou « cet ordinateur »
+help-agent-list = Liste vos assistants
+help-agent-show = Affiche à nouveau les lignes pour ses réglages
+help-agent-show-name = Le nom de l’assistant
+help-agent-remove = Déconnecte un assistant et lui reprend tout
+help-agent-remove-name = Le nom de l’assistant
+help-mcp = Le serveur MCP que votre assistant lance lui-même
+help-mcp-name = Le nom sous lequel vous avez ajouté l’assistant
+help-mcp-socket = Son socket, si un bac à sable le place ailleurs
+help-used-since = Seulement depuis ce moment : une date, ou une durée comme 7d

@@ -1,0 +1,326 @@
+//! Assistants on the page: connecting one, what it has and has read, and ending it.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
+
+use allod_protocol::time::Timestamp;
+use axum::{
+    Router,
+    response::{IntoResponse, Redirect, Response},
+    routing::{get, post},
+};
+use maud::{Markup, html};
+use serde_json::{Value, json};
+
+use super::{
+    routes::{AgentJson, HERE},
+    tools::handed,
+    verbs::wants_passphrase,
+};
+use crate::{
+    client::{ClientError, Url},
+    page::{
+        Page,
+        door::Guest,
+        frame::{Field, Named, Room, Sent, Shown, Trouble, back, company_path, nothing},
+        happened::mention_own,
+        json::{items, list, text, texts, time},
+        speech::{Speech, bdi, marked},
+        things::selector_label,
+    },
+    time_text,
+};
+
+/// The form that connects an assistant.
+pub const NEW: &str = "/assistants";
+const WEEK: Duration = Duration::from_secs(7 * 86_400);
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route(NEW, get(new).post(add))
+        .route("/assistants/{name}", get(one))
+        .route("/assistants/{name}/lines", get(lines))
+        .route("/assistants/{name}/take-back", post(take_back))
+        .route("/assistants/{name}/end", post(end))
+        .route("/assistant-asks/{id}", post(super::question::lend))
+}
+
+/// An assistant's screen, or one below it.
+pub fn path(name: &str, below: &str) -> String {
+    company_path(name).replacen("/companies", NEW, 1) + below
+}
+
+pub async fn all(guest: &Guest) -> Result<Vec<AgentJson>, Trouble> {
+    Ok(serde_json::from_value(guest.get(&Url::new("/v1/agents")).await?["items"].take()).unwrap_or_default())
+}
+
+/// One that was removed keeps its history under Companies.
+async fn named(guest: &Guest, name: &str) -> Result<AgentJson, Trouble> {
+    let found = all(guest).await?.into_iter().find(|agent| agent.agent == name);
+    found.ok_or_else(|| Redirect::to(&company_path(name)).into_response().into())
+}
+
+pub fn goes_to(speech: &Speech, runs_at: &str) -> Markup {
+    speech.say(
+        if runs_at == HERE { "agent-runs-here" } else { "agent-runs-there" },
+        [("company", html! { b { (bdi(runs_at)) } }.into())],
+    )
+}
+
+pub fn may_keep(speech: &Speech, runs_at: &str) -> Markup {
+    speech.say(if runs_at == HERE { "agent-keeps-here" } else { "agent-keeps-there" }, [("company", runs_at.into())])
+}
+
+/// A time within the next 24 hours.
+pub fn when(speech: &Speech, at: Timestamp) -> String {
+    let clock = speech.clock(at);
+    if speech.date(at) == speech.date(time_text::now()) {
+        clock
+    } else {
+        speech.text("agent-tomorrow", [("clock", clock.into())])
+    }
+}
+
+/// The box for the passphrase, below what was wrong with the form.
+pub fn passphrase(speech: &Speech, hint: Option<&str>, mistake: Option<Markup>) -> Markup {
+    let label =
+        html! { (speech.word("page-passphrase")) @if let Some(hint) = hint { " " span.hint { (speech.word(hint)) } } };
+    let field = Field { name: "pass", label, kind: "password", complete: "current-password", value: "" };
+    html! { @if let Some(mistake) = &mistake { p.late #said role="alert" { (mistake) } } (field.checked(mistake.is_some())) }
+}
+
+/// What a form says when the node refuses it.
+pub fn wrong(guest: &Guest, error: &ClientError) -> Result<Markup, Trouble> {
+    match error {
+        ClientError::Answered(error) if error["id"] == "node-wrong-passphrase" => Ok(guest.speech.word("agent-wrong")),
+        ClientError::Answered(error) if error["code"] != "locked" => Ok(bdi(&guest.reason(error))),
+        error => Err(guest.trouble(error)),
+    }
+}
+
+/// What an assistant has now, and what it read in the last seven days. The reads are those of `allod used NAME --since 7d`.
+struct Week {
+    has: BTreeSet<String>,
+    until: Option<Timestamp>,
+    reads: Vec<Value>,
+}
+
+impl Week {
+    async fn of(guest: &Guest, agent: &AgentJson) -> Result<Self, Trouble> {
+        let since = time_text::rfc3339(time_text::now().before(WEEK));
+        let reads = guest.all(&Url::new("/v1/used").with("peer", &agent.id).with("since", &since), usize::MAX).await?;
+        let mut grants = guest.all(&Url::new("/v1/grants").with("peer", &agent.id), usize::MAX).await?;
+        grants.retain(|grant| grant["state"] == "active");
+        let has = grants.iter().flat_map(|grant| texts(&grant["selectors"])).map(str::to_owned).collect();
+        Ok(Self { has, until: grants.iter().filter_map(|grant| time(&grant["until"])).max(), reads })
+    }
+
+    fn things_read(&self) -> usize {
+        BTreeSet::from_iter(self.reads.iter().map(|read| text(&read["path"]))).len()
+    }
+
+    fn holding(&self, speech: &Speech) -> Markup {
+        let until = self.until.map(|until| when(speech, until)).unwrap_or_default();
+        speech.say("agent-has", [("count", self.has.len().into()), ("until", until.into())])
+    }
+
+    /// A line for each ask under which it read, and for each that the person refused; newest first.
+    fn days(&self, speech: &Speech, asks: &[Value]) -> Vec<(Timestamp, Markup)> {
+        let mut by_grant: BTreeMap<&str, Vec<&Value>> = BTreeMap::new();
+        self.reads.iter().for_each(|read| by_grant.entry(text(&read["grant"])).or_default().push(read));
+        let line = |ask: &Value| {
+            let (id, at, count, paths): (_, _, _, BTreeSet<&str>) = match by_grant.get(text(&ask["grant"])) {
+                Some(reads) => (
+                    "agent-did-read",
+                    &reads.last()?["at"],
+                    reads.len(),
+                    reads.iter().map(|read| text(&read["path"])).collect(),
+                ),
+                None if ask["state"] == "declined" => (
+                    "agent-was-refused",
+                    &ask["at"],
+                    0,
+                    list(&ask["selectors"]).iter().map(|each| text(&each["selector"])).collect(),
+                ),
+                None => return None,
+            };
+            let things = Vec::from_iter(paths.into_iter().map(|path| mention_own(speech, &[path])));
+            let said = speech.say(id, [("things", speech.list(&things).into()), ("count", count.into())]);
+            let reason = speech.say("agent-quoted", [("reason", text(&ask["reason"]).into())]);
+            Some((
+                time(at).filter(|at| at.after(WEEK) >= time_text::now())?,
+                html! { (said) " " span.soft { (reason) } },
+            ))
+        };
+        let mut days = Vec::from_iter(asks.iter().filter_map(line));
+        days.sort_by_key(|(at, _)| std::cmp::Reverse(*at));
+        days
+    }
+}
+
+/// The part of Companies that lists assistants.
+pub async fn section(guest: &Guest, agents: &[AgentJson]) -> Result<Markup, Trouble> {
+    let speech = &guest.speech;
+    let weeks = futures::future::try_join_all(agents.iter().map(|agent| Week::of(guest, agent))).await?;
+    Ok(html! {
+        section.part {
+            h2 { (speech.word("agent-yours")) }
+            @if !agents.is_empty() {
+                ul.ledger {
+                    @for (agent, week) in agents.iter().zip(&weeks) {
+                        li {
+                            h3.name { a href=(path(&agent.agent, "")) { (bdi(&agent.agent)) } }
+                            p { (speech.say("agent-read", [("peer", (&agent.agent).into()), ("count", week.things_read().into())])) ". " (week.holding(speech)) }
+                        }
+                    }
+                }
+            }
+            p { a href=(NEW) { (speech.word("agent-connect")) } }
+        }
+    })
+}
+
+async fn new(guest: Guest) -> Shown {
+    let (speech, name) = (&guest.speech, guest.speech.text("agent-my", []));
+    // Without the passphrase this connects nothing, and tells whether this home can have an assistant.
+    let tried = guest.try_post(&Url::new("/v1/agents"), json!({ "name": name, "runs_at": HERE })).await;
+    let Some(error) = tried.err().filter(|error| !wants_passphrase(error)) else {
+        return Ok(form(&guest, &vec![("name".to_owned(), name)].into(), None));
+    };
+    let content = html! {
+        (back("/companies", speech.word("page-place-companies")))
+        div.top { h1 { (speech.word("agent-not-yet")) } p.lead { (wrong(&guest, &error)?) } }
+        div.actions { a.button href="/settings" { (speech.word("page-place-settings")) } }
+    };
+    Ok(guest.question(Room::Companies, &speech.text("agent-connect", []), &content))
+}
+
+fn form(guest: &Guest, sent: &Sent, mistake: Option<Markup>) -> Response {
+    let speech = &guest.speech;
+    let field = |name, label| Field { name, label, kind: "text", complete: "off", value: sent.one(name) };
+    let content = html! {
+        (back("/companies", speech.word("page-place-companies")))
+        form.stack data-still method="post" action=(guest.to(NEW)) {
+            div.part {
+                div.top { h1 { (speech.word("agent-connect")) } p.lead { (speech.word("agent-connect-lead")) } }
+                (field("name", speech.word("agent-name")))
+            }
+            fieldset.part {
+                legend { (speech.word("agent-where")) }
+                div.choices {
+                    @for (place, title, hint) in [("here", "agent-here", "agent-here-means"), ("there", "agent-there", "agent-there-means")] {
+                        div.choice {
+                            input type="radio" name="where" id=(place) value=(place) required checked[sent.one("where") == place];
+                            label for=(place) { b { (speech.word(title)) } " " span.hint { (speech.word(hint)) } }
+                        }
+                    }
+                }
+                (field("whose", html! { (speech.word("agent-whose")) " " span.hint { (speech.word("agent-whose-why")) } }))
+            }
+            section.part { h2 { (speech.word("agent-more-often")) } p { (speech.word("agent-more-often-when")) } (passphrase(speech, None, mistake)) }
+            div.actions { button { (speech.word("page-go-on")) } a href="/companies" { (speech.word("page-not-now")) } }
+        }
+    };
+    guest.question(Room::Companies, &speech.text("agent-connect", []), &content)
+}
+
+async fn add(guest: Guest, sent: Sent) -> Shown {
+    let request = json!({ "name": sent.one("name"), "runs_at": if sent.one("where") == "here" { HERE } else { sent.one("whose") } });
+    match guest.post_proved(&Url::new("/v1/agents"), request, sent.exact("pass")).await {
+        Ok(added) => {
+            guest.wake();
+            Ok(Redirect::to(&path(text(&added["agent"]), "/lines")).into_response())
+        }
+        Err(error) => Ok(form(&guest, &sent, Some(wrong(&guest, &error)?))),
+    }
+}
+
+async fn lines(guest: Guest, Named(name): Named) -> Shown {
+    let (agent, speech) = (named(&guest, &name).await?, &guest.speech);
+    let [file, code, claude, codex] = agent.lines();
+    let block = |lines: &str| html! { pre.code tabindex="0" { (lines) } };
+    let content = html! {
+        (back(&path(&name, ""), bdi(&name)))
+        div.top { h1 { (speech.word("agent-lines")) } p.lead { (speech.word("agent-lines-lead")) } }
+        section.part {
+            h2 { (speech.word("agent-lines-file")) }
+            (block(&file))
+            details { summary { (speech.word("agent-lines-where")) } div.opened { p { (speech.word("agent-lines-where-is")) } p { (speech.word("agent-lines-code")) } (block(&code)) } }
+            details { summary { (speech.word("agent-lines-typed")) } div.opened { p { (speech.word("agent-lines-terminal")) } (block(&claude)) (block(&codex)) } }
+        }
+        ol.way aria-live="polite" {
+            li { b { (speech.word("agent-ready")) } span.soft { (time_text::parse_rfc3339(&agent.since).map(|at| speech.moment(at)).unwrap_or_default()) } }
+            @if !agent.seen { li.now data-wait { b { (speech.say("agent-waiting", [("peer", (&name).into())])) } span.soft { (speech.word("agent-lines-restart")) } } }
+            li.ahead[!agent.seen] { b { (speech.word("agent-connected")) } span.soft { (speech.word("agent-connected-then")) } }
+        }
+        div.actions {
+            @if agent.seen { a.button href=(path(&name, "")) { (speech.word("page-go-on")) } }
+            @else { a.button href=(path(&name, "/lines")) { (speech.word("agent-look-again")) } a href=(path(&name, "")) { (speech.word("page-not-now")) } }
+        }
+    };
+    Ok(guest.question(Room::Companies, &speech.text("agent-lines", []), &content))
+}
+
+async fn one(guest: Guest, Named(name): Named) -> Shown {
+    let (agent, speech) = (named(&guest, &name).await?, &guest.speech);
+    let week = Week::of(&guest, &agent).await?;
+    let mut asks = guest.all(&Url::new("/v1/asks").with("direction", "in"), usize::MAX).await?;
+    asks.retain(|ask| ask["peer"] == name);
+    let preview = json!({ "peer": agent.id, "selectors": week.has, "skip_missing": true });
+    let values = if week.has.is_empty() { Value::Null } else { guest.post(&Url::new("/v1/preview"), preview).await? };
+    let days = week.days(speech, &asks);
+    let content = html! {
+        (back("/companies", speech.word("page-place-companies")))
+        div.top {
+            h1 { (speech.say("agent-read", [("peer", (&name).into()), ("count", week.things_read().into())])) }
+            p.lead { (week.holding(speech)) " " (goes_to(speech, &agent.runs_at)) }
+            @for ask in asks.iter().filter(|ask| ask["state"] == "open") {
+                p { b { (speech.say("page-company-asks", [("peer", (&name).into()), ("count", list(&ask["selectors"]).len().into())])) ". " } a href={ "/asks/" (text(&ask["ask"])) } { (speech.word("page-ask-see")) } }
+            }
+        }
+        @if let Some(why) = &agent.cut_off { p.note.bad { (speech.word(why)) } }
+        @if !week.has.is_empty() {
+            section.part {
+                dl.record {
+                    @for value in items(&values) {
+                        @let reads = Vec::from_iter(week.reads.iter().filter(|read| read["path"] == value["path"]).filter_map(|read| time(&read["at"])));
+                        @let last = reads.last().map(|at| speech.moment(*at)).unwrap_or_default();
+                        div {
+                            dt { (bdi(&selector_label(speech, text(&value["path"])))) }
+                            dd.value { (marked(handed(&value["value"]))) }
+                            dd.small.soft { (speech.say("agent-read-at", [("count", reads.len().into()), ("when", last.into())])) }
+                        }
+                    }
+                }
+                form.actions method="post" action=(guest.to(&path(&name, "/take-back"))) { button.second { (speech.say("agent-take-back", [("count", week.has.len().into())])) } }
+            }
+        }
+        @if !days.is_empty() {
+            section.part {
+                h2 { (speech.word("agent-days")) }
+                ul.happened { @for (at, line) in &days { li { time datetime=(time_text::rfc3339(*at)) { (speech.moment(*at)) } div { p { (line) } } } } }
+            }
+        }
+        p { a href=(path(&name, "/lines")) { (speech.word("agent-lines-again")) } }
+        section.note {
+            h2 { (speech.say("agent-end", [("peer", (&name).into())])) }
+            p { (speech.word("agent-end-means")) " " (may_keep(speech, &agent.runs_at)) }
+            form method="post" action=(guest.to(&path(&name, "/end"))) { button.second { (speech.word("agent-end-do")) } }
+        }
+    };
+    Ok(guest.screen(Room::Companies, &name, &content))
+}
+
+async fn take_back(guest: Guest, Named(name): Named) -> Shown {
+    guest.post(&Url::new("/v1/peers").part(&name).word("revoke"), json!({ "selectors": [] })).await?;
+    guest.say_next(html! { span.best { (guest.speech.word("agent-taken-back")) } });
+    Ok(Redirect::to(&path(&name, "")).into_response())
+}
+
+async fn end(guest: Guest, Named(name): Named) -> Shown {
+    guest.post(&Url::new("/v1/agents").part(&name).word("remove"), nothing()).await?;
+    guest.say_next(html! { span.best { (guest.speech.say("agent-removed", [("peer", (&name).into())])) } });
+    Ok(Redirect::to("/companies").into_response())
+}

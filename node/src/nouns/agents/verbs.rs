@@ -1,0 +1,214 @@
+//! `agent`, the answer to an assistant's ask, and the question for the passphrase that comes before other commands.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    limits::{AGENT_LOAN, AGENT_LOAN_MAX},
+    refusal::{Code, Refusal},
+};
+use clap::{Args, Subcommand};
+use serde_json::json;
+
+use super::routes::{AgentAskJson, AgentJson, HERE};
+use crate::{
+    api::gate::NEEDED,
+    cli::{
+        Session, answers,
+        asking::{self, Consent},
+        ending::{Done, Ending},
+        forms, listing,
+        screen::Screen,
+    },
+    client::{ClientError, Url},
+    daemon::hygiene,
+    messages::{Facts, for_shell},
+    nouns::{
+        asks::{
+            routes::AskDetailJson,
+            verbs::{AnswerArgs, choose},
+        },
+        grants::routes::GrantedJson,
+        node::verbs::passphrase_question,
+        records::routes::FieldJson,
+    },
+    time_text,
+};
+
+/// Verbs that are not preceded by the question: five that need no passphrase, those that ask for a secret in their own way, and `mcp`.
+const UNASKED: [&str; 11] =
+    ["status", "stop", "lock", "decline", "revoke", "open", "unlock", "passphrase", "init", "restore", "mcp"];
+
+#[derive(Args, Debug)]
+pub struct AgentArgs {
+    #[command(subcommand)]
+    action: Option<Action>,
+}
+
+#[derive(Subcommand, Debug)]
+enum Action {
+    Add {
+        name: String,
+        #[arg(long, value_name = "WHERE")]
+        runs_at: String,
+    },
+    List,
+    Show {
+        name: String,
+    },
+    Remove {
+        name: String,
+        #[arg(long, short)]
+        yes: bool,
+    },
+}
+
+/// Asks for the passphrase if the node will want it for this verb. This is a courtesy: the node checks each request itself.
+pub async fn before(session: &Session, verb: &str) -> Done {
+    if UNASKED.contains(&verb) || super::sockets::folders(&session.home).next().is_none() {
+        return Ok(());
+    }
+    let url = Url::new("/v1/agents");
+    if session.client.get(&url).await.is_err_and(|error| wants_passphrase(&error)) {
+        type_passphrase(session).await?;
+        session.get(&url).await?;
+    }
+    Ok(())
+}
+
+/// Whether the node refused only because an assistant is connected.
+pub fn wants_passphrase(error: &ClientError) -> bool {
+    matches!(error, ClientError::Answered(error) if error["id"] == NEEDED)
+}
+
+async fn type_passphrase(session: &Session) -> Done {
+    // The question goes to the terminal itself, so the output may be redirected.
+    if std::fs::File::open("/dev/tty").is_err() || !asking::is_attended() {
+        return Err(Ending::failed(Code::Locked, NEEDED, Facts::none()));
+    }
+    hygiene::keep_out_others().map_err(Ending::internal)?;
+    session.client.prove(&asking::hidden(passphrase_question(session)).await?);
+    Ok(())
+}
+
+pub async fn agent(session: &Session, args: AgentArgs) -> Done {
+    let (screen, url) = (&session.screen, Url::new("/v1/agents"));
+    match args.action.unwrap_or(Action::List) {
+        Action::Add { name, runs_at } => {
+            let request = json!({ "name": name, "runs_at": runs_at });
+            let added = match session.client.post(&url, request.clone()).await {
+                Err(error) if wants_passphrase(&error) => {
+                    type_passphrase(session).await?;
+                    session.post(&url, request).await?
+                }
+                other => other.map_err(|error| session.explain(error))?,
+            };
+            let Some(agent) = screen.json_or::<AgentJson>(&added)? else { return Ok(()) };
+            screen.say("agent-added", &Facts::none().text("peer", &agent.agent))?;
+            show(screen, &agent)?;
+            screen.say("agent-added-gate", &Facts::none())
+        }
+        Action::List => list(session, &url).await,
+        Action::Show { name } => {
+            let agent = named(session, &url, name).await?;
+            if screen.is_json() { screen.json(&json!(agent)) } else { show(screen, &agent) }
+        }
+        Action::Remove { name, yes } => {
+            let agent = named(session, &url, name).await?;
+            let facts = Facts::none().text("peer", &agent.agent);
+            asking::confirm_or_end(session, asking::consent(yes), "agent-remove-ask", &facts).await?;
+            screen.json_or_say(
+                &session.post(&url.part(&agent.id).word("remove"), json!({})).await?,
+                "agent-removed",
+                &facts,
+            )
+        }
+    }
+}
+
+async fn named(session: &Session, url: &Url, name: String) -> Done<AgentJson> {
+    let agents: Vec<AgentJson> = answers::items(&session.get(url).await?)?;
+    agents.into_iter().find(|agent| agent.agent == name).ok_or_else(|| Refusal::NoAgent { name }.into())
+}
+
+async fn list(session: &Session, url: &Url) -> Done {
+    let (screen, answer) = (&session.screen, session.get(url).await?);
+    if screen.is_json() {
+        return screen.json(&answer);
+    }
+    let agents: Vec<AgentJson> = answers::items(&answer)?;
+    let Some(first) = agents.first() else { return forms::say_with_try(screen, "agent-none", &Facts::none()) };
+    for agent in &agents {
+        screen.print(&format!("{}\n  {}", forms::text(&agent.agent), goes_to(screen, &agent.runs_at)))?;
+        screen.print(&format!(
+            "  {}",
+            screen.text("agent-see-reads", &Facts::none().text("quoted", for_shell(&agent.agent)))
+        ))?;
+    }
+    first.cut_off.iter().try_for_each(|id| forms::say_with_try(screen, id, &Facts::none()))
+}
+
+fn show(screen: &Screen, agent: &AgentJson) -> Done {
+    let [file, code, claude, codex] = agent.lines();
+    screen.print(&goes_to(screen, &agent.runs_at))?;
+    for (id, lines) in [
+        ("agent-lines-files", file),
+        ("agent-lines-code", code),
+        ("agent-lines-terminal", format!("{claude}\n{codex}")),
+    ] {
+        screen.print(&format!("\n{}\n{lines}", screen.word(id)))?;
+    }
+    screen.print(&format!("\n{}", screen.word("agent-lines-restart")))?;
+    screen.say("agent-sandbox", &Facts::none().text("socket", &agent.socket))
+}
+
+/// Where the values go that an assistant reads.
+pub fn goes_to(screen: &Screen, runs_at: &str) -> String {
+    screen.text(
+        if runs_at == HERE { "agent-runs-here" } else { "agent-runs-there" },
+        &Facts::none().text("company", runs_at),
+    )
+}
+
+/// `answer`, for an assistant's ask. What has no value stays out, since an assistant can only guess at paths.
+pub async fn answer(session: &Session, detail: &AskDetailJson, agent: &AgentAskJson, args: AnswerArgs) -> Done {
+    let (screen, ask, until) = (&session.screen, &detail.ask, forms::end(session, args.until.as_deref())?);
+    let (now, consent) = (time_text::now(), asking::consent(args.yes));
+    let usual = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_LOAN));
+    let end = until.as_deref().and_then(time_text::parse_rfc3339).unwrap_or(usual);
+    if end > now.after(AGENT_LOAN_MAX) {
+        return Err(Refusal::AgentTerms { peer: ask.peer.clone() }.into());
+    }
+    let facts = Facts::none().text("peer", &ask.peer).text("ask", &ask.ask).text("until", screen.moment(end));
+    if detail.values.is_empty() {
+        return Err(Ending::failed(Code::NotFound, "agent-no-values", facts));
+    }
+    let mut only = choose(session, ask, &[], args.only.clone(), consent).await?;
+    only.retain(|path| args.only.contains(path) || detail.values.iter().any(|value| value.path == *path));
+    if only.is_empty() {
+        return Err(Ending::usage("cli-nothing-chosen", facts));
+    }
+    if consent == Consent::Asked || !screen.is_json() {
+        let values = Vec::from_iter(detail.values.iter().filter(|value| only.contains(&value.path)));
+        let row = |_: &Screen, value: &&FieldJson| [forms::text(&value.path), forms::value(&value.value)];
+        screen.note(&screen.text("agent-would-get", &facts));
+        screen.note(&screen.draw(listing::table(screen, &["column-path", "column-value"], &row, &values)));
+        screen.note(&screen.text("leaving-purpose", &Facts::none().text("purpose", screen.purpose(&ask.purpose))));
+        let reason = screen.text("agent-quoted", &Facts::none().text("reason", forms::text(&ask.reason)));
+        screen.note(&format!("{reason} {}\n{}", screen.word("agent-own-words"), goes_to(screen, &agent.runs_at)));
+    }
+    asking::confirm_or_end(session, consent, "grant-ask", &facts).await?;
+    // `--yes` is one yes. More than an hour takes a second one.
+    if end > now.after(AGENT_LOAN) {
+        asking::confirm_or_end(session, Consent::Asked, "agent-longer-ask", &facts).await?;
+    }
+    let request = json!({ "only": only, "until": until, "mode": args.mode.map(forms::mode) });
+    let answer = session.post(&Url::new("/v1/asks").part(&ask.ask).word("answer"), request).await?;
+    let Some(granted) = screen.json_or::<GrantedJson>(&answer)? else { return Ok(()) };
+    screen.say(
+        "agent-lent",
+        &Facts::none()
+            .text("quoted", for_shell(&ask.peer))
+            .text("peer", &ask.peer)
+            .text("until", screen.time(&granted.until)),
+    )
+}

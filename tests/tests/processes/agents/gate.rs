@@ -1,0 +1,192 @@
+//! What a program of the same user gets without the passphrase while an assistant is connected.
+
+use std::{
+    fs,
+    io::{Read, Write},
+};
+
+use allod_tests::process::{
+    Engine, Node, Outcome, World, binary,
+    control::{connect, request},
+    desktop::Desktop,
+    pair,
+};
+use serde_json::{Value, json};
+
+use super::{Assistant, CITY, NEW, PASSPHRASE, add, ana, page, proved, unlock, with_passphrase};
+
+/// Every command below `words` that `--help` lists, with a value for each argument that it requires.
+fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
+    let help = node.types(&format!("{words} -h")).good().said();
+    let usage = help
+        .split_once("Usage: allod")
+        .unwrap()
+        .1
+        .lines()
+        .next()
+        .unwrap()
+        .replace("[PATH]", "<PATH>")
+        .replace("[FILE]", "<FILE>");
+    let value = |word: &str| {
+        let Some(name) = word.strip_prefix('<') else { return word.trim_end_matches('>').to_owned() };
+        let name = name.split(['>', '|']).next().unwrap();
+        let known = [
+            ("ASK", ask),
+            ("PEER", "Shop"),
+            ("WHO", "Shop"),
+            ("GRANT", "Shop"),
+            ("PATH", CITY),
+            ("SELECTOR", CITY),
+            ("PURPOSE", "service"),
+            ("NAME", "Max"),
+        ];
+        let known = known.into_iter().find_map(|(part, value)| name.contains(part).then_some(value));
+        known.unwrap_or(if name.starts_with("--") { name } else { "1" }).to_owned()
+    };
+    let line = Vec::from_iter(usage.split_whitespace().filter(|word| !word.starts_with('[')).map(value)).join(" ");
+    let line = if help.contains(", --yes") { line + " --yes" } else { line };
+    let listed =
+        help.lines().skip_while(|line| !line.starts_with("Commands")).skip(1).take_while(|line| !line.is_empty());
+    let below = listed.filter(|line| !line.starts_with("   ")).filter_map(|line| line.split_whitespace().next());
+    let own = (!usage.contains("<COMMAND>")).then_some(line);
+    own.into_iter().chain(below.flat_map(|word| commands(node, &format!("{words} {word}"), ask))).collect()
+}
+
+#[test]
+fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() {
+    /// These need no passphrase, or ask the node for nothing that it keeps.
+    const OPEN: [&str; 11] =
+        ["status", "decline", "revoke", "open", "mcp", "init", "run", "restore", "completions", "man", "passphrase"];
+    let world = World::new(Engine::Sled);
+    let (ana, shop, desktop) = (ana(&world), world.vendor("Shop"), Desktop::new(&world, "desktop"));
+    pair(&shop, &ana);
+    let document = request(&ana, "GET", "/v1/openapi.json", "").json();
+    add(&ana, "Max");
+    let mut max = Assistant::start(&ana, "Max", NEW);
+
+    let lines = commands(&ana, "", &max.ask(&[CITY]));
+    assert!(lines.len() > 50, "{lines:?}");
+    let mut unasked = Vec::new();
+    // `demo` makes homes of its own. `lock` and `stop` come last.
+    for line in lines.iter().filter(|line| !["demo", "lock", "stop"].contains(&line.as_str())) {
+        let run = |line: &str| {
+            Outcome::of(
+                desktop.command(binary()).current_dir(world.place()).arg("--home").arg(&ana.home).args(line.split(' ')),
+                b"",
+            )
+        };
+        let first = run(line);
+        // Where an argument is one of a few words, the error names them.
+        let words = first
+            .stderr
+            .lines()
+            .take(1)
+            .flat_map(|line| line.rsplit([' ', ',', '.']))
+            .filter(|word| first.exit == 2 && !word.starts_with('-'));
+        let accepted =
+            words.map(|word| run(&line.replace(" 1", &format!(" {word}")))).find(|outcome| outcome.exit != 2);
+        let outcome = accepted.unwrap_or(first);
+        let said = outcome.said() + &outcome.stderr;
+        assert!(!said.contains("Secret"), "{line}: {said}");
+        let is_open = OPEN.contains(&line.split(' ').next().unwrap());
+        unasked.extend((outcome.exit != 6 && !is_open).then(|| format!("{line}: {said}")));
+    }
+    assert!(unasked.is_empty(), "{unasked:#?}");
+
+    let (ask, mut open) = (max.ask(&[CITY]), Vec::new());
+    for (route, methods) in document["paths"].as_object().unwrap() {
+        let path = route.replace("{id}", &ask).replace("{name}", "Shop").replace(['{', '}'], "");
+        for method in
+            methods.as_object().unwrap().keys().filter(|_| !["/v1/lock", "/v1/stop"].contains(&route.as_str()))
+        {
+            let answer = request(&ana, &method.to_uppercase(), &path, "{}");
+            assert!(!answer.body.contains("Secret"), "{method} {route}: {answer:?}");
+            open.extend((answer.status != 423).then_some(route.as_str()));
+        }
+    }
+    open.sort_unstable();
+    assert_eq!(
+        open,
+        ["/v1/asks/{id}/decline", "/v1/grants/{id}/revoke", "/v1/open", "/v1/peers/{name}/revoke", "/v1/status"]
+    );
+    assert_eq!(with_passphrase(&ana, "guess", "GET /v1/export", &Value::Null).status, 423);
+    assert_eq!(proved(&ana, "GET /v1/grants", &Value::Null)["items"], json!([]));
+    assert_eq!(request(&ana, "GET", "/v1/grants", "").status, 423, "nothing is remembered");
+    for line in ["status", &format!("decline {}", max.ask(&[CITY])), "lock", "stop"] {
+        ana.types(line).good();
+    }
+}
+
+#[test]
+fn streams_and_page_sessions_from_before_end_and_a_new_link_leads_to_the_passphrase() {
+    let world = World::new(Engine::Sled);
+    let ana = ana(&world);
+    let (mut before, mut stream) = (page(&ana), connect(&ana));
+    let sees = |page: &mut allod_tests::process::http::Http| page.get("/settings/everything").body.contains("Secret");
+    assert!(sees(&mut before));
+    stream.write_all(b"GET /v1/watch HTTP/1.0\r\n\r\n").unwrap();
+    stream.read_exact(&mut [0; 12]).unwrap();
+    add(&ana, "Max");
+    proved(&ana, "POST /v1/set", &json!({ "items": [{ "path": CITY, "text": "SecretTown" }] }));
+
+    let (mut hers, mut its) = (page(&ana), page(&ana));
+    hers.submit("/open", "/open", &format!("pass={PASSPHRASE}"));
+    its.submit("/open", "/open", "pass=guess");
+    assert_eq!([&mut hers, &mut its, &mut before].map(sees), [true, false, false]);
+    assert_eq!(its.get("/live").status, 403);
+    ana.does("lock");
+    unlock(&ana);
+    assert!(!sees(&mut hers));
+    ana.does("stop");
+    assert!(!std::io::read_to_string(stream).unwrap().contains(CITY));
+}
+
+#[test]
+fn a_swapped_vault_a_deleted_folder_and_a_restart_open_nothing() {
+    let world = World::new(Engine::Sled);
+    let (mut ana, mut other, file) = (ana(&world), world.nowhere("Other"), world.place().join("its"));
+    fs::write(&file, "its own").unwrap();
+    other.init(&["--passphrase-file", file.to_str().unwrap()]);
+    let socket = std::path::PathBuf::from(add(&ana, "Max")["socket"].as_str().unwrap());
+    // While it is locked, the node does not write its vault.
+    ana.does("lock");
+    fs::copy(other.home.join("vault"), ana.home.join("vault")).unwrap();
+    let tries = [
+        ("GET /v1/doctor", json!({})),
+        ("POST /v1/passphrase", json!({ "old": "its own", "new": "x" })),
+        ("POST /v1/unlock", json!({ "passphrase": "its own" })),
+    ];
+    for (line, body) in tries {
+        assert_eq!(with_passphrase(&ana, "its own", line, &body).json()["error"]["id"], "node-vault-swapped", "{line}");
+    }
+    ana.kill();
+    fs::remove_dir_all(socket.parent().unwrap()).unwrap();
+    ana.start();
+    assert_eq!(request(&ana, "GET", "/v1/doctor", "").status, 423);
+    assert_eq!(with_passphrase(&ana, "its own", "GET /v1/doctor", &Value::Null).status, 423);
+}
+
+#[test]
+fn a_passphrase_that_is_missing_in_a_file_or_in_the_keyring_allows_no_assistant() {
+    let world = World::new(Engine::Sled);
+    let why = |node: &Node| node.refused("agent add Eve --runs-at here").message;
+    assert!(why(&world.person("Ben")).contains("Choose a passphrase"));
+    let (mut ana, file) = (ana(&world), world.place().join("passphrase").display().to_string());
+    assert!(why(&ana).contains("must type"));
+    ana.does(&format!("unlock --passphrase-file {file}"));
+    assert!(why(&ana).contains("from a file"));
+    let settings = ana.home.join("page.toml");
+    fs::write(&settings, "name = 'a'\nport = 0\nlang = 'en'\nkeyring = true").unwrap();
+    ana.crash();
+    assert!(why(&ana).contains("keeps your passphrase"));
+
+    fs::remove_file(settings).unwrap();
+    ana.crash();
+    unlock(&ana);
+    add(&ana, "Max");
+    assert_eq!(request(&ana, "POST", "/v1/passphrase", &json!({ "old": PASSPHRASE }).to_string()).status, 409);
+    ana.run_with = vec!["--passphrase-file".into(), file];
+    ana.crash();
+    assert_eq!(Assistant::start(&ana, "Max", NEW).read(CITY), "locked");
+    assert_eq!(ana.refused(&format!("get {CITY}")).exit, 6);
+}

@@ -1,0 +1,60 @@
+//! The screens of an assistant, from connecting it to ending it.
+
+use allod_tests::process::{
+    Engine, World,
+    browser::{Browser, Habits},
+};
+
+use super::BUTTON;
+use crate::agents::{Assistant, CITY, NEW, PASSPHRASE, PHONE, ana};
+
+#[test]
+#[ignore = "the long form"]
+fn an_assistants_screens_in_both_languages() {
+    for habits in [0b00000, 0b01110].map(Habits::of) {
+        let world = World::new(Engine::Sled);
+        let Some(mut browser) = Browser::start(world.place(), habits) else { return };
+        browser.audits = true;
+        let ana = ana(&world);
+        let confirm = |screen: &str| {
+            browser.look(screen);
+            browser.fill("#pass", PASSPHRASE);
+            browser.follow(BUTTON);
+        };
+        browser.go(ana.does("open")["url"].as_str().unwrap());
+        if habits.french {
+            browser.go("/settings");
+            browser.click("#fr");
+            browser.follow("[action^='/settings/language'] button");
+        }
+        browser.go("/companies");
+        browser.follow("a[href='/assistants']");
+        browser.click("#there");
+        browser.fill("#whose", "Calame");
+        confirm("assistant-new");
+        browser.look("assistant-lines");
+        let mut assistant = Assistant::start(&ana, if habits.french { "Mon assistant" } else { "My assistant" }, NEW);
+        browser.until("!document.querySelector('.way .now')");
+
+        assistant.ask(&[PHONE]);
+        browser.go(ana.does("open")["url"].as_str().unwrap());
+        confirm("assistant-door");
+        browser.look("assistant-today");
+        browser.follow("a[href^='/asks/']");
+        browser.follow("button[formaction]");
+        browser.go(&format!("/asks/{}", assistant.ask(&[CITY, PHONE, "contact/me/birthday"])));
+        browser.click("#u2");
+        confirm("assistant-ask");
+        confirm("assistant-longer");
+        assert_eq!(assistant.read(CITY), "SecretCity");
+        browser.until("document.querySelectorAll('.happened li').length == 2");
+        browser.look("assistant");
+        browser.go("/companies");
+        browser.look("assistant-companies");
+        browser.follow("a[href^='/assistants/']");
+        browser.follow(BUTTON);
+        assert_eq!(assistant.read(CITY), "revoked");
+        browser.follow(".note button");
+        assert_eq!(ana.get(CITY), "SecretCity");
+    }
+}
