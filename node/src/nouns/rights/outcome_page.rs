@@ -23,7 +23,7 @@ use super::{
 };
 use crate::{
     client::Url,
-    nouns::records::routes::FieldJson,
+    nouns::{domain::page::identity, records::routes::FieldJson},
     page::{
         Page,
         data::record_path,
@@ -221,7 +221,7 @@ async fn choose_loan(guest: Guest, Path(id): Path<String>) -> Shown {
                                 input type="radio" name="peer" id=(text(&peer["id"])) value=(text(&peer["peer"])) required;
                                 label for=(text(&peer["id"])) {
                                     b { (bdi(text(&peer["peer"]))) }
-                                    " " span.hint { (speech.say("page-calls-itself", [("name", text(&peer["calls_itself"]).into())])) }
+                                    " " span.hint { (identity(speech, peer)) }
                                 }
                             }
                         }
