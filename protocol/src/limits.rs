@@ -99,6 +99,8 @@ pub const LEASE_MIN: Duration = Duration::from_secs(10);
 pub const LEASE_MAX: Duration = Duration::from_secs(90 * 86_400);
 /// How far ahead of our clock a signed time may lie.
 pub const CLOCK_AHEAD_MAX: Duration = Duration::from_secs(120);
+/// How often a lender is asked for a new head while its heads lie ahead of our clock: reads work this soon after a clock is set right.
+pub const HEAD_ASKED_EVERY: Duration = Duration::from_secs(600);
 /// The age from which keys are reported: one change was missed altogether.
 pub const KEYS_OLD_AFTER: Duration = Duration::from_secs(60 * 86_400);
 /// How long a peer's false acknowledgement is reported.

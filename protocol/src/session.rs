@@ -13,7 +13,9 @@ use crate::{
     effect::{SessionId, SessionRef},
     id::{Errand, Link, RelationshipId, RouteId},
     incarnation::Incarnation,
-    limits::{ENTRIES_PER_SYNC_MAX, LEASE_MAX, MESSAGE_MAX_BYTES, SESSIONS_MAX, USED_REPORTS_AT_ONCE},
+    limits::{
+        ENTRIES_PER_SYNC_MAX, HEAD_ASKED_EVERY, LEASE_MAX, MESSAGE_MAX_BYTES, SESSIONS_MAX, USED_REPORTS_AT_ONCE,
+    },
     log, promise,
     relationship::{KeySet, Relationship},
     store::StoreFault,
@@ -72,6 +74,8 @@ pub struct Session {
     told: bool,
     /// How often a head must be renewed for the shortest lease that we give here; none if no lease is given.
     pub renew_every: Option<Duration>,
+    /// The peer lends under a lease, and its last head lay ahead of our clock. We keep asking for one that we can rely on.
+    pub lacks_head: bool,
     /// When we last signed a head here.
     pub renewed: Duration,
     /// When it began.
@@ -260,6 +264,7 @@ impl Sessions {
             had: 0,
             told: false,
             renew_every: None,
+            lacks_head: false,
             renewed: running,
             since: running,
             resuming: generation == RESTORE_GENERATION,
@@ -674,7 +679,8 @@ impl Sessions {
         let mut next: Option<Duration> = None;
         for id in self.newest.values() {
             let Some(session) = self.live.get_mut(id) else { continue };
-            let Some(every) = session.renew_every else { continue };
+            let asks_every = session.lacks_head.then_some(HEAD_ASKED_EVERY);
+            let Some(every) = session.renew_every.into_iter().chain(asks_every).min() else { continue };
             let due = session.renewed + every;
             if due <= running {
                 session.wanted = true;

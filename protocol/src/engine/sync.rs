@@ -136,6 +136,18 @@ impl Live {
         Ok(())
     }
 
+    /// A head from the future renews no lease, and the lender sends the next one only after half a lease. So we ask for it.
+    fn plan_asking(&mut self, tx: &Tx<'_>, id: RelationshipId, head: HeadReceived) -> Result<(), Stop> {
+        let is_leased = |grant: &Grant| grant.direction == Direction::Held && grant.lease().is_some();
+        let lacks_head = head == HeadReceived::FromTheFuture && Grant::open_with(tx, id)?.iter().any(is_leased);
+        if let Some(session) = self.sessions.of(id).and_then(|session| self.sessions.get_mut(session))
+            && std::mem::replace(&mut session.lacks_head, lacks_head) != lacks_head
+        {
+            self.next_renewal = self.sessions.renew(tx.now.running);
+        }
+        Ok(())
+    }
+
     /// Tells what changed of ourselves since this peer was last told.
     pub(super) fn tell_profile(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> Result<(), Stop> {
         let mut profile = self.profile(&relationship);
@@ -268,7 +280,9 @@ impl Live {
         }
         for head in &sync.heads {
             noted.clock = Concern::of_clock(head.at(), tx.wall());
-            match log::receive_head(tx, &relationship, head)? {
+            let received = log::receive_head(tx, &relationship, head)?;
+            self.plan_asking(tx, id, received)?;
+            match received {
                 HeadReceived::Level | HeadReceived::Old | HeadReceived::FromTheFuture => {
                     self.heard.push(Heard::Word(id));
                 }

@@ -36,6 +36,7 @@ fn lives_that_failed_once_do_not_fail_again() {
         910_003_029,
         940_000_041,
         940_000_225,
+        950_005_789,
     ] {
         Life::of(seed).live();
     }

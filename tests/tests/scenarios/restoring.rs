@@ -474,3 +474,19 @@ fn one_that_was_put_back_is_told_where_its_peer_went_since() {
     world.run_for(Duration::from_secs(800));
     assert_eq!(world.peer(alice, shop).addresses, since);
 }
+
+#[test]
+fn a_company_restored_while_its_clock_ran_behind_reads_once_the_clock_is_right() {
+    let (mut world, alice, shop, _) = lent(4_090);
+    let backup = backup(&world, shop);
+    world.run_for(Duration::from_secs(7_200));
+    world.set_clock_ahead(shop, -3_600_000);
+    world.put_back(shop, backup);
+    world.run_for(Duration::from_secs(900));
+    world.resume(alice, shop);
+    world.run_for(Duration::from_secs(900));
+    assert_eq!(world.peek(shop, alice, "contact/me/city"), None, "every head so far lay in its future");
+    world.set_clock_ahead(shop, 0);
+    world.run_for(Duration::from_secs(900));
+    assert_eq!(world.peek(shop, alice, "contact/me/city").as_deref(), Some("Paris"));
+}
