@@ -124,7 +124,7 @@ impl RightOutcomeJson {
         };
         let all = [
             ("rights-list-given", self.given.as_deref()),
-            ("rights-list-erased", self.erased.as_deref()),
+            ("rights-list-gone", self.erased.as_deref()),
             ("rights-list-corrected", self.corrected.as_deref()),
             (kept, self.kept.as_deref().filter(|kept| !kept.is_empty())),
         ];
