@@ -16,6 +16,7 @@ use crate::{
     path::Selector,
     record,
     relationship::Relationship,
+    rights::{Request, Right},
     store::StoreFault,
     time::Timestamp,
     tx::Tx,
@@ -25,7 +26,8 @@ use crate::{
 const LOANS_A_DAY: usize = 10;
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// From when on loans by hand count: a restore of either side, a breach or another domain calls for a new yes. None if no loan counts.
+/// From when on loans by hand count: a restore of either side, a breach, another domain or a request to stop calls for a new yes.
+/// None if no loan counts.
 fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, StoreFault> {
     let domain = domain::standing(tx, peer)?;
     let is_denied = domain.as_ref().is_some_and(|domain| matches!(domain.state, State::Gone | State::NotNamed));
@@ -36,7 +38,12 @@ fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, 
     if incarnation::is_resumed(tx, peer)? {
         restored = log::kept(tx, peer, log::own(tx, peer)?.log, 1)?.map(|first| first.at);
     }
-    let doubts = [restored, peer.doubts.rival_at, domain.and_then(|domain| domain.moved), breach::last(tx, peer.id)?];
+    let stops = |one: &Request| {
+        one.is_ours && matches!(one.body.right, Right::Erase | Right::Restrict | Right::Object | Right::Cancel)
+    };
+    let stopped = Request::with(tx, peer.id)?.into_iter().filter(stops).map(|one| one.body.asked).max();
+    let doubts =
+        [stopped, restored, peer.doubts.rival_at, domain.and_then(|domain| domain.moved), breach::last(tx, peer.id)?];
     Ok(Some(doubts.into_iter().flatten().max().unwrap_or_default()))
 }
 

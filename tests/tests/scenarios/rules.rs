@@ -9,6 +9,7 @@ use allod_protocol::{
     kinds::Body,
     purpose::Purpose,
     refusal::Refusal,
+    rights::{New, Right},
     rules::{Add, FlagsOf, List, Rule},
     wire::notice::Notice,
 };
@@ -122,7 +123,11 @@ fn a_rule_lends_nothing_new_or_delicate_and_in_no_other_way() {
 
 #[test]
 fn after_a_doubt_the_person_must_lend_by_hand_again() {
-    let doubts: [fn(&mut Night); 4] = [
+    let doubts: [fn(&mut Night); 5] = [
+        |night| {
+            let request = New { peer: "shop".to_owned(), right: Right::Erase, paths: Vec::new(), text: String::new() };
+            night.world.task(night.alice, request).unwrap();
+        },
         |night| drop(night.world.revoke_fields(night.alice, night.shop, &[CITY])),
         |night| drop(night.world.task(night.shop, leak(IBAN))),
         |night| {
