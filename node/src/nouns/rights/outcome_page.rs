@@ -288,7 +288,7 @@ struct Correcting {
 
 async fn choose_corrections(guest: Guest, Query(Correcting { who, record }): Query<Correcting>) -> Shown {
     let (speech, record) = (&guest.speech, record.as_deref().unwrap_or(ME));
-    guest.get(&Url::new("/v1/peers").part(&who)).await?;
+    let peer = guest.get(&Url::new("/v1/peers").part(&who)).await?;
     let mut fields = things::in_order(items(&guest.get(&Url::new("/v1/fields").with("path", record)).await?));
     fields.retain(|field| !["/their_id", CONCLUDED].iter().any(|end| text(&field["path"]).ends_with(end)));
     let all = things::gather(speech, fields.iter().map(|field| (text(&field["path"]), Some(field))));
@@ -299,6 +299,7 @@ async fn choose_corrections(guest: Guest, Query(Correcting { who, record }): Que
             input type="hidden" name="record" value=(record);
             fieldset.part {
                 legend { h1 { (speech.say("page-correct-title", [("peer", (&who).into())])) } }
+                p.soft { (identity(speech, &peer)) }
                 p { (speech.say("page-correct-how", [("peer", (&who).into())])) " " a href=(record_path(record)) { (speech.word("page-correct-first")) } }
                 div.asked { @for thing in &all { (tick(speech, &thing.selectors.join(" "), &thing.label, &thing.value, false)) } }
             }
