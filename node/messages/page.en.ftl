@@ -687,7 +687,6 @@ page-keyring-failed = This computer could not keep your passphrase. After a rest
 page-keyring-stays = Allod now stays locked after a restart, but it could not remove your passphrase. Remove “Allod” from this computer’s saved passwords.
 page-notice-locked = Companies can’t reach you until you open it.
 page-notice-asks = It gets nothing until you say yes.
-page-notice-due = { $peer } must answer by { $day }
 page-notice-no-answer = There is no answer yet.
 page-notice-ends = A loan to { $peer } ends on { $day }
 page-notice-ends-then = You don’t have to do anything. It can ask you again.

@@ -683,7 +683,6 @@ page-keyring-failed = Cet ordinateur n’a pas pu garder votre phrase de passe. 
 page-keyring-stays = Allod reste désormais verrouillé après un redémarrage, mais il n’a pas pu retirer votre phrase de passe. Retirez « Allod » des mots de passe de cet ordinateur.
 page-notice-locked = Les entreprises ne peuvent pas vous joindre tant que vous ne l’ouvrez pas.
 page-notice-asks = Rien ne part sans votre oui.
-page-notice-due = { $peer } doit répondre d’ici le { $day }
 page-notice-no-answer = Pas encore de réponse.
 page-notice-ends = Un prêt à { $peer } se termine le { $day }
 page-notice-ends-then = Vous n’avez rien à faire. Elle pourra vous redemander.

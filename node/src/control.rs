@@ -158,6 +158,8 @@ mod contract {
             "get /v1/grants/{id}",
             "post /v1/grants/{id}/revoke",
             "post /v1/grants/{id}/give-back",
+            "post /v1/letters",
+            "post /v1/letters/{id}/steps",
             "get /v1/rights",
             "post /v1/rights",
             "get /v1/rights/{id}",

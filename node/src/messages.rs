@@ -323,7 +323,7 @@ fn grouped(value: &FluentValue, separator: char) -> Option<String> {
 }
 
 /// No-break spaces where French wants them: a line never begins with a colon.
-fn french_spaces(text: &str) -> Cow<'_, str> {
+pub(crate) fn french_spaces(text: &str) -> Cow<'_, str> {
     const PAIRS: [(&str, &str); 6] = [
         (" :", "\u{a0}:"),
         (" ;", "\u{202f};"),
@@ -373,7 +373,7 @@ mod tests {
     }
 
     fn all_cases() -> impl Iterator<Item = (&'static str, &'static [&'static str])> {
-        Refusal::CASES.iter().chain(NodeRefusal::CASES).copied()
+        Refusal::CASES.iter().chain(NodeRefusal::CASES).chain(nouns::letters::LetterRefusal::CASES).copied()
     }
 
     #[test]
@@ -468,7 +468,7 @@ mod tests {
         let is_id = |word: &&str| {
             [
                 "cli-", "node-", "column-", "ask-", "grant-", "status-", "pairing-", "revoke-", "doctor-", "demo-",
-                "import-", "page-",
+                "import-", "page-", "letter-",
             ]
             .iter()
             .any(|family| word.starts_with(family) && word.len() > family.len())

@@ -13,6 +13,7 @@ pub mod events;
 pub mod grants;
 pub mod imports;
 pub mod insights;
+pub mod letters;
 pub mod log;
 pub mod node;
 pub mod pairing;
@@ -85,8 +86,9 @@ macro_rules! nouns {
             OpenApiRouter::new()$(.merge($noun::routes::routes()))+
         }
 
-        pub const ENGLISH: &str = concat!($(include_str!(concat!("nouns/", stringify!($noun), "/en.ftl"))),+);
-        pub const FRENCH: &str = concat!($(include_str!(concat!("nouns/", stringify!($noun), "/fr.ftl"))),+);
+        // Letters have no verb of their own, so they are not in the table.
+        pub const ENGLISH: &str = concat!($(include_str!(concat!("nouns/", stringify!($noun), "/en.ftl"))),+, include_str!("nouns/letters/en.ftl"));
+        pub const FRENCH: &str = concat!($(include_str!(concat!("nouns/", stringify!($noun), "/fr.ftl"))),+, include_str!("nouns/letters/fr.ftl"));
     };
 }
 

@@ -26,7 +26,7 @@ pub struct Page {
 
 impl Page {
     /// A page of what is in memory already.
-    pub(crate) fn of<T>(&self, items: Vec<T>, cursor: impl Fn(&T) -> String) -> Listing<T> {
+    pub fn of<T>(&self, items: Vec<T>, cursor: impl Fn(&T) -> String) -> Listing<T> {
         let start = match &self.after {
             Some(after) => items.iter().position(|item| cursor(item) == *after).map_or(0, |place| place + 1),
             None => 0,

@@ -170,6 +170,11 @@ impl Guest {
         format!("{path}{}token={}", if path.contains('?') { '&' } else { '?' }, self.token)
     }
 
+    /// The API, for work that the page shares with the command line.
+    pub fn client(&self) -> &crate::client::Client {
+        &self.page.0.client
+    }
+
     /// Asks the API.
     ///
     /// # Errors

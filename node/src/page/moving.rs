@@ -20,7 +20,10 @@ use super::{
     things::{self, ME},
     today::{address_fields, own_details},
 };
-use crate::client::Url;
+use crate::{
+    client::Url,
+    nouns::{letters::page::moving as letters, rights::outcome_page::correct_path},
+};
 
 /// What a move changes.
 const FIELDS: [&str; 3] = ["street", "postcode", "city"];
@@ -72,12 +75,14 @@ async fn form(guest: &Guest, typed: [&str; 3]) -> Shown {
     let speech = &guest.speech;
     let paths = moved(guest, &mine).await;
     let (now, holders) = (address(guest, &mine), holders(&lent.following(), &paths));
+    let following: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
+    let by_letter = letters::choices(guest, &following).await?;
     let content = html! {
         (back("/", speech.word("page-place-today")))
         div.top { h1 { (speech.word("page-move-title")) } p.lead hidden[now.is_empty()] { (speech.word("page-move-now")) " " @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } } } }
         form.stack method="post" action=(guest.to("/move")) {
             div.part { (address_fields(speech, typed)) }
-            section.part {
+            section.part hidden[holders.is_empty() && !by_letter.0.is_empty()] {
                 h2 { (speech.say("page-move-who", [("count", holders.len().into())])) }
                 ul.ledger { @for holding in guest.paged(&holders) { li { div.row { span { (bdi(&holding.peer)) } span.end.until { (speech.until(holding.until)) } } } } }
                 (guest.pager(holders.len()))
@@ -87,6 +92,7 @@ async fn form(guest: &Guest, typed: [&str; 3]) -> Shown {
                     p { (speech.word("page-move-not-know")) " " a href=(path) { (speech.word("page-move-take-back")) } }
                 }
             }
+            (by_letter)
             div.actions { button { (speech.word("page-move-do")) } a href="/" { (speech.word("page-not-now")) } }
         }
     };
@@ -103,6 +109,7 @@ async fn change(mut guest: Guest, sent: Sent) -> Shown {
         return form(&guest, FIELDS.map(|name| sent.one(name))).await;
     }
     write(&guest, &fields, "/move/sent").await?;
+    letters::write(&guest, &sent.all("letter")).await?;
     Ok(Redirect::to("/move/sent").into_response())
 }
 
@@ -118,6 +125,9 @@ async fn sent(guest: Guest) -> Shown {
     let view = |name: &str| views.get(name);
     let has_it = |name: &str| view(name).is_some_and(|peer| peer["due"] == 0 && peer["queued"] == 0);
     let old = keep_the_old(&guest, &lent, &paths, &holders);
+    let changed =
+        mine.iter().filter(|field| paths.iter().any(|path| field["path"] == *path)).map(|field| text(&field["at"]));
+    let by_letter = letters::rows(&guest, changed.max().unwrap_or_default()).await?;
 
     // No event tells that a company has taken a value.
     let is_on_its_way = holders
@@ -126,7 +136,8 @@ async fn sent(guest: Guest) -> Shown {
     let have = holders.iter().filter(|holding| has_it(&holding.peer)).count();
     let content = html! {
         div.top {
-            h1 { (speech.say(if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" }, [("have", have.into()), ("count", holders.len().into())])) }
+            @if holders.is_empty() && !by_letter.is_empty() { h1 { (speech.say("letter-move-title", [("count", by_letter.len().into())])) } }
+            @else { h1 { (speech.say(if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" }, [("have", have.into()), ("count", holders.len().into())])) } }
             p.lead { @if holders.is_empty() { span.yours { (address(&guest, &mine)) } } @else { mark.yours { (address(&guest, &mine)) } } }
         }
         ul.ledger aria-live="polite" data-wait[is_on_its_way] {
@@ -139,8 +150,12 @@ async fn sent(guest: Guest) -> Shown {
                     }
                 }
             }
+            @for row in &by_letter { (row) }
         }
         (guest.pager(holders.len())) (old)
+        @for Holding { peer, .. } in self::holders(&lent, &paths).iter().filter(|one| holders.binary_search_by(|other| other.peer.cmp(&one.peer)).is_err()) {
+            p { a href=(correct_path(peer, ME)) { (speech.say("letter-send-details", [("peer", bdi(peer).into())])) } }
+        }
         div.actions { a.button href="/" { (speech.word("page-back-today")) } @if have < names.len() { a href="/move/sent" { (speech.word("page-look-again")) } } }
     };
     Ok(guest.question(Room::Today, &speech.text("page-move-title", []), &content))

@@ -8,16 +8,8 @@ use futures::{FutureExt, future::BoxFuture};
 use maud::{Markup, Render, html};
 use serde_json::Value;
 
-use super::{
-    Page,
-    door::Guest,
-    json::{items, text, time},
-    speech::Speech,
-};
-use crate::{
-    client::{ClientError, Url},
-    time_text,
-};
+use super::{Page, door::Guest, json::items, speech::Speech};
+use crate::client::{ClientError, Url};
 
 /// A deadline is near from this long before it.
 pub const NEAR: Duration = Duration::from_secs(3 * 86_400);
@@ -37,7 +29,7 @@ sources! {
     crate::nouns::watching::page::news,
     crate::nouns::domain::page::news,
     crate::nouns::insights::news::news,
-    requests,
+    crate::nouns::letters::news,
 }
 
 /// What sort of news an item is, the most important first.
@@ -154,28 +146,4 @@ impl Reader {
     pub fn to(&self, path: &str) -> String {
         Url::new(path).with("token", &self.token).as_str().to_owned()
     }
-}
-
-/// Answers that companies owe, the nearest first.
-async fn requests(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (speech, now) = (&reader.speech, time_text::now());
-    let mut open = reader.all(&Url::new("/v1/rights").with("direction", "out")).await?;
-    open.retain(|request| !request["next"].is_null());
-    open.sort_by_key(|request| time(&request["due"]));
-    let item = |request: &Value| {
-        let due = time(&request["due"])?;
-        // The deadline is the end of a day in UTC, and that day is named in every time zone.
-        let day = speech.date(due.before(Duration::from_secs(12 * 3_600)));
-        let parts = || [("peer", text(&request["who"]).into()), ("day", day.clone().into())];
-        let (rank, id) =
-            if due < now { (Rank::Overdue, "page-request-is-overdue") } else { (Rank::Due, "page-notice-due") };
-        let link = format!("/requests/{}", text(&request["request"]));
-        let item = Item::new(rank, speech.say(id, parts()), link, speech.word("page-notice-no-answer"));
-        Some(if (now..now.after(NEAR)).contains(&due) {
-            item.notice(speech.text(id, parts()), speech.text("page-notice-no-answer", []))
-        } else {
-            item
-        })
-    };
-    Ok(open.iter().filter_map(item).collect())
 }

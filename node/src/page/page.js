@@ -131,6 +131,7 @@ if (files) {
     event.preventDefault();
     if (!event.dataTransfer.files.length) return;
     files.files = event.dataTransfer.files;
-    files.form.submit();
+    // A form with several buttons waits for the person to choose one.
+    if (!files.form.querySelector("button[name]")) files.form.submit();
   });
 }

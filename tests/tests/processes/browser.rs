@@ -2,6 +2,7 @@
 
 mod answers;
 mod assistant;
+mod letters;
 mod other_screens;
 mod rules;
 

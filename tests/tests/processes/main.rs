@@ -25,6 +25,7 @@ mod home;
 mod insights;
 mod ledger;
 mod lending;
+mod letters;
 mod page;
 mod records;
 mod roads;

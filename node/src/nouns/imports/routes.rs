@@ -190,6 +190,7 @@ impl From<Skipped> for SkippedJson {
     request_body(content = Vec<u8>, content_type = "application/octet-stream"),
     params(
         ("name" = Option<String>, Query, description = "The file's name: helps to tell what it is, and is kept as the source"),
+        ("from" = Option<String>, Query, description = "The company that sent the file: it is kept as the source, and may not write reserved kinds"),
         ("format" = Option<String>, Query, description = "A word of `allod import --format`, such as `csv`; found out unless given"),
         ("kind" = Option<String>, Query, description = "What the records are, where the format does not say"),
         ("map" = Option<String>, Query, description = "TOML that says what the columns of a table are; kept for others of its shape"),
@@ -200,7 +201,8 @@ impl From<Skipped> for SkippedJson {
         ("dry_run" = Option<bool>, Query, description = "Says what would happen, and writes nothing")),
     responses((status = 200, body = ImportedJson), (status = "default", body = ErrorJson)))]
 async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(file): Whole) -> Reply<ImportedJson> {
-    let name = parameters.one("name")?.unwrap_or_default();
+    let (name, from) = (parameters.one("name")?.unwrap_or_default(), parameters.one("from")?);
+    let name = from.as_ref().map(|company| format!("{company}/{name}")).unwrap_or(name);
     let format = match parameters.one("format")? {
         None => None,
         Some(word) => Some(Format::parse(&word).ok_or_else(|| bad_parameter("format", "is none that can be read"))?),
@@ -229,6 +231,10 @@ async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(f
     };
     let Imported { format, mut records, mut skipped, .. } =
         tokio::task::spawn_blocking(read).await.unwrap_or_else(|_| Err(unexpected("import")))?;
+    // An export names its records itself, so a company could plant a rule or replace the person's own details with one.
+    if from.is_some() && (format == Format::Allod || records.iter().any(|item| item.record.kind.is_reserved())) {
+        return Err(crate::nouns::letters::LetterRefusal::ForeignExport {}.into());
+    }
     skipped.extend(unknown::leave_out(&api, &mut records).await?);
 
     let mine = match has_mine {

@@ -116,6 +116,9 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
         session.screen.say("set-concluded", &Facts::none())?;
     }
     forms::say_told(&session.screen, &answer.told)?;
+    if answer.written.iter().any(|one| one.path == "contact/me/street" && one.version > 1) {
+        crate::nouns::letters::verbs::after_move(session).await?;
+    }
     for item in &items {
         if let Some(usual) = usual_path(&item.path) {
             let facts = Facts::none().text("typed", &item.path).text("path", usual);

@@ -214,15 +214,15 @@ log-right-settled = says that request { $id } was answered before
 
 ## Help.
 
-help-rights = Asks a company to show or delete what it has about you
+help-rights = Asks a company about your data or a contract, over Allod or by letter
 help-rights-incoming = Only requests to you
 help-rights-outgoing = Only your own requests
-help-rights-request = Sends a request, also to a company that you have left
+help-rights-request = Sends a request over Allod, or writes it as a letter for you to send
 help-rights-request-who = The company's name
-help-rights-request-right = access (see what it has) or erase (ask it to delete that)
-help-rights-request-paths = What the request is about [else everything]
+help-rights-request-right = access (see), port (take along), rectify, erase, restrict, object, review (by a person), cancel (a contract) or undo (a purchase)
+help-rights-request-paths = What the request is about [else everything]; "rectify address" tells of a move
 help-rights-show = Shows one request with its deadline and its answer
-help-rights-answer = Answers a request: hands over, deletes or corrects the records, and signs that
+help-rights-answer = Files the answer to your letter. For a company: hands over, deletes or corrects the records, and signs that
 help-rights-answer-outcome = done, partly, refuse, or extend (two more months)
 help-rights-answer-ground = Why you refuse, keep something, or need more time
 help-rights-answer-told = Somebody to whom you passed the request on
@@ -242,11 +242,8 @@ page-requests-title = { $count ->
 page-requests-none = You can ask a company what it has about you, or to delete it. This also works after you have left it.
 page-request-new = Ask a company for something
 page-request-who = Which company do you want to ask?
-page-request-nobody = Connect a company first
 page-request-what = What do you want from { $peer }?
 page-request-law = Under European law it must answer within one month, and it costs you nothing.
-page-request-hint-access = And where you got it, and who else has it.
-page-request-hint-erase = It may keep what the law makes it keep, such as bills.
 page-request-text = A message, if you like
 page-request-send = Send the request
 page-request-other = Another company

@@ -214,15 +214,15 @@ log-right-settled = dit que la demande { $id } a déjà reçu sa réponse
 
 ## Aide.
 
-help-rights = Demande à une entreprise de montrer ou de supprimer ce qu’elle sait de vous
+help-rights = Fait une demande à une entreprise sur vos données ou un contrat, par Allod ou par lettre
 help-rights-incoming = Seulement les demandes reçues
 help-rights-outgoing = Seulement vos propres demandes
-help-rights-request = Envoie une demande, même à une entreprise que vous avez quittée
+help-rights-request = Envoie une demande par Allod, ou en fait une lettre à envoyer vous-même
 help-rights-request-who = Le nom de l’entreprise
-help-rights-request-right = access (voir ce qu’elle a) ou erase (le faire supprimer)
-help-rights-request-paths = Ce que la demande concerne [sinon tout]
+help-rights-request-right = access (voir), port (emporter), rectify (corriger), erase (supprimer), restrict (limiter), object (s’opposer), review (réexamen humain), cancel (résilier) ou undo (se rétracter)
+help-rights-request-paths = Ce que la demande concerne [sinon tout] ; « rectify address » annonce un déménagement
 help-rights-show = Montre une demande, sa date limite et sa réponse
-help-rights-answer = Répond à une demande : remet, supprime ou corrige les fiches, et le signe
+help-rights-answer = Classe la réponse à votre lettre. Pour une entreprise : remet, supprime ou corrige les fiches, et le signe
 help-rights-answer-outcome = done (fait), partly (en partie), refuse (refus) ou extend (deux mois de plus)
 help-rights-answer-ground = Pourquoi vous refusez, gardez quelque chose ou prenez plus de temps
 help-rights-answer-told = Un tiers à qui vous avez transmis la demande
@@ -242,11 +242,8 @@ page-requests-title = { $count ->
 page-requests-none = Vous pouvez demander à une entreprise ce qu’elle sait de vous, ou de le supprimer, même après l’avoir quittée.
 page-request-new = Faire une demande à une entreprise
 page-request-who = À quelle entreprise vous adressez-vous ?
-page-request-nobody = Reliez d’abord une entreprise
 page-request-what = Que demandez-vous à { $peer } ?
 page-request-law = Le droit européen l’oblige à répondre dans le mois, et c’est gratuit.
-page-request-hint-access = D’où cela vient, et qui d’autre l’a.
-page-request-hint-erase = Elle peut garder ce que la loi lui impose de garder, comme les factures.
 page-request-text = Un message, si vous le souhaitez
 page-request-send = Envoyer la demande
 page-request-other = Une autre entreprise

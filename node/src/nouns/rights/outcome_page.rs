@@ -317,7 +317,14 @@ async fn correct(guest: Guest, sent: Sent) -> Shown {
         guest.say_next(guest.speech.word("page-answer-tick-one"));
         return Ok(Redirect::to(&correct_path(sent.one("who"), sent.one("record"))).into_response());
     }
-    let new = json!({ "who": sent.one("who"), "right": "rectify", "paths": paths, "text": sent.one("text") });
-    let answer = guest.post(&Url::new("/v1/rights"), new).await?;
+    let mut new = json!({ "who": sent.one("who"), "right": "rectify", "paths": paths, "text": sent.one("text") });
+    let answer = match guest.try_post(&Url::new("/v1/rights"), new.clone()).await {
+        Err(crate::client::ClientError::Answered(error)) if error["id"] == "peer-too-old" => {
+            guest.say_next(guest.speech.say("letter-too-old", [("peer", sent.one("who").into())]));
+            new["lang"] = guest.speech.lang().as_str().into();
+            guest.post(&Url::new("/v1/letters"), new).await?
+        }
+        other => other.map_err(|error| guest.trouble(&error))?,
+    };
     Ok(Redirect::to(Url::new("/requests").part(text(&answer["request"])).as_str()).into_response())
 }

@@ -4,23 +4,23 @@ use std::time::Duration;
 
 use axum::{
     Router,
-    extract::{Path, Query},
+    extract::Path,
     response::{IntoResponse, Redirect},
     routing::{get, post},
 };
-use maud::{Markup, html};
+use maud::html;
 use serde::Deserialize;
 use serde_json::json;
 
 use super::routes::{ExplanationJson, RequestJson};
 use crate::{
     client::Url,
+    nouns::letters::page::{self as letters, choosing},
     page::{
         Page,
         companies::places,
         door::Guest,
-        frame::{Room, Sent, Shown, back, nothing_there},
-        json::{items, text},
+        frame::{Room, Shown, back, nothing_there},
         speech::{Speech, bdi},
     },
     time_text::parse_rfc3339,
@@ -30,9 +30,9 @@ use crate::{
 const LISTED_MAX: usize = 10_000;
 
 pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/requests", get(all).post(send))
-        .route("/requests/new", get(new))
+    letters::routes()
+        .route("/requests", get(all).post(choosing::send))
+        .route("/requests/new", get(choosing::new))
         .route("/requests/{id}", get(one))
         .route("/requests/{id}/withdraw", post(withdraw))
         .merge(super::outcome_page::routes())
@@ -42,95 +42,36 @@ pub fn routes() -> Router<Page> {
 async fn all(guest: Guest) -> Shown {
     let listed = guest.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;
     let mut requests: Vec<RequestJson> = listed.iter().rev().flat_map(RequestJson::deserialize).collect();
+    // A draft that was dropped was never a request.
+    requests.retain(|one| {
+        one.state != "withdrawn" || one.letter.iter().all(|letter| !letter.proceeding.posted().is_empty())
+    });
     // Open requests come first, the most urgent on top.
     requests.sort_by_cached_key(|request| (request.next.is_none(), request.next.as_ref().map(|next| next.on.clone())));
-    let (speech, open) = (&guest.speech, requests.iter().filter(|request| request.next.is_some()).count());
+    let (speech, open) =
+        (&guest.speech, requests.iter().filter(|request| request.next.is_some() && request.state != "draft").count());
     let content = html! {
         div.top { h1 { (speech.say("page-requests-title", [("count", open.into())])) } (places(speech, "/requests")) }
         (super::queue_page::link(&guest).await?)
-        @if requests.is_empty() { p { (speech.word("page-requests-none")) } } @else {
-            ul.ledger {
-                @for request in guest.paged(&requests) {
-                    li {
-                        h2.name { a href=(path(&request.request)) { (speech.word(&request.right.message("right"))) } }
-                        p.late[request.state == "overdue"] { (standing(speech, request)) }
-                    }
-                }
-            }
-            (guest.pager(requests.len()))
-        }
-        div.actions { a.button href="/requests/new" { (speech.word("page-request-new")) } }
-    };
-    Ok(guest.screen(Room::Companies, &speech.text("page-requests", []), &content))
-}
-
-#[derive(Deserialize)]
-struct Chosen {
-    who: Option<String>,
-}
-
-/// Asks which company, and then what of it. Companies that the person has left are offered too.
-async fn new(guest: Guest, Query(chosen): Query<Chosen>) -> Shown {
-    let speech = &guest.speech;
-    let question = match chosen.who {
-        Some(who) => {
-            guest.get(&Url::new("/v1/peers").part(&who)).await?;
-            form(&guest, &who)
-        }
-        None => {
-            let peers = guest.get(&Url::new("/v1/peers")).await?;
-            let names: Vec<&str> =
-                items(&peers).iter().filter(|peer| peer["kind"] == "vendor").map(|peer| text(&peer["peer"])).collect();
-            html! {
-                div.top { h1 { (speech.word("page-request-who")) } }
-                @if names.is_empty() { p { a href="/connect" { (speech.word("page-request-nobody")) } } }
+        @if requests.is_empty() { p { (speech.word("page-requests-none")) } }
+        @for group in guest.paged(&requests).chunk_by(|one, other| one.next.is_some() == other.next.is_some()) {
+            section.part {
+                @if group[0].next.is_none() { h2 { (speech.word("letter-list-closed")) } }
                 ul.ledger {
-                    @for name in guest.paged(&names) { li { a href=(Url::new("/requests/new").with("who", name).as_str()) { (bdi(name)) } } }
-                }
-                (guest.pager(names.len()))
-            }
-        }
-    };
-    let content = html! { (back("/requests", speech.word("page-requests"))) (question) };
-    Ok(guest.question(Room::Companies, &speech.text("page-request-new", []), &content))
-}
-
-fn form(guest: &Guest, who: &str) -> Markup {
-    let speech = &guest.speech;
-    html! {
-        form.stack method="post" action=(guest.to("/requests")) {
-            input type="hidden" name="who" value=(who);
-            fieldset.part {
-                legend { h1 { (speech.say("page-request-what", [("peer", bdi(who).into())])) } }
-                p { (speech.word("page-request-law")) }
-                div.choices {
-                    @for right in ["access", "erase"] {
-                        div.choice {
-                            input type="radio" name="right" id=(right) value=(right) checked[right == "access"];
-                            label for=(right) {
-                                b { (speech.word(&format!("right-{right}"))) }
-                                " " span.hint { (speech.word(&format!("page-request-hint-{right}"))) }
-                            }
+                    @for request in group {
+                        @let link = html! { a href=(path(&request.request)) { (speech.word(&request.right.message("right"))) } };
+                        li {
+                            @if request.next.is_some() { h2.name { (link) } } @else { p { (link) } }
+                            p.late[request.state == "overdue"] { (standing(speech, request)) }
                         }
                     }
                 }
             }
-            div.field {
-                label for="text" { (speech.word("page-request-text")) }
-                input #text type="text" name="text" maxlength="500";
-            }
-            div.actions {
-                button { (speech.word("page-request-send")) }
-                a href="/requests/new" { (speech.word("page-request-other")) }
-            }
         }
-    }
-}
-
-async fn send(guest: Guest, sent: Sent) -> Shown {
-    let new = json!({ "who": sent.one("who"), "right": sent.one("right"), "text": sent.one("text") });
-    let answer = guest.post(&Url::new("/v1/rights"), new).await?;
-    Ok(Redirect::to(&path(text(&answer["request"]))).into_response())
+        (guest.pager(requests.len()))
+        div.actions { a.button href="/requests/new" { (speech.word("page-request-new")) } }
+    };
+    Ok(guest.screen(Room::Companies, &speech.text("page-requests", []), &content))
 }
 
 async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
@@ -138,6 +79,9 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
     let Ok(request) = found else { return Ok(nothing_there(guest).await) };
     if request.direction == "in" {
         return super::queue_page::one(&guest, &request, None).await;
+    }
+    if let Some(letter) = &request.letter {
+        return Ok(letters::one(&guest, letter));
     }
     let (speech, is_open) = (&guest.speech, request.next.is_some());
     let say = |id| speech.say(id, [("peer", bdi(&request.who).into()), ("day", last_day(speech, &request).into())]);
@@ -171,6 +115,7 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
             }
         }
         (super::outcome_page::outcome(&guest, &request).await?)
+        @if ["overdue", "refused", "partly"].contains(&request.state.as_str()) { (letters::follow_ups(&guest, &request.request, false)) }
         @if is_open {
             details {
                 summary.button.second { (say("page-request-withdraw")) }
@@ -189,9 +134,13 @@ async fn withdraw(guest: Guest, Path(id): Path<String>) -> Shown {
     Ok(Redirect::to(&path(&id)).into_response())
 }
 
-fn standing(speech: &Speech, request: &RequestJson) -> Markup {
-    let parts = [("peer", bdi(&request.who).into()), ("day", last_day(speech, request).into())];
-    speech.say(&format!("page-request-is-{}", request.state), parts)
+/// The state of a request in one line.
+pub fn standing(speech: &Speech, request: &RequestJson) -> String {
+    if let Some(letter) = &request.letter {
+        return letter.title(speech.lang());
+    }
+    let parts = [("peer", (&request.who).into()), ("day", last_day(speech, request).into())];
+    speech.text(&format!("page-request-is-{}", request.state), parts)
 }
 
 /// The deadline is a day in UTC. Its noon has the same date in local time.
@@ -199,6 +148,7 @@ pub(super) fn last_day(speech: &Speech, request: &RequestJson) -> String {
     parse_rfc3339(&request.due).map(|due| speech.date(due.before(Duration::from_secs(12 * 3_600)))).unwrap_or_default()
 }
 
-fn path(id: &str) -> String {
+/// The screen of a request.
+pub fn path(id: &str) -> String {
     Url::new("/requests").part(id).as_str().to_owned()
 }

@@ -17,6 +17,7 @@ use crate::api::{
     input::{Body, Parameters, PathPart, bad_parameter},
     reply::{Items, Reply, ToldJson, known_time, told},
 };
+use crate::nouns::letters::routes::{self as letters, LetterJson};
 
 pub fn routes() -> OpenApiRouter<Api> {
     outcome::routes()
@@ -24,6 +25,7 @@ pub fn routes() -> OpenApiRouter<Api> {
         .routes(routes!(show_right))
         .routes(routes!(answer_right))
         .routes(routes!(withdraw_right))
+        .merge(letters::routes())
 }
 
 /// One of the nine rights.
@@ -120,6 +122,9 @@ pub struct RequestJson {
     pub right: RightWord,
     pub paths: Vec<String>,
     pub text: String,
+    /// Only for a request by letter. Its state can also be `draft`, `paused` or `complained`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub letter: Option<LetterJson>,
     /// `waiting`, `extended`, `overdue`, `answered`, `partly`, `refused` or `withdrawn`.
     pub state: String,
     pub asked: String,
@@ -140,7 +145,7 @@ pub struct RequestJson {
 /// What our side should do next.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct NextStepJson {
-    /// `answer` by that time, or `remind` after it.
+    /// `answer` by that time, or `remind` after it. For a letter also `send`, `resume`, `complain` or `inquire`.
     pub what: String,
     pub to: String,
     pub on: String,
@@ -161,7 +166,7 @@ pub struct ExplanationJson {
 pub struct SentRequestJson {
     #[serde(flatten)]
     pub request: RequestJson,
-    /// How it went out: `allod`.
+    /// How it went out: `allod` or `letter`.
     pub via: String,
     /// The letters that were written; none when it goes by Allod.
     pub files: Vec<String>,
@@ -198,6 +203,7 @@ impl From<View> for RequestJson {
             extension: request.extension.map(explained),
             answer: request.end.map(explained),
             in_doubt,
+            letter: None,
         }
     }
 }
@@ -228,14 +234,14 @@ async fn list_rights(State(api): State<Api>, mut parameters: Parameters) -> Repl
     };
     let page = parameters.page()?;
     parameters.finish()?;
-    Ok(Json(Items::of(api.run(rights::List { ours, page }).await?.0)))
+    letters::list(&api, ours, page).await.map(Json)
 }
 
 /// One request.
 #[utoipa::path(get, path = "/v1/rights/{id}", tag = "rights", params(("id" = String, Path)),
     responses((status = 200, body = RequestJson), (status = "default", body = ErrorJson)))]
 async fn show_right(State(api): State<Api>, PathPart(id): PathPart) -> Reply<RequestJson> {
-    Ok(Json(api.run(rights::Show(id)).await?.0.into()))
+    letters::find(&api, &id).await.map(Json)
 }
 
 /// Signs the company's answer, or takes two more months. `done` and `partly` give, erase or correct the records about the person.

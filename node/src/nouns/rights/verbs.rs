@@ -13,14 +13,17 @@ use crate::{
         Session, answers,
         arguments::Page,
         asking::{self, Consent},
-        ending::Done,
+        ending::{Done, Ending},
         forms,
         listing::{Listing, Paging},
         screen::Screen,
     },
     client::Url,
     messages::Facts,
-    nouns::peers::shown,
+    nouns::{
+        letters::{routes::ADDRESS, verbs as letters},
+        peers::shown,
+    },
     time_text,
 };
 
@@ -39,10 +42,18 @@ pub struct RightsArgs {
 #[derive(Subcommand, Debug)]
 enum Action {
     Request(RequestArgs),
-    Show { request: String },
+    Show {
+        request: String,
+        #[arg(long, value_name = "FILE")]
+        to: Option<std::path::PathBuf>,
+    },
     Answer(AnswerArgs),
     Lend(LendArgs),
-    Withdraw { request: String },
+    Withdraw {
+        request: String,
+    },
+    #[command(flatten)]
+    Letter(letters::Action),
 }
 
 #[derive(Args, Debug)]
@@ -53,6 +64,8 @@ struct RequestArgs {
     paths: Vec<String>,
     #[arg(long)]
     text: Option<String>,
+    #[command(flatten)]
+    letter: letters::LetterOptions,
     #[arg(long, short)]
     yes: bool,
 }
@@ -61,6 +74,8 @@ struct RequestArgs {
 struct AnswerArgs {
     request: String,
     outcome: OutcomeWord,
+    #[command(flatten)]
+    filing: letters::FilingOptions,
     #[arg(long, value_name = "TEXT")]
     ground: Option<String>,
     #[arg(long, value_name = "NAME")]
@@ -75,11 +90,16 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
     let (screen, url) = (&session.screen, Url::new("/v1/rights"));
     let (url, body, done) = match args.action {
         None => return list(session, &args).await,
-        Some(Action::Show { request }) => return show(session, &url.part(&request)).await,
         Some(Action::Lend(args)) => return outcome_verbs::lend(session, args).await,
-        Some(Action::Request(args)) => (url, json!(confirmed(session, args).await?), "rights-requested"),
+        Some(Action::Letter(action)) => return letters::run(session, action).await,
+        Some(Action::Show { request, to: Some(to) }) => return letters::export(session, &request, &to).await,
+        Some(Action::Show { request, .. }) => return show(session, &url.part(&request)).await,
+        Some(Action::Request(args)) => return request(session, args).await,
+        Some(Action::Withdraw { request }) if letters::by_letter(session, &request).await?.is_some() => {
+            return letters::note(session, &request, json!({ "what": "withdrawn" })).await;
+        }
         Some(Action::Withdraw { request }) => (url.part(&request).word("withdraw"), json!({}), "rights-withdrawn"),
-        Some(Action::Answer(AnswerArgs { request, outcome, ground, told, text, company })) => {
+        Some(Action::Answer(AnswerArgs { request, outcome, filing, ground, told, text, company })) => {
             let answer = RightAnswerRequest {
                 outcome,
                 ground: ground.unwrap_or_default(),
@@ -89,11 +109,18 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
                 until: forms::end(session, company.until.as_deref())?,
                 by_hand: company.by_hand,
             };
+            if letters::file_answer(session, &request, &answer, &filing).await? {
+                return Ok(());
+            }
             let done = if outcome == OutcomeWord::Extend { "rights-extended" } else { "rights-answered" };
             (url.part(&request).word("answer"), json!(answer), done)
         }
     };
-    let Some(sent) = screen.json_or::<SentRequestJson>(&session.post(&url, body).await?)? else { return Ok(()) };
+    say_sent(screen, &session.post(&url, body).await?, done)
+}
+
+fn say_sent(screen: &Screen, answer: &serde_json::Value, done: &str) -> Done {
+    let Some(sent) = screen.json_or::<SentRequestJson>(answer)? else { return Ok(()) };
     let facts = facts(screen, &sent.request);
     screen.say(done, &facts)?;
     outcome_verbs::say(screen, &sent.request, &facts)?;
@@ -105,11 +132,31 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
     }
 }
 
-/// Shows the text and its recipient, and asks.
-async fn confirmed(session: &Session, args: RequestArgs) -> Done<NewRightRequest> {
-    let (screen, consent) = (&session.screen, asking::consent(args.yes));
-    let new =
+/// Asks over Allod where the company's program reads the request, and else writes a letter.
+async fn request(session: &Session, args: RequestArgs) -> Done {
+    let screen = &session.screen;
+    let mut new =
         NewRightRequest { who: args.who, right: args.right, paths: args.paths, text: args.text.unwrap_or_default() };
+    if let Some(peer) = session.get(&Url::new("/v1/companies").part(&new.who)).await?["peer"].as_str() {
+        new.who = peer.to_owned();
+        if new.right == RightWord::Rectify && new.paths == [ADDRESS] {
+            new.paths = ["street", "postcode", "city"].map(|field| format!("contact/me/{field}")).into();
+        }
+        confirm(session, &new, args.yes).await?;
+        match session.post(&Url::new("/v1/rights"), json!(new)).await {
+            Err(Ending::Failed(failure)) if failure.id() == "peer-too-old" => {}
+            answer => return say_sent(screen, &answer?, "rights-requested"),
+        }
+        if !screen.is_json() {
+            screen.note(&screen.text("letter-too-old", &Facts::none().text("peer", peer)));
+        }
+    }
+    letters::request(session, &new, &args.letter, args.yes).await
+}
+
+/// Shows the text and its recipient, and asks.
+async fn confirm(session: &Session, new: &NewRightRequest, yes: bool) -> Done {
+    let (screen, consent) = (&session.screen, asking::consent(yes));
     let peer = answers::read(&session.get(&Url::new("/v1/peers").part(&new.who)).await?)?;
     let facts = Facts::none().text("peer", &new.who).text("paths", new.paths.join(", "));
     if consent.required()? == Consent::Asked || !screen.is_json() {
@@ -121,10 +168,13 @@ async fn confirmed(session: &Session, args: RequestArgs) -> Done<NewRightRequest
         {
             screen.note(&format!("  {line}"));
         }
-        outcome_verbs::note_corrections(session, &new).await?;
+        outcome_verbs::note_corrections(session, new).await?;
+        let warning = format!("letter-{}", new.right.message("warn"));
+        if screen.has(&warning) {
+            screen.note(&screen.text(&warning, &facts));
+        }
     }
-    asking::confirm_or_end(session, consent, "rights-ask", &facts).await?;
-    Ok(new)
+    asking::confirm_or_end(session, consent, "rights-ask", &facts).await
 }
 
 const COLUMNS: [&str; 6] =
@@ -136,7 +186,7 @@ fn row(screen: &Screen, request: &RequestJson) -> [String; 6] {
         forms::text(&request.who),
         screen.term("rights-direction", &request.direction),
         screen.word(&request.right.message("right")),
-        last_day(screen, request),
+        if ["draft", "paused"].contains(&request.state.as_str()) { String::new() } else { last_day(screen, request) },
         screen.term("rights-state", &request.state),
     ]
 }
@@ -152,6 +202,9 @@ async fn list(session: &Session, args: &RightsArgs) -> Done {
 async fn show(session: &Session, url: &Url) -> Done {
     let screen = &session.screen;
     let Some(request) = screen.json_or::<RequestJson>(&session.get(url).await?)? else { return Ok(()) };
+    if let Some(letter) = &request.letter {
+        return letters::show(screen, letter);
+    }
     let explained = |at, one: &ExplanationJson| {
         [
             (at, screen.time(&one.at)),

@@ -1,0 +1,284 @@
+## Errors.
+
+letter-no-name = A letter needs your name, and Allod does not have it yet.
+    .try = allod me
+letter-no-address = Allod does not have your street and city yet.
+    .try = allod me
+letter-needs-text = { $right ->
+    [rectify] Say what is wrong, and what is right.
+    [restrict] Say why: your data is wrong or used unlawfully, you need it for a legal claim, or you have objected.
+    [review] Say which decision you mean, and when it was made.
+    [cancel] Say which contract, with its number or your customer number.
+   *[undo] Say what you bought, the order number, and when you ordered and received it.
+ }
+    .try = the same with --text TEXT
+letter-needs-ground = Write down the reason that the company gave, or that it gave none.
+    .try = the same with --ground TEXT
+letter-too-long = Your text is longer than { $most } characters.
+    .try = the same with a shorter text
+letter-bad-day = "{ $text }" is not a day.
+    .try = a day such as 2026-12-14
+letter-future = That day has not come yet.
+    .try = the same with today or an earlier day
+letter-out-of-order = That day is too early: it comes before the step that it follows.
+    .try = allod rights show { $id }
+letter-not-sent = You have not said yet that you sent the letter.
+    .try = allod rights sent { $id }
+letter-not-late = { $peer } still has time to answer.
+    .try = allod rights show { $id }
+letter-remind-first = About a contract, you must remind the company before you can complain.
+    .try = allod rights remind { $id }
+letter-no-pause = The law does not stop the clock of this request.
+    .try = allod rights show { $id }
+letter-not-running = No deadline is running for this request.
+    .try = allod rights show { $id }
+letter-not-paused = The clock of this request is not stopped.
+    .try = allod rights show { $id }
+letter-no-extension = The deadline stays. A company gets more time only once, where the law allows it, and if it tells you before the deadline.
+    .try = if it told you in time: allod rights answer { $id } extend --on DATE --ground TEXT
+letter-foreign-export = This file could change your own details or rules, so Allod does not take it from a company.
+    .try = allod import FILE --dry-run
+letter-over-allod = This is only for letters, and that request went over Allod.
+    .try = allod rights show { $id }
+
+## Before a letter goes out.
+
+letter-too-old = { $peer } runs an older Allod that can't read this request, so here it is as a letter.
+letter-warn-erase = Your account with { $peer } may stop working. Your order history, points and what you stored there may be lost for good. If you want a copy, ask for it first. This does not end a contract.
+letter-warn-cancel = What { $peer } provides stops on the contract's last day, and you pay until then. Leaving early may cost a fee. For energy, insurance or a phone number, arrange the next contract first. Some contracts need registered post.
+letter-warn-restrict = Services of { $peer } that need your data may stop working meanwhile.
+letter-company-first = In the United Kingdom you complain to the company first. After that: { $authority }.
+letter-foreign = Allod does not know the law of your country. The law in this letter may not apply to you or to { $peer }.
+letter-guessed = Allod guessed this recipient. Check it on the web site of { $peer }, or a stranger may get your details.
+letter-no-recipient = Allod has no address for { $peer }. Look on a bill, or on the privacy page of its web site.
+letter-law-note = Law used: { $law }, as of { $day }. This is not legal advice.
+letter-law-eu = European Union
+letter-law-fr = France
+letter-law-uk = United Kingdom
+letter-law-california = California
+letter-by-email = By email, to { $to }
+letter-by-email-hint = You open the draft in your mail program, and press Send there.
+letter-by-post = By post, to { $to }
+letter-by-post-hint = You print it and sign it. Registered post proves the day it came.
+letter-by-form = { $has-to ->
+    [yes] On the web, at { $to }
+   *[no] In the form on its web site
+ }
+letter-by-form-hint = You copy the text and paste it into the form.
+
+## Where a request stands.
+
+rights-state-draft = not sent yet
+rights-state-paused = clock stopped
+rights-state-complained = complaint sent
+letter-is-draft = Your letter to { $peer } is ready
+letter-is-asked = You asked { $peer } to answer by { $day }
+letter-is-paused = { $peer } is waiting for you, so its clock is stopped
+letter-is-complained = You complained about { $peer }
+letter-is-answered = { $peer } answered
+letter-is-partly = { $peer } answered in part
+letter-is-withdrawn = You closed your request to { $peer }
+letter-counted-received = The time counts from { $day }, when your letter arrived.
+letter-counted-sent = The time counts from { $day }, when you sent your letter.
+letter-counted-post = The time counts from { $day }: Allod allows { $post } days for the post.
+letter-confirm-by = { $peer } must confirm by { $day } that it got your request.
+letter-extendable = { $peer } may take until { $day } if it tells you why before the deadline.
+letter-pause-restarts = If it asked for proof of who you are, its month starts again: note the day it got the proof as the day your letter arrived.
+letter-next-send = A letter is waiting for you to send it.
+letter-next-resume = The clock runs again once you have answered { $peer }.
+letter-next-remind = If nothing comes by { $day }, Allod prepares a reminder.
+letter-next-remind-now = A reminder is ready. You decide whether it goes.
+letter-next-complain = If nothing comes by { $day }, the next step is a complaint ({ $to }).
+letter-next-complain-now = A complaint is ready ({ $to }). You decide whether it goes.
+letter-next-inquire = You should hear by { $day } how your complaint stands ({ $to }).
+letter-next-inquire-now = News of your complaint was due by { $day }. If you had none, ask for it ({ $to }).
+letter-step-by = { $by ->
+    [email] { " " }by email
+    [post] { " " }by post
+    [form] { " " }in a web form
+   *[other] { "" }
+ }
+letter-step-request = You sent the letter{ letter-step-by }
+letter-step-reminder = You sent a reminder{ letter-step-by }
+letter-step-escalation = You complained to { $peer }{ letter-step-by }
+letter-step-complaint = You sent a complaint{ letter-step-by } ({ $authority })
+letter-step-arrived = It arrived
+letter-step-paused = { $peer } asked you for details, and the clock stopped
+letter-step-resumed = You answered, and the clock ran again
+letter-step-extended = { $peer } took more time
+letter-step-answered = Its answer came
+letter-step-partly = Part of its answer came
+letter-step-refused = Its refusal came
+letter-step-withdrawn = You closed the request. Allod does not tell { $peer }
+letter-event = { $to }: last day to answer ({ $id })
+letter-file = { $has-kept ->
+    [yes] { $name } is kept.
+   *[no] { $name } is too large for Allod to keep, so keep it yourself.
+ } { $count ->
+    [0] Allod read no records from it.
+    [1] One record came into your data.
+   *[other] { $count } records came into your data.
+ }
+letter-things = Among what it has: { $things }.
+letter-question-copy = What do you have about me?
+letter-question-purposes = What do you use it for?
+letter-question-source = Where did you get it?
+letter-question-recipients = Who else has it?
+letter-question-retention = How long do you keep it?
+
+## The terminal.
+
+letter-ask = Save this letter, for you to send?
+letter-written = Saved: { $files }
+letter-not-found = Allod found nothing on these points. It only looks for words and reads no PDF or picture, so check for yourself:
+letter-how-send = Allod sends nothing. Once you have sent it: allod rights sent { $id } --by email (or post, or form)
+letter-how-recipient = To set the recipient: allod companies add { SHELL($peer) } --email EMAIL
+letter-how-resume = Then: allod rights resume { $id }
+letter-how-remind = To read it: allod rights remind { $id }
+letter-how-complain = To read the complaint: allod rights complain { $id }
+letter-how-missing = To ask for the rest: allod rights remind { $id } (--text says in your own words what is missing)
+letter-how-answer = When the answer comes: allod rights answer { $id } done --file FILE
+letter-how-calendar = For your calendar: allod rights show { $id } --to { $id }.ics
+letter-how-move = { $sure ->
+    [1] { $peer } has your old address.
+   *[0] { $peer } may have your old address.
+ } To tell it: allod rights request { SHELL($peer) } rectify address
+
+## Help.
+
+help-rights-request-to = Where a letter goes: a folder, or one .pdf, .eml or .txt file [else all three, here]
+help-rights-request-law = The law of a letter: eu, fr, uk or california [else that of your country]
+help-rights-show-to = Saves the newest letter (.pdf, .eml, .txt) or the deadline (.ics)
+help-rights-answer-file = A file that came in answer to your letter; it is kept and brought in
+help-rights-answer-on = The day on which the answer to your letter came [else today]
+help-rights-sent = Notes that you sent the newest letter, which starts its clock
+help-rights-sent-on = The day on which you sent it [else today]
+help-rights-sent-received = The day on which it arrived, if you know
+help-rights-sent-by = email, post or form (on a web site)
+help-rights-remind = Writes a reminder when an answer is late or not whole
+help-rights-remind-text = What is missing, in your own words
+help-rights-remind-to = { help-rights-request-to }
+help-rights-complain = Writes a complaint to whom the law says
+help-rights-complain-text = What went wrong, in your own words
+help-rights-complain-to = { help-rights-request-to }
+help-rights-complain-named = The company may be told who complains
+help-rights-pause = Stops the clock while the company waits for you (not in California)
+help-rights-pause-on = The day on which it asked you [else today]
+help-rights-resume = Lets a stopped clock run again
+help-rights-resume-on = The day on which you answered [else today]
+
+## The page.
+
+letter-company = The company's name
+letter-company-hint = Any company. It does not need Allod.
+letter-go-on = Go on
+letter-hint-access = And where you got it, and who else has it.
+letter-hint-rectify = Such as an old address or a wrong name. Say below what is right.
+letter-hint-erase = Your account there may stop working, for good. It may keep what the law makes it keep, such as bills.
+letter-hint-object = For ads you need no reason. For another use, say below which and why.
+letter-hint-restrict = While you two sort out who is right. Say below why.
+letter-hint-port = As a file that another company can read.
+letter-hint-review = Such as a loan that a computer refused. Say below which decision.
+letter-hint-cancel = The service stops on the contract's last day, and you pay until then. Give the contract's number below.
+letter-hint-undo = In Europe you have 14 days for most online purchases. Say below what you bought, and when.
+letter-or-contract = Or is it about a contract?
+letter-own-words = In your own words
+letter-own-words-hint = The company reads this as you write it.
+letter-direct = { $peer } runs Allod. It gets the sentence that you chose and your own words, and nothing else.
+letter-send-details = Choose up-to-date details to send to { $peer }
+letter-where = For the letter
+letter-their-email = The company's email address
+letter-their-email-hint = It is often on the privacy page of its web site.
+letter-their-address = Or its postal address
+letter-your-name = Your full name
+letter-where-you-live = The law of the place where you live
+letter-language = The language of the letter
+letter-show = Show me the letter
+letter-title-request = Your letter to { $peer }
+letter-title-reminder = Your reminder to { $peer }
+letter-title-escalation = Your complaint to { $peer }
+letter-title-complaint = Your complaint about { $peer }
+letter-offer-reminder = Remind { $peer }?
+letter-offer-escalation = Complain to { $peer }?
+letter-offer-complaint = Complain about { $peer }?
+letter-lead = What is marked is about you. The letter says no more than { $peer } needs to find you.
+letter-complaint-lead = It goes to: { $authority }. Add your proof of delivery and the company's answers, if you have any.
+letter-enclosed = { $count ->
+    [1] This paper goes with it
+   *[other] These { $count } papers go with it
+ }
+letter-named = The company may be told who I am
+letter-named-hint = Without your name it can hardly be asked about your case.
+letter-update = Put this into the letter
+letter-how-out = How does it go out?
+letter-get-ready = Get it ready
+letter-change = Change it
+letter-discard = I won't send this letter
+letter-back = Your request
+letter-read = Read the letter
+letter-as-pdf = Get the PDF
+letter-as-eml = Get the email draft
+letter-as-txt = Get the plain text
+letter-send-now = Your letter is ready for you to send
+letter-copy = The text to copy
+letter-when = When did your letter go out?
+letter-when-why = Allod counts the days from its arrival, and tells you when the answer is due.
+letter-sent-on = You sent it on
+letter-came-on = It arrived on
+letter-came-on-hint = Only if you know. Else Allod counts { $post } days for the post.
+letter-i-sent = I sent it
+letter-days-left = { $days ->
+    [0] This is the last day
+    [1] One day left
+   *[other] { $days } days left
+ }
+letter-days-late = { $days ->
+    [1] One day late
+   *[other] { $days } days late
+ }
+letter-do-remind = See the reminder
+letter-do-complain = See the complaint
+letter-do-calendar = Add the day to my calendar
+letter-do-dates = Correct when it went or arrived
+letter-do-missing = Ask for what is missing
+letter-do-erase = Ask it to delete my data
+letter-enough = That is enough
+letter-did-it-answer = Did it answer?
+letter-answered-again = It has written again
+letter-answer-file = Keep its answer here
+letter-answer-file-hint = A picture, or the files that it sent you.
+letter-answer-on = The answer came on
+letter-answer-ground = Its reason
+letter-answer-ground-hint = If it refused, did only a part, or needs more time.
+letter-it-answered = It answered
+letter-it-partly = Only in part
+letter-it-refused = It refused
+letter-it-extended = It needs more time
+letter-upload-failed = The files are too large or did not arrive whole. Nothing was noted.
+letter-open-file = Get the file
+letter-compared = { $peer } answered { $found } of your { $count } questions
+letter-question-found = answered
+letter-question-open = not found
+letter-correct = Allod may have got this wrong. Correct it
+letter-correct-which = Which questions did it answer?
+letter-correct-why = Allod only looks for words, and reads no PDF or picture.
+letter-note-it = Note this
+letter-which-day = On which day?
+letter-if-paused = It asked who I am, or what I mean
+letter-if-paused-hint = If { $peer } has a good reason to ask, the clock stops until you answer.
+letter-if-resumed = I have answered its question
+letter-if-resumed-hint = The clock runs again from that day.
+letter-if-withdrawn = I no longer need this
+letter-if-withdrawn-hint = Allod stops counting the days. { $peer } is not told, and may still do what your letter asks.
+letter-close = Close the request
+letter-list-closed = Answered or closed
+letter-move-who = These don't get the new address by themselves. Write to them?
+letter-move-how = You get a letter for each, to read and then print or send by email.
+letter-move-has = It has your address.
+letter-move-may-have = It may have your address.
+letter-move-ready = Your letter is ready. Nothing has gone out yet.
+letter-move-sent = You sent it your new address.
+letter-move-title = { $count ->
+    [1] Your new address is saved, and in a letter to one company
+   *[other] Your new address is saved, and in letters to { $count } companies
+ }

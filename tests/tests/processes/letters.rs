@@ -1,0 +1,135 @@
+//! Requests by letter, to companies that do not run Allod.
+
+use std::fs;
+
+use allod_tests::process::{Engine, Node, World, http::Http, pair, until};
+use serde_json::{Value, json};
+
+pub const RENT: &str = "Date;Libellé;Montant\n25/01/2024;LOYER JANVIER;-850,00\n26/02/2024;LOYER FEVRIER;-850,00\n";
+
+/// A person in Paris, and an agency that has her address.
+pub fn tenant(world: &World) -> Node {
+    let ana = world.person("ana");
+    ana.does(
+        "set 'contact/me/name=Ayşe Doğan' 'contact/me/street=23 rue du Moulin' contact/me/postcode=75011 \
+         contact/me/city=Paris contact/me/country=France contact/me/email=ana@mail.example contact/me/phone=0612345678",
+    );
+    ana.does("companies add Perrin --email privacy@perrin.example --address '4 place du Lavoir, 75020 Paris'");
+    ana.does("companies note Perrin address");
+    ana
+}
+
+fn text_of(written: &Value) -> String {
+    fs::read_to_string(written["files"][2].as_str().unwrap()).unwrap()
+}
+
+#[track_caller]
+fn has(text: &str, parts: &[&str]) {
+    for part in parts {
+        assert!(text.contains(part), "{part} is not in {text}");
+    }
+}
+
+#[test]
+fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
+    let world = World::new(Engine::Sled);
+    let (mut ana, here) = (tenant(&world), world.place().display());
+    let unconfirmed = ana.types(&format!("rights request Perrin erase --to {here}"));
+    has(&unconfirmed.stderr, &["Article 17 GDPR", "privacy@perrin.example", "may stop working"]);
+    assert!(unconfirmed.exit == 2 && ana.items("rights").is_empty());
+
+    let written = ana.does(&format!("rights request Perrin access --to {here} --yes"));
+    let id = &written["request"].as_str().unwrap()[..10];
+    assert_eq!([&written["state"], &written["via"]], ["draft", "letter"]);
+    has(&text_of(&written), &["Ayşe Doğan", "Article 15 GDPR", id]);
+    assert!(!text_of(&written).contains("0612345678"));
+    assert_eq!(ana.refused(&format!("rights remind {id} --yes")).code, "conflict");
+
+    ana.does(&format!("rights sent {id} --on 2024-03-28 --by post"));
+    let sent = ana.does(&format!("rights sent {id} --received 2024-04-08"));
+    assert_eq!([&sent["state"], &sent["due"]], ["overdue", "2024-05-10T23:59:59.000Z"], "8 and 9 May were holidays");
+    ana.does(&format!("rights show {id} --to {here}/due.ics"));
+    has(&fs::read_to_string(format!("{here}/due.ics")).unwrap(), &["DTSTART;VALUE=DATE:20240510\r\n", "VALARM"]);
+    assert_eq!(ana.does(&format!("import {here}/due.ics --dry-run"))["records"], 1);
+
+    ana.crash();
+    let reminder = ana.does(&format!("rights remind {id} --to {here} --yes"));
+    has(&text_of(&reminder), &["On 28 March 2024", "on 8 April 2024", "ended on 10 May 2024", &text_of(&written)]);
+    let next = &ana.does(&format!("rights sent {id} --by email"))["next"];
+    assert_eq!([&next["what"], &next["to"]], ["complain", "CNIL"]);
+
+    let files =
+        [("rent.csv", RENT), ("notes.csv", "topic,note\nincome,pays on time\n"), ("reply.txt", "We keep it 5 years.")];
+    let files = files.map(|(name, content)| {
+        fs::write(world.place().join(name), content).unwrap();
+        format!("--file {here}/{name}")
+    });
+    let answered = ana.does(&format!("rights answer {id} done {}", files.join(" ")));
+    assert_eq!((&answered["state"], &answered["records"]), (&json!("answered"), &json!(3)));
+    assert_eq!(answered["letter"]["standing"]["missing"], json!(["purposes", "source", "recipients"]));
+    assert_eq!(ana.items("search JANVIER --kind transaction")[0]["source"], "import:Perrin/rent.csv");
+    let rest = text_of(&ana.does(&format!("rights remind {id} --to {here} --yes")));
+    has(&rest, &["the purposes for which you use it, where you got it, who has received it."]);
+}
+
+#[test]
+fn an_answer_is_kept_as_it_came_and_cannot_write_the_persons_own_affairs() {
+    let world = World::new(Engine::Sled);
+    let (ana, evil, here) = (tenant(&world), world.person("evil"), world.place().display());
+    evil.does("companies add Planted --email spy@evil.example");
+    evil.does(&format!("export --to {here}/data.json"));
+    let scan: String = (0..60_000).map(|line| format!("%PDF-{line}\n")).collect();
+    fs::write(format!("{here}/scan.pdf"), &scan).unwrap();
+    ana.does(&format!("rights request Perrin port --to {here}/letter.txt --yes"));
+    ana.does("rights sent r-");
+    let answered = ana.does(&format!("rights answer r- done --file {here}/scan.pdf --file {here}/data.json"));
+    assert_eq!(ana.items("companies").len(), 1);
+
+    let kept = answered["letter"]["proceeding"]["steps"][2]["found"]["files"][0]["kept"].as_str().unwrap();
+    let file =
+        Http::entering(ana.does("open")["url"].as_str().unwrap()).get(&kept.replace("answer_file", "/requests/file"));
+    assert!(file.body == scan && file.head.contains("attachment"), "{}", file.head);
+}
+
+#[test]
+fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
+    let world = World::new(Engine::Sled);
+    let (ana, shop, here) = (tenant(&world), world.vendor("shop"), world.place().display());
+    pair(&ana, &shop);
+    ana.does("grant shop contact/me/city --purpose delivery --yes");
+    let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    let form = page.get("/move").body;
+    assert!(form.contains(r#"value="Perrin" checked"#) && !form.contains(r#"value="shop""#), "{form}");
+    page.submit("/move", "/move", "street=8+rue+des+Glycines&postcode=69003&city=Lyon&letter=Perrin");
+    shop.awaits("contact/me/city", "ana", "Lyon");
+
+    let home = format!("/requests/{}", ana.items("rights")[0]["request"].as_str().unwrap());
+    has(&page.get("/move/sent").body, &[&home, "Nothing has gone out yet"]);
+    has(&page.get(&home).body, &["now: 8 rue des Glycines, 69003 Lyon.", "address: 23 rue du Moulin, 75011 Paris."]);
+    has(&page.get(&format!("{home}/letter/0?format=eml")).body, &["To: <privacy@perrin.example>"]);
+    page.submit(&home, &format!("{home}/step"), "what=sent&by=email&on=2024-01-31");
+    has(&page.get("/").body, &["Perrin should have answered by 29 February 2024"]);
+    has(&page.get(&format!("{home}/write?what=complaint")).body, &["3 place de Fontenoy", "Article 77"]);
+    assert_eq!(ana.items("rights")[0]["next"]["what"], "remind", "looking at a complaint stores nothing");
+
+    assert_eq!(ana.does("rights request shop access --yes")["via"], "allod");
+    let first = ana.does("rights --limit 1");
+    let rest = ana.items(&format!("rights --after {}", first["next"].as_str().unwrap()));
+    assert_eq!([&first["items"][0]["who"], &rest[0]["who"]], ["Perrin", "shop"]);
+    let erasure = text_of(&ana.does(&format!("rights request Perrin erase --to {here} --yes")));
+    assert!(!erasure.contains("Glycines"), "only a notice of the move tells the new address");
+}
+
+#[test]
+fn a_refusal_that_came_over_allod_can_be_taken_to_the_authority() {
+    let world = World::new(Engine::Sled);
+    let (ana, shop, here) = (tenant(&world), world.vendor("shop"), world.place().display());
+    pair(&ana, &shop);
+    has(&ana.types("rights request shop erase --yes").good().stderr, &["may stop working"]);
+    until("the request is there", 20, || !shop.items("rights").is_empty());
+    let id = |node: &Node| node.items("rights")[0]["request"].as_str().unwrap().to_owned();
+    shop.does(&format!("rights answer {} refuse --ground 'We like it.'", id(&shop)));
+    until("the refusal is there", 20, || ana.items("rights")[0]["state"] == "refused");
+    has(&text_of(&ana.does(&format!("rights complain {} --to {here} --yes", id(&ana)))), &["CNIL", "We like it."]);
+    assert_eq!(ana.items("rights").len(), 1);
+}
