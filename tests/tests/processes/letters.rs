@@ -132,4 +132,13 @@ fn a_refusal_that_came_over_allod_can_be_taken_to_the_authority() {
     until("the refusal is there", 20, || ana.items("rights")[0]["state"] == "refused");
     has(&text_of(&ana.does(&format!("rights complain {} --to {here} --yes", id(&ana)))), &["CNIL", "We like it."]);
     assert_eq!(ana.items("rights").len(), 1);
+
+    let notice = ana.does("rights request shop cancel --text 'Contract 7' --yes");
+    until("the notice is there", 20, || shop.items("rights").len() == 2);
+    shop.does(&format!("rights answer {} refuse --ground No", shop.items("rights")[1]["request"].as_str().unwrap()));
+    until("its refusal is there", 20, || ana.items("rights")[1]["state"] == "refused");
+    let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    let complaint =
+        page.get(&format!("/requests/{}/write?what=complaint&format=txt", notice["request"].as_str().unwrap()));
+    has(&complaint.body, &["The consumer mediator of shop"]);
 }

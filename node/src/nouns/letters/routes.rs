@@ -280,7 +280,11 @@ async fn add_letter_step(
     }
     let on = on.or(received).unwrap_or(today);
     let mut step = Step { what, on, received, by, ground, text, told, found, ..Step::default() };
-    proceeding.allows(&step, today)?;
+    match proceeding.allows(&step, today) {
+        // A reminder about a request over Allod is not stored, so it can't be required.
+        Err(refusal) if over_allod && refusal.id == "letter-remind-first" => {}
+        other => other?,
+    }
     if what.is_letter() {
         let (sender, company, has_address) = parties(&api, &proceeding.who).await?;
         let what = if what == What::Complaint && proceeding.escalates() { What::Escalation } else { what };

@@ -10,6 +10,7 @@ use super::{hinted, load};
 use crate::{
     client::{ClientError, Url},
     nouns::{
+        domain::page::identity,
         letters::{answer::steps_url, law::Law},
         rights::{outcome_page::correct_path, page::path},
     },
@@ -69,6 +70,8 @@ async fn form(guest: &Guest, chosen: &Sent) -> Shown {
     let company = known(guest, &Url::new("/v1/companies").part(who)).await.map_err(trouble)?;
     let card = known(guest, &Url::new("/v1/fields").with("path", "contact/me")).await.map_err(trouble)?;
     let is_direct = goes_over_allod(&company, chosen);
+    let peer =
+        if is_direct { guest.get(&Url::new("/v1/peers").part(text(&company["peer"]))).await? } else { Value::Null };
     let choices = |rights: &[&str]| {
         html! {
             div.choices {
@@ -93,6 +96,7 @@ async fn form(guest: &Guest, chosen: &Sent) -> Shown {
             fieldset.part { legend { (speech.word("letter-or-contract")) } (choices(&["cancel", "undo"])) }
             div.field { label for="text" { (hinted(guest, "letter-own-words")) } textarea #text name="text" maxlength="1000" { (chosen.one("text")) } }
             @if is_direct {
+                p { (identity(speech, &peer)) }
                 p { (speech.say("letter-direct", [("peer", bdi(who).into())])) }
                 p { a href=(correct_path(who, "contact/me")) { (speech.say("letter-send-details", [("peer", bdi(who).into())])) } }
             }
