@@ -194,8 +194,6 @@ cli-bad-time = "{ $text }" is not a time for { $option }.
     .try = 30d, 2026-12-31 or 2026-12-31T18:00:00Z
 cli-bad-duration = "{ $text }" is not a duration for { $option }.
     .try = 10s, 10m, 24h, 30d or 1y
-cli-no-terms = This version of Allod can only lend under its built-in terms.
-    .try = the same command without --terms
 cli-bad-cursor = "{ $cursor }" is not a place in this list.
     .try = without --after
 
@@ -410,7 +408,7 @@ help-any-from = Look at what this company or person lends you
 help-any-purpose = What it is for: delivery, payment, care, identity, marketing… or a W3C DPV term
 help-any-until = Until when: a duration (30d), a date (end of that day) or RFC 3339
 help-any-mode = follow (later versions too), once (this version), reference (each reading asks) [default: follow]
-help-any-terms = Terms to lend under, by their reference
+help-any-terms = The terms to lend under, by their name in allod terms [else your default]
 help-any-name = What you want to call them
 help-any-ask = The id of a request, or its first letters
 help-any-grant = The id of a loan, or its first letters

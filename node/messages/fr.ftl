@@ -195,8 +195,6 @@ cli-bad-time = « { $text } » n’est pas une date pour { $option }.
     .try = 30d, 31/12/2026 ou 2026-12-31T18:00:00Z
 cli-bad-duration = « { $text } » n’est pas une durée pour { $option }.
     .try = 10s, 10m, 24h, 30d ou 1y
-cli-no-terms = Cette version d’Allod ne prête qu’à ses conditions intégrées.
-    .try = la même commande sans --terms
 cli-bad-cursor = « { $cursor } » n’est pas un repère de cette liste.
     .try = sans --after
 
@@ -408,7 +406,7 @@ help-any-from = Consulter ce que cette entreprise ou cette personne vous prête
 help-any-purpose = La finalité : livraison, paiement, support, identité, marketing… ou un terme du W3C DPV
 help-any-until = Jusqu’à quand : une durée (30d), une date (fin de ce jour) ou RFC 3339
 help-any-mode = follow (versions suivantes aussi), once (cette version), reference (chaque lecture interroge) [par défaut : follow]
-help-any-terms = Les conditions du prêt, par leur référence
+help-any-terms = Les conditions du prêt, par leur nom dans allod terms [sinon celles par défaut]
 help-any-name = Le nom que vous voulez lui donner
 help-any-ask = L’identifiant d’une demande, ou son début
 help-any-grant = L’identifiant d’un prêt, ou son début

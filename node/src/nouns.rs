@@ -21,6 +21,7 @@ pub mod peers;
 pub mod records;
 pub mod rights;
 pub mod rules;
+pub mod terms;
 pub mod watching;
 
 use axum::Router;
@@ -105,6 +106,7 @@ nouns! {
     companies,
     rules + page,
     watching + page,
+    terms + page,
     rights + page,
     agents + page,
     log,

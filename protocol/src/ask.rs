@@ -19,6 +19,7 @@ use crate::{
     said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
     store::StoreFault,
     table::{Key, Table},
+    terms::sets,
     time::Timestamp,
     tx::{Note, Stop, Tx},
     wire::{
@@ -93,6 +94,7 @@ impl Ask {
             benefit: text(&self.benefit),
             mode: self.mode,
             until: self.until,
+            terms: self.terms.as_ref().map(|text| sets::code_of(&text.clauses).unwrap_or_else(|| "own".to_owned())),
             at: self.at,
             state: self.state,
             declined_because: text(&self.end_reason),
@@ -130,6 +132,10 @@ pub fn ask(
     if count_open(tx, relationship.id, AskDirection::Outgoing)? >= OPEN_ASKS_MAX {
         return Err(Refusal::TooManyAsks { peer: relationship.petname.clone(), most: OPEN_ASKS_MAX as u64 }.into());
     }
+    if lending.terms.is_some() && !crate::about::is_companys(tx)? {
+        return Err(Refusal::OnlyCompaniesAccept {}.into());
+    }
+    let terms = lending.terms.as_ref().map(|name| sets::named(tx, name)).transpose()?;
     let id = AskId::random(&mut *tx.dice);
     let mut ask = Ask {
         id,
@@ -147,7 +153,7 @@ pub fn ask(
         state: AskState::Open,
         end_reason: String::new(),
         grant: None,
-        terms: None,
+        terms: terms.map(|set| sets::salted(tx, set.clauses)),
     };
     let sequence = ask.send(tx, relationship)?;
     ask.begin(tx)?;

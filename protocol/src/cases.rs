@@ -30,6 +30,7 @@ cases! {
     crate::grant::Grant,
     crate::rights::Request,
     crate::rights::Parcel,
+    crate::terms::Proposal,
 }
 
 /// Deadlines that one step looks at.

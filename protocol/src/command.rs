@@ -127,6 +127,8 @@ pub struct Lending {
     pub purpose: Purpose,
     pub until: Option<Timestamp>,
     pub mode: Mode,
+    /// The set of terms that an ask brings, or that a grant goes under in place of the default.
+    pub terms: Option<String>,
 }
 
 /// Why a lent value is read.
@@ -262,6 +264,8 @@ pub enum Command {
         until: Option<Timestamp>,
         /// As asked unless given.
         mode: Option<Mode>,
+        /// The person's default unless given.
+        terms: Option<String>,
     },
     DeclineAsk {
         ask: String,

@@ -70,6 +70,8 @@ macro_rules! kinds {
 kinds! {
     1 => Paired(body::Paired),
     2 => Profile(body::Profile),
+    3 => Terms(crate::terms::Negotiation),
+    4 => LoanSigned(crate::terms::receipt::LoanSigned),
     5 => Asked(body::Asked),
     6 => Answered(body::Answered),
     7 => Granted(body::Granted),

@@ -5,7 +5,7 @@ use std::time::Duration;
 use allod_crypto::SecretKey;
 
 use crate::{
-    about, agreement,
+    about,
     case::Case,
     command::{Direction, Mode, Purge, RevokedGrant},
     delivery,
@@ -24,10 +24,12 @@ use crate::{
     secret::StoredKey,
     store::StoreFault,
     table::Key,
+    terms::{choice::agreement_for, receipt},
     time::Timestamp,
     tx::{Stop, Tx},
     wire::{
         body::{Cells, Granted, KeysChanged, Revoked},
+        header::Hash,
         kind::EntryKind,
     },
 };
@@ -41,6 +43,8 @@ pub struct Terms {
     pub until: Option<Timestamp>,
     pub lease: Option<Duration>,
     pub ask: Option<AskId>,
+    /// That of the person's default terms unless given.
+    pub agreement: Option<Hash>,
 }
 
 /// Lends: the grant's rows, its entry with the field keys, and what is due under it. Nothing is handed over here.
@@ -64,6 +68,8 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
         (Mode::Once | Mode::Reference | Mode::Give, None) => None,
         (mode, Some(_)) => return Err(Refusal::NoLease { mode: mode.as_str().to_owned() }.into()),
     };
+    let agreement =
+        terms.agreement.map_or_else(|| agreement_for(tx, relationship, &terms.purpose, terms.ask, None), Ok)?;
     let id = GrantId::random(&mut *tx.dice);
     let mut grant = Grant {
         id,
@@ -84,7 +90,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
         not_after: terms.until,
         lease_ms: lease.map(|lease| u64::try_from(lease.as_millis()).expect("leases are capped")),
         reads_per_hour: if terms.mode == Mode::Reference { READS_PER_HOUR } else { 0 },
-        agreement: agreement::built_in(),
+        agreement,
         ended: None,
         purge: Purge::None,
         purged_at: None,
@@ -117,6 +123,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
         }
     }
     grant.begin(tx)?;
+    receipt::sign(tx, relationship, &grant)?;
     Ok(grant)
 }
 

@@ -75,6 +75,7 @@ pub mod store;
 mod suspended;
 pub mod table;
 pub mod task;
+pub mod terms;
 pub mod time;
 pub mod tx;
 pub mod usage;

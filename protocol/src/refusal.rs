@@ -244,6 +244,42 @@ refusals! {
     OwnAsk { id: Text } = "own-ask", Usage;
     /// The ask came from the other side, which alone can take it back.
     NotOwnAsk { id: Text } = "not-own-ask", Usage;
+    /// No set of terms has that name.
+    NoSuchTerms { name: Text } = "terms-unknown", NotFound;
+    /// The set that is the default was removed.
+    DefaultTermsGone { name: Text, scope: Text } = "terms-default-gone", Conflict;
+    /// It is neither a ready clause nor a sentence.
+    NoSuchClause { word: Text } = "terms-no-clause", Usage;
+    /// It is neither a purpose nor a class of purposes.
+    NoSuchScope { word: Text, nearest: Text } = "terms-no-scope", Usage;
+    /// A set of terms cannot have this name.
+    BadTermsName { name: Text } = "terms-bad-name", Usage;
+    /// A set of terms has this name already.
+    TermsExist { name: Text } = "terms-exist", AlreadyExists;
+    /// A text has no clause, too many, or too long ones.
+    TermsTooLong { } = "terms-too-long", TooLarge;
+    /// A company cannot propose terms or lend under them.
+    OnlyPeoplePropose { } = "terms-only-people", Usage;
+    /// A person cannot accept terms in advance or ask with them.
+    OnlyCompaniesAccept { } = "terms-only-companies", Usage;
+    /// There has been a counter-offer already.
+    OneCounterOffer { id: Text } = "terms-one-counter", Conflict;
+    /// The proposal is signed, declined or past its end.
+    TermsAnswered { id: Text } = "terms-answered", Conflict;
+    /// The ask brings no terms to answer.
+    AskHasNoTerms { id: Text } = "terms-not-in-ask", Usage;
+    /// The terms of a loan were never proposed to the peer.
+    TermsNotSigned { peer: Text, name: Text } = "terms-not-signed", Conflict;
+    /// The peer has not answered the terms of a loan yet.
+    TermsAwaited { peer: Text, id: Text } = "terms-awaited", Conflict;
+    /// The peer wants other terms, and the person has not answered.
+    TermsDiffer { peer: Text, id: Text } = "terms-differ", Conflict;
+    /// The peer declined the terms of a loan.
+    TermsDeclined { peer: Text } = "terms-refused", Declined;
+    /// The peer is no company, or its program is too old to sign terms.
+    TermsCannotBeSigned { peer: Text } = "terms-cannot-sign", Conflict;
+    /// The agreement that a grant names is not here.
+    AgreementGone { id: Text } = "terms-agreement-gone", NotFound;
     /// The selection names something that was not asked.
     NotAsked { selector: Text } = "not-asked", Usage;
     /// The peer has as many open asks of us as one may have.

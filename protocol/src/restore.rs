@@ -378,6 +378,7 @@ mod tests {
                     until: None,
                     lease: None,
                     ask: None,
+                    agreement: None,
                 };
                 give(tx, &relationship, terms).unwrap();
             }

@@ -8,6 +8,7 @@ use crate::{
     relationship::Relationship,
     said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
     store::StoreFault,
+    terms::sets,
     tx::{Stop, Tx},
     vocabulary::{self, Vocabulary},
     wire::{
@@ -18,11 +19,12 @@ use crate::{
     },
 };
 
-/// Appends the first entry of a log, with our list. A profile also gets the proof of our domain.
+/// Appends the first entry of a log, with our list. A profile also gets the proof of our domain, and the terms that we accept.
 pub fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) -> Result<(), Stop> {
     let (told, first) = (Body::spoken(), first.into());
     let proof = if first.kind == Paired::KIND { domain::tell(tx, peer)? } else { None };
-    log::append_with(tx, peer, first, &Extras::of(Some(&told)).with_some(proof), None)?;
+    let accepted = if first.kind == Paired::KIND { sets::tell(tx, peer.id)? } else { None };
+    log::append_with(tx, peer, first, &Extras::of(Some(&told)).with_some(proof).with_some(accepted), None)?;
     Vocabulary { told, ..Vocabulary::of(tx, peer.id)? }.save(tx, peer.id);
     Ok(())
 }

@@ -101,6 +101,7 @@ pub(crate) fn go_on(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<Vec<Terms>,
                 until: grant.not_after,
                 lease: grant.lease().filter(|_| grant.mode == Mode::Follow),
                 ask: None,
+                agreement: Some(grant.agreement),
             });
         }
     }

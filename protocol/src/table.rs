@@ -138,6 +138,8 @@ tables! {
     Among = b'r', Tight;
     /// Grants that were taken back until our person says that they go on.
     Suspended = b's', Tight;
+    /// By relationship, the accepted terms that we announced; and by relationship and grant, the peer's signature of the loan.
+    Terms = b't', Tight;
     /// What each side of a relationship has said that it reads.
     Vocabularies = b'0', Tight;
     /// Entries of a peer that wait for an update of this program.

@@ -32,6 +32,8 @@ mod rekey;
 mod rights;
 #[path = "vectors/session.rs"]
 mod session;
+#[path = "vectors/terms.rs"]
+mod terms;
 
 use std::{collections::BTreeMap, convert::Infallible, path::PathBuf};
 

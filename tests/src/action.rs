@@ -5,6 +5,7 @@ mod giving;
 mod rare;
 mod rights;
 mod telling;
+mod terms;
 mod told;
 
 use std::{collections::BTreeSet, time::Duration};
@@ -111,6 +112,7 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("gift", 8, |actors| actors.give_or_give_back()),
     ("telling", 3, telling::act),
     ("rights", 8, rights::act),
+    ("terms", 12, terms::act),
 ];
 
 /// Those who act.
@@ -368,7 +370,7 @@ impl Actors<'_> {
         self.say(|world| {
             format!("{} lends {} to {} as {}", world.name(owner), named(&selectors), world.name(peer), mode.as_str())
         });
-        let lending = Lending { peer: petname, selectors, purpose: purpose(), until, mode };
+        let lending = Lending { peer: petname, selectors, purpose: purpose(), until, mode, terms: None };
         let command = Command::Grant { lending, lease };
         let done = if columns {
             self.long_job("lending of a column cut off", owner, command)
@@ -421,7 +423,8 @@ impl Actors<'_> {
         let Some((peer, petname)) = self.peer(vendor) else { return };
         let selectors = self.selectors(false);
         self.say(|world| format!("{} asks {} for {}", world.name(vendor), world.name(peer), named(&selectors)));
-        let lending = Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Follow };
+        let lending =
+            Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Follow, terms: None };
         self.command(vendor, Command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
     }
 
@@ -444,7 +447,7 @@ impl Actors<'_> {
         }
         let until = (self.dice.below(3) == 0)
             .then(|| self.world.wall(person).after(self.pace * Duration::from_secs(self.dice.between(30, 20_000))));
-        let answer = Command::AnswerAsk { ask: ask.ask.clone(), only: only.clone(), until, mode: None };
+        let answer = Command::AnswerAsk { ask: ask.ask.clone(), only: only.clone(), until, mode: None, terms: None };
         let done = self.command(person, answer);
         self.gave(person, &done);
         let Some(Ok(Answer::Granted(given))) = done.answer else { return };

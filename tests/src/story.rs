@@ -258,6 +258,7 @@ impl World {
             purpose: Purpose::parse("DeliveryOfGoods").expect("a known purpose"),
             until: until.map(|span| self.wall(owner).after(span)),
             mode,
+            terms: None,
         }
     }
 
@@ -394,7 +395,8 @@ impl World {
     /// Lends what was asked for: all of it, or only some.
     pub fn answer_ask(&mut self, person: NodeId, ask: &str, only: &[&str]) -> String {
         let only: Vec<Selector> = only.iter().map(|selector| selector.parse().expect("a selector")).collect();
-        match self.done(person, Command::AnswerAsk { ask: ask.to_owned(), only, until: None, mode: None }) {
+        match self.done(person, Command::AnswerAsk { ask: ask.to_owned(), only, until: None, mode: None, terms: None })
+        {
             Answer::Granted(view) => view.grant,
             other => panic!("a grant: {other:?}"),
         }

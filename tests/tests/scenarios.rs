@@ -33,5 +33,6 @@ mod scenarios {
     mod rules;
     mod sizes;
     mod stolen_backup;
+    mod terms;
     mod versions;
 }

@@ -25,6 +25,7 @@ from holder import (CROCKFORD, GRANT_KIND, HOUR_MS, SERVED, Holder, Window, answ
 from pairing import Dice, ephemeral, paired, read_invitation
 from primitives import (Noise, Refused, argon2id, decrypt, derive, hkdf, sha256, sign, verify_key, verifies, x25519,
                         xwing_decapsulate, xwing_encapsulate, xwing_expand)
+from receipt import OFFERED_IN, text_hash
 from sealing import aad, chain_step, schedule, sealed_with, u32, u64, unseal
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -384,6 +385,26 @@ def protocol_cells(check, file, _):
     check.same("agreement", (english.decode(), french.decode()), (agreement["en"], agreement["fr"]))
     check.same("agreement", (len(english), len(french)), (agreement["en_bytes"], agreement["fr_bytes"]))
     check.same("agreement", sha256(b"allod/agreement/1", u32(len(english)), english, french), agreement["hash"])
+
+
+def protocol_terms(check, file, _):
+    tag, keys = un(file["tag"]), [un(key) for key in file["keys"]]
+    for case in file["vectors"]:
+        name, (body, _), statements = case["name"], read_body(3, un(case["bytes"])), []
+        verbs = tuple(["Proffer", "Counter", "Accept", "Decline"].index(step["verb"]) for step in body["steps"])
+        for round, step in enumerate(body["steps"]):
+            text = round in (1, 2) and body["counter"] or body["first"]
+            named = text_hash(text["salt"], [(clause["machine"], clause["sentences"]) for clause in text["clauses"]])
+            signed = (tag + bytes([2 - round % 2, round, verbs[round]]) + named + (sha256(statements[-1]) if round else bytes(32))
+                      + u64(2**64 - 1 if body["until"] is None else body["until"]) + u64(step["at"]) + (body["ask"] or b""))
+            check.same(name, signed, case["statements"][round])
+            check.same(name, verifies(keys[round % 2], b"allod/terms/1", signed, step["signature"]), True)
+            if by := step["domain"]:
+                vouched = signed + keys[0] + keys[1] + by["domain"].encode()
+                check.same(name, verifies(by["key"], b"allod/terms-domain/1", vouched, by["signature"]), True)
+            statements.append(signed)
+        check.same(name, named, case["text_hash"])
+        check.same(name, sha256(b"allod/agreement/2", statements[OFFERED_IN[verbs]], statements[-1]), case["agreement"])
 
 
 def protocol_hints(check, file, _):

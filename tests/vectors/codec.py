@@ -319,9 +319,14 @@ CAPS = {"PairRequest": (PAIR_REQUEST, 16_384), "PairAnswer": (PAIR_ANSWER, 16_38
         "CellsPayload": (CELLS_PAYLOAD, MIB // 2), "ServedPayload": (SERVED_PAYLOAD, MIB // 2),
         "CellContent": (CELL_CONTENT, MIB // 2)}
 
+TERMS_TEXT = Struct(salt=ID, clauses=Many(Struct(machine=STRING, sentences=Many(Tuple(STRING, STRING)))))
+TERMS_STEP = Struct(verb=Enum(Proffer=None, Counter=None, Accept=None, Decline=None), at=U64, signature=OPEN,
+                    domain=Maybe(Struct(domain=STRING, key=HASH, signature=OPEN)))
 BODIES = {
     1: Struct(profile=PROFILE),
     2: PROFILE,
+    3: Struct(first=TERMS_TEXT, counter=Maybe(TERMS_TEXT), ask=Maybe(ID), until=Maybe(U64), steps=Many(TERMS_STEP)),
+    4: Struct(grant=ID, signature=OPEN),
     5: Struct(ask=ID, required=Many(SELECTOR), optional=Many(SELECTOR), purpose=STRING, reason=STRING,
               benefit=STRING, until=Maybe(U64), mode=MODE),
     6: Struct(ask=ID, end=Enum(Declined=None, Withdrawn=None), reason=STRING),
@@ -406,6 +411,10 @@ def _within_limits(kind, body):
         return _is_profile(body["profile"])
     if kind == 2:
         return _is_profile(body)
+    if kind == 3:
+        return _is_negotiation(body)
+    if kind == 4:
+        return len(body["signature"]) == 64
     if kind == 5:
         short = all(len(body[text].encode()) <= 2048 for text in ("reason", "benefit"))
         return short and _is_purpose(body["purpose"]) and _is_selection(body["required"] + body["optional"])
@@ -455,6 +464,19 @@ def _is_clause(clause):
             and all(_fits(language, 64) and _fits(sentence, 2048) for language, sentence in sentences))
 
 
+def _is_text(text):
+    return 1 <= len(text["clauses"]) <= 64 and all(map(_is_clause, text["clauses"]))
+
+
+def _is_negotiation(body):
+    def size(clause):
+        return 8 + len(clause["machine"].encode()) + sum(8 + len((tag + said).encode()) for tag, said in clause["sentences"])
+    texts, steps = filter(None, (body["first"], body["counter"])), body["steps"]
+    return (all(_is_text(text) and 20 + sum(map(size, text["clauses"])) <= 32768 for text in texts) and 1 <= len(steps) <= 4
+            and max(body["until"] or 0, *(step["at"] for step in steps)) < 253_370_764_800_000
+            and all(len(step["signature"]) == 64 and (not step["domain"] or _is_domain_proof(step["domain"])) for step in steps))
+
+
 Extra = collections.namedtuple("Extra", "on type within_limits")
 EXTRA = Tuple(U16, OPEN)
 EXTRAS = {
@@ -462,8 +484,7 @@ EXTRAS = {
     3: Extra((1, 2), Struct(domain=STRING, key=HASH, until=U64, signature=OPEN), _is_domain_proof),
     5: Extra((1, 2), Many(STRING), lambda codes: len(codes) <= 64 and all(_fits(code, 64) for code in codes)),
     7: Extra((2,), STRING, lambda account: _fits(account, 128)),
-    9: Extra((5,), Struct(salt=ID, clauses=Many(Struct(machine=STRING, sentences=Many(Tuple(STRING, STRING))))),
-             lambda terms: 1 <= len(terms["clauses"]) <= 64 and all(map(_is_clause, terms["clauses"]))),
+    9: Extra((5,), TERMS_TEXT, _is_text),
     11: Extra((12,), STRING, lambda reason: _fits(reason, 128)),
     13: Extra((14,), Many(Struct(reason=STRING, kept=Bool())),
               lambda notes: len(notes) <= 256 and all(_fits(note["reason"], 128) for note in notes)),

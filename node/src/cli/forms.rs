@@ -194,14 +194,6 @@ pub fn purpose(typed: &str) -> Done<String> {
         .map_err(|nearest| Refusal::UnknownPurpose { word: typed.to_owned(), nearest: nearest.join(", ") }.into())
 }
 
-/// Terms that go with what is lent: there are none yet but the built-in ones.
-///
-/// # Errors
-/// Wrong usage, where others are named.
-pub fn terms(named: Option<&str>) -> Done {
-    named.map_or(Ok(()), |_| Err(Ending::usage("cli-no-terms", Facts::none())))
-}
-
 fn now() -> Timestamp {
     time_text::now()
 }

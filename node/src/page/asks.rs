@@ -20,7 +20,7 @@ use super::{
     things::{Thing, gather, parts},
     today::{asks_title, open_asks},
 };
-use crate::client::Url;
+use crate::{client::Url, nouns::terms};
 
 /// The shorter time that is offered beside the one that was asked for. Days.
 const SHORTER_DAYS: i64 = 90;
@@ -108,6 +108,9 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
     if ask["agent"].is_object() {
         return Ok(crate::nouns::agents::question::screen(&guest, &ask, None));
     }
+    if let Some(terms_first) = terms::page::before_ask(&ask) {
+        return Ok(terms_first);
+    }
     let things = things(speech, &ask, list(&ask["values"]));
     let shown = bdi(&peer);
     let missing: Vec<&Thing> =
@@ -137,6 +140,7 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
                 }
             }
             (until(speech, &ask, &peer))
+            (terms::page::in_ask(speech, &ask))
             section.note { h2 { (speech.word("page-ask-cannot-undo")) } p { (speech.say("page-ask-may-remember", [("peer", shown.into())])) } }
             div.actions {
                 button.counts { (speech.word("page-ask-lend")) }
@@ -258,7 +262,17 @@ async fn lend(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
     if ask["mode"] == "follow" && sent.one("follow").is_empty() {
         answer["mode"] = "once".into();
     }
-    guest.post(&Url::new("/v1/asks").part(&id).word("answer"), answer).await?;
+    if !sent.one("terms").is_empty() {
+        answer["terms"] = sent.one("terms").into();
+    }
+    if let Err(trouble) = guest.post(&Url::new("/v1/asks").part(&id).word("answer"), answer).await {
+        if !sent.one("terms").is_empty() || !terms::page::holds_back(&guest.get(&Url::new("/v1/asks").part(&id)).await?)
+        {
+            return Err(trouble);
+        }
+        guest.say_next(guest.speech.say("terms-page-held", [("peer", bdi(text(&ask["peer"])).into())]));
+        return Ok(Redirect::to(&format!("/asks/{id}")).into_response());
+    }
     Ok(Redirect::to(&format!("/asks/{id}/lent")).into_response())
 }
 

@@ -30,6 +30,7 @@ const VALUES_SHOWN: usize = 200;
 const PLACES: &[(&str, &str)] = &[
     ("/companies", "page-companies-all"),
     ("/requests", "page-requests"),
+    ("/terms", "terms-page"),
     ("/rules", "page-rules"),
     ("/connect", "page-companies-connect"),
 ];

@@ -30,6 +30,7 @@ sources! {
     crate::nouns::domain::page::news,
     crate::nouns::insights::news::news,
     crate::nouns::letters::news,
+    crate::nouns::terms::page::news,
 }
 
 /// What sort of news an item is, the most important first.

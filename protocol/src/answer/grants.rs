@@ -97,11 +97,15 @@ pub struct AskView {
     pub at: Timestamp,
     pub state: AskState,
     pub declined_because: Option<String>,
+    /// The terms that it brings: the code of a ready set, or `own`.
+    pub terms: Option<String>,
     pub grant: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GrantedView {
+    /// The id of its agreement, unless that is the built-in one.
+    pub signed: Option<String>,
     pub grant: String,
     pub mode: Mode,
     pub peer: String,

@@ -34,6 +34,7 @@ use crate::{
     relationship::{Freeze, Relationship},
     restore, suspended,
     task::AnyTask,
+    terms::{AgreementId, choice::agreement_for},
     tx::{Stop, Tx},
     usage,
     view::{self, check},
@@ -138,7 +139,7 @@ impl Live {
                 };
                 Answer::Ask { ask: Box::new(ask.view(&relationship.petname)), values }
             }
-            Command::AnswerAsk { ask, only, until, mode } => {
+            Command::AnswerAsk { ask, only, until, mode, terms } => {
                 let ask = ask::open_to_us(tx, &ask)?;
                 let relationship = Relationship::load(tx, ask.relationship)?;
                 let relationship = Relationship::paired(tx, &relationship.petname)?;
@@ -155,6 +156,7 @@ impl Live {
                     until: until.or(crate::agent::default_end(tx, &relationship, &ask)?),
                     lease: None,
                     ask: Some(ask.id),
+                    agreement: Some(agreement_for(tx, &relationship, &ask.purpose, Some(ask.id), terms.as_deref())?),
                 };
                 return self.grant(tx, ticket, &relationship, terms);
             }
@@ -165,6 +167,13 @@ impl Live {
             Command::Grant { lending, lease } => {
                 let relationship = Relationship::paired(tx, &lending.peer)?;
                 let terms = Terms {
+                    agreement: Some(agreement_for(
+                        tx,
+                        &relationship,
+                        &lending.purpose,
+                        None,
+                        lending.terms.as_deref(),
+                    )?),
                     selectors: lending.selectors,
                     purpose: lending.purpose,
                     mode: lending.mode,
@@ -615,6 +624,7 @@ impl Live {
             row.not_after.map_or(end, |not_after| end.min(not_after))
         });
         let view = crate::command::GrantedView {
+            signed: (row.agreement != crate::agreement::built_in()).then(|| AgreementId::of(&row.agreement).long()),
             mode: row.mode,
             grant: row.id.to_string(),
             peer: relationship.petname.clone(),

@@ -133,6 +133,7 @@ fn lends_as(ours: &mut Ours, peer: &Peer, selector: &str, mode: Mode) -> GrantId
         purpose: Purpose::parse("delivery").unwrap(),
         until: None,
         mode,
+        terms: None,
     };
     ours.does(Command::Grant { lending, lease: None }).unwrap();
     let id = peer.ours;
@@ -446,7 +447,8 @@ fn asks_that_were_withdrawn_are_not_counted_through() {
     let Ok(Answer::Asks(asks)) = ours.does(Command::Asks { direction: None, page }) else { panic!("asks") };
     assert_eq!(asks.items.len(), 41, "they are shown");
     let ask = AskId::from_bytes([39; 16]).long();
-    let over = ours.does(Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None }).map(|_| ());
+    let over =
+        ours.does(Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None }).map(|_| ());
     assert_eq!(over.map_err(|refusal| refusal.code()), Err(Code::Conflict));
 }
 

@@ -100,6 +100,7 @@ fn hints_are_heard_on_both_sides_while_keys_change() {
         purpose: Purpose::parse("delivery").unwrap(),
         until: None,
         mode: Mode::Follow,
+        terms: None,
     };
     let ask = Command::Ask { lending, optional: Vec::new(), reason: None, benefit: None };
     let effects = ours.takes(Event::Command { ticket: Ticket(1), command: ask }).effects;

@@ -20,6 +20,7 @@ use crate::{
     restore, speaks,
     store::StoreFault,
     table::Key,
+    terms::sets,
     tx::{Misbehaviour, Note, Stop, Tx},
     usage,
     wire::{
@@ -156,12 +157,14 @@ impl Live {
             profile.addresses.clone_from(&told.addresses);
         }
         let stale = relationship.told_profile.as_ref().is_some_and(|told| *told != profile)
-            || domain::is_untold(tx, relationship.id)?;
+            || domain::is_untold(tx, relationship.id)?
+            || sets::is_untold(tx, relationship.id)?;
         // Before the network is up, and while addresses come and go, there is nothing true to tell.
         let settled = self.is_network_up && self.settles_at.is_none();
         let may = matches!(relationship.state, PeerState::Paired | PeerState::Restored);
         if stale && may && settled {
-            let extras = Extras::of(domain::tell(tx, &relationship)?.as_ref());
+            let extras =
+                Extras::of(domain::tell(tx, &relationship)?.as_ref()).with_some(sets::tell(tx, relationship.id)?);
             log::append_with(tx, &relationship, &profile, &extras, None)?;
             self.wait_for(tx, &relationship)?;
             relationship.told_profile = Some(profile);

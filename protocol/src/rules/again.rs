@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::{Rule, Ruled, flags};
 use crate::{
+    agreement,
     ask::Ask,
     breach,
     case::Case,
@@ -18,8 +19,9 @@ use crate::{
     relationship::Relationship,
     rights::{Request, Right},
     store::StoreFault,
+    terms::choice::agreement_for,
     time::Timestamp,
-    tx::Tx,
+    tx::{Stop, Tx},
 };
 
 /// Loans to one company in 24 hours, after which its asks wait for the person.
@@ -106,6 +108,12 @@ pub(super) fn terms(tx: &Tx<'_>, peer: &Relationship, rule: &Rule, ask: &Ask) ->
             None => {}
         }
     }
+    // What the person lent under signed terms goes again only under the same ones.
+    let agreement = match agreement_for(tx, peer, &ask.purpose, Some(ask.id), None) {
+        Ok(hash) if used.iter().all(|grant| [hash, agreement::built_in()].contains(&grant.agreement)) => Some(hash),
+        Ok(_) | Err(Stop::Refused(_)) => return Ok(None),
+        Err(stop) => return Err(stop.into_fault()),
+    };
     let as_long = |grant: &&Grant| grant.not_after.map(|end| tx.wall().after(end.since(grant.not_before)));
     Ok((!selectors.is_empty()).then(|| Terms {
         selectors,
@@ -114,5 +122,6 @@ pub(super) fn terms(tx: &Tx<'_>, peer: &Relationship, rule: &Rule, ask: &Ask) ->
         until: used.iter().filter_map(as_long).chain(ask.until).min(),
         lease: used.iter().filter_map(|grant| grant.lease()).min(),
         ask: Some(ask.id),
+        agreement,
     }))
 }

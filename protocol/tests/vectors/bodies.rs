@@ -9,6 +9,7 @@ use allod_protocol::{
     path::Selector,
     purpose::Purpose,
     rights,
+    terms::{Verb, receipt::LoanSigned},
     time::Timestamp,
     value::Value,
     wire::{
@@ -24,7 +25,7 @@ use allod_protocol::{
 };
 use serde_json::{Value as Json, json};
 
-use crate::{bytes16, bytes32, check, hex, shown};
+use crate::{bytes16, bytes32, check, hex, shown, terms::negotiation};
 
 pub fn at(millis: u64) -> Timestamp {
     Timestamp::from_millis(millis)
@@ -135,6 +136,8 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
         one("RightFetch", rights::Fetch { request: bytes16("request").into(), part: 300 }, Body::RightFetch),
         one("RightPart", rights::Part { request: bytes16("request").into(), part: 300, gone: false }, Body::RightPart),
         one("GaveBack", GaveBack { grant: grant() }, Body::GaveBack),
+        one("Terms", negotiation(&[Verb::Proffer], false), Body::Terms),
+        one("LoanSigned", LoanSigned { grant: grant(), signature: vec![7; 64] }, Body::LoanSigned),
         one("Keys", KeysChanged { grant: grant(), keys: vec![(0, 1), (255, 70_000)] }, Body::Keys),
         one(
             "Cells",
@@ -275,6 +278,8 @@ fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
         ("a request about what is no path", 15, right_requested("no path").encode()),
         ("an answer that names 65 others", 16, right_answered(65).encode()),
         ("an ask for nothing", 5, asked(&[], &[]).encode()),
+        ("terms without a step", 3, negotiation(&[], false).encode()),
+        ("a short signature of a loan", 4, LoanSigned { grant: grant(), signature: vec![7; 63] }.encode()),
         ("an ask for one thing twice", 5, asked(&["contact/me/city"], &["contact/me/city"]).encode()),
         ("an ask for 257", 5, Asked { required: many.clone(), ..asked(&[], &[]) }.encode()),
         (

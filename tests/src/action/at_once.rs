@@ -77,7 +77,8 @@ impl Actors<'_> {
         let Some(path) = self.dice.pick(&there).cloned() else { return };
         self.say(|world| format!("{} lends {path} to {}, and removes it", world.name(owner), world.name(peer)));
         let selectors = vec![Selector::Field(path.clone())];
-        let lending = Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Follow };
+        let lending =
+            Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Follow, terms: None };
         let done = self.commands(
             owner,
             vec![Command::Grant { lending, lease: None }, Command::Remove { path: Path::Field(path.clone()) }],

@@ -34,7 +34,8 @@ impl Actors<'_> {
         };
         self.say(|world| format!("{} gives {selector} to {}", world.name(vendor), world.name(peer)));
         let selectors = vec![selector.parse().expect("a selector")];
-        let lending = Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Give };
+        let lending =
+            Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Give, terms: None };
         let done = self.command(vendor, Command::Grant { lending, lease: None });
         self.gave(vendor, &done);
     }

@@ -129,7 +129,8 @@ impl Actors<'_> {
         let selectors = ["transaction/*/id", "transaction/*/amount"].into_iter();
         let selectors: Vec<Selector> = selectors.map(|selector| selector.parse().expect("a selector")).collect();
         self.say(|world| format!("{} lends transactions with their ids to {}", world.name(owner), world.name(peer)));
-        let lending = Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Follow };
+        let lending =
+            Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Follow, terms: None };
         let done = self.command(owner, Command::Grant { lending, lease: None });
         self.gave(owner, &done);
     }
@@ -157,7 +158,8 @@ impl Actors<'_> {
         let mode = *self.dice.pick(&[Mode::Follow, Mode::Once, Mode::Reference]).expect("three modes");
         let until = self.world.wall(vendor).after(self.pace * Duration::from_secs(self.dice.between(600, 40_000)));
         self.say(|world| format!("{} asks {} in detail", world.name(vendor), world.name(peer)));
-        let lending = Lending { peer: petname, selectors: required, purpose: purpose(), until: Some(until), mode };
+        let lending =
+            Lending { peer: petname, selectors: required, purpose: purpose(), until: Some(until), mode, terms: None };
         let (reason, benefit) = (Some("to deliver".to_owned()), Some("it comes sooner".to_owned()));
         self.command(vendor, Command::Ask { lending, optional, reason, benefit });
     }

@@ -49,8 +49,14 @@ pub fn crowd(home: &Path, engine: EngineName, companies: usize, records: usize) 
         let lent = own.iter().map(|(field, _)| column(field)).collect();
         pair.command(Who::Person, grant(&petname(number), lent, Mode::Follow)).expect("it is lent");
         let selectors = vec![column("contact/me/phone")];
-        let lending =
-            Lending { peer: customer(number), selectors, purpose: purpose(), until: None, mode: Mode::Follow };
+        let lending = Lending {
+            peer: customer(number),
+            selectors,
+            purpose: purpose(),
+            until: None,
+            mode: Mode::Follow,
+            terms: None,
+        };
         let reason = Some(format!("</p><img src=x> شركة {}", "W".repeat(300)));
         pair.command(Who::Vendor, Command::Ask { lending, optional: Vec::new(), reason, benefit: None })
             .expect("it is asked");

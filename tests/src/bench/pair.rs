@@ -85,7 +85,7 @@ pub fn purpose() -> Purpose {
 
 /// `grant`, as a command.
 pub fn grant(peer: &str, selectors: Vec<Selector>, mode: Mode) -> Command {
-    let lending = Lending { peer: peer.to_owned(), selectors, purpose: purpose(), until: None, mode };
+    let lending = Lending { peer: peer.to_owned(), selectors, purpose: purpose(), until: None, mode, terms: None };
     Command::Grant { lending, lease: None }
 }
 

@@ -8,7 +8,15 @@
 use std::collections::HashSet;
 
 use allod_crypto::Vault;
-use allod_protocol::{command::NodeKind, effect::Channel, relationship::Relationship, tx::Tx, wire::hint};
+use allod_protocol::{
+    case::Case,
+    command::NodeKind,
+    effect::Channel,
+    relationship::Relationship,
+    terms::{Proposal, Propose, sets::Sets, text_hash},
+    tx::Tx,
+    wire::hint,
+};
 use allod_tests::{
     World,
     attacker::{Search, plunder},
@@ -16,6 +24,9 @@ use allod_tests::{
     node::{BEGINNING_MS, Reach},
 };
 use std::time::Duration;
+
+/// Both vendors sign these terms, and all is lent under them.
+const TERMS: &str = "SD-BASE-DP";
 
 type Windows = HashSet<[u8; 16]>;
 
@@ -100,6 +111,12 @@ fn live(seed: u64) -> (World, [(NodeId, Vault); 2]) {
     for vendor in vendors {
         world.expose(vendor);
         world.pair(person, vendor);
+    }
+    for vendor in vendors {
+        world.task(vendor, Sets::Accept(vec![TERMS.to_owned()])).expect("it is a company");
+        let peer = world.name(vendor).to_owned();
+        world.task(person, Propose { peer, terms: TERMS.to_owned(), until: None }).expect("they are paired");
+        world.run_for(Duration::from_millis(20_700));
     }
     // Values' times travel in whole seconds: the same ones in both worlds.
     world.run_for(Duration::from_micros(1_000_000_000 - world.now_us));
@@ -194,6 +211,17 @@ fn two_vendors_are_told_one_mailbox_no_more_often_than_strangers_are() {
     println!("{PERSONS} persons, {} mailboxes, {alike} times the same", seen.len());
     assert!(seen.len() > PERSONS / 2, "they are drawn for each relationship");
     assert!(alike <= 3, "{alike} of {PERSONS}");
+}
+
+/// An unsalted hash would be the same for other people too, so the first test would let it pass.
+#[test]
+fn the_same_terms_have_other_hashes_at_each_vendor() {
+    let (world, vendors) = live(12_101);
+    let [one, other] =
+        vendors.map(|(vendor, _)| world.inspect(vendor, |tx| Proposal::all(tx).expect("it reads").remove(0)));
+    assert_eq!(one.body.text().clauses, other.body.text().clauses);
+    assert_ne!(text_hash(one.body.text()), text_hash(other.body.text()));
+    assert_ne!(one.agreement.expect("it is signed"), other.agreement.expect("it is signed"));
 }
 
 #[test]

@@ -5,6 +5,7 @@ mod assistant;
 mod letters;
 mod other_screens;
 mod rules;
+mod terms;
 
 use std::{
     fs,

@@ -33,3 +33,4 @@ mod rules;
 mod secrecy;
 mod strangers;
 mod taking_back;
+mod terms;

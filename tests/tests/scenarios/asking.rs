@@ -50,8 +50,9 @@ fn all_of_what_was_asked_is_lent() {
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/street"), "3 rue des Lilas");
     assert_eq!(state(&mut world, shop), AskState::Granted);
-    let again =
-        world.outcome(alice, Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None }).unwrap_err();
+    let again = world
+        .outcome(alice, Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None })
+        .unwrap_err();
     assert_eq!(again.code(), Code::Conflict);
 }
 
@@ -78,7 +79,9 @@ fn an_ask_that_was_withdrawn_cannot_be_answered() {
     world.done(shop, Command::WithdrawAsk { ask: ask.clone() });
     world.settle();
     assert_eq!(state(&mut world, alice), AskState::Withdrawn);
-    let late = world.outcome(alice, Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None }).unwrap_err();
+    let late = world
+        .outcome(alice, Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None })
+        .unwrap_err();
     assert_eq!(late.code(), Code::Conflict);
 }
 
@@ -99,7 +102,7 @@ fn an_answer_and_a_withdrawal_that_cross_leave_what_was_lent_and_both_sides_agre
     let ask = world.ask(shop, alice, &["contact/me/city"], &[]);
     world.settle();
     world.give(shop, Command::WithdrawAsk { ask: ask.clone() });
-    world.give(alice, Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None });
+    world.give(alice, Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None });
     world.settle();
     // The grant stands on both sides, whatever became of the ask.
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
@@ -117,6 +120,7 @@ fn a_peer_can_have_so_many_open_asks_and_no_more() {
         purpose: Purpose::parse("DeliveryOfGoods").unwrap(),
         until: None,
         mode: Mode::Follow,
+        terms: None,
     };
     let command = || Command::Ask { lending: lending.clone(), optional: Vec::new(), reason: None, benefit: None };
     let refused = world.outcome(shop, command()).unwrap_err();
@@ -141,6 +145,7 @@ fn an_ask_is_answered_by_whoever_was_asked_and_with_what_was_asked_for() {
         only: only.iter().map(|selector| selector.parse().unwrap()).collect(),
         until: None,
         mode: None,
+        terms: None,
     };
     world.set(shop, "contact/me/city", "Rennes");
     assert!(matches!(world.outcome(shop, answer(&[])).unwrap_err(), Refusal::OwnAsk { .. }));
@@ -194,6 +199,7 @@ fn an_answer_lends_on_the_terms_that_were_asked_for_and_no_others() {
             purpose: Purpose::parse("DeliveryOfGoods").unwrap(),
             until,
             mode,
+            terms: None,
         };
         world.done(shop, Command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
         world.settle();
@@ -216,6 +222,7 @@ fn what_is_asked_for_twice_is_refused_and_never_written() {
         purpose: Purpose::parse("DeliveryOfGoods").unwrap(),
         until: None,
         mode: Mode::Follow,
+        terms: None,
     };
     let twice = Command::Ask { lending, optional: city(), reason: None, benefit: None };
     let refused = world.outcome(shop, twice);
@@ -248,6 +255,7 @@ fn whoever_answers_says_until_when_whatever_was_asked_for() {
         purpose: Purpose::parse("DeliveryOfGoods").unwrap(),
         until: Some(world.wall(shop).after(Duration::from_secs(30 * 86_400))),
         mode: Mode::Follow,
+        terms: None,
     };
     let benefit = Some("a tenth less".to_owned());
     world.done(shop, Command::Ask { lending, optional: Vec::new(), reason: None, benefit });
@@ -256,7 +264,7 @@ fn whoever_answers_says_until_when_whatever_was_asked_for() {
     assert_eq!(asked.benefit.as_deref(), Some("a tenth less"));
     let ask = asked.ask;
     let until = Some(world.wall(alice).after(Duration::from_secs(5 * 86_400)));
-    world.done(alice, Command::AnswerAsk { ask, only: Vec::new(), until, mode: None });
+    world.done(alice, Command::AnswerAsk { ask, only: Vec::new(), until, mode: None, terms: None });
     assert_eq!(world.stored_grants(alice, Direction::Given)[0].not_after, until);
 }
 
@@ -267,7 +275,9 @@ fn an_ask_of_a_peer_that_was_forgotten_is_not_answered_any_more() {
     world.settle();
     let ask = world.asks(alice).remove(0).ask;
     world.forget(alice, shop);
-    let late = world.outcome(alice, Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None }).unwrap_err();
+    let late = world
+        .outcome(alice, Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None })
+        .unwrap_err();
     assert_eq!(late.code(), Code::Conflict);
     assert!(world.stored_grants(alice, Direction::Given).is_empty());
 }

@@ -97,6 +97,7 @@ impl Home {
             purpose,
             until: Some(self.now.wall.after(1_440 * MINUTE)),
             mode: Mode::Reference,
+            terms: None,
         }
     }
 
@@ -108,7 +109,7 @@ impl Home {
             benefit: None,
         };
         let Answer::Asked { ask, .. } = self.max(ask)? else { panic!("no ask") };
-        self.does(Command::AnswerAsk { ask, only: Vec::new(), until, mode })
+        self.does(Command::AnswerAsk { ask, only: Vec::new(), until, mode, terms: None })
     }
 
     fn reads(&mut self) -> bool {

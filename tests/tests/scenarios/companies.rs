@@ -123,7 +123,7 @@ fn an_ask_for_a_column_shows_and_gives_the_asker_its_own_rows() {
         panic!("an ask")
     };
     assert_eq!(values.iter().map(|view| text_of(&view.value)).collect::<Vec<_>>(), ["1"]);
-    let all = Command::AnswerAsk { ask: ask.clone(), only: Vec::new(), until: None, mode: None };
+    let all = Command::AnswerAsk { ask: ask.clone(), only: Vec::new(), until: None, mode: None, terms: None };
     assert!(matches!(refusal(&mut world, shop, all), Refusal::AboutAnother { about, .. } if about == "ben"));
     world.answer_ask(shop, &ask, &[AMOUNT]);
     assert_eq!(amounts(&mut world, ana, shop), ["1"]);

@@ -256,8 +256,14 @@ fn a_reserved_kind_is_never_asked_for_lent_or_written_by_a_gift() {
     let (mut world, alice, shop) = invoiced(1_740);
     let selectors: Vec<Selector> = vec!["company/*/name".parse().unwrap()];
     let (purpose, mode) = (Purpose::parse("delivery").unwrap(), Mode::Follow);
-    let lending =
-        Lending { peer: "shop".into(), selectors: selectors.clone(), purpose: purpose.clone(), until: None, mode };
+    let lending = Lending {
+        peer: "shop".into(),
+        selectors: selectors.clone(),
+        purpose: purpose.clone(),
+        until: None,
+        mode,
+        terms: None,
+    };
     let refusal = world.outcome(alice, Command::Grant { lending, lease: None }).unwrap_err();
     assert_eq!(refusal, Refusal::ReservedKind { kind: "company".into() });
 

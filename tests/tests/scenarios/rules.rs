@@ -11,6 +11,7 @@ use allod_protocol::{
     refusal::Refusal,
     rights::{New, Right},
     rules::{Add, FlagsOf, List, Rule},
+    terms::{Propose, sets::Sets},
     wire::notice::Notice,
 };
 use allod_tests::{World, evil::Evil, network::NodeId, node::Reach, story::Terms};
@@ -79,6 +80,19 @@ impl Night {
 
 fn leak(selector: &str) -> Tell {
     Tell { selectors: vec![selector.parse().unwrap()], text: "A disk was stolen.".to_owned(), ..Tell::default() }
+}
+
+#[test]
+fn a_rule_does_not_lend_under_other_terms_than_the_person_did() {
+    let mut night = Night::falls(22);
+    let (terms, until) = ("SD-BASE-DP".to_owned(), Some(night.world.wall(night.alice).after(HOUR)));
+    night.world.task(night.shop, Sets::Accept(vec![terms.clone()])).unwrap();
+    night.world.task(night.alice, Propose { peer: "shop".to_owned(), terms, until }).unwrap();
+    night.world.grant_on(night.alice, night.shop, [CITY], Terms { until: Some(HOUR / 4), ..Terms::default() });
+    night.world.run_for(HOUR / 2);
+    assert!(night.lends_again());
+    night.world.run_for(HOUR);
+    assert!(!night.lends_again(), "the agreement is over");
 }
 
 #[test]

@@ -182,6 +182,7 @@ impl Caller {
             purpose: Purpose::parse(ask.purpose.as_deref().unwrap_or("service")).map_err(|_| BAD_ARGUMENTS)?,
             until: Some(now.after(span)),
             mode: Mode::Reference,
+            terms: None,
         };
         let (asks, _) = self.borrowed().await?;
         if asks.get(ASKS_PER_HOUR - 1).is_some_and(|ask| now.since(ask.at) < Duration::from_secs(3_600)) {

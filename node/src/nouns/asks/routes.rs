@@ -1,6 +1,9 @@
 //! `/v1/asks`: what one side would like to be lent, and what the other says to it.
 
-use allod_protocol::command::{Answer, AskDirection, AskView, Command, Lending};
+use allod_protocol::{
+    command::{Answer, AskDirection, AskState, AskView, Command, Lending},
+    terms::choice::Loan,
+};
 use axum::{Json, extract::State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -19,6 +22,7 @@ use crate::{
         grants::routes::{GrantedJson, granted},
         records::routes::FieldJson,
         rules::routes::AskFlagJson,
+        terms::{self, json::TermsChoiceJson},
     },
 };
 
@@ -48,6 +52,8 @@ pub struct AskRequest {
     until: Option<String>,
     /// `follow` unless given, `once` or `reference`.
     mode: Option<String>,
+    /// The name of the company's own terms.
+    terms: Option<String>,
 }
 
 /// An ask that is on its way.
@@ -71,7 +77,7 @@ pub struct AskJson {
     pub benefit: Option<String>,
     pub mode: String,
     pub until: Option<String>,
-    /// The terms that go with it; none are the built-in ones.
+    /// The asker's terms, if it brings any: the code of a ready set, or `own`.
     pub terms: Option<String>,
     pub at: String,
     /// `open`, `granted`, `partly`, `declined` or `withdrawn`.
@@ -113,7 +119,7 @@ impl From<AskView> for AskJson {
             benefit: ask.benefit,
             mode: ask.mode.as_str().into(),
             until: ask.until.and_then(time),
-            terms: None,
+            terms: ask.terms,
             at: known_time(ask.at),
             state: ask.state.as_str().into(),
             declined_because: ask.declined_because,
@@ -130,6 +136,9 @@ pub struct AskDetailJson {
     pub values: Vec<FieldJson>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub flags: Vec<AskFlagJson>,
+    /// The terms that they would go under, while the ask waits for us.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub under: Option<TermsChoiceJson>,
     /// Where something like a value is that is asked for and missing.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub alike: Vec<AlikeJson>,
@@ -148,6 +157,8 @@ pub struct AnswerRequest {
     until: Option<String>,
     /// `follow`, `once` or `reference`; as asked unless given.
     mode: Option<String>,
+    /// The terms to lend under; the person's default unless given.
+    terms: Option<String>,
 }
 
 /// What `POST /v1/asks/{id}/decline` takes.
@@ -167,6 +178,7 @@ async fn ask(State(api): State<Api>, Body(request): Body<AskRequest>) -> Reply<A
         purpose: read_purpose(&request.purpose)?,
         until: request.until.as_deref().map(read_time).transpose()?,
         mode: read_mode(request.mode.as_deref())?,
+        terms: request.terms,
     };
     let optional = selectors(&request.optional)?;
     let command = Command::Ask { lending, optional, reason: request.reason, benefit: request.benefit };
@@ -211,13 +223,15 @@ async fn detail(State(api): State<Api>, PathPart(id): PathPart) -> Reply<AskDeta
     match api.ask(Command::AskDetail { ask: id }).await? {
         Answer::Ask { ask, values } => {
             let flags = AskFlagJson::of(api.run(allod_protocol::rules::FlagsOf(ask.ask.clone())).await?.0);
+            let waits = ask.direction == AskDirection::Incoming && ask.state == AskState::Open;
+            let under = if waits { terms::routes::choice_for(&api, &ask.ask).await } else { None };
             let alike = alike::find(&api, &ask, &values).await?;
             let mut values = Vec::from_iter(values.into_iter().map(FieldJson::from));
             let agent = agents::routes::asking(&api, &ask).await?;
             if agent.is_some() {
                 values.iter_mut().for_each(|field| field.value = agents::tools::handed(&field.value).into());
             }
-            Ok(Json(AskDetailJson { ask: (*ask).into(), values, flags, alike, agent }))
+            Ok(Json(AskDetailJson { ask: (*ask).into(), values, flags, under, alike, agent }))
         }
         _ => Err(unexpected("ask detail")),
     }
@@ -249,7 +263,9 @@ async fn answer(
     if only.is_empty() {
         return Err(bad_parameter("only", "names nothing"));
     }
-    granted(api.ask(Command::AnswerAsk { ask: id, only, until, mode }).await?)
+    let command =
+        || Command::AnswerAsk { ask: id.clone(), only: only.clone(), until, mode, terms: request.terms.clone() };
+    granted(terms::routes::lend(&api, Loan::Asked(id.clone()), request.terms.clone(), command).await?)
 }
 
 /// Does not lend.

@@ -20,7 +20,7 @@ use crate::{
     },
     client::Url,
     messages::{Facts, for_shell},
-    nouns::{grants, peers::shown, records::routes::FieldJson, rules::verbs::note_flags},
+    nouns::{grants, peers::shown, records::routes::FieldJson, rules::verbs::note_flags, terms::verbs::choice_lines},
 };
 
 #[derive(Args, Debug)]
@@ -78,12 +78,12 @@ pub async fn ask(session: &Session, args: AskArgs) -> Done {
         "optional": args.optional,
         "purpose": forms::purpose(&args.purpose)?,
     });
-    forms::terms(args.terms.as_deref())?;
     let until = forms::end(session, args.until.as_deref())?;
     let options = [
         ("reason", args.reason),
         ("benefit", args.benefit),
         ("until", until),
+        ("terms", args.terms),
         ("mode", args.mode.map(|mode| forms::mode(mode).to_owned())),
     ];
     for (name, value) in options {
@@ -187,6 +187,7 @@ async fn show(session: &Session, id: &str) -> Done {
         ("column-declined-because", forms::text(&ask.declined_because)),
         ("column-grant", forms::text(&ask.grant)),
     ])?;
+    choice_lines(screen, &ask.ask, &ask.peer, detail.under.as_ref()).iter().try_for_each(|line| screen.print(line))?;
     note_flags(screen, &detail.flags);
     let AskDetailJson { ask, mut values, agent, .. } = with_alike(session, detail, asking::has_terminal()).await?;
     let unset = unset(&ask, &values);
@@ -302,6 +303,8 @@ pub struct AnswerArgs {
     pub until: Option<String>,
     #[arg(long, value_name = "MODE")]
     pub mode: Option<ModeWord>,
+    #[arg(long, value_name = "REF")]
+    pub terms: Option<String>,
     #[arg(long, short)]
     pub yes: bool,
 }
@@ -326,6 +329,11 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
         consent.required()?;
         unproven = Some(shown::unproven(screen, &known));
         say_who_asks(screen, &detail.ask);
+    }
+    let under = detail.under.as_ref().filter(|_| args.terms.is_none() && !screen.is_json());
+    choice_lines(screen, &detail.ask.ask, &peer, under).iter().for_each(|line| screen.note(line));
+    if under.is_some_and(|under| ["differs", "countered"].contains(&under.state.as_str())) {
+        return Err(Refusal::TermsDiffer { peer, id: detail.ask.ask }.into());
     }
     if consent == Consent::Asked || !screen.is_json() {
         note_flags(screen, &detail.flags);
@@ -368,6 +376,9 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
     let mut request = json!({ "only": chosen });
     if let Some(until) = until {
         request["until"] = until.into();
+    }
+    if let Some(terms) = &args.terms {
+        request["terms"] = terms.as_str().into();
     }
     if let Some(mode) = args.mode {
         request["mode"] = forms::mode(mode).into();

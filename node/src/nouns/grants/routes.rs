@@ -5,6 +5,7 @@ use std::time::Duration;
 use allod_protocol::{
     command::{Answer, Command, Direction, GrantState, GrantView, Lending, Missing, Mode, RevokedGrant, UsedView},
     path::Selector,
+    terms::choice::Loan,
 };
 use axum::{Json, extract::State};
 use serde::{Deserialize, Serialize};
@@ -45,6 +46,8 @@ pub struct GrantRequest {
     mode: Option<String>,
     /// How long after our last word it may still be read, in seconds.
     lease_s: Option<u64>,
+    /// The terms to lend under; the person's default unless given.
+    terms: Option<String>,
 }
 
 /// What was lent.
@@ -56,6 +59,9 @@ pub struct GrantedJson {
     pub selectors: Vec<String>,
     pub until: Option<String>,
     pub lease_until: Option<String>,
+    /// The id of its agreement, unless that is the built-in one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub signed: Option<String>,
     pub told: Vec<ToldJson>,
 }
 
@@ -245,6 +251,7 @@ pub fn granted(answer: Answer) -> Reply<GrantedJson> {
     let Answer::Granted(granted) = answer else { return Err(unexpected("grant")) };
     Ok(Json(GrantedJson {
         grant: granted.grant,
+        signed: granted.signed,
         mode: granted.mode.as_str().into(),
         peer: granted.peer,
         selectors: texts(&granted.selectors),
@@ -277,8 +284,11 @@ async fn grant(State(api): State<Api>, Body(request): Body<GrantRequest>) -> Rep
         purpose: read_purpose(&request.purpose)?,
         until: request.until.as_deref().map(read_time).transpose()?,
         mode: read_mode(request.mode.as_deref())?,
+        terms: request.terms,
     };
-    granted(api.ask(Command::Grant { lending, lease: request.lease_s.map(Duration::from_secs) }).await?)
+    let loan = Loan::Unasked { peer: lending.peer.clone(), purpose: lending.purpose.clone() };
+    let command = || Command::Grant { lending: lending.clone(), lease: request.lease_s.map(Duration::from_secs) };
+    granted(crate::nouns::terms::routes::lend(&api, loan, lending.terms.clone(), command).await?)
 }
 
 /// The exact values that would leave for a peer under these selectors.

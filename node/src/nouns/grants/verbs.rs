@@ -48,7 +48,6 @@ pub struct GrantArgs {
 }
 
 pub async fn grant(session: &Session, args: GrantArgs) -> Done {
-    forms::terms(args.terms.as_deref())?;
     let consent = asking::consent(args.yes);
     let mode = args.mode.map(forms::mode);
     let mut request = json!({
@@ -59,6 +58,9 @@ pub async fn grant(session: &Session, args: GrantArgs) -> Done {
     let until = forms::end(session, args.until.as_deref())?;
     if let Some(until) = &until {
         request["until"] = until.as_str().into();
+    }
+    if let Some(terms) = &args.terms {
+        request["terms"] = terms.as_str().into();
     }
     if let Some(mode) = mode {
         request["mode"] = mode.into();
@@ -152,6 +154,9 @@ pub fn say_granted(session: &Session, answer: &Value) -> Done {
         Some(until) => screen.say("grant-done-until", &facts.clone().text("until", screen.time(until)))?,
     }
     forms::say_told(screen, &answer.told)?;
+    if let Some(id) = &answer.signed {
+        screen.say("terms-lent-under", &facts.clone().text("id", crate::nouns::terms::verbs::short(id)))?;
+    }
     screen.say(if is_gift { "gift-stop" } else { "grant-take-back" }, &facts)
 }
 

@@ -102,12 +102,12 @@ pub fn usage_rows() -> Vec<Row> {
             "a path like contact/me/email; allod list shows yours",
         ),
         row(
-            "grant acme contact/me/city --purpose delivery --terms mine",
+            "terms answer t-7f1k counter",
             Alone,
             2,
             "usage",
-            "This version of Allod can only lend under its built-in terms.",
-            "the same command without --terms",
+            "Name terms after counter, and none after accept or decline.",
+            "allod terms show t-7f1k",
         ),
         row(
             "set contact/me/age:number=7",

@@ -85,7 +85,7 @@ fn asks_of_two_peers_with_one_id_are_both_shown_and_answered_apart() {
     assert_eq!(of(&mut ours, "one").ask, agreed.to_string());
     let ask = of(&mut ours, "other").ask;
     assert_ne!(ask, agreed.to_string(), "the person can name each of the two");
-    ours.does(Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None }).unwrap();
+    ours.does(Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None }).unwrap();
     assert_eq!(["one", "other"].map(|peer| of(&mut ours, peer).state), [AskState::Open, AskState::Granted]);
     let given = ours.sees(|tx| Grant::with(tx, peers[1].ours).unwrap());
     assert_eq!(given[0].said().ask, Some(agreed), "the peer hears the id that it chose");

@@ -254,6 +254,7 @@ fn a_head_goes_on_being_renewed_when_the_newer_of_two_lines_breaks() {
         purpose: Purpose::parse("delivery").unwrap(),
         until: None,
         mode: Mode::Follow,
+        terms: None,
     };
     ours.does(Command::Grant { lending, lease: Some(Duration::from_secs(20)) }).unwrap();
     let broken = ours.takes(Event::LinkDown { link: peer.link });
@@ -366,6 +367,7 @@ fn a_value_that_is_not_fetched_in_time_does_not_leave_although_nobody_looked_at_
         purpose: Purpose::parse("delivery").unwrap(),
         until: Some(ours.sees(|tx| tx.wall().after(Duration::from_secs(3_600)))),
         mode: Mode::Follow,
+        terms: None,
     };
     ours.does(Command::Grant { lending, lease: None }).unwrap();
     let mut fetched = |late| {
@@ -396,6 +398,7 @@ fn lends_for_a_minute(ours: &mut Ours, peer: &Peer) -> GrantId {
         purpose: Purpose::parse("delivery").unwrap(),
         until: Some(ours.sees(|tx| tx.wall().after(Duration::from_secs(60)))),
         mode: Mode::Follow,
+        terms: None,
     };
     ours.does(Command::Grant { lending, lease: None }).unwrap();
     let id = peer.ours;
@@ -488,7 +491,8 @@ fn nobody_lends_for_a_purpose_that_is_none() {
     let ask = AskId::from_bytes([1; 16]);
     let Body::Asked(asked) = asked(ask, "") else { panic!("an ask") };
     peer.claims(&mut ours, &Body::Asked(Asked { purpose: unheard_of("Anything"), ..asked }), None).unwrap();
-    let answer = |ask: AskId| Command::AnswerAsk { ask: ask.long(), only: Vec::new(), until: None, mode: None };
+    let answer =
+        |ask: AskId| Command::AnswerAsk { ask: ask.long(), only: Vec::new(), until: None, mode: None, terms: None };
     let refused = ours.does(answer(ask)).map(|_| ());
     assert!(matches!(&refused, Err(Refusal::UnknownPurpose { word, .. }) if word == "Anything"), "{refused:?}");
 }

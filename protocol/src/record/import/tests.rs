@@ -93,7 +93,7 @@ fn removes(ours: &mut Ours, path: &str) {
 fn lends(ours: &mut Ours, selector: &str, mode: Mode) {
     let selectors = vec![selector.parse().unwrap()];
     let purpose = Purpose::parse("delivery").unwrap();
-    let lending = Lending { peer: "shop".to_owned(), selectors, purpose, until: None, mode };
+    let lending = Lending { peer: "shop".to_owned(), selectors, purpose, until: None, mode, terms: None };
     ours.does(Command::Grant { lending, lease: None }).unwrap();
 }
 

@@ -1,0 +1,286 @@
+## Errors.
+
+terms-unknown = Il n’y a pas de conditions nommées { $name }.
+    .try = allod terms
+terms-default-gone = Vous aviez choisi les conditions { $name }, mais elles n’existent plus. Rien n’a été prêté.
+    .try = allod terms default SD-BASE-DP --for { $scope }
+terms-no-clause = « { $word } » n’est ni une clause toute prête ni une phrase entière.
+    .try = allod terms clauses
+terms-no-scope = « { $word } » n’est pas un usage connu. Les plus proches sont : { $nearest }.
+    .try = --for avec l’un d’eux, ou avec everyday, tailoring, promotion ou studies
+terms-bad-name = Vos conditions ne peuvent pas s’appeler « { $name } ».
+    .try = un autre nom sans espace, comme mes-conditions
+terms-exist = Vous avez déjà des conditions nommées { $name }.
+    .try = la même commande avec --replace
+terms-too-long = Des conditions comptent de 1 à 64 clauses, avec au plus 2 Ko par phrase et 32 Ko en tout.
+    .try = des clauses moins nombreuses ou plus courtes
+terms-only-people = C’est la personne qui propose ses conditions. Une entreprise y répond, ou joint les siennes à une demande.
+    .try = allod terms proposals
+terms-only-companies = Seule une entreprise peut accepter des conditions d’avance, ou en joindre à une demande.
+    .try = allod terms propose --help
+terms-one-counter = Une seule contre-proposition est possible. Il reste à accepter ou à refuser.
+    .try = allod terms show { $id }
+terms-answered = Les conditions { $id } n’attendent plus de réponse.
+    .try = allod terms show { $id }
+terms-not-in-ask = La demande { $id } ne contient pas de conditions.
+    .try = allod asks show { $id }
+terms-not-signed = { $peer } n’a pas signé vos conditions. Rien n’a été prêté.
+    .try = allod terms propose { $peer } { $name }
+terms-awaited = Vos conditions attendent la signature de { $peer }. Rien n’a été prêté : recommencez quand elles seront signées.
+    .try = allod terms show { $id }
+terms-differ = { $peer } veut d’autres conditions que les vôtres, et vous n’y avez pas répondu. Rien n’a été prêté.
+    .try = allod terms show { $id }
+terms-refused = { $peer } a refusé vos conditions. Rien n’a été prêté.
+    .try = pour prêter aux conditions de base d’Allod, la même commande avec --terms built-in
+terms-cannot-sign = { $peer } ne peut pas signer de conditions : son Allod est trop ancien, ou ce n’est pas une entreprise. Rien n’a été prêté.
+    .try = pour prêter aux conditions de base d’Allod, la même commande avec --terms built-in
+terms-agreement-gone = Les conditions signées de { $id } ne sont pas ici : il n’y a donc pas de reçu. Allod les garde cinq ans après leur fin.
+    .try = allod agreements
+terms-counter-with-what = Nommez des conditions après counter, et aucune après accept ou decline.
+    .try = allod terms show { $id }
+terms-letter-has-no-end = { $peer } ne peut pas signer dans Allod, et des conditions envoyées par lettre n’ont pas de date de fin.
+    .try = la même commande sans --until
+
+## Sets and clauses.
+
+terms-set-built-in = Les conditions de base d’Allod
+terms-set-sd-base-dp = Seulement ce que j’ai demandé
+terms-set-sd-base-a-dp = Cela, et mesurer leur service
+terms-set-sd-base-atp-dp = Ce qu’elles veulent, en me prévenant
+terms-hint-built-in = Un seul usage, aucune transmission, plus de copie à la fin, chaque utilisation signalée. Personne n’a à signer.
+terms-hint-sd-base-dp = Livrer mon colis, envoyer ma facture, et rien d’autre.
+terms-hint-sd-base-a-dp = Elles peuvent compter et mesurer pour mieux faire leur travail.
+terms-hint-sd-base-atp-dp = Elles peuvent aussi apprendre à me connaître. Elles ne transmettent rien.
+terms-hint-software = Tenu par Allod.
+terms-hint-check = Vérifiable.
+terms-hint-promise = Une promesse.
+terms-kept-software = tenu par Allod
+terms-kept-check = vérifiable
+terms-kept-promise = une promesse
+terms-behind-purpose-only = L’entreprise dit à quoi a servi chaque utilisation. Vous le voyez dans Aujourd’hui, et pouvez l’interroger.
+terms-behind-analytics = Demandez à l’entreprise à quoi servent vos informations. La loi l’oblige à répondre.
+terms-behind-profiling = Demandez à l’entreprise ce qu’elle a déduit sur vous. La loi l’oblige à répondre.
+terms-behind-ads = Vous pouvez faire cesser la publicité à tout moment, sans refus possible.
+terms-behind-no-sharing = Demandez à l’entreprise qui d’autre les a. La loi l’oblige à répondre.
+terms-behind-helpers-only = Demandez à l’entreprise de qui il s’agit. La loi l’oblige à répondre.
+terms-behind-drop-copy = La copie ne peut plus être ouverte. Ce que quelqu’un a noté avant échappe à Allod.
+terms-behind-report-use = L’entreprise compte, et signe. Personne ne peut voir une utilisation qu’elle cache.
+terms-behind-give-back = Demandez le fichier, et voyez s’il arrive.
+terms-behind-tell-changes = Personne ne peut voir un changement que l’entreprise cache.
+terms-behind-no-ads = Vous voyez ce que vous recevez.
+terms-behind-drop-after-90-days = Vous voyez la dernière utilisation, et pouvez tout reprendre vous-même.
+terms-behind-no-ai-training = Personne ne peut aller voir.
+terms-behind-human-decision = Vous pouvez demander qui l’a fait.
+terms-behind-no-profiling = Demandez à l’entreprise ce qu’elle a déduit sur vous.
+terms-behind-eu-only = Demandez à l’entreprise où vont vos informations.
+terms-behind-own = Allod n’en comprend pas le sens, mais l’entreprise le signe.
+terms-wants-ads = Elle veut aussi vous envoyer de la publicité
+terms-wants-analytics = Elle veut mesurer son service avec vos informations
+terms-wants-profiling = Elle veut établir votre profil
+terms-wants-helpers-only = Elle transmet vos informations à ses prestataires
+terms-scope-all = tout usage
+terms-scope-everyday = les services courants
+terms-scope-tailoring = les offres personnalisées
+terms-scope-promotion = la publicité et la vente de données
+terms-scope-studies = les mesures et la recherche
+terms-scope-accepted = la signature automatique
+
+## Output.
+
+terms-none = Il n’y en a pas.
+terms-no-agreements = Personne n’a encore signé de conditions avec vous.
+terms-more = Pour les lire : allod terms show SD-BASE-DP. Pour voir ce qui attend une réponse : allod terms proposals
+terms-written = Enregistrées sous le nom { $name }. Ces conditions n’ont été envoyées à personne.
+terms-weaker = Ces conditions remplacent celles de base d’Allod, et en omettent certaines. Pour toutes les garder, commencez votre liste de clauses par built-in.
+terms-own-words = Deux entreprises qui comparent leurs conditions pourraient reconnaître une personne à une phrase qu’elle est seule à employer.
+terms-chosen = Désormais, une entreprise signe ces conditions avant tout nouveau prêt. Ce que vous avez déjà prêté ne change pas.
+terms-chosen-built-in = Désormais, vous prêtez aux conditions de base, sauf si une entreprise en a signé d’autres avec vous.
+terms-accepting = Désormais, Allod signe ces conditions pour vous dès qu’on vous les propose : { $names }.
+terms-accepting-none = Désormais, Allod ne signe de lui-même que les conditions que vous joignez à une demande.
+terms-is-proposed-out = Vos conditions attendent la réponse de { $peer }
+terms-is-proposed-in = { $peer } vous demande de signer ses conditions
+terms-is-countered-out = { $peer } veut d’autres conditions
+terms-is-countered-in = Votre contre-proposition attend la réponse de { $peer }
+terms-is-declined-out = { $peer } a refusé vos conditions
+terms-is-declined-in = Vous avez refusé les conditions de { $peer }
+terms-is-accepted = { $peer } et vous avez signé
+terms-is-ended = Votre accord avec { $peer } a pris fin, et reste comme preuve
+terms-is-lapsed = Les conditions avec { $peer } n’ont jamais été signées
+terms-under-built-in = Ce sont les conditions de base d’Allod. { $peer } les reçoit avec chaque information, sans les signer.
+terms-under-unsent = { $peer } doit d’abord signer vos conditions. Si ce n’est pas immédiat, rien ne part et vous pourrez prêter plus tard.
+terms-under-announced = { $peer } accepte vos conditions, et les signe avant tout envoi.
+terms-under-differs = { $peer } propose d’autres conditions que les vôtres.
+terms-under-cannot-sign = { $peer } ne peut pas signer vos conditions : son Allod est trop ancien, ou ce n’est pas une entreprise.
+terms-under-proposed = { $peer } n’a pas encore signé ces conditions. Vous pourrez prêter ensuite.
+terms-under-countered = { $peer } a répondu à vos conditions par d’autres.
+terms-under-accepted = { $peer } a signé ces conditions.
+terms-under-declined = { $peer } a refusé ces conditions.
+terms-until = Elles valent pour ce qui est prêté avant le { $day }.
+terms-changes = Voici ce qui change par rapport à votre proposition :
+terms-you-say = Vous dites : { $text }
+terms-it-says = L’entreprise dit : { $text }
+terms-quoted = « { $text } »
+terms-says-nothing = rien à ce sujet
+terms-queued = { $peer } ne l’a pas encore reçu. Allod continue d’essayer.
+terms-next-accept = Pour signer cette version : allod terms answer { $id } accept
+terms-next-decline = Pour dire non : allod terms answer { $id } decline
+terms-next-insist = Pour maintenir les vôtres : allod terms answer { $id } decline
+terms-next-counter = Pour en proposer d’autres, une seule fois : allod terms answer { $id } counter REF
+terms-lent-under = Ce prêt suit les conditions signées des deux côtés ({ $id }). Pour un reçu : allod receipt { $grant }
+terms-ended = terminé
+terms-column-name = Nom
+terms-column-clauses = Clauses
+terms-column-used = Utilisées pour
+terms-column-word = Mot
+terms-column-kept = Garantie
+terms-column-sentence = Phrase
+terms-column-proposal = Proposition
+terms-column-agreement = Accord
+terms-column-signed = Signé le
+
+## The letter.
+
+terms-letter-subject = Mes conditions pour l’utilisation de mes données personnelles
+terms-letter-greeting = Madame, Monsieur,
+terms-letter-opening = Je vous propose les conditions suivantes pour les données personnelles que je vous ai confiées ou vous confierai :
+terms-letter-answer = Je vous remercie de m’indiquer par écrit si vous les acceptez, les refusez ou en proposez d’autres. Elles ne formeront un accord entre nous que si vous les acceptez expressément. Votre silence ne vaudra pas acceptation.
+terms-letter-rights = Quelle que soit votre réponse, je conserve tous les droits que la loi me reconnaît.
+terms-letter-closing = Je vous prie d’agréer, Madame, Monsieur, mes salutations distinguées.
+terms-letter-written = { $peer } ne peut pas signer dans Allod. Voici donc une lettre à envoyer vous-même : { $files }. Vérifiez d’abord l’adresse. Seul un oui écrit en fait un accord.
+
+## Receipts.
+
+receipt-title = Reçu du prêt { $id }
+receipt-holder = Destinataire (selon ses dires) :
+receipt-what = Quoi :
+receipt-purpose = Pour : { $purpose }
+receipt-mode = Comment :
+receipt-from = Début :
+receipt-until = Fin :
+receipt-terms = Les conditions :
+receipt-unsigned = Ce prêt suit les conditions de base d’Allod, que personne ne signe. Ce reçu est un relevé, et ne prouve rien à un tiers.
+receipt-half-signed = Les deux parties ont signé les conditions, mais il manque la signature de l’une d’elles pour ce prêt.
+receipt-domain = Une clé au nom de { $domain } a aussi signé. Cela ne dit qui a signé que si https://{ $domain }/.well-known/allod.json indique cette clé.
+receipt-nobody = Aucune clé de domaine ne garantit ce reçu : personne ne peut donc dire qui a signé, car tout le monde peut créer des clés.
+receipt-limits = La personne qui prête n’est connue que par une clé propre à cette relation. Ce reçu montre le début du prêt, sans dire s’il a été repris depuis.
+receipt-how = Chaque signature est une signature Ed25519 de son message, le tout en hexadécimal. La section 15.3 du fichier PROTOCOL.md d’Allod explique comment comparer les messages aux conditions et au prêt.
+receipt-kept = Jusqu’à la fin du prêt ou sa reprise.
+receipt-kept-for-good = C’est un don, qui peut être conservé.
+receipt-not-stated = Non précisé, sauf mention dans les conditions.
+receipt-hash = Empreinte de l’accord :
+receipt-text-hash = Empreinte du texte :
+receipt-salt = Ses octets aléatoires :
+receipt-by-person = La personne
+receipt-by-company = L’entreprise
+receipt-by-domain = Avec la clé de son domaine, l’entreprise
+receipt-about-proffer = a proposé des conditions
+receipt-about-counter = a fait une contre-proposition
+receipt-about-accept = a accepté les conditions ci-dessus
+receipt-about-decline = a refusé la contre-proposition
+receipt-about-loan = a signé le prêt
+receipt-key = Clé :
+receipt-message = Message :
+receipt-signature = Signature :
+
+## Events and history.
+
+event-terms-proposed = des conditions entre { $peer } et vous attendent une réponse ({ $id })
+event-terms-countered = il y a une contre-proposition entre { $peer } et vous ({ $id })
+event-terms-accepted = { $peer } et vous avez signé des conditions ({ $id })
+event-terms-declined = des conditions entre { $peer } et vous ont été refusées ({ $id })
+log-terms-proposed = conditions { $id } proposées
+log-terms-countered = contre-proposition aux conditions { $id }
+log-terms-accepted = conditions { $id } acceptées
+log-terms-declined = une version des conditions { $id } refusée
+log-terms-receipt = a signé le reçu d’un prêt
+
+## Help.
+
+help-terms = Montre, rédige et propose les conditions de vos prêts
+help-terms-show = Montre des conditions, clause par clause
+help-terms-show-set = Un nom de allod terms, ou l’identifiant d’une proposition, d’un accord ou d’une demande
+help-terms-clauses = Liste les clauses toutes prêtes
+help-terms-new = Rédige vos propres conditions
+help-terms-new-name = Un nom sans espace, que personne d’autre ne voit
+help-terms-new-clauses = Des conditions toutes prêtes, un mot de allod terms clauses, "Une phrase", ou MOT="Une phrase à sa place" ; "anglais | français" donne les deux
+help-terms-new-replace = Remplacer les conditions de ce nom ; ce qui est signé reste
+help-terms-default = Choisit les conditions qu’une entreprise signe avant tout prêt
+help-terms-default-set = Un nom de allod terms
+help-terms-default-scope = Seulement pour un usage, ou une famille d’usages : everyday, tailoring, promotion, studies
+help-terms-propose = Signe des conditions et les envoie à une entreprise, ou écrit une lettre
+help-terms-propose-who = Le nom de l’entreprise
+help-terms-propose-set = Un nom de allod terms
+help-terms-propose-to = Le fichier ou le dossier de la lettre, si l’entreprise n’a pas Allod
+help-terms-proposals = Liste les propositions, et qui doit répondre
+help-terms-answer = Répond à une proposition, à une contre-proposition ou aux conditions d’une demande
+help-terms-answer-proposal = L’identifiant de la proposition ou de la demande, ou son début
+help-terms-answer-answer = accept (accepter), decline (refuser) ou counter (en proposer d’autres, une fois)
+help-terms-answer-set = Les conditions que vous proposez à la place
+help-terms-accept = Pour une entreprise : choisit les conditions qu’elle signe d’office
+help-terms-accept-sets = Des noms de allod terms ; ils remplacent la liste précédente
+help-terms-accept-none = Vider la liste
+help-agreements = Liste les conditions signées des deux côtés
+help-receipt = Affiche le reçu d’un prêt, vérifiable par un tiers
+help-receipt-format = text, ou iso27560 (JSON-LD) [par défaut : text]
+help-ask-terms = Les conditions de votre entreprise, par leur nom dans allod terms
+
+## The page.
+
+terms-page = Vos conditions
+terms-page-title = { $count ->
+    [0] Conditions
+    [1] Vous prêtez aux entreprises à une condition
+   *[other] Vous prêtez aux entreprises à { $count } conditions
+ }
+terms-page-lead = Elles accompagnent tout ce que vous prêtez. À côté de chacune, vous voyez ce qui la garantit.
+terms-page-other = Pour certains usages, vous avez choisi « { $name } »
+terms-page-choose = Choisir d’autres conditions
+terms-page-who = Qui a signé
+terms-page-propose = Demander à une entreprise de les signer
+terms-page-which = Quelle entreprise ?
+terms-page-which-hint = Si elle n’a pas Allod, vous obtenez une lettre à envoyer.
+terms-page-propose-do = Proposer mes conditions
+terms-page-rules = Sans vous demander
+terms-page-rules-see = Voir vos règles
+terms-page-what = Que peuvent faire les entreprises de vos informations ?
+terms-page-what-lead = Votre réponse vaut désormais pour toutes les entreprises. Ce que vous avez déjà prêté garde ses conditions.
+terms-page-more = Ajoutez-en, si vous voulez
+terms-page-own = Écrire la vôtre
+terms-page-own-label = Une phrase entière, avec vos mots
+terms-page-use = Utiliser ces conditions
+terms-page-leave = Ne rien changer
+terms-page-letter = Votre lettre à { $peer } est prête
+terms-page-letter-lead = Vérifiez l’adresse, puis envoyez-la vous-même. Seul un oui écrit en fait un accord.
+terms-page-letter-mail = L’ouvrir comme e-mail
+terms-page-letter-print = L’enregistrer pour l’imprimer
+terms-page-sign = Signer ces conditions
+terms-page-machine = Les lignes pour les logiciels, signées elles aussi
+terms-page-receipts = Reçus
+terms-page-receipts-lead = Un reçu montre à un tiers ce qui a été signé des deux côtés. Il nomme les informations, sans les contenir.
+terms-page-receipt = { $day } : { $things }
+terms-page-receipt-data = Pour les logiciels
+terms-page-differs = { $count ->
+    [0] { $peer } vous renvoie vos conditions sans changement
+    [1] { $peer } veut changer vos conditions sur un point
+   *[other] { $peer } veut changer vos conditions sur { $count } points
+ }
+terms-page-asks = L’entreprise vous demande { $things }.
+terms-page-changed = Elle modifie une de vos conditions
+terms-page-added = Elle ajoute une condition
+terms-page-dropped = Elle retire une de vos conditions
+terms-page-you-say = Vous dites
+terms-page-it-says = Elle dit
+terms-page-answer = Que répondez-vous ?
+terms-page-accept = Accepter sa version
+terms-page-accept-hint = Elle ne vaut que pour { $peer }. Rien n’est encore prêté.
+terms-page-decline = Maintenir les miennes
+terms-page-decline-hint = L’entreprise peut signer les vôtres telles quelles, ou dire non. Elle ne peut plus répondre par d’autres.
+terms-page-no = Ne pas prêter
+terms-page-no-hint = Elle ne reçoit rien de nouveau.
+terms-page-answer-do = Répondre à { $peer }
+terms-page-go-with = Vos conditions accompagnent ce prêt
+terms-page-anyway = Prêter plutôt aux conditions de base d’Allod
+terms-page-broken = Et si elles ne sont pas respectées ?
+terms-page-broken-then = Vous pouvez tout reprendre aussitôt, écrire à { $peer }, et porter plainte auprès de l’autorité de protection des données. Si l’entreprise a signé, votre reçu le montre.
+terms-page-held = Rien n’a été prêté, car { $peer } n’a pas signé vos conditions.
+terms-page-waits = Rien n’est convenu tant que vous n’avez pas répondu.

@@ -1,0 +1,52 @@
+//! Terms as a letter, for a company that cannot sign them in Allod. It asks for an answer, and never takes silence for one.
+
+use serde_json::Value;
+
+use super::json::TermsJson;
+use crate::{
+    api::Api,
+    failure::Failure,
+    letter::Letter,
+    messages::{Lang, Messages},
+    nouns::{
+        companies::who,
+        letters::{calendar::Day, store},
+    },
+    page::json::text,
+    time_text,
+};
+
+/// Whether a proposal failed because the company cannot get it through Allod.
+pub fn is_needed(error: &Value) -> bool {
+    ["no-peer", "peer-closed", "peer-too-old"].contains(&text(&error["id"]))
+}
+
+/// The name of the letter's files.
+pub fn stem(who: &str) -> String {
+    format!("terms-{}", who.to_lowercase().replace(|letter: char| !letter.is_ascii_alphanumeric(), "-"))
+}
+
+/// The company gets the person's name and one way to answer.
+pub async fn write(api: &Api, who: &str, set: &TermsJson, lang: Lang) -> Result<Letter, Failure> {
+    let (company, sender) = (who::resolve(api, who).await?, store::sender(api).await?);
+    let word = |part: &str| Messages::of(lang).word(&format!("terms-letter-{part}"));
+    let is_by_post = company.email.is_none() && company.address.is_some() && !sender.address.is_empty();
+    let mut from = if is_by_post { sender.address } else { vec![sender.email] };
+    from.insert(0, sender.name.clone());
+    from.retain(|line| !line.is_empty());
+    let mut to = vec![company.legal_name.unwrap_or(company.company)];
+    to.extend(company.address.unwrap_or_default().lines().map(str::to_owned));
+    let mut body = vec![word("greeting"), word("opening")];
+    body.extend(set.clauses.iter().zip(1..).map(|(clause, number)| format!("{number}. {}", clause.said(lang))));
+    body.extend(["answer", "rights", "closing"].map(word));
+    Ok(Letter {
+        lang: lang.as_str().to_owned(),
+        from,
+        to,
+        email: company.email.unwrap_or_default(),
+        dated: Day::of(time_text::now()).long(lang),
+        subject: word("subject"),
+        body,
+        name: sender.name,
+    })
+}

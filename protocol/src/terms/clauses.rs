@@ -1,0 +1,253 @@
+//! The ready clauses, clauses in somebody's own words, and the difference between two texts.
+//!
+//! The sentences stand here and not in the message catalogues because they are signed: a changed letter makes another clause.
+
+use crate::wire::extras::Clause;
+
+/// The machine line of a clause in somebody's own words.
+const OWN_WORDS: &str = "dpv:hasRule dpv:Rule";
+
+/// What stands behind a clause. Each reader decides this for itself; it does not travel.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum KeptBy {
+    Software,
+    Check,
+    Promise,
+}
+
+/// A clause that comes with the program.
+#[derive(Debug)]
+pub struct Ready {
+    /// What people type for it.
+    pub word: &'static str,
+    /// A set has at most one clause on each topic.
+    pub topic: &'static str,
+    pub kept_by: KeptBy,
+    machine: &'static str,
+    en: &'static str,
+    fr: &'static str,
+}
+
+/// All ready clauses, in the order that they have in every set.
+pub const READY: &[Ready] = &[
+    Ready {
+        word: "purpose-only",
+        topic: "use",
+        kept_by: KeptBy::Check,
+        machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision ]",
+        en: "Use it for what I lent it for, and for nothing else.",
+        fr: "Utilisez mes informations pour l’usage convenu, et pour rien d’autre.",
+    },
+    Ready {
+        word: "analytics",
+        topic: "use",
+        kept_by: KeptBy::Check,
+        machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision, dpv:ServiceUsageAnalytics ]",
+        en: "Use it only for what I lent it for, and to measure your own service.",
+        fr: "Utilisez mes informations seulement pour l’usage convenu et pour mesurer votre propre service.",
+    },
+    Ready {
+        word: "profiling",
+        topic: "use",
+        kept_by: KeptBy::Check,
+        machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision, dpv:ServiceUsageAnalytics; dpv:hasProcessing dpv:Tracking, dpv:Profiling ]",
+        en: "Use it for what I lent it for. You may also measure your service, follow me on your own pages and build a profile of me.",
+        fr: "Utilisez mes informations pour l’usage convenu. Vous pouvez aussi mesurer votre service, me suivre sur vos propres pages et établir mon profil.",
+    },
+    Ready {
+        word: "ads",
+        topic: "use",
+        kept_by: KeptBy::Check,
+        machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision, dpv:DirectMarketing ]",
+        en: "Use it for what I lent it for. You may also send me your own ads.",
+        fr: "Utilisez mes informations pour l’usage convenu. Vous pouvez aussi m’envoyer votre propre publicité.",
+    },
+    Ready {
+        word: "no-sharing",
+        topic: "sharing",
+        kept_by: KeptBy::Check,
+        machine: "dpv:hasProhibition [ dpv:hasProcessing dpv:Share; dpv:hasRecipient dpv:ThirdParty ]",
+        en: "Don’t pass it on.",
+        fr: "Ne les transmettez à personne.",
+    },
+    Ready {
+        word: "helpers-only",
+        topic: "sharing",
+        kept_by: KeptBy::Check,
+        machine: "dpv:hasPermission [ dpv:hasProcessing dpv:Share; dpv:hasRecipient dpv:DataProcessor ]",
+        en: "Pass it on only to those who do this work for you, such as your carrier.",
+        fr: "Ne les transmettez qu’à ceux qui font ce travail pour vous, comme votre transporteur.",
+    },
+    Ready {
+        word: "drop-copy",
+        topic: "end",
+        kept_by: KeptBy::Software,
+        machine: "dpv:hasObligation [ dpv:hasStorageCondition dpv:StorageDeletion ]",
+        en: "When I take it back, or the day has come, drop your copy and say so.",
+        fr: "Quand je les reprends, ou à la date prévue, supprimez votre copie et dites-le-moi.",
+    },
+    Ready {
+        word: "report-use",
+        topic: "report",
+        kept_by: KeptBy::Promise,
+        machine: "dpv:hasObligation [ dpv:hasNotice dpv:Notice; dpv:hasProcessing dpv:Use ]",
+        en: "Tell me each time you use it.",
+        fr: "Signalez-moi chaque utilisation.",
+    },
+    Ready {
+        word: "give-back",
+        topic: "file",
+        kept_by: KeptBy::Check,
+        machine: "dpv:hasObligation [ dpv:hasRight eu-gdpr:A20 ]",
+        en: "When I ask, give me what you know about me, as a file.",
+        fr: "À ma demande, donnez-moi ce que vous savez de moi, dans un fichier.",
+    },
+    Ready {
+        word: "tell-changes",
+        topic: "changes",
+        kept_by: KeptBy::Promise,
+        machine: "dpv:hasObligation [ dpv:hasNotice dpv:Notice ]",
+        en: "Tell me before you change what you do with it.",
+        fr: "Prévenez-moi avant de changer ce que vous en faites.",
+    },
+    Ready {
+        word: "no-ads",
+        topic: "ads",
+        kept_by: KeptBy::Check,
+        machine: "dpv:hasProhibition [ dpv:hasPurpose dpv:DirectMarketing ]",
+        en: "Don’t send me ads.",
+        fr: "Ne m’envoyez pas de publicité.",
+    },
+    Ready {
+        word: "drop-after-90-days",
+        topic: "unused",
+        kept_by: KeptBy::Check,
+        machine: "dpv:hasObligation [ dpv:hasStorageCondition dpv:StorageDeletion; dpv:hasDuration \"P90D\" ]",
+        en: "Drop your copy 90 days after you used it last.",
+        fr: "Supprimez votre copie 90 jours après sa dernière utilisation.",
+    },
+    Ready {
+        word: "no-ai-training",
+        topic: "ai",
+        kept_by: KeptBy::Promise,
+        machine: "dpv:hasProhibition [ dpv:hasProcessing ai:ModelTraining ]",
+        en: "Don’t train AI with it.",
+        fr: "Ne vous en servez pas pour entraîner une IA.",
+    },
+    Ready {
+        word: "human-decision",
+        topic: "decision",
+        kept_by: KeptBy::Check,
+        machine: "dpv:hasObligation [ dpv:hasHumanInvolvement dpv:HumanInvolvementForDecision ]",
+        en: "A person must look at it before you say no to me.",
+        fr: "Une personne doit examiner mon cas avant tout refus.",
+    },
+    Ready {
+        word: "no-profiling",
+        topic: "profile",
+        kept_by: KeptBy::Check,
+        machine: "dpv:hasProhibition [ dpv:hasProcessing dpv:Profiling ]",
+        en: "Don’t build a profile of me.",
+        fr: "N’établissez pas mon profil.",
+    },
+    Ready {
+        word: "eu-only",
+        topic: "place",
+        kept_by: KeptBy::Check,
+        machine: "dpv:hasObligation [ dpv:hasStorageCondition dpv:StorageLocation; dpv:hasLocation loc:EU ]",
+        en: "Keep it in the European Union.",
+        fr: "Gardez-les dans l’Union européenne.",
+    },
+];
+
+impl Ready {
+    /// The clause that people call by this word.
+    #[must_use]
+    pub fn named(word: &str) -> Option<&'static Self> {
+        READY.iter().find(|ready| ready.word == word)
+    }
+
+    /// The ready clause that this is, letter for letter. A familiar machine line over other sentences is not enough.
+    #[must_use]
+    pub fn of(clause: &Clause) -> Option<&'static Self> {
+        READY.iter().find(|ready| ready.machine == clause.machine && ready.clause() == *clause)
+    }
+
+    /// As it is signed.
+    #[must_use]
+    pub fn clause(&self) -> Clause {
+        Clause { machine: self.machine.to_owned(), sentences: in_both(self.en, self.fr) }
+    }
+
+    /// The machine line of a sentence that takes its place.
+    fn replacement(&self) -> String {
+        format!("{OWN_WORDS}; dct:replaces [ {} ]", self.machine)
+    }
+}
+
+fn in_both(en: &str, fr: &str) -> Vec<(String, String)> {
+    vec![("en".to_owned(), en.trim().to_owned()), ("fr".to_owned(), fr.trim().to_owned())]
+}
+
+/// Reads a ready clause's word, a sentence, or `WORD=SENTENCE` for a sentence in place of a ready clause. A sentence may be
+/// `ENGLISH | FRENCH`. One unknown word is taken for a typing mistake.
+pub(super) fn parse(typed: &str) -> Option<Clause> {
+    if let Some(ready) = Ready::named(typed) {
+        return Some(ready.clause());
+    }
+    let (machine, words) = match typed.split_once('=').filter(|(word, _)| !word.contains(' ')) {
+        Some((word, words)) => (Ready::named(word)?.replacement(), words.trim()),
+        None => (OWN_WORDS.to_owned(), typed.trim()),
+    };
+    let sentences = match words.split_once(" | ") {
+        Some((en, fr)) => in_both(en, fr),
+        None => vec![("und".to_owned(), words.to_owned())],
+    };
+    (words.contains(' ') && !typed.contains(char::is_control)).then_some(Clause { machine, sentences })
+}
+
+/// The place of the ready clause that a machine line is or replaces.
+pub(super) fn place(machine: &str) -> Option<usize> {
+    READY.iter().position(|ready| machine == ready.machine || machine == ready.replacement())
+}
+
+/// What a machine line says that its clause is about.
+#[must_use]
+pub fn topic(machine: &str) -> Option<&'static str> {
+    place(machine).map(|place| READY[place].topic)
+}
+
+/// Whether two texts have the same clauses, in any order.
+#[must_use]
+pub fn are_same(one: &[Clause], other: &[Clause]) -> bool {
+    one.iter().all(|clause| other.contains(clause)) && other.iter().all(|clause| one.contains(clause))
+}
+
+/// Every clause that only one text has, as (the person's, the company's). Two on the same topic make one pair.
+#[must_use]
+pub fn difference<'c>(persons: &'c [Clause], companys: &'c [Clause]) -> Vec<(Option<&'c Clause>, Option<&'c Clause>)> {
+    let mut added: Vec<&Clause> = companys.iter().filter(|clause| !persons.contains(clause)).collect();
+    let mut pairs = Vec::new();
+    for dropped in persons.iter().filter(|clause| !companys.contains(clause)) {
+        let instead = added
+            .iter()
+            .position(|clause| topic(&dropped.machine).is_some() && topic(&clause.machine) == topic(&dropped.machine));
+        pairs.push((Some(dropped), instead.map(|place| added.remove(place))));
+    }
+    pairs.extend(added.into_iter().map(|clause| (None, Some(clause))));
+    pairs
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn another_sentence_under_a_familiar_machine_line_is_a_difference() {
+        let mine = [parse("drop-copy").unwrap()];
+        let mut theirs = mine.clone();
+        theirs[0].sentences[1].1 = "Gardez tout.".to_owned();
+        assert!(Ready::of(&mine[0]).is_some() && Ready::of(&theirs[0]).is_none() && !are_same(&mine, &theirs));
+        assert_eq!(difference(&mine, &theirs), [(Some(&mine[0]), Some(&theirs[0]))]);
+    }
+}

@@ -1,0 +1,49 @@
+//! The screens of terms, from choosing them to the receipt.
+
+use allod_tests::process::{
+    Engine, World,
+    browser::{Browser, Habits},
+    pair, until,
+};
+
+use super::BUTTON;
+
+#[test]
+#[ignore = "slow: .ci/long browser"]
+fn a_person_chooses_terms_insists_on_them_and_lends() {
+    for habits in [super::RUNS[0], super::RUNS[1]] {
+        let world = World::new(Engine::Sled);
+        let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        (browser.audits, browser.habits.keyboard) = (true, false);
+        let (ana, shop) = (world.person("ana"), world.vendor("Comptoir Tilleul"));
+        pair(&shop, &ana);
+        ana.does("set contact/me/name=Ana contact/me/city=Lyon");
+        ana.does("companies add Perrin --email dpo@perrin.example");
+        shop.does("terms accept SD-BASE-DP");
+        shop.does("terms new ours SD-BASE-DP ads 'no-sharing=Passed on to Colis Hermine, for delivery only.'");
+        shop.does("ask ana contact/me/name contact/me/city --purpose delivery --terms ours");
+        until("the ask arrives", 60, || !ana.items("asks").is_empty());
+        browser.go(ana.does("open")["url"].as_str().unwrap());
+        browser.go("/terms/choose");
+        browser.click("#SD-BASE-DP");
+        browser.look("terms-choose");
+        browser.follow(BUTTON);
+        browser.go("/asks");
+        browser.follow(".name a");
+        browser.look("terms-answer");
+        browser.click("#decline");
+        browser.follow(BUTTON);
+        until("the shop signs", 60, || !ana.items("agreements").is_empty());
+        browser.look("terms-ask");
+        browser.follow(BUTTON);
+        shop.awaits("contact/me/city", "ana", "Lyon");
+        browser.go("/terms");
+        browser.click("main summary");
+        browser.look("terms");
+        browser.follow("a[href^='/terms/t-']");
+        browser.find("a[href^='/receipts/']");
+        browser.look("terms-signed");
+        browser.go("/terms/letter?who=Perrin&terms=SD-BASE-DP");
+        browser.look("terms-letter");
+    }
+}
