@@ -93,6 +93,14 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
     let file = format!("/receipts/{}", text(&alice.items("grants")[0]["grant"]));
     assert!(page.get(&format!("/terms/{id}")).body.contains(&file) && page.get(&file).body.contains("send me ads"));
 
+    page.submit("/terms", "/terms/propose", "who=shop&terms=SD-BASE-DP");
+    let id = text(&alice.items("terms proposals")[1]["proposal"]);
+    awaits(&shop, &id, "proposed");
+    shop.does(&format!("terms answer {id} counter ours"));
+    until("Today shows the counter-offer", 60, || page.get("/").body.contains(&id));
+    assert!(page.get(&format!("/terms/{id}")).body.contains("nobody has checked"));
+    assert!(alice.types(&format!("terms show {id}")).said().contains("nobody has checked"));
+
     alice.does("companies add Perrin --email dpo@perrin.example");
     let file = world.place().join("letter.txt");
     alice.does(&format!("terms propose Perrin my-terms --to {}", file.display()));

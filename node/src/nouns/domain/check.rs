@@ -32,6 +32,10 @@ pub fn key_text(key: &[u8; 32]) -> String {
 }
 
 pub async fn fetch(claim: &Claim) -> Found {
+    // These names are never public, and should not reach a name server (RFC 6761).
+    if claim.domain.ends_with(".localhost") {
+        return Found::NoAnswer;
+    }
     match web::get(&url(claim), FILE_MAX_BYTES, ANSWER_WITHIN, Reach::PublicOnly).await {
         Ok(bytes) => {
             let (file, key): (Value, _) = (serde_json::from_slice(&bytes).unwrap_or_default(), key_text(&claim.key));

@@ -21,6 +21,7 @@ use super::{
 use crate::{
     client::{Body, ClientError, Url},
     letter::Letter,
+    nouns::domain::page::identity,
     page::{
         Page,
         asks::purpose,
@@ -280,7 +281,7 @@ async fn one(guest: Guest, Path(id): Path<String>, Query(wanted): Query<Wanted>)
     if id.starts_with(AskId::PREFIX) {
         let ask = guest.get(&Url::new("/v1/asks").part(&id)).await?;
         return Ok(match choice_of(&ask).filter(|choice| choice.state == "differs") {
-            Some(choice) => question(&guest, &id, text(&ask["peer"]), &choice.changes, &ask),
+            Some(choice) => question(&guest, &id, text(&ask["peer"]), &choice.changes, &ask).await?,
             None => go(Url::new("/asks").part(&id).as_str()),
         });
     }
@@ -293,7 +294,7 @@ async fn one(guest: Guest, Path(id): Path<String>, Query(wanted): Query<Wanted>)
         } else {
             guest.get(&Url::new("/v1/asks").part(&wanted.ask)).await?
         };
-        return Ok(question(&guest, &id, &one.who, &one.changes, &ask));
+        return question(&guest, &id, &one.who, &one.changes, &ask).await;
     }
     let mut loans = guest.all(&Url::new("/v1/grants").with("peer", &one.who), LISTED_MAX).await?;
     loans.retain(|loan| loan["agreement"].as_str() == one.hash.as_deref());
@@ -342,7 +343,8 @@ fn machine_lines(speech: &Speech, clauses: Vec<&ClauseJson>) -> Markup {
 }
 
 /// Shows how a company's terms differ, and asks what the person answers. `ask` is null if no ask waits for it.
-fn question(guest: &Guest, id: &str, peer: &str, changes: &[TermsChangeJson], ask: &Value) -> Response {
+async fn question(guest: &Guest, id: &str, peer: &str, changes: &[TermsChangeJson], ask: &Value) -> Shown {
+    let known = guest.get(&Url::new("/v1/peers").part(peer)).await?;
     let speech = &guest.speech;
     let say = |id: &str| speech.say(id, [("peer", bdi(peer).into()), ("count", changes.len().into())]);
     let side = |clause: &Option<ClauseJson>| match clause {
@@ -366,6 +368,7 @@ fn question(guest: &Guest, id: &str, peer: &str, changes: &[TermsChangeJson], as
                     (speech.say("page-ask-purpose", [("purpose", purpose(speech, ask).into())]))
                 }
             }
+            p.soft { (identity(speech, &known)) }
         }
         @for change in changes {
             section.part {
@@ -390,7 +393,7 @@ fn question(guest: &Guest, id: &str, peer: &str, changes: &[TermsChangeJson], as
             div.actions { button { span { (say("terms-page-answer-do")) } } a href="/" { (speech.word("page-ask-later")) } }
         }
     };
-    guest.question(Room::Companies, &speech.text("terms-is-countered-out", [("peer", peer.into())]), &content)
+    Ok(guest.question(Room::Companies, &speech.text("terms-is-countered-out", [("peer", peer.into())]), &content))
 }
 
 async fn answer(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {

@@ -26,7 +26,7 @@ use crate::{
     client::{ClientError, Url},
     letter::Letter,
     messages::{Facts, for_shell},
-    nouns::asks::routes::AskDetailJson,
+    nouns::{asks::routes::AskDetailJson, peers::shown},
 };
 
 #[derive(Args, Debug)]
@@ -90,7 +90,12 @@ pub async fn terms(session: &Session, args: TermsArgs) -> Done {
         None => list(session, &args.page).await,
         Some(Action::Clauses) => ready_clauses(screen),
         Some(Action::Show { set }) if set.starts_with(ProposalId::PREFIX) || set.starts_with(AgreementId::PREFIX) => {
-            show_proposal(screen, &session.get(&Url::new("/v1/proposals").part(&set)).await?, Detail::MachineLines)
+            let one = session.get(&Url::new("/v1/proposals").part(&set)).await?;
+            show_proposal(screen, &one, Detail::MachineLines)?;
+            if !screen.is_json() && one["direction"] == "out" {
+                screen.print(&shown::unproven_of(session, &forms::text(&one["who"])).await)?;
+            }
+            Ok(())
         }
         Some(Action::Show { set }) if set.starts_with(AskId::PREFIX) => show_ask(session, set).await,
         Some(Action::Show { set }) => show_set(screen, &session.get(&url.part(&set)).await?, None),
@@ -252,6 +257,7 @@ async fn show_ask(session: &Session, id: String) -> Done {
         return screen.json(&json!(choice));
     }
     print(screen, &choice_lines(screen, &ask.ask, &ask.peer, Some(&choice)))?;
+    screen.print(&shown::unproven_of(session, &ask.peer).await)?;
     if choice.state == "built_in" {
         print(screen, &clause_lines(screen, &choice.clauses, Detail::Sentences))?;
     }

@@ -23,6 +23,9 @@ fn a_person_chooses_terms_insists_on_them_and_lends() {
         shop.does("terms new ours SD-BASE-DP ads 'no-sharing=Passed on to Colis Hermine, for delivery only.'");
         shop.does("ask ana contact/me/name contact/me/city --purpose delivery --terms ours");
         until("the ask arrives", 60, || !ana.items("asks").is_empty());
+        if browser.habits.french {
+            crate::insights::enter(&ana).submit("/settings", "/settings/language", "lang=fr");
+        }
         browser.go(ana.does("open")["url"].as_str().unwrap());
         browser.go("/terms/choose");
         browser.click("#SD-BASE-DP");
