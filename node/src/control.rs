@@ -43,6 +43,7 @@ pub fn router(node: Arc<Node>) -> Router {
     let document = document::completed(&openapi).to_string();
     let api = Api::new(node, document);
     tokio::spawn(nouns::domain::check::keep_checking(api.clone()));
+    tokio::spawn(nouns::collect::watcher::watch(api.clone()));
     tokio::spawn(search::prepare(api.clone()));
     nouns::agents::sockets::start(api.clone());
     let node = Arc::clone(api.node());
@@ -121,6 +122,9 @@ mod contract {
             "get /v1/imports",
             "post /v1/imports/{id}/undo",
             "get /v1/export",
+            "get /v1/collect",
+            "post /v1/collect",
+            "post /v1/collect/remove",
             "get /v1/companies",
             "post /v1/companies",
             "get /v1/companies/{who}",

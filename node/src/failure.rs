@@ -156,6 +156,12 @@ allod_protocol::refusals! {
     NoOwnCard { cards: Number } = "node-no-own-card", Invalid;
     /// Several cards could be the person's own.
     SeveralOwnCards { fits: Text } = "node-several-own-cards", Invalid;
+    /// No folder can be opened there.
+    NoFolder { folder: Text } = "node-no-folder", NotFound;
+    /// The folder is not among the collected ones.
+    NotCollected { folder: Text } = "node-not-collected", NotFound;
+    /// As many folders are collected as may be.
+    TooManyFolders { most: Number } = "node-too-many-folders", Conflict;
     /// Neither the register nor the relationships have this name.
     NoCompany { name: Text } = "node-no-company", NotFound;
     /// `what` is `name`, `thing`, `email`, `address` or `web`.

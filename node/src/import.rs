@@ -47,7 +47,7 @@ use crate::failure::{Failure, NodeRefusal};
 
 pub use allod_protocol::command::{Identity, ImportItem};
 
-pub use self::archive::{Archive, Member, unreadable};
+pub use self::archive::{Archive, Member, Room, unreadable};
 pub use self::csv::map::{TableMap, TableMaps};
 pub use self::formats::{EXPORTS, Format};
 pub use self::reasons::{JsonFault, LooksLike, Place, Reason, Skipped, said};

@@ -7,6 +7,7 @@
 pub mod agents;
 pub mod asks;
 pub mod backup;
+pub mod collect;
 pub mod companies;
 pub mod domain;
 pub mod events;
@@ -98,6 +99,7 @@ nouns! {
     records,
     insights + page,
     imports,
+    collect,
     pairing,
     peers,
     domain + page,

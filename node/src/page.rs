@@ -10,12 +10,14 @@
 pub(crate) mod asks;
 mod bring;
 mod caller;
+mod collecting;
 pub(crate) mod companies;
 mod concerns;
 mod connect;
 pub mod data;
 pub(crate) mod door;
 mod doubts;
+mod finding;
 mod first;
 pub(crate) mod frame;
 mod giving;
@@ -28,12 +30,14 @@ pub mod news;
 mod notices;
 mod overview;
 mod paging;
+mod register;
 mod restart;
 mod settings;
 pub(crate) mod speech;
 mod taking;
 pub mod things;
 mod today;
+mod upload;
 mod usual;
 
 use std::{
@@ -312,6 +316,9 @@ fn router(page: Page) -> Router {
         .merge(data::routes())
         .merge(bring::routes())
         .merge(companies::routes())
+        .merge(register::routes())
+        .merge(finding::routes())
+        .merge(collecting::routes())
         .merge(doubts::routes())
         .merge(taking::routes())
         .merge(giving::routes())

@@ -33,6 +33,12 @@ impl Room {
         Self { kept: ARCHIVE_MAX_BYTES, all: size_bytes.saturating_mul(RATIO_MAX) }
     }
 
+    /// Whether so much may be unpacked.
+    #[must_use]
+    pub const fn allows(&self, size_bytes: u64) -> bool {
+        size_bytes <= self.all
+    }
+
     /// Reads a file that claims to have this size, as far as it is worth reading.
     pub fn unpack(&mut self, file: &mut dyn Read, name: String, claimed: u64) -> Member {
         let most = self.all.min(self.kept).min(FILE_MAX_BYTES as u64);

@@ -2,14 +2,13 @@
 
 use std::{
     collections::BTreeSet,
-    io::Cursor,
-    sync::{Mutex, PoisonError},
+    sync::{Mutex, MutexGuard, PoisonError},
 };
 
 use axum::{
     Router,
     body::Bytes,
-    extract::{DefaultBodyLimit, Multipart, Path},
+    extract::{DefaultBodyLimit, Path, Request},
     response::{IntoResponse, Redirect},
     routing::{get, post},
 };
@@ -25,16 +24,15 @@ use super::{
     json::{items, list, number, text, texts, time},
     speech::{Speech, bdi, marked},
     things,
+    upload::Upload,
 };
 use crate::{
     client::{Body, ClientError, Url},
-    import::{Archive, EXPORTS, Member},
+    import::{EXPORTS, Member},
     messages::{Facts, Messages},
-    nouns::imports::table_map::WHICH_DAY,
+    nouns::{companies::mail, imports::table_map::WHICH_DAY},
 };
 
-/// All files of one form. Bytes.
-const FILES_MAX_BYTES: usize = 512 * 1024 * 1024;
 /// Imports among which one to undo is looked for: all, for people.
 const IMPORTS_MAX: usize = 10_000;
 /// Left-out parts of a file that are shown.
@@ -46,7 +44,7 @@ const KINDS: [&str; 5] = ["transaction", "contact", "consumption", "measurement"
 
 pub fn routes() -> Router<Page> {
     Router::new()
-        .route("/import", get(choose).post(read).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)))
+        .route("/import", get(choose).post(read).layer(DefaultBodyLimit::disable()))
         .route("/import/done", get(done))
         .route("/import/days", post(choose_days))
         .route("/import/how/{export}", get(how))
@@ -56,12 +54,18 @@ pub fn routes() -> Router<Page> {
 
 /// What came of the files that were brought in last, until the page was seen.
 #[derive(Default)]
-pub struct Brought(Mutex<Vec<Outcome>>);
+pub struct Brought(Mutex<Vec<Outcome>>, Mutex<BTreeSet<String>>);
 
 impl Brought {
     /// Drops it, with the values that were held back.
     pub fn clear(&self) {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).clear();
+        self.people().clear();
+    }
+
+    /// The private senders of the mail among them.
+    pub fn people(&self) -> MutexGuard<'_, BTreeSet<String>> {
+        self.1.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -80,6 +84,7 @@ async fn choose(guest: Guest) -> Shown {
     let imports = guest.get(&Url::new("/v1/imports").with("limit", "20")).await?;
     let brought = items(&imports).iter().filter(|import| number(&import["new"]) + number(&import["changed"]) > 0);
     let brought: Vec<&Value> = brought.collect();
+    let folders = super::collecting::section(&guest).await?;
     let speech = &guest.speech;
     let content = html! {
         div.top { h1 { (speech.word("page-import-title")) } (places(speech, "/import")) p.lead { (speech.word("page-import-lead")) } }
@@ -92,6 +97,7 @@ async fn choose(guest: Guest) -> Shown {
                 }
             }
         }
+        (folders)
         @if !brought.is_empty() {
             section.part {
                 h2 { (speech.word("page-import-brought")) }
@@ -150,26 +156,8 @@ fn file_form(guest: &Guest) -> Markup {
     }
 }
 
-async fn read(guest: Guest, mut form: Multipart) -> Shown {
-    let (mut files, mut kind) = (Vec::new(), String::new());
-    while let Ok(Some(field)) = form.next_field().await {
-        match field.name() {
-            Some("file") => {
-                let name = field.file_name().unwrap_or_default().to_owned();
-                if let Ok(bytes) = field.bytes().await
-                    && !(name.is_empty() && bytes.is_empty())
-                {
-                    files.push((name, bytes));
-                }
-            }
-            Some("kind") => kind = field.text().await.unwrap_or_default(),
-            _ => {}
-        }
-    }
-    let mut outcomes = Vec::new();
-    for (name, bytes) in files {
-        bring_all(&guest, name, bytes, &kind, &mut outcomes).await.map_err(|error| guest.trouble(&error))?;
-    }
+async fn read(guest: Guest, form: Request) -> Shown {
+    let outcomes = bring_all(&guest, Upload::read(form).await).await.map_err(|error| guest.trouble(&error))?;
     if outcomes.is_empty() {
         return Ok(Redirect::to("/import").into_response());
     }
@@ -187,34 +175,24 @@ fn next_of(outcomes: &[Outcome]) -> Url {
     Url::new("/v1/import").with_some("import", import_of(outcomes))
 }
 
-/// Brings in a file, or all files of an archive.
-async fn bring_all(
-    guest: &Guest,
-    name: String,
-    bytes: Bytes,
-    kind: &str,
-    outcomes: &mut Vec<Outcome>,
-) -> Result<(), ClientError> {
-    let Some(mut archive) = Archive::open(Cursor::new(bytes.clone()), bytes.len() as u64) else {
-        let outcome = bring(guest, next_of(outcomes), name, bytes, kind).await?;
-        outcomes.push(outcome);
-        return Ok(());
-    };
-    while let Ok((Some(Member { name, content, .. }), rest)) =
-        tokio::task::spawn_blocking(move || (archive.next(), archive)).await
-    {
-        archive = rest;
-        let url = next_of(outcomes);
+async fn bring_all(guest: &Guest, upload: Upload) -> Result<Vec<Outcome>, ClientError> {
+    let mut outcomes = Vec::new();
+    for (Member { name, content, .. }, is_packed) in upload.files {
         let outcome = match content {
-            Ok(bytes) => bring(guest, url, name, bytes.into(), kind).await?,
+            Ok(bytes) => bring(guest, next_of(&outcomes), name, bytes.into(), &upload.kind).await?,
             Err(looks_like) => {
                 let why = guest.speech.text("node-import-unknown", [("looks_like", looks_like.as_str().into())]);
-                Outcome { name, read: Err(why), is_packed: true, waiting: None }
+                Outcome { name, read: Err(why), is_packed, waiting: None }
             }
         };
-        outcomes.push(Outcome { is_packed: true, ..outcome });
+        outcomes.push(Outcome { is_packed, ..outcome });
     }
-    Ok(())
+    if let Some((name, survey)) = upload.mail {
+        let read = Ok(mail::send(&guest.page.0.client, &name, &survey, import_of(&outcomes), false).await?);
+        outcomes.push(Outcome { name, read, is_packed: false, waiting: None });
+        *guest.page.0.brought.people() = survey.people;
+    }
+    Ok(outcomes)
 }
 
 async fn bring(guest: &Guest, url: Url, name: String, bytes: Bytes, kind: &str) -> Result<Outcome, ClientError> {
@@ -437,6 +415,12 @@ fn file(speech: &Speech, answer: &Value) -> Markup {
     };
     let line = |id: &str, state: &str| html! { @let count = number(&answer[state]); @if count > 0 { li { div.row { h3.name { (speech.word(id)) } p.end { (speech.amount(&count.to_string())) } } (names(state, count)) } } };
     html! {
+        @if answer["format"] == "mail" || text(&answer["brought"][0]["record"]).starts_with("transaction/") {
+            p {
+                @if let Some(mails) = answer["mails"].as_u64() { (speech.say("companies-mail-read", [("count", mails.into())])) " " }
+                a href="/companies/found" { (speech.word("page-found-see")) }
+            }
+        }
         @if held > 0 {
             div.note {
                 p { b { (speech.say("page-import-held", [("count", held.into())])) } " " (speech.word("page-import-held-how")) }

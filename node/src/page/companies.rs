@@ -19,11 +19,16 @@ use super::{
     json::{items, number, text, texts, time},
     lent::{Holding, Lent},
     paging::LINES,
+    register,
     speech::{Speech, bdi, marked},
     things::{self, gather},
     usual,
 };
-use crate::{client::Url, nouns::agents::page as assistants};
+use crate::{
+    client::{ClientError, Url},
+    import::mail::key,
+    nouns::agents::page as assistants,
+};
 
 /// Values of one company that a page shows; the rest is in its list.
 const VALUES_SHOWN: usize = 200;
@@ -63,49 +68,55 @@ struct Wanted {
     /// Part of a name.
     #[serde(default)]
     q: String,
-    /// A field that they have.
+    /// A thing that they have: a word like `address`, or a path.
     has: Option<String>,
 }
 
 async fn all(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
+    if let Some(what) = wanted.has.as_deref().filter(|what| !what.is_empty()) {
+        return register::having(&guest, what).await;
+    }
     let (overview, lent) = (guest.overview().await?, Lent::all(&guest).await?);
     let (asks, words) = (&overview.asks, wanted.q.trim().to_lowercase());
     let speech = &guest.speech;
     let holdings: BTreeMap<String, Holding> =
         lent.by_company().into_iter().map(|holding| (holding.peer.clone(), holding)).collect();
-    let mut names: Vec<&str> = match &wanted.has {
-        Some(path) => lent.holders(path).into_iter().map(|(name, _)| name).collect(),
-        None => {
-            overview.companies.iter().filter(|(_, company)| !company.is_closed).map(|(name, _)| name.as_str()).collect()
-        }
-    };
+    let mut names: Vec<&str> =
+        overview.companies.iter().filter(|(_, company)| !company.is_closed).map(|(name, _)| name.as_str()).collect();
     let agents = assistants::all(&guest).await?;
-    names.retain(|name| wanted.has.is_some() || agents.iter().all(|agent| agent.agent != *name));
+    names.retain(|name| agents.iter().all(|agent| agent.agent != *name));
     let lent_to = holdings.len() - agents.iter().filter(|agent| holdings.contains_key(&agent.agent)).count();
     let agents = assistants::section(&guest, &agents).await?;
-    let known = names.len();
+    let mut others = register::without_allod(&guest).await?;
+    let known = names.len() + others.len();
+    others.retain(|other| key(&other.who.company).contains(&key(&words)));
+    let without_allod = register::section(&guest, &others, wanted.q.trim()).await?;
     names.retain(|name| name.to_lowercase().contains(&words));
     names.sort_by_cached_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
     let peers = views(&guest, guest.paged(&names)).await?;
     let last_use =
         |name: &str| overview.companies.get(name)?.grants.iter().filter_map(|grant| time(&grant["last_use"])).max();
-    let title = match &wanted.has {
-        Some(_) => speech.say("page-have", [("count", names.len().into())]),
-        None if words.is_empty() => speech.say("page-companies-title", [("count", lent_to.into())]),
-        None => speech.say("page-companies-found", [("count", names.len().into()), ("words", (&wanted.q).into())]),
+    let title = if !words.is_empty() {
+        speech.say(
+            "page-companies-found",
+            [("count", (names.len() + others.len()).into()), ("words", (&wanted.q).into())],
+        )
+    } else if names.is_empty() && !others.is_empty() {
+        speech.say("page-register-count", [("count", others.len().into())])
+    } else {
+        speech.say("page-companies-title", [("count", lent_to.into())])
     };
     let content = html! {
         div.top {
             h1 { (title) }
             (places(speech, "/companies"))
-            @if let Some(path) = &wanted.has { p.lead { (things::selector_label(speech, path)) } }
-            @else if known > LINES { (frame::search_form(speech, "/companies", ["page-companies-search"; 2], &wanted.q)) }
+            @if known > LINES || !words.is_empty() { (frame::search_form(speech, "/companies", ["page-companies-search"; 2], &wanted.q)) }
             @else if known == 0 {
                 p.lead { (speech.word("page-companies-empty")) }
                 div.actions { a.button href="/connect" { (speech.word("page-connect-title")) } }
             }
         }
-        ul.ledger {
+        @if !peers.is_empty() { ul.ledger {
             @for peer in &peers {
                 @let name = text(&peer["peer"]);
                 li {
@@ -125,9 +136,10 @@ async fn all(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
                     @else if let Some(at) = last_use(name) { p { (speech.say("page-company-used", [("when", speech.moment(at).into())])) } }
                 }
             }
-        }
-        (guest.pager(names.len()))
-        @if !peers.is_empty() { div.actions { a.button href="/connect" { (speech.word("page-connect-title")) } } }
+        } }
+        (without_allod)
+        (guest.pager(names.len().max(others.len())))
+        @if known > 0 { div.actions { a.button href="/connect" { (speech.word("page-connect-title")) } } }
         (agents)
     };
     Ok(guest.screen(Room::Companies, &speech.text("page-place-companies", []), &content))
@@ -170,7 +182,11 @@ async fn one(guest: Guest, Named(name): Named) -> Shown {
     if assistants::all(&guest).await?.iter().any(|agent| agent.agent == name) {
         return Ok(Redirect::to(&assistants::path(&name, "")).into_response());
     }
-    let peer = guest.get(&Url::new("/v1/peers").part(&name)).await?;
+    let peer = match guest.page.0.client.get(&Url::new("/v1/peers").part(&name)).await {
+        Err(ClientError::Answered(error)) if error["code"] == "not_found" => return register::one(&guest, &name).await,
+        peer => peer.map_err(|error| guest.trouble(&error))?,
+    };
+    let besides = register::besides_loans(&guest, &name).await?;
     let lent = Lent::to(&guest, &name).await?;
     let events = happened::of_late(&guest, Some(&name), 8).await?;
     let asks: Vec<Value> = guest.overview().await?.asks.iter().filter(|ask| ask["peer"] == name).cloned().collect();
@@ -204,6 +220,7 @@ async fn one(guest: Guest, Named(name): Named) -> Shown {
                 div.actions { a.button.second href=(take_back_path(&name, &[])) { (speech.word("page-take-back-all")) } }
             }
         }
+        (besides)
         (uses(speech, &name, &used))
         (crate::nouns::watching::page::why_form(&guest, &name, &used))
         @if !told.is_empty() {

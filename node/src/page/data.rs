@@ -170,7 +170,7 @@ async fn found(guest: &Guest, words: &str) -> Shown {
 }
 
 /// The text with what was searched for in bold.
-fn hits(value: &str, words: &str) -> Markup {
+pub fn hits(value: &str, words: &str) -> Markup {
     let shown = things::shortened(value);
     let lower = shown.to_lowercase();
     let first = words.split_whitespace().next().unwrap_or_default().to_lowercase();
@@ -243,6 +243,7 @@ async fn record(guest: Guest, Path((kind, id)): Path<(String, String)>) -> Shown
     };
     let lent = Lent::all(&guest).await?;
     let following = lent.following();
+    let others = if path == ME { super::register::without_allod(&guest).await? } else { Vec::new() };
     let histories = join_all(guest.paged(&fields).iter().map(|field| history(&guest, field))).await;
     let speech = &guest.speech;
     let title = title_of(speech, &path, &fields);
@@ -255,7 +256,7 @@ async fn record(guest: Guest, Path((kind, id)): Path<(String, String)>) -> Shown
         (back(&up, up_name))
         div.top { h1 { (bdi(&title)) } p { (speech.word("page-record-marked")) } }
         dl.record {
-            @for (place, (field, versions)) in guest.paged(&fields).iter().zip(&histories).enumerate() { (one_field(&guest, [&lent, &following], place, field, versions)) }
+            @for (place, (field, versions)) in guest.paged(&fields).iter().zip(&histories).enumerate() { (one_field(&guest, [&lent, &following], super::register::holders(&others, text(&field["path"])), place, field, versions)) }
         }
         (guest.pager(fields.len()))
         details open[fields.is_empty()] {
@@ -300,7 +301,14 @@ fn known(speech: &Speech, kind: &str) -> Vec<String> {
         .collect()
 }
 
-fn one_field(guest: &Guest, [lent, following]: [&Lent; 2], place: usize, field: &Value, versions: &[Value]) -> Markup {
+fn one_field(
+    guest: &Guest,
+    [lent, following]: [&Lent; 2],
+    (sure, maybe): (usize, usize),
+    place: usize,
+    field: &Value,
+    versions: &[Value],
+) -> Markup {
     let speech = &guest.speech;
     let path = text(&field["path"]);
     let (kind, _, name) = parts(path);
@@ -312,7 +320,7 @@ fn one_field(guest: &Guest, [lent, following]: [&Lent; 2], place: usize, field: 
     html! {
         div {
             dt { (label) }
-            dd.value { @if holders.is_empty() { (value) } @else { (marked(&value)) } }
+            dd.value { @if holders.len() + sure == 0 { (value) } @else { (marked(&value)) } }
             dd.drawers {
                 @if field["type"] != "bytes" {
                     details name=(group) {
@@ -328,9 +336,13 @@ fn one_field(guest: &Guest, [lent, following]: [&Lent; 2], place: usize, field: 
                     }
                 }
                 details name=(group) {
-                    summary { (speech.say("page-have", [("count", holders.len().into())])) }
+                    summary {
+                        @if holders.len() + sure == 0 && maybe > 0 { (speech.say("page-having-may", [("count", maybe.into())])) }
+                        @else { (speech.say("page-have", [("count", (holders.len() + sure).into())])) }
+                    }
                     div.opened {
-                        @if holders.is_empty() { p { (speech.word("page-have-nobody")) } }
+                        @if sure + maybe > 0 { p { a href=(Url::new("/companies").with("has", path).as_str()) { (speech.word("page-having-see")) } } }
+                        @else if holders.is_empty() { p { (speech.word("page-have-nobody")) } }
                         ul.tight {
                             @if holders.len() > HOLDERS_SHOWN { li { a href=(Url::new("/companies").with("has", path).as_str()) { (speech.say("page-all-companies", [("count", holders.len().into())])) } } }
                             @for (peer, until) in holders.iter().take(HOLDERS_SHOWN) {

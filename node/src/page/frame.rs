@@ -303,8 +303,10 @@ pub fn company(peer: &str) -> Markup {
 /// The page of a company.
 #[must_use]
 pub fn company_path(peer: &str) -> String {
-    // A browser takes these two names for steps between folders. No name begins with a space, and `Named` takes it away again.
-    let name = if matches!(peer, "." | "..") { format!(" {peer}") } else { peer.to_owned() };
+    // A browser takes two names for steps between folders, and a few are screens.
+    // No name begins with a space, and `Named` takes it away again.
+    let is_taken = matches!(peer, "." | "..") || super::finding::SCREENS.contains(&peer);
+    let name = if is_taken { format!(" {peer}") } else { peer.to_owned() };
     Url::new("/companies").part(&name).as_str().to_owned()
 }
 

@@ -31,6 +31,8 @@ sources! {
     crate::nouns::insights::news::news,
     crate::nouns::letters::news,
     crate::nouns::terms::page::news,
+    super::collecting::news,
+    super::register::news,
 }
 
 /// What sort of news an item is, the most important first.

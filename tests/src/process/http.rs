@@ -47,13 +47,17 @@ impl Http {
         self.send("POST", &format!("{path}?token={token}"), form).expect("it answers")
     }
 
-    /// One request, with a form or JSON as its body.
+    /// One request, with JSON, a form, or files between lines of `--part` as its body.
     pub fn send(&mut self, method: &str, path: &str, body: &str) -> io::Result<Response> {
         let (host, cookie, length) = (&self.host, &self.cookie, body.len());
-        let kind = if body.starts_with('{') { "json" } else { "x-www-form-urlencoded" };
+        let kind = match body {
+            _ if body.starts_with('{') => "application/json",
+            _ if body.starts_with("--part") => "multipart/form-data; boundary=part",
+            _ => "application/x-www-form-urlencoded",
+        };
         let request = format!(
             "{method} {path} HTTP/1.1\r\nHost: {host}\r\nOrigin: http://{host}\r\nCookie: {cookie}\r\n\
-             Content-Type: application/{kind}\r\nContent-Length: {length}\r\n\r\n{body}"
+             Content-Type: {kind}\r\nContent-Length: {length}\r\n\r\n{body}"
         );
         self.stream.get_mut().write_all(request.as_bytes())?;
         let mut head = String::new();

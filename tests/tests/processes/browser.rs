@@ -4,6 +4,7 @@ mod answers;
 mod assistant;
 mod letters;
 mod other_screens;
+mod register;
 mod rules;
 mod terms;
 

@@ -28,6 +28,7 @@ mod lending;
 mod letters;
 mod page;
 mod records;
+mod register;
 mod roads;
 mod rules;
 mod secrecy;

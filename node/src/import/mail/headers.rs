@@ -108,7 +108,15 @@ impl<'m> Head<'m> {
     }
 
     fn mailbox(&self, name: &str) -> Option<SingleInfo> {
-        let mut mailbox = mailparse::addrparse_header(&self.get(name)?).ok()?.extract_single_info()?;
+        let header = self.get(name)?;
+        // Some senders forget the quotation marks around a name with a comma.
+        let careless = || {
+            let text = header.get_value();
+            let (name, address) = text.trim_end().strip_suffix('>')?.split_once('<')?;
+            (!name.contains('@')).then(|| SingleInfo { display_name: Some(name.to_owned()), addr: address.to_owned() })
+        };
+        let parsed = mailparse::addrparse_header(&header).ok().and_then(|list| list.extract_single_info());
+        let mut mailbox = parsed.or_else(careless)?;
         mailbox.addr.make_ascii_lowercase();
         let is_plain = mailbox.addr.chars().all(|letter| letter.is_alphanumeric() || "@.-_+='".contains(letter));
         (is_plain && mailbox.addr.len() <= ADDRESS_MAX).then_some(mailbox)

@@ -50,6 +50,7 @@ fn a_display_name_counts_only_where_it_spells_the_domain() {
         ("PayPal <info@pay.example>", "Pay"),
         ("=?utf-8?q?Sondage_=C3=89clair?= <info@sondage-eclair.fr>", "Sondage Éclair"),
         ("Assurances Belvoir <info@belvoir.fr>", "Assurances Belvoir"),
+        ("Ondelle, service client <info@ondelle.fr>", "Ondelle"),
         ("Votre conseiller EDF <info@edf.fr>", "EDF"),
         ("\"Amazon.de\" <info@amazon.de>", "Amazon"),
     ] {

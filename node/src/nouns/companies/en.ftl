@@ -116,3 +116,149 @@ help-companies-update = Fetches the public list of companies from datenanfragen.
 help-companies-update-from = A copy of that list, or the CNIL's file of organisations with a data protection officer
 help-companies-discover = Finds companies in your mail and your payments
 help-companies-discover-file = An mbox file, a ZIP archive that holds one, or the folder of a mail program
+
+## The page.
+
+page-kind-company = Companies
+page-register-count = { $count ->
+    [one] One company is on your list
+   *[other] { $count } companies are on your list
+ }
+page-register-title = Companies without Allod
+page-register-lead = You note what they have, and write to them. Allod prepares the letter.
+page-register-who-address = Who has my address?
+page-register-empty = Most companies don’t run Allod yet
+page-register-empty-how = They have things about you all the same. Your mail and your payments show which ones, and Allod prepares the letters that they must answer.
+page-register-find = Find companies that have your data
+page-register-find-others = Find others in your mail and payments
+page-register-add = Note a company without Allod
+page-register-due = must answer by <b>{ $day }</b>
+page-register-late = had to answer by <b>{ $day }</b>
+page-register-since = since <b>{ $month }</b>
+page-register-has = It has { $things }.
+page-register-may-have = It may have { $things }.
+page-register-one = { $name } has { $count ->
+    [one] one thing
+   *[other] { $count } things
+ } of yours{ $more ->
+    [0] {""}
+    [one] , and maybe one more
+   *[other] , and maybe { $more } more
+ }
+page-register-one-noted = You noted { $count ->
+    [one] one thing
+   *[other] { $count } things
+ } that { $name } has
+page-register-one-unknown = { $name } may have things of yours
+page-register-one-lead = It doesn’t run Allod, so you can’t take anything back here. You can write to it, and it must answer.
+page-register-besides = What it has from elsewhere
+page-register-other-thing = In your words
+page-register-mails = { $count } { $count ->
+    [one] mail
+   *[other] mails
+ } from { $sender }{ $bills ->
+    [0] .
+    [one] , one about a bill or an order.
+   *[other] , { $bills } about bills or orders.
+ }
+page-register-last = The last was on { $day }.
+page-register-unproven = Your mail provider did not confirm the sender.
+page-register-charges = See all years
+page-register-you-noted = You noted it.
+page-register-maybe = It may have this.
+page-register-yes = Yes, it has
+page-register-no = It doesn’t have this
+page-register-note = Note another thing
+page-register-note-what = What does { $name } have?
+page-register-note-do = Note it
+page-register-write = Write to { $name }
+page-register-access = What do you have about me?
+page-register-access-how = It must tell you, and it costs you nothing.
+page-register-rectify = Correct something
+page-register-rectify-how = A new address, for example.
+page-register-erase = Delete what you no longer need
+page-register-erase-how = It keeps what your contract and the law need, such as bills.
+page-register-other = Stop its ads, cancel a contract, or something else
+page-register-where = Where does your letter go?
+page-register-where-how = One of them is enough. Look for “privacy” at the foot of its web site.
+page-register-guessed = Allod guessed this. Check it before you write.
+page-register-nowhere = Allod doesn’t know yet.
+page-register-confirm = Confirm or correct it
+page-register-say-where = Enter an address
+page-register-not-mine = Not one of your companies?
+page-register-remove-how = Your notes about it go too. It stays off your list until you add it again.
+page-register-remove = Take it off your list
+page-register-add-title = Which company has something of yours?
+page-register-add-name = Its name
+page-register-add-has = What does it have?
+page-register-add-has-how = One thing on each line. Leave it out if you don’t know, and ask.
+page-register-add-web = A form on its web site
+page-register-add-do = Add it
+page-register-not-now = Not now
+page-register-new = { $name } is new among your companies
+page-register-news = { $count ->
+    [one] A new company knows you
+   *[other] { $count } new companies know you
+ }
+page-having-title = { $count ->
+    [one] One company has
+   *[other] { $count } companies have
+ } { $thing }
+page-having-maybe-title = { $count ->
+    [0] Allod knows no company that has
+    [one] One company may have
+   *[other] { $count } companies may have
+ } { $thing }
+page-having-may = { $count ->
+    [one] 1 company may have this
+   *[other] { $count } companies may have this
+ }
+page-having-see = See all companies that have or may have it
+page-having-other = Who has what
+page-having-others = Apart from companies, you lend it to { $names }.
+page-having-sure = Certain
+page-having-maybe = Maybe
+page-having-maybe-how = Nothing proves it. Open a company to say yes or no, or to ask it.
+page-find-title = Which companies have your data?
+page-find-lead = Your mail and your payments know. Allod looks there, and nothing leaves this computer.
+page-find-mail = Your mail, as a file
+page-find-only = Allod reads who wrote, when, and the subject. Never the mail itself.
+page-find-how = How to get this file
+page-find-payments = Allod also looks through { $count ->
+    [one] the payment that is
+   *[other] the { $count } payments that are
+ } already here.
+page-find-no-payments = Bring in a bank statement too
+page-find-do = Find them
+page-find-by-name = Look for one by its name
+page-find-no-mail = Allod found no mail in this file. Nothing has changed.
+page-found-see = See which companies know you
+page-found-companies = { $count ->
+    [0] Allod has found no company yet
+    [one] One company knows you
+   *[other] { $count } companies know you
+ }
+page-found-companies-lead = Your mail and your payments show it. No company learns that you looked.
+page-found-paid = Certain: you pay them
+page-found-writing = Likely: they only write to you
+page-found-untick = Untick what is no company.
+page-found-keep = Keep these companies
+page-found-keep-none = Keep none
+page-found-kept = { $count ->
+    [0] You kept none of them.
+    [one] You kept one of them.
+   *[other] You kept { $count } of them.
+ }
+page-found-people = Not a company: { $count } { $count ->
+    [one] person
+   *[other] people
+ }
+page-found-people-why = They write as people do, so Allod keeps them out.
+page-found-people-add = One of them is a company
+page-directory-search = Search the public list of companies
+page-directory-known = <b>on your list</b>
+page-directory-unknown = not on your list
+page-directory-none = The association datenanfragen.de keeps a free list of where to write to companies. Allod fetches all of it, so nobody learns whom you look for.
+page-directory-fetch = Fetch the list
+page-directory-newest = Fetch the newest
+page-directory-by-hand = Not here? Add it by hand

@@ -116,3 +116,149 @@ help-companies-update = Télécharge la liste publique des entreprises depuis da
 help-companies-update-from = Une copie de cette liste, ou le fichier de la CNIL des organismes ayant un délégué à la protection des données
 help-companies-discover = Trouve des entreprises dans vos e-mails et vos paiements
 help-companies-discover-file = Un fichier mbox, une archive ZIP qui en contient un, ou le dossier d’un logiciel de messagerie
+
+## The page.
+
+page-kind-company = Entreprises
+page-register-count = { $count ->
+    [one] Une entreprise est sur votre liste
+   *[other] { $count } entreprises sont sur votre liste
+ }
+page-register-title = Entreprises sans Allod
+page-register-lead = Vous notez ce qu’elles ont et vous leur écrivez. Allod prépare la lettre.
+page-register-who-address = Qui a mon adresse ?
+page-register-empty = La plupart des entreprises n’utilisent pas encore Allod
+page-register-empty-how = Elles ont quand même des informations sur vous. Vos e-mails et vos paiements montrent lesquelles, et Allod prépare les lettres auxquelles elles doivent répondre.
+page-register-find = Trouver les entreprises qui ont vos données
+page-register-find-others = En trouver d’autres dans vos e-mails et vos paiements
+page-register-add = Noter une entreprise sans Allod
+page-register-due = doit répondre d’ici le <b>{ $day }</b>
+page-register-late = devait répondre au plus tard le <b>{ $day }</b>
+page-register-since = depuis <b>{ $month }</b>
+page-register-has = Elle a { $things }.
+page-register-may-have = Elle a peut-être { $things }.
+page-register-one = { $name } a { $count ->
+    [one] une information
+   *[other] { $count } informations
+ } sur vous{ $more ->
+    [0] {""}
+    [one] , et peut-être une autre
+   *[other] , et peut-être { $more } autres
+ }
+page-register-one-noted = D’après vos notes, { $name } a { $count ->
+    [one] une information
+   *[other] { $count } informations
+ } sur vous
+page-register-one-unknown = { $name } a peut-être des informations sur vous
+page-register-one-lead = Cette entreprise n’utilise pas Allod : vous ne pouvez rien lui reprendre ici. Vous pouvez lui écrire, et elle doit répondre.
+page-register-besides = Ce qu’elle a par ailleurs
+page-register-other-thing = Avec vos mots
+page-register-mails = { $count } { $count ->
+    [one] e-mail
+   *[other] e-mails
+ } de { $sender }{ $bills ->
+    [0] .
+    [one] , dont un sur une facture ou une commande.
+   *[other] , dont { $bills } sur des factures ou des commandes.
+ }
+page-register-last = Le dernier date du { $day }.
+page-register-unproven = Votre messagerie n’a pas confirmé l’expéditeur.
+page-register-charges = Voir toutes les années
+page-register-you-noted = Vous l’avez noté.
+page-register-maybe = Elle l’a peut-être.
+page-register-yes = Oui, elle l’a
+page-register-no = Elle ne l’a pas
+page-register-note = Noter une autre information
+page-register-note-what = Que sait { $name } de vous ?
+page-register-note-do = Noter
+page-register-write = Écrire à { $name }
+page-register-access = Qu’avez-vous sur moi ?
+page-register-access-how = Elle doit vous le dire, et cela ne vous coûte rien.
+page-register-rectify = Corrigez une information
+page-register-rectify-how = Une nouvelle adresse, par exemple.
+page-register-erase = Supprimez ce dont vous n’avez plus besoin
+page-register-erase-how = Elle garde ce qu’exigent votre contrat et la loi, comme les factures.
+page-register-other = Refuser sa publicité, résilier un contrat, ou autre chose
+page-register-where = Où envoyer votre lettre ?
+page-register-where-how = Une seule réponse suffit. Cherchez « données personnelles » en bas de son site.
+page-register-guessed = Allod l’a deviné. Vérifiez avant d’écrire.
+page-register-nowhere = Allod ne le sait pas encore.
+page-register-confirm = Confirmer ou corriger
+page-register-say-where = Saisir une adresse
+page-register-not-mine = Ce n’est pas une de vos entreprises ?
+page-register-remove-how = Vos notes à son sujet disparaissent aussi. Elle ne revient sur votre liste que si vous l’y remettez.
+page-register-remove = La retirer de votre liste
+page-register-add-title = Quelle entreprise a des informations sur vous ?
+page-register-add-name = Son nom
+page-register-add-has = Qu’a-t-elle ?
+page-register-add-has-how = Une information par ligne. Si vous ne savez pas, laissez vide et demandez-le-lui.
+page-register-add-web = Un formulaire sur son site
+page-register-add-do = L’ajouter
+page-register-not-now = Pas maintenant
+page-register-new = Une nouvelle entreprise vous connaît : { $name }
+page-register-news = { $count ->
+    [one] Une nouvelle entreprise vous connaît
+   *[other] { $count } nouvelles entreprises vous connaissent
+ }
+page-having-title = { $count ->
+    [one] Une entreprise a
+   *[other] { $count } entreprises ont
+ } { $thing }
+page-having-maybe-title = { $count ->
+    [0] Allod ne connaît aucune entreprise qui ait
+    [one] Une entreprise a peut-être
+   *[other] { $count } entreprises ont peut-être
+ } { $thing }
+page-having-may = { $count ->
+    [one] 1 entreprise l’a peut-être
+   *[other] { $count } entreprises l’ont peut-être
+ }
+page-having-see = Voir toutes les entreprises qui l’ont ou l’ont peut-être
+page-having-other = Qui a quoi
+page-having-others = En dehors des entreprises, vous prêtez cette information à { $names }.
+page-having-sure = C’est certain
+page-having-maybe = C’est possible
+page-having-maybe-how = Rien ne le prouve. Ouvrez une entreprise pour dire oui ou non, ou pour le lui demander.
+page-find-title = Quelles entreprises ont vos données ?
+page-find-lead = Vos e-mails et vos paiements le savent. Allod y cherche, et rien ne quitte cet ordinateur.
+page-find-mail = Vos e-mails, dans un fichier
+page-find-only = Allod lit l’expéditeur, la date et l’objet. Jamais le message lui-même.
+page-find-how = Comment obtenir ce fichier
+page-find-payments = Allod cherche aussi dans { $count ->
+    [one] le paiement qui est
+   *[other] les { $count } paiements qui sont
+ } déjà ici.
+page-find-no-payments = Ajouter aussi un relevé bancaire
+page-find-do = Les trouver
+page-find-by-name = En chercher une par son nom
+page-find-no-mail = Allod n’a trouvé aucun e-mail dans ce fichier. Rien n’a changé.
+page-found-see = Voir quelles entreprises vous connaissent
+page-found-companies = { $count ->
+    [0] Allod n’a encore trouvé aucune entreprise
+    [one] Une entreprise vous connaît
+   *[other] { $count } entreprises vous connaissent
+ }
+page-found-companies-lead = Vos e-mails et vos paiements le montrent. Aucune entreprise ne sait que vous avez cherché.
+page-found-paid = C’est certain : vous les payez
+page-found-writing = C’est probable : elles ne font que vous écrire
+page-found-untick = Décochez ce qui n’est pas une entreprise.
+page-found-keep = Garder ces entreprises
+page-found-keep-none = N’en garder aucune
+page-found-kept = { $count ->
+    [0] Vous n’en avez gardé aucune.
+    [one] Vous en avez gardé une.
+   *[other] Vous en avez gardé { $count }.
+ }
+page-found-people = Pas une entreprise : { $count } { $count ->
+    [one] personne
+   *[other] personnes
+ }
+page-found-people-why = Ces e-mails ressemblent à ceux de particuliers : Allod les laisse de côté.
+page-found-people-add = Il y a une entreprise parmi ces noms
+page-directory-search = Chercher dans la liste publique des entreprises
+page-directory-known = <b>sur votre liste</b>
+page-directory-unknown = pas sur votre liste
+page-directory-none = L’association datenanfragen.de tient une liste libre des adresses où écrire aux entreprises. Allod la télécharge en entier : personne ne sait qui vous cherchez.
+page-directory-fetch = Télécharger la liste
+page-directory-newest = Télécharger la plus récente
+page-directory-by-hand = Elle n’y est pas ? Ajoutez-la à la main

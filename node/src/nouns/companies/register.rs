@@ -26,8 +26,9 @@ use crate::{
         mail::{Sender, is_filler, key, label},
         record_name,
     },
+    index::Index,
     json,
-    nouns::records::routes::read_kind,
+    nouns::records::{routes::read_kind, search::with_index},
 };
 
 /// One record with its values.
@@ -106,6 +107,8 @@ pub struct Entry {
 pub struct Register {
     pub entries: Vec<Entry>,
     places: HashMap<String, usize>,
+    /// Those who were only paid by transfer. They are not listed, but the person can name them.
+    unlisted: Vec<PaidJson>,
 }
 
 impl Register {
@@ -113,13 +116,15 @@ impl Register {
         Self::join(api, Stored::all(api, "company").await?, payees(api).await?).await
     }
 
-    /// The companies that are not connected. A node that knows none does not read its relationships, which may be thousands.
-    pub async fn without_allod(api: &Api) -> Result<Vec<Entry>, Failure> {
+    /// Where there is nothing to join them with, the relationships are not read. They may be thousands.
+    pub async fn unless_empty(api: &Api) -> Result<Self, Failure> {
         let (stored, payees) = (Stored::all(api, "company").await?, payees(api).await?);
-        if stored.is_empty() && payees.is_empty() {
-            return Ok(Vec::new());
-        }
-        let mut entries = Self::join(api, stored, payees).await?.entries;
+        if stored.is_empty() && payees.is_empty() { Ok(Self::default()) } else { Self::join(api, stored, payees).await }
+    }
+
+    /// The companies that are not connected.
+    pub async fn without_allod(api: &Api) -> Result<Vec<Entry>, Failure> {
+        let mut entries = Self::unless_empty(api).await?.entries;
         entries.retain(|entry| entry.peer.as_ref().is_none_or(|peer| peer.state == PeerState::Closed));
         entries.retain(|entry| !entry.records.is_empty() || entry.paid.is_some());
         Ok(entries)
@@ -164,6 +169,8 @@ impl Register {
             // A transfer may go to a friend, so it only adds to a company that is known otherwise.
             if place.is_some() || !(is_transfer || keys.iter().any(|key| removed.contains(key))) {
                 register.entry(place, &paid.name, &keys[..1]).add_payments(paid);
+            } else if !removed.contains(&keys[0]) {
+                register.unlisted.push(paid);
             }
         }
         Ok(register)
@@ -207,13 +214,18 @@ impl Register {
     /// The company of this name or domain. A part of a name is not enough, since a letter must not go to a similar company.
     pub fn take(mut self, who: &str) -> Result<Entry, Failure> {
         let place = self.entries.iter().position(|entry| entry.name == who).or_else(|| self.place(&[key(who)]));
-        Ok(self.entries.swap_remove(place.ok_or_else(|| NodeRefusal::NoCompany { name: who.to_owned() })?))
+        if let Some(place) = place {
+            return Ok(self.entries.swap_remove(place));
+        }
+        let paid = self.unlisted.into_iter().find(|paid| key(&paid.name) == key(who));
+        let paid = paid.ok_or_else(|| NodeRefusal::NoCompany { name: who.to_owned() })?;
+        Ok(Entry { paid: Some(paid.clone()), ..Entry::named(&paid.name) })
     }
 }
 
-/// The key of a name without the "SAS" or "Europe" at its end.
+/// The key of a name without the "SAS", "Europe" or ".com" at its end.
 pub fn short_key(name: &str) -> String {
-    match name.rsplit_once(' ') {
+    match name.rsplit_once([' ', '.']) {
         Some((rest, last)) if is_filler(last) => short_key(rest),
         _ => key(name),
     }
@@ -297,22 +309,18 @@ async fn remove(api: &Api, record: RecordPath) -> Result<(), Failure> {
 
 /// Everybody whom the person paid, and whether that was by transfer alone.
 async fn payees(api: &Api) -> Result<Vec<(PaidJson, bool)>, Failure> {
-    let mut payees = Vec::new();
-    for payment in Stored::all(api, "transaction").await? {
-        let text = |name| payment.text(name).unwrap_or_default();
-        if let Some(payee) = crate::payee::of(&text("counterparty"), &text("description"))
-            && let Some(day) = payment.text("date").filter(|_| text("amount").starts_with('-'))
-        {
-            payees.push((
-                PaidJson { name: payee.name, payments: 1, first: noon(&day), last: noon(&day) },
-                payee.is_transfer,
-            ));
-        }
+    let (books, mut payees) = (with_index(api, Index::books).await?, BTreeMap::new());
+    for (payee, day) in books.payments.iter().filter_map(|payment| Some((payment.payee.as_ref()?, payment.day))) {
+        let (_, payments, _, last, is_transfer) = payees.entry(&payee.key).or_insert((&payee.name, 0, day, day, true));
+        (*payments, *last, *is_transfer) = (*payments + 1, day, *is_transfer && payee.is_transfer);
     }
-    Ok(payees)
+    let payees = payees.into_values().map(|(name, payments, first, last, is_transfer)| {
+        (PaidJson { name: name.clone(), payments, first: noon(first), last: noon(last) }, is_transfer)
+    });
+    Ok(payees.collect())
 }
 
 /// A payment has a day and no time. Noon in UTC is that day almost everywhere.
-fn noon(day: &str) -> String {
+fn noon(day: jiff::civil::Date) -> String {
     format!("{day}T12:00:00.000Z")
 }

@@ -92,11 +92,10 @@ pub async fn one(api: &Api, who: &str) -> Result<CompanyJson, Failure> {
 }
 
 pub(super) async fn entry(api: &Api, who: &str) -> Result<Entry, Failure> {
-    let register = Register::read(api).await?;
     let Ok(Answer::Peer(peer)) = api.ask(Command::Peer { name: who.to_owned() }).await else {
-        return register.take(who);
+        return Register::read(api).await?.take(who);
     };
-    let mut entry = register.take(&peer.peer).unwrap_or_else(|_| Entry::named(&peer.peer));
+    let mut entry = Register::unless_empty(api).await?.take(&peer.peer).unwrap_or_else(|_| Entry::named(&peer.peer));
     entry.peer = Some(*peer);
     Ok(entry)
 }

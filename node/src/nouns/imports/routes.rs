@@ -153,7 +153,7 @@ pub struct UndoneJson {
     #[serde(flatten)]
     import: ImportJson,
     /// Records that it had made.
-    removed: u64,
+    pub removed: u64,
     /// Records that are again what they were.
     restored: u64,
     /// Records that were changed since, and stay.
@@ -371,6 +371,10 @@ async fn imports(State(api): State<Api>, mut parameters: Parameters) -> Reply<It
     responses((status = 200, body = UndoneJson), (status = "default", body = ErrorJson)))]
 async fn undo(State(api): State<Api>, PathPart(id): PathPart, Body(request): Body<UndoRequest>) -> Reply<UndoneJson> {
     let consent = if request.yes { Consent::Given } else { Consent::Missing };
+    undo_all(&api, id, consent).await.map(Json)
+}
+
+pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJson, Failure> {
     let (mut removed, mut restored, mut kept) = (0, 0, 0);
     let (mut held_back, mut held_back_more) = (Vec::new(), 0);
     let (mut import, mut after) = (id, None);
@@ -387,14 +391,14 @@ async fn undo(State(api): State<Api>, PathPart(id): PathPart, Body(request): Bod
             tokio::task::spawn_blocking(forget).await.unwrap_or_else(|_| Err(unexpected("undo")))?;
             // The index begins anew: it may have been in any record.
             *api.index().lock().await = None;
-            return Ok(Json(UndoneJson {
+            return Ok(UndoneJson {
                 import: page.import.into(),
                 removed,
                 restored,
                 kept,
                 held_back: held_back.into_iter().map(HeldBackJson::from).collect(),
                 held_back_more,
-            }));
+            });
         }
         // Another one whose id begins alike may come while this goes on.
         import = page.import.import.long();

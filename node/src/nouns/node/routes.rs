@@ -250,6 +250,7 @@ fn key(passphrase: Option<Secret>, phrase: Option<Secret>) -> Result<Key, Failur
 async fn unlock(State(api): State<Api>, Body(request): Body<UnlockRequest>) -> Reply<VaultJson> {
     let key = key(request.passphrase, request.phrase)?;
     api.node().to_its_end(|node| async move { node.unlock(key).await }).await?;
+    crate::nouns::collect::watcher::wake(&api);
     tokio::spawn(crate::nouns::records::search::prepare(api));
     Ok(Json(VaultJson { vault: "open" }))
 }

@@ -1,0 +1,14 @@
+//! Folders whose files the daemon brings in as they appear.
+
+mod disk;
+mod folders;
+pub mod routes;
+pub mod verbs;
+pub mod watcher;
+
+use crate::cli::notes::Notes;
+
+super::verbs! {
+    Collect(verbs::CollectArgs) => verbs::collect,
+        Notes::items::<routes::CollectedJson>().example("allod collect add ~/Downloads");
+}

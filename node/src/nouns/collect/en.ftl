@@ -1,0 +1,51 @@
+## Errors.
+
+node-no-folder = { $folder } is not a folder that Allod can open.
+    .try = allod collect add FOLDER, or allod import FILE for one file
+node-not-collected = Allod does not read the folder { $folder }.
+    .try = allod collect list
+node-too-many-folders = Allod already reads { $most } folders, and can't take more.
+    .try = allod collect remove FOLDER
+
+## Output.
+
+collect-added = Allod now reads the files in { $folder }, and each new one. It changes none of them, and nothing that you lend.
+collect-removed = Allod no longer reads { $folder }. What came from there stays.
+collect-none = Allod reads no folder. To add one: allod collect add FOLDER
+collect-unreadable = { $folder } can't be opened now. Allod goes on when it is back.
+collect-why-lent = { $file } waits, because a company would get something from it.
+collect-why-question = { $file } waits, because Allod is not sure how to read it.
+collect-by-hand = If you want it: allod import { SHELL($file) }
+collect-folder = Folder
+collect-last = Last addition
+collect-records = Records
+
+## The page.
+
+page-collect-title = Let Allod read a folder
+page-collect-lead = Statements, mail, contacts, calendars and readings then come in by themselves. Allod leaves other files alone, and no company gets anything this way.
+page-collect-add = Add a folder
+page-collect-downloads = Read my downloads
+page-collect-mail = Read my mail program’s folder
+page-collect-which = Which folder? <span class="hint">For example Documents/Bank</span>
+page-collect-do = Read this folder
+page-collect-stop = Stop reading
+page-collect-brought = { $count ->
+    [0] Nothing has come from it yet.
+    [one] One record came from it, on { $day }.
+   *[other] { $count } records came from it, the last on { $day }.
+ }
+page-collect-by-hand = If you want it, choose it at the top of this page. If not, take it out of the folder.
+page-collect-waits = { $count ->
+    [one] A file in your folder waits for you
+   *[other] { $count } files in your folders wait for you
+ }
+
+## Help.
+
+help-collect = Reads each file that appears in a folder
+help-collect-add = Reads the files of a folder now, and each new one while Allod is open
+help-collect-add-folder = Any folder, such as your downloads or that of your mail program
+help-collect-list = Lists the folders, and the files that wait for you
+help-collect-remove = Stops reading a folder; what came from it stays
+help-collect-remove-folder = A folder that allod collect list shows

@@ -1,0 +1,51 @@
+## Errors.
+
+node-no-folder = { $folder } n’est pas un dossier qu’Allod peut ouvrir.
+    .try = allod collect add DOSSIER, ou allod import FICHIER pour un seul fichier
+node-not-collected = Allod ne lit pas le dossier { $folder }.
+    .try = allod collect list
+node-too-many-folders = Allod lit déjà { $most } dossiers et ne peut pas en suivre davantage.
+    .try = allod collect remove DOSSIER
+
+## Output.
+
+collect-added = Allod lit désormais les fichiers de { $folder }, et ceux qui y arriveront. Il n’en modifie aucun, et ne change rien à ce que vous prêtez.
+collect-removed = Allod ne lit plus { $folder }. Ce qui en est venu reste dans vos données.
+collect-none = Allod ne lit aucun dossier. Pour en ajouter un : allod collect add DOSSIER
+collect-unreadable = Impossible d’ouvrir { $folder } pour l’instant. Allod reprendra dès son retour.
+collect-why-lent = { $file } attend, car une entreprise en recevrait quelque chose.
+collect-why-question = { $file } attend, car Allod a un doute sur la façon de le lire.
+collect-by-hand = Si vous le voulez : allod import { SHELL($file) }
+collect-folder = Dossier
+collect-last = Dernier ajout
+collect-records = Fiches
+
+## The page.
+
+page-collect-title = Laisser Allod lire un dossier
+page-collect-lead = Relevés, e-mails, contacts et agendas arrivent alors tout seuls. Allod ignore les autres fichiers, et aucune entreprise ne reçoit quoi que ce soit par ce biais.
+page-collect-add = Ajouter un dossier
+page-collect-downloads = Lire mes téléchargements
+page-collect-mail = Lire le dossier de ma messagerie
+page-collect-which = Quel dossier ? <span class="hint">Par exemple Documents/Banque</span>
+page-collect-do = Lire ce dossier
+page-collect-stop = Ne plus lire
+page-collect-brought = { $count ->
+    [0] Rien n’en est encore venu.
+    [one] Une fiche en est venue, le { $day }.
+   *[other] { $count } fiches en sont venues, la dernière le { $day }.
+ }
+page-collect-by-hand = Si vous le voulez, choisissez-le en haut de cette page. Sinon, retirez-le du dossier.
+page-collect-waits = { $count ->
+    [one] Un fichier de votre dossier vous attend
+   *[other] { $count } fichiers de vos dossiers vous attendent
+ }
+
+## Help.
+
+help-collect = Lit chaque fichier qui arrive dans un dossier
+help-collect-add = Lit les fichiers d’un dossier, puis chaque nouveau fichier tant qu’Allod est ouvert
+help-collect-add-folder = N’importe quel dossier, comme vos téléchargements ou celui de votre messagerie
+help-collect-list = Liste les dossiers, et les fichiers qui vous attendent
+help-collect-remove = Arrête de lire un dossier ; ce qui en est venu reste
+help-collect-remove-folder = Un dossier affiché par allod collect list

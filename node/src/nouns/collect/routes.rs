@@ -1,0 +1,131 @@
+//! `/v1/collect`: which folders are collected, what they brought, and which of their files wait for the person.
+
+use std::{fs, path::Path};
+
+use allod_protocol::command::{Answer, Command, Page};
+use axum::{Json, extract::State};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use utoipa_axum::{router::OpenApiRouter, routes};
+
+use super::{
+    folders::{FOLDERS_MAX, Folder, Folders, Waiting, Why},
+    watcher,
+};
+use crate::{
+    api::{
+        Api,
+        errors::{ErrorJson, unexpected},
+        input::Body,
+        reply::{Items, Reply, known_time},
+    },
+    daemon::{limits::PAGE_MAX, node::blocking},
+    failure::NodeRefusal,
+};
+
+pub fn routes() -> OpenApiRouter<Api> {
+    OpenApiRouter::new().routes(routes!(collect_list, collect_add)).routes(routes!(collect_remove))
+}
+
+/// What `POST /v1/collect` and `POST /v1/collect/remove` take.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CollectRequest {
+    /// An absolute path.
+    folder: String,
+}
+
+/// A collected folder.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct CollectedJson {
+    pub folder: String,
+    /// When a file last brought something.
+    pub last: Option<String>,
+    /// How many new records its files brought.
+    pub records: u64,
+    /// Whether the folder can be opened now.
+    pub readable: bool,
+    pub waiting: Vec<CollectWaitingJson>,
+}
+
+/// A file that waits until the person imports it or takes it out of the folder.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct CollectWaitingJson {
+    pub file: String,
+    pub why: Why,
+}
+
+/// The collected folders.
+#[utoipa::path(get, path = "/v1/collect", tag = "records",
+    responses((status = 200, body = Items<CollectedJson>), (status = "default", body = ErrorJson)))]
+async fn collect_list(State(api): State<Api>) -> Reply<Items<CollectedJson>> {
+    let Folders(mut folders) = api.row().await?;
+    if folders.values().any(|folder| !folder.waiting.is_empty()) {
+        let page = Page { limit: PAGE_MAX, after: None };
+        let Answer::Imports(imports) = api.ask(Command::Imports { page }).await? else {
+            return Err(unexpected("imports"));
+        };
+        let is_imported = |waiting: &Waiting| {
+            let mut later =
+                imports.items.iter().filter(|import| import.at > waiting.at).flat_map(|import| &import.sources);
+            later.any(|source| source.strip_suffix(&waiting.name).is_some_and(|rest| rest.ends_with([':', '/'])))
+        };
+        folders.values_mut().for_each(|folder| folder.waiting.retain(|waiting| !is_imported(waiting)));
+    }
+    blocking(move || Ok(Json(Items::all(folders.into_iter().collect())))).await
+}
+
+impl From<(String, Folder)> for CollectedJson {
+    fn from((path, folder): (String, Folder)) -> Self {
+        let still_there = |waiting: Waiting| {
+            let file = Path::new(&path).join(waiting.file);
+            file.exists().then(|| CollectWaitingJson { file: file.display().to_string(), why: waiting.why })
+        };
+        Self {
+            last: folder.last.map(known_time),
+            records: folder.records,
+            readable: fs::read_dir(&path).is_ok(),
+            waiting: folder.waiting.into_iter().filter_map(still_there).collect(),
+            folder: path,
+        }
+    }
+}
+
+/// The one name of a folder that can be opened.
+fn canonical(folder: &str) -> Option<String> {
+    let path = Some(Path::new(folder)).filter(|path| path.is_absolute() && fs::read_dir(path).is_ok())?;
+    path.canonicalize().ok()?.into_os_string().into_string().ok()
+}
+
+/// Reads the files of a folder from now on, beginning with those that are there.
+#[utoipa::path(post, path = "/v1/collect", tag = "records", request_body = CollectRequest,
+    responses((status = 200, body = Items<CollectedJson>), (status = "default", body = ErrorJson)))]
+async fn collect_add(State(api): State<Api>, Body(request): Body<CollectRequest>) -> Reply<Items<CollectedJson>> {
+    let folder = canonical(&request.folder).ok_or(NodeRefusal::NoFolder { folder: request.folder })?;
+    let added = folder.clone();
+    let add = |Folders(all): &mut Folders| {
+        if all.len() < FOLDERS_MAX {
+            all.entry(added).or_default();
+        }
+    };
+    let Folders(before) = api.change_row(add).await?;
+    if before.len() >= FOLDERS_MAX && !before.contains_key(&folder) {
+        return Err(NodeRefusal::TooManyFolders { most: FOLDERS_MAX as u64 }.into());
+    }
+    watcher::wake(&api);
+    collect_list(State(api)).await
+}
+
+/// Stops reading a folder. What it brought stays.
+#[utoipa::path(post, path = "/v1/collect/remove", tag = "records", request_body = CollectRequest,
+    responses((status = 200, body = Items<CollectedJson>), (status = "default", body = ErrorJson)))]
+async fn collect_remove(State(api): State<Api>, Body(request): Body<CollectRequest>) -> Reply<Items<CollectedJson>> {
+    let names = [canonical(&request.folder).unwrap_or_default(), request.folder.clone()];
+    let is_it = move |known: &String| names.iter().any(|name| Path::new(name) == Path::new(known));
+    let is_removed = is_it.clone();
+    let Folders(before) = api.change_row(move |Folders(all)| all.retain(|known, _| !is_removed(known))).await?;
+    if !before.keys().any(is_it) {
+        return Err(NodeRefusal::NotCollected { folder: request.folder }.into());
+    }
+    collect_list(State(api)).await
+}
