@@ -82,6 +82,8 @@ pub struct Found {
     pub path: String,
     /// What the record is called, where that is not the field itself.
     pub record: Option<String>,
+    /// The day and amount of its record, as [`Index::records`] gives fields.
+    pub beside: Json,
     pub value: Json,
     pub value_type: String,
     pub at: String,
@@ -269,12 +271,18 @@ impl Index {
              CROSS JOIN fields ON fields.id = words.rowid CROSS JOIN records ON records.record = fields.record
              WHERE words MATCH ?1 AND (?2 IS NULL OR records.kind = ?2) LIMIT ?4) ORDER BY length(text) LIMIT ?3",
         )?;
+        let mut beside = self.tables.prepare_cached(
+            "SELECT json_group_object(field, json_object('value', json(value), 'type', type)) FROM fields
+             WHERE record = ?1 AND field IN ('date', 'amount', 'currency', 'unit')",
+        )?;
         let found =
             query.query_map(params![words, kind, i64::try_from(limit).unwrap_or(i64::MAX), RANKED_MAX], |row| {
                 let (record, field): (String, String) = (row.get(0)?, row.get(1)?);
                 let (name, text): (Option<String>, String) = (row.get(6)?, row.get(7)?);
                 Ok(Found {
                     path: format!("{record}/{field}"),
+                    beside: serde_json::from_str(&beside.query_row([&record], |row| row.get::<_, String>(0))?)
+                        .unwrap_or_default(),
                     record: name.filter(|name| *name != text),
                     value: serde_json::from_str(&row.get::<_, String>(3)?).unwrap_or_default(),
                     value_type: row.get(2)?,

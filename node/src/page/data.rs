@@ -154,13 +154,13 @@ async fn found(guest: &Guest, words: &str) -> Shown {
             @for field in found {
                 @let path = text(&field["path"]);
                 @let (kind, _, name) = parts(path);
-                @let holders = lent.holders(path).len();
+                @let (holders, beside) = (lent.holders(path).len(), beside(speech, &field["beside"]));
                 li {
                     div.row {
                         a.yours href=(record_path(path)) { @let shown = hits(&things::value(speech, field), words); @if holders > 0 { (marked(shown)) } @else { (shown) } }
                         p.end.until { (speech.say("page-have", [("count", holders.into())])) }
                     }
-                    p.small.soft { @if things::is_mine(path) { (speech.word("page-about-me")) } @else { (kind_label(speech, kind)) } ", " (field_label(speech, kind, name)) @if let Some(of) = field["record"].as_str() { ", " (bdi(of)) } }
+                    p.small.soft { @if things::is_mine(path) { (speech.word("page-about-me")) } @else { (kind_label(speech, kind)) } ", " (field_label(speech, kind, name)) @if let Some(of) = field["record"].as_str() { ", " (bdi(of)) } @if !beside.is_empty() { ", " (beside) } }
                 }
             }
         }
@@ -226,7 +226,7 @@ fn name_of(speech: &Speech, record: &Value) -> String {
 }
 
 /// What stands beside its name: an amount with its day, or how to reach a person.
-fn beside(speech: &Speech, fields: &Value) -> String {
+pub fn beside(speech: &Speech, fields: &Value) -> String {
     let one = |name: &str| things::value(speech, &fields[name]);
     let amount = if fields["unit"].is_null() { things::money(speech, &fields["amount"]) } else { one("amount") };
     let amount = format!("{amount}\u{a0}{}{}", one("currency"), one("unit")).trim().to_owned();

@@ -21,7 +21,7 @@ use crate::{
     client::Url,
     messages::Facts,
     nouns::records::search::FoundJson,
-    page::{json::items, speech::Speech},
+    page::{data::beside, json::items, speech::Speech},
     time_text::Meaning,
 };
 
@@ -51,8 +51,11 @@ pub async fn search(session: &Session, args: SearchArgs) -> Done {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),
     };
+    let speech = Speech::new(session.screen.lang());
     let row = |_: &Screen, found: &FoundJson| {
-        [found.path.clone(), short(&forms::value(&found.value)), short(&forms::text(&found.record))]
+        let mut record = vec![short(&forms::text(&found.record)), beside(&speech, &found.beside)];
+        record.retain(|part| !part.is_empty());
+        [found.path.clone(), short(&forms::value(&found.value)), record.join(", ")]
     };
     Listing {
         url: url.with_some("from", args.from.as_deref()).with_some("purpose", args.purpose.as_deref()),

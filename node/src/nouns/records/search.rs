@@ -41,6 +41,9 @@ pub struct FoundJson {
     /// What the record is called, where the value does not say it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub record: Option<String>,
+    /// The day and amount of an own record, where it has them.
+    #[serde(default)]
+    pub beside: serde_json::Value,
     pub value: serde_json::Value,
     r#type: String,
     at: String,
@@ -54,14 +57,23 @@ impl From<FieldView> for FoundJson {
     fn from(view: FieldView) -> Self {
         let FieldView { path, value, at, source, peer, .. } = view;
         let r#type = value.kind_of().as_str().to_owned();
-        Self { path, record: None, value: crate::json::to_json(&value), r#type, at: known_time(at), source, peer }
+        Self {
+            path,
+            record: None,
+            beside: serde_json::json!({}),
+            value: crate::json::to_json(&value),
+            r#type,
+            at: known_time(at),
+            source,
+            peer,
+        }
     }
 }
 
 impl From<Found> for FoundJson {
     fn from(found: Found) -> Self {
-        let Found { path, record, value, value_type, at, source } = found;
-        Self { path, record, value, r#type: value_type, at, source, peer: None }
+        let Found { path, record, beside, value, value_type, at, source } = found;
+        Self { path, record, beside, value, r#type: value_type, at, source, peer: None }
     }
 }
 
