@@ -85,6 +85,7 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
         ("/insights", "You spent £7.50 in December 2030"),
         ("/insights/renews", "These 3 cost you about €66.48 a month."),
         ("/insights/Ondelle", "You have paid Ondelle €527.76 since 2029"),
+        ("/data?q=tesco", "7.50 GBP, "),
         ("/insights/energy", "December600 kWh555 kWh"),
     ] {
         let screen = read(&mut page, path);
@@ -151,6 +152,20 @@ fn a_gift_is_found_as_ones_own_and_a_loan_only_by_a_counted_read() {
     until("it is found no more", 60, || shop.items("search orle --from Ana").is_empty());
 }
 
+/// Fifty mails of the days before a Monday: from a friend, from a known company, and from one that never wrote before.
+fn week_of_mail(monday: usize, company: &str) -> String {
+    let new = format!("{company} <contact@{}.example>", company.to_lowercase());
+    let mail = |number: usize| {
+        let from = ["Chloe <chloe@gmail.com>", "Ondelle <contact@ondelle.example>", &new][number % 3];
+        format!(
+            "From - \nAuthentication-Results: mx.example; dmarc=pass\nFrom: {from}\nTo: ana@example.org\n\
+             Date: {} Jan 2031 10:{number:02}:00 +0000\nSubject: Bonjour\n\nBonjour\n\n",
+            monday - 1 - number % 4
+        )
+    };
+    (0..50).map(mail).collect()
+}
+
 #[test]
 fn on_four_mondays_today_says_something_new_and_true() {
     let world = World::new(Engine::Sled);
@@ -177,18 +192,21 @@ fn on_four_mondays_today_says_something_new_and_true() {
         ),
     ];
     let (mut statement, mut earlier) = (String::new(), String::new());
-    for (monday, paid, news, spent) in mondays {
+    for ((monday, paid, news, spent), company) in mondays.into_iter().zip(["Tilleul", "Belvoir", "Perrin", "Clairval"])
+    {
         ana.stop();
         ana.environment = clock_at(&format!("2031-01-{monday:02}"));
         ana.start();
         // Each file overlaps with the one before it.
         statement += &format!("2031-01-{:02};CB MONOPRIX;-41,10;EUR\n{paid}", monday - 2);
         bring_statement(&world, &ana, &statement);
+        bring(&world, &ana, "inbox.mbox", &week_of_mail(monday, company));
         let today = read(&mut enter(&ana), "/");
-        for text in [&format!("Monday {monday} January"), news, spent] {
+        for text in [&format!("Monday {monday} January"), news, spent, company] {
             assert!(today.contains(text) && !earlier.contains(text), "{text}: {today}");
         }
         assert!(!today.contains("Monoprix became") && !today.contains("Monoprix renews"), "{today}");
+        assert!(!today.contains("Chloe"), "a friend is no company: {today}");
         earlier += &today;
     }
     let mut page = enter(&ana);
