@@ -211,6 +211,8 @@ fn on_four_mondays_today_says_something_new_and_true() {
     }
     let mut page = enter(&ana);
     assert!(read(&mut page, "/").contains("Salle Ourcq renews"));
+    let letter = page.get("/requests/new?who=Salle%20Ourcq&right=cancel");
+    assert!(letter.status == 200 && letter.body.contains("Salle Ourcq"), "{letter:?}");
     page.submit("/", "/insights/renews", "name=Salle+Ourcq&date=2031-03-01");
     assert!(!read(&mut page, "/").contains("Salle Ourcq renews"));
 }
