@@ -18,5 +18,5 @@ use crate::cli::notes::Notes;
 super::verbs! {
     Agent(verbs::AgentArgs) => verbs::agent,
         Notes::items::<AgentJson>().or::<AgentJson>("add").example("allod agent add 'My assistant' --runs-at 'this machine'");
-    Mcp(mcp::McpArgs) => mcp::mcp, Notes::default().example("allod mcp 'My assistant'");
+    Mcp(mcp::McpArgs) => mcp::mcp, Notes::keys(r#"{"jsonrpc","id","result"}"#).example("allod mcp 'My assistant'");
 }

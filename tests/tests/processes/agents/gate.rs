@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 
 use super::{Assistant, CITY, NEW, PASSPHRASE, add, ana, page, proved, unlock, with_passphrase};
 
-/// Every command below `words` that `--help` lists, with a value for each argument that it requires.
+/// Every command below `words` that `--help` lists, with a value for each of its arguments.
 fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
     let help = node.types(&format!("{words} -h")).good().said();
     let usage = help
@@ -25,8 +25,10 @@ fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
         .lines()
         .next()
         .unwrap()
-        .replace("[PATH]", "<PATH>")
-        .replace("[FILE]", "<FILE>");
+        .replace("[OPTIONS]", "")
+        .replace("[COMMAND]", "")
+        .replace('[', "<")
+        .replace(']', ">");
     let value = |word: &str| {
         let Some(name) = word.strip_prefix('<') else { return word.trim_end_matches('>').to_owned() };
         let name = name.split(['>', '|']).next().unwrap();
@@ -43,7 +45,7 @@ fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
         let known = known.into_iter().find_map(|(part, value)| name.contains(part).then_some(value));
         known.unwrap_or(if name.starts_with("--") { name } else { "1" }).to_owned()
     };
-    let line = Vec::from_iter(usage.split_whitespace().filter(|word| !word.starts_with('[')).map(value)).join(" ");
+    let line = Vec::from_iter(usage.split_whitespace().map(value)).join(" ");
     let line = if help.contains(", --yes") { line + " --yes" } else { line };
     let listed =
         help.lines().skip_while(|line| !line.starts_with("Commands")).skip(1).take_while(|line| !line.is_empty());
@@ -139,6 +141,25 @@ fn streams_and_page_sessions_from_before_end_and_a_new_link_leads_to_the_passphr
     assert!(!sees(&mut hers));
     ana.does("stop");
     assert!(!std::io::read_to_string(stream).unwrap().contains(CITY));
+}
+
+#[test]
+fn a_form_that_was_begun_before_cannot_be_finished_afterwards() {
+    let world = World::new(Engine::Sled);
+    let ana = ana(&world);
+    let (mut page, link) = (page(&ana), ana.does("open"));
+    let (host, screen) = (link["url"].as_str().unwrap().split('/').nth(2).unwrap(), page.get("/settings").body);
+    let token = screen.split_once("token=").unwrap().1.split('"').next().unwrap();
+    let mut form = std::net::TcpStream::connect(host.split_once('.').unwrap().1).unwrap();
+    let from = format!("host: {host}\r\norigin: http://{host}\r\ncookie: {}\r\nconnection: close", page.cookie);
+    let body = "content-type: application/x-www-form-urlencoded\r\ncontent-length: 7\r\nexpect: 100-continue";
+    write!(form, "POST /settings/language?token={token} HTTP/1.1\r\n{from}\r\n{body}\r\n\r\n").unwrap();
+    let mut status = [0; 12];
+    form.read_exact(&mut status).unwrap();
+    assert_eq!(&status, b"HTTP/1.1 100", "it is past the door");
+    add(&ana, "Max");
+    drop(form.write_all(b"lang=fr").and_then(|()| form.read_to_end(&mut Vec::new())));
+    assert!(page.get("/open").body.contains("Type your passphrase"));
 }
 
 #[test]
