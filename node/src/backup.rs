@@ -26,10 +26,12 @@ use zeroize::Zeroizing;
 
 use crate::{
     config::KindWord,
-    daemon::limits::{BACKUP_VALUE_MAX_BYTES, CONFIG_MAX_BYTES, VAULT_MAX_BYTES},
+    config::{CONFIG_MAX_BYTES, VAULT_MAX_BYTES},
     store::RESERVED_TABLE,
 };
 
+/// One value in a backup: as long as the store keeps any (64 Ki slices of 4 KiB). Bytes.
+const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;
 /// Before a row, and before the count that ends them.
 const ROW: u8 = 1;
 const END: u8 = 0;

@@ -14,7 +14,6 @@ use serde::{Deserialize, Deserializer, Serialize, de::Error};
 use unicode_normalization::UnicodeNormalization;
 
 use crate::{
-    daemon::{limits::CONFIG_MAX_BYTES, vault_file::FILE as VAULT},
     failure::{Failure, NodeRefusal},
     store::{
         EngineName,
@@ -24,6 +23,12 @@ use crate::{
 
 /// The file of the settings.
 pub const FILE: &str = "config.toml";
+/// The name of the vault's file beside it.
+pub const VAULT: &str = "vault";
+/// The settings file: a hundred times what the settings need. Bytes.
+pub const CONFIG_MAX_BYTES: u64 = 64 * 1024;
+/// The vault file: its 256 buckets with two generations each, several times over. Bytes.
+pub const VAULT_MAX_BYTES: u64 = 1024 * 1024;
 /// The file of the ports that the system chose.
 const PORTS_FILE: &str = "ports.toml";
 /// The newest form of a home that this program knows.

@@ -4,8 +4,6 @@ pub mod autostart;
 pub mod keyring;
 pub mod notification;
 
-use crate::page::without_name;
-
 /// Safari does not find names under `.localhost`, so on macOS one of these opens the page.
 const BROWSERS: [&str; 5] = ["Firefox", "Google Chrome", "Microsoft Edge", "Brave Browser", "Chromium"];
 
@@ -38,4 +36,9 @@ pub fn browse(link: &str) -> bool {
         }
     }
     is_there() && open::that_detached(&link).is_ok()
+}
+
+/// A one-time link as it may stand on a browser's command line, which other users can read. It leads to the same page by a redirect.
+fn without_name(link: &str) -> String {
+    link.split_once('.').map_or_else(|| link.to_owned(), |(_, rest)| format!("http://{rest}"))
 }

@@ -71,10 +71,7 @@ use crate::{
     store::home::{open_file, replace_file},
 };
 
-pub use self::{
-    door::without_name,
-    first::{FirstVisit, Made},
-};
+pub use self::first::{FirstVisit, Made};
 /// Where the page is, in the home.
 const FILE: &str = "page.toml";
 /// Connections at once: a browser makes six.

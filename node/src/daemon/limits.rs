@@ -45,12 +45,6 @@ pub const BATCH_EVENTS_MAX: usize = 256;
 pub const BATCH_MAX_BYTES: usize = STEP_MAX_BYTES;
 /// A passphrase: a long sentence. Bytes.
 pub const PASSPHRASE_MAX_BYTES: usize = 1_024;
-/// The settings file: a hundred times what the settings need. Bytes.
-pub const CONFIG_MAX_BYTES: u64 = 64 * 1024;
-/// The vault file: its 256 buckets with two generations each, several times over. Bytes.
-pub const VAULT_MAX_BYTES: u64 = 1024 * 1024;
-/// One value in a backup: as long as the store keeps any (64 Ki slices of 4 KiB). Bytes.
-pub const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;
 /// Rows of a backup that are read from the store at once: some tens of KiB, or a few MiB where values are long. Count.
 pub const BACKUP_PAGE_ROWS: usize = 64;
 /// Rows of a backup that share a commit when it is restored. Count.

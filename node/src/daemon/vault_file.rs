@@ -18,14 +18,15 @@ use rand_core::CryptoRng;
 use unicode_normalization::UnicodeNormalization;
 use zeroize::Zeroizing;
 
-use super::limits::{FILES_AWAITED, VAULT_MAX_BYTES};
+use super::limits::FILES_AWAITED;
 use crate::{
+    config::VAULT_MAX_BYTES,
     failure::{Failure, NodeRefusal},
     store::home::{Place, open_file, replace_file},
 };
 
 /// The file's name in the home.
-pub const FILE: &str = "vault";
+pub const FILE: &str = crate::config::VAULT;
 
 /// What opens a vault.
 pub enum Key {

@@ -21,3 +21,6 @@ super::verbs! {
     Remove(remove::RemoveArgs) => remove::remove,
         Notes::json::<RemovedJson>().example("allod remove contact/me/phone").reminding();
 }
+
+/// What people call the card that is `contact/me`.
+pub const ALSO_ME: [&str; 8] = ["moi", "ich", "self", "myself", "yo", "io", "eu", "ik"];

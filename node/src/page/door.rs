@@ -167,7 +167,7 @@ pub fn is_known(page: &Page, headers: &HeaderMap) -> bool {
 enum Verdict {
     /// It names another host.
     Elsewhere,
-    /// It is a link without the host name, see [`without_name`].
+    /// It is a link without the host name, as it stands on a browser's command line.
     Launched,
     /// It has no session, or would change something and does not come from our own page.
     Foreign,
@@ -231,12 +231,6 @@ async fn until_guarded(page: &Page, request: Request, next: Next) -> Response {
         () = gate.closed() => Redirect::to("/open").into_response(),
         response = next.run(request) => response,
     }
-}
-
-/// A one-time link as it may stand on a browser's command line, which other users can read. It leads to the same page by a redirect.
-#[must_use]
-pub fn without_name(link: &str) -> String {
-    link.split_once('.').map_or_else(|| link.to_owned(), |(_, rest)| format!("http://{rest}"))
 }
 
 /// Where to go afterwards.

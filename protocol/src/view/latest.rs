@@ -31,7 +31,7 @@ pub fn latest(tx: &Tx<'_>, peer: Option<&str>, mut skip: usize, limit: usize) ->
     // Each log has its newest unread entry in the heap.
     let before = |place: usize, next: u64| {
         let (relationship, log, ..) = logs[place];
-        kinds::kept_body(tx, relationship, log, next - 1).map(|kept| kept.map(|(wire, _)| (wire.at, place, next - 1)))
+        log::kept(tx, relationship, log, next - 1).map(|kept| kept.map(|wire| (wire.at, place, next - 1)))
     };
     let mut heap = BinaryHeap::new();
     for (place, (.., next)) in logs.iter().enumerate() {

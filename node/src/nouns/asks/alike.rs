@@ -24,8 +24,6 @@ const PAGES_MAX: usize = 20;
 const CANDIDATES_MAX: usize = 64;
 /// What each import of a card leaves.
 const CARD: &str = "vcard_version";
-/// What people call the card that is `contact/me`.
-pub const ALSO_ME: [&str; 8] = ["moi", "ich", "self", "myself", "yo", "io", "eu", "ik"];
 
 /// A value that may be the one that is asked for.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -66,7 +64,7 @@ pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<
         let typed = fields.iter().filter(|field| field.source == SOURCE_TYPED && !is_empty(field));
         let best = typed.min_by_key(|alike| match alike.path.parse::<FieldPath>() {
             Ok(alike) if alike.record == field.record => 0,
-            Ok(alike) if ALSO_ME.contains(&alike.record.id.as_str()) => 1,
+            Ok(alike) if crate::nouns::records::ALSO_ME.contains(&alike.record.id.as_str()) => 1,
             _ => 2,
         });
         found.extend(best.map(|best| AlikeJson {

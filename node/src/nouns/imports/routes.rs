@@ -272,7 +272,7 @@ impl Writing {
         let Self { name, import, dry_run, yes } = self;
         let source = if name.is_empty() { SOURCE.to_owned() } else { format!("{SOURCE}:{name}") };
         let found = records.len();
-        let records = in_store_order(api, newest(records)).await?;
+        let records = if dry_run { newest(records) } else { in_store_order(api, newest(records)).await? };
         let superseded = (found - records.len()) as u64;
         let mut all = ImportedView { so_far: ImportSoFar::of(import), ..ImportedView::default() };
         let mine = mine.into_iter().map(|item| (vec![item], true));

@@ -29,7 +29,6 @@ use crate::{
     },
     client::Url,
     messages::Facts,
-    nouns::asks::alike::ALSO_ME,
 };
 
 /// What one request may carry. Bytes.
@@ -132,7 +131,7 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
 fn usual_path(typed: &str) -> Option<String> {
     let FieldPath { record, field } = typed.parse().ok()?;
     let meant = Schema::of(&record.kind)?.meant_by(&field).map_or(&field, |meant| &meant.name);
-    let is_me = record.kind.as_str() == "contact" && ALSO_ME.contains(&record.id.as_str());
+    let is_me = record.kind.as_str() == "contact" && super::ALSO_ME.contains(&record.id.as_str());
     let id = if is_me { "me" } else { record.id.as_str() };
     let usual = format!("{}/{id}/{meant}", record.kind);
     (usual != typed).then_some(usual)
