@@ -125,7 +125,7 @@ impl Query {
             return Err(rusqlite::Error::InvalidQuery);
         }
         let mut columns: Vec<String> = Vec::new();
-        for (name, place) in statement.column_names().into_iter().zip(1..) {
+        for (name, place) in statement.column_names().zip(1..) {
             let is_taken = columns.iter().any(|known| known == name);
             columns.push(if is_taken { format!("{name}:{place}") } else { name.to_owned() });
         }

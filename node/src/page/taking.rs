@@ -117,7 +117,7 @@ async fn taken_back(guest: Guest, RawQuery(query): RawQuery) -> Shown {
     let at = time(&json!(asked.one("at"))).map(|at| speech.moment(at)).unwrap_or_default();
     let until = time(&json!(asked.one("until"))).map(|until| speech.date(until));
     let shown = bdi(peer);
-    let mut steps = vec![
+    let mut steps = [
         (true, speech.word("page-taken-you"), speech.say("page-taken-you-at", [("at", at.into())])),
         (
             heard,

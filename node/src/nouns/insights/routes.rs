@@ -140,7 +140,8 @@ async fn insights_sums(State(api): State<Api>, mut parameters: Parameters) -> Re
     let until = parameters.read("until", "a date")?.unwrap_or(Date::MAX);
     parameters.finish()?;
     let books = books(&api).await?;
-    let mut sums: BTreeMap<((Date, Date), &str, &str), (Decimal, u64)> = BTreeMap::new();
+    type Group<'a> = ((Date, Date), &'a str, &'a str);
+    let mut sums: BTreeMap<Group<'_>, (Decimal, u64)> = BTreeMap::new();
     let mut add = |day, unit, group, amount: Decimal| {
         if (since..=until).contains(&day) {
             let (sum, count) = sums.entry((by.around(day), unit, group)).or_default();
