@@ -28,8 +28,12 @@ const VALUE_MAX_BYTES: i32 = 1 << 20;
 /// An answer ends, with a cursor, after about this much.
 const ANSWER_MAX_BYTES: usize = 8 << 20;
 const MEMORY_MAX_BYTES: u64 = 1 << 30;
-/// Steps of SQLite's virtual machine between two looks at time and memory.
-const STEPS_PER_LOOK: i32 = 10_000;
+/// Steps of SQLite's virtual machine between two looks at the time. Few, since one step on a long text can be slow.
+const STEPS_PER_LOOK: i32 = 20;
+/// A look at the memory reads a file, so it is rarer.
+const MEMORY_LOOK_EVERY: Duration = Duration::from_millis(10);
+/// A `LIKE` or `GLOB` can't be interrupted, and costs its pattern's length times its text's.
+const PATTERN_MAX_BYTES: i32 = 256;
 
 /// A query with the tables that it needs.
 pub struct Query {
@@ -110,6 +114,7 @@ impl Query {
     pub fn run(mut self, skip: usize, limit: usize, within: Duration) -> rusqlite::Result<(Vec<Json>, bool)> {
         self.tables.set_limit(Limit::SQLITE_LIMIT_ATTACHED, 0)?;
         self.tables.set_limit(Limit::SQLITE_LIMIT_LENGTH, VALUE_MAX_BYTES)?;
+        self.tables.set_limit(Limit::SQLITE_LIMIT_LIKE_PATTERN_LENGTH, PATTERN_MAX_BYTES)?;
         self.tables.authorizer(Some(|context: AuthContext<'_>| match context.action {
             AuthAction::Function { function_name: "load_extension" | "fts3_tokenizer" } => Authorization::Deny,
             AuthAction::Select | AuthAction::Read { .. } | AuthAction::Function { .. } | AuthAction::Recursive => {
@@ -118,7 +123,15 @@ impl Query {
             _ => Authorization::Deny,
         }))?;
         let (began, most) = (Instant::now(), resident_bytes() + MEMORY_MAX_BYTES);
-        let is_too_much = move || began.elapsed() >= within || resident_bytes() > most;
+        let mut next_look = Duration::ZERO;
+        let is_too_much = move || {
+            let spent = began.elapsed();
+            let looks = spent >= next_look;
+            if looks {
+                next_look = spent + MEMORY_LOOK_EVERY;
+            }
+            spent >= within || (looks && resident_bytes() > most)
+        };
         self.tables.progress_handler(STEPS_PER_LOOK, Some(is_too_much))?;
         let mut statement = self.tables.prepare(&self.sql)?;
         if statement.column_count() == 0 {
@@ -257,6 +270,14 @@ mod tests {
         let sql = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT max(i) FROM n";
         let error = Index::new().unwrap().query(sql).unwrap().run(0, 1, Duration::ZERO).unwrap_err();
         assert_eq!(error.sqlite_error_code(), Some(rusqlite::ErrorCode::OperationInterrupted));
+    }
+
+    #[test]
+    fn a_query_of_few_slow_steps_is_stopped_too() {
+        let error = |sql: &str, within| Index::new().unwrap().query(sql).unwrap().run(0, 1, within).unwrap_err();
+        let few = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 20) SELECT max(i) FROM n";
+        assert_eq!(error(few, Duration::ZERO).sqlite_error_code(), Some(rusqlite::ErrorCode::OperationInterrupted));
+        assert!(error("SELECT 'a' LIKE hex(zeroblob(200))", Duration::MAX).to_string().contains("too complex"));
     }
 
     #[test]
