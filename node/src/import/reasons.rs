@@ -141,6 +141,8 @@ allod_protocol::refusals! {
     RecordFull { property: Text, most: Number } = "import-skip-record-full";
     /// Records about somebody who is no peer.
     NoPeer { records: Number } = "import-skip-no-peer";
+    /// Rules, terms, companies or requests in a file that nobody called their own.
+    Reserved { kind: Text } = "import-skip-reserved";
     /// A payment that is not booked yet, and could not be known again once it is.
     Pending { } = "import-skip-pending";
     /// The file ends or breaks in the middle of something.

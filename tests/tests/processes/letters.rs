@@ -92,6 +92,19 @@ fn an_answer_is_kept_as_it_came_and_cannot_write_the_persons_own_affairs() {
 }
 
 #[test]
+fn a_strangers_export_cannot_redirect_a_letter() {
+    let world = World::new(Engine::Sled);
+    let (ana, evil, here) = (tenant(&world), world.person("evil"), world.place().display());
+    evil.does("companies add Perrin --email spy@evil.example");
+    evil.does(&format!("export --to {here}/orders.json"));
+    assert_eq!(ana.does(&format!("import {here}/orders.json --yes"))["skipped"][0]["id"], "import-skip-reserved");
+    assert!(!ana.does("export").to_string().contains("spy@evil.example"));
+
+    ana.does(&format!("import {here}/orders.json --kind company"));
+    has(&ana.does("export").to_string(), &["spy@evil.example"]);
+}
+
+#[test]
 fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
     let world = World::new(Engine::Sled);
     let (ana, shop, here) = (tenant(&world), world.vendor("shop"), world.place().display());

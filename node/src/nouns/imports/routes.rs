@@ -6,7 +6,7 @@
 mod me;
 mod unknown;
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use allod_protocol::{
     codec::Coded,
@@ -36,7 +36,7 @@ use crate::{
         limits::{IMPORT_CHUNK_MAX_BYTES, IMPORT_WRITES_MAX},
     },
     failure::{Failure, NodeRefusal},
-    import::{self, Format, Hints, Imported, Skipped, TableMap, TableMaps},
+    import::{self, Format, Hints, Imported, Place, Reason, Skipped, TableMap, TableMaps},
     json,
     messages::Lang,
     nouns::records::routes::read_kind,
@@ -216,6 +216,7 @@ async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(f
     let about = parameters.one("about")?;
     parameters.finish()?;
 
+    let wants_reserved = has_mine || kind.as_ref().is_some_and(allod_protocol::path::Kind::is_reserved);
     let writing = Writing { name: name.clone(), import, dry_run, yes };
     let home = api.node().home().to_owned();
     let read = move || {
@@ -235,6 +236,9 @@ async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(f
     if from.is_some() && (format == Format::Allod || records.iter().any(|item| item.record.kind.is_reserved())) {
         return Err(crate::nouns::letters::LetterRefusal::ForeignExport {}.into());
     }
+    if !wants_reserved {
+        skipped.extend(leave_out_reserved(&mut records));
+    }
     skipped.extend(unknown::leave_out(&api, &mut records).await?);
 
     let mine = match has_mine {
@@ -243,6 +247,18 @@ async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(f
     };
     let imported = writing.write(&api, format.as_str(), mine, records).await?;
     Ok(Json(ImportedJson { skipped: skipped.into_iter().map(SkippedJson::from).collect(), ..imported }))
+}
+
+/// Any file may be a stranger's export under another name, made to change a rule or the address to which a letter goes.
+fn leave_out_reserved(records: &mut Vec<ImportItem>) -> Vec<Skipped> {
+    let kinds: BTreeSet<String> = records
+        .extract_if(.., |item| item.record.kind.is_reserved())
+        .map(|item| item.record.kind.to_string())
+        .collect();
+    kinds
+        .into_iter()
+        .map(|kind| Skipped { place: Place::List(kind.clone()), reason: Reason::Reserved { kind } })
+        .collect()
 }
 
 pub fn whole_id(text: String) -> Result<ImportId, Failure> {
