@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::{
     about::{RuleRow, Whose, note, rule, whose},
     case::Case,
-    command::{Direction, NodeKind},
+    command::{Direction, NodeKind, Written},
     delivery::{Followers, withdraw_removed},
     grant::Grant,
     id::{GrantId, RelationshipId},
@@ -23,6 +23,7 @@ use crate::{
 pub(crate) fn records(
     tx: &mut Tx<'_>,
     records: &[(RecordPath, Whose)],
+    written: &[Written],
 ) -> Result<BTreeSet<(RelationshipId, GrantId)>, Stop> {
     let mut marked = BTreeSet::new();
     if records.is_empty() {
@@ -35,6 +36,9 @@ pub(crate) fn records(
         let (before, all) = (whose(tx, record)?, record::all_of(tx, record)?);
         if before == *now {
             continue;
+        }
+        if matches!(before, Whose::Peer(_)) {
+            record::changes_hands(tx, record, written)?;
         }
         note(tx, record, *now)?;
         let loses = |peer, selector: &Selector| before.goes_to(peer, selector) && !now.goes_to(peer, selector);

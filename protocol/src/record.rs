@@ -114,6 +114,22 @@ pub(crate) fn row_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<RecordRo
     tx.get(&key_of(tx, record).0)
 }
 
+/// Notes that a record stops being about a peer. Its versions up to here were about that peer, except those just `written`.
+pub(crate) fn changes_hands(tx: &mut Tx<'_>, record: &RecordPath, written: &[Written]) -> Result<(), StoreFault> {
+    let Some(row) = row_of(tx, record)? else { return Ok(()) };
+    let new = written.iter().filter(|one| !one.unchanged && one.path.record == *record);
+    let last_version = new.map(|one| one.version.saturating_sub(1)).min().unwrap_or(row.last_version);
+    let key = Key::last_about_another(tx.record_tag(record));
+    tx.put(&key, &GraveRow { last_version });
+    Ok(())
+}
+
+/// The last version from before a record changed hands, or 0.
+pub(crate) fn last_about_another(tx: &Tx<'_>, record: &RecordPath) -> Result<u64, StoreFault> {
+    let row: Option<GraveRow> = tx.get(&Key::last_about_another(tx.record_tag(record)))?;
+    Ok(row.map_or(0, |row| row.last_version))
+}
+
 /// Writes fields, all or none.
 ///
 /// # Errors

@@ -58,7 +58,7 @@ tables! {
     Versions = b'V', Padded;
     /// Values too long for the record's row.
     LongValues = b'B', Padded;
-    /// The last version of a record that was removed, so that a version is never given twice.
+    /// The last version of a record that was removed, so that a version is never given twice. Also that of a record when it stopped being about a peer.
     Graves = b'X', Tight;
     /// Counts and the node's own state.
     Meta = b'M', Tight;
@@ -311,6 +311,11 @@ impl Key {
     #[must_use]
     pub fn grave(record: [u8; 16]) -> Self {
         Self::of(Table::Graves, &[&record])
+    }
+
+    #[must_use]
+    pub fn last_about_another(record: [u8; 16]) -> Self {
+        Self::grave(record).and(&[1])
     }
 
     #[must_use]

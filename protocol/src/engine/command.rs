@@ -370,7 +370,7 @@ impl Live {
         written: &[Written],
         about: &[(RecordPath, Whose)],
     ) -> Result<Vec<Telling>, Stop> {
-        let mut marked = reassign::records(tx, about)?;
+        let mut marked = reassign::records(tx, about, written)?;
         self.wait_for_all(tx, &marked)?;
         let mut followers = delivery::Followers::of(tx)?;
         for one in written.iter().filter(|one| !one.unchanged) {

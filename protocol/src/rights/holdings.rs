@@ -124,11 +124,13 @@ pub(super) fn as_copy(peer: &Relationship, grant: &Grant, Holding { record, mut 
     Holding { record: made(LENT_COPY, &format!("{}.{}", grant.id.long(), peer.pseudonym(&record).long())), fields }
 }
 
-/// The superseded values of a record's fields, each as a record of its own.
+/// The superseded values of a record's fields, each as a record of its own. Those from when it was about another peer stay here.
 pub(super) fn former(tx: &Tx<'_>, peer: &Relationship, holding: &Holding) -> Result<Vec<Holding>, Stop> {
     let mut all = Vec::new();
+    let anothers = record::last_about_another(tx, &holding.record)?;
     for path in holding.names().map(|field| holding.record.field(field.clone())) {
-        for old in record::history(tx, &path, &everything())?.items.into_iter().skip(1) {
+        let superseded = record::history(tx, &path, &everything())?.items.into_iter().skip(1);
+        for old in superseded.filter(|old| old.version > anothers) {
             let record = made(FORMER_VALUE, &format!("{}.{}", peer.pseudonym(&path.record).long(), old.version));
             let since = Value::Scalar(Scalar::Instant(moment(old.at)));
             let fields = vec![(name("of"), Value::text(old.path)), (name("value"), old.value), (name("since"), since)];

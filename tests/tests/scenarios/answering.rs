@@ -123,6 +123,22 @@ fn of_fifty_customers_one_gets_all_that_is_hers_and_keeps_it() {
 }
 
 #[test]
+fn a_record_that_changed_hands_does_not_show_the_former_customers_values() {
+    let (mut world, alice, shop) = paired(2_290);
+    let bob = world.person_behind_nat("bob");
+    world.pair(shop, bob);
+    world.set_about(shop, "flat/1/tenant", "#bob", "bob");
+    world.set_about(shop, "flat/1/tenant", "#alise", "alice");
+    world.set_about(shop, "flat/1/tenant", "#alice", "alice");
+    world.set_about(shop, "flat/2/phone", "#his", "bob");
+    world.is_about(shop, "flat/2", "nobody");
+    world.set_about(shop, "flat/2/phone", "#hers", "alice");
+    let id = ask(&mut world, alice, "shop", Right::Access, &[]);
+    done(&mut world, shop, id);
+    assert_eq!(marks(&world, alice), BTreeSet::from(["#alice", "#alise", "#hers"].map(str::to_owned)));
+}
+
+#[test]
 fn a_long_answer_arrives_after_forget_weeks_of_absence_and_an_erasure() {
     let (mut world, alice, shop) = with_an_order(2_202);
     for number in 0..3 {
