@@ -144,7 +144,11 @@ impl Ruled {
         tx.put(&Self::prefix(ask.relationship).and(ask.id.as_bytes()), &Self { rule, at: tx.wall(), is_seen: false });
     }
 
-    fn answered(tx: &Tx<'_>, peer: RelationshipId, ask: Option<crate::id::AskId>) -> Result<bool, StoreFault> {
+    pub(crate) fn answered(
+        tx: &Tx<'_>,
+        peer: RelationshipId,
+        ask: Option<crate::id::AskId>,
+    ) -> Result<bool, StoreFault> {
         ask.map_or(Ok(false), |ask| tx.has(&Self::prefix(peer).and(ask.as_bytes())))
     }
 }

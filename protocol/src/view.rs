@@ -29,6 +29,7 @@ use crate::{
     path::{FieldName, FieldPath, Kind, Selector},
     record,
     relationship::{Freeze, Relationship},
+    rules::Ruled,
     said::{Lines, LogLine, Names},
     session::Sessions,
     store::StoreFault,
@@ -396,6 +397,14 @@ fn entry(
     let LogLine { mut id, mut facts, selectors, grant: mut grant_id } = body.line(&names)?;
     if let Some(grant) = grant_id.map(|grant| names.case::<Grant>(grant)).transpose()?.flatten() {
         (id, grant_id) = (gift::log_line(&grant, id), Some(grant.shown));
+    }
+    let ask = match body {
+        Body::Granted(granted) => granted.ask,
+        Body::Answered(answered) => Some(answered.ask),
+        _ => None,
+    };
+    if direction == "sent" && Ruled::answered(tx, relationship.id, ask)? {
+        facts.push(("by", "rule".to_owned()));
     }
     facts.push(("selectors", selectors.join(", ")));
     Ok(EntryView {

@@ -69,9 +69,11 @@ fn event(speech: &Speech, entry: &Value, said: Markup) -> Event {
 /// An entry as a sentence; nothing for what only machines say to each other.
 fn tell(speech: &Speech, entry: &Value) -> Option<Markup> {
     let ours = entry["direction"] == "sent";
+    let by_rule = entry["summary_of"]["facts"]["by"] == "rule";
     let id = match (text(&entry["summary_of"]["id"]), ours) {
         ("log-used", false) => "page-happened-used",
         ("log-read", false) => "page-happened-read",
+        ("log-granted", true) if by_rule => "page-happened-rule-lent",
         ("log-granted", true) => "page-happened-lent",
         ("log-granted", false) => "page-happened-lent-you",
         ("log-revoked", true) => "page-happened-taken-back",
@@ -83,6 +85,7 @@ fn tell(speech: &Speech, entry: &Value) -> Option<Markup> {
         ("log-gave-back", false) => "page-happened-gave-back",
         ("log-purged", false) => "page-happened-dropped",
         ("log-asked", false) => "page-happened-asked",
+        ("log-declined", true) if by_rule => "page-happened-rule-said-no",
         ("log-declined", true) => "page-happened-said-no",
         ("log-declined", false) => "page-happened-refused",
         ("log-withdrawn", false) => "page-happened-withdrew",
@@ -103,7 +106,8 @@ fn tell(speech: &Speech, entry: &Value) -> Option<Markup> {
         none if none.is_empty() => text(&facts["selectors"]).split(", ").filter(|text| !text.is_empty()).collect(),
         some => some,
     };
-    let is_held = matches!(id, "page-happened-used" | "page-happened-read" | "page-happened-lent");
+    let is_held =
+        matches!(id, "page-happened-used" | "page-happened-read" | "page-happened-lent" | "page-happened-rule-lent");
     let things = if is_held {
         mention(speech, &selectors)
     } else if matches!(id, "page-happened-lent-you" | "page-happened-took-back" | "page-happened-you-gave-back") {

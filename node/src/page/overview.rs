@@ -91,6 +91,12 @@ impl Guest {
             overview.asks = asks.into_iter().filter(|ask| ask["state"] == "open").collect();
             overview.asks_revision = changes["asks"].as_u64();
         }
+        // Nothing can be lent in a relationship that has ended.
+        let is_over = |ask: &Value| overview.companies.get(text(&ask["peer"])).is_some_and(|company| company.is_closed);
+        if overview.asks.iter().any(is_over) {
+            let waiting: Arc<[Value]> = overview.asks.iter().filter(|ask| !is_over(ask)).cloned().collect();
+            overview.asks = waiting;
+        }
         overview.revision = number(&changes["revision"]);
         Ok(Arc::clone(cached.insert(Arc::new(overview))))
     }

@@ -197,7 +197,7 @@ fn notifications_tell_of_an_ask_and_of_the_lock_and_open_their_screen() {
     let shop = world.vendor("shop");
     pair(&shop, &desktop.node);
     shop.does("ask Ana contact/me/name contact/me/street contact/me/city --purpose delivery");
-    assert_eq!(session.click(), "shop asks for 2 things about you | It gets nothing until you say yes.");
+    assert_eq!(session.click(), "shop asks for 2 things about you | Nothing is lent until you say yes.");
     assert!(desktop.opened().contains("?then=%2Fasks%2Fa-"));
     // This one gets none.
     shop.does("ask Ana contact/me/phone --purpose delivery");

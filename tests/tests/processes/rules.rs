@@ -34,6 +34,7 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
     until("both rules answer", 60, || ana.items("rules").iter().all(|rule| rule["answered"] == 1));
     in_order(&page.get("/rules").body, &["One rule says no, and one says yes", "ads", "<mark>your email"]);
     in_order(&page.get("/").body, &["Your rule lent", "/take-back?", "Take it back", &more]);
+    in_order(&page.get("/happened").body, &["One of your rules lent <mark>", "One of your rules said no", "You lent"]);
     in_order(&page.get(&format!("/asks/{more}")).body, &["usually needs", "did before", "Lend what is marked"]);
     in_order(
         &ana.types(&format!("answer {more} --yes")).good().stderr,
@@ -55,6 +56,11 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
     assert!(!today.contains("Your rule lent") && !today.contains(&leak), "{today}");
     ana.does(&format!("rules remove {}", ana.items("rules")[0]["rule"].as_str().unwrap()));
     assert_eq!(ana.items("rules").len(), 1);
+
+    let last = shop.does("ask ana contact/me/phone --purpose care")["ask"].as_str().unwrap().to_owned();
+    until("the ask stands on Today", 60, || page.get("/").body.contains(&last));
+    ana.does("forget shop --yes");
+    until("it waits no longer", 60, || !page.get("/").body.contains(&last));
 }
 
 #[test]

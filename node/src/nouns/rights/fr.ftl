@@ -62,7 +62,7 @@ rights-column-passed = Transmise à
 
 ## Réponses par Allod.
 
-rights-nothing-to-keep = Vous n’avez rien de tel que { $path } sur cette personne. Rien n’a donc été fait.
+rights-nothing-to-keep = Rien ne correspond à { $path } pour cette personne. Rien n’a donc été fait.
     .try = allod rights show { $id }
 rights-keeps-only-partly = Vous ne pouvez écarter des fiches que si vous en remettez, supprimez ou corrigez une partie.
     .try = allod rights answer { $id } partly --keep CHEMIN --ground TEXTE
@@ -239,7 +239,7 @@ page-requests-title = { $count ->
     [1] Vous attendez une réponse
    *[other] Vous attendez { $count } réponses
  }
-page-requests-none = Vous pouvez demander à une entreprise ce qu’elle sait de vous, ou de le supprimer, même après l’avoir quittée.
+page-requests-none = Vous pouvez demander à une entreprise de vous dire ce qu’elle sait de vous ou de le supprimer, même après l’avoir quittée.
 page-request-new = Faire une demande à une entreprise
 page-request-who = À quelle entreprise vous adressez-vous ?
 page-request-what = Que demandez-vous à { $peer } ?
@@ -255,10 +255,10 @@ page-request-is-partly = { $peer } dit avoir fait une partie de ce que vous dema
 page-request-is-refused = { $peer } a refusé
 page-request-is-withdrawn = Vous avez retiré votre demande à { $peer }
 page-request-sent = Vous avez fait la demande
-page-request-received = { $peer } l’a reçue, et son mois a commencé
+page-request-received = { $peer } l’a reçue, et le délai d’un mois a commencé
 page-request-longer = { $peer } a pris deux mois de plus
 page-request-today = Aujourd’hui : pas encore de réponse
 page-request-last-day = { $day } : dernier jour pour répondre
 page-request-withdraw = Je n’en ai plus besoin
-page-request-withdraw-what = { $peer } n’aura plus à répondre. Si vous redemandez, un nouveau mois commence.
+page-request-withdraw-what = { $peer } n’aura plus à répondre. Si vous redemandez, un nouveau délai d’un mois commence.
 page-request-withdraw-do = Retirer la demande

@@ -84,6 +84,8 @@ page-rules-lent-what = On { $day } it got { $things }, { $purpose }.
 page-rules-take-back = Take it back
 page-rules-keep = That is fine
 page-rules-notice = You can take it back.
+page-happened-rule-lent = One of your rules lent { $things } to { $peer } { $purpose }.
+page-happened-rule-said-no = One of your rules said no to { $peer }.
 page-rules-flags = Before you answer
 
 ## Help.

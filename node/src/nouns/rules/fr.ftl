@@ -84,6 +84,8 @@ page-rules-lent-what = Le { $day }, cette entreprise a reçu { $things }, { $pur
 page-rules-take-back = Reprendre
 page-rules-keep = Cela me convient
 page-rules-notice = Vous pouvez reprendre ce prêt.
+page-happened-rule-lent = Une de vos règles a prêté { $things } à { $peer } { $purpose }.
+page-happened-rule-said-no = Une de vos règles a dit non à { $peer }.
 page-rules-flags = Avant de répondre
 
 ## Help.
