@@ -62,6 +62,9 @@ page-kind-order = Orders
 page-kind-document = Documents
 page-kind-preference = Preferences
 page-kind-account = Accounts
+page-kind-measurement = Measurements
+page-kind-request = Your letters
+page-kind-answer_file = Answers from companies
 page-kind-intent = Wishes
 
 page-for-RequestedServiceProvision = to provide what you asked for
@@ -582,6 +585,7 @@ page-waiting-then = Connected
 page-waiting-nothing = Nothing is lent yet. The other side can then ask you for something, and you can say no.
 page-link-title = A company wants to connect with you
 
+page-move-link = I am moving house
 page-move-title = Change your address once
 page-move-now = Now:
 page-move-who = { $count ->

@@ -62,6 +62,9 @@ page-kind-order = Commandes
 page-kind-document = Documents
 page-kind-preference = Préférences
 page-kind-account = Comptes
+page-kind-measurement = Mesures
+page-kind-request = Vos lettres
+page-kind-answer_file = Réponses des entreprises
 page-kind-intent = Souhaits
 
 page-for-RequestedServiceProvision = pour vous fournir ce que vous avez demandé
@@ -578,6 +581,7 @@ page-waiting-then = Reliée
 page-waiting-nothing = Rien n’est encore prêté. L’autre peut ensuite vous demander quelque chose, et vous pouvez dire non.
 page-link-title = Une entreprise veut se relier à vous
 
+page-move-link = Je déménage
 page-move-title = Changez d’adresse une seule fois
 page-move-now = Maintenant :
 page-move-who = { $count ->

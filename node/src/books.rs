@@ -4,7 +4,7 @@ pub mod contracts;
 pub mod readings;
 
 use std::{
-    collections::{BTreeSet, HashMap},
+    collections::{BTreeMap, BTreeSet, HashMap},
     sync::{Arc, LazyLock},
 };
 
@@ -24,6 +24,8 @@ pub const KINDS: [&str; 3] = ["transaction", "consumption", "steps"];
 const AMOUNT_MAX: i64 = 1_000_000_000_000_000;
 /// The category of money that moves between the person's own accounts. It is not spending.
 const OWN: &str = "own";
+/// A company and a bank may date the same payment this far apart. Days.
+const BOOKED_WITHIN: i64 = 10;
 
 #[derive(Deserialize)]
 struct Rules {
@@ -69,7 +71,19 @@ impl Books {
     pub(crate) fn read(index: &Index) -> rusqlite::Result<Self> {
         let zone = TimeZone::system();
         let (mut payments, mut payees) = (Vec::new(), HashMap::new());
-        index.each("transaction", &mut |row| payments.extend(payment(row, &zone, &mut payees)))?;
+        let mut answers: BTreeMap<String, Vec<Payment>> = BTreeMap::new();
+        index.each("request", &mut |row| {
+            answers.insert(row.text("who").to_owned(), Vec::new());
+        })?;
+        index.each("transaction", &mut |row| {
+            // An answer to a letter is imported as `COMPANY/FILE`.
+            let file = row.source.strip_prefix("import:").and_then(|name| name.split_once('/'));
+            let listed = file.and_then(|(company, _)| answers.get_mut(company));
+            listed.unwrap_or(&mut payments).extend(payment(row, &zone, &mut payees));
+        })?;
+        for (company, listed) in answers.into_iter().filter(|(_, listed)| !listed.is_empty()) {
+            add_unbooked(&mut payments, &company, listed);
+        }
         payments.sort_by_key(|payment| payment.day);
         let mut meters = readings::Meters::default();
         index.each("consumption", &mut |row| meters.add(row, &zone))?;
@@ -87,6 +101,31 @@ impl Books {
         keys.retain(|key| if is_exact { *key == wanted } else { format!(" {key} ").contains(&words) });
         keys
     }
+}
+
+/// Adds the payments that a company's answer lists, except those that a bank's file shows too.
+fn add_unbooked(payments: &mut Vec<Payment>, company: &str, mut listed: Vec<Payment>) {
+    let company = payee::key(company);
+    let is_named = |key: &str| key.split(' ').any(|word| company.split(' ').any(|own| own == word));
+    payments.sort_by_key(|payment| payment.day);
+    listed.sort_by_key(|payment| payment.day);
+    let mut by_amount: BTreeMap<Decimal, Vec<&Payment>> = BTreeMap::new();
+    for booked in &*payments {
+        by_amount.entry(booked.amount).or_default().push(booked);
+    }
+    listed.retain(|one| {
+        let Some(alike) = by_amount.get_mut(&one.amount) else { return true };
+        let twin = alike.iter().position(|booked| {
+            days_between(one.day, booked.day).abs() <= BOOKED_WITHIN
+                && (one.currency == booked.currency || one.currency.is_empty() || booked.currency.is_empty())
+                && (one.payee == booked.payee || booked.payee.as_ref().is_some_and(|payee| is_named(&payee.key)))
+        });
+        if let Some(place) = twin {
+            alike.remove(place);
+        }
+        twin.is_none()
+    });
+    payments.append(&mut listed);
 }
 
 fn payment(row: &Row, zone: &TimeZone, payees: &mut HashMap<String, Arc<Payee>>) -> Option<Payment> {

@@ -16,6 +16,7 @@ struct Words {
     before: HashSet<String>,
     transfer: HashSet<String>,
     nobody: HashSet<String>,
+    charges: HashSet<String>,
     after: HashSet<String>,
     processors: HashSet<String>,
     small: HashSet<String>,
@@ -33,6 +34,14 @@ pub struct Payee {
     pub key: String,
     /// The money was sent by transfer, so this may be a person.
     pub is_transfer: bool,
+}
+
+impl Payee {
+    /// Whether the label is enough to call this a company: neither a transfer nor the name of a charge.
+    #[must_use]
+    pub fn is_company(&self) -> bool {
+        !self.is_transfer && !WORDS.charges.contains(self.key.split(' ').next().unwrap_or_default())
+    }
 }
 
 /// A text in small letters, without accents, and with one space between its words.
@@ -113,12 +122,22 @@ mod tests {
             ("MCDONALD'S #112", "Mcdonald's"),
             ("Drillisch Online AG", "Drillisch Online"),
             ("CARTE 03/01 LA POSTE", "La Poste"),
+            ("PRELEVEMENT AUTOMATIQUE MAIF", "Maif"),
+            ("PAIEMENT SANS CONTACT BOULANGERIE PAUL", "Boulangerie Paul"),
+            ("GIRO 428428 KPN - DIGITENNE", "KPN"),
         ] {
             assert_eq!(of("", label).map(|payee| payee.name).as_deref(), Some(name), "{label}");
         }
         for label in ["RETRAIT DAB 12/01 LYON", "CARTE X12 RETRAIT DAB LYON", "CHEQUE 123", "12345", ""] {
             assert_eq!(of("", label), None, "{label}");
         }
+    }
+
+    #[test]
+    fn a_banks_own_words_are_no_company() {
+        assert_eq!(of("AUTOMATIC WITHDRAWAL, ELECTRIC BILL", ""), None);
+        let labels = ["FRAIS TENUE DE COMPTE", "ECHEANCE PRET 00123", "CB GRAND FRAIS"];
+        assert_eq!(labels.map(|label| of("", label).unwrap().is_company()), [false, false, true]);
     }
 
     #[test]

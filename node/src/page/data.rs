@@ -259,6 +259,7 @@ async fn record(guest: Guest, Path((kind, id)): Path<(String, String)>) -> Shown
             @for (place, (field, versions)) in guest.paged(&fields).iter().zip(&histories).enumerate() { (one_field(&guest, [&lent, &following], super::register::holders(&others, text(&field["path"])), place, field, versions)) }
         }
         (guest.pager(fields.len()))
+        @if path == ME { p { a href="/move" { (speech.word("page-move-link")) } } }
         details open[fields.is_empty()] {
             summary.button.second { (speech.word("page-add-line")) }
             form.opened method="post" action=(guest.to("/set")) {

@@ -171,6 +171,7 @@ pub async fn having(guest: &Guest, what: &str) -> Shown {
         @if !others.is_empty() { p { (speech.say("page-having-others", [("names", speech.list(&others).into())])) } }
         @if !maybe.is_empty() { section.part { h2 { (speech.word("page-having-maybe")) } p { (speech.word("page-having-maybe-how")) } (ledger(speech, maybe, &[])) } }
         (guest.pager(all.len()))
+        @if what == "address" { p { a href="/move" { (speech.word("page-move-link")) } } }
         p { a href="/companies/find" { (speech.word("page-register-find")) } }
     };
     Ok(guest.screen(Room::Companies, &title, &content))

@@ -68,6 +68,12 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
     assert_eq!((&answered["state"], &answered["records"]), (&json!("answered"), &json!(3)));
     assert_eq!(answered["letter"]["standing"]["missing"], json!(["purposes", "source", "recipients"]));
     assert_eq!(ana.items("search JANVIER --kind transaction")[0]["source"], "import:Perrin/rent.csv");
+    let bank = "Date;Libellé;Montant\n29/01/2024;PRLV AGENCE PERRIN;-850,00\n27/02/2024;CB DARTY;-850,00\n";
+    fs::write(world.place().join("bank.csv"), bank).unwrap();
+    ana.does(&format!("import {here}/bank.csv"));
+    let sums = ana.items("insights --by year --since 2024-01-01");
+    let spent: f64 = sums.iter().map(|sum| sum["value"].as_str().unwrap().parse::<f64>().unwrap()).sum();
+    assert_eq!(format!("{spent:.2}"), "2550.00", "January's rent is in both files, and counts once");
     let rest = text_of(&ana.does(&format!("rights remind {id} --to {here} --yes")));
     has(&rest, &["the purposes for which you use it, where you got it, who has received it."]);
 }
@@ -111,6 +117,9 @@ fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
     pair(&ana, &shop);
     ana.does("grant shop contact/me/city --purpose delivery --yes");
     let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    for path in ["/data/contact/me", "/companies?has=address"] {
+        has(&page.get(path).body, &[r#"href="/move""#]);
+    }
     let form = page.get("/move").body;
     assert!(form.contains(r#"value="Perrin" checked"#) && !form.contains(r#"value="shop""#), "{form}");
     page.submit("/move", "/move", "street=8+rue+des+Glycines&postcode=69003&city=Lyon&letter=Perrin");

@@ -162,12 +162,12 @@ impl Register {
             register.add_sender(sender, record);
         }
         // "Orange" must be there before "Orange Mobile" looks for it.
-        payees.sort_by_key(|(paid, is_transfer)| (*is_transfer, paid.name.len()));
-        for (paid, is_transfer) in payees {
+        payees.sort_by_key(|(paid, is_unsure)| (*is_unsure, paid.name.len()));
+        for (paid, is_unsure) in payees {
             let keys = [key(&paid.name), short_key(&paid.name)];
             let place = register.place(&keys);
-            // A transfer may go to a friend, so it only adds to a company that is known otherwise.
-            if place.is_some() || !(is_transfer || keys.iter().any(|key| removed.contains(key))) {
+            // A transfer may go to a friend and a fee names nobody, so either only adds to a company that is known otherwise.
+            if place.is_some() || !(is_unsure || keys.iter().any(|key| removed.contains(key))) {
                 register.entry(place, &paid.name, &keys[..1]).add_payments(paid);
             } else if !removed.contains(&keys[0]) {
                 register.unlisted.push(paid);
@@ -307,15 +307,15 @@ async fn remove(api: &Api, record: RecordPath) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Everybody whom the person paid, and whether that was by transfer alone.
+/// Everybody whom the person paid, and whether no payment shows that it is a company.
 async fn payees(api: &Api) -> Result<Vec<(PaidJson, bool)>, Failure> {
     let (books, mut payees) = (with_index(api, Index::books).await?, BTreeMap::new());
     for (payee, day) in books.payments.iter().filter_map(|payment| Some((payment.payee.as_ref()?, payment.day))) {
-        let (_, payments, _, last, is_transfer) = payees.entry(&payee.key).or_insert((&payee.name, 0, day, day, true));
-        (*payments, *last, *is_transfer) = (*payments + 1, day, *is_transfer && payee.is_transfer);
+        let (_, payments, _, last, is_unsure) = payees.entry(&payee.key).or_insert((&payee.name, 0, day, day, true));
+        (*payments, *last, *is_unsure) = (*payments + 1, day, *is_unsure && !payee.is_company());
     }
-    let payees = payees.into_values().map(|(name, payments, first, last, is_transfer)| {
-        (PaidJson { name: name.clone(), payments, first: noon(first), last: noon(last) }, is_transfer)
+    let payees = payees.into_values().map(|(name, payments, first, last, is_unsure)| {
+        (PaidJson { name: name.clone(), payments, first: noon(first), last: noon(last) }, is_unsure)
     });
     Ok(payees.collect())
 }
