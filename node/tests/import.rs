@@ -307,6 +307,9 @@ fn what_went_wrong_is_said_in_the_language_of_the_reader() {
     assert_eq!(english.1, "allod import FILE --format vcard|csv|json, if it is one of these");
     assert_eq!(french.0, "Le fichier semble être du texte simple. Allod ne sait pas le lire.");
     assert_eq!(french.1, "allod import FICHIER --format vcard|csv|json, si c’en est un");
+    for (_, attempt) in two_lines(b"%PDF-1.7", "statement.pdf") {
+        assert!(attempt.ends_with("allod import --how bank"), "{attempt}");
+    }
 
     let [english, french] = two_lines(b"date;amount;note\nTotal;1,50;\n", "x.csv");
     let skipped = "line 2: is a total";

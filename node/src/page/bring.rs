@@ -375,7 +375,10 @@ async fn done(guest: Guest) -> Shown {
                             @for order in ["day-first", "month-first"] { button name="days" value=(order) { (speech.word(&format!("page-import-{order}"))) } }
                         }
                     }
-                    Err(why) => { div.note.bad role="alert" { p { b { (why) } " " (speech.word("page-trouble-safe")) } } }
+                    Err(why) => {
+                        div.note.bad role="alert" { p { b { (why) } " " (speech.word("page-trouble-safe")) } }
+                        @if is_pdf(&outcome.name) { p { a href="/import/how/bank" { (speech.word("page-import-pdf")) } } }
+                    }
                     Ok(answer) => (file(speech, answer)),
                 }
             }
@@ -396,6 +399,10 @@ async fn done(guest: Guest) -> Shown {
     Ok(guest.screen(Room::Data, &speech.text("page-import-title", []), &content))
 }
 
+fn is_pdf(name: &str) -> bool {
+    name.rsplit_once('.').is_some_and(|(_, ending)| ending.eq_ignore_ascii_case("pdf"))
+}
+
 /// What came of a file that was read.
 fn file(speech: &Speech, answer: &Value) -> Markup {
     let skipped = list(&answer["skipped"]);
@@ -414,8 +421,10 @@ fn file(speech: &Speech, answer: &Value) -> Markup {
         }
     };
     let line = |id: &str, state: &str| html! { @let count = number(&answer[state]); @if count > 0 { li { div.row { h3.name { (speech.word(id)) } p.end { (speech.amount(&count.to_string())) } } (names(state, count)) } } };
+    let has_payments = text(&answer["brought"][0]["record"]).starts_with("transaction/");
     html! {
-        @if answer["format"] == "mail" || text(&answer["brought"][0]["record"]).starts_with("transaction/") {
+        @if has_payments { p { a href="/insights" { (speech.word("page-import-spending")) } } }
+        @if answer["format"] == "mail" || has_payments {
             p {
                 @if let Some(mails) = answer["mails"].as_u64() { (speech.say("companies-mail-read", [("count", mails.into())])) " " }
                 a href="/companies/found" { (speech.word("page-found-see")) }

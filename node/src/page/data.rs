@@ -1,5 +1,7 @@
 //! My data: what there is, found, read, changed in place, with who has it and how it came.
 
+use std::collections::BTreeSet;
+
 use axum::{
     Router,
     extract::{Path, Query},
@@ -41,6 +43,13 @@ const FIELDS_ASKED: [&[&str]; 5] = [
 ];
 const PLACES: [(&str, &str); 3] =
     [("/data", "page-data-records"), ("/insights", "insights-place"), ("/import", "page-data-import")];
+/// Kinds that Allod keeps itself, each with the screen that shows them and that screen's name.
+const OWN_SCREENS: [(&str, &str, &str); 4] = [
+    ("company", "/companies", "page-place-companies"),
+    ("request", "/requests", "page-requests"),
+    ("terms", "/terms", "terms-page"),
+    ("rule", "/rules", "page-rules"),
+];
 
 pub fn routes() -> Router<Page> {
     Router::new()
@@ -71,6 +80,11 @@ struct Asked {
 pub fn record_path(record: &str) -> String {
     let (kind, id, _) = parts(record);
     Url::new("/data").part(kind).part(id).as_str().to_owned()
+}
+
+/// The screen, and its name, that stands in for the raw records of this kind or path.
+fn own_screen(path: &str) -> Option<(&'static str, &'static str)> {
+    OWN_SCREENS.into_iter().find(|(kind, ..)| *kind == parts(path).0).map(|(_, screen, name)| (screen, name))
 }
 
 fn search_box(speech: &Speech, value: &str) -> Markup {
@@ -114,7 +128,9 @@ async fn all(guest: Guest, Query(asked): Query<Asked>) -> Shown {
             @for kind in items(&kinds) {
                 @let name = text(&kind["kind"]);
                 @let others = number(&kind["records"]).saturating_sub(u64::from(name == "contact" && !mine.is_empty()));
-                @if others > 0 {
+                @if let Some((screen, title)) = own_screen(name) {
+                    li { h2.name { a href=(screen) { (speech.word(title)) } } }
+                } @else if others > 0 {
                     li {
                         div.row { h2.name { a href={ "/data/" (name) } { (kind_label(speech, name)) } } (who_has_some(speech, &lent, |path| parts(path).0 == name && !things::is_mine(path))) }
                         @let counted = format!("page-records-{name}");
@@ -145,12 +161,16 @@ async fn found(guest: &Guest, words: &str) -> Shown {
     let answer =
         indexed(guest, &Url::new("/v1/search").with("q", words).with("limit", &RECORDS_SHOWN.to_string())).await?;
     let (speech, lent) = (&guest.speech, Lent::all(guest).await?);
-    let found = items(&answer);
+    let screen_of = |field: &Value| own_screen(text(&field["path"]));
+    let screens: BTreeSet<_> = items(&answer).iter().filter_map(screen_of).collect();
+    let found: Vec<&Value> = items(&answer).iter().filter(|field| screen_of(field).is_none()).collect();
+    let (count, is_all) = (screens.len() + found.len(), items(&answer).len() < RECORDS_SHOWN);
     let content = html! {
         (back("/data", speech.word("page-place-data")))
-        div.top { h1 { (speech.say(if found.len() < RECORDS_SHOWN { "page-found-title" } else { "page-found-many" }, [("count", found.len().into()), ("words", bdi(words).into())])) } }
+        div.top { h1 { (speech.say(if is_all { "page-found-title" } else { "page-found-many" }, [("count", count.into()), ("words", bdi(words).into())])) } }
         (search_box(speech, words))
         ul.ledger {
+            @for (screen, title) in screens { li { a href=(screen) { (speech.word(title)) } } }
             @for field in found {
                 @let path = text(&field["path"]);
                 @let (kind, _, name) = parts(path);
@@ -185,6 +205,9 @@ pub fn hits(value: &str, words: &str) -> Markup {
 }
 
 async fn of_kind(guest: Guest, Path(kind): Path<String>) -> Shown {
+    if let Some((screen, _)) = own_screen(&kind) {
+        return Ok(Redirect::to(screen).into_response());
+    }
     let url = Url::new("/v1/kinds").part(&kind).with("skip", &guest.skipped().to_string());
     let listed = indexed(&guest, &url.with("limit", &(RECORDS_SHOWN + 1).to_string())).await?;
     let records = items(&listed);
@@ -235,6 +258,9 @@ pub fn beside(speech: &Speech, fields: &Value) -> String {
 }
 
 async fn record(guest: Guest, Path((kind, id)): Path<(String, String)>) -> Shown {
+    if let Some((screen, _)) = own_screen(&kind) {
+        return Ok(Redirect::to(screen).into_response());
+    }
     let path = format!("{kind}/{id}");
     let fields = match guest.page.0.client.get(&Url::new("/v1/fields").with("path", &path)).await {
         Ok(answer) => things::in_order(items(&answer)),
@@ -608,4 +634,16 @@ async fn me(guest: Guest, Query(then): Query<Then>, sent: Sent) -> Shown {
         guest.say_next(said);
     }
     Ok(Redirect::to(&then.path()).into_response())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::own_screen;
+
+    #[test]
+    fn what_allod_keeps_itself_leads_to_its_own_screen() {
+        assert_eq!(own_screen("request/r-1/steps.0.letter.to"), Some(("/requests", "page-requests")));
+        assert_eq!(own_screen("rule"), Some(("/rules", "page-rules")));
+        assert_eq!(own_screen("company_log/1"), None);
+    }
 }

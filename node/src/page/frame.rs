@@ -253,7 +253,7 @@ impl Guest {
             div.actions { a.button href="/" { (speech.word("page-back-today")) } }
         };
         let mut shown = self.screen(Room::Today, &speech.text(id, []), &content);
-        *shown.status_mut() = StatusCode::BAD_GATEWAY;
+        *shown.status_mut() = if id == "page-trouble-gone" { StatusCode::NOT_FOUND } else { StatusCode::BAD_GATEWAY };
         shown.into()
     }
 

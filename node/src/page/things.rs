@@ -64,7 +64,9 @@ pub fn field_label(speech: &Speech, kind: &str, field: &str) -> String {
         _ => (field, ""),
     };
     let known = |name: &str| {
-        let field = schema(kind)?.field(&FieldName::parse(name).ok()?)?;
+        // A company's own kinds, such as `invoice`, mostly use the English names of a payment's fields.
+        let like = || schema("transaction").filter(|_| speech.lang() == Lang::French);
+        let field = schema(kind).or_else(like)?.field(&FieldName::parse(name).ok()?)?;
         Some(if speech.lang() == Lang::French { field.fr.clone() } else { field.en.clone() })
     };
     match known(base) {
@@ -283,6 +285,7 @@ mod tests {
         let speech = Speech::new(Lang::French);
         assert_eq!(field_label(&speech, "contact", "phone_2"), "Téléphone 2");
         assert_eq!(field_label(&speech, "stamp", "year_of_issue"), "Year of issue");
+        assert_eq!(field_label(&speech, "stamp", "amount"), "Montant");
         assert_eq!(yours(&speech, "Téléphone"), "votre téléphone");
     }
 }

@@ -20,7 +20,10 @@ node-import-item-too-large = Item { $item } of the file is too large for a recor
 node-import-too-many-columns = The table has { $columns } columns. The limit is { $most }.
     .try = remove the columns that you do not need
 node-import-unknown = This is { import-looks-like }, which Allod cannot read.
-    .try = allod import FILE --format vcard|csv|json, if it is one of these
+    .try = { $looks_like ->
+        [pdf] for a statement, get the CSV file from your bank: allod import --how bank
+       *[other] allod import FILE --format vcard|csv|json, if it is one of these
+    }
 node-import-needs-kind = What are the rows of this { $format } file?
     .try = allod import FILE --kind contact, if they are people; else transaction, consumption, document…
 node-import-no-header = Line { $line } should name the columns, but "{ $cell }" is not a name.

@@ -20,7 +20,10 @@ node-import-item-too-large = L’élément { $item } du fichier est trop gros po
 node-import-too-many-columns = Le tableau a { $columns } colonnes. Le maximum est de { $most }.
     .try = enlever les colonnes inutiles
 node-import-unknown = Le fichier semble être { import-looks-like }. Allod ne sait pas le lire.
-    .try = allod import FICHIER --format vcard|csv|json, si c’en est un
+    .try = { $looks_like ->
+        [pdf] pour un relevé, prendre le fichier CSV de votre banque : allod import --how bank
+       *[other] allod import FICHIER --format vcard|csv|json, si c’en est un
+    }
 node-import-needs-kind = Que représentent les lignes de ce fichier { $format } ?
     .try = allod import FICHIER --kind contact, si ce sont des personnes ; sinon transaction, consumption, document…
 node-import-no-header = La ligne { $line } devrait nommer les colonnes, mais « { $cell } » n’est pas un nom.

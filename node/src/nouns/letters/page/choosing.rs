@@ -22,6 +22,9 @@ use crate::{
     },
 };
 
+/// Requests that are not about data, so that the GDPR's month does not apply.
+const ABOUT_CONTRACT: [&str; 2] = ["cancel", "undo"];
+
 pub async fn new(guest: Guest, chosen: Sent) -> Shown {
     if !chosen.one("draft").is_empty() {
         let draft = load(&guest, chosen.one("draft")).await?.proceeding;
@@ -90,10 +93,10 @@ async fn form(guest: &Guest, chosen: &Sent) -> Shown {
             @for name in ["who", "draft"] { input type="hidden" name=(name) value=(chosen.one(name)); }
             fieldset.part {
                 legend { h1 { (speech.say("page-request-what", [("peer", bdi(who).into())])) } }
-                p { (speech.word("page-request-law")) }
+                @if !ABOUT_CONTRACT.contains(&chosen.one("right")) { p { (speech.word("page-request-law")) } }
                 (choices(&["access", "rectify", "erase", "object", "restrict", "port", "review"]))
             }
-            fieldset.part { legend { (speech.word("letter-or-contract")) } (choices(&["cancel", "undo"])) }
+            fieldset.part { legend { (speech.word("letter-or-contract")) } (choices(&ABOUT_CONTRACT)) }
             div.field { label for="text" { (hinted(guest, "letter-own-words")) } textarea #text name="text" maxlength="1000" { (chosen.one("text")) } }
             @if is_direct {
                 p { (identity(speech, &peer)) }
