@@ -256,7 +256,10 @@ impl<'r> Writing<'r> {
         let path = self.record.field(name.clone());
         if let Ok(place) = self.place(name) {
             let present = &self.row.fields[place];
-            if present.source == source && self.is_at(tx, place, &value)? {
+            // The same criteria are new when they are stated for the next customer.
+            let is_restated = name.as_str().ends_with(crate::rights::CONCLUDED)
+                && present.version <= last_about_another(tx, self.record)?;
+            if !is_restated && present.source == source && self.is_at(tx, place, &value)? {
                 return Ok(Written { path, version: present.version, unchanged: true, made_record: false });
             }
         }

@@ -79,6 +79,7 @@ impl Plan {
                     }
                     let Some(mut one) = plan.choose(one, false, paths, keep) else { continue };
                     if is_access {
+                        one.blank_anothers_criteria(tx)?;
                         plan.enclose(holdings::former(tx, peer, &one)?);
                     }
                     one.fields.push((FieldName::id(), Value::text(one.record.id.as_str())));

@@ -69,6 +69,17 @@ impl Holding {
         self.fields.retain(|(name, _)| !concluded.iter().any(|one| one == name.as_str().trim_end_matches(CONCLUDED)));
     }
 
+    /// Blanks criteria from when the record was about another peer. Their field stays, since it marks a conclusion.
+    pub(super) fn blank_anothers_criteria(&mut self, tx: &Tx<'_>) -> Result<(), StoreFault> {
+        for (name, value) in self.fields.iter_mut().filter(|(name, _)| name.as_str().ends_with(CONCLUDED)) {
+            let anothers = record::last_about_another(tx, &self.record)?;
+            if record::present(tx, &self.record.field(name.clone()))?.is_some_and(|one| one.version <= anothers) {
+                *value = Value::text("?");
+            }
+        }
+        Ok(())
+    }
+
     pub(super) fn items(self, pseudonym: Option<Pseudonym>) -> impl Iterator<Item = Item> {
         self.fields.into_iter().map(move |(name, value)| Item { path: self.record.field(name), pseudonym, value })
     }

@@ -139,6 +139,20 @@ fn a_record_that_changed_hands_does_not_show_the_former_customers_values() {
 }
 
 #[test]
+fn a_record_that_changed_hands_shows_only_criteria_that_were_set_since() {
+    let (mut world, alice, shop) = paired(2_291);
+    let bob = world.person_behind_nat("bob");
+    world.pair(shop, bob);
+    world.set_about(shop, "flat/1/risk.concluded", "#his debts", "bob");
+    world.set_about(shop, "flat/1/band.concluded", "#size", "bob");
+    world.set_about(shop, "flat/1/risk", "#low", "alice");
+    world.set_about(shop, "flat/1/band.concluded", "#size", "alice");
+    let id = ask(&mut world, alice, "shop", Right::Access, &[]);
+    done(&mut world, shop, id);
+    assert_eq!(marks(&world, alice), BTreeSet::from(["#low", "#size"].map(str::to_owned)));
+}
+
+#[test]
 fn a_long_answer_arrives_after_forget_weeks_of_absence_and_an_erasure() {
     let (mut world, alice, shop) = with_an_order(2_202);
     for number in 0..3 {
