@@ -35,6 +35,7 @@ allod_protocol::refusals! {
     NotPaused { id: Text } = "letter-not-paused", Conflict;
     NoExtension { id: Text } = "letter-no-extension", Conflict;
     ForeignExport { } = "letter-foreign-export", Invalid;
+    WouldLeave { } = "letter-would-leave", Invalid;
     OverAllod { id: Text } = "letter-over-allod", Usage;
 }
 

@@ -98,6 +98,21 @@ fn an_answer_is_kept_as_it_came_and_cannot_write_the_persons_own_affairs() {
 }
 
 #[test]
+fn an_answer_adds_nothing_to_a_lent_column() {
+    let world = World::new(Engine::Sled);
+    let (ana, shop, here) = (tenant(&world), world.vendor("shop"), world.place().display());
+    pair(&ana, &shop);
+    ana.does("set transaction/1/amount=5");
+    ana.does("grant shop 'transaction/*/amount' --purpose delivery --yes");
+    fs::write(format!("{here}/rent.csv"), RENT).unwrap();
+    ana.does(&format!("rights request Perrin port --to {here}/letter.txt --yes"));
+    ana.does("rights sent r-");
+    assert_eq!(ana.does(&format!("rights answer r- done --file {here}/rent.csv"))["records"], 0);
+    assert!(ana.items("search JANVIER --kind transaction").is_empty());
+    has(&ana.types("rights show r-").stdout, &["were left out"]);
+}
+
+#[test]
 fn a_strangers_export_cannot_redirect_a_letter() {
     let world = World::new(Engine::Sled);
     let (ana, evil, here) = (tenant(&world), world.person("evil"), world.place().display());

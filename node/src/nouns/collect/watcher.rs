@@ -13,11 +13,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_protocol::{
-    command::{Consent, GrantState, ImportItem, Mode},
-    path::Selector,
-    refusal::Code,
-};
+use allod_protocol::{command::Consent, refusal::Code};
 use tokio::sync::Notify;
 
 use super::{
@@ -33,13 +29,10 @@ use crate::{
     failure::Failure,
     import::{self, Format, Hints, ImportError, Imported, TableMaps, mail::Survey},
     nouns::{
-        companies::{
-            mail::{self, SendersRequest},
-            who,
-        },
+        companies::mail::{self, SendersRequest},
         imports::{
             files::{Content, Found, Opened, last_part},
-            routes::{ImportedJson, Writing, undo_all, whole_id},
+            routes::{ImportedJson, Writing, undo_all, whole_id, would_leave},
         },
     },
 };
@@ -247,7 +240,7 @@ impl Visit<'_> {
         {
             return Ok(None);
         }
-        let dry_run = self.would_leave(&records).await?;
+        let dry_run = would_leave(self.api, &records).await?;
         if let Some(cut) = cut.filter(|_| !dry_run) {
             self.folder.records =
                 self.folder.records.saturating_sub(undo_all(self.api, cut, Consent::Missing).await?.removed);
@@ -260,23 +253,6 @@ impl Visit<'_> {
             import.clone_from(&imported.import);
         }
         Ok((!imported.held_back.is_empty() || dry_run && imported.new + imported.changed > 0).then_some(Why::Lent))
-    }
-
-    /// The engine holds back changes of lent values, but it lets new values into a lent column, and changes behind a paused loan.
-    async fn would_leave(&self, records: &[ImportItem]) -> Result<bool, Failure> {
-        let kinds: HashSet<&str> = records.iter().map(|item| item.record.kind.as_str()).collect();
-        let loans = who::loans(self.api, None).await?;
-        Ok(loans.iter().filter(|loan| loan.mode != Mode::Once).any(|loan| {
-            let mut lent = loan
-                .selectors
-                .iter()
-                .filter(|lent| kinds.contains(lent.kind().as_str()) && !loan.taken_back.contains(lent));
-            match loan.state {
-                GrantState::Active => lent.any(|lent| !matches!(lent, Selector::Field(_))),
-                GrantState::Suspended => lent.next().is_some(),
-                GrantState::Revoked | GrantState::Expired => false,
-            }
-        }))
     }
 
     async fn write_mail(&mut self, survey: Survey) -> Result<(), Failure> {

@@ -11,10 +11,11 @@ use std::collections::{BTreeSet, HashMap};
 use allod_protocol::{
     codec::Coded,
     command::{
-        Answer, BroughtView, Command, Consent, HeldBackView, ImportCounts, ImportItem, ImportPage, ImportSoFar,
-        ImportView, ImportedView,
+        Answer, BroughtView, Command, Consent, GrantState, HeldBackView, ImportCounts, ImportItem, ImportPage,
+        ImportSoFar, ImportView, ImportedView, Mode,
     },
     id::ImportId,
+    path::Selector,
     refusal::Refusal,
     value::Value as Kept,
 };
@@ -39,7 +40,7 @@ use crate::{
     import::{self, Format, Hints, Imported, Place, Reason, Skipped, TableMap, TableMaps},
     json,
     messages::Lang,
-    nouns::records::routes::read_kind,
+    nouns::{companies::who, records::routes::read_kind},
 };
 
 /// Where an import's file stands in the history of a field, before its name.
@@ -236,6 +237,9 @@ async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(f
     if from.is_some() && (format == Format::Allod || records.iter().any(|item| item.record.kind.is_reserved())) {
         return Err(crate::nouns::letters::LetterRefusal::ForeignExport {}.into());
     }
+    if from.is_some() && !yes && would_leave(&api, &records).await? {
+        return Err(crate::nouns::letters::LetterRefusal::WouldLeave {}.into());
+    }
     if !wants_reserved {
         skipped.extend(leave_out_reserved(&mut records));
     }
@@ -259,6 +263,23 @@ fn leave_out_reserved(records: &mut Vec<ImportItem>) -> Vec<Skipped> {
         .into_iter()
         .map(|kind| Skipped { place: Place::List(kind.clone()), reason: Reason::Reserved { kind } })
         .collect()
+}
+
+/// The engine holds back changes of lent values, but it lets new values into a lent column, and changes behind a paused loan.
+pub async fn would_leave(api: &Api, records: &[ImportItem]) -> Result<bool, Failure> {
+    let kinds: BTreeSet<&str> = records.iter().map(|item| item.record.kind.as_str()).collect();
+    let loans = who::loans(api, None).await?;
+    Ok(loans.iter().filter(|loan| loan.mode != Mode::Once).any(|loan| {
+        let mut lent = loan
+            .selectors
+            .iter()
+            .filter(|lent| kinds.contains(lent.kind().as_str()) && !loan.taken_back.contains(lent));
+        match loan.state {
+            GrantState::Active => lent.any(|lent| !matches!(lent, Selector::Field(_))),
+            GrantState::Suspended => lent.next().is_some(),
+            GrantState::Revoked | GrantState::Expired => false,
+        }
+    }))
 }
 
 pub fn whole_id(text: String) -> Result<ImportId, Failure> {

@@ -69,7 +69,7 @@ pub async fn file(
     let url = steps_url(&proceeding.request);
     (step.dry_run, step.found.files) = (true, vec![AnswerFile::default(); files.len()]);
     client.post(&url, json!(step)).await?;
-    let mut filing = Filing { client, proceeding, import: None, found: Found::default() };
+    let mut filing = Filing { client, proceeding, import: None, found: Found::default(), would_leave: false };
     for (name, bytes) in files {
         let (kept, before) = (keep(client, &name, &bytes).await?, filing.found.records);
         if let Some(mut archive) = Archive::open(Cursor::new(bytes.clone()), bytes.len() as u64) {
@@ -84,10 +84,13 @@ pub async fn file(
         } else {
             filing.read(&name, bytes).await?;
         }
-        filing.found.files.push(AnswerFile { name, kept, records: filing.found.records - before });
+        let would_leave = std::mem::take(&mut filing.would_leave);
+        filing.found.files.push(AnswerFile { name, kept, records: filing.found.records - before, would_leave });
     }
     let mut found = filing.found;
-    found.covers.extend((found.records > 0).then(|| "copy".to_owned()));
+    found
+        .covers
+        .extend((found.records > 0 || found.files.iter().any(|file| file.would_leave)).then(|| "copy".to_owned()));
     for list in [&mut found.covers, &mut found.things] {
         list.sort();
         list.dedup();
@@ -102,6 +105,8 @@ struct Filing<'f> {
     /// The files of one answer are one import, and are undone together.
     import: Option<String>,
     found: Found,
+    /// Whether a loan kept records of the present file out.
+    would_leave: bool,
 }
 
 impl Filing<'_> {
@@ -116,7 +121,10 @@ impl Filing<'_> {
         }
         let imported = match imported {
             // A letter or a picture is an answer too. The person is told that no record came of it.
-            Err(ClientError::Answered(error)) if error["code"] == "invalid" => return Ok(()),
+            Err(ClientError::Answered(error)) if error["code"] == "invalid" => {
+                self.would_leave |= error["id"] == "letter-would-leave";
+                return Ok(());
+            }
             other => other?,
         };
         self.import = imported["import"].as_str().map(str::to_owned).or(self.import.take());

@@ -38,6 +38,8 @@ letter-no-extension = The deadline stays. A company gets more time only once, wh
     .try = if it told you in time: allod rights answer { $id } extend --on DATE --ground TEXT
 letter-foreign-export = This file could change your own details or rules, so Allod does not take it from a company.
     .try = allod import FILE --dry-run
+letter-would-leave = Records in this file were left out, since they could reach somebody you lend to. You can bring the file in yourself.
+    .try = allod import FILE --dry-run
 letter-over-allod = This is only for letters, and that request went over Allod.
     .try = allod rights show { $id }
 

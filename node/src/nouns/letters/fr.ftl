@@ -38,6 +38,8 @@ letter-no-extension = La date limite ne change pas. Une entreprise ne peut la re
     .try = si elle l’a fait à temps : allod rights answer { $id } extend --on DATE --ground TEXTE
 letter-foreign-export = Ce fichier pourrait modifier vos coordonnées ou vos règles : Allod ne l’accepte pas d’une entreprise.
     .try = allod import FICHIER --dry-run
+letter-would-leave = Des fiches de ce fichier ont été écartées, car un de vos prêts pourrait les transmettre. Vous pouvez ajouter le fichier vous-même.
+    .try = allod import FICHIER --dry-run
 letter-over-allod = Cela ne vaut que pour les lettres, et cette demande est passée par Allod.
     .try = allod rights show { $id }
 

@@ -130,6 +130,9 @@ pub struct AnswerFile {
     /// The record that holds its bytes; empty if it is too large to keep.
     pub kept: String,
     pub records: u64,
+    /// Records of it were left out, since a loan would have passed them on.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub would_leave: bool,
 }
 
 impl AnswerFile {

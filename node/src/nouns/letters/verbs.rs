@@ -233,7 +233,10 @@ pub fn show(screen: &Screen, view: &LetterJson) -> Done {
         if !step.told.is_empty() {
             more.push(format!("{} {}", screen.word("rights-column-passed"), forms::texts(&step.told)));
         }
-        more.extend(step.found.files.iter().map(|file| screen.text("letter-file", &file.facts())));
+        for file in &step.found.files {
+            more.push(screen.text("letter-file", &file.facts()));
+            more.extend(file.would_leave.then(|| screen.text("letter-would-leave", &Facts::none())));
+        }
         if !step.found.things.is_empty() {
             more.push(screen.text("letter-things", &Facts::none().text("things", step.found.things.join(", "))));
         }
