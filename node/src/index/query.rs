@@ -110,8 +110,14 @@ impl Query {
     /// Some rows of the answer, and whether more follow.
     ///
     /// # Errors
-    /// It is no SQL, does more than read, or takes too much time or memory.
-    pub fn run(mut self, skip: usize, limit: usize, within: Duration) -> rusqlite::Result<(Vec<Json>, bool)> {
+    /// It is no SQL, does more than read, takes too much time or memory, or `must_end` says so.
+    pub fn run(
+        mut self,
+        skip: usize,
+        limit: usize,
+        within: Duration,
+        must_end: impl Fn() -> bool + Send + 'static,
+    ) -> rusqlite::Result<(Vec<Json>, bool)> {
         self.tables.set_limit(Limit::SQLITE_LIMIT_ATTACHED, 0)?;
         self.tables.set_limit(Limit::SQLITE_LIMIT_LENGTH, VALUE_MAX_BYTES)?;
         self.tables.set_limit(Limit::SQLITE_LIMIT_LIKE_PATTERN_LENGTH, PATTERN_MAX_BYTES)?;
@@ -130,7 +136,7 @@ impl Query {
             if looks {
                 next_look = spent + MEMORY_LOOK_EVERY;
             }
-            spent >= within || (looks && resident_bytes() > most)
+            spent >= within || (looks && (must_end() || resident_bytes() > most))
         };
         self.tables.progress_handler(STEPS_PER_LOOK, Some(is_too_much))?;
         let mut statement = self.tables.prepare(&self.sql)?;
@@ -268,13 +274,21 @@ mod tests {
     #[test]
     fn a_query_without_an_end_is_stopped() {
         let sql = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT max(i) FROM n";
-        let error = Index::new().unwrap().query(sql).unwrap().run(0, 1, Duration::ZERO).unwrap_err();
+        let error = Index::new().unwrap().query(sql).unwrap().run(0, 1, Duration::ZERO, || false).unwrap_err();
+        assert_eq!(error.sqlite_error_code(), Some(rusqlite::ErrorCode::OperationInterrupted));
+    }
+
+    #[test]
+    fn a_query_ends_with_the_node() {
+        let sql = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 1000) SELECT max(i) FROM n";
+        let error = Index::new().unwrap().query(sql).unwrap().run(0, 1, Duration::MAX, || true).unwrap_err();
         assert_eq!(error.sqlite_error_code(), Some(rusqlite::ErrorCode::OperationInterrupted));
     }
 
     #[test]
     fn a_query_of_few_slow_steps_is_stopped_too() {
-        let error = |sql: &str, within| Index::new().unwrap().query(sql).unwrap().run(0, 1, within).unwrap_err();
+        let error =
+            |sql: &str, within| Index::new().unwrap().query(sql).unwrap().run(0, 1, within, || false).unwrap_err();
         let few = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 20) SELECT max(i) FROM n";
         assert_eq!(error(few, Duration::ZERO).sqlite_error_code(), Some(rusqlite::ErrorCode::OperationInterrupted));
         assert!(error("SELECT 'a' LIKE hex(zeroblob(200))", Duration::MAX).to_string().contains("too complex"));

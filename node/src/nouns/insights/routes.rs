@@ -56,8 +56,12 @@ async fn run_query(State(api): State<Api>, Body(request): Body<QueryRequest>) ->
     let QueryRequest { sql, limit, after } = request;
     let skip = after.map_or(Ok(0), |after| after.parse()).map_err(|_| bad_parameter("after", "is not a cursor"))?;
     let query = with_index(&api, move |index| index.query(&sql)).await?;
-    let run = tokio::task::spawn_blocking(move || query.run(skip, limit.unwrap_or(usize::MAX), QUERY_WITHIN));
-    let (rows, has_more) = run.await.map_err(|_| unexpected("query"))?.map_err(refusal)?;
+    let stopping = api.stopping();
+    let must_end = move || *stopping.borrow();
+    let run = tokio::task::spawn_blocking(move || query.run(skip, limit.unwrap_or(usize::MAX), QUERY_WITHIN, must_end));
+    let refuse =
+        |error: rusqlite::Error| if *api.stopping().borrow() { NodeRefusal::Stopping {} } else { refusal(error) };
+    let (rows, has_more) = run.await.map_err(|_| unexpected("query"))?.map_err(refuse)?;
     let next = has_more.then(|| (skip + rows.len()).to_string());
     Ok(Json(Items { items: rows.into_iter().map(QueryRowJson).collect(), next }))
 }
