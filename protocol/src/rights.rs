@@ -25,6 +25,7 @@ pub use outcome::{Outcome, Tally};
 pub use parcel::{Fetch, Parcel, Part, Transfer};
 use rows::Slot;
 pub(crate) use rows::note_restore;
+pub(crate) use tasks::needs_letters;
 pub use tasks::{Arrived, List, New, Reply, Show, View};
 
 use crate::{

@@ -112,6 +112,7 @@ pub fn peer(
         state: relationship.state,
         suspended: relationship.state == PeerState::Restored || suspended::any(tx, relationship.id)?,
         knows_newer: relationship.frozen == Some(Freeze::WeAreOlder),
+        needs_letters: confirmed && crate::rights::needs_letters(tx, relationship)?,
         doubts: doubts(relationship, tx.wall()),
         addresses: relationship.their_profile.addresses.clone(),
         concerns: crate::concern::about(tx, relationship)?,

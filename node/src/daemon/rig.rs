@@ -238,6 +238,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         state,
         suspended: state == PeerState::Restored,
         knows_newer: false,
+        needs_letters: false,
         doubts: Vec::new(),
         addresses: Vec::new(),
         last_problem: None,

@@ -184,6 +184,8 @@ pub struct PeerView {
     pub suspended: bool,
     /// It is frozen since this home is an older copy than the peer knows.
     pub knows_newer: bool,
+    /// It is a company that has not said that it reads requests.
+    pub needs_letters: bool,
     /// Doubts about who one of the two sides is, after somebody restored a backup.
     pub doubts: Vec<crate::doubts::DoubtView>,
     pub addresses: Vec<String>,

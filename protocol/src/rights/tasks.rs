@@ -24,9 +24,12 @@ use crate::{
     refusal::Refusal,
     relationship::Relationship,
     secret::StoredKey,
+    store::StoreFault,
     task::Task,
     time::Timestamp,
     tx::{Stop, Tx},
+    vocabulary,
+    wire::{extras::Extras, kind::EntryKind},
 };
 
 /// A request as people see it.
@@ -47,6 +50,12 @@ pub(super) fn view(tx: &Tx<'_>, request: Request) -> Result<View, Stop> {
     let in_doubt = peer.frozen.is_some() || peer.doubts.paused_until.is_some() || is_restored;
     let transfer = Parcel::find(tx, peer.id, request.body.request)?.map(|parcel| parcel.transfer());
     Ok(View { state: request.state_at(tx.wall()), request, peer: peer.petname, in_doubt, transfer })
+}
+
+/// Whether the peer is a company whose program reads no request at all.
+pub(crate) fn needs_letters(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
+    Ok(peer.their_profile.kind == NodeKind::Vendor
+        && !vocabulary::peer_reads(tx, peer.id, (Requested::KIND, 1), &Extras::default())?)
 }
 
 /// Sends a request to a company. A rectification takes our present values of its paths along.

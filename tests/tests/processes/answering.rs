@@ -107,6 +107,7 @@ fn a_company_answers_on_its_page_and_the_person_goes_on_from_there() {
     let id = alice.items("rights").pop().unwrap()["request"].as_str().unwrap().to_owned();
     awaits(&shop, &id, "transfer", "complete");
     assert!(its.get(&format!("/requests/{id}")).contains("Lyon"));
+    assert!(hers.get(&format!("/requests/{id}")).contains("your city"));
     its.post(&format!("/requests/{id}/reply"), "outcome=done&told=Carrier,+Post");
     assert_eq!(awaits(&alice, &id, "state", "answered")["answer"]["passed_to"], json!(["Carrier", "Post"]));
     assert_eq!(shop.get("contact/17/city"), "Lyon");

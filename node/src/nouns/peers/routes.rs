@@ -56,6 +56,9 @@ pub struct PeerJson {
     /// It is frozen since this home is an older copy than the peer knows.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub knows_newer: bool,
+    /// It is a company that has not said that it reads requests.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_letters: bool,
     /// Doubts about who one of the two sides is, after somebody restored a backup.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub doubts: Vec<DoubtJson>,
@@ -127,6 +130,7 @@ impl From<PeerView> for PeerJson {
             mine: PositionJson { seq: peer.mine_seq },
             state: peer.state.as_str().into(),
             knows_newer: peer.knows_newer,
+            needs_letters: peer.needs_letters,
             doubts: peer.doubts.into_iter().map(DoubtJson::from).collect(),
             queued: peer.queued,
             due: peer.due,

@@ -8,7 +8,7 @@ use axum::{
     response::{IntoResponse, Redirect},
     routing::{get, post},
 };
-use maud::html;
+use maud::{Markup, html};
 use serde::Deserialize;
 use serde_json::json;
 
@@ -21,7 +21,9 @@ use crate::{
         companies::places,
         door::Guest,
         frame::{Room, Shown, back, nothing_there},
+        happened::mention_own,
         speech::{Speech, bdi},
+        things::{kind_label, parts},
     },
     time_text::parse_rfc3339,
 };
@@ -98,7 +100,7 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
         div.top {
             h1 { (standing(speech, &request)) }
             p.lead { (speech.word(&request.right.message("right"))) }
-            @if !request.paths.is_empty() { p { (speech.say("rights-only", [("paths", request.paths.join(", ").into())])) } }
+            @if !request.paths.is_empty() { p { (speech.say("rights-only", [("paths", in_words(speech, &request.paths).into())])) } }
         }
         ol.way {
             li { b { (say("page-request-sent")) } (day(&request.asked)) (quoted(&request.text)) }
@@ -127,6 +129,16 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
         }
     };
     Ok(guest.screen(Room::Companies, &speech.text(&request.right.message("right"), []), &content))
+}
+
+/// What the paths of our own request are called.
+fn in_words(speech: &Speech, paths: &[String]) -> Markup {
+    let named = paths.iter().map(|path| match parts(path) {
+        (kind, "" | "*" | "me", "") => bdi(&kind_label(speech, kind)),
+        (kind, id, "") => bdi(&format!("{} ({id})", kind_label(speech, kind))),
+        _ => mention_own(speech, &[path.as_str()]),
+    });
+    speech.list(&named.collect::<Vec<_>>())
 }
 
 async fn withdraw(guest: Guest, Path(id): Path<String>) -> Shown {

@@ -75,6 +75,8 @@ async fn form(guest: &Guest, chosen: &Sent) -> Shown {
     let is_direct = goes_over_allod(&company, chosen);
     let peer =
         if is_direct { guest.get(&Url::new("/v1/peers").part(text(&company["peer"]))).await? } else { Value::Null };
+    let is_too_old = peer["needs_letters"] == true;
+    let is_direct = is_direct && !is_too_old;
     let choices = |rights: &[&str]| {
         html! {
             div.choices {
@@ -98,6 +100,7 @@ async fn form(guest: &Guest, chosen: &Sent) -> Shown {
             }
             fieldset.part { legend { (speech.word("letter-or-contract")) } (choices(&ABOUT_CONTRACT)) }
             div.field { label for="text" { (hinted(guest, "letter-own-words")) } textarea #text name="text" maxlength="1000" { (chosen.one("text")) } }
+            @if is_too_old { p { (speech.say("letter-too-old", [("peer", bdi(who).into())])) } }
             @if is_direct {
                 p { (identity(speech, &peer)) }
                 p { (speech.say("letter-direct", [("peer", bdi(who).into())])) }
