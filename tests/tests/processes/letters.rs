@@ -109,7 +109,7 @@ fn an_answer_adds_nothing_to_a_lent_column() {
     ana.does("rights sent r-");
     assert_eq!(ana.does(&format!("rights answer r- done --file {here}/rent.csv"))["records"], 0);
     assert!(ana.items("search JANVIER --kind transaction").is_empty());
-    has(&ana.types("rights show r-").stdout, &["were left out"]);
+    has(&String::from_utf8_lossy(&ana.types("rights show r-").stdout), &["were left out"]);
 }
 
 #[test]
