@@ -211,9 +211,6 @@ impl<R: Read> ClosedBackup<R> {
     }
 
     /// Opens it, and reads what stands in front of the rows.
-    ///
-    /// # Errors
-    /// [`ReadError`].
     pub fn open(self, phrase: &Phrase) -> Result<OpenBackup<R>, ReadError> {
         let opener = self.header.open(phrase).map_err(|OpenError| ReadError::WrongPhrase)?;
         let mut rows = Rows {

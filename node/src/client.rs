@@ -172,25 +172,16 @@ impl Client {
     }
 
     /// `GET`, and its JSON.
-    ///
-    /// # Errors
-    /// [`ClientError`].
     pub async fn get(&self, url: &Url) -> Result<Value, ClientError> {
         self.call(Method::GET, url, Body::None, ANSWER_DEADLINE).await
     }
 
     /// `POST`, and its JSON.
-    ///
-    /// # Errors
-    /// [`ClientError`].
     pub async fn post(&self, url: &Url, body: Value) -> Result<Value, ClientError> {
         self.call(Method::POST, url, Body::Json(body), ANSWER_DEADLINE).await
     }
 
     /// One request, and its JSON.
-    ///
-    /// # Errors
-    /// [`ClientError`].
     pub async fn call(&self, method: Method, url: &Url, body: Body, deadline: Duration) -> Result<Value, ClientError> {
         let answer = async {
             let response = self.send(method, url, body).await?;
@@ -203,9 +194,6 @@ impl Client {
     }
 
     /// The node's events, from the one after `last` if the node still has it.
-    ///
-    /// # Errors
-    /// [`ClientError`].
     pub async fn watch(&self, last: Option<&str>) -> Result<Events, ClientError> {
         let url = Url::new("/v1/watch");
         let builder = Request::builder().method(Method::GET).header(ACCEPT, "text/event-stream");
@@ -217,9 +205,6 @@ impl Client {
     }
 
     /// A file of the node's, from its first byte.
-    ///
-    /// # Errors
-    /// [`ClientError`].
     pub async fn download(&self, url: &Url) -> Result<Download, ClientError> {
         let opened = timeout(DOWNLOAD_DEADLINE, self.send(Method::GET, url, Body::None)).await;
         let response = accepted(opened.unwrap_or(Err(ClientError::Silent(DOWNLOAD_DEADLINE)))?).await?;

@@ -184,9 +184,6 @@ pub fn record_name(words: &str) -> String {
 }
 
 /// Reads a file.
-///
-/// # Errors
-/// [`ImportError`].
 pub fn read(bytes: &[u8], hints: Hints<'_>) -> Result<Imported, ImportError> {
     if bytes.len() > FILE_MAX_BYTES {
         return Err(ImportError::TooLarge { bytes: bytes.len() });

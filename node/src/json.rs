@@ -47,9 +47,6 @@ fn scalar_to_json(scalar: &Scalar) -> Json {
 }
 
 /// The value of this type that `json` holds.
-///
-/// # Errors
-/// [`ValueError`].
 pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
     let not_a = || ValueError::NotA { expected, text: shown(json) };
     match (expected, json) {
@@ -70,9 +67,6 @@ pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
 }
 
 /// The value of this type that a person typed: lists and maps as JSON, bytes as Base64, the other types in their written form.
-///
-/// # Errors
-/// [`ValueError`].
 pub fn parse_input(expected: Type, text: &str) -> Result<Value, ValueError> {
     match expected {
         Type::List | Type::Map => {

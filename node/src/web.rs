@@ -54,9 +54,6 @@ impl WebError {
 }
 
 /// Fetches `url`. The cap counts the bytes after decompression.
-///
-/// # Errors
-/// [`WebError`].
 pub async fn get(url: &str, max_bytes: u64, within: Duration, reach: Reach) -> Result<Vec<u8>, WebError> {
     let uri: Uri = url.parse().map_err(|_| WebError::NotAllowed)?;
     let fetched = tokio::task::spawn_blocking(move || fetch(uri, max_bytes, within, reach));

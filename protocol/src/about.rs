@@ -68,9 +68,6 @@ pub(crate) fn rule(tx: &Tx<'_>) -> Result<Option<RuleRow>, StoreFault> {
 }
 
 /// Whether this home keeps records about others.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn is_companys(tx: &Tx<'_>) -> Result<bool, StoreFault> {
     if let Some(known) = tx.companys.get() {
         return Ok(*known);
@@ -80,9 +77,6 @@ pub fn is_companys(tx: &Tx<'_>) -> Result<bool, StoreFault> {
 }
 
 /// Whom a record of ours is about.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn whose(tx: &Tx<'_>, record: &RecordPath) -> Result<Whose, StoreFault> {
     if !is_companys(tx)? {
         return Ok(Whose::Ours);
@@ -92,9 +86,6 @@ pub fn whose(tx: &Tx<'_>, record: &RecordPath) -> Result<Whose, StoreFault> {
 }
 
 /// The same as people write it: a peer's name, or `everybody`.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn named(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<String>, StoreFault> {
     Ok(match whose(tx, record)? {
         Whose::Ours | Whose::Nobody => None,
@@ -104,9 +95,6 @@ pub fn named(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<String>, StoreFa
 }
 
 /// A field of a record that is about another peer is lent to nobody else, by whatever name.
-///
-/// # Errors
-/// [`Refusal::AboutAnother`].
 pub fn refuse_another(tx: &Tx<'_>, peer: Option<RelationshipId>, path: &FieldPath) -> Result<(), Stop> {
     match whose(tx, &path.record)? {
         Whose::Peer(about) if Some(about) != peer => {
@@ -148,9 +136,6 @@ fn among(tx: &Tx<'_>, record: &RecordPath, whose: Whose) -> Option<Key> {
 }
 
 /// Notes whom a record is about, and tells nobody.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> Result<(), StoreFault> {
     let before = whose(tx, record)?;
     if before == now || before == Whose::Ours {
@@ -172,9 +157,6 @@ pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> Result<(
 }
 
 /// What was about a peer that is erased is about nobody.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
     for (key, _) in tx.scan_raw(&Key::all_among(peer), None, usize::MAX)? {
         tx.delete(&Key::about(key.sixteen(24)));

@@ -108,9 +108,6 @@ fn count_open(tx: &Tx<'_>, relationship: RelationshipId, direction: AskDirection
 }
 
 /// Asks a peer for fields.
-///
-/// # Errors
-/// [`Stop::Refused`].
 pub fn ask(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -174,9 +171,6 @@ fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static
 }
 
 /// An ask of which our side is the asked, open, by the beginning of its id.
-///
-/// # Errors
-/// [`Stop::Refused`].
 pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != AskDirection::Incoming {
@@ -186,9 +180,6 @@ pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
 }
 
 /// An ask of ours, open, by the beginning of its id.
-///
-/// # Errors
-/// [`Stop::Refused`].
 pub fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != AskDirection::Outgoing {
@@ -206,9 +197,6 @@ fn is_open(ask: Ask) -> Result<Ask, Stop> {
 }
 
 /// Ends an ask without a grant.
-///
-/// # Errors
-/// [`Stop`].
 pub fn end(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -234,9 +222,6 @@ fn ended(end: AskEnd) -> AskState {
 }
 
 /// A grant answers an ask: of ours when it comes in, of theirs when we give it.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn answered_by(tx: &mut Tx<'_>, relationship: &Relationship, ask: AskId, grant: &Grant) -> Result<(), StoreFault> {
     let Some(mut ask) = Ask::find(tx, relationship.id, ask)? else { return Ok(()) };
     if ask.is_ours() != (grant.direction == Direction::Held) || ask.state != AskState::Open {

@@ -57,9 +57,6 @@ pub trait Coded: Serialize + DeserializeOwned {
     }
 
     /// Reads canonical bytes.
-    ///
-    /// # Errors
-    /// [`DecodeError`].
     fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
         if bytes.len() > Self::MAX_BYTES {
             return Err(DecodeError::TooLarge);

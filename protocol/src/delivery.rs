@@ -107,9 +107,6 @@ pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> R
 /// Drops what is under way of fields of one record that were just removed, or may not go any more to those who are `concerned`: whoever does
 /// not have it gets it no more, in whatever mode it was lent. What else those payloads held is due again. Whoever has them already, and did
 /// not say so yet, is told that the fields are gone. Returns the grants that have something to say now, and of whom they are.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn withdraw_removed(
     tx: &mut Tx<'_>,
     grants: &mut [Grant],
@@ -179,18 +176,12 @@ pub struct Followers {
 
 impl Followers {
     /// Those of this step, of which nothing was looked up yet.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
         let none = tx.scan_raw(&Key::table(Table::Followers), None, 1)?.is_empty();
         Ok(Self { none, columns: BTreeMap::new() })
     }
 
     /// Marks a changed field as due for everyone who follows it and is `concerned`. Returns which grants, of whom.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn mark(
         &mut self,
         tx: &mut Tx<'_>,
@@ -216,9 +207,6 @@ impl Followers {
     }
 
     /// Which of those who are `concerned` would be told if a field changed.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn of_field(
         &mut self,
         tx: &Tx<'_>,
@@ -277,9 +265,6 @@ fn followers(tx: &Tx<'_>, selector: &Selector) -> Result<Vec<(GrantId, FollowerR
 }
 
 /// Whether a grant has anything to hand over.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn is_due(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
     Ok(!grant.backfill.is_empty() || !tx.scan_raw(&Key::due_of(grant.id), None, 1)?.is_empty())
 }
@@ -298,9 +283,6 @@ struct Cut {
 }
 
 /// Cuts all that is lent once, in the step that lends it, and notes where its versions are named.
-///
-/// # Errors
-/// [`Stop::Fault`].
 pub fn cut_once(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), Stop> {
     let first = log::own(tx, relationship)?.next;
     while is_due(tx, grant)? {
@@ -338,9 +320,6 @@ fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<
 }
 
 /// Cuts what is due under one grant into one entry, if the grant allows it now. Returns the entry's sequence.
-///
-/// # Errors
-/// [`Stop::Fault`].
 pub fn cut(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<Option<u64>, Stop> {
     let versions = match grant.mode {
         Mode::Once => Some(lent_once(tx, relationship, grant)?),
@@ -431,9 +410,6 @@ fn next_due(tx: &Tx<'_>, grant: &Grant) -> Result<Vec<(Key, DueRow)>, StoreFault
 }
 
 /// Forgets some of what was due under a grant that ended. Returns whether there may be more.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn drop_marks(tx: &mut Tx<'_>, grant: GrantId, most: usize) -> Result<bool, StoreFault> {
     let marks = tx.scan::<DueRow>(&Key::due_of(grant), None, most)?;
     for (key, _) in &marks {
@@ -452,9 +428,6 @@ fn newest(cells: &[CellRef], known: u64) -> u64 {
 }
 
 /// A peer is there, and what lies ready for it leaves: what was lent once while it was away counts as handed over from now on.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn leaves(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
     let log = log::own(tx, relationship)?.log;
     for mut grant in Grant::open_with(tx, relationship.id)? {
@@ -657,9 +630,6 @@ pub(crate) fn pseudonym(relationship: &Relationship, selector: &Selector, record
 }
 
 /// The peer has our entries up to here: their payloads are gone, and what was waiting for them can go on. Returns the grants concerned.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn arrived(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -686,9 +656,6 @@ pub fn arrived(
 }
 
 /// How many fields are due under these grants, at most `most`. A column that is not handed over to its end counts as one more.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn count_due(tx: &Tx<'_>, grants: &[Grant], most: usize) -> Result<u64, StoreFault> {
     let mut count = 0;
     for grant in grants.iter().filter(|grant| grant.is_active(tx.wall())) {

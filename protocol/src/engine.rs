@@ -159,9 +159,6 @@ enum Rotation {
 
 impl Engine {
     /// Opens what is stored: unfinished work is taken up again.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn open(
         view: &dyn View,
         vault: Vault,
@@ -248,9 +245,6 @@ impl Engine {
     }
 
     /// The bytes of a message that goes out now; none if there is nothing to say any more.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn message_bytes(
         &mut self,
         message: Message,

@@ -32,9 +32,6 @@ pub(crate) fn keys_payload(keys: Vec<[u8; 32]>) -> allod_crypto::Zeroizing<Vec<u
 }
 
 /// Sends the newest keys of these selectors.
-///
-/// # Errors
-/// [`Stop`].
 pub(crate) fn send_keys(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -59,9 +56,6 @@ pub(crate) fn send_keys(
 }
 
 /// What a follow or once grant still lends goes under fresh random keys from now on: the next epoch, sent in one entry. Returns the selectors.
-///
-/// # Errors
-/// [`Stop`].
 pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<Vec<u16>, Stop> {
     let places = grant.live_selectors();
     for place in &places {
@@ -79,9 +73,6 @@ pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &m
 }
 
 /// Destroys all keys of one selector.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, place: u16) -> Result<(), StoreFault> {
     for (key, _) in tx.scan_raw(&Key::field_keys_of(grant, place), None, usize::MAX)? {
         tx.delete(&key);

@@ -15,9 +15,6 @@ pub(crate) struct FlightRow {
 impl Coded for FlightRow {}
 
 /// Notes that an entry carries a payload of this grant, until the peer has it.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn note_flight(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -31,9 +28,6 @@ pub fn note_flight(
 }
 
 /// Answers to live reads that their reader did not fetch make room for another one, oldest first: it waits for none of them any more.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn make_room_for_an_answer(
     tx: &mut Tx<'_>,
     relationship: &Relationship,

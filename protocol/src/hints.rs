@@ -44,9 +44,6 @@ pub struct Hints {
 
 impl Hints {
     /// Computes some more tags, and starts over in a new hour. `true` if there is more to do.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn refresh(&mut self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
         let hour = hint::hour(tx.wall());
         if self.hour != Some(hour) {
@@ -87,9 +84,6 @@ impl Hints {
     }
 
     /// Who hinted, if it was one of our peers and there is reason to follow it now.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn heard(&mut self, tx: &Tx<'_>, bytes: &[u8]) -> Result<Option<RelationshipId>, StoreFault> {
         let Some(hint) = hint::decode(bytes, tx.wall()) else { return Ok(None) };
         let Some(id) = self.whose(hint.tag) else { return Ok(None) };
@@ -122,9 +116,6 @@ impl Hints {
     }
 
     /// A hint for a peer that is not connected, if it is time for one: topic and bytes.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn send(&mut self, tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<(u8, Vec<u8>)>, StoreFault> {
         // A hint asks the peer to dial. If it can't, the hint would only show our neighbours the same bytes from the same customer.
         let is_useless = relationship.told_profile.as_ref().is_some_and(|told| told.addresses.is_empty());

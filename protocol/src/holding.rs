@@ -31,9 +31,6 @@ use crate::{
 };
 
 /// A grant comes in.
-///
-/// # Errors
-/// [`Stop`].
 pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<Granted>) -> Result<(), Stop> {
     let body = order.body();
     if body.mode == Mode::Give && relationship.their_profile.kind != NodeKind::Vendor {
@@ -107,9 +104,6 @@ pub(crate) struct Readable(pub(crate) u16);
 impl Coded for Readable {}
 
 /// Fresh keys come in.
-///
-/// # Errors
-/// [`Stop`].
 pub fn keys(tx: &mut Tx<'_>, grant: &mut Grant, order: &Authorized<KeysChanged>) -> Result<(), Stop> {
     let Some(payload) = order.payload() else { return Ok(()) };
     let payload = KeysPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
@@ -135,9 +129,6 @@ pub fn keys(tx: &mut Tx<'_>, grant: &mut Grant, order: &Authorized<KeysChanged>)
 }
 
 /// Cells come in: kept if they open in just the place that we were granted, and are newer than what we hold.
-///
-/// # Errors
-/// [`Stop`].
 pub fn cells(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -233,9 +224,6 @@ pub fn cells(
 }
 
 /// Selectors are taken back: their keys go with this step, their cells with a job that ends in `Purged`.
-///
-/// # Errors
-/// [`Stop`].
 pub fn revoked(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -292,9 +280,6 @@ fn drop_selectors(
 }
 
 /// All keys and cells of a grant that we hold go.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn drop_all(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -321,9 +306,6 @@ pub fn drop_all(
 
 /// The lender states after a restore which selectors of a grant go on. What it does not name ends; of the rest it sends everything again,
 /// under keys of a later epoch, and what is held under older ones goes.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn resumed(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -366,9 +348,6 @@ pub(crate) fn mark_purged(tx: &mut Tx<'_>, grant: &mut Grant) {
 const ENDS_AT_ONCE: usize = 64;
 
 /// A peer's head of this time is relied on: what it lent until then, and our clock held to be over, is over for good.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn confirm_ends(tx: &mut Tx<'_>, relationship: &Relationship, at: Timestamp) -> Result<(), StoreFault> {
     for (key, _) in tx.scan_raw(&Key::overdue_of(relationship.id), None, ENDS_AT_ONCE)? {
         let end = Timestamp::from_millis(key.number(16));

@@ -37,9 +37,6 @@ impl Coded for Incarnation {}
 
 impl Incarnation {
     /// What is kept of a relationship's beginnings; none if its first keys went before that was kept.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn of(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<Self>, StoreFault> {
         if let Some(row) = tx.get(&Key::incarnation(relationship.id))? {
             return Ok(Some(row));
@@ -92,17 +89,11 @@ pub struct FormerLog {
 }
 
 /// Whether this side was put back and has not heard the other since.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn waits(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
     Ok(Incarnation::of(tx, relationship)?.is_some_and(|row| row.waits))
 }
 
 /// Keeps the first routes while they are still known: the first change of keys takes them away.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn keep_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
     if !tx.has(&Key::incarnation(relationship.id))?
         && let Some(row) = Incarnation::of(tx, relationship)?
@@ -113,9 +104,6 @@ pub(crate) fn keep_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) ->
 }
 
 /// Routes of generations below this one lead here no more, except the first one: a side that is put back knows no other.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn forget_routes(tx: &mut Tx<'_>, relationship: &Relationship, below: u32) -> Result<(), StoreFault> {
     let first = Incarnation::of(tx, relationship)?;
     for old in relationship.key_sets.iter().filter(|set| set.generation < below) {
@@ -127,18 +115,12 @@ pub(crate) fn forget_routes(tx: &mut Tx<'_>, relationship: &Relationship, below:
 }
 
 /// The logs of a relationship that ended, oldest first.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn former(tx: &Tx<'_>, relationship: &Relationship) -> Result<Vec<FormerLog>, StoreFault> {
     let row = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?;
     Ok(row.map(|row| row.former).unwrap_or_default())
 }
 
 /// All logs of a relationship, those that ended first: (log, `sent` or `received`).
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn logs(tx: &Tx<'_>, relationship: &Relationship) -> Result<Vec<(LogId, &'static str)>, StoreFault> {
     let word = |sent| if sent { "sent" } else { "received" };
     let former = former(tx, relationship)?;
@@ -149,9 +131,6 @@ pub fn logs(tx: &Tx<'_>, relationship: &Relationship) -> Result<Vec<(LogId, &'st
 }
 
 /// Whether the other side's log is one that follows another.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn is_resumed(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
     let row = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?;
     Ok(row.is_some_and(|row| row.former.iter().any(|former| !former.sent)))

@@ -58,9 +58,6 @@ impl Job {
     }
 
     /// What was just removed from this bucket is to be unreadable in old bytes too.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn reseal(tx: &mut Tx<'_>, bucket: u8) -> Result<(), StoreFault> {
         let mut id = [0; 16];
         id[0] = bucket;
@@ -78,9 +75,6 @@ impl Job {
     }
 
     /// The job whose turn it is after the one of this key. All have theirs: a peer can keep some of them from ever being done.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn next(tx: &Tx<'_>, after: Option<&Key>) -> Result<Option<(Key, Self)>, StoreFault> {
         let all = Key::table(Table::Jobs);
         let mut next = tx.scan::<Self>(&all, after, 1)?;

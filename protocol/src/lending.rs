@@ -128,9 +128,6 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
 }
 
 /// Takes back selectors of one grant: keys destroyed, unsent payloads dropped, the entry appended. All of it is one step.
-///
-/// # Errors
-/// [`Stop`].
 pub fn take_back(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -220,9 +217,6 @@ fn drop_due(tx: &mut Tx<'_>, grant: GrantId) -> Result<(), StoreFault> {
 }
 
 /// What else lends these selectors to the same peer: (grant, selector).
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn still_lent(
     tx: &Tx<'_>,
     relationship: RelationshipId,
@@ -244,9 +238,6 @@ pub fn still_lent(
 }
 
 /// Our grant's time is over: its keys are destroyed, what the peer did not fetch in time stays here, and nothing more follows.
-///
-/// # Errors
-/// [`Stop`].
 pub(crate) fn close_expired(
     tx: &mut Tx<'_>,
     relationship: &Relationship,

@@ -145,9 +145,6 @@ pub fn begin_own(tx: &mut Tx<'_>, relationship: &Relationship) -> StoredKey {
 }
 
 /// The other side's log begins anew.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn begin_theirs(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -162,9 +159,6 @@ pub(crate) fn begin_theirs(
 }
 
 /// Removes both logs of a relationship that was never confirmed: they hold one entry a side at most.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn erase(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
     for log in [relationship.my_log, relationship.their_log].map(|log| relationship.id.scope(log)) {
         for (key, _) in tx.scan_raw(&Key::entries_of(log), None, 64)? {
@@ -179,17 +173,11 @@ pub fn erase(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFa
 }
 
 /// Our own log's row.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn own(tx: &Tx<'_>, relationship: &Relationship) -> Result<OwnLog, StoreFault> {
     tx.get(&Key::own_log(relationship.id))?.ok_or_else(missing)
 }
 
 /// The other side's log's row.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn theirs(tx: &Tx<'_>, relationship: &Relationship) -> Result<TheirLog, StoreFault> {
     tx.get(&Key::their_log(relationship.id))?.ok_or_else(missing)
 }
@@ -296,9 +284,6 @@ fn keep(
 }
 
 /// From the next entry on, our log takes its keys from another chain.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn change_own_chain(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -310,9 +295,6 @@ pub(crate) fn change_own_chain(
 }
 
 /// From the next entry on, the other side's log takes its keys from another chain.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn change_their_chain(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -421,9 +403,6 @@ fn keep_head_proof(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64, second: &
 }
 
 /// The header of an entry that is kept.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn kept_header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> Result<Option<Header>, StoreFault> {
     let Some(stored) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else { return Ok(None) };
     let header = stored.first_chunk::<{ Header::BYTES }>().and_then(Header::from_bytes);
@@ -431,9 +410,6 @@ pub fn kept_header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> Result<Opt
 }
 
 /// One of our entries as it is sent, or one of theirs as it was received.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn wire_entry(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> Result<Option<WireEntry>, StoreFault> {
     let Some(signed) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else { return Ok(None) };
     let body = tx.get_raw(&Key::entry(log, sequence, EntryPart::Body))?.unwrap_or_default();
@@ -446,9 +422,6 @@ pub fn wire_entry(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> Result<Opti
 }
 
 /// An entry's body, opened with its kept key.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn kept(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -477,9 +450,6 @@ pub fn kept_as<T: EntryKind>(
 }
 
 /// Signs where our log stands, and until when that may be relied on.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn sign_head(tx: &Tx<'_>, relationship: &Relationship, until: Timestamp) -> Result<SignedHead, StoreFault> {
     let own = own(tx, relationship)?;
     let head = Head { log: own.log, sequence: own.next - 1, hash: own.last, at: tx.wall(), until };
@@ -547,9 +517,6 @@ pub fn receive_head(tx: &mut Tx<'_>, relationship: &Relationship, signed: &Signe
 }
 
 /// Notes that the peer was heard.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn heard(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
     let mut their = theirs(tx, relationship)?;
     their.last_seen = Some(tx.wall());

@@ -291,9 +291,6 @@ impl Pairings {
     }
 
     /// Waits until a pairing has gone past `seen`, or answers at once.
-    ///
-    /// # Errors
-    /// [`Refusal::NoSuchPairing`].
     pub fn watch(&mut self, tx: &mut Tx<'_>, id: InvitationId, seen: PairingStage, ticket: Ticket) -> Result<(), Stop> {
         let pairing = self.pairings.get_mut(&id).ok_or(Refusal::NoSuchPairing {})?;
         if pairing.stage > seen || matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired) {
@@ -306,9 +303,6 @@ impl Pairings {
     }
 
     /// What our person says after comparing. Returns the relationship that is confirmed on our side, and the link to it.
-    ///
-    /// # Errors
-    /// [`Refusal::NoSuchPairing`].
     pub fn confirmed(
         &mut self,
         tx: &mut Tx<'_>,
@@ -326,9 +320,6 @@ impl Pairings {
     }
 
     /// Our person says that the words differ. Returns what to tell the other side.
-    ///
-    /// # Errors
-    /// [`Refusal::NoSuchPairing`].
     pub fn differs(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<(Link, PairRequest)>, Stop> {
         let pairing = self.pairings.get(&id).ok_or(Refusal::NoSuchPairing {})?;
         if pairing.stage == PairingStage::Paired {
@@ -408,17 +399,11 @@ impl Pairings {
     }
 
     /// What people see of a pairing.
-    ///
-    /// # Errors
-    /// [`Refusal::NoSuchPairing`].
     pub fn view(&self, id: InvitationId) -> Result<PairingView, Stop> {
         Ok(self.pairings.get(&id).ok_or(Refusal::NoSuchPairing {})?.view(id))
     }
 
     /// Ends what took too long, and forgets what ended long ago. Returns when to look again.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn tick(&mut self, tx: &mut Tx<'_>) -> Result<Option<Duration>, StoreFault> {
         let running = tx.now.running;
         let late: Vec<InvitationId> =
@@ -532,9 +517,6 @@ fn take_keys(paired: Paired) -> (KeySchedule, PairedRest) {
 }
 
 /// Erases relationships that nobody confirmed in time, also those of an earlier run.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn erase_unconfirmed(tx: &mut Tx<'_>, row: &Relationship, now: Now) -> Result<bool, StoreFault> {
     let late = row.state == crate::command::PeerState::Pending && row.pending_until <= now.wall;
     if late {

@@ -37,9 +37,6 @@ macro_rules! name {
 
         impl $name {
             /// Reads a name.
-            ///
-            /// # Errors
-            /// [`PathError::Name`].
             pub fn parse(text: &str) -> Result<Self, PathError> {
                 Self::try_from(text.to_owned())
             }
@@ -116,9 +113,6 @@ pub struct RecordId(String);
 
 impl RecordId {
     /// Reads an id; text that is not NFC is brought to it.
-    ///
-    /// # Errors
-    /// [`PathError::Id`].
     pub fn parse(text: &str) -> Result<Self, PathError> {
         // What is ASCII is NFC.
         let text = if text.is_ascii() { text.to_owned() } else { text.nfc().collect() };

@@ -80,9 +80,6 @@ pub fn unadorned(name: &str) -> String {
 }
 
 /// A petname from what a peer calls itself: cleaned, and numbered if it is taken.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn free_petname(tx: &Tx<'_>, wished: &str) -> Result<String, StoreFault> {
     let is_seen = |c: &char| !c.is_control() && !is_unseen(*c);
     let clean: String = unadorned(wished).chars().filter(is_seen).nfc().collect();

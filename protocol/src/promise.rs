@@ -127,9 +127,6 @@ fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> Result<Grant
 /// Whether the payload of one of our entries may leave now. What was taken back is withdrawn in the step that takes it back, so that
 /// finding it here is a broken promise; a grant's end may have come since the step before.
 ///
-/// # Errors
-/// [`StoreFault`].
-///
 /// # Panics
 /// If something would leave that was taken back, or to another peer.
 pub fn may_leave(tx: &Tx<'_>, relationship: &Relationship, sequence: u64) -> Result<bool, StoreFault> {

@@ -219,9 +219,6 @@ pub fn served(
 }
 
 /// The records that a peer lends, with the fields that can be read now.
-///
-/// # Errors
-/// [`Stop`].
 pub fn list(
     tx: &Tx<'_>,
     relationship: &Relationship,

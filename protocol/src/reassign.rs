@@ -17,9 +17,6 @@ use crate::{
 
 /// Records become about others. Who may not have one any more is told that it is gone, as at a removal, and who may have it now gets it. Returns
 /// which grants have something to say, and of whom they are.
-///
-/// # Errors
-/// [`crate::refusal::Refusal::NoRecord`].
 pub(crate) fn records(
     tx: &mut Tx<'_>,
     records: &[(RecordPath, Whose)],
@@ -54,9 +51,6 @@ pub(crate) fn records(
 
 /// A home begins to lend by the rule of its kind. What is lent by a `*` covers something else from then on: it is suspended until our person
 /// has seen what that is, also where the home is older than the rule.
-///
-/// # Errors
-/// [`Stop`].
 pub(crate) fn adopt_rule(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), Stop> {
     let companys = kind == NodeKind::Vendor;
     if rule(tx)?.is_some_and(|rule| rule.companys) != companys {

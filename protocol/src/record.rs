@@ -91,9 +91,6 @@ pub struct Present {
 }
 
 /// The counts of the store.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn counts(tx: &Tx<'_>) -> Result<Counts, StoreFault> {
     Ok(tx.get(&Key::meta("counts"))?.unwrap_or_default())
 }
@@ -164,9 +161,6 @@ pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> Result<Vec<Written>, Stop> {
 }
 
 /// Counts what came to be.
-///
-/// # Errors
-/// [`StoreFault`].
 fn add(tx: &mut Tx<'_>, added: Counts) -> Result<(), StoreFault> {
     if added == Counts::default() {
         return Ok(());
@@ -363,9 +357,6 @@ fn load(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> Result<Value, StoreF
 }
 
 /// A field's present value, if there is one. The built-in field `id` holds the record's id, at the version of the record's first field.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn present(tx: &Tx<'_>, path: &FieldPath) -> Result<Option<Present>, StoreFault> {
     let Some(row) = row_of(tx, &path.record)? else { return Ok(None) };
     present_in(tx, &row, &path.field)
@@ -384,9 +375,6 @@ pub(crate) fn present_in(tx: &Tx<'_>, row: &RecordRow, field: &FieldName) -> Res
 }
 
 /// A field as it was at one version, unless it was removed since.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn at_version(tx: &Tx<'_>, path: &FieldPath, version: u64) -> Result<Option<Present>, StoreFault> {
     let former = Key::version(tx.record_tag(&path.record), tx.field_tag(&path.field), version);
     match tx.get::<VersionRow>(&former)? {
@@ -446,9 +434,6 @@ fn no_field(row: &RecordRow, path: &FieldPath) -> Refusal {
 }
 
 /// All fields of one record of ours.
-///
-/// # Errors
-/// [`Refusal::NoRecord`].
 pub fn fields(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<FieldView>, Stop> {
     let row = row_of(tx, record)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?;
     let about = about::named(tx, record)?;
@@ -461,9 +446,6 @@ pub fn fields(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<FieldView>, Stop> 
 }
 
 /// A page of our records, of one kind or of all. The cursor is a record's path.
-///
-/// # Errors
-/// [`Stop`].
 pub fn list(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<RecordView>, Stop> {
     let rows = rows(tx, kind, page)?;
     let next = next_cursor(&rows, page);
@@ -472,9 +454,6 @@ pub fn list(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<Rec
 }
 
 /// What `list` shows of one record.
-///
-/// # Errors
-/// [`Refusal::NoRecord`].
 pub fn one(tx: &Tx<'_>, record: &RecordPath) -> Result<RecordView, Stop> {
     let row = row_of(tx, record)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?;
     Ok(record_view(tx, &row)?)
@@ -543,9 +522,6 @@ pub(crate) fn chunk(
 
 /// These fields of the records of a kind that a `*` covers for a peer, each of those that have it, `most` at most. Records without them may be many: all are
 /// looked through, once for all fields, since a peer chooses how many it asks for.
-///
-/// # Errors
-/// [`Stop`].
 pub fn columns(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
@@ -614,9 +590,6 @@ pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> Result<Listing<Fie
 }
 
 /// All that there is of a record, its id too, each with its version.
-///
-/// # Errors
-/// [`Refusal::NoRecord`].
 pub(crate) fn all_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<Removed>, Stop> {
     let row = row_of(tx, record)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?;
     let mut all: Vec<Removed> = row
@@ -708,9 +681,6 @@ fn take_out(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> 
 }
 
 /// The record whose row has this key in the store, if there is one.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn stored_at(tx: &Tx<'_>, key: &[u8]) -> Result<Option<RecordPath>, StoreFault> {
     let Some((front, record)) = key.split_last_chunk() else { return Ok(None) };
     let Some(kind) = front.last_chunk() else { return Ok(None) };
@@ -718,9 +688,6 @@ pub fn stored_at(tx: &Tx<'_>, key: &[u8]) -> Result<Option<RecordPath>, StoreFau
 }
 
 /// A page of whole records with their values.
-///
-/// # Errors
-/// [`Stop`].
 pub fn export(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<ExportedRecord>, Stop> {
     let rows = rows(tx, kind, page)?;
     let next = next_cursor(&rows, page);
@@ -739,9 +706,6 @@ pub fn export(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<E
 }
 
 /// Recounts everything: what [`counts`] should say.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn recount(tx: &Tx<'_>) -> Result<Counts, StoreFault> {
     let mut counts = Counts::default();
     let mut after = None;
@@ -759,9 +723,6 @@ pub fn recount(tx: &Tx<'_>) -> Result<Counts, StoreFault> {
 }
 
 /// The records of a kind that a `*` covers for a peer, after this one. Where no peer is named it is what anybody may have.
-///
-/// # Errors
-/// [`Stop`].
 pub(crate) fn covered(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,

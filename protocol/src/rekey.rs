@@ -48,9 +48,6 @@ pub(crate) enum Progress {
 }
 
 /// Starts a change of keys if it is ours to start and time for it.
-///
-/// # Errors
-/// [`Stop::Fault`].
 pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
     let due = relationship.side == Side::Inviter
         && relationship.state == PeerState::Paired
@@ -137,9 +134,6 @@ fn is_early(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> bool {
 }
 
 /// Replies to a change of keys that came too early, if its time has come.
-///
-/// # Errors
-/// [`Stop::Fault`].
 pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
     let early = relationship.rekey.as_ref().filter(|rekey| matches!(rekey.stage, RekeyStage::Early { .. }));
     let due = early.is_some_and(|rekey| !is_early(tx, relationship, rekey.generation));
@@ -281,9 +275,6 @@ fn take_up(
 
 /// The other side sealed a message under this generation: it holds these keys durably and asks by them, and older ones go. That it answered a
 /// hello is not enough: it takes those of two generations, and may know of the newer one alone that it is to come.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generation: u32) -> Result<(), StoreFault> {
     if relationship.key_sets.iter().all(|set| set.generation >= generation) {
         return Ok(());
@@ -297,9 +288,6 @@ pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generatio
 }
 
 /// Each follow grant of ours begins its next epoch: fresh random keys, sent in one entry a grant.
-///
-/// # Errors
-/// [`Stop::Fault`].
 pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
     for mut grant in Grant::open_with(tx, relationship.id)? {
         let follows = grant.direction == Direction::Given && grant.mode.follows() && grant.is_active(tx.wall());

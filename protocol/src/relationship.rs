@@ -223,9 +223,6 @@ impl Relationship {
     }
 
     /// The key under which we hint: the other side may not have the newest yet.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub(crate) fn key_to_hint(&self, tx: &Tx<'_>) -> Result<allod_crypto::SecretKey, StoreFault> {
         let speaks_newest = self.key_sets.iter().all(|set| set.generation <= self.speaks);
         let former = if speaks_newest { None } else { tx.get::<HintKeyRow>(&Key::former_hint_key(self.id))? };
@@ -233,9 +230,6 @@ impl Relationship {
     }
 
     /// A page of the hint keys of all relationships that are not closed: one each, and two while keys change.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub(crate) fn hint_keys(
         tx: &Tx<'_>,
         after: Option<RelationshipId>,
@@ -255,9 +249,6 @@ impl Relationship {
     }
 
     /// Reads the row of an id, if there is one.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn find(tx: &Tx<'_>, id: RelationshipId) -> Result<Option<Self>, StoreFault> {
         tx.get(&Key::relationship(id))
     }
@@ -313,9 +304,6 @@ impl Relationship {
     }
 
     /// The relationship that a route id leads to.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn routed(tx: &Tx<'_>, route: RouteId) -> Result<Option<Self>, StoreFault> {
         match tx.get::<PeerRef>(&Key::route(route))? {
             Some(PeerRef(id)) => Self::find(tx, id),
@@ -324,9 +312,6 @@ impl Relationship {
     }
 
     /// A page of all relationships.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn page(tx: &Tx<'_>, after: Option<RelationshipId>, limit: usize) -> Result<Vec<Self>, StoreFault> {
         let after = after.map(Self::key_of);
         let rows = tx.scan(&Key::table(Table::Relationships), after.as_ref(), limit)?;
@@ -338,9 +323,6 @@ impl Relationship {
     }
 
     /// All relationships. For listings that a person asked for; nothing on the way of an entry calls it.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
         Self::page(tx, None, usize::MAX)
     }

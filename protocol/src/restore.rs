@@ -92,9 +92,6 @@ fn may_begin_anew(relationship: &Relationship) -> bool {
 }
 
 /// The keys of a hello of ours. A side that was put back has no others than the first; one that is `refused` tries them too.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn keys_to_ask(tx: &Tx<'_>, relationship: &Relationship, refused: bool) -> Result<KeySet, StoreFault> {
     let may = may_begin_anew(relationship);
     let incarnation = Incarnation::of(tx, relationship)?.filter(|row| may && (row.waits || refused));
@@ -103,9 +100,6 @@ pub fn keys_to_ask(tx: &Tx<'_>, relationship: &Relationship, refused: bool) -> R
 
 /// The keys under which a hello is answered: of a generation that is held, and after a restore only the first, until the other side was
 /// heard.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn keys_to_answer(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> Result<Option<KeySet>, StoreFault> {
     let incarnation = Incarnation::of(tx, relationship)?;
     if generation == RESTORE_GENERATION {
@@ -119,9 +113,6 @@ pub fn keys_to_answer(tx: &Tx<'_>, relationship: &Relationship, generation: u32)
 }
 
 /// Makes a step of what a home that was put back has to do before anybody is heard: a page of relationships, and where the next begins.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn begin(
     view: &dyn View,
     vault: &allod_crypto::Vault,
@@ -277,9 +268,6 @@ fn take_keys(
 
 /// Where our log's chain began is forgotten once the other side knows it: it acknowledged the log's first entry, or called us under the keys
 /// that came of it.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn arrived(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
     if let Some(mut row) = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?
         && row.offer.is_some()

@@ -544,9 +544,6 @@ impl Sessions {
     }
 
     /// Puts a message together from what is durable: heads, how far we have theirs, and what they lack.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn message(
         &mut self,
         tx: &mut Tx<'_>,

@@ -32,9 +32,6 @@ fn key(grant: &Grant) -> Key {
 }
 
 /// Suspends whatever is lent by a `*`.
-///
-/// # Errors
-/// [`Stop`].
 pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), Stop> {
     for mut grant in Grant::all_open(tx)? {
         let places = grant.live_selectors();
@@ -55,17 +52,11 @@ pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), Stop> {
 }
 
 /// Whether any grant to a peer waits for our person.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn any(tx: &Tx<'_>, peer: RelationshipId) -> Result<bool, StoreFault> {
     Ok(!tx.scan_raw(&Key::all_suspended(peer), None, 1)?.is_empty())
 }
 
 /// Whether a grant waits for our person.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn is(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
     let in_time = grant.not_after.is_none_or(|end| tx.wall() < end);
     Ok(in_time && matches!(grant.ended, Some(Ended::Revoked { .. })) && tx.has(&key(grant))?)
@@ -73,9 +64,6 @@ pub(crate) fn is(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
 
 /// What is to be lent anew to a peer, now that our person said so: it is suspended no more. What ended meanwhile, or may not go to that peer by
 /// its own name, is left out.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn go_on(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<Vec<Terms>, StoreFault> {
     let mut going = Vec::new();
     for (key, SuspendedRow(selectors)) in tx.scan::<SuspendedRow>(&Key::all_suspended(peer), None, usize::MAX)? {
@@ -109,9 +97,6 @@ pub(crate) fn go_on(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<Vec<Terms>,
 }
 
 /// Our person takes back what is suspended, all of it or what is `wanted`: it goes on no more.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn end(
     tx: &mut Tx<'_>,
     grant: &Grant,
@@ -132,9 +117,6 @@ pub(crate) fn end(
 }
 
 /// The relationship is over, and so is what waits in it.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
     for (key, _) in tx.scan_raw(&Key::all_suspended(peer), None, usize::MAX)? {
         tx.delete(&key);

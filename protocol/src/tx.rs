@@ -289,17 +289,11 @@ impl<'a> Tx<'a> {
     }
 
     /// Reads a row that is stored as it is: entries and cells, which are sealed already.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn get_raw(&self, key: &Key) -> Result<Option<Vec<u8>>, StoreFault> {
         Overlay::new(self.view, &self.batch).get(key.as_bytes())
     }
 
     /// Whether there is a row.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn has(&self, key: &Key) -> Result<bool, StoreFault> {
         Ok(self.get_raw(key)?.is_some())
     }
@@ -331,9 +325,6 @@ impl<'a> Tx<'a> {
     }
 
     /// Rows under a prefix, opened, in key order.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn scan<T: Coded>(&self, prefix: &Key, after: Option<&Key>, limit: usize) -> Result<Vec<(Key, T)>, StoreFault> {
         self.scan_raw(prefix, after, limit)?
             .into_iter()
@@ -342,9 +333,6 @@ impl<'a> Tx<'a> {
     }
 
     /// Rows under a prefix as they are stored.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn scan_raw(&self, prefix: &Key, after: Option<&Key>, limit: usize) -> Result<Vec<(Key, Vec<u8>)>, StoreFault> {
         let rows = Overlay::new(self.view, &self.batch).scan(prefix.as_bytes(), after.map(Key::as_bytes), limit)?;
         Ok(rows.into_iter().map(|(key, stored)| (Key::from_stored(key), stored)).collect())
@@ -355,9 +343,6 @@ impl<'a> Tx<'a> {
     }
 
     /// Seals a row again under its bucket's newest key, whatever it holds; `false` if it is under it already.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn reseal(&mut self, key: &Key, stored: &[u8]) -> Result<bool, StoreFault> {
         let bucket = self.vault.bucket(key.bucket());
         let (generation, plain) = open_row(self.vault, key.as_bytes(), stored)?;

@@ -87,9 +87,6 @@ impl Uses {
     }
 
     /// Writes what gathered in memory. Returns the relationships concerned.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn write(&mut self, tx: &mut Tx<'_>) -> Result<Vec<RelationshipId>, StoreFault> {
         let mut concerned = Vec::new();
         // In order of key: what is written depends on nothing that is drawn at each start.
@@ -123,9 +120,6 @@ impl Uses {
 }
 
 /// Reports what was counted under the grants of one peer, in one entry.
-///
-/// # Errors
-/// [`Stop`].
 pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
     let mut lines = Vec::new();
     for (key, count) in tx.scan::<Count>(&Key::uses_of(relationship.id), None, SELECTORS_MAX)? {
@@ -175,9 +169,6 @@ fn keep(
 }
 
 /// A live read was answered with a value, in this entry of ours: nobody has to report it.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn answered(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -213,9 +204,6 @@ fn unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<Unusual> {
 }
 
 /// Reports with a peer, of one grant or of all, oldest first.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Result<Vec<UsedView>, StoreFault> {
     let mut views = Vec::new();
     let reports = tx.scan::<Report>(&Key::use_reports_of(relationship.id), None, usize::MAX)?;

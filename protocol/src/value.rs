@@ -399,9 +399,6 @@ impl Scalar {
     }
 
     /// Reads the written form of a type that has one here: bytes, lists and maps have theirs in JSON.
-    ///
-    /// # Errors
-    /// [`ValueError::NotA`].
     pub fn parse(expected: Type, text: &str) -> Result<Self, ValueError> {
         let trimmed = text.trim();
         let parsed = match expected {
@@ -471,17 +468,11 @@ impl Value {
     }
 
     /// Reads the written form of a scalar type. Lists and maps come as JSON, which the door that takes them reads.
-    ///
-    /// # Errors
-    /// [`ValueError`].
     pub fn parse(expected: Type, text: &str) -> Result<Self, ValueError> {
         Self::Scalar(Scalar::parse(expected, text)?).checked()
     }
 
     /// This value, if it is within the limits and in its one canonical form.
-    ///
-    /// # Errors
-    /// [`ValueError`].
     pub fn checked(self) -> Result<Self, ValueError> {
         let fits = match &self {
             Self::Scalar(scalar) => scalar.is_canonical(),

@@ -78,9 +78,6 @@ const LINES: Lines = &[
 ];
 
 /// What a peer looks like now.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn peer(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -197,9 +194,6 @@ impl<'a, 'tx> Peers<'a, 'tx> {
 }
 
 /// Grants that a filter lets through, oldest first.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn grants(
     tx: &Tx<'_>,
     relationship: Option<RelationshipId>,
@@ -224,9 +218,6 @@ fn grant_views(tx: &Tx<'_>, grants: &[Grant]) -> Result<Vec<GrantView>, StoreFau
 
 /// Whoever a field is lent to, or may have it or remember it still, oldest first. Of a peer that said to have dropped it, the last time that
 /// it had it.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn access(tx: &Tx<'_>, path: &FieldPath) -> Result<Vec<GrantView>, StoreFault> {
     let whose = about::whose(tx, &path.record)?;
     let mut all = Vec::new();
@@ -247,17 +238,11 @@ pub fn access(tx: &Tx<'_>, path: &FieldPath) -> Result<Vec<GrantView>, StoreFaul
 }
 
 /// One grant as people see it.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn grant(tx: &Tx<'_>, row: &Grant) -> Result<Option<GrantView>, StoreFault> {
     Peers::new(tx).grant(row)
 }
 
 /// Asks that a direction lets through, oldest first.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn asks(tx: &Tx<'_>, direction: Option<AskDirection>, of: &Page) -> Result<Listing<AskView>, StoreFault> {
     let mut found = Ask::all(tx)?;
     found.sort_by_key(|ask| (ask.at, ask.id));
@@ -273,9 +258,6 @@ pub fn asks(tx: &Tx<'_>, direction: Option<AskDirection>, of: &Page) -> Result<L
 
 /// The exact values that would leave for a peer under these selectors, [`PREVIEW_MAX_VALUES`] at most for each column. Where none is named it is
 /// what anybody would get.
-///
-/// # Errors
-/// [`Stop`].
 pub fn preview(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
@@ -317,9 +299,6 @@ fn column_of<'a>(selector: &'a Selector, of: &Kind) -> Option<&'a FieldName> {
 }
 
 /// All that passed, oldest first.
-///
-/// # Errors
-/// [`Stop`].
 pub fn entries(tx: &Tx<'_>, query: &LogQuery) -> Result<Listing<EntryView>, Stop> {
     let relationships = match &query.peer {
         Some(peer) => vec![Relationship::named(tx, peer)?],
@@ -373,9 +352,6 @@ fn log_entries(
 }
 
 /// The entries of one grant, both ways, oldest first.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn entries_of(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<Vec<EntryView>, StoreFault> {
     let mut views = Vec::new();
     for (log, direction) in incarnation::logs(tx, relationship)? {
@@ -422,9 +398,6 @@ fn entry(
 }
 
 /// How many peers are paired, and which of them know more of this home than it does itself.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn paired(tx: &Tx<'_>) -> Result<(u64, Vec<String>), StoreFault> {
     let (mut paired, mut older_than) = (0, Vec::new());
     for (_, row) in tx.scan::<Relationship>(&Key::table(Table::Relationships), None, usize::MAX)? {
@@ -438,9 +411,6 @@ pub fn paired(tx: &Tx<'_>) -> Result<(u64, Vec<String>), StoreFault> {
 }
 
 /// Whether a grant may have given a field to its borrower. What was lent by a `*` before this home kept to its rule went to whoever had it.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn may_have_gone(tx: &Tx<'_>, whose: Whose, grant: &Grant, path: &FieldPath) -> Result<bool, StoreFault> {
     let selectors = grant.selectors.iter().map(|lent| &lent.selector).filter(|selector| selector.covers(path));
     let mut is_theirs = false;

@@ -43,9 +43,6 @@ fn reseal_rows(tx: &mut Tx<'_>, bucket: u8, mut table: u8, mut after: Option<Vec
 
 impl Job {
     /// Does one step's worth.
-    ///
-    /// # Errors
-    /// [`Stop::Fault`].
     pub fn step(self, tx: &mut Tx<'_>, key: &Key) -> Result<(), Stop> {
         match self {
             Self::Reread { after } => match Backlog::next(tx, after)? {

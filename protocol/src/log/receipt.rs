@@ -27,9 +27,6 @@ pub enum Claim {
 }
 
 /// The signed header of the peer's newest entry that we have. It goes with our `have`.
-///
-/// # Errors
-/// [`StoreFault`].
 pub fn proof(tx: &Tx<'_>, relationship: &Relationship, their: &TheirLog) -> Result<Vec<u8>, StoreFault> {
     let newest = Key::entry(relationship.id.scope(their.log), their.next - 1, EntryPart::Header);
     Ok(tx.get_raw(&newest)?.unwrap_or_default())

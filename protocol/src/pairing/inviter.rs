@@ -82,9 +82,6 @@ impl Pairings {
     }
 
     /// A request on the pairing channel.
-    ///
-    /// # Errors
-    /// [`Stop::Fault`].
     pub fn request(
         &mut self,
         tx: &mut Tx<'_>,
@@ -214,9 +211,6 @@ impl Pairings {
     }
 
     /// All invitations that are known.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn invitations(&self, tx: &Tx<'_>) -> Result<Vec<InvitationView>, StoreFault> {
         let rows = tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)?;
         let view = |(key, row): (Key, InvitationRow)| InvitationView {
@@ -235,9 +229,6 @@ impl Pairings {
     }
 
     /// Closes all open invitations.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn cancel_all(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
         for (key, _) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
             let id = InvitationId::from_bytes(key.sixteen(0));

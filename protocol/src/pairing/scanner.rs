@@ -67,9 +67,6 @@ impl Pairings {
     }
 
     /// The inviter's node is connected: the first message.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> Result<PairingWork, StoreFault> {
         let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(PairingWork::Nothing) };
         match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
@@ -95,9 +92,6 @@ impl Pairings {
     }
 
     /// The answer to a request of ours.
-    ///
-    /// # Errors
-    /// [`Stop::Fault`].
     pub fn answered(
         &mut self,
         tx: &mut Tx<'_>,

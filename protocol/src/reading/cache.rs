@@ -118,9 +118,6 @@ pub struct CachedPeer {
 
 impl ReadCache {
     /// The peer of this name, taken up if there is room. `None` leaves the read to the store.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn peer(&mut self, tx: &Tx<'_>, petname: &str) -> Result<Option<CachedPeer>, StoreFault> {
         if let Some(id) = self.names.get(petname)
             && let Some(peer) = self.peers.get(id)

@@ -95,9 +95,6 @@ pub struct Import {
 
 impl Import {
     /// Nothing is taken in yet. The items of the page are [`Import::take`]n one by one.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn begin(tx: &mut Tx<'_>, page: ImportPage) -> Result<Self, StoreFault> {
         let none = tx.scan_raw(&Key::table(Table::Graves), None, 1)?.is_empty();
         let graves = if none { Graves::None } else { Graves::Some };
@@ -268,9 +265,6 @@ impl Import {
     }
 
     /// Counts what is new and notes what was written, once all records of the step are in.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn finish(self, tx: &mut Tx<'_>) -> Result<Imported, StoreFault> {
         add(tx, self.added)?;
         if let Some(import) = self.import.filter(|_| !self.dry_run) {

@@ -36,9 +36,6 @@ pub struct NewRelationship {
 
 impl Relationship {
     /// Makes the rows of a pending relationship.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn create(tx: &mut Tx<'_>, new: NewRelationship, pending_until: Timestamp) -> Result<Self, StoreFault> {
         let mut mailbox = [0];
         tx.dice.fill_bytes(&mut mailbox);
@@ -93,9 +90,6 @@ impl Relationship {
 
     /// Whether we may be paired with nobody: the other side never showed that it has our `Paired`, and nothing else was said in either log. Its
     /// person can have broken off in the moment in which ours confirmed.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub(crate) fn may_stand_alone(&self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
         let (own, their) = (crate::log::own(tx, self)?, crate::log::theirs(tx, self)?);
         // Logs that began after a restore have others before them.
@@ -104,9 +98,6 @@ impl Relationship {
     }
 
     /// Erases a relationship that was never confirmed, or by our side alone.
-    ///
-    /// # Errors
-    /// [`StoreFault`].
     pub fn erase(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
         if self.state == PeerState::Paired {
             crate::happening::tell(tx, self, "closed", None, tx.wall());

@@ -24,9 +24,6 @@ use crate::{
 };
 
 /// Whether both new logs have their first entries, and the other side's is a statement: nothing else ends the waiting.
-///
-/// # Errors
-/// [`StoreFault`].
 pub(crate) fn has_begun(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
     Ok(stated(tx, relationship)?.is_some() && log::own(tx, relationship)?.next > 1)
 }
@@ -38,9 +35,6 @@ pub(super) fn stated(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<
 
 /// The other side says what it knows to go on. What it does not know any more ends here; what it never heard of, and we lend, it is told
 /// again. Where we are the ones who were put back, nothing is lent until our person says so.
-///
-/// # Errors
-/// [`Stop`].
 pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &Resumed) -> Result<(), Stop> {
     let put_back = relationship.state == PeerState::Restored;
     let begins = log::own(tx, relationship)?.next == 1;
@@ -71,9 +65,6 @@ fn lends(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
 }
 
 /// Our person says that what is lent to a peer goes on: with fresh keys, and all of it is due.
-///
-/// # Errors
-/// [`Stop`].
 pub(crate) fn go_on(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<Vec<Grant>, Stop> {
     relationship.state = PeerState::Paired;
     relationship.save(tx);

@@ -14,9 +14,6 @@ use crate::{
 };
 
 /// Checks logs entry by entry: chain, signatures, hashes, bodies, and where the rows say that they stand.
-///
-/// # Errors
-/// [`Stop`].
 pub fn verify(tx: &Tx<'_>, peer: Option<&str>) -> Result<VerifiedView, Stop> {
     let relationships = match peer {
         Some(peer) => vec![Relationship::named(tx, peer)?],

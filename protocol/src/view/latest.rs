@@ -13,9 +13,6 @@ use crate::{
 const ROUTINE: [&str; 6] = ["log-keys", "log-cells", "log-purged-cells", "log-served", "log-profile", "log-rekey"];
 
 /// The entries of one relationship or of all, newest first, without routine ones.
-///
-/// # Errors
-/// [`Stop`].
 pub fn latest(tx: &Tx<'_>, peer: Option<&str>, mut skip: usize, limit: usize) -> Result<Vec<EntryView>, Stop> {
     let relationships = match peer {
         Some(peer) => vec![Relationship::named(tx, peer)?],

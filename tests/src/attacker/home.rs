@@ -53,9 +53,6 @@ impl std::fmt::Display for HomeError {
 impl std::error::Error for HomeError {}
 
 /// Everything that a home holds: the loot of its live store, and the bytes of all its files.
-///
-/// # Errors
-/// [`HomeError`].
 pub fn loot_home(home: &Path, way: &Way) -> Result<(Loot, Vec<Vec<u8>>), HomeError> {
     let mut files = Vec::new();
     for path in all_files(home)? {

@@ -59,9 +59,6 @@ impl Api {
     }
 
     /// `GET`.
-    ///
-    /// # Errors
-    /// [`Fault`].
     pub fn get(&self, path: &str, query: &[(&str, &str)]) -> Result<Value, Fault> {
         let mut target = path.to_owned();
         for (number, (name, value)) in query.iter().enumerate() {
@@ -72,9 +69,6 @@ impl Api {
     }
 
     /// `POST`.
-    ///
-    /// # Errors
-    /// [`Fault`].
     pub fn post(&self, path: &str, body: &Value) -> Result<Value, Fault> {
         self.call("POST", path, &body.to_string())
     }

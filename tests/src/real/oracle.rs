@@ -314,9 +314,6 @@ fn adopt(path: &str, api: &Api, grants: &mut BTreeMap<String, Grant>) -> Result<
 }
 
 /// The text of a field, of the node's own or lent to it.
-///
-/// # Errors
-/// [`Fault`].
 pub fn read(api: &Api, path: &str, from: Option<&str>) -> Result<Option<String>, Fault> {
     let mut query = vec![("path", path)];
     query.extend(from.map(|from| ("from", from)));

@@ -110,9 +110,6 @@ pub fn step(
 }
 
 /// Writes a field.
-///
-/// # Errors
-/// [`Fault`].
 pub fn set(api: &Api, path: &str, content: Content, oracle: &Mutex<Oracle>) -> Result<(), Fault> {
     let lock = || oracle.lock().unwrap_or_else(PoisonError::into_inner);
     let text = content.text(path).expect("a field is set to a text");
@@ -122,9 +119,6 @@ pub fn set(api: &Api, path: &str, content: Content, oracle: &Mutex<Oracle>) -> R
 }
 
 /// Removes a field.
-///
-/// # Errors
-/// [`Fault`].
 pub fn remove(api: &Api, path: &str, oracle: &Mutex<Oracle>) -> Result<(), Fault> {
     let lock = || oracle.lock().unwrap_or_else(PoisonError::into_inner);
     lock().begin(path, Content::Absent);
@@ -133,9 +127,6 @@ pub fn remove(api: &Api, path: &str, oracle: &Mutex<Oracle>) -> Result<(), Fault
 }
 
 /// Lends a field.
-///
-/// # Errors
-/// [`Fault`].
 pub fn grant(api: &Api, peer: &str, path: &str, oracle: &Mutex<Oracle>) -> Result<String, Fault> {
     let lock = || oracle.lock().unwrap_or_else(PoisonError::into_inner);
     lock().begin_grant(path);
@@ -147,9 +138,6 @@ pub fn grant(api: &Api, peer: &str, path: &str, oracle: &Mutex<Oracle>) -> Resul
 }
 
 /// Takes a grant back.
-///
-/// # Errors
-/// [`Fault`].
 pub fn revoke(api: &Api, grant: &str, oracle: &Mutex<Oracle>) -> Result<(), Fault> {
     let lock = || oracle.lock().unwrap_or_else(PoisonError::into_inner);
     lock().begin_revoke(grant);
