@@ -372,7 +372,10 @@ fn a_delicate_thing_is_not_preselected_and_goes_only_when_it_is_named() {
     pair(&shop, &alice);
     alice.does("set contact/me/name=Ana contact/me/iban=FR76");
     let ask = || {
-        shop.does("ask alice contact/me/name contact/me/iban --purpose delivery")["ask"].as_str().unwrap().to_owned()
+        let asked = shop.does("ask alice contact/me/name contact/me/iban --purpose delivery");
+        let id = asked["ask"].as_str().unwrap().to_owned();
+        allod_tests::process::until("the ask arrives", 60, || alice.tries(&format!("asks show {id}")).is_ok());
+        id
     };
     let (door, first) = (Door::of(&alice), ask());
     let page = door.get(&door.host, &format!("/asks/{first}"), &door.enter().0);
