@@ -58,14 +58,14 @@ pub struct BackupSealer {
 
 impl BackupSealer {
     /// Begins one; the bytes are its header.
-    pub fn begin(key: SecretKey, dice: &mut dyn CryptoRng) -> (BackupSealer, Vec<u8>) {
+    pub fn begin(key: SecretKey, rng: &mut dyn CryptoRng) -> (BackupSealer, Vec<u8>) {
         let mut id = [0; 16];
-        dice.fill_bytes(&mut id);
+        rng.fill_bytes(&mut id);
         let mut header = Vec::with_capacity(BACKUP_HEADER_BYTES);
         header.extend_from_slice(MAGIC);
         header.extend_from_slice(&VERSION.to_le_bytes());
         header.extend_from_slice(&id);
-        header.extend_from_slice(&seal(&key, Domain::Backup, &header_aad(&id), &[], Padding::None, dice));
+        header.extend_from_slice(&seal(&key, Domain::Backup, &header_aad(&id), &[], Padding::None, rng));
         let hash = sha256(&[&header]);
         header.extend_from_slice(&hash);
         (BackupSealer { key, id, next: 0 }, header)
@@ -75,11 +75,11 @@ impl BackupSealer {
     ///
     /// # Panics
     /// If the plaintext is longer than [`BACKUP_PART_MAX_BYTES`].
-    pub fn part(&mut self, plaintext: &[u8], place: PartPlace, dice: &mut dyn CryptoRng) -> Vec<u8> {
+    pub fn part(&mut self, plaintext: &[u8], place: PartPlace, rng: &mut dyn CryptoRng) -> Vec<u8> {
         assert!(plaintext.len() <= BACKUP_PART_MAX_BYTES, "a part of {} bytes", plaintext.len());
         let aad = part_aad(&self.id, self.next, place);
         self.next += 1;
-        let mut part = seal_behind(&[0; 4], &self.key, Domain::Backup, &aad, plaintext, Padding::None, dice);
+        let mut part = seal_behind(&[0; 4], &self.key, Domain::Backup, &aad, plaintext, Padding::None, rng);
         let length = u32::try_from(part.len() - 4).expect("a part is far shorter than 4 GiB");
         part[..4].copy_from_slice(&length.to_le_bytes());
         part
@@ -169,19 +169,19 @@ fn part_aad(id: &[u8; 16], index: u64, place: PartPlace) -> Vec<u8> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::dice::SeededDice;
+    use crate::rng::SeededRng;
 
     fn phrase(seed: u64) -> Phrase {
-        Phrase::random(&mut SeededDice::new(seed))
+        Phrase::random(&mut SeededRng::new(seed))
     }
 
     /// A header, and its parts without their lengths.
     fn made(seed: u64, parts: &[&[u8]]) -> (Vec<u8>, Vec<Vec<u8>>) {
-        let mut dice = SeededDice::new(seed);
-        let (mut sealer, header) = BackupSealer::begin(phrase(1).backup_key(), &mut dice);
+        let mut rng = SeededRng::new(seed);
+        let (mut sealer, header) = BackupSealer::begin(phrase(1).backup_key(), &mut rng);
         let last = parts.len() - 1;
         let parts = parts.iter().enumerate().map(|(index, plaintext)| {
-            let part = sealer.part(plaintext, place(index, last), &mut dice);
+            let part = sealer.part(plaintext, place(index, last), &mut rng);
             let (length, sealed) = part.split_first_chunk::<4>().unwrap();
             assert_eq!(u32::from_le_bytes(*length) as usize, sealed.len());
             sealed.to_vec()

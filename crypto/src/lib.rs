@@ -1,6 +1,6 @@
 //! Every piece of cryptography that Allod does, as functions from bytes to bytes.
 //!
-//! Nothing here touches a file, a clock or a socket, and whoever calls hands in the dice. Two things to read first: [`seal()`]
+//! Nothing here touches a file, a clock or a socket, and whoever calls hands in the random source. Two things to read first: [`seal()`]
 //! and [`open()`], through which everything at rest and in transit passes, and [`SecretKey`], the only way a key is held.
 //! The rest, in the order in which a node meets it: the [`Vault`] and its [`Phrase`], which opens backups too; an [`Invitation`]
 //! and the pairing handshake, which yields a [`RelationshipSecret`] and so a [`KeySchedule`]; a session; the [`ChainValue`] of
@@ -10,8 +10,6 @@
 
 pub mod backup;
 pub mod chain;
-#[cfg(test)]
-mod dice;
 pub mod identity;
 pub mod key;
 pub mod limits;
@@ -19,6 +17,8 @@ mod noise;
 pub mod pairing;
 pub mod phrase;
 pub mod relationship;
+#[cfg(test)]
+mod rng;
 pub mod seal;
 pub mod session;
 pub mod vault;

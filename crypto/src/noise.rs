@@ -1,6 +1,6 @@
-//! How this crate uses `snow`: with our dice, our X25519, and no default that could be forgotten.
+//! How this crate uses `snow`: with our random source, our X25519, and no default that could be forgotten.
 //!
-//! `snow` draws ephemeral keys from a generator of its own choosing; here that is a stream from 32 bytes of the caller's dice,
+//! `snow` draws ephemeral keys from a generator of its own choosing; here that is a stream from 32 bytes of the caller's random source,
 //! mixed with our static key, so that a weak generator alone does not give the ephemeral keys away. X25519 refuses a shared
 //! secret that everybody knows. Hash and cipher come from `ring`.
 
@@ -43,10 +43,10 @@ impl Handshake {
         theirs: Option<&[u8; 32]>,
         psk: &SecretKey,
         prologue: &[u8],
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
     ) -> Result<Handshake, HandshakeError> {
         let private = mine.to_bytes();
-        let seed = ephemeral_seed(&private, dice);
+        let seed = ephemeral_seed(&private, rng);
         Handshake::build(pattern, turn, &private, seed, theirs, psk, prologue)
     }
 
@@ -122,8 +122,8 @@ pub(crate) struct Split {
     pub(crate) hash: [u8; 32],
 }
 
-fn ephemeral_seed(private: &[u8; 32], dice: &mut dyn CryptoRng) -> SecretKey {
-    let fresh = SecretKey::random(dice);
+fn ephemeral_seed(private: &[u8; 32], rng: &mut dyn CryptoRng) -> SecretKey {
+    let fresh = SecretKey::random(rng);
     SecretKey::extract(&[0; 32], &[fresh.expose(), private], &[b"allod/noise-dice/1"])
 }
 
@@ -133,7 +133,7 @@ struct Resolver {
 
 impl CryptoResolver for Resolver {
     fn resolve_rng(&self) -> Option<Box<dyn Random>> {
-        Some(Box::new(SeededDice { seed: self.seed.duplicate(), block: 0 }))
+        Some(Box::new(SeededRng { seed: self.seed.duplicate(), block: 0 }))
     }
 
     fn resolve_dh(&self, choice: &DHChoice) -> Option<Box<dyn Dh>> {
@@ -153,12 +153,12 @@ impl CryptoResolver for Resolver {
 }
 
 /// Block n of the stream is HMAC-SHA256(seed, n).
-struct SeededDice {
+struct SeededRng {
     seed: SecretKey,
     block: u64,
 }
 
-impl Random for SeededDice {
+impl Random for SeededRng {
     fn try_fill_bytes(&mut self, dest: &mut [u8]) -> Result<(), snow::Error> {
         for chunk in dest.chunks_mut(32) {
             let block = Zeroizing::new(hmac32(&self.seed, &[&self.block.to_le_bytes()]));
@@ -252,7 +252,7 @@ mod tests {
     use serde::Deserialize;
 
     use super::*;
-    use crate::dice::{SeededDice as TestDice, StuckDice};
+    use crate::rng::{SeededRng as TestRng, StuckRng};
 
     #[derive(Deserialize)]
     struct Vectors {
@@ -329,20 +329,20 @@ mod tests {
     }
 
     #[test]
-    fn ephemeral_keys_of_two_owners_differ_even_when_their_dice_are_stuck() {
-        let seed = |private| *ephemeral_seed(&[private; 32], &mut StuckDice).expose();
+    fn ephemeral_keys_of_two_owners_differ_even_when_their_rngs_are_stuck() {
+        let seed = |private| *ephemeral_seed(&[private; 32], &mut StuckRng).expose();
         assert_ne!(seed(1), seed(2));
-        let mut dice = TestDice::new(1);
-        assert_ne!(ephemeral_seed(&[1; 32], &mut dice).expose(), ephemeral_seed(&[1; 32], &mut dice).expose());
+        let mut rng = TestRng::new(1);
+        assert_ne!(ephemeral_seed(&[1; 32], &mut rng).expose(), ephemeral_seed(&[1; 32], &mut rng).expose());
     }
 
     #[test]
     fn the_stream_from_a_seed_does_not_repeat() {
-        let mut dice = super::SeededDice { seed: SecretKey::from_bytes([1; 32]), block: 0 };
+        let mut rng = super::SeededRng { seed: SecretKey::from_bytes([1; 32]), block: 0 };
         let mut bytes = [0; 96];
-        dice.try_fill_bytes(&mut bytes).unwrap();
+        rng.try_fill_bytes(&mut bytes).unwrap();
         let mut after = [0; 32];
-        dice.try_fill_bytes(&mut after).unwrap();
+        rng.try_fill_bytes(&mut after).unwrap();
         assert!(bytes.chunks(32).all(|block| block != after));
         assert_ne!(bytes[..32], bytes[32..64]);
     }

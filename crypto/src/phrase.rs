@@ -32,8 +32,8 @@ pub enum PhraseError {
 pub struct Phrase(SecretKey);
 
 impl Phrase {
-    pub(crate) fn random(dice: &mut dyn CryptoRng) -> Phrase {
-        Phrase(SecretKey::random(dice))
+    pub(crate) fn random(rng: &mut dyn CryptoRng) -> Phrase {
+        Phrase(SecretKey::random(rng))
     }
 
     pub(crate) fn from_root(root: &[u8; 32]) -> Phrase {
@@ -99,11 +99,11 @@ impl fmt::Debug for Phrase {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::dice::SeededDice;
+    use crate::rng::SeededRng;
 
     #[test]
     fn a_phrase_reads_back_however_it_was_spaced_and_cased() {
-        let phrase = Phrase::random(&mut SeededDice::new(1));
+        let phrase = Phrase::random(&mut SeededRng::new(1));
         let words = phrase.words();
         for text in [words.join(" "), words.join("\n").to_uppercase(), format!("  {}\t", words.join("   "))] {
             assert_eq!(Phrase::parse(&text).unwrap().root().expose(), phrase.root().expose());
@@ -121,7 +121,7 @@ mod tests {
 
     #[test]
     fn a_text_that_is_no_phrase_is_refused_with_what_is_wrong_with_it() {
-        let words = Phrase::random(&mut SeededDice::new(2)).words();
+        let words = Phrase::random(&mut SeededRng::new(2)).words();
         let refused = |words: &[&str]| Phrase::parse(&words.join(" ")).err();
         assert_eq!(refused(&words[..23]), Some(PhraseError::WordCount { found: 23 }));
         assert_eq!(refused(&[&words[..], &["zoo"]].concat()), Some(PhraseError::WordCount { found: 25 }));
@@ -145,7 +145,7 @@ mod tests {
 
     #[test]
     fn the_keys_of_vault_and_backup_are_two() {
-        let phrase = Phrase::random(&mut SeededDice::new(3));
+        let phrase = Phrase::random(&mut SeededRng::new(3));
         assert_ne!(phrase.backup_key().expose(), phrase.slot_key().expose());
     }
 

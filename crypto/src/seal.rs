@@ -189,9 +189,9 @@ pub fn seal(
     aad: &[u8],
     plaintext: &[u8],
     padding: Padding,
-    dice: &mut dyn CryptoRng,
+    rng: &mut dyn CryptoRng,
 ) -> Vec<u8> {
-    seal_behind(&[], key, domain, aad, plaintext, padding, dice)
+    seal_behind(&[], key, domain, aad, plaintext, padding, rng)
 }
 
 /// The same, behind bytes that are not sealed: they only save their caller a copy.
@@ -205,10 +205,10 @@ pub fn seal_behind(
     aad: &[u8],
     plaintext: &[u8],
     padding: Padding,
-    dice: &mut dyn CryptoRng,
+    rng: &mut dyn CryptoRng,
 ) -> Vec<u8> {
     let aad_hash = sha256(&[aad]);
-    let nonce = hedged_nonce(key, &aad_hash, plaintext, dice);
+    let nonce = hedged_nonce(key, &aad_hash, plaintext, rng);
     let body_bytes = body_length(plaintext.len(), padding);
     let suite = Suite::for_body(body_bytes);
     let (cipher, commitment) = committed_cipher(key, domain, suite, &nonce, &aad_hash);
@@ -387,10 +387,10 @@ impl ChunkPlace {
     }
 }
 
-fn hedged_nonce(key: &SecretKey, aad_hash: &[u8; 32], plaintext: &[u8], dice: &mut dyn CryptoRng) -> [u8; NONCE_BYTES] {
+fn hedged_nonce(key: &SecretKey, aad_hash: &[u8; 32], plaintext: &[u8], rng: &mut dyn CryptoRng) -> [u8; NONCE_BYTES] {
     let hedge_key = key.derive(b"allod/hedge/1");
     let mut fresh = Zeroizing::new([0; 32]);
-    dice.fill_bytes(fresh.as_mut_slice());
+    rng.fill_bytes(fresh.as_mut_slice());
     let plaintext_hash = Zeroizing::new(sha256(&[plaintext]));
     let mac = hmac32(&hedge_key, &[fresh.as_slice(), aad_hash, plaintext_hash.as_slice()]);
     let mut nonce = [0; NONCE_BYTES];

@@ -51,9 +51,9 @@ impl SessionInitiator {
         theirs: &[u8; 32],
         psk: &SecretKey,
         prologue: &[u8],
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
     ) -> Result<(SessionInitiator, Vec<u8>), HandshakeError> {
-        let mut handshake = Handshake::new(PATTERN, Turn::First, mine, Some(theirs), psk, prologue, dice)?;
+        let mut handshake = Handshake::new(PATTERN, Turn::First, mine, Some(theirs), psk, prologue, rng)?;
         let first = handshake.write(&[])?;
         Ok((SessionInitiator(handshake), first))
     }
@@ -81,12 +81,12 @@ pub fn answer(
     prologue: &[u8],
     first: &[u8],
     payload: &[u8],
-    dice: &mut dyn CryptoRng,
+    rng: &mut dyn CryptoRng,
 ) -> Result<(Vec<u8>, SessionKeys), HandshakeError> {
     if first.len() != FIRST_MESSAGE_BYTES || payload.len() > SESSION_PAYLOAD_MAX_BYTES {
         return Err(HandshakeError);
     }
-    let mut handshake = Handshake::new(PATTERN, Turn::Second, mine, Some(theirs), psk, prologue, dice)?;
+    let mut handshake = Handshake::new(PATTERN, Turn::Second, mine, Some(theirs), psk, prologue, rng)?;
     handshake.read(first)?;
     let second = handshake.write(payload)?;
     Ok((second, SessionKeys::new(handshake.finish()?, Turn::Second)))
@@ -116,9 +116,9 @@ impl SessionKeys {
     }
 
     /// Seals what goes out. A request takes a counter that we never used; an answer takes its request's.
-    pub fn seal_message(&self, counter: u64, kind: MessageKind, bytes: &[u8], dice: &mut dyn CryptoRng) -> Vec<u8> {
+    pub fn seal_message(&self, counter: u64, kind: MessageKind, bytes: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
         let aad = self.aad(counter, kind);
-        seal(&self.send, Domain::SessionMessage, &aad, bytes, Padding::Steps, dice)
+        seal(&self.send, Domain::SessionMessage, &aad, bytes, Padding::Steps, rng)
     }
 
     /// Opens what came in as this kind, with this counter.
@@ -205,29 +205,29 @@ impl ReplayWindow {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::dice::{SeededDice, StuckDice};
+    use crate::rng::{SeededRng, StuckRng};
 
     /// Two nodes that paired: their static keys and their psk.
     struct World {
         phone: AgreementIdentity,
         shop: AgreementIdentity,
         psk: SecretKey,
-        dice: SeededDice,
+        rng: SeededRng,
     }
 
     impl World {
         fn seeded(seed: u64) -> World {
-            let mut dice = SeededDice::new(seed);
+            let mut rng = SeededRng::new(seed);
             World {
-                phone: AgreementIdentity::random(&mut dice),
-                shop: AgreementIdentity::random(&mut dice),
-                psk: SecretKey::random(&mut dice),
-                dice,
+                phone: AgreementIdentity::random(&mut rng),
+                shop: AgreementIdentity::random(&mut rng),
+                psk: SecretKey::random(&mut rng),
+                rng,
             }
         }
 
         fn start(&mut self, prologue: &[u8]) -> (SessionInitiator, Vec<u8>) {
-            SessionInitiator::start(&self.phone, &self.shop.public(), &self.psk, prologue, &mut self.dice).unwrap()
+            SessionInitiator::start(&self.phone, &self.shop.public(), &self.psk, prologue, &mut self.rng).unwrap()
         }
 
         fn answer(
@@ -236,7 +236,7 @@ mod tests {
             first: &[u8],
             payload: &[u8],
         ) -> Result<(Vec<u8>, SessionKeys), HandshakeError> {
-            answer(&self.shop, &self.phone.public(), &self.psk, prologue, first, payload, &mut self.dice)
+            answer(&self.shop, &self.phone.public(), &self.psk, prologue, first, payload, &mut self.rng)
         }
 
         fn session(&mut self) -> (SessionKeys, SessionKeys) {
@@ -253,9 +253,9 @@ mod tests {
         let mut world = World::seeded(1);
         let (phone, shop) = world.session();
         assert_eq!(phone.hash(), shop.hash());
-        let mut dice = SeededDice::new(2);
+        let mut rng = SeededRng::new(2);
         for (from, to) in [(&phone, &shop), (&shop, &phone)] {
-            let sealed = from.seal_message(3, MessageKind::Request, b"sync", &mut dice);
+            let sealed = from.seal_message(3, MessageKind::Request, b"sync", &mut rng);
             assert_eq!(to.open_message(3, MessageKind::Request, &sealed).unwrap().as_slice(), b"sync");
             assert_eq!(from.open_message(3, MessageKind::Request, &sealed).err(), Some(OpenError), "no echo");
             assert_eq!(to.open_message(4, MessageKind::Request, &sealed).err(), Some(OpenError), "no other counter");
@@ -266,8 +266,8 @@ mod tests {
     #[test]
     fn a_first_message_carries_nothing() {
         let mut world = World::seeded(5);
-        let (phone, theirs, mut dice) = (&world.phone, world.shop.public(), SeededDice::new(6));
-        let handshake = Handshake::new(PATTERN, Turn::First, phone, Some(&theirs), &world.psk, b"p", &mut dice);
+        let (phone, theirs, mut rng) = (&world.phone, world.shop.public(), SeededRng::new(6));
+        let handshake = Handshake::new(PATTERN, Turn::First, phone, Some(&theirs), &world.psk, b"p", &mut rng);
         let first = handshake.unwrap().write(b"more").unwrap();
         assert!(world.answer(b"p", &first, &[]).is_err());
     }
@@ -291,7 +291,7 @@ mod tests {
         let mut world = World::seeded(3);
         let (phone, _) = world.session();
         let (_, shop) = world.session();
-        let sealed = phone.seal_message(0, MessageKind::Request, b"sync", &mut world.dice);
+        let sealed = phone.seal_message(0, MessageKind::Request, b"sync", &mut world.rng);
         assert_eq!(shop.open_message(0, MessageKind::Request, &sealed).err(), Some(OpenError));
     }
 
@@ -345,7 +345,7 @@ mod tests {
     #[test]
     fn a_static_key_of_small_order_starts_no_session() {
         let mut world = World::seeded(7);
-        let refused = SessionInitiator::start(&world.phone, &[0; 32], &world.psk, b"prologue", &mut world.dice).err();
+        let refused = SessionInitiator::start(&world.phone, &[0; 32], &world.psk, b"prologue", &mut world.rng).err();
         assert_eq!(refused, Some(HandshakeError));
     }
 
@@ -361,10 +361,10 @@ mod tests {
     }
 
     #[test]
-    fn two_sessions_under_stuck_dice_still_seal_no_two_messages_alike() {
+    fn two_sessions_under_a_stuck_rng_still_seal_no_two_messages_alike() {
         let mut world = World::seeded(9);
         let (phone, _) = world.session();
-        let seal = |counter, bytes: &[u8]| phone.seal_message(counter, MessageKind::Request, bytes, &mut StuckDice);
+        let seal = |counter, bytes: &[u8]| phone.seal_message(counter, MessageKind::Request, bytes, &mut StuckRng);
         assert_ne!(seal(1, b"a")[3..27], seal(1, b"b")[3..27]);
         assert_ne!(seal(1, b"a")[3..27], seal(2, b"a")[3..27]);
     }

@@ -83,8 +83,8 @@ pub struct Bucket {
 }
 
 impl Bucket {
-    fn random(dice: &mut dyn CryptoRng) -> Bucket {
-        Bucket { generation: 0, key: SecretKey::random(dice), previous: None }
+    fn random(rng: &mut dyn CryptoRng) -> Bucket {
+        Bucket { generation: 0, key: SecretKey::random(rng), previous: None }
     }
 
     /// How often the key was changed: stored beside each wrapped data key.
@@ -128,27 +128,27 @@ impl Vault {
     ///
     /// # Panics
     /// If the 64 MiB that the passphrase takes are not there.
-    pub fn create(protection: Protection<'_>, dice: &mut dyn CryptoRng) -> (Vault, Phrase) {
-        let phrase = Phrase::random(dice);
-        (Vault::create_with_phrase(protection, &phrase, dice), phrase)
+    pub fn create(protection: Protection<'_>, rng: &mut dyn CryptoRng) -> (Vault, Phrase) {
+        let phrase = Phrase::random(rng);
+        (Vault::create_with_phrase(protection, &phrase, rng), phrase)
     }
 
     /// A vault for a home that is set up again from a backup, with the phrase that its owner has already.
     ///
     /// # Panics
     /// If the 64 MiB that the passphrase takes are not there.
-    pub fn create_with_phrase(protection: Protection<'_>, phrase: &Phrase, dice: &mut dyn CryptoRng) -> Vault {
-        Vault::create_at_cost(protection, phrase, Cost::DEFAULT, dice)
+    pub fn create_with_phrase(protection: Protection<'_>, phrase: &Phrase, rng: &mut dyn CryptoRng) -> Vault {
+        Vault::create_at_cost(protection, phrase, Cost::DEFAULT, rng)
     }
 
-    fn create_at_cost(protection: Protection<'_>, phrase: &Phrase, cost: Cost, dice: &mut dyn CryptoRng) -> Vault {
+    fn create_at_cost(protection: Protection<'_>, phrase: &Phrase, cost: Cost, rng: &mut dyn CryptoRng) -> Vault {
         Vault {
-            vault_key: SecretKey::random(dice),
-            passphrase: new_passphrase(protection, cost, dice),
+            vault_key: SecretKey::random(rng),
+            passphrase: new_passphrase(protection, cost, rng),
             root: Phrase::from_root(phrase.root().expose()),
-            index_key: SecretKey::random(dice),
+            index_key: SecretKey::random(rng),
             store_created: false,
-            buckets: (0..BUCKETS).map(|_| Bucket::random(dice)).collect(),
+            buckets: (0..BUCKETS).map(|_| Bucket::random(rng)).collect(),
             signers: RefCell::default(),
         }
     }
@@ -165,22 +165,22 @@ impl Vault {
     ///
     /// # Panics
     /// If the 64 MiB that the passphrase takes are not there.
-    pub fn set_passphrase(&mut self, protection: Protection<'_>, dice: &mut dyn CryptoRng) {
-        self.passphrase = new_passphrase(protection, Cost::DEFAULT, dice);
-        self.vault_key = SecretKey::random(dice);
+    pub fn set_passphrase(&mut self, protection: Protection<'_>, rng: &mut dyn CryptoRng) {
+        self.passphrase = new_passphrase(protection, Cost::DEFAULT, rng);
+        self.vault_key = SecretKey::random(rng);
     }
 
     /// Draws a new key for the bucket and keeps the old one until [`Vault::finish_rotation`].
     ///
     /// # Errors
     /// [`RotationUnderWay`] if the one before was not finished.
-    pub fn begin_rotation(&mut self, bucket: u8, dice: &mut dyn CryptoRng) -> Result<(), RotationUnderWay> {
+    pub fn begin_rotation(&mut self, bucket: u8, rng: &mut dyn CryptoRng) -> Result<(), RotationUnderWay> {
         let slot = &mut self.buckets[usize::from(bucket)];
         if slot.previous.is_some() {
             return Err(RotationUnderWay { bucket });
         }
         let generation = slot.generation.checked_add(1).expect("nobody removes four billion records");
-        let old = std::mem::replace(&mut slot.key, SecretKey::random(dice));
+        let old = std::mem::replace(&mut slot.key, SecretKey::random(rng));
         slot.previous = Some((slot.generation, old));
         slot.generation = generation;
         Ok(())
@@ -188,9 +188,9 @@ impl Vault {
 
     /// Drops the bucket's old key and draws a new vault key, so that neither an old vault file nor an old row opens by what
     /// the next vault file holds. Doing it twice is harmless.
-    pub fn finish_rotation(&mut self, bucket: u8, dice: &mut dyn CryptoRng) {
+    pub fn finish_rotation(&mut self, bucket: u8, rng: &mut dyn CryptoRng) {
         self.buckets[usize::from(bucket)].previous = None;
-        self.vault_key = SecretKey::random(dice);
+        self.vault_key = SecretKey::random(rng);
     }
 
     /// Notes that a store was made, so that one found missing later is known to be lost and not just new.
@@ -239,7 +239,7 @@ impl Vault {
     }
 
     /// The file to write in place of the old one: new, sync, rename, sync directory.
-    pub fn to_bytes(&self, dice: &mut dyn CryptoRng) -> Zeroizing<Vec<u8>> {
+    pub fn to_bytes(&self, rng: &mut dyn CryptoRng) -> Zeroizing<Vec<u8>> {
         let vault_key = self.vault_key.expose();
         let open_slot = match &self.passphrase {
             None => OpenSlot::Clear(self.vault_key.duplicate()),
@@ -252,12 +252,12 @@ impl Vault {
                     &file::passphrase_slot_aad(passphrase.cost, &passphrase.salt),
                     vault_key,
                     Padding::None,
-                    dice,
+                    rng,
                 ),
             },
         };
         let root_slot =
-            seal(&self.root.slot_key(), Domain::VaultSlot, &file::root_slot_aad(), vault_key, Padding::None, dice);
+            seal(&self.root.slot_key(), Domain::VaultSlot, &file::root_slot_aad(), vault_key, Padding::None, rng);
         let content = Content {
             root: self.root.root(),
             index_key: &self.index_key,
@@ -271,7 +271,7 @@ impl Vault {
             &file::content_aad(self.protection()),
             &content.encode(),
             Padding::None,
-            dice,
+            rng,
         );
         VaultFile { open_slot, root_slot, content }.encode()
     }
@@ -352,12 +352,12 @@ impl fmt::Debug for LockedVault {
     }
 }
 
-fn new_passphrase(protection: Protection<'_>, cost: Cost, dice: &mut dyn CryptoRng) -> Option<PassphraseKey> {
+fn new_passphrase(protection: Protection<'_>, cost: Cost, rng: &mut dyn CryptoRng) -> Option<PassphraseKey> {
     match protection {
         Protection::None => None,
         Protection::Passphrase(passphrase) => {
             let mut salt = [0; 32];
-            dice.fill_bytes(&mut salt);
+            rng.fill_bytes(&mut salt);
             let key = cost.stretch(passphrase, &salt).expect("a machine that runs a node has 64 MiB to spare");
             Some(PassphraseKey { cost, salt, key })
         }

@@ -31,9 +31,9 @@ pub struct BadXWing;
 pub struct XWingSecret(Zeroizing<[u8; 32]>);
 
 impl XWingSecret {
-    pub fn generate(dice: &mut dyn CryptoRng) -> XWingSecret {
+    pub fn generate(rng: &mut dyn CryptoRng) -> XWingSecret {
         let mut seed = Zeroizing::new([0; 32]);
-        dice.fill_bytes(seed.as_mut_slice());
+        rng.fill_bytes(seed.as_mut_slice());
         XWingSecret(seed)
     }
 
@@ -77,10 +77,10 @@ impl fmt::Debug for XWingSecret {
 /// [`BadXWing`] if `public` is not canonical, or if its X25519 half contributes nothing.
 pub fn encapsulate(
     public: &[u8; PUBLIC_BYTES],
-    dice: &mut dyn CryptoRng,
+    rng: &mut dyn CryptoRng,
 ) -> Result<([u8; CIPHERTEXT_BYTES], SecretKey), BadXWing> {
     let key = usable_key(public)?;
-    let (ciphertext, mut shared) = key.encapsulate_with_rng(dice);
+    let (ciphertext, mut shared) = key.encapsulate_with_rng(rng);
     let secret = SecretKey::from_bytes(shared.into());
     shared.as_mut_slice().zeroize();
     Ok((ciphertext.into(), secret))
@@ -104,7 +104,7 @@ mod tests {
     use serde::Deserialize;
 
     use super::*;
-    use crate::dice::{GivenDice, SeededDice};
+    use crate::rng::{GivenRng, SeededRng};
 
     #[derive(Deserialize)]
     struct Vectors {
@@ -126,9 +126,9 @@ mod tests {
         let vectors: Vectors = serde_json::from_str(include_str!("../vectors/xwing.json")).unwrap();
         assert_eq!(vectors.vectors.len(), 3);
         for vector in vectors.vectors {
-            let secret = XWingSecret::generate(&mut GivenDice(unhex(&vector.sk)));
+            let secret = XWingSecret::generate(&mut GivenRng(unhex(&vector.sk)));
             assert_eq!(secret.public().as_slice(), unhex(&vector.pk));
-            let (ciphertext, shared) = encapsulate(&secret.public(), &mut GivenDice(unhex(&vector.eseed))).unwrap();
+            let (ciphertext, shared) = encapsulate(&secret.public(), &mut GivenRng(unhex(&vector.eseed))).unwrap();
             assert_eq!(ciphertext.as_slice(), unhex(&vector.ct));
             assert_eq!(shared.expose().as_slice(), unhex(&vector.ss));
             assert_eq!(secret.decapsulate(&ciphertext).unwrap().expose(), shared.expose());
@@ -137,42 +137,42 @@ mod tests {
 
     #[test]
     fn a_seed_comes_back_from_where_it_was_sealed() {
-        let secret = XWingSecret::generate(&mut SeededDice::new(1));
+        let secret = XWingSecret::generate(&mut SeededRng::new(1));
         assert_eq!(XWingSecret::from_bytes(&secret.to_bytes()).public(), secret.public());
         assert_eq!(format!("{secret:?}"), "XWingSecret(..)");
     }
 
     #[test]
     fn a_changed_ciphertext_or_another_key_yields_another_secret() {
-        let mut dice = SeededDice::new(2);
-        let secret = XWingSecret::generate(&mut dice);
+        let mut rng = SeededRng::new(2);
+        let secret = XWingSecret::generate(&mut rng);
         let seed = secret.to_bytes();
-        let (ciphertext, shared) = encapsulate(&secret.public(), &mut dice).unwrap();
+        let (ciphertext, shared) = encapsulate(&secret.public(), &mut rng).unwrap();
         for byte in (0..CIPHERTEXT_BYTES).step_by(97).chain([1088, CIPHERTEXT_BYTES - 1]) {
             let mut broken = ciphertext;
             broken[byte] ^= 1;
             let other = XWingSecret::from_bytes(&seed).decapsulate(&broken).unwrap();
             assert_ne!(other.expose(), shared.expose(), "byte {byte}");
         }
-        let other = XWingSecret::generate(&mut dice).decapsulate(&ciphertext).unwrap();
+        let other = XWingSecret::generate(&mut rng).decapsulate(&ciphertext).unwrap();
         assert_ne!(other.expose(), shared.expose());
     }
 
     #[test]
     fn halves_that_contribute_nothing_and_keys_that_are_not_canonical_are_refused() {
-        let mut dice = SeededDice::new(3);
-        let secret = XWingSecret::generate(&mut dice);
-        let (mut ciphertext, _) = encapsulate(&secret.public(), &mut dice).unwrap();
+        let mut rng = SeededRng::new(3);
+        let secret = XWingSecret::generate(&mut rng);
+        let (mut ciphertext, _) = encapsulate(&secret.public(), &mut rng).unwrap();
 
         let mut public = secret.public();
         public[PUBLIC_BYTES - AGREEMENT_BYTES..].fill(0);
-        assert_eq!(encapsulate(&public, &mut dice).err(), Some(BadXWing));
+        assert_eq!(encapsulate(&public, &mut rng).err(), Some(BadXWing));
         assert!(!is_usable(&public) && is_usable(&secret.public()));
 
         // A coefficient of 4095 is not below ML-KEM's modulus of 3329.
         let mut public = secret.public();
         public[..2].fill(0xff);
-        assert_eq!(encapsulate(&public, &mut dice).err(), Some(BadXWing));
+        assert_eq!(encapsulate(&public, &mut rng).err(), Some(BadXWing));
 
         ciphertext[CIPHERTEXT_BYTES - AGREEMENT_BYTES..].fill(0);
         assert_eq!(secret.decapsulate(&ciphertext).err(), Some(BadXWing));

@@ -102,10 +102,10 @@ fn words_that_were_read_leave_nothing_behind() {
 
 #[test]
 fn an_invitation_that_was_written_or_read_leaves_nothing_behind() {
-    let mut dice = Counting(0);
-    let hash = BundleSecrets::generate(&mut dice).bundle().hash();
+    let mut rng = Counting(0);
+    let hash = BundleSecrets::generate(&mut rng).bundle().hash();
     let address = DialAddress { host: Host::Ip4([192, 0, 2, 1].into()), transport: Transport::Tcp, port: 4_001 };
-    let invitation = Invitation::new(hash, vec![address], 1_795_000_000, &mut dice).expect("an invitation");
+    let invitation = Invitation::new(hash, vec![address], 1_795_000_000, &mut rng).expect("an invitation");
     let secret = SecretKey::from_bytes(invitation.to_bytes()[1..33].try_into().expect("32 bytes"));
     assert_eq!(left_by(secret.expose(), || invitation.to_bytes()), 0);
     let text = invitation.to_text();
@@ -115,10 +115,10 @@ fn an_invitation_that_was_written_or_read_leaves_nothing_behind() {
 
 #[test]
 fn a_long_value_that_was_sealed_or_opened_leaves_nothing_behind() {
-    let (key, mut dice) = (SecretKey::from_bytes([9; 32]), Counting(0));
+    let (key, mut rng) = (SecretKey::from_bytes([9; 32]), Counting(0));
     let long = b"a scanned letter".repeat(10_000);
     let mut sealed = Vec::new();
-    let left = left_by(&long, || sealed = seal(&key, Domain::Cell, b"place", &long, Padding::Padme, &mut dice));
+    let left = left_by(&long, || sealed = seal(&key, Domain::Cell, b"place", &long, Padding::Padme, &mut rng));
     assert_eq!(left, 0);
     let left =
         left_by(&long, || open(&key, Domain::Cell, b"place", &sealed, Padding::Padme).expect("it was sealed here"));

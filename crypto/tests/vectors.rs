@@ -19,23 +19,23 @@ use rand_core::{TryCryptoRng, TryRng, utils};
 use serde_json::{Value, json};
 
 /// Dice that hand out given bytes and end, or go on with SHA256(seed ‖ n).
-struct Dice {
+struct TestRng {
     bytes: Vec<u8>,
     seed: u8,
     block: u64,
 }
 
-impl Dice {
-    fn given(bytes: &[u8]) -> Dice {
-        Dice { bytes: bytes.to_vec(), seed: 0, block: 0 }
+impl TestRng {
+    fn given(bytes: &[u8]) -> TestRng {
+        TestRng { bytes: bytes.to_vec(), seed: 0, block: 0 }
     }
 
-    fn seeded(seed: u8) -> Dice {
-        Dice { bytes: Vec::new(), seed, block: 0 }
+    fn seeded(seed: u8) -> TestRng {
+        TestRng { bytes: Vec::new(), seed, block: 0 }
     }
 }
 
-impl TryRng for Dice {
+impl TryRng for TestRng {
     type Error = Infallible;
 
     fn try_next_u32(&mut self) -> Result<u32, Infallible> {
@@ -58,7 +58,7 @@ impl TryRng for Dice {
     }
 }
 
-impl TryCryptoRng for Dice {}
+impl TryCryptoRng for TestRng {}
 
 #[test]
 fn sealing_keeps_to_its_vectors() {
@@ -78,13 +78,13 @@ fn sealing_keeps_to_its_vectors() {
     ];
     let mut vectors = Vec::new();
     for (number, (name, domain, aad, plaintext, padding)) in (1_u8..).zip(&cases) {
-        let (key, dice) = (sha256(&[b"vector key", &[number]]), sha256(&[b"vector dice", &[number]]));
-        let sealed = seal(&SecretKey::from_bytes(key), *domain, aad, plaintext, *padding, &mut Dice::given(&dice));
+        let (key, rng) = (sha256(&[b"vector key", &[number]]), sha256(&[b"vector dice", &[number]]));
+        let sealed = seal(&SecretKey::from_bytes(key), *domain, aad, plaintext, *padding, &mut TestRng::given(&rng));
         let opened = open(&SecretKey::from_bytes(key), *domain, aad, &sealed, *padding).unwrap();
         assert_eq!(*opened, *plaintext, "{name}");
         let mut vector = json!({
             "name": name, "key": hex(&key), "domain": domain.as_str(), "aad": hex(aad), "padding": named(*padding),
-            "dice": hex(&dice), "plaintext_length": plaintext.len(),
+            "dice": hex(&rng), "plaintext_length": plaintext.len(),
         });
         let fields = vector.as_object_mut().unwrap();
         if plaintext.len() <= 300 {
@@ -104,7 +104,7 @@ fn sealing_keeps_to_its_vectors() {
         &place,
         text,
         Padding::Padme,
-        &mut Dice::given(&sha256(&[b"vector dice", &[2]])),
+        &mut TestRng::given(&sha256(&[b"vector dice", &[2]])),
     );
     let mut refused = Vec::new();
     let mut refuse = |name: &str, key: [u8; 32], domain: Domain, aad: &[u8], sealed: &[u8]| {
@@ -151,7 +151,14 @@ fn sealing_keeps_to_its_vectors() {
         let mut plaintext = vec![0; body];
         plaintext[..4].copy_from_slice(&length.to_le_bytes());
         mark.into_iter().for_each(|place| plaintext[place] = 1);
-        seal(&SecretKey::from_bytes(key), Domain::Cell, &place, &plaintext, Padding::None, &mut Dice::given(&[9; 32]))
+        seal(
+            &SecretKey::from_bytes(key),
+            Domain::Cell,
+            &place,
+            &plaintext,
+            Padding::None,
+            &mut TestRng::given(&[9; 32]),
+        )
     };
     refuse("length beyond the body", key, Domain::Cell, &place, &padded(253, 256, None));
     refuse("body below the least size", key, Domain::Cell, &place, &padded(3, 255, None));
@@ -179,7 +186,7 @@ fn invitations_keep_to_their_vectors() {
     let dns = DialAddress { host: Host::Dns("node.example.org".into()), transport: Transport::Tcp, port: 443 };
     let made = |addresses: Vec<DialAddress>| {
         let secret = sha256(&[b"vector secret"]);
-        Invitation::new(sha256(&[b"vector bundle"]), addresses, 1_795_000_000, &mut Dice::given(&secret)).unwrap()
+        Invitation::new(sha256(&[b"vector bundle"]), addresses, 1_795_000_000, &mut TestRng::given(&secret)).unwrap()
     };
     let mut vectors = Vec::new();
     for (name, addresses) in
@@ -315,21 +322,21 @@ fn chains_and_schedules_keep_to_their_vectors() {
 
 #[test]
 fn a_pairing_keeps_to_its_vector() {
-    let mut dice = Dice::seeded(1);
-    let inviter = BundleSecrets::generate(&mut dice);
-    let scanner = BundleSecrets::generate(&mut dice);
+    let mut rng = TestRng::seeded(1);
+    let inviter = BundleSecrets::generate(&mut rng);
+    let scanner = BundleSecrets::generate(&mut rng);
     let secret = sha256(&[b"vector secret"]);
     let bundle_hash = inviter.bundle().hash();
-    let invitation = Invitation::new(bundle_hash, vec![], 1_795_000_000, &mut Dice::given(&secret)).unwrap();
+    let invitation = Invitation::new(bundle_hash, vec![], 1_795_000_000, &mut TestRng::given(&secret)).unwrap();
     let secrets = [hex(&inviter.to_bytes()), hex(&scanner.to_bytes())];
     let bundles = [hex(&inviter.bundle().to_bytes()), hex(&scanner.bundle().to_bytes())];
 
-    let waiting = Inviter::begin(&invitation, inviter, &mut Dice::seeded(2)).unwrap();
-    let (scanner, first) = Scanner::start(&invitation, scanner, &mut Dice::seeded(3)).unwrap();
+    let waiting = Inviter::begin(&invitation, inviter, &mut TestRng::seeded(2)).unwrap();
+    let (scanner, first) = Scanner::start(&invitation, scanner, &mut TestRng::seeded(3)).unwrap();
     let (waiting, second) = waiting.on_first(&first).unwrap();
-    let (scanner, third) = scanner.on_second(&second, &mut Dice::seeded(4)).unwrap();
-    let (waiting, fourth) = waiting.on_third(&third, &mut Dice::seeded(5)).unwrap();
-    let (scanner, fifth) = scanner.on_fourth(&fourth, &mut Dice::seeded(6)).unwrap();
+    let (scanner, third) = scanner.on_second(&second, &mut TestRng::seeded(4)).unwrap();
+    let (waiting, fourth) = waiting.on_third(&third, &mut TestRng::seeded(5)).unwrap();
+    let (scanner, fifth) = scanner.on_fourth(&fourth, &mut TestRng::seeded(6)).unwrap();
     let Paired { rs, sas, transcript, .. } = waiting.on_fifth(&fifth).unwrap();
     assert_eq!(scanner.transcript, transcript);
     let keys = schedule(&rs.schedule());
@@ -352,11 +359,11 @@ fn a_pairing_keeps_to_its_vector() {
 
 #[test]
 fn a_vault_of_yesterday_opens_today() {
-    let mut dice = Dice::seeded(7);
-    let (mut vault, phrase) = Vault::create(Protection::Passphrase("pässwörd".as_bytes()), &mut dice);
+    let mut rng = TestRng::seeded(7);
+    let (mut vault, phrase) = Vault::create(Protection::Passphrase("pässwörd".as_bytes()), &mut rng);
     vault.set_store_created();
-    vault.begin_rotation(3, &mut dice).unwrap();
-    let file = vault.to_bytes(&mut dice);
+    vault.begin_rotation(3, &mut rng).unwrap();
+    let file = vault.to_bytes(&mut rng);
     let mut newer = file.to_vec();
     newer[8] = 2;
     let end = newer.len() - 32;
@@ -393,11 +400,11 @@ fn a_vault_of_yesterday_opens_today() {
 #[test]
 fn a_backup_of_yesterday_opens_today() {
     let phrase = Phrase::parse(read("vault.json")["phrase"].as_str().unwrap()).unwrap();
-    let mut dice = Dice::seeded(8);
-    let (mut sealer, mut file) = BackupSealer::begin(phrase.backup_key(), &mut dice);
+    let mut rng = TestRng::seeded(8);
+    let (mut sealer, mut file) = BackupSealer::begin(phrase.backup_key(), &mut rng);
     let plaintexts: [&[u8]; 2] = [&[7; 100], b"the last one"];
-    file.extend(sealer.part(plaintexts[0], PartPlace::Inner, &mut dice));
-    file.extend(sealer.part(plaintexts[1], PartPlace::Last, &mut dice));
+    file.extend(sealer.part(plaintexts[0], PartPlace::Inner, &mut rng));
+    file.extend(sealer.part(plaintexts[1], PartPlace::Last, &mut rng));
     check(
         "backup.json",
         json!({

@@ -71,14 +71,8 @@ impl<W: Write> BackupWriter<W> {
     ///
     /// # Errors
     /// What the writer reports.
-    pub fn begin(
-        mut out: W,
-        key: SecretKey,
-        about: &About,
-        vault: &[u8],
-        dice: &mut dyn CryptoRng,
-    ) -> io::Result<Self> {
-        let (sealer, header) = BackupSealer::begin(key, dice);
+    pub fn begin(mut out: W, key: SecretKey, about: &About, vault: &[u8], rng: &mut dyn CryptoRng) -> io::Result<Self> {
+        let (sealer, header) = BackupSealer::begin(key, rng);
         out.write_all(&header)?;
         // Filled to exactly this size: a buffer that grew would leave what it held behind.
         let part = Zeroizing::new(Vec::with_capacity(BACKUP_PART_MAX_BYTES));
@@ -104,9 +98,9 @@ impl<W: Write> BackupWriter<W> {
         let listen = about.listen.as_deref().unwrap_or_default().join("\n");
         front.extend_from_slice(&length_of(listen.as_bytes(), CONFIG_MAX_BYTES as usize)?);
         front.extend_from_slice(listen.as_bytes());
-        writer.push(&front, dice)?;
-        writer.push(&length_of(vault, VAULT_MAX_BYTES as usize)?, dice)?;
-        writer.push(vault, dice)?;
+        writer.push(&front, rng)?;
+        writer.push(&length_of(vault, VAULT_MAX_BYTES as usize)?, rng)?;
+        writer.push(vault, rng)?;
         Ok(writer)
     }
 
@@ -117,32 +111,32 @@ impl<W: Write> BackupWriter<W> {
     ///
     /// # Panics
     /// If the key is longer than one may be.
-    pub fn row(&mut self, key: &[u8], value: &[u8], dice: &mut dyn CryptoRng) -> io::Result<()> {
+    pub fn row(&mut self, key: &[u8], value: &[u8], rng: &mut dyn CryptoRng) -> io::Result<()> {
         let key_length = u8::try_from(key.len()).expect("keys have 128 bytes at most");
         self.rows += 1;
-        self.push(&[ROW, key_length], dice)?;
-        self.push(key, dice)?;
-        self.push(&length_of(value, BACKUP_VALUE_MAX_BYTES)?, dice)?;
-        self.push(value, dice)
+        self.push(&[ROW, key_length], rng)?;
+        self.push(key, rng)?;
+        self.push(&length_of(value, BACKUP_VALUE_MAX_BYTES)?, rng)?;
+        self.push(value, rng)
     }
 
     /// Ends it, and says how long it became.
     ///
     /// # Errors
     /// What the writer reports.
-    pub fn end(mut self, dice: &mut dyn CryptoRng) -> io::Result<(W, u64)> {
-        self.push(&[END], dice)?;
-        self.push(&self.rows.to_le_bytes(), dice)?;
-        self.seal(PartPlace::Last, dice)?;
+    pub fn end(mut self, rng: &mut dyn CryptoRng) -> io::Result<(W, u64)> {
+        self.push(&[END], rng)?;
+        self.push(&self.rows.to_le_bytes(), rng)?;
+        self.seal(PartPlace::Last, rng)?;
         self.out.flush()?;
         Ok((self.out, self.size_bytes))
     }
 
-    fn push(&mut self, mut bytes: &[u8], dice: &mut dyn CryptoRng) -> io::Result<()> {
+    fn push(&mut self, mut bytes: &[u8], rng: &mut dyn CryptoRng) -> io::Result<()> {
         while !bytes.is_empty() {
             // Only once there is more: the last part is never empty.
             if self.part.len() == BACKUP_PART_MAX_BYTES {
-                self.seal(PartPlace::Inner, dice)?;
+                self.seal(PartPlace::Inner, rng)?;
             }
             let (now, later) = bytes.split_at(bytes.len().min(BACKUP_PART_MAX_BYTES - self.part.len()));
             self.part.extend_from_slice(now);
@@ -151,8 +145,8 @@ impl<W: Write> BackupWriter<W> {
         Ok(())
     }
 
-    fn seal(&mut self, place: PartPlace, dice: &mut dyn CryptoRng) -> io::Result<()> {
-        let sealed = self.sealer.part(&self.part, place, dice);
+    fn seal(&mut self, place: PartPlace, rng: &mut dyn CryptoRng) -> io::Result<()> {
+        let sealed = self.sealer.part(&self.part, place, rng);
         self.part.clear();
         self.size_bytes += sealed.len() as u64;
         self.out.write_all(&sealed)
@@ -390,7 +384,7 @@ mod tests {
     use allod_protocol::limits::ENTRY_MAX_BYTES;
 
     use super::*;
-    use crate::daemon::dice;
+    use crate::daemon::rng;
 
     fn about() -> About {
         About {
@@ -419,11 +413,11 @@ mod tests {
     }
 
     fn made(rows: &[Row]) -> Made {
-        let (vault, phrase) = Vault::create(Protection::None, &mut dice());
-        let dice = &mut dice();
-        let mut writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about(), b"the vault", dice).unwrap();
-        rows.iter().try_for_each(|(key, value)| writer.row(key, value, dice)).unwrap();
-        let (file, size_bytes) = writer.end(dice).unwrap();
+        let (vault, phrase) = Vault::create(Protection::None, &mut rng());
+        let rng = &mut rng();
+        let mut writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about(), b"the vault", rng).unwrap();
+        rows.iter().try_for_each(|(key, value)| writer.row(key, value, rng)).unwrap();
+        let (file, size_bytes) = writer.end(rng).unwrap();
         assert_eq!(file.len() as u64, size_bytes);
         Made { phrase, file }
     }
@@ -459,10 +453,10 @@ mod tests {
     fn each_kind_of_home_comes_back_as_what_it_was() {
         for kind in [KindWord::Person, KindWord::Vendor] {
             let about = About { kind, carry: None, listen: Some(Vec::new()), ..about() };
-            let (vault, phrase) = Vault::create(Protection::None, &mut dice());
-            let dice = &mut dice();
-            let writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about, b"the vault", dice).unwrap();
-            let (file, _) = writer.end(dice).unwrap();
+            let (vault, phrase) = Vault::create(Protection::None, &mut rng());
+            let rng = &mut rng();
+            let writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about, b"the vault", rng).unwrap();
+            let (file, _) = writer.end(rng).unwrap();
             let made = Made { phrase, file };
             assert_eq!(made.read(&made.file).unwrap().0, about);
         }
@@ -470,12 +464,12 @@ mod tests {
 
     #[test]
     fn a_backup_of_a_newer_home_is_known_as_such() {
-        let (vault, phrase) = Vault::create(Protection::None, &mut dice());
-        let dice = &mut dice();
-        let (sealer, out) = BackupSealer::begin(vault.backup_key(), dice);
+        let (vault, phrase) = Vault::create(Protection::None, &mut rng());
+        let rng = &mut rng();
+        let (sealer, out) = BackupSealer::begin(vault.backup_key(), rng);
         let mut writer = BackupWriter { out, sealer, part: Zeroizing::default(), rows: 0, size_bytes: 0 };
-        writer.push(&(VERSION + 1).to_le_bytes(), dice).unwrap();
-        let (file, _) = writer.end(dice).unwrap();
+        writer.push(&(VERSION + 1).to_le_bytes(), rng).unwrap();
+        let (file, _) = writer.end(rng).unwrap();
         let made = Made { phrase, file };
         let refused = made.read(&made.file).unwrap_err();
         assert!(matches!(refused, ReadError::Newer { version } if version == u64::from(VERSION) + 1), "{refused:?}");
@@ -483,9 +477,9 @@ mod tests {
 
     #[test]
     fn what_no_restore_takes_is_not_written() {
-        let (vault, _) = Vault::create(Protection::None, &mut dice());
+        let (vault, _) = Vault::create(Protection::None, &mut rng());
         let begun = |about: &About, vault_bytes: usize| {
-            BackupWriter::begin(Vec::new(), vault.backup_key(), about, &vec![0; vault_bytes], &mut dice()).map(|_| ())
+            BackupWriter::begin(Vec::new(), vault.backup_key(), about, &vec![0; vault_bytes], &mut rng()).map(|_| ())
         };
         let named = |node: usize, name: usize| About { node: "n".repeat(node), name: "n".repeat(name), ..about() };
         let vault_max_bytes = VAULT_MAX_BYTES as usize;
@@ -563,12 +557,12 @@ mod tests {
 
     #[test]
     fn a_value_longer_than_a_store_keeps_is_damaged_and_no_room_is_made_for_it() {
-        let (vault, phrase) = Vault::create(Protection::None, &mut dice());
-        let dice = &mut dice();
-        let mut writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about(), b"the vault", dice).unwrap();
-        writer.push(&[ROW, 1, 7], dice).unwrap();
-        writer.push(&u32::MAX.to_le_bytes(), dice).unwrap();
-        let (file, _) = writer.end(dice).unwrap();
+        let (vault, phrase) = Vault::create(Protection::None, &mut rng());
+        let rng = &mut rng();
+        let mut writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about(), b"the vault", rng).unwrap();
+        writer.push(&[ROW, 1, 7], rng).unwrap();
+        writer.push(&u32::MAX.to_le_bytes(), rng).unwrap();
+        let (file, _) = writer.end(rng).unwrap();
         let made = Made { phrase, file };
         made.is_damaged(&made.file, "four gigabytes");
     }

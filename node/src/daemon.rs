@@ -60,9 +60,9 @@ pub enum Farewell {
     Interrupted,
 }
 
-/// The machine's dice.
+/// The machine's random source.
 #[must_use]
-pub fn dice() -> impl CryptoRng + Send {
+pub fn rng() -> impl CryptoRng + Send {
     // A machine without randomness cannot keep a secret: it stops.
     UnwrapErr(getrandom::SysRng)
 }
@@ -102,7 +102,7 @@ pub(crate) fn start_failure(error: StartError) -> Failure {
         StartError::SecretsWouldBeLogged => NodeRefusal::SecretsWouldBeLogged {}.into(),
         StartError::BadAddress { address } => NodeRefusal::BadListen { address }.into(),
         StartError::PortTaken { address, port } => {
-            let free = network::ports::free(&mut dice());
+            let free = network::ports::free(&mut rng());
             let listen = address.replace(&format!("/{port}"), &format!("/{free}"));
             NodeRefusal::PortTaken { port: port.into(), listen }.into()
         }

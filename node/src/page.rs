@@ -336,6 +336,6 @@ fn router(page: Page) -> Router {
 /// Random letters, as many as 160 bits take.
 fn letters() -> String {
     let mut bytes = [0; 20];
-    daemon::dice().fill_bytes(&mut bytes);
+    daemon::rng().fill_bytes(&mut bytes);
     data_encoding::BASE32_NOPAD.encode(&bytes).to_ascii_lowercase()
 }

@@ -36,7 +36,6 @@ use crate::{
         background::Background,
         bridge::{Bridge, Listening},
         clock::{self, Clock},
-        dice,
         driver::{Driver, Ended},
         engine,
         gate::{Gate, fingerprint},
@@ -48,6 +47,7 @@ use crate::{
         passphrase::Ways,
         premises::Premises,
         ring::Ring,
+        rng,
         room::{Room, Space},
         signals::Signals,
         start_failure, store_failure,
@@ -174,7 +174,7 @@ impl Daemon {
             network: events,
             ring: Arc::clone(&ring),
             clock,
-            dice: Box::new(dice()),
+            rng: Box::new(rng()),
             vault_file: Arc::clone(&vault_file),
             room: Room::new(move || Space::under(&under)),
         };
@@ -411,7 +411,7 @@ fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Pa
     let store = open(vault.store_created())?;
     if !vault.store_created() {
         vault.set_store_created();
-        file.replace(&vault, &mut dice())?;
+        file.replace(&vault, &mut rng())?;
     }
     file.look_after()?;
     Ok(Opened { vault: Some(vault), store, store_is_new: false })

@@ -133,7 +133,7 @@ pub fn ask(
         return Err(Refusal::OnlyCompaniesAccept {}.into());
     }
     let terms = lending.terms.as_ref().map(|name| sets::named(tx, name)).transpose()?;
-    let id = AskId::random(&mut *tx.dice);
+    let id = AskId::random(&mut *tx.rng);
     let mut ask = Ask {
         id,
         shown: id,

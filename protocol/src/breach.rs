@@ -120,7 +120,7 @@ pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> Re
         tx.delete(oldest);
     }
     let (mut id, at) = ([0; 16], tx.wall());
-    tx.dice.fill_bytes(&mut id);
+    tx.rng.fill_bytes(&mut id);
     let breach = Breach { at, since: since.filter(|since| *since <= at), text: text.clone(), touched, is_done: false };
     tx.put(&prefix(peer.id).and(&id), &breach);
     happening::of_case(tx, peer, "breach", shown(id));

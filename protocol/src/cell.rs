@@ -49,7 +49,7 @@ pub(crate) fn seal_cell(
     let content = CellContent { at_s, value: present.value };
     let plain = allod_crypto::Zeroizing::new(content.encode());
     let key = record_key(key, place.record);
-    seal(&key, Domain::Cell, &place.aad(), &plain, padding(place.record), &mut *tx.dice)
+    seal(&key, Domain::Cell, &place.aad(), &plain, padding(place.record), &mut *tx.rng)
 }
 
 /// A cell as it is stored: `version:8 ‖ epoch:4 ‖ received:8 ‖ sealed`, big-endian.

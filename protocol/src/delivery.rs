@@ -610,7 +610,7 @@ impl Cut {
             Some(row) => row.0.key(),
             None => {
                 lent.begin_epoch();
-                let key = SecretKey::random(&mut *tx.dice);
+                let key = SecretKey::random(&mut *tx.rng);
                 tx.put(&Key::field_key(scoped, place, lent.epoch), &FieldKeyRow(StoredKey::keep(&key)));
                 self.fresh_keys.push(place);
                 key

@@ -151,9 +151,9 @@ impl Dialler {
     }
 
     /// This node is somewhere else, or back: what was in the way of its calls may not be any more.
-    pub fn hurry_all(&mut self, running: Duration, dice: &mut dyn CryptoRng) {
+    pub fn hurry_all(&mut self, running: Duration, rng: &mut dyn CryptoRng) {
         for contact in self.wanted.values_mut() {
-            contact.start_over(running, running + backoff(0, dice));
+            contact.start_over(running, running + backoff(0, rng));
         }
     }
 
@@ -200,9 +200,9 @@ impl Dialler {
     }
 
     /// It led nowhere, for a reason that has a line in the catalogues.
-    pub fn failed(&mut self, peer: RelationshipId, why: &'static str, now: Now, dice: &mut dyn CryptoRng) {
+    pub fn failed(&mut self, peer: RelationshipId, why: &'static str, now: Now, rng: &mut dyn CryptoRng) {
         if let Some(contact) = self.wanted.get_mut(&peer) {
-            let wait = backoff(contact.failures, dice);
+            let wait = backoff(contact.failures, rng);
             contact.failures = contact.failures.saturating_add(1);
             contact.problem = Some((why, now.wall));
             contact.next = Some(now.running + wait);
@@ -213,8 +213,8 @@ impl Dialler {
     }
 
     /// It does not know the keys under which we called it.
-    pub fn refused(&mut self, peer: RelationshipId, now: Now, dice: &mut dyn CryptoRng) {
-        self.failed(peer, "peer-refused", now, dice);
+    pub fn refused(&mut self, peer: RelationshipId, now: Now, rng: &mut dyn CryptoRng) {
+        self.failed(peer, "peer-refused", now, rng);
         if let Some(contact) = self.wanted.get_mut(&peer) {
             contact.refusals = contact.refusals.saturating_add(1);
             contact.refused_since.get_or_insert(now.running);
@@ -261,7 +261,7 @@ impl Dialler {
     }
 
     /// The peer is gone. If nothing was in order since it was lost before, the wait grows: it may be refusing what we say.
-    pub fn lost(&mut self, peer: RelationshipId, running: Duration, dice: &mut dyn CryptoRng) {
+    pub fn lost(&mut self, peer: RelationshipId, running: Duration, rng: &mut dyn CryptoRng) {
         if let Some(contact) = self.wanted.get_mut(&peer)
             && contact.next.is_none()
         {
@@ -271,7 +271,7 @@ impl Dialler {
             } else {
                 contact.brief = contact.brief.saturating_add(1);
             }
-            let wait = backoff(contact.failures, dice);
+            let wait = backoff(contact.failures, rng);
             // A line that broke is tried again soon; one that breaks each time is like one that is down.
             contact.next = Some(running + if contact.brief > 1 { wait } else { wait / 4 });
             contact.failures = contact.failures.saturating_add(1);
@@ -301,10 +301,10 @@ impl Wanted {
 }
 
 /// Half to all of the interval.
-fn backoff(failures: u32, dice: &mut dyn CryptoRng) -> Duration {
+fn backoff(failures: u32, rng: &mut dyn CryptoRng) -> Duration {
     let whole = FIRST.saturating_mul(1 << failures.min(9)).min(LONGEST);
     let mut random = [0; 2];
-    dice.fill_bytes(&mut random);
+    rng.fill_bytes(&mut random);
     whole / 2 + (whole / 2).mul_f64(f64::from(u16::from_le_bytes(random)) / f64::from(u16::MAX))
 }
 
@@ -345,10 +345,10 @@ mod tests {
 
     #[test]
     fn waits_double_from_a_second_to_five_minutes_and_start_over_after_an_answer() {
-        let mut dice = Counting(0);
+        let mut rng = Counting(0);
         for (failures, least, most) in [(0, 500, 1_000), (1, 1_000, 2_000), (5, 16_000, 32_000), (40, 150_000, 300_000)]
         {
-            let wait = backoff(failures, &mut dice).as_millis();
+            let wait = backoff(failures, &mut rng).as_millis();
             assert!((least..=most).contains(&wait), "{failures} failures: {wait} ms");
         }
         let peer = RelationshipId::from_bytes([1; 16]);
@@ -356,20 +356,20 @@ mod tests {
         dialler.want(peer, Duration::ZERO);
         for _ in 0..6 {
             let now = Now { wall: Timestamp::default(), running: Duration::ZERO };
-            dialler.failed(peer, "peer-unreachable", now, &mut dice);
+            dialler.failed(peer, "peer-unreachable", now, &mut rng);
         }
         assert!(dialler.next_at().unwrap() >= Duration::from_secs(16));
         for in_order in [false, true] {
             dialler.reached(peer, Duration::ZERO);
             assert_eq!(dialler.next_at(), None, "connected");
-            dialler.lost(peer, BRIEF, &mut dice);
+            dialler.lost(peer, BRIEF, &mut rng);
             assert!(dialler.next_at().unwrap() <= BRIEF + Duration::from_millis(250));
             for _ in 0..6 {
                 dialler.connected(peer);
                 if in_order {
                     dialler.reached(peer, Duration::ZERO);
                 }
-                dialler.lost(peer, Duration::ZERO, &mut dice);
+                dialler.lost(peer, Duration::ZERO, &mut rng);
             }
             assert!(dialler.next_at().unwrap() >= Duration::from_secs(4), "lost again and again, in order {in_order}");
         }
@@ -377,12 +377,12 @@ mod tests {
 
     #[test]
     fn whoever_hurries_calls_at_once_and_then_as_often_as_one_who_just_began() {
-        let (mut dice, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
+        let (mut rng, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
         let mut dialler = Dialler::default();
         dialler.want(peer, Duration::ZERO);
         let mut fails = |dialler: &mut Dialler, running| {
             assert_eq!(dialler.take_due(running), Some(peer));
-            dialler.failed(peer, "peer-unreachable", Now { wall: Timestamp::default(), running }, &mut dice);
+            dialler.failed(peer, "peer-unreachable", Now { wall: Timestamp::default(), running }, &mut rng);
             dialler.next_at().unwrap() - running
         };
         let (mut now, mut wait) = (Duration::ZERO, Duration::ZERO);
@@ -413,8 +413,8 @@ mod tests {
 
     #[test]
     fn no_two_who_lost_a_peer_at_once_call_it_again_at_once() {
-        let mut dice = Counting(0);
-        let waits: std::collections::BTreeSet<_> = (0..100).map(|_| backoff(5, &mut dice)).collect();
+        let mut rng = Counting(0);
+        let waits: std::collections::BTreeSet<_> = (0..100).map(|_| backoff(5, &mut rng)).collect();
         assert!(waits.len() > 90, "{} of 100", waits.len());
     }
 
@@ -464,15 +464,15 @@ mod tests {
 
     #[test]
     fn who_was_called_in_vain_is_called_at_another_address_first_in_its_next_turn() {
-        let (mut dice, now) = (Counting(0), Now { wall: Timestamp::default(), running: Duration::ZERO });
+        let (mut rng, now) = (Counting(0), Now { wall: Timestamp::default(), running: Duration::ZERO });
         let peers: Vec<_> = (0..=TURNS_MAX as u128).map(|one| RelationshipId::from_bytes(one.to_be_bytes())).collect();
         let mut dialler = Dialler::of(NodeKind::Vendor, Duration::ZERO);
         for first in [0, 1] {
             dialler.take_turn(&peers[..TURNS_MAX], Duration::ZERO);
             assert_eq!(dialler.first_of(peers[0], 2), first);
             for peer in &peers[..TURNS_MAX] {
-                dialler.failed(*peer, "peer-unreachable", now, &mut dice);
-                dialler.failed(*peer, "peer-unreachable", now, &mut dice);
+                dialler.failed(*peer, "peer-unreachable", now, &mut rng);
+                dialler.failed(*peer, "peer-unreachable", now, &mut rng);
             }
             dialler.take_turn(&peers[TURNS_MAX..], Duration::ZERO);
         }
@@ -480,11 +480,11 @@ mod tests {
 
     #[test]
     fn a_problem_is_over_once_the_peer_was_reached() {
-        let (mut dice, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
+        let (mut rng, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
         let mut dialler = Dialler::default();
         dialler.want(peer, Duration::ZERO);
         let now = Now { wall: Timestamp::default(), running: Duration::ZERO };
-        dialler.failed(peer, "peer-unreachable", now, &mut dice);
+        dialler.failed(peer, "peer-unreachable", now, &mut rng);
         assert!(dialler.problem(peer).is_some());
         dialler.reached(peer, Duration::ZERO);
         assert_eq!(dialler.problem(peer), None);

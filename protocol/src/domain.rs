@@ -139,7 +139,7 @@ impl Task for Ours {
                 }
                 let seed = match own(tx)? {
                     Some(own) => own.seed,
-                    None => StoredKey::from_bytes(&SigningIdentity::random(&mut *tx.dice).to_bytes()),
+                    None => StoredKey::from_bytes(&SigningIdentity::random(&mut *tx.rng).to_bytes()),
                 };
                 let key = SigningIdentity::from_bytes(seed.bytes()).public().to_bytes();
                 tx.put(&Key::meta("domain"), &Own { claim: Claim { domain, key }, seed });
@@ -321,7 +321,7 @@ impl Task for Checked {
                 checks.moved = Some(now);
             }
             // The hour is random, so that the web host cannot tell by it whose check this is.
-            let hour = Duration::from_secs(tx.dice.next_u64() % DAY.as_secs());
+            let hour = Duration::from_secs(tx.rng.next_u64() % DAY.as_secs());
             (checks.failures, checks.next) = (0, now.after(6 * DAY + hour));
         } else {
             checks.next = now.after(DAY.min(RETRY * (1 << checks.failures.min(16))));

@@ -1,7 +1,7 @@
 //! The engine: what came in goes to whoever it concerns, and what is to be done comes out.
 //!
 //! ```text
-//! Event -> handle(event, now, dice, &view) -> Step { writes, effects } -> commit -> effects
+//! Event -> handle(event, now, rng, &view) -> Step { writes, effects } -> commit -> effects
 //! ```
 //! It never sends and never waits: the driver commits a step's writes and performs its effects after that. A message that depends on a log
 //! is named by an effect and put together by [`Engine::message_bytes`] when it is sent. In memory it keeps live sessions, handshakes and
@@ -91,7 +91,7 @@ pub struct Settings {
     pub carrier: bool,
 }
 
-/// The whole node, without a clock, dice, disk or network.
+/// The whole node, without a clock, random source, disk or network.
 pub struct Engine {
     vault: Vault,
     live: Live,
@@ -164,7 +164,7 @@ impl Engine {
         vault: Vault,
         settings: Settings,
         now: Now,
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
     ) -> Result<(Self, Step), StoreFault> {
         let dialler = Dialler::of(settings.kind, now.running);
         let live = Live {
@@ -199,7 +199,7 @@ impl Engine {
             next_rekey: now.running + rekey::LOOK_EVERY,
         };
         let mut engine = Self { vault, live };
-        let mut tx = Tx::new(view, &engine.vault, dice, now);
+        let mut tx = Tx::new(view, &engine.vault, rng, now);
         engine.live.take_up(&mut tx).map_err(Stop::into_fault)?;
         let (writes, effects) = tx.finish();
         Ok((engine, Step { writes, effects }))
@@ -213,16 +213,16 @@ impl Engine {
         &mut self,
         event: Event,
         now: Now,
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
         view: &dyn View,
     ) -> Result<Step, StoreFault> {
         if matches!(event, Event::Tick | Event::VaultReplaced)
-            && let Some(step) = self.rotate(&event, now, dice, view)?
+            && let Some(step) = self.rotate(&event, now, rng, view)?
         {
             return Ok(step);
         }
         let blame = Blame::of(&event, &self.live.sessions);
-        let mut tx = Tx::new(view, &self.vault, &mut *dice, now);
+        let mut tx = Tx::new(view, &self.vault, &mut *rng, now);
         let outcome = self.live.on(event, &mut tx).and_then(|()| self.live.follow_up(&mut tx));
         self.live.heard.clear();
         match outcome {
@@ -237,7 +237,7 @@ impl Engine {
             Err(Stop::Refused(refusal)) => Ok(Step { writes: Batch::new(), effects: blame.refused(refusal) }),
             Err(Stop::Misbehaved(_)) => {
                 if let Some(peer) = blame.link().and_then(|link| self.live.sessions.at_link(link)) {
-                    self.live.dialler.failed(peer, "peer-misbehaved", now, dice);
+                    self.live.dialler.failed(peer, "peer-misbehaved", now, rng);
                 }
                 Ok(Step { writes: Batch::new(), effects: blame.misbehaved() })
             }
@@ -249,10 +249,10 @@ impl Engine {
         &mut self,
         message: Message,
         now: Now,
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
         view: &dyn View,
     ) -> Result<Option<Vec<u8>>, StoreFault> {
-        let mut tx = Tx::new(view, &self.vault, dice, now);
+        let mut tx = Tx::new(view, &self.vault, rng, now);
         match message {
             Message::Bytes(bytes) => Ok(Some(bytes)),
             Message::Sync { session, errand } => self.live.sessions.message(&mut tx, session, None, Some(errand)),
@@ -278,8 +278,8 @@ impl Engine {
     }
 
     /// The vault file as it should stand on the disk.
-    pub fn vault_bytes(&self, dice: &mut dyn CryptoRng) -> allod_crypto::Zeroizing<Vec<u8>> {
-        self.vault.to_bytes(dice)
+    pub fn vault_bytes(&self, rng: &mut dyn CryptoRng) -> allod_crypto::Zeroizing<Vec<u8>> {
+        self.vault.to_bytes(rng)
     }
 
     /// The vault, for what the daemon does to it while no step is under way: a new passphrase.
@@ -292,7 +292,7 @@ impl Engine {
         &mut self,
         event: &Event,
         now: Now,
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
         view: &dyn View,
     ) -> Result<Option<Step>, StoreFault> {
         if self.live.rotation == Rotation::Replacing {
@@ -305,16 +305,16 @@ impl Engine {
         if !self.live.jobs {
             return Ok(None);
         }
-        let next = Job::next(&Tx::new(view, &self.vault, &mut *dice, now), self.live.last_job.as_ref())?;
+        let next = Job::next(&Tx::new(view, &self.vault, &mut *rng, now), self.live.last_job.as_ref())?;
         let Some((_, Job::Reseal { bucket, stage, .. })) = next else { return Ok(None) };
         let old_key_is_there = self.vault.bucket(bucket).previous().is_some();
         match stage {
             ResealStage::Waiting if !old_key_is_there => {
-                if self.vault.begin_rotation(bucket, dice).is_err() {
+                if self.vault.begin_rotation(bucket, rng).is_err() {
                     return Ok(None);
                 }
             }
-            ResealStage::Finished if old_key_is_there => self.vault.finish_rotation(bucket, dice),
+            ResealStage::Finished if old_key_is_there => self.vault.finish_rotation(bucket, rng),
             _ => return Ok(None),
         }
         self.live.rotation = Rotation::Replacing;
@@ -440,7 +440,7 @@ impl Live {
 
     fn dial_failed(&mut self, tx: &mut Tx<'_>, errand: Errand) -> Result<(), Stop> {
         if let Some(id) = self.dialler.dialled(errand) {
-            self.dialler.failed(id, "peer-unreachable", tx.now, &mut *tx.dice);
+            self.dialler.failed(id, "peer-unreachable", tx.now, &mut *tx.rng);
             self.had_its_word(tx, id)?;
         } else if let Some(id) = self.pairings.take_errand(errand) {
             self.pairings.unanswered(tx, id);

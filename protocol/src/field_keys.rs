@@ -62,7 +62,7 @@ pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &m
         destroy_keys(tx, grant.scoped(), *place)?;
         let lent = &mut grant.selectors[usize::from(*place)];
         lent.begin_epoch();
-        let key = SecretKey::random(&mut *tx.dice);
+        let key = SecretKey::random(&mut *tx.rng);
         tx.put(
             &Key::field_key(grant.relationship.scope(grant.id), *place, lent.epoch),
             &FieldKeyRow(StoredKey::keep(&key)),

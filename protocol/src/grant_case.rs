@@ -164,7 +164,7 @@ fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -
         return Ok(());
     }
     let payload = (grant.mode != Mode::Reference).then(|| {
-        let keys = grant.selectors.iter().map(|_| *SecretKey::random(&mut *tx.dice).expose()).collect();
+        let keys = grant.selectors.iter().map(|_| *SecretKey::random(&mut *tx.rng).expose()).collect();
         keys_payload(keys)
     });
     let body = grant.said();

@@ -31,9 +31,9 @@ macro_rules! id {
             pub const PREFIX: &'static str = $letter;
 
             /// A fresh random id.
-            pub fn random(dice: &mut dyn rand_core::CryptoRng) -> Self {
+            pub fn random(rng: &mut dyn rand_core::CryptoRng) -> Self {
                 let mut bytes = [0; 16];
-                dice.fill_bytes(&mut bytes);
+                rng.fill_bytes(&mut bytes);
                 Self(bytes)
             }
 

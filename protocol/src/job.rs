@@ -52,7 +52,7 @@ impl Job {
     /// Notes work to be done.
     pub fn start(self, tx: &mut Tx<'_>) {
         let mut id = [0; 16];
-        tx.dice.fill_bytes(&mut id);
+        tx.rng.fill_bytes(&mut id);
         tx.put(&Key::job(id), &self);
         tx.note_job();
     }

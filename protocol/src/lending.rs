@@ -70,7 +70,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
     };
     let agreement =
         terms.agreement.map_or_else(|| agreement_for(tx, relationship, &terms.purpose, terms.ask, None), Ok)?;
-    let id = GrantId::random(&mut *tx.dice);
+    let id = GrantId::random(&mut *tx.rng);
     let mut grant = Grant {
         id,
         shown: id,
@@ -108,7 +108,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
     let payload = (grant.mode != Mode::Reference).then(|| {
         let mut keys = Vec::with_capacity(places.len());
         for place in &places {
-            let key = SecretKey::random(&mut *tx.dice);
+            let key = SecretKey::random(&mut *tx.rng);
             tx.put(&Key::field_key(grant.scoped(), *place, 0), &FieldKeyRow(StoredKey::keep(&key)));
             keys.push(*key.expose());
         }

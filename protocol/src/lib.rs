@@ -1,6 +1,6 @@
 //! What two Allod nodes say to each other, and the machine that says it.
 //!
-//! No clock, no dice, no disk and no network live here: all are handed in. Start at [`path`] and [`value`] for what is kept, at
+//! No clock, no random source, no disk and no network live here: all are handed in. Start at [`path`] and [`value`] for what is kept, at
 //! [`command`] for what can be wanted, at [`store`] for what is asked of a disk.
 
 pub mod about;

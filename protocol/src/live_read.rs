@@ -113,7 +113,7 @@ fn serve(tx: &mut Tx<'_>, relationship: &Relationship, mut grant: Grant, order: 
             None => ServedOutcome::Nothing,
             Some(present) => {
                 let version = grant.next_version();
-                let key = allod_crypto::SecretKey::random(&mut *tx.dice);
+                let key = allod_crypto::SecretKey::random(&mut *tx.rng);
                 let place = CellPlace {
                     relationship: &relationship.tag,
                     log: relationship.my_log,

@@ -137,8 +137,8 @@ pub fn create(tx: &mut Tx<'_>, relationship: &Relationship, mine: StoredKey, the
 /// Our log begins anew, under an id of its own: what stands in the one before stays, and nothing is added to it. Returns where its chain
 /// begins.
 pub fn begin_own(tx: &mut Tx<'_>, relationship: &Relationship) -> StoredKey {
-    let log = LogId::random(&mut *tx.dice);
-    let chain = StoredKey::keep(&SecretKey::random(&mut *tx.dice));
+    let log = LogId::random(&mut *tx.rng);
+    let chain = StoredKey::keep(&SecretKey::random(&mut *tx.rng));
     let own = OwnLog { log, next: 1, last: [0; 32], chain: chain.duplicate(), acknowledged: 0 };
     tx.put(&Key::own_log(relationship.id), &own);
     chain
@@ -235,10 +235,10 @@ pub fn append_with(
     }
     .encode();
     let aad = entry_aad(b"body", &relationship.tag, own.log, sequence, &own.last);
-    let sealed_body = seal(&body_key, Domain::EntryBody, &aad, &plain, Padding::Padme, &mut *tx.dice);
+    let sealed_body = seal(&body_key, Domain::EntryBody, &aad, &plain, Padding::Padme, &mut *tx.rng);
     let sealed_payload = payload.map(|payload| {
         let aad = entry_aad(b"payload", &relationship.tag, own.log, sequence, &own.last);
-        seal(&payload_key, Domain::EntryPayload, &aad, payload, Padding::Padme, &mut *tx.dice)
+        seal(&payload_key, Domain::EntryPayload, &aad, payload, Padding::Padme, &mut *tx.rng)
     });
     let header = Header {
         log: own.log,
@@ -556,7 +556,7 @@ mod tests {
             let relationship = Relationship::load(tx, peer.ours).unwrap();
             let (_, _, key) = ChainValue::from_bytes(*their.chain.bytes()).step(their.log.as_bytes(), sequence);
             let aad = entry_aad(b"payload", &relationship.tag, their.log, sequence, &their.last);
-            entry.payload = seal(&key, Domain::EntryPayload, &aad, b"made up", Padding::Padme, &mut *tx.dice);
+            entry.payload = seal(&key, Domain::EntryPayload, &aad, b"made up", Padding::Padme, &mut *tx.rng);
             receive(tx, &relationship, &entry)
         });
         let Ok(Received::New(verified)) = shown else { panic!("the signature tells the true value: {shown:?}") };

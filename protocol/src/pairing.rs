@@ -140,7 +140,7 @@ fn profile_aad(transcript: &[u8; 32], role: Role) -> Vec<u8> {
 
 fn seal_profile(key: &SecretKey, transcript: &[u8; 32], role: Role, plain: &[u8], tx: &mut Tx<'_>) -> Vec<u8> {
     let aad = profile_aad(transcript, role);
-    seal(key, Domain::PairingMessage, &aad, plain, Padding::Padme, &mut *tx.dice)
+    seal(key, Domain::PairingMessage, &aad, plain, Padding::Padme, &mut *tx.rng)
 }
 
 fn open_profile(
@@ -547,8 +547,8 @@ mod tests {
                 mailbox: 3,
             };
             let aad = profile_aad(&transcript, Role::Scanner);
-            let mut dice = crate::rig::Dice::default();
-            let sealed = seal(&key, Domain::PairingMessage, &aad, &profile.encode(), Padding::Padme, &mut dice);
+            let mut rng = crate::rig::TestRng::default();
+            let sealed = seal(&key, Domain::PairingMessage, &aad, &profile.encode(), Padding::Padme, &mut rng);
             open_profile(&key, &transcript, Role::Scanner, &sealed)
         };
         assert!(opened(PETNAME_MAX_BYTES, ADDRESSES_MAX).is_ok());
@@ -564,7 +564,7 @@ mod tests {
             effect::Channel,
             event::Event,
             id::Exchange,
-            rig::{Dice, Ours},
+            rig::{Ours, TestRng},
         };
         let (mut ours, _) = Ours::with(Side::Inviter, &[], crate::command::PeerState::Paired);
         ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
@@ -578,9 +578,9 @@ mod tests {
             row.secrets.len()
         };
         assert_ne!(secrets(&mut ours), 0);
-        let mut dice = Dice::default();
+        let mut rng = TestRng::default();
         let invitation = Invitation::parse(&text).unwrap();
-        let (_, noise) = Scanner::start(&invitation, BundleSecrets::generate(&mut dice), &mut dice).unwrap();
+        let (_, noise) = Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
         let bytes = PairRequest::First { noise }.encode();
         ours.takes(Event::Request { link: Link(1), exchange: Exchange(1), channel: Channel::Pair, bytes });
         assert_eq!(secrets(&mut ours), 0);

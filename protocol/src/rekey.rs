@@ -56,9 +56,9 @@ pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
     if !due {
         return Ok(());
     }
-    let secret = XWingSecret::generate(&mut *tx.dice);
+    let secret = XWingSecret::generate(&mut *tx.rng);
     let generation = relationship.speaks + 1;
-    let route = RouteId::random(&mut *tx.dice);
+    let route = RouteId::random(&mut *tx.rng);
     let step = RekeyStep::Start { public: secret.public().to_vec(), route };
     let said = say(tx, relationship, generation, step)?;
     relationship.rekey = Some(Rekey {
@@ -95,13 +95,13 @@ pub(crate) fn received(
                 encapsulate(tx, public)?;
                 relationship.rekey = Some(Rekey {
                     generation: heard.generation,
-                    my_route: RouteId::random(&mut *tx.dice),
+                    my_route: RouteId::random(&mut *tx.rng),
                     said: bytes,
                     stage: RekeyStage::Early { public: public.clone(), their_route: *route },
                 });
                 relationship.save(tx);
             } else {
-                let my_route = RouteId::random(&mut *tx.dice);
+                let my_route = RouteId::random(&mut *tx.rng);
                 reply(tx, relationship, heard.generation, public, (my_route, *route), bytes)?;
             }
             Ok(Progress::UnderWay)
@@ -150,7 +150,7 @@ pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
 
 fn encapsulate(tx: &mut Tx<'_>, public: &[u8]) -> Result<(Vec<u8>, SecretKey), Stop> {
     let public = public.try_into().map_err(|_| Misbehaviour::Malformed)?;
-    let (ciphertext, secret) = xwing::encapsulate(public, &mut *tx.dice).map_err(|_| Misbehaviour::Malformed)?;
+    let (ciphertext, secret) = xwing::encapsulate(public, &mut *tx.rng).map_err(|_| Misbehaviour::Malformed)?;
     Ok((ciphertext.to_vec(), secret))
 }
 
@@ -170,7 +170,7 @@ fn reply(
     heard: Vec<u8>,
 ) -> Result<(), Stop> {
     let (ciphertext, for_inviter) = encapsulate(tx, public)?;
-    let secret = XWingSecret::generate(&mut *tx.dice);
+    let secret = XWingSecret::generate(&mut *tx.rng);
     let step = RekeyStep::Reply { ciphertext, public: secret.public().to_vec(), route: my_route };
     let said = [heard, say(tx, relationship, generation, step)?].concat();
     relationship.rekey = Some(Rekey {

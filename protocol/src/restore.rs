@@ -118,12 +118,12 @@ pub fn begin(
     vault: &allod_crypto::Vault,
     kind: NodeKind,
     now: Now,
-    dice: &mut dyn rand_core::CryptoRng,
+    rng: &mut dyn rand_core::CryptoRng,
     after: Option<RelationshipId>,
 ) -> Result<(Batch, Option<RelationshipId>), StoreFault> {
     /// Each writes a row a grant, and a few more.
     const AT_ONCE: usize = 8;
-    let mut tx = Tx::new(view, vault, dice, now);
+    let mut tx = Tx::new(view, vault, rng, now);
     if after.is_none() {
         crate::rescope::older_home(&mut tx)?;
         // Who scanned one of them since the backup was made must not find it open again.

@@ -34,9 +34,9 @@ const T0: u64 = 1_795_000_000_000;
 
 /// SHA256(n) for n = 0, 1, …
 #[derive(Default)]
-pub struct Dice(u64);
+pub struct TestRng(u64);
 
-impl TryRng for Dice {
+impl TryRng for TestRng {
     type Error = Infallible;
 
     fn try_next_u32(&mut self) -> Result<u32, Infallible> {
@@ -56,7 +56,7 @@ impl TryRng for Dice {
     }
 }
 
-impl TryCryptoRng for Dice {}
+impl TryCryptoRng for TestRng {}
 
 /// The rows, and how many were read in listings.
 #[derive(Default)]
@@ -95,8 +95,8 @@ fn settings() -> Settings {
     Settings { name: "ours".to_owned(), kind: NodeKind::Vendor, carrier: false }
 }
 
-fn vault(dice: &mut Dice) -> Vault {
-    Vault::create(Protection::None, dice).0
+fn vault(rng: &mut TestRng) -> Vault {
+    Vault::create(Protection::None, rng).0
 }
 
 fn name32(of: &str) -> [u8; 32] {
@@ -153,7 +153,7 @@ pub struct Ours {
     pub memory: Memory,
     engine: Engine,
     side: Side,
-    dice: Dice,
+    rng: TestRng,
     links: u64,
     /// How much later it is here than when all began.
     pub late: Duration,
@@ -172,7 +172,7 @@ pub struct Peer {
     name: String,
     memory: Memory,
     vault: Vault,
-    dice: Dice,
+    rng: TestRng,
     pub relationship: RelationshipId,
     pub ours: RelationshipId,
     pub link: Link,
@@ -184,21 +184,21 @@ pub struct Peer {
 impl Ours {
     /// A node that has these peers, on this side of each pairing.
     pub fn with(side: Side, peers: &[&str], state: PeerState) -> (Self, Vec<Peer>) {
-        let mut dice = Dice::default();
-        let (mut memory, ours) = (Memory::default(), vault(&mut dice));
+        let mut rng = TestRng::default();
+        let (mut memory, ours) = (Memory::default(), vault(&mut rng));
         let mut made = Vec::new();
         for (number, name) in peers.iter().enumerate() {
-            let mut tx = Tx::new(&memory, &ours, &mut dice, now());
+            let mut tx = Tx::new(&memory, &ours, &mut rng, now());
             let id = relationship(&mut tx, side, name, state);
             let (batch, _) = tx.finish();
             memory.apply(&batch);
             made.push(Peer::new(side, name, state, id, 1_000 * (1 + number as u64)));
         }
-        let (engine, step) = Engine::open(&memory, ours, settings(), now(), &mut dice).unwrap();
+        let (engine, step) = Engine::open(&memory, ours, settings(), now(), &mut rng).unwrap();
         memory.apply(&step.writes);
         let (replies, happened, lines) = (Vec::new(), Vec::new(), BTreeMap::new());
         let (late, links) = (Duration::ZERO, 0);
-        let mut ours = Self { memory, engine, side, dice, links, late, replies, happened, lines, hints: 0 };
+        let mut ours = Self { memory, engine, side, rng, links, late, replies, happened, lines, hints: 0 };
         for peer in &mut made {
             ours.greeted_by(peer);
             if state == PeerState::Paired {
@@ -217,7 +217,7 @@ impl Ours {
     /// One event. A fault ends the node, as it would a process.
     pub fn takes(&mut self, event: Event) -> Step {
         let now = self.now();
-        let mut step = self.engine.handle(event, now, &mut self.dice, &self.memory).expect("no peer damages a store");
+        let mut step = self.engine.handle(event, now, &mut self.rng, &self.memory).expect("no peer damages a store");
         self.memory.apply(&step.writes);
         let (replies, effects) = step.effects.into_iter().partition(|effect| matches!(effect, Effect::Reply { .. }));
         step.effects = effects;
@@ -258,13 +258,13 @@ impl Ours {
     /// Writes into our store while the node is off, and starts it again. Peers have to say hello anew.
     pub fn begins_again_with(&mut self, write: impl FnOnce(&mut Tx<'_>)) {
         let now = self.now();
-        let vault = self.engine.vault_bytes(&mut self.dice);
+        let vault = self.engine.vault_bytes(&mut self.rng);
         let vault = Vault::read(&vault).unwrap().unlock_open().unwrap();
-        let mut tx = Tx::new(&self.memory, &vault, &mut self.dice, now);
+        let mut tx = Tx::new(&self.memory, &vault, &mut self.rng, now);
         write(&mut tx);
         let (batch, _) = tx.finish();
         self.memory.apply(&batch);
-        let (engine, step) = Engine::open(&self.memory, vault, settings(), now, &mut self.dice).unwrap();
+        let (engine, step) = Engine::open(&self.memory, vault, settings(), now, &mut self.rng).unwrap();
         self.memory.apply(&step.writes);
         self.engine = engine;
     }
@@ -275,7 +275,7 @@ impl Ours {
         let mut errands = Vec::new();
         for effect in step.effects {
             if let Effect::Send { errand, message, .. } = effect {
-                self.engine.message_bytes(message, now, &mut self.dice, &self.memory).unwrap();
+                self.engine.message_bytes(message, now, &mut self.rng, &self.memory).unwrap();
                 errands.push(errand);
             }
         }
@@ -296,10 +296,10 @@ impl Ours {
 
     /// The same, as a node of another kind.
     pub fn starts_again_as(&mut self, kind: NodeKind) {
-        let file = self.engine.vault_bytes(&mut self.dice);
+        let file = self.engine.vault_bytes(&mut self.rng);
         let vault = Vault::read(&file).unwrap().unlock_open().unwrap();
         let settings = Settings { kind, ..settings() };
-        let (engine, step) = Engine::open(&self.memory, vault, settings, self.now(), &mut self.dice).unwrap();
+        let (engine, step) = Engine::open(&self.memory, vault, settings, self.now(), &mut self.rng).unwrap();
         self.memory.apply(&step.writes);
         self.engine = engine;
         self.lines.clear();
@@ -314,8 +314,8 @@ impl Ours {
 
     /// Looks into our store.
     pub fn sees<T>(&mut self, look: impl FnOnce(&mut Tx<'_>) -> T) -> T {
-        let (mut dice, now) = (Dice::default(), self.now());
-        look(&mut Tx::new(&self.memory, self.engine.vault_mut(), &mut dice, now))
+        let (mut rng, now) = (TestRng::default(), self.now());
+        look(&mut Tx::new(&self.memory, self.engine.vault_mut(), &mut rng, now))
     }
 
     fn asked(&mut self, link: Link, request: &SessionRequest) -> Option<SessionAnswer> {
@@ -326,14 +326,14 @@ impl Ours {
             let message = match effect {
                 Effect::Answer { message, .. } => message,
                 Effect::Send { message, .. } => {
-                    self.engine.message_bytes(message, now, &mut self.dice, &self.memory).unwrap();
+                    self.engine.message_bytes(message, now, &mut self.rng, &self.memory).unwrap();
                     continue;
                 }
                 _ => continue,
             };
             let bytes = match message {
                 Message::Bytes(bytes) => Some(bytes),
-                message => self.engine.message_bytes(message, now, &mut self.dice, &self.memory).unwrap(),
+                message => self.engine.message_bytes(message, now, &mut self.rng, &self.memory).unwrap(),
             };
             answer = bytes.map(|bytes| SessionAnswer::decode(&bytes).unwrap());
         }
@@ -343,7 +343,7 @@ impl Ours {
     /// An entry of its own that it would not write: one of another version.
     pub fn wrote(&mut self, peer: &Peer, body: &Body) {
         let now = self.now();
-        let mut tx = Tx::new(&self.memory, self.engine.vault_mut(), &mut self.dice, now);
+        let mut tx = Tx::new(&self.memory, self.engine.vault_mut(), &mut self.rng, now);
         let relationship = Relationship::load(&tx, peer.ours).unwrap();
         log::append(&mut tx, &relationship, &whatever(body), None).unwrap();
         let (batch, _) = tx.finish();
@@ -411,10 +411,10 @@ impl Ours {
 
 impl Peer {
     fn new(side: Side, name: &str, state: PeerState, ours: RelationshipId, seed: u64) -> Self {
-        let mut dice = Dice(seed << 32);
-        let (mut memory, vault) = (Memory::default(), vault(&mut dice));
+        let mut rng = TestRng(seed << 32);
+        let (mut memory, vault) = (Memory::default(), vault(&mut rng));
         let other = if side == Side::Inviter { Side::Scanner } else { Side::Inviter };
-        let mut tx = Tx::new(&memory, &vault, &mut dice, now());
+        let mut tx = Tx::new(&memory, &vault, &mut rng, now());
         let relationship = relationship(&mut tx, other, name, state);
         let (batch, _) = tx.finish();
         memory.apply(&batch);
@@ -423,7 +423,7 @@ impl Peer {
             name: name.to_owned(),
             memory,
             vault,
-            dice,
+            rng,
             relationship,
             ours,
             link: Link(0),
@@ -435,7 +435,7 @@ impl Peer {
 
     /// A step in its own home.
     pub fn step<T>(&mut self, act: impl FnOnce(&mut Tx<'_>, Relationship) -> T) -> T {
-        let mut tx = Tx::new(&self.memory, &self.vault, &mut self.dice, now());
+        let mut tx = Tx::new(&self.memory, &self.vault, &mut self.rng, now());
         let relationship = Relationship::load(&tx, self.relationship).unwrap();
         let done = act(&mut tx, relationship);
         let (batch, _) = tx.finish();
@@ -451,7 +451,7 @@ impl Peer {
             let (answerer, asker) = (keys.their_route.as_bytes(), keys.my_route.as_bytes());
             let prologue = [PROTOCOL, answerer, asker, &[role.byte()], &keys.generation.to_le_bytes()].concat();
             let (mine, psk) = (relationship.agreement(), keys.psk.key());
-            let started = SessionInitiator::start(&mine, &relationship.their_static, &psk, &prologue, &mut *tx.dice);
+            let started = SessionInitiator::start(&mine, &relationship.their_static, &psk, &prologue, &mut *tx.rng);
             let (initiator, noise) = started.unwrap();
             let (route, generation) = (keys.their_route, keys.generation);
             (initiator, SessionRequest::Hello { route, generation, session, noise })
@@ -468,7 +468,7 @@ impl Peer {
             let prologue = [PROTOCOL, answerer, asker, &[role.byte()], &generation.to_le_bytes()].concat();
             let (mine, psk) = (relationship.agreement(), keys.psk.key());
             let (noise, _) =
-                answer(&mine, &relationship.their_static, &psk, &prologue, noise, &[], &mut *tx.dice).unwrap();
+                answer(&mine, &relationship.their_static, &psk, &prologue, noise, &[], &mut *tx.rng).unwrap();
             SessionAnswer::Welcome { noise }.encode()
         })
     }
@@ -520,7 +520,7 @@ impl Peer {
     pub fn says(&mut self, ours: &mut Ours, sync: &Sync) -> Option<SessionAnswer> {
         let (counter, keys) = (self.counter, self.keys.as_ref().expect("it said hello"));
         self.counter += 1;
-        let sealed = keys.seal_message(counter, MessageKind::Request, &sync.encode(), &mut self.dice);
+        let sealed = keys.seal_message(counter, MessageKind::Request, &sync.encode(), &mut self.rng);
         ours.asked(self.link, &SessionRequest::Sealed { session: self.session, counter, sealed })
     }
 
@@ -530,14 +530,14 @@ impl Peer {
         for effect in step.effects {
             let Effect::Send { errand, link, message, .. } = effect else { continue };
             let now = ours.now();
-            let bytes = ours.engine.message_bytes(message, now, &mut ours.dice, &ours.memory).unwrap().unwrap();
+            let bytes = ours.engine.message_bytes(message, now, &mut ours.rng, &ours.memory).unwrap().unwrap();
             let Ok(SessionRequest::Sealed { counter, sealed, .. }) = SessionRequest::decode(&bytes) else {
                 panic!("a sealed request")
             };
             let keys = self.keys.take().expect("it said hello");
             self.hears(Sync::decode(&keys.open_message(counter, MessageKind::Request, &sealed).unwrap()).unwrap());
             let sealed =
-                keys.seal_message(counter, MessageKind::Answer, &self.message(Vec::new()).encode(), &mut self.dice);
+                keys.seal_message(counter, MessageKind::Answer, &self.message(Vec::new()).encode(), &mut self.rng);
             self.keys = Some(keys);
             ours.takes(Event::Answered { errand, bytes: SessionAnswer::Sealed { sealed }.encode() });
             links.push(link);

@@ -145,11 +145,11 @@ impl Sessions {
             &relationship.their_static,
             &keys.psk.key(),
             &prologue,
-            &mut *tx.dice,
+            &mut *tx.rng,
         )
         .ok()?;
         let mut session = [0; 16];
-        tx.dice.fill_bytes(&mut session);
+        tx.rng.fill_bytes(&mut session);
         let session = SessionRef { id: SessionId(session), link };
         let hello = Hello { relationship: relationship.id, link, session, generation: keys.generation, initiator };
         self.hellos.insert(errand, hello);
@@ -202,7 +202,7 @@ impl Sessions {
             &prologue,
             noise,
             &[],
-            &mut *tx.dice,
+            &mut *tx.rng,
         )
         .ok()?;
         self.insert(session, (relationship.id, set.generation), link, keys, tx.now.running);
@@ -610,7 +610,7 @@ impl Sessions {
         debug_assert!(plain.len() <= MESSAGE_MAX_BYTES, "a sync message of {} bytes", plain.len());
         let message = match answers {
             Some(counter) => {
-                let sealed = session.keys.seal_message(counter, MessageKind::Answer, &plain, &mut *tx.dice);
+                let sealed = session.keys.seal_message(counter, MessageKind::Answer, &plain, &mut *tx.rng);
                 SessionAnswer::Sealed { sealed }.encode()
             }
             None => {
@@ -620,7 +620,7 @@ impl Sessions {
                 if let Some(errand) = errand {
                     self.requests.insert(errand, (id, counter));
                 }
-                let sealed = session.keys.seal_message(counter, MessageKind::Request, &plain, &mut *tx.dice);
+                let sealed = session.keys.seal_message(counter, MessageKind::Request, &plain, &mut *tx.rng);
                 SessionRequest::Sealed { session: id.id, counter, sealed }.encode()
             }
         };

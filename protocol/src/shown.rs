@@ -37,7 +37,7 @@ pub(crate) fn enter(
     let near = tx.scan_raw(&index.clone().and(&id[..SHOWN_BITS / 8]), None, usize::MAX)?;
     let mut shown = id;
     if near.iter().any(|(key, _)| short(key.last_id()) == short(id)) {
-        tx.dice.fill_bytes(&mut shown);
+        tx.rng.fill_bytes(&mut shown);
     }
     tx.put(&index.and(&shown), &ShownRow { relationship, id });
     Ok(shown)

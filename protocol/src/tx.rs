@@ -101,8 +101,8 @@ pub enum Note {
 pub struct Tx<'a> {
     view: &'a dyn View,
     vault: &'a Vault,
-    /// The dice of this step.
-    pub dice: &'a mut dyn CryptoRng,
+    /// The random source of this step.
+    pub rng: &'a mut dyn CryptoRng,
     /// Both clocks, as of this step.
     pub now: Now,
     batch: Batch,
@@ -151,11 +151,11 @@ impl InClear {
 
 impl<'a> Tx<'a> {
     /// A step over `view` that has written nothing.
-    pub fn new(view: &'a dyn View, vault: &'a Vault, dice: &'a mut dyn CryptoRng, now: Now) -> Self {
+    pub fn new(view: &'a dyn View, vault: &'a Vault, rng: &'a mut dyn CryptoRng, now: Now) -> Self {
         Self {
             view,
             vault,
-            dice,
+            rng,
             now,
             batch: Batch::new(),
             effects: Vec::new(),
@@ -309,7 +309,7 @@ impl<'a> Tx<'a> {
         let bucket = self.vault.bucket(key.bucket());
         let (generation, padding) = (bucket.generation().to_le_bytes(), padding_of(key.as_bytes()));
         let key = key.as_bytes();
-        let stored = seal_behind(&generation, bucket.key(), Domain::Row, key, plain, padding, &mut *self.dice);
+        let stored = seal_behind(&generation, bucket.key(), Domain::Row, key, plain, padding, &mut *self.rng);
         self.batch.put(key.to_vec(), stored);
     }
 

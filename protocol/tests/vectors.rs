@@ -48,13 +48,13 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 /// Dice that hand out given bytes and end, or go on with SHA256(seed ‖ n).
-pub struct Dice {
+pub struct TestRng {
     bytes: Vec<u8>,
     seed: Option<u8>,
     block: u64,
 }
 
-impl Dice {
+impl TestRng {
     pub fn given(bytes: &[u8]) -> Self {
         Self { bytes: bytes.to_vec(), seed: None, block: 0 }
     }
@@ -69,7 +69,7 @@ impl Dice {
     }
 }
 
-impl TryRng for Dice {
+impl TryRng for TestRng {
     type Error = Infallible;
 
     fn try_next_u32(&mut self) -> Result<u32, Infallible> {
@@ -92,7 +92,7 @@ impl TryRng for Dice {
     }
 }
 
-impl TryCryptoRng for Dice {}
+impl TryCryptoRng for TestRng {}
 
 /// A generator that is stuck: whatever is drawn from it is the same byte again and again, in whatever order it is drawn.
 pub struct Stuck(pub u8);

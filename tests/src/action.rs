@@ -24,11 +24,11 @@ use allod_protocol::{
 };
 
 use crate::{
-    dice::Dice,
     invariant,
     model::{Acknowledged, GrantFacts, Model, Span},
     network::NodeId,
     node::BEGINNING_MS,
+    rng::TestRng,
     story::{all, set, text_of},
     world::{Came, World},
 };
@@ -89,9 +89,9 @@ impl Action {
     ];
 
     /// One of them.
-    pub fn draw(dice: &mut Dice) -> Self {
+    pub fn draw(rng: &mut TestRng) -> Self {
         let whole: u64 = Self::WEIGHTS.iter().map(|(_, weight)| weight).sum();
-        let mut left = dice.below(whole);
+        let mut left = rng.below(whole);
         for (action, weight) in Self::WEIGHTS {
             if left < weight {
                 return action;
@@ -119,7 +119,7 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
 pub struct Actors<'a> {
     pub world: &'a mut World,
     pub model: &'a mut Model,
-    pub dice: &'a mut Dice,
+    pub rng: &'a mut TestRng,
     /// The number of the next text: no two are alike.
     pub next_text: &'a mut u64,
     /// How much longer than in a run of a day leases and grants last.
@@ -164,15 +164,15 @@ impl Actors<'_> {
     fn someone(&mut self) -> Option<NodeId> {
         let running: Vec<NodeId> =
             self.world.nodes.iter().filter(|node| node.engine.is_some()).map(|node| node.id).collect();
-        self.dice.pick(&running).copied()
+        self.rng.pick(&running).copied()
     }
 
     /// Something long is begun, and the node may lose power in the middle of it.
     fn long_job(&mut self, kind: &'static str, node: NodeId, command: Command) -> Done {
-        if !self.dice.happens(self.cut_off) {
+        if !self.rng.happens(self.cut_off) {
             return self.command(node, command);
         }
-        let boundaries = self.dice.below(12);
+        let boundaries = self.rng.below(12);
         self.world.crash_after(node, boundaries);
         let done = self.command(node, command);
         self.world.run_for(Duration::from_millis(200));
@@ -215,15 +215,15 @@ impl Actors<'_> {
 
     fn text(&mut self) -> String {
         *self.next_text += 1;
-        let long = if self.dice.below(40) == 0 { self.dice.between(2_000, 60_000) } else { self.dice.between(0, 30) };
+        let long = if self.rng.below(40) == 0 { self.rng.between(2_000, 60_000) } else { self.rng.between(0, 30) };
         format!("text {} {}", *self.next_text, "x".repeat(usize::try_from(long).expect("a short text")))
     }
 
     fn selectors(&mut self, columns: bool) -> Vec<Selector> {
         let from: &[&str] = if columns { &COLUMNS } else { &FIELDS };
         let mut chosen: Vec<&str> = Vec::new();
-        for _ in 0..self.dice.between(1, 3) {
-            if let Some(one) = self.dice.pick(from)
+        for _ in 0..self.rng.between(1, 3) {
+            if let Some(one) = self.rng.pick(from)
                 && !chosen.contains(one)
             {
                 chosen.push(one);
@@ -244,7 +244,7 @@ impl Actors<'_> {
     /// Somebody whom a node knows, and what it calls them.
     fn peer(&mut self, node: NodeId) -> Option<(NodeId, String)> {
         let known = self.world.known_peers(node);
-        let known = self.dice.pick(&known)?;
+        let known = self.rng.pick(&known)?;
         Some((self.world.named(&known.calls_itself)?, known.petname.clone()))
     }
 
@@ -270,14 +270,14 @@ impl Actors<'_> {
     }
 
     fn set(&mut self, node: NodeId) {
-        if let Some(path) = self.dice.pick(&FIELDS) {
+        if let Some(path) = self.rng.pick(&FIELDS) {
             self.write(node, path);
         }
     }
 
     fn set_record(&mut self, node: NodeId) {
-        let record = self.dice.below(RECORDS);
-        if let Some(column) = self.dice.pick(&COLUMNS) {
+        let record = self.rng.below(RECORDS);
+        if let Some(column) = self.rng.pick(&COLUMNS) {
             self.write(node, &column.replace('*', &format!("r{record}")));
         }
     }
@@ -286,14 +286,14 @@ impl Actors<'_> {
     pub fn say_whom(&mut self) {
         let vendors = self.world.nodes.iter().filter(|node| node.engine.is_some() && node.kind == NodeKind::Vendor);
         let vendors: Vec<NodeId> = vendors.map(|node| node.id).collect();
-        let Some(vendor) = self.dice.pick(&vendors).copied() else { return };
+        let Some(vendor) = self.rng.pick(&vendors).copied() else { return };
         let present = self.model.present(vendor).filter(|(_, present)| present.is_some());
         let there: BTreeSet<RecordPath> = present.map(|(path, _)| path.record.clone()).collect();
         let there: Vec<RecordPath> = there.into_iter().collect();
         let records: BTreeSet<RecordPath> =
-            (0..self.dice.between(1, 12)).filter_map(|_| self.dice.pick(&there).cloned()).collect();
+            (0..self.rng.between(1, 12)).filter_map(|_| self.rng.pick(&there).cloned()).collect();
         let peer = self.peer(vendor).map(|(_, petname)| petname);
-        let whom = match (self.dice.below(8), peer) {
+        let whom = match (self.rng.below(8), peer) {
             (0, _) => NOBODY.to_owned(),
             (1, _) | (_, None) => EVERYBODY.to_owned(),
             (_, Some(peer)) => peer,
@@ -307,7 +307,7 @@ impl Actors<'_> {
     }
 
     fn import(&mut self, node: NodeId) {
-        let count = self.dice.between(2, RECORDS);
+        let count = self.rng.between(2, RECORDS);
         let wall = self.world.wall(node);
         let mut wrote = Vec::new();
         let items: Vec<ImportItem> = (0..count)
@@ -337,8 +337,8 @@ impl Actors<'_> {
     fn remove(&mut self, node: NodeId) {
         let there: Vec<FieldPath> =
             self.model.present(node).filter(|(_, present)| present.is_some()).map(|(path, _)| path.clone()).collect();
-        let Some(path) = self.dice.pick(&there).cloned() else { return };
-        let whole = self.dice.below(3) == 0;
+        let Some(path) = self.rng.pick(&there).cloned() else { return };
+        let whole = self.rng.below(3) == 0;
         self.say(|world| {
             format!("{} removes {}", world.name(node), if whole { path.record.to_string() } else { path.to_string() })
         });
@@ -358,15 +358,15 @@ impl Actors<'_> {
         let Some((peer, petname)) = self.peer(owner) else { return };
         let selectors = self.selectors(columns);
         let selectors = self.there(owner, selectors);
-        let mode = match self.dice.below(6) {
+        let mode = match self.rng.below(6) {
             0 => Mode::Once,
             1 => Mode::Reference,
             _ => Mode::Follow,
         };
-        let until = (self.dice.below(4) == 0)
-            .then(|| self.world.wall(owner).after(self.pace * Duration::from_secs(self.dice.between(30, 20_000))));
-        let lease = (mode == Mode::Follow && self.dice.below(2) == 0)
-            .then(|| self.pace * Duration::from_secs(self.dice.between(120, 20_000)));
+        let until = (self.rng.below(4) == 0)
+            .then(|| self.world.wall(owner).after(self.pace * Duration::from_secs(self.rng.between(30, 20_000))));
+        let lease = (mode == Mode::Follow && self.rng.below(2) == 0)
+            .then(|| self.pace * Duration::from_secs(self.rng.between(120, 20_000)));
         self.say(|world| {
             format!("{} lends {} to {} as {}", world.name(owner), named(&selectors), world.name(peer), mode.as_str())
         });
@@ -391,7 +391,7 @@ impl Actors<'_> {
     fn revoke(&mut self, owner: NodeId) {
         let given = self.world.stored_grants(owner, Direction::Given);
         let active: Vec<_> = given.iter().filter(|grant| grant.ended.is_none()).collect();
-        let Some(grant) = self.dice.pick(&active) else { return };
+        let Some(grant) = self.rng.pick(&active) else { return };
         let id = grant.id;
         self.say(|world| format!("{} takes back {id}", world.name(owner)));
         let done = self.command(owner, Command::RevokeGrant { grant: id.long() });
@@ -412,7 +412,7 @@ impl Actors<'_> {
 
     fn revoke_field(&mut self, owner: NodeId) {
         let Some((peer, petname)) = self.peer(owner) else { return };
-        let columns = self.dice.below(4) == 0;
+        let columns = self.rng.below(4) == 0;
         let selectors = self.selectors(columns);
         self.say(|world| format!("{} takes back {} from {}", world.name(owner), named(&selectors), world.name(peer)));
         let done = self.command(owner, Command::RevokePeer { peer: petname, selectors });
@@ -432,21 +432,21 @@ impl Actors<'_> {
         let done = self.command(person, Command::Asks { direction: Some(AskDirection::Incoming), page: all() });
         let Some(Ok(Answer::Asks(asks))) = done.answer else { return };
         let open: Vec<_> = asks.items.into_iter().filter(|ask| ask.state == AskState::Open).collect();
-        let Some(ask) = self.dice.pick(&open).cloned() else { return };
+        let Some(ask) = self.rng.pick(&open).cloned() else { return };
         self.say(|world| format!("{} answers the ask {}", world.name(person), ask.ask));
-        if self.dice.below(3) == 0 {
-            let reason = (self.dice.below(2) == 0).then(|| "not this year".to_owned());
+        if self.rng.below(3) == 0 {
+            let reason = (self.rng.below(2) == 0).then(|| "not this year".to_owned());
             self.command(person, Command::DeclineAsk { ask: ask.ask, reason });
             return;
         }
         let asked: Vec<Selector> = ask.selectors.into_iter().map(|(selector, _)| selector).collect();
         let mut only = Vec::new();
-        if self.dice.below(2) == 0 {
+        if self.rng.below(2) == 0 {
             // All of it is refused where something is not there.
-            only.extend(self.there(person, asked.clone()).into_iter().filter(|_| self.dice.below(2) == 0));
+            only.extend(self.there(person, asked.clone()).into_iter().filter(|_| self.rng.below(2) == 0));
         }
-        let until = (self.dice.below(3) == 0)
-            .then(|| self.world.wall(person).after(self.pace * Duration::from_secs(self.dice.between(30, 20_000))));
+        let until = (self.rng.below(3) == 0)
+            .then(|| self.world.wall(person).after(self.pace * Duration::from_secs(self.rng.between(30, 20_000))));
         let answer = Command::AnswerAsk { ask: ask.ask.clone(), only: only.clone(), until, mode: None, terms: None };
         let done = self.command(person, answer);
         self.gave(person, &done);
@@ -467,17 +467,17 @@ impl Actors<'_> {
 
     fn read(&mut self, reader: NodeId) {
         let held = self.world.stored_grants(reader, Direction::Held);
-        let Some(grant) = self.dice.pick(&held).cloned() else { return };
+        let Some(grant) = self.rng.pick(&held).cloned() else { return };
         let Some(facts) = self.model.grants.get(&grant.id).cloned() else { return };
         let Some(petname) = self.world.known_as(reader, &facts.tag).map(|known| known.petname) else { return };
-        let Some(lent) = self.dice.pick(&grant.selectors) else { return };
+        let Some(lent) = self.rng.pick(&grant.selectors) else { return };
         let (path, of) = match lent.selector.clone() {
             Selector::Field(path) => (path.to_string(), path),
             Selector::Column { kind, field } => {
                 let from = Some(petname.clone());
                 let list = Command::List { kind: Some(kind.clone()), record: None, from, page: all() };
                 let Some(Ok(Answer::Records(listing))) = self.command(reader, list).answer else { return };
-                let Some(record) = self.dice.pick(&listing.items).map(|item| item.id.clone()) else { return };
+                let Some(record) = self.rng.pick(&listing.items).map(|item| item.id.clone()) else { return };
                 let pseudonym = record.split('/').nth(1).unwrap_or_default().to_owned();
                 invariant::check_commits(self.world, self.model);
                 let Some(known) = self.model.pseudonyms.get(&(reader, pseudonym)) else { return };
@@ -566,7 +566,7 @@ impl Actors<'_> {
             .map(|other| other.id)
             .filter(|other| self.are_apart(node, *other) && self.are_apart(*other, node))
             .collect();
-        if let Some(other) = self.dice.pick(&strangers).copied() {
+        if let Some(other) = self.rng.pick(&strangers).copied() {
             self.pair(node, other);
         }
     }

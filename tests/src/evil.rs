@@ -30,9 +30,9 @@ use allod_protocol::{
 };
 
 use crate::{
-    dice::Dice,
     network::{NodeId, Process},
     node::SimNode,
+    rng::TestRng,
     world::World,
 };
 
@@ -44,7 +44,7 @@ pub struct Evil {
     session: SessionId,
     keys: SessionKeys,
     counter: u64,
-    dice: Dice,
+    rng: TestRng,
     /// It says hello as one that was put back, and what it offers then.
     restored: bool,
     pub offer: Option<(LogId, [u8; 32])>,
@@ -103,11 +103,11 @@ impl Evil {
         world.stop(node);
         world.nodes[node.0].disk.forgive();
         world.settle();
-        let mut dice = Dice::stream(world.seed, &format!("evil at {}", world.now_us));
+        let mut rng = TestRng::stream(world.seed, &format!("evil at {}", world.now_us));
         let mut id = [0; 16];
         {
-            let dice: &mut dyn CryptoRng = &mut dice;
-            dice.fill_bytes(&mut id);
+            let rng: &mut dyn CryptoRng = &mut rng;
+            rng.fill_bytes(&mut id);
         }
         let session = SessionId(id);
         let petname = called(world, node, victim);
@@ -124,7 +124,7 @@ impl Evil {
                 &relationship.their_static,
                 &keys.psk.key(),
                 &prologue,
-                &mut dice,
+                &mut rng,
             )
             .expect("real keys start a handshake");
             let (route, generation) = (keys.their_route, keys.generation);
@@ -136,7 +136,7 @@ impl Evil {
             return None;
         };
         let (keys, _) = initiator.finish(&noise).expect("the victim holds the other keys");
-        Some(Self { node, victim, link, session, keys, counter: 0, dice, restored, offer: None })
+        Some(Self { node, victim, link, session, keys, counter: 0, rng, restored, offer: None })
     }
 
     /// The link that it says hello over.
@@ -153,7 +153,7 @@ impl Evil {
         let petname = called(world, self.node, self.victim);
         let (vault, now) = (world.nodes[self.node.0].vault(), world.nodes[self.node.0].now(world.now_us));
         let SimNode { disk, .. } = &world.nodes[self.node.0];
-        let mut tx = Tx::new(disk, &vault, &mut self.dice, now);
+        let mut tx = Tx::new(disk, &vault, &mut self.rng, now);
         let relationship = Relationship::named(&tx, &petname).expect("they are paired");
         let chain = log::begin_own(&mut tx, &relationship);
         let mut own = log::own(&tx, &relationship).expect("it was begun");
@@ -197,7 +197,7 @@ impl Evil {
         let petname = called(world, self.node, self.victim);
         let (vault, now) = (world.nodes[self.node.0].vault(), world.nodes[self.node.0].now(world.now_us));
         let SimNode { disk, .. } = &world.nodes[self.node.0];
-        let mut tx = Tx::new(disk, &vault, &mut self.dice, now);
+        let mut tx = Tx::new(disk, &vault, &mut self.rng, now);
         let relationship = Relationship::named(&tx, &petname).expect("they are paired");
         let changed = change(&mut tx, &relationship);
         let (batch, _) = tx.finish();
@@ -308,7 +308,7 @@ impl Evil {
         } else {
             sync.encode()
         };
-        let sealed = self.keys.seal_message(counter, MessageKind::Request, &plain, &mut self.dice);
+        let sealed = self.keys.seal_message(counter, MessageKind::Request, &plain, &mut self.rng);
         SessionRequest::Sealed { session: self.session, counter, sealed }.encode()
     }
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::{dice::Dice, network::Lines};
+use crate::{network::Lines, rng::TestRng};
 
 /// Chances are out of a million, each at every action of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -85,12 +85,12 @@ impl Weather {
 
     /// How long a node stays down, or a line cut.
     #[must_use]
-    pub fn spell(dice: &mut Dice) -> Duration {
-        match dice.below(4) {
-            0 => Duration::from_millis(dice.between(1, 2_000)),
-            1 => Duration::from_secs(dice.between(1, 120)),
-            2 => Duration::from_secs(dice.between(60, 1_800)),
-            _ => Duration::from_secs(dice.between(600, 14_400)),
+    pub fn spell(rng: &mut TestRng) -> Duration {
+        match rng.below(4) {
+            0 => Duration::from_millis(rng.between(1, 2_000)),
+            1 => Duration::from_secs(rng.between(1, 120)),
+            2 => Duration::from_secs(rng.between(60, 1_800)),
+            _ => Duration::from_secs(rng.between(600, 14_400)),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Looking into a node's home as it stands, without a command, an event or a draw of its dice.
+//! Looking into a node's home as it stands, without a command, an event or a draw of its random source.
 
 use allod_protocol::{
     about::{self, Whose},
@@ -77,9 +77,9 @@ impl World {
     /// If its vault does not open: nobody but the node itself writes it.
     pub fn inspect<T>(&self, id: NodeId, look: impl FnOnce(&Tx<'_>) -> T) -> T {
         let node = &self.nodes[id.0];
-        // Looking draws nothing; the dice are only what a step has to be given.
-        let mut dice = node.dice.clone();
-        node.with_vault(|vault| look(&Tx::new(&node.disk, vault, &mut dice, node.now(self.now_us))))
+        // Looking draws nothing; the random source is only what a step has to be given.
+        let mut rng = node.rng.clone();
+        node.with_vault(|vault| look(&Tx::new(&node.disk, vault, &mut rng, node.now(self.now_us))))
     }
 
     /// All relationships of a node.

@@ -19,7 +19,6 @@ use allod_protocol::{
 
 use crate::{
     action::{Action, Actors, SIDE_ACTIONS},
-    dice::Dice,
     disk::{Refused, SimDisk},
     fault::Weather,
     invariant::{check_commits, check_home},
@@ -28,6 +27,7 @@ use crate::{
     model::{Backup, GrantFacts, Model, Span},
     network::{Lines, NodeId},
     node::Reach,
+    rng::TestRng,
     world::World,
 };
 
@@ -55,8 +55,8 @@ pub struct Report {
 pub struct Life {
     pub world: World,
     model: Model,
-    dice: Dice,
-    room_dice: Dice,
+    rng: TestRng,
+    room_rng: TestRng,
     weather: Weather,
     next_text: u64,
     pace: u32,
@@ -66,7 +66,7 @@ pub struct Life {
     snapshots: BTreeMap<NodeId, SimDisk>,
     backups: BTreeMap<NodeId, Vec<Backup>>,
     restores: BTreeMap<NodeId, u64>,
-    side_dice: Vec<Dice>,
+    side_rng: Vec<TestRng>,
     actions: u64,
 }
 
@@ -74,7 +74,7 @@ impl Life {
     /// The beginning of the run of a seed.
     #[must_use]
     pub fn of(seed: u64) -> Self {
-        let mut dice = Dice::stream(seed, "life");
+        let mut rng = TestRng::stream(seed, "life");
         let mut world = World::seeded(seed);
         world.seen = Some(Vec::new());
         let weather = Weather::of(seed);
@@ -82,9 +82,9 @@ impl Life {
             world.wiretap = Some(Vec::new());
         }
         let most = if seed % 50 == 49 { 10 } else { 3 };
-        let (persons, vendors) = (dice.between(1, most), dice.between(1, most));
+        let (persons, vendors) = (rng.between(1, most), rng.between(1, most));
         for number in 0..persons {
-            let reach = if dice.below(2) == 0 { Reach::Anyone } else { Reach::Nobody };
+            let reach = if rng.below(2) == 0 { Reach::Anyone } else { Reach::Nobody };
             world.node(&format!("person {number}"), NodeKind::Person, reach);
         }
         for number in 0..vendors {
@@ -93,8 +93,8 @@ impl Life {
         Self {
             world,
             model: Model::default(),
-            dice,
-            room_dice: Dice::stream(seed, "room"),
+            rng,
+            room_rng: TestRng::stream(seed, "room"),
             weather,
             next_text: 0,
             // One run in nine is of weeks, so that keys are changed in it.
@@ -104,7 +104,7 @@ impl Life {
             snapshots: BTreeMap::new(),
             backups: BTreeMap::new(),
             restores: BTreeMap::new(),
-            side_dice: SIDE_ACTIONS.iter().map(|(name, ..)| Dice::stream(seed, name)).collect(),
+            side_rng: SIDE_ACTIONS.iter().map(|(name, ..)| TestRng::stream(seed, name)).collect(),
             actions: 0,
         }
     }
@@ -118,8 +118,8 @@ impl Life {
         let actions = 140;
         self.world.network.lines = self.weather.lines;
         for number in 0..actions {
-            let gap = self.pace * Duration::from_millis(self.dice.between(10, 1_200_000));
-            let gap = if self.dice.below(3) == 0 { gap / 100 } else { gap };
+            let gap = self.pace * Duration::from_millis(self.rng.between(10, 1_200_000));
+            let gap = if self.rng.below(3) == 0 { gap / 100 } else { gap };
             self.world.run_for(gap);
             self.trouble();
             self.act();
@@ -155,7 +155,7 @@ impl Life {
         Actors {
             world: &mut self.world,
             model: &mut self.model,
-            dice: &mut self.dice,
+            rng: &mut self.rng,
             next_text: &mut self.next_text,
             pace: self.pace,
             cut_off: self.weather.cut_off,
@@ -169,7 +169,7 @@ impl Life {
         };
         for person in of_kind(&self.world, NodeKind::Person) {
             for vendor in of_kind(&self.world, NodeKind::Vendor) {
-                if self.dice.below(3) > 0 {
+                if self.rng.below(3) > 0 {
                     self.actors().pair(person, vendor);
                 }
             }
@@ -178,15 +178,15 @@ impl Life {
     }
 
     fn act(&mut self) {
-        let action = Action::draw(&mut self.dice);
+        let action = Action::draw(&mut self.rng);
         self.actions += 1;
         self.actors().act(action);
         check_commits(&mut self.world, &mut self.model);
         for (place, (_, one_in, act)) in SIDE_ACTIONS.iter().enumerate() {
-            if self.side_dice[place].below(*one_in) == 0 {
-                std::mem::swap(&mut self.dice, &mut self.side_dice[place]);
+            if self.side_rng[place].below(*one_in) == 0 {
+                std::mem::swap(&mut self.rng, &mut self.side_rng[place]);
                 act(&mut self.actors());
-                std::mem::swap(&mut self.dice, &mut self.side_dice[place]);
+                std::mem::swap(&mut self.rng, &mut self.side_rng[place]);
                 check_commits(&mut self.world, &mut self.model);
             }
         }
@@ -194,7 +194,7 @@ impl Life {
         for node in 0..self.world.nodes.len() {
             let id = NodeId(node);
             if !self.world.runs(id) && !self.world.starts_later(id) {
-                let spell = Weather::spell(&mut self.dice);
+                let spell = Weather::spell(&mut self.rng);
                 self.world.start_in(id, spell);
             }
         }
@@ -202,84 +202,84 @@ impl Life {
 
     fn anyone(&mut self) -> NodeId {
         let count = u64::try_from(self.world.nodes.len()).expect("a small world");
-        NodeId(usize::try_from(self.dice.below(count)).expect("a small world"))
+        NodeId(usize::try_from(self.rng.below(count)).expect("a small world"))
     }
 
     /// What the weather brings before an action.
     fn trouble(&mut self) {
         let weather = self.weather.clone();
         let victim = self.anyone();
-        if self.dice.happens(weather.crash) {
-            let boundaries = self.dice.below(40);
+        if self.rng.happens(weather.crash) {
+            let boundaries = self.rng.below(40);
             self.world.crash_after(victim, boundaries);
         }
-        if self.dice.happens(weather.refused_commit) {
+        if self.rng.happens(weather.refused_commit) {
             let how = [Refused::Full, Refused::FailedAndLost, Refused::FailedAndKept];
-            let how = *self.dice.pick(&how).expect("three ways");
-            if self.dice.below(4) == 0 {
+            let how = *self.rng.pick(&how).expect("three ways");
+            if self.rng.below(4) == 0 {
                 self.world.nodes[victim.0].disk.refuse_vault(how);
             } else {
                 self.world.nodes[victim.0].disk.refuse_next(how);
             }
             self.world.note_fault("refused commit");
         }
-        if self.dice.happens(weather.stop) {
+        if self.rng.happens(weather.stop) {
             self.world.stop(victim);
         }
         self.fill_and_empty_disks(weather.short_of_room);
-        if self.dice.happens(weather.cut) {
+        if self.rng.happens(weather.cut) {
             let other = self.anyone();
             if other != victim {
                 self.world.cut(victim, other);
             }
-        } else if !self.world.network.is_whole() && self.dice.below(4) == 0 {
+        } else if !self.world.network.is_whole() && self.rng.below(4) == 0 {
             self.world.heal();
         }
-        if self.dice.happens(weather.moves) && self.world.nodes[victim.0].reach == Reach::Anyone {
+        if self.rng.happens(weather.moves) && self.world.nodes[victim.0].reach == Reach::Anyone {
             self.world.move_away(victim);
         }
-        if self.dice.happens(weather.clock) {
+        if self.rng.happens(weather.clock) {
             // By hours in a life of a day, by days in one of weeks.
             let most = i64::from(self.pace) * 10_800_000;
-            let jump = i64::try_from(self.dice.below(2 * most.unsigned_abs())).expect("some days") - most;
+            let jump = i64::try_from(self.rng.below(2 * most.unsigned_abs())).expect("some days") - most;
             self.model.clock_was_set(victim);
             self.wrong_by_ms = self.wrong_by_ms.max(jump.unsigned_abs());
             self.world.note_fault("clock jump");
             self.world.set_clock_ahead(victim, jump);
         }
         for id in self.ids() {
-            if self.world.nodes[id.0].clock_ahead_ms != 0 && self.dice.below(6) == 0 {
+            if self.world.nodes[id.0].clock_ahead_ms != 0 && self.rng.below(6) == 0 {
                 self.world.set_clock_ahead(id, 0);
             }
         }
-        if self.dice.happens(weather.replay) {
+        if self.rng.happens(weather.replay) {
             self.play_back(victim);
         }
-        if self.dice.happens(weather.rollback) {
+        if self.rng.happens(weather.rollback) {
             self.put_back(victim);
         }
-        if self.dice.happens(weather.evil) {
+        if self.rng.happens(weather.evil) {
             self.turn_evil(victim);
         }
         if weather.backup > 0 {
-            if self.dice.happens(weather.backup) {
+            if self.rng.happens(weather.backup) {
                 self.back_up_or_restore(victim);
             }
-            if self.dice.below(3) == 0 {
+            if self.rng.below(3) == 0 {
                 self.resume(victim);
             }
         }
     }
 
-    /// Some disk becomes nearly full, others get room again. It has dice of its own: lives that were kept stay what they were.
+    /// Some disk becomes nearly full, others get room again. It has a random source of its own: lives that were kept stay what they were.
     fn fill_and_empty_disks(&mut self, chance: u32) {
         for id in self.ids() {
-            if self.world.is_short_of_room(id) && self.room_dice.below(8) == 0 {
+            if self.world.is_short_of_room(id) && self.room_rng.below(8) == 0 {
                 self.world.room(id, false);
             }
         }
-        if self.room_dice.happens(chance) {
-            let victim = self.room_dice.pick(&self.ids()).copied().expect("a world is not empty");
+        if self.room_rng.happens(chance) {
+            let victim = self.room_rng.pick(&self.ids()).copied().expect("a world is not empty");
             self.world.note_fault("disk nearly full");
             self.world.room(victim, true);
         }
@@ -289,7 +289,7 @@ impl Life {
     fn back_up_or_restore(&mut self, victim: NodeId) {
         check_commits(&mut self.world, &mut self.model);
         let backups = self.backups.entry(victim).or_default();
-        let Some(backup) = self.dice.pick(backups).cloned().filter(|_| self.dice.below(2) == 0) else {
+        let Some(backup) = self.rng.pick(backups).cloned().filter(|_| self.rng.below(2) == 0) else {
             let now = Span { begun_us: self.world.now_us, done_us: self.world.now_us };
             self.model.look_at_grants(&self.world, victim, now);
             let backup = self.model.backup(&self.world, victim);
@@ -298,7 +298,7 @@ impl Life {
             return;
         };
         // Who is cut off, or not sure that it was done, does it again: the peers may have heard of the first time.
-        let times = if self.dice.below(4) == 0 { 2 } else { 1 };
+        let times = if self.rng.below(4) == 0 { 2 } else { 1 };
         for _ in 0..times {
             let restores = self.restores.entry(victim).or_default();
             if *restores == RESTORES_AHEAD_MAX {
@@ -311,7 +311,7 @@ impl Life {
             self.world.restore(victim, backup.disk.clone());
             self.model.restored(&self.world, victim, &backup);
             self.world.start(victim);
-            self.world.run_for(Duration::from_millis(self.dice.between(1, 5_000)));
+            self.world.run_for(Duration::from_millis(self.rng.between(1, 5_000)));
         }
     }
 
@@ -338,16 +338,16 @@ impl Life {
         if frames.len() > FRAMES_KEPT {
             frames.drain(..frames.len() - FRAMES_KEPT);
         }
-        let Some(frame) = self.dice.pick(frames).cloned() else { return };
+        let Some(frame) = self.rng.pick(frames).cloned() else { return };
         let mut bytes = frame.bytes;
-        if self.dice.below(2) == 0 && !bytes.is_empty() {
-            let place = usize::try_from(self.dice.below(bytes.len() as u64)).expect("within a frame");
-            bytes[place] ^= 1 << self.dice.below(8);
+        if self.rng.below(2) == 0 && !bytes.is_empty() {
+            let place = usize::try_from(self.rng.below(bytes.len() as u64)).expect("within a frame");
+            bytes[place] ^= 1 << self.rng.below(8);
         }
         self.world.note_fault("replayed frame");
         let links = self.world.network.links_of(self.world.nodes[victim.0].process());
-        match self.dice.pick(&links).copied() {
-            Some(link) if self.dice.below(2) == 0 => {
+        match self.rng.pick(&links).copied() {
+            Some(link) if self.rng.below(2) == 0 => {
                 self.world.inject_over(victim, link, frame.channel, bytes);
             }
             _ => self.world.inject(victim, frame.channel, bytes),
@@ -361,8 +361,8 @@ impl Life {
             return;
         }
         check_commits(&mut self.world, &mut self.model);
-        let kind = Mischief::draw(&mut self.dice);
-        if kind.is_done(&mut self.world, &mut self.dice, villain, victim) {
+        let kind = Mischief::draw(&mut self.rng);
+        if kind.is_done(&mut self.world, &mut self.rng, villain, victim) {
             self.model.tampered(villain);
             check_commits(&mut self.world, &mut self.model);
             self.model.tampered(villain);

@@ -23,9 +23,9 @@ use allod_protocol::{
 };
 
 use crate::{
-    dice::Dice,
     evil::{Evil, Met},
     network::NodeId,
+    rng::TestRng,
     world::World,
 };
 
@@ -75,8 +75,8 @@ impl Mischief {
     ];
 
     /// One of them.
-    pub fn draw(dice: &mut Dice) -> Self {
-        *dice.pick(&Self::ALL).expect("there are some")
+    pub fn draw(rng: &mut TestRng) -> Self {
+        *rng.pick(&Self::ALL).expect("there are some")
     }
 
     /// Its name in the summary.
@@ -102,7 +102,7 @@ impl Mischief {
     ///
     /// # Panics
     /// If the victim falls for it.
-    pub fn is_done(self, world: &mut World, dice: &mut Dice, evil: NodeId, victim: NodeId) -> bool {
+    pub fn is_done(self, world: &mut World, rng: &mut TestRng, evil: NodeId, victim: NodeId) -> bool {
         if !are_paired(world, evil, victim) {
             return false;
         }
@@ -112,17 +112,17 @@ impl Mischief {
         let Some(mut peer) = Evil::greets(world, evil, victim) else { return true };
         match self {
             Self::Replay => replay(world, &mut peer),
-            Self::Fork => fork(world, &mut peer, dice),
-            Self::RollBack => roll_back(world, &mut peer, dice),
+            Self::Fork => fork(world, &mut peer, rng),
+            Self::RollBack => roll_back(world, &mut peer, rng),
             Self::MixAndMatch => mix_and_match(world, &mut peer),
             Self::ExpiredLease => expired_lease(world, &mut peer),
-            Self::FalseHeads => false_heads(world, &mut peer, dice),
-            Self::Flood => flood(world, &mut peer, dice),
+            Self::FalseHeads => false_heads(world, &mut peer, rng),
+            Self::Flood => flood(world, &mut peer, rng),
             Self::LateReads => beyond::late_reads(world, &mut peer),
             Self::FalsePurges => beyond::false_purges(world, &mut peer),
             Self::FalseEpochs => beyond::false_epochs(world, &mut peer),
             Self::OldHome => beyond::old_home(world, &mut peer),
-            Self::JunkPairings => beyond::junk_pairings(world, &peer, dice),
+            Self::JunkPairings => beyond::junk_pairings(world, &peer, rng),
         }
         world.note_fault(self.name());
         true
@@ -150,9 +150,9 @@ fn handed_over(world: &World, peer: &Evil, met: &Met) -> Vec<GrantId> {
     numbers.filter_map(|header| world.grant_carried(peer.victim, peer.node, header.sequence)).collect()
 }
 
-fn ask(dice: &mut Dice) -> Body {
+fn ask(rng: &mut TestRng) -> Body {
     let mut id = [0; 16];
-    id[..8].copy_from_slice(&dice.below(u64::MAX).to_le_bytes());
+    id[..8].copy_from_slice(&rng.below(u64::MAX).to_le_bytes());
     Body::Asked(Asked {
         ask: AskId::from_bytes(id),
         required: vec!["contact/me/city".parse().expect("a selector")],
@@ -182,9 +182,9 @@ fn is_sealed(answer: Option<&[u8]>) -> bool {
     answer.is_some_and(|bytes| matches!(SessionAnswer::decode(bytes), Ok(SessionAnswer::Sealed { .. })))
 }
 
-fn fork(world: &mut World, peer: &mut Evil, dice: &mut Dice) {
+fn fork(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
     let before = world.nodes[peer.node.0].disk.clone();
-    let (one, other) = (ask(dice), ask(dice));
+    let (one, other) = (ask(rng), ask(rng));
     peer.tells(world, &one, None);
     let (arrived, boot) = (world.height_of(peer.victim, peer.node), world.nodes[peer.victim.0].boot);
     world.nodes[peer.node.0].disk = before;
@@ -197,10 +197,10 @@ fn fork(world: &mut World, peer: &mut Evil, dice: &mut Dice) {
     }
 }
 
-fn roll_back(world: &mut World, peer: &mut Evil, dice: &mut Dice) {
+fn roll_back(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
     let before = world.nodes[peer.node.0].disk.clone();
-    for _ in 0..dice.between(1, 4) {
-        let one = ask(dice);
+    for _ in 0..rng.between(1, 4) {
+        let one = ask(rng);
         peer.tells(world, &one, None);
     }
     let told = world.height_of(peer.victim, peer.node);
@@ -251,37 +251,36 @@ fn expired_lease(world: &mut World, peer: &mut Evil) {
     assert!(world.height_of(peer.victim, peer.node) >= told, "I4: an old head came back");
 }
 
-fn false_heads(world: &mut World, peer: &mut Evil, dice: &mut Dice) {
+fn false_heads(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
     let head = peer.head(world);
     let told = world.height_of(peer.victim, peer.node);
-    let lie = match dice.below(4) {
-        0 => Head { sequence: head.sequence + dice.between(1, 1_000_000), hash: [9; 32], ..head },
+    let lie = match rng.below(4) {
+        0 => Head { sequence: head.sequence + rng.between(1, 1_000_000), hash: [9; 32], ..head },
         1 => Head { at: head.at.after(Duration::from_secs(30 * 86_400)), until: Timestamp::NEVER, ..head },
         2 => Head { hash: [9; 32], ..head },
         _ => Head { sequence: head.sequence.saturating_sub(1), hash: [9; 32], ..head },
     };
     let mut message = peer.message(world, Vec::new());
     message.heads = vec![peer.signs(world, Head { until: Timestamp::NEVER, ..lie })];
-    if dice.below(3) == 0 {
-        message.have[0].sequence += dice.between(1, 1_000_000);
+    if rng.below(3) == 0 {
+        message.have[0].sequence += rng.between(1, 1_000_000);
     }
     peer.says(world, &message);
     let now = world.height_of(peer.victim, peer.node);
     assert!(now >= told && now.0 <= told.0.max(peer.written(world) + 1), "I4: a head that never stood was believed");
 }
 
-fn flood(world: &mut World, peer: &mut Evil, dice: &mut Dice) {
+fn flood(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
     let first = peer.written(world) + 1;
-    for _ in 0..dice.between(40, 90) {
-        let one = if dice.below(4) == 0 { Body::Unknown { kind: 999, bytes: vec![1; 200] } } else { ask(dice) };
+    for _ in 0..rng.between(40, 90) {
+        let one = if rng.below(4) == 0 { Body::Unknown { kind: 999, bytes: vec![1; 200] } } else { ask(rng) };
         peer.writes(world, &one, None);
     }
     let entries = peer.entries(world, first..=peer.written(world));
     let message = peer.message(world, entries);
     peer.says(world, &message);
     for _ in 0..20 {
-        let junk: Vec<u8> =
-            (0..dice.between(1, 4_000)).map(|_| u8::try_from(dice.below(256)).expect("a byte")).collect();
+        let junk: Vec<u8> = (0..rng.between(1, 4_000)).map(|_| u8::try_from(rng.below(256)).expect("a byte")).collect();
         world.inject(peer.victim, Channel::Session, junk);
     }
     world.run_for(Duration::from_secs(1));

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use allod_protocol::id::{Errand, Exchange, Link};
 
-use crate::dice::Dice;
+use crate::rng::TestRng;
 
 /// One node of a world, whether it runs or not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -45,8 +45,8 @@ impl Lines {
         Self { least_us: 1_000, most_us: 3_000_000, lost: 20_000, doubled: 20_000, broken: 5_000, silent: 500_000 };
 
     /// How long a message is under way.
-    pub fn delay_us(&self, dice: &mut Dice) -> u64 {
-        dice.between(self.least_us, self.most_us)
+    pub fn delay_us(&self, rng: &mut TestRng) -> u64 {
+        rng.between(self.least_us, self.most_us)
     }
 }
 

@@ -11,9 +11,9 @@ use allod_protocol::{
 };
 
 use crate::{
-    dice::Dice,
     disk::SimDisk,
     network::{NodeId, Process},
+    rng::TestRng,
 };
 
 /// When every world begins, on an honest clock: 2026-11-24, 08:00 UTC.
@@ -38,7 +38,7 @@ pub struct SimNode {
     pub moved: u32,
     pub disk: SimDisk,
     pub engine: Option<Engine>,
-    pub dice: Dice,
+    pub rng: TestRng,
     pub boot: u32,
     pub booted_us: u64,
     /// How far its wall clock is ahead, in milliseconds.
@@ -65,9 +65,9 @@ impl SimNode {
     /// A node that was set up and never started.
     #[must_use]
     pub fn new(id: NodeId, name: &str, kind: NodeKind, reach: Reach, seed: u64) -> Self {
-        let mut dice = Dice::stream(seed, &format!("node {name}"));
-        let (vault, _) = Vault::create(Protection::None, &mut dice);
-        let disk = SimDisk::new(vault.to_bytes(&mut dice).to_vec());
+        let mut rng = TestRng::stream(seed, &format!("node {name}"));
+        let (vault, _) = Vault::create(Protection::None, &mut rng);
+        let disk = SimDisk::new(vault.to_bytes(&mut rng).to_vec());
         Self {
             id,
             name: name.to_owned(),
@@ -76,7 +76,7 @@ impl SimNode {
             moved: 0,
             disk,
             engine: None,
-            dice,
+            rng,
             boot: 0,
             booted_us: 0,
             clock_ahead_ms: 0,
@@ -99,7 +99,7 @@ impl SimNode {
             name: self.name.clone(),
             disk: self.disk.clone(),
             engine: None,
-            dice: self.dice.clone(),
+            rng: self.rng.clone(),
             inbox: VecDeque::new(),
             topics: Vec::new(),
             run_at: None,

@@ -8,7 +8,6 @@
 pub mod api;
 pub mod clock;
 pub mod damage;
-pub mod dice;
 pub mod disk;
 pub mod filled;
 pub mod hints;
@@ -22,6 +21,7 @@ pub mod process;
 pub mod processors;
 pub mod raw;
 pub mod relay;
+pub mod rng;
 pub mod scanners;
 pub mod workload;
 

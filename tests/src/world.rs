@@ -23,12 +23,12 @@ use allod_protocol::{
 };
 
 use crate::{
-    dice::Dice,
     disk::{Mood, SimDisk},
     evil::Strays,
     invariant::Seen,
     network::{Connection, Network, NodeId, OpenRequest, Process},
     node::{Reach, SimNode},
+    rng::TestRng,
     trace::Trace,
 };
 use turn::Together;
@@ -127,7 +127,7 @@ pub struct World {
     pub steps: u64,
     queue: BTreeMap<(u64, u64), Coming>,
     sequence: u64,
-    chance: Dice,
+    chance: TestRng,
     known: BTreeMap<(NodeId, String), Vec<String>>,
     answers: BTreeMap<u64, Outcome>,
     asked: BTreeMap<u64, Process>,
@@ -158,7 +158,7 @@ impl World {
             steps: 0,
             queue: BTreeMap::new(),
             sequence: 0,
-            chance: Dice::stream(seed, "network"),
+            chance: TestRng::stream(seed, "network"),
             known: BTreeMap::new(),
             answers: BTreeMap::new(),
             asked: BTreeMap::new(),
@@ -232,7 +232,7 @@ impl World {
         node.booted_us = now_us;
         self.trace.say(now_us, || format!("{} starts", node.name));
         let (vault, settings, now) = (node.vault(), node.settings(), node.now(now_us));
-        let opened = Engine::open(&node.disk, vault, settings, now, &mut node.dice);
+        let opened = Engine::open(&node.disk, vault, settings, now, &mut node.rng);
         let (engine, step) = match opened {
             Ok(opened) => opened,
             Err(fault) => {
@@ -289,7 +289,7 @@ impl World {
         let mut after = None;
         loop {
             let (writes, next) =
-                restore::begin(&node.disk, &vault, kind, now, &mut node.dice, after).expect("a backup holds together");
+                restore::begin(&node.disk, &vault, kind, now, &mut node.rng, after).expect("a backup holds together");
             node.disk.commit(&writes).expect("the disk is whole");
             after = next;
             if after.is_none() {

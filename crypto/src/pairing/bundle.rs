@@ -106,13 +106,13 @@ pub struct BundleSecrets {
 impl BundleSecrets {
     const BYTES: usize = 3 * 32 + 2 * 16;
 
-    pub fn generate(dice: &mut dyn CryptoRng) -> BundleSecrets {
-        let signing = SigningIdentity::random(dice);
-        let agreement = AgreementIdentity::random(dice);
-        let xwing = XWingSecret::generate(dice);
+    pub fn generate(rng: &mut dyn CryptoRng) -> BundleSecrets {
+        let signing = SigningIdentity::random(rng);
+        let agreement = AgreementIdentity::random(rng);
+        let xwing = XWingSecret::generate(rng);
         let (mut route_id, mut log_id) = ([0; 16], [0; 16]);
-        dice.fill_bytes(&mut route_id);
-        dice.fill_bytes(&mut log_id);
+        rng.fill_bytes(&mut route_id);
+        rng.fill_bytes(&mut log_id);
         BundleSecrets { signing, agreement, xwing, route_id, log_id }
     }
 

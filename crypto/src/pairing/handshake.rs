@@ -134,7 +134,7 @@ impl Inviter {
     pub fn begin(
         invitation: &Invitation,
         secrets: BundleSecrets,
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
     ) -> Result<Inviter, PairingRefused> {
         let my_bundle = secrets.bundle();
         if my_bundle.hash() != *invitation.bundle_hash() {
@@ -143,8 +143,8 @@ impl Inviter {
         let invitation_hash = invitation.hash();
         let prologue = prologue(&invitation_hash);
         let handshake =
-            Handshake::new(PATTERN, Turn::Second, &secrets.agreement, None, &invitation.psk(), &prologue, dice)?;
-        Ok(Inviter { handshake, secrets, my_bundle, nonce: fresh_nonce(dice), invitation_hash })
+            Handshake::new(PATTERN, Turn::Second, &secrets.agreement, None, &invitation.psk(), &prologue, rng)?;
+        Ok(Inviter { handshake, secrets, my_bundle, nonce: fresh_nonce(rng), invitation_hash })
     }
 
     /// Takes message 1, and answers with message 2. Send it only once the commit that used the invitation up is durable.
@@ -174,7 +174,7 @@ impl InviterAwaitsThird {
     pub fn on_third(
         self,
         third: &[u8],
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
     ) -> Result<(InviterAwaitsFifth, Vec<u8>), PairingRefused> {
         let Inviter { mut handshake, secrets, my_bundle, nonce, invitation_hash } = self.inviter;
         let payload = handshake.read(third)?;
@@ -191,7 +191,7 @@ impl InviterAwaitsThird {
         let their_bundle = their_bundle(&their_bundle_bytes, &handshake, &my_bundle)?;
 
         let secret_for_inviter = secrets.xwing.decapsulate(&for_inviter)?;
-        let (for_scanner, secret_for_scanner) = xwing::encapsulate(&their_bundle.xwing_public, dice)?;
+        let (for_scanner, secret_for_scanner) = xwing::encapsulate(&their_bundle.xwing_public, rng)?;
         let said = Said {
             split: handshake.finish()?,
             invitation_hash,
@@ -202,7 +202,7 @@ impl InviterAwaitsThird {
         };
         let outcome = said.outcome(&secret_for_inviter, &secret_for_scanner, &their_nonce, &nonce);
         let proof = outcome.proof(Role::Inviter, &secrets.signing);
-        let fourth = said.seal_fourth(&[for_scanner.as_slice(), &proof].concat(), dice);
+        let fourth = said.seal_fourth(&[for_scanner.as_slice(), &proof].concat(), rng);
         let paired = outcome.paired(Role::Inviter, secrets.signing, secrets.agreement, my_bundle, their_bundle);
         Ok((InviterAwaitsFifth { paired, said }, fourth))
     }
@@ -239,14 +239,14 @@ impl Scanner {
     pub fn start(
         invitation: &Invitation,
         secrets: BundleSecrets,
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
     ) -> Result<(ScannerAwaitsSecond, Vec<u8>), PairingRefused> {
         let my_bundle = secrets.bundle();
         let invitation_hash = invitation.hash();
         let prologue = prologue(&invitation_hash);
         let mut handshake =
-            Handshake::new(PATTERN, Turn::First, &secrets.agreement, None, &invitation.psk(), &prologue, dice)?;
-        let nonce = fresh_nonce(dice);
+            Handshake::new(PATTERN, Turn::First, &secrets.agreement, None, &invitation.psk(), &prologue, rng)?;
+        let nonce = fresh_nonce(rng);
         let first = handshake.write(&commitment(&nonce, &my_bundle.to_bytes()))?;
         let bundle_hash = *invitation.bundle_hash();
         Ok((ScannerAwaitsSecond { handshake, secrets, my_bundle, nonce, invitation_hash, bundle_hash }, first))
@@ -273,7 +273,7 @@ impl ScannerAwaitsSecond {
     pub fn on_second(
         mut self,
         second: &[u8],
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
     ) -> Result<(ScannerAwaitsFourth, Vec<u8>), PairingRefused> {
         let payload = self.handshake.read(second)?;
         let mut parts = Parts(&payload);
@@ -287,7 +287,7 @@ impl ScannerAwaitsSecond {
         }
         let their_bundle = their_bundle(&their_bundle_bytes, &self.handshake, &self.my_bundle)?;
 
-        let (for_inviter, secret_for_inviter) = xwing::encapsulate(&their_bundle.xwing_public, dice)?;
+        let (for_inviter, secret_for_inviter) = xwing::encapsulate(&their_bundle.xwing_public, rng)?;
         let my_bundle_bytes = self.my_bundle.to_bytes();
         let third = self.handshake.write(&[self.nonce.as_slice(), &my_bundle_bytes, &for_inviter].concat())?;
         let said = Said {
@@ -328,7 +328,7 @@ impl ScannerAwaitsFourth {
     ///
     /// # Errors
     /// [`PairingRefused`] says what did not fit.
-    pub fn on_fourth(mut self, fourth: &[u8], dice: &mut dyn CryptoRng) -> Result<(Paired, Vec<u8>), PairingRefused> {
+    pub fn on_fourth(mut self, fourth: &[u8], rng: &mut dyn CryptoRng) -> Result<(Paired, Vec<u8>), PairingRefused> {
         let payload = self.said.open_fourth(fourth)?;
         let mut parts = Parts(&payload);
         self.said.for_scanner = parts.array().ok_or(PairingRefused::Malformed)?;
@@ -339,7 +339,7 @@ impl ScannerAwaitsFourth {
             self.said.outcome(&self.secret_for_inviter, &secret_for_scanner, &self.my_nonce, &self.their_nonce);
         check_proof(their_proof, Role::Inviter, &outcome.rs, &outcome.transcript, &self.their_bundle)?;
         let proof = outcome.proof(Role::Scanner, &self.secrets.signing);
-        let fifth = self.said.seal_fifth(&proof, dice);
+        let fifth = self.said.seal_fifth(&proof, rng);
         let BundleSecrets { signing, agreement, .. } = self.secrets;
         Ok((outcome.paired(Role::Scanner, signing, agreement, self.my_bundle, self.their_bundle), fifth))
     }
@@ -390,9 +390,9 @@ impl Said {
         Outcome { rs, transcript, sas: Sas::from_bytes(sas) }
     }
 
-    fn seal_fourth(&self, payload: &[u8], dice: &mut dyn CryptoRng) -> Vec<u8> {
+    fn seal_fourth(&self, payload: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
         let (key, aad) = self.sealing(&self.split.from_second, 4);
-        seal(&key, Domain::PairingMessage, &aad, payload, Padding::None, dice)
+        seal(&key, Domain::PairingMessage, &aad, payload, Padding::None, rng)
     }
 
     fn open_fourth(&self, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, OpenError> {
@@ -400,9 +400,9 @@ impl Said {
         open(&key, Domain::PairingMessage, &aad, sealed, Padding::None)
     }
 
-    fn seal_fifth(&self, payload: &[u8], dice: &mut dyn CryptoRng) -> Vec<u8> {
+    fn seal_fifth(&self, payload: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
         let (key, aad) = self.sealing(&self.split.from_first, 5);
-        seal(&key, Domain::PairingMessage, &aad, payload, Padding::None, dice)
+        seal(&key, Domain::PairingMessage, &aad, payload, Padding::None, rng)
     }
 
     fn open_fifth(&self, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, OpenError> {
@@ -510,9 +510,9 @@ fn prologue(invitation_hash: &[u8; 32]) -> [u8; 34] {
     prologue
 }
 
-fn fresh_nonce(dice: &mut dyn CryptoRng) -> [u8; NONCE_BYTES] {
+fn fresh_nonce(rng: &mut dyn CryptoRng) -> [u8; NONCE_BYTES] {
     let mut nonce = [0; NONCE_BYTES];
-    dice.fill_bytes(&mut nonce);
+    rng.fill_bytes(&mut nonce);
     nonce
 }
 

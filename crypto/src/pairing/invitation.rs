@@ -92,13 +92,13 @@ impl Invitation {
         bundle_hash: [u8; 32],
         addresses: Vec<DialAddress>,
         expires_unix_s: u64,
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
     ) -> Result<Invitation, AddressError> {
         if addresses.len() > INVITATION_ADDRESSES_MAX {
             return Err(AddressError::TooMany);
         }
         addresses.iter().try_for_each(DialAddress::check)?;
-        Ok(Invitation { secret: SecretKey::random(dice), bundle_hash, addresses, expires_unix_s })
+        Ok(Invitation { secret: SecretKey::random(rng), bundle_hash, addresses, expires_unix_s })
     }
 
     /// Reads the text of an invitation. Whether it expired is for the caller, who has a clock.

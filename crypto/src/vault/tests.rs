@@ -1,7 +1,7 @@
 use super::*;
-use crate::dice::SeededDice;
 use crate::key::sha256;
 use crate::limits::{PASSPHRASE_LANES_MAX, PASSPHRASE_MEMORY_MAX_KIB, PASSPHRASE_PASSES_MAX};
+use crate::rng::SeededRng;
 
 const PASSPHRASE: &[u8] = b"correct horse battery staple";
 /// The least that Argon2 takes, so that these tests take no seconds.
@@ -10,19 +10,19 @@ const CHEAP: Cost = Cost { memory_kib: 8, passes: 1, lanes: 1 };
 struct Home {
     vault: Vault,
     phrase: Phrase,
-    dice: SeededDice,
+    rng: SeededRng,
 }
 
 impl Home {
     fn with(protection: Protection<'_>) -> Home {
-        let mut dice = SeededDice::new(1);
-        let phrase = Phrase::random(&mut dice);
-        let vault = Vault::create_at_cost(protection, &phrase, CHEAP, &mut dice);
-        Home { vault, phrase, dice }
+        let mut rng = SeededRng::new(1);
+        let phrase = Phrase::random(&mut rng);
+        let vault = Vault::create_at_cost(protection, &phrase, CHEAP, &mut rng);
+        Home { vault, phrase, rng }
     }
 
     fn file(&mut self) -> Vec<u8> {
-        self.vault.to_bytes(&mut self.dice).to_vec()
+        self.vault.to_bytes(&mut self.rng).to_vec()
     }
 }
 
@@ -66,7 +66,7 @@ fn with_checksum(mut file: Vec<u8>) -> Vec<u8> {
 fn the_passphrase_and_the_phrase_open_the_same_vault() {
     let mut home = Home::with(Protection::Passphrase(PASSPHRASE));
     home.vault.set_store_created();
-    home.vault.begin_rotation(17, &mut home.dice).unwrap();
+    home.vault.begin_rotation(17, &mut home.rng).unwrap();
     let locked = Vault::read(&home.file()).unwrap();
     assert_eq!(locked.protection(), ProtectionKind::Passphrase);
     let expected = contents(&home.vault);
@@ -81,7 +81,7 @@ fn what_does_not_open_the_vault_is_wrong_and_not_damaged() {
     let locked = Vault::read(&home.file()).unwrap();
     assert_eq!(locked.unlock_passphrase(b"correct horse battery stable").err(), Some(UnlockError::Wrong));
     assert_eq!(locked.unlock_passphrase(b"").err(), Some(UnlockError::Wrong));
-    assert_eq!(locked.unlock_phrase(&Phrase::random(&mut home.dice)).err(), Some(UnlockError::Wrong));
+    assert_eq!(locked.unlock_phrase(&Phrase::random(&mut home.rng)).err(), Some(UnlockError::Wrong));
     assert_eq!(locked.unlock_open().err(), Some(UnlockError::Wrong));
     assert!(locked.unlock_passphrase(PASSPHRASE).is_ok(), "a wrong try may be followed by another");
 }
@@ -167,7 +167,7 @@ fn what_is_sealed_is_written_without_growing_since_growing_leaves_keys_behind() 
     let mut home = Home::with(Protection::None);
     let content = encoded(&home.vault);
     assert_eq!(content.len(), content.capacity());
-    let file = home.vault.to_bytes(&mut home.dice);
+    let file = home.vault.to_bytes(&mut home.rng);
     assert!(file.capacity() - file.len() < 256, "no more room than a slot with a passphrase would need");
 }
 
@@ -212,8 +212,8 @@ fn a_cost_out_of_bounds_is_refused_before_it_is_paid() {
 fn a_rotation_keeps_the_old_key_until_it_is_finished() {
     let mut home = Home::with(Protection::Passphrase(PASSPHRASE));
     let old = home.vault.bucket(9).key().duplicate();
-    home.vault.begin_rotation(9, &mut home.dice).unwrap();
-    assert_eq!(home.vault.begin_rotation(9, &mut home.dice), Err(RotationUnderWay { bucket: 9 }));
+    home.vault.begin_rotation(9, &mut home.rng).unwrap();
+    assert_eq!(home.vault.begin_rotation(9, &mut home.rng), Err(RotationUnderWay { bucket: 9 }));
 
     // A crash here: the file holds both keys.
     let mut reopened = Vault::read(&home.file()).unwrap().unlock_passphrase(PASSPHRASE).unwrap();
@@ -223,8 +223,8 @@ fn a_rotation_keeps_the_old_key_until_it_is_finished() {
     assert_ne!(bucket.key_of(1).unwrap().expose(), old.expose());
     assert!(bucket.key_of(2).is_none());
 
-    reopened.finish_rotation(9, &mut home.dice);
-    let file = reopened.to_bytes(&mut home.dice);
+    reopened.finish_rotation(9, &mut home.rng);
+    let file = reopened.to_bytes(&mut home.rng);
     let finished = Vault::read(&file).unwrap().unlock_passphrase(PASSPHRASE).unwrap();
     assert!(finished.bucket(9).key_of(0).is_none() && finished.bucket(9).previous().is_none());
     assert_eq!(finished.bucket(9).generation(), 1);
@@ -235,8 +235,8 @@ fn a_rotation_keeps_the_old_key_until_it_is_finished() {
 fn after_a_rotation_the_new_vault_key_opens_no_older_content() {
     let mut home = Home::with(Protection::Passphrase(PASSPHRASE));
     let before = VaultFile::decode(&home.file()).unwrap();
-    home.vault.begin_rotation(9, &mut home.dice).unwrap();
-    home.vault.finish_rotation(9, &mut home.dice);
+    home.vault.begin_rotation(9, &mut home.rng).unwrap();
+    home.vault.finish_rotation(9, &mut home.rng);
     let mut after = VaultFile::decode(&home.file()).unwrap();
     // The old content in the new file: both slots open it with the new vault key.
     after.content = before.content;
@@ -250,7 +250,7 @@ fn a_changed_passphrase_shuts_the_old_one_out_and_keeps_the_phrase() {
     let mut home = Home::with(Protection::Passphrase(PASSPHRASE));
     let before = VaultFile::decode(&home.file()).unwrap();
     let expected = contents(&home.vault);
-    home.vault.set_passphrase(Protection::Passphrase(b"another"), &mut home.dice);
+    home.vault.set_passphrase(Protection::Passphrase(b"another"), &mut home.rng);
     let file = home.file();
     let locked = Vault::read(&file).unwrap();
     assert_eq!(locked.unlock_passphrase(PASSPHRASE).err(), Some(UnlockError::Wrong));
@@ -263,7 +263,7 @@ fn a_changed_passphrase_shuts_the_old_one_out_and_keeps_the_phrase() {
     let mixed = Vault::read(&mixed.encode()).unwrap();
     assert_eq!(mixed.unlock_passphrase(PASSPHRASE).err(), Some(UnlockError::Damaged));
 
-    home.vault.set_passphrase(Protection::None, &mut home.dice);
+    home.vault.set_passphrase(Protection::None, &mut home.rng);
     let locked = Vault::read(&home.file()).unwrap();
     assert_eq!(contents(&locked.unlock_open().unwrap()), expected);
 }
@@ -272,22 +272,22 @@ fn a_changed_passphrase_shuts_the_old_one_out_and_keeps_the_phrase() {
 fn who_opened_by_the_phrase_can_rotate_and_the_passphrase_still_opens() {
     let mut home = Home::with(Protection::Passphrase(PASSPHRASE));
     let mut vault = Vault::read(&home.file()).unwrap().unlock_phrase(&home.phrase).unwrap();
-    vault.begin_rotation(200, &mut home.dice).unwrap();
-    vault.finish_rotation(200, &mut home.dice);
-    let locked = Vault::read(&vault.to_bytes(&mut home.dice)).unwrap();
+    vault.begin_rotation(200, &mut home.rng).unwrap();
+    vault.finish_rotation(200, &mut home.rng);
+    let locked = Vault::read(&vault.to_bytes(&mut home.rng)).unwrap();
     assert_eq!(contents(&locked.unlock_passphrase(PASSPHRASE).unwrap()), contents(&vault));
 }
 
 #[test]
 fn a_new_home_costs_what_it_should_and_shares_no_key_with_another() {
-    let mut dice = SeededDice::new(3);
-    let (vault, phrase) = Vault::create(Protection::Passphrase(PASSPHRASE), &mut dice);
+    let mut rng = SeededRng::new(3);
+    let (vault, phrase) = Vault::create(Protection::Passphrase(PASSPHRASE), &mut rng);
     let cost = vault.passphrase.as_ref().unwrap().cost;
     assert_eq!((cost.memory_kib, cost.passes, cost.lanes), (65_536, 3, 1));
-    let locked = Vault::read(&vault.to_bytes(&mut dice)).unwrap();
+    let locked = Vault::read(&vault.to_bytes(&mut rng)).unwrap();
     assert_eq!(contents(&locked.unlock_passphrase(PASSPHRASE).unwrap()), contents(&vault));
 
-    let again = Vault::create_with_phrase(Protection::None, &phrase, &mut dice);
+    let again = Vault::create_with_phrase(Protection::None, &phrase, &mut rng);
     assert_eq!(again.backup_key().expose(), vault.backup_key().expose(), "the same phrase opens old backups");
     assert_ne!(again.index_key().expose(), vault.index_key().expose());
     let mut keys: Vec<_> = (0..=255).flat_map(|n| [&vault, &again].map(|v| *v.bucket(n).key().expose())).collect();

@@ -63,21 +63,21 @@ pub(super) fn make(
     about: About,
     view: &dyn View,
     vault: &Vault,
-    dice: &mut dyn CryptoRng,
+    rng: &mut dyn CryptoRng,
 ) -> Result<Made, MakeError> {
-    let mut writer = BackupWriter::begin(file, vault.backup_key(), &about, &vault.to_bytes(dice), dice)?;
+    let mut writer = BackupWriter::begin(file, vault.backup_key(), &about, &vault.to_bytes(rng), rng)?;
     let mut after: Option<Vec<u8>> = None;
     loop {
         let rows = view.scan(&[], after.as_deref(), BACKUP_PAGE_ROWS)?;
         for (key, value) in &rows {
-            writer.row(key, value, dice)?;
+            writer.row(key, value, rng)?;
         }
         match rows.into_iter().last() {
             Some((key, _)) => after = Some(key),
             None => break,
         }
     }
-    let (mut file, size_bytes) = writer.end(dice)?;
+    let (mut file, size_bytes) = writer.end(rng)?;
     file.rewind()?;
     Ok(Made { file, size_bytes, about })
 }
@@ -91,11 +91,11 @@ mod tests {
     };
 
     use super::*;
-    use crate::{backup::ClosedBackup, config::KindWord, daemon::dice, store::MemoryStore};
+    use crate::{backup::ClosedBackup, config::KindWord, daemon::rng, store::MemoryStore};
 
     #[test]
     fn each_row_is_in_it_once_whatever_the_pages_are() {
-        let (vault, phrase) = Vault::create(Protection::None, &mut dice());
+        let (vault, phrase) = Vault::create(Protection::None, &mut rng());
         let about = About {
             at: Timestamp::from_millis(1),
             node: "node".to_owned(),
@@ -113,7 +113,7 @@ mod tests {
                 batch.put((number as u32).to_be_bytes().to_vec(), vec![1; number % 9]);
             }
             store.commit(&batch).unwrap();
-            let made = make(tempfile::tempfile().unwrap(), about.clone(), &store, &vault, &mut dice()).unwrap();
+            let made = make(tempfile::tempfile().unwrap(), about.clone(), &store, &vault, &mut rng()).unwrap();
             assert_eq!(made.file.metadata().unwrap().len(), made.size_bytes);
             let mut backup = ClosedBackup::read(made.file).unwrap().open(&phrase).unwrap();
             assert!(Vault::read(&backup.vault).unwrap().unlock_phrase(&phrase).is_ok());

@@ -12,7 +12,7 @@ use allod_protocol::{
     store::StoreFault,
 };
 
-use super::{dice, hygiene, node::Node, room::Space, vault_file};
+use super::{hygiene, node::Node, rng, room::Space, vault_file};
 use crate::{
     config::{self, KindWord},
     network::{only_here, ports},
@@ -264,7 +264,7 @@ fn clock_problem(now: SystemTime, newest: SystemTime) -> Option<Check> {
 
 fn listening(addresses: &[String], kind: KindWord) -> Check {
     const NAME: &str = "reachability";
-    let free = || ports::free(&mut dice()).into();
+    let free = || ports::free(&mut rng()).into();
     if addresses.is_empty() {
         return Check::bad(NAME, "doctor-listen-none").number("port", free());
     }

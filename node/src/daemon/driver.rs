@@ -75,8 +75,7 @@ pub trait Machine: Send {
     ///
     /// # Errors
     /// [`StoreFault`]: the process says so and stops.
-    fn handle(&mut self, event: Event, now: Now, dice: &mut dyn CryptoRng, view: &dyn View)
-    -> Result<Step, StoreFault>;
+    fn handle(&mut self, event: Event, now: Now, rng: &mut dyn CryptoRng, view: &dyn View) -> Result<Step, StoreFault>;
 
     /// The bytes of a message as they leave, after all that it depends on is durable; `None` if there is nothing left to say.
     ///
@@ -86,7 +85,7 @@ pub trait Machine: Send {
         &mut self,
         message: Message,
         now: Now,
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
         view: &dyn View,
     ) -> Result<Option<Vec<u8>>, StoreFault>;
 
@@ -271,7 +270,7 @@ pub struct Driver {
     pub network: mpsc::Receiver<NetworkEvent>,
     pub ring: Arc<Ring>,
     pub clock: Clock,
-    pub dice: Box<dyn CryptoRng + Send>,
+    pub rng: Box<dyn CryptoRng + Send>,
     pub vault_file: Arc<VaultFile>,
     pub room: Room,
     pub gate: Arc<Gate>,
@@ -448,10 +447,10 @@ impl Running {
 
     fn step(&mut self, event: Event, together: &mut Together) -> Result<(), Ended> {
         let Some(machine) = &mut self.machine else { return Ok(()) };
-        let Driver { store, clock, dice, .. } = &mut self.driver;
+        let Driver { store, clock, rng, .. } = &mut self.driver;
         let store: &dyn View = &**store;
         tracing::trace!(event = %trace::Event(&event));
-        let step = machine.handle(event, clock.now(), &mut **dice, &Overlay::new(store, &together.writes))?;
+        let step = machine.handle(event, clock.now(), &mut **rng, &Overlay::new(store, &together.writes))?;
         together.add(step);
         Ok(())
     }
@@ -522,14 +521,14 @@ impl Running {
 
     fn replace_vault(&mut self) -> Result<(), Ended> {
         let Some(machine) = &mut self.machine else { return Ok(()) };
-        self.driver.vault_file.replace(machine.vault(), &mut *self.driver.dice).map_err(Ended::Vault)
+        self.driver.vault_file.replace(machine.vault(), &mut *self.driver.rng).map_err(Ended::Vault)
     }
 
     fn bytes_of(&mut self, message: Message) -> Result<Option<Vec<u8>>, Ended> {
         let Some(machine) = &mut self.machine else { return Ok(None) };
-        let Driver { store, clock, dice, .. } = &mut self.driver;
+        let Driver { store, clock, rng, .. } = &mut self.driver;
         let store: &dyn View = &**store;
-        Ok(machine.message_bytes(message, clock.now(), &mut **dice, store)?)
+        Ok(machine.message_bytes(message, clock.now(), &mut **rng, store)?)
     }
 
     fn control(&mut self, order: Order) -> Result<(), Ended> {
@@ -571,7 +570,7 @@ impl Running {
 
     fn protect(&mut self, passphrase: Option<&Zeroizing<String>>) -> Result<Result<(), Failure>, Ended> {
         let Some(machine) = &mut self.machine else { return Ok(Err(Refusal::Locked {}.into())) };
-        vault_file::protect(machine.vault(), passphrase, &mut *self.driver.dice);
+        vault_file::protect(machine.vault(), passphrase, &mut *self.driver.rng);
         // The vault in memory is ahead of a file that could not be replaced, as an engine is of its store.
         self.replace_vault().map(Ok)
     }
@@ -587,9 +586,9 @@ impl Running {
     }
 
     fn open(&mut self, open: Opener) -> Result<(), Ended> {
-        let Driver { store, clock, dice, bridge, room, .. } = &mut self.driver;
+        let Driver { store, clock, rng, bridge, room, .. } = &mut self.driver;
         let store: &dyn View = &**store;
-        let (machine, first) = open(store, clock.now(), &mut **dice)?;
+        let (machine, first) = open(store, clock.now(), &mut **rng)?;
         bridge.begin();
         room.begin();
         self.machine = Some(machine);

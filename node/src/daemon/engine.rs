@@ -17,24 +17,18 @@ use super::{MakeOpener, driver::Machine};
 use crate::config::Settings;
 
 impl Machine for Host {
-    fn handle(
-        &mut self,
-        event: Event,
-        now: Now,
-        dice: &mut dyn CryptoRng,
-        view: &dyn View,
-    ) -> Result<Step, StoreFault> {
-        Host::handle(self, event, now, dice, view)
+    fn handle(&mut self, event: Event, now: Now, rng: &mut dyn CryptoRng, view: &dyn View) -> Result<Step, StoreFault> {
+        Host::handle(self, event, now, rng, view)
     }
 
     fn message_bytes(
         &mut self,
         message: Message,
         now: Now,
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
         view: &dyn View,
     ) -> Result<Option<Vec<u8>>, StoreFault> {
-        self.person().message_bytes(message, now, dice, view)
+        self.person().message_bytes(message, now, rng, view)
     }
 
     fn wake_in(&self, now: Now) -> Option<Duration> {
@@ -53,8 +47,8 @@ pub fn make_opener(settings: &Settings) -> MakeOpener {
         engine::Settings { name: settings.name.clone(), kind: settings.kind.into_kind(), carrier: settings.carries() };
     Arc::new(move |vault| {
         let settings = settings.clone();
-        Box::new(move |view, now, dice| {
-            let (engine, step) = Host::open(view, vault, settings, now, dice)?;
+        Box::new(move |view, now, rng| {
+            let (engine, step) = Host::open(view, vault, settings, now, rng)?;
             let machine: Box<dyn Machine> = Box::new(engine);
             Ok((machine, step))
         })

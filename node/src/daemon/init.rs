@@ -15,7 +15,7 @@ use allod_protocol::{command::NodeKind, limits::PETNAME_MAX_BYTES, petname::is_o
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
-use super::{SOCKET, dice, home_failure, passphrase, vault_file};
+use super::{SOCKET, home_failure, passphrase, rng, vault_file};
 use crate::{
     config::{self, Settings},
     failure::{Failure, NodeRefusal},
@@ -70,7 +70,7 @@ pub(crate) fn begin(options: InitOptions) -> Result<(Unfinished, Initialised), F
     let name = node_name(&name)?;
     let passphrase = passphrase.map(passphrase::checked).transpose()?;
     let unfinished = Unfinished::begin(&dir)?;
-    let made = make(&dir, name, kind, passphrase.as_ref(), &mut dice()).map_err(|error| io_failure(&dir, &error))?;
+    let made = make(&dir, name, kind, passphrase.as_ref(), &mut rng()).map_err(|error| io_failure(&dir, &error))?;
     Ok((unfinished, made))
 }
 
@@ -150,14 +150,14 @@ fn make(
     name: String,
     kind: NodeKind,
     passphrase: Option<&Zeroizing<String>>,
-    dice: &mut dyn CryptoRng,
+    rng: &mut dyn CryptoRng,
 ) -> io::Result<Initialised> {
-    let settings = Settings::new(node_id(dice), name, kind.into(), ports::free(dice));
+    let settings = Settings::new(node_id(rng), name, kind.into(), ports::free(rng));
     Unfinished::furnish(dir, &settings)?;
     let normalized = passphrase.map(super::vault_file::normalized);
     let protection = normalized.as_ref().map_or(Protection::None, |text| Protection::Passphrase(text.as_bytes()));
-    let (vault, phrase) = Vault::create(protection, dice);
-    replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(dice))?;
+    let (vault, phrase) = Vault::create(protection, rng);
+    replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng))?;
     let mut words = Zeroizing::new(String::with_capacity(24 * 9));
     for word in phrase.words() {
         if !words.is_empty() {
@@ -220,9 +220,9 @@ fn node_name(name: &str) -> Result<String, Failure> {
 }
 
 /// Eight letters that tell this home from the owner's others.
-fn node_id(dice: &mut dyn CryptoRng) -> String {
+fn node_id(rng: &mut dyn CryptoRng) -> String {
     let mut bytes = [0; 5];
-    dice.fill_bytes(&mut bytes);
+    rng.fill_bytes(&mut bytes);
     data_encoding::BASE32_NOPAD.encode(&bytes).to_ascii_lowercase()
 }
 

@@ -18,12 +18,11 @@ use super::{
     backup::{Made, nameless_file},
     bridge::Listening,
     clock::Clock,
-    dice,
     driver::{Door, Opener},
     gate::{Gate, fingerprint},
     passphrase,
     ring::Ring,
-    start_failure,
+    rng, start_failure,
     vault_file::{self, Key, VaultFile},
 };
 use crate::{
@@ -201,9 +200,9 @@ impl Node {
         }
         let file = Arc::clone(&self.vault_file);
         blocking(move || {
-            let mut dice = dice();
-            vault_file::protect(&mut vault, new.as_ref(), &mut dice);
-            file.replace(&vault, &mut dice)
+            let mut rng = rng();
+            vault_file::protect(&mut vault, new.as_ref(), &mut rng);
+            file.replace(&vault, &mut rng)
         })
         .await
     }
@@ -222,7 +221,7 @@ impl Node {
         let _turn = self.turn.lock().await;
         if !self.is_reachable() {
             if Settings::load(&self.home)?.is_for_here() {
-                Settings::let_others_reach(&self.home, ports::free(&mut dice()))?;
+                Settings::let_others_reach(&self.home, ports::free(&mut rng()))?;
             }
             let (done, listens) = oneshot::channel();
             let command = NetworkCommand::Listen { addresses: Settings::load(&self.home)?.listens(), done };
@@ -275,7 +274,7 @@ impl Node {
         }
         vault.set_store_created();
         let file = Arc::clone(&self.vault_file);
-        let vault = blocking(move || file.replace(&vault, &mut dice()).map(|()| vault)).await?;
+        let vault = blocking(move || file.replace(&vault, &mut rng()).map(|()| vault)).await?;
         self.store_is_new.store(false, Ordering::Relaxed);
         Ok(vault)
     }

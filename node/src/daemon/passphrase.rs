@@ -73,7 +73,7 @@ pub fn set_by_phrase(
     home: &Path,
     phrase: Zeroizing<String>,
     passphrase: Option<&Zeroizing<String>>,
-    dice: &mut dyn rand_core::CryptoRng,
+    rng: &mut dyn rand_core::CryptoRng,
 ) -> Result<(), Failure> {
     if let Some(passphrase) = passphrase {
         checked(passphrase.clone())?;
@@ -83,8 +83,8 @@ pub fn set_by_phrase(
     vault_file.read()?;
     let _taken = crate::store::home::Home::open(home).map_err(|error| super::home_failure(&error))?;
     let mut vault = vault_file.open(&Key::Phrase(phrase))?;
-    protect(&mut vault, passphrase, dice);
-    vault_file.replace(&vault, dice)
+    protect(&mut vault, passphrase, rng);
+    vault_file.replace(&vault, rng)
 }
 
 /// The passphrase in a file, without the end of its line. One of several lines opens what it was set for, and is never set again.
@@ -210,7 +210,7 @@ mod tests {
         let before = std::fs::read(vault.path()).unwrap();
         let set = |text: &str| {
             let text = Zeroizing::new(text.to_owned());
-            set_by_phrase(&home, phrase.clone(), Some(&text), &mut crate::daemon::dice())
+            set_by_phrase(&home, phrase.clone(), Some(&text), &mut crate::daemon::rng())
         };
         let open = || crate::store::home::Home::open(&home).map_err(|error| super::super::home_failure(&error));
         let running = past_the_lock(open).unwrap();

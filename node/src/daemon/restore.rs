@@ -21,10 +21,9 @@ use zeroize::Zeroizing;
 
 use super::{
     clock::{self, Clock},
-    dice,
     init::{STORE, Unfinished, io_failure},
     limits::{BATCH_MAX_BYTES, RESTORE_WRITES_MAX},
-    passphrase, store_failure,
+    passphrase, rng, store_failure,
     vault_file::{self, protect},
 };
 use crate::{
@@ -86,11 +85,11 @@ pub fn restore(backup: ClosedBackup<impl Read>, options: RestoreOptions) -> Resu
         UnlockError::Wrong | UnlockError::Damaged => NodeRefusal::BackupDamaged { path: path.clone() }.into(),
     })?;
     let unfinished = Unfinished::begin(&dir)?;
-    let dice = &mut dice();
-    let made = fill(&dir, engine, &about, &mut rows, &vault, &unread, dice).and_then(|()| {
-        protect(&mut vault, passphrase.as_ref(), dice);
+    let rng = &mut rng();
+    let made = fill(&dir, engine, &about, &mut rows, &vault, &unread, rng).and_then(|()| {
+        protect(&mut vault, passphrase.as_ref(), rng);
         vault.set_store_created();
-        replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(dice)).map_err(|error| io_failure(&dir, &error))
+        replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng)).map_err(|error| io_failure(&dir, &error))
     });
     if let Err(failure) = made {
         unfinished.give_up();
@@ -109,7 +108,7 @@ fn fill(
     rows: &mut Rows<impl Read>,
     vault: &Vault,
     unread: &impl Fn(ReadError) -> Failure,
-    dice: &mut dyn CryptoRng,
+    rng: &mut dyn CryptoRng,
 ) -> Result<(), Failure> {
     Unfinished::furnish(dir, &settings_of(about, engine)).map_err(|error| io_failure(dir, &error))?;
     let mut store = store::open(engine, &dir.join(STORE), false).map_err(|fault| store_failure(&fault))?;
@@ -122,12 +121,12 @@ fn fill(
         batch.put(key, value);
     }
     store.commit(&batch).and_then(|()| store.check()).map_err(|fault| store_failure(&fault))?;
-    begin_incarnation(&mut *store, vault, about.kind.into_kind(), dice)
+    begin_incarnation(&mut *store, vault, about.kind.into_kind(), rng)
 }
 
 /// As they were, but for what belongs to the machine.
 fn settings_of(about: &About, engine: EngineName) -> Settings {
-    let mut settings = Settings::new(about.node.clone(), about.name.clone(), about.kind, ports::free(&mut dice()));
+    let mut settings = Settings::new(about.node.clone(), about.name.clone(), about.kind, ports::free(&mut rng()));
     settings.carry = about.carry;
     if let Some(listen) = &about.listen {
         settings.listen.clone_from(listen);
@@ -141,10 +140,10 @@ fn begin_incarnation(
     store: &mut dyn Store,
     vault: &Vault,
     kind: NodeKind,
-    dice: &mut dyn CryptoRng,
+    rng: &mut dyn CryptoRng,
 ) -> Result<(), Failure> {
     let now = Clock::start().now();
-    let begun = step_by_step(store, |view, after| incarnation::begin(view, vault, kind, now, dice, after));
+    let begun = step_by_step(store, |view, after| incarnation::begin(view, vault, kind, now, rng, after));
     begun.map_err(|fault| store_failure(&fault))
 }
 

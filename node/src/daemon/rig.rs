@@ -31,10 +31,11 @@ use serde_json::Value;
 use tokio::net::UnixStream;
 
 use super::{
-    InitOptions, MakeOpener, dice,
+    InitOptions, MakeOpener,
     driver::{Machine, Opener},
     init::init,
     passphrase::Ways,
+    rng,
 };
 use crate::{
     failure::Failure,
@@ -137,7 +138,7 @@ impl Puppet {
                 Ok(Answer::Done)
             }
             Command::Remove { .. } => {
-                self.vault.begin_rotation(1, &mut dice()).expect("one rotation a test");
+                self.vault.begin_rotation(1, &mut rng()).expect("one rotation a test");
                 step.effects.push(Effect::ReplaceVault);
                 Ok(Answer::Removed { removed: 1, told: Vec::new() })
             }
@@ -157,7 +158,7 @@ impl Machine for Puppet {
         &mut self,
         event: Event,
         now: Now,
-        _dice: &mut dyn CryptoRng,
+        _rng: &mut dyn CryptoRng,
         view: &dyn View,
     ) -> Result<Step, StoreFault> {
         let mut step = Step::default();
@@ -201,7 +202,7 @@ impl Machine for Puppet {
         &mut self,
         message: Message,
         _now: Now,
-        _dice: &mut dyn CryptoRng,
+        _rng: &mut dyn CryptoRng,
         view: &dyn View,
     ) -> Result<Option<Vec<u8>>, StoreFault> {
         match message {
@@ -248,7 +249,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
 
 /// Opens a puppet.
 pub fn opener(script: &Arc<Script>) -> Opener {
-    make_opener(script)(Vault::create(Protection::None, &mut dice()).0)
+    make_opener(script)(Vault::create(Protection::None, &mut rng()).0)
 }
 
 /// Makes openers of puppets.

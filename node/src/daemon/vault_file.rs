@@ -124,9 +124,9 @@ impl VaultFile {
     ///
     /// # Errors
     /// The failure to show; the old file is then still there.
-    pub fn replace(&self, vault: &Vault, dice: &mut dyn CryptoRng) -> Result<(), Failure> {
+    pub fn replace(&self, vault: &Vault, rng: &mut dyn CryptoRng) -> Result<(), Failure> {
         let mut newest = self.newest();
-        *newest = self.write(&vault.to_bytes(dice), newest.take())?;
+        *newest = self.write(&vault.to_bytes(rng), newest.take())?;
         Ok(())
     }
 
@@ -182,12 +182,12 @@ impl VaultFile {
 }
 
 /// Sets the vault's passphrase, or none. Takes a quarter of a second.
-pub fn protect(vault: &mut Vault, passphrase: Option<&Zeroizing<String>>, dice: &mut dyn CryptoRng) {
+pub fn protect(vault: &mut Vault, passphrase: Option<&Zeroizing<String>>, rng: &mut dyn CryptoRng) {
     match passphrase {
-        None => vault.set_passphrase(Protection::None, dice),
+        None => vault.set_passphrase(Protection::None, rng),
         Some(passphrase) => {
             let passphrase = normalized(passphrase);
-            vault.set_passphrase(Protection::Passphrase(passphrase.as_bytes()), dice);
+            vault.set_passphrase(Protection::Passphrase(passphrase.as_bytes()), rng);
         }
     }
 }
@@ -207,8 +207,8 @@ mod tests {
 
     use super::*;
     use crate::daemon::{
-        dice,
         rig::{TestHome, is_alone, passes_alone},
+        rng,
     };
 
     #[test]
@@ -220,7 +220,7 @@ mod tests {
         fs::rename(old.dir(), old.dir().with_file_name("away")).unwrap();
         fs::rename(new.dir(), old.dir()).unwrap();
         let theirs = fs::read(file.path()).unwrap();
-        assert_eq!(file.replace(&vault, &mut dice()).unwrap_err().id, "node-home-moved");
+        assert_eq!(file.replace(&vault, &mut rng()).unwrap_err().id, "node-home-moved");
         assert_eq!(fs::read(file.path()).unwrap(), theirs);
         fs::remove_file(file.path()).unwrap();
         assert!(file.look_after().is_err());
@@ -235,7 +235,7 @@ mod tests {
         assert!(!file.look_after().unwrap());
         let oldest = fs::read(file.path()).unwrap();
         vault.set_store_created();
-        file.replace(&vault, &mut dice()).unwrap();
+        file.replace(&vault, &mut rng()).unwrap();
         let newest = fs::read(file.path()).unwrap();
         assert!(!file.look_after().unwrap() && newest != oldest);
         for _ in 0..2 {
@@ -272,7 +272,7 @@ mod tests {
         };
         assert_eq!(full.raw_os_error(), Some(libc::EMFILE));
         vault.set_store_created();
-        file.replace(&vault, &mut dice()).unwrap();
+        file.replace(&vault, &mut rng()).unwrap();
         drop(others);
         assert!(file.open(&Key::None).unwrap().store_created());
     }
@@ -296,8 +296,8 @@ mod tests {
         let file = VaultFile::of(&home.dir());
         let mut vault = file.open(&Key::None).unwrap();
         for set in [composed, apart] {
-            protect(&mut vault, Some(&Zeroizing::new(set.to_owned())), &mut dice());
-            file.replace(&vault, &mut dice()).unwrap();
+            protect(&mut vault, Some(&Zeroizing::new(set.to_owned())), &mut rng());
+            file.replace(&vault, &mut rng()).unwrap();
             for typed in [composed, apart] {
                 file.open(&Key::Passphrase(typed.to_owned().into())).unwrap();
             }

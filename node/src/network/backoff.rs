@@ -21,13 +21,13 @@ impl Backoff {
         Self { failures: 0 }
     }
 
-    /// Counts a failure and says how long to wait. `dice` is any random number.
-    pub fn failed(&mut self, dice: u64) -> Duration {
+    /// Counts a failure and says how long to wait. `random` is any random number.
+    pub fn failed(&mut self, random: u64) -> Duration {
         let full = FIRST.saturating_mul(1 << self.failures.min(16)).min(LONGEST);
         self.failures = self.failures.saturating_add(1);
         let half = full / 2;
         // The top bits as a fraction of the half: no modulo, and 2^32 steps are finer than the clock needs.
-        half + Duration::from_nanos((half.as_nanos() as u64 >> 8).saturating_mul(dice >> 32) >> 24)
+        half + Duration::from_nanos((half.as_nanos() as u64 >> 8).saturating_mul(random >> 32) >> 24)
     }
 
     /// The peer proved itself: the next failure waits a second again.
@@ -56,9 +56,9 @@ mod tests {
     }
 
     #[test]
-    fn dice_shorten_a_wait_by_no_more_than_half() {
+    fn jitter_shortens_a_wait_by_no_more_than_half() {
         for failures in [0, 3, 9, 40] {
-            let wait = |dice| Backoff { failures }.failed(dice);
+            let wait = |random| Backoff { failures }.failed(random);
             assert_eq!(wait(0) * 2, FIRST.saturating_mul(1 << failures.min(16)).min(LONGEST));
             assert!(wait(u64::MAX / 2) > wait(0) && wait(u64::MAX) > wait(u64::MAX / 2));
         }

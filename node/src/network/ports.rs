@@ -51,7 +51,7 @@ pub(super) fn taken(address: &Multiaddr) -> Option<u16> {
 
 /// A port that nobody has on this machine, neither for TCP nor for QUIC.
 #[must_use]
-pub fn free(dice: &mut dyn CryptoRng) -> u16 {
+pub fn free(rng: &mut dyn CryptoRng) -> u16 {
     const TRIES: usize = 100;
     let is_free = |port: &u16| {
         let everywhere = [IpAddr::from(Ipv4Addr::UNSPECIFIED), Ipv6Addr::UNSPECIFIED.into()];
@@ -61,7 +61,7 @@ pub fn free(dice: &mut dyn CryptoRng) -> u16 {
         !refused.any(|error| error.kind() == io::ErrorKind::AddrInUse)
     };
     let width = u32::from(OWN_PORTS.end - OWN_PORTS.start);
-    let mut drawn = || OWN_PORTS.start + u16::try_from(dice.next_u32() % width).expect("ports have sixteen bits");
+    let mut drawn = || OWN_PORTS.start + u16::try_from(rng.next_u32() % width).expect("ports have sixteen bits");
     let first = drawn();
     std::iter::once(first).chain(std::iter::repeat_with(drawn)).take(TRIES).find(is_free).unwrap_or(first)
 }
@@ -78,7 +78,7 @@ mod tests {
         let at = |text: String| taken(&text.parse().unwrap());
         let held = udp.local_addr().unwrap().port();
         assert_eq!(at(format!("/ip4/0.0.0.0/udp/{held}/quic-v1")), Some(held));
-        let port = free(&mut crate::daemon::dice());
+        let port = free(&mut crate::daemon::rng());
         assert!(OWN_PORTS.contains(&port));
         assert_eq!(at(format!("/ip4/0.0.0.0/tcp/{port}")), None);
         let _held = TcpListener::bind(("0.0.0.0", port)).unwrap();

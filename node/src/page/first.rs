@@ -297,9 +297,9 @@ fn make(visit: &FirstVisit, home: &Path, passphrase: Zeroizing<String>, keyring:
 
 fn three_of_24() -> [usize; 3] {
     let mut places = [0; 3];
-    let mut dice = daemon::dice();
+    let mut rng = daemon::rng();
     while places[0] == places[1] || places[1] == places[2] || places[0] == places[2] {
-        places = [0; 3].map(|_| (dice.next_u32() % 24) as usize);
+        places = [0; 3].map(|_| (rng.next_u32() % 24) as usize);
     }
     places.sort_unstable();
     places

@@ -197,7 +197,7 @@ mod tests {
     use image::{GenericImageView, GrayImage};
 
     use super::*;
-    use crate::{daemon::dice, qr::read};
+    use crate::{daemon::rng, qr::read};
 
     /// Invitations of 120, 160 and 250 bytes look like this.
     fn invitations() -> [String; 3] {
@@ -348,7 +348,7 @@ mod tests {
     fn invitation(addresses: usize) -> String {
         let addresses = ["/ip4/192.168.1.10/udp/40001/quic-v1", "/ip4/192.168.1.10/tcp/40001"][..addresses].iter();
         let addresses = addresses.map(|address| dial_address(address).unwrap()).collect();
-        Invitation::new([0x5a; 32], addresses, 1_800_000_000, &mut dice()).unwrap().to_text().to_string()
+        Invitation::new([0x5a; 32], addresses, 1_800_000_000, &mut rng()).unwrap().to_text().to_string()
     }
 
     #[test]

@@ -65,7 +65,7 @@ enum Side {
 struct Turn<'a> {
     host: &'a mut Host,
     view: &'a dyn View,
-    dice: &'a mut dyn CryptoRng,
+    rng: &'a mut dyn CryptoRng,
     now: Now,
     step: Step,
     queue: VecDeque<(Side, Event)>,
@@ -81,12 +81,12 @@ impl Host {
         vault: Vault,
         settings: Settings,
         now: Now,
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
     ) -> Result<(Self, Step), StoreFault> {
         let is_protected = vault.protection() == ProtectionKind::Passphrase;
-        let (person, step) = Engine::open(view, vault, settings, now, dice)?;
+        let (person, step) = Engine::open(view, vault, settings, now, rng)?;
         let mut host = Self { person, holders: BTreeMap::new(), last_number: INSIDE, sweeps: true };
-        let mut turn = Turn::new(&mut host, view, dice, now);
+        let mut turn = Turn::new(&mut host, view, rng, now);
         turn.step = step;
         let agents = turn.read(Agent::all)?;
         for agent in &agents {
@@ -113,14 +113,14 @@ impl Host {
         &mut self,
         event: Event,
         now: Now,
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
         view: &dyn View,
     ) -> Result<Step, StoreFault> {
         let is_ours = matches!(event, Event::Command { command: Command::Agent(_), .. });
         if self.holders.is_empty() && !self.sweeps && !is_ours {
-            return self.person.handle(event, now, dice, view);
+            return self.person.handle(event, now, rng, view);
         }
-        let mut turn = Turn::new(self, view, dice, now);
+        let mut turn = Turn::new(self, view, rng, now);
         match event {
             Event::Command { ticket, command: Command::Agent(command) } => turn.command(ticket, command)?,
             Event::Tick => turn.tick()?,
@@ -160,11 +160,11 @@ impl Host {
 }
 
 impl<'a> Turn<'a> {
-    fn new(host: &'a mut Host, view: &'a dyn View, dice: &'a mut dyn CryptoRng, now: Now) -> Self {
+    fn new(host: &'a mut Host, view: &'a dyn View, rng: &'a mut dyn CryptoRng, now: Now) -> Self {
         Self {
             host,
             view,
-            dice,
+            rng,
             now,
             step: Step::default(),
             queue: VecDeque::new(),
@@ -193,8 +193,8 @@ impl<'a> Turn<'a> {
     fn add(&mut self, name: String, company: Option<String>) -> Result<(), Stop> {
         self.ask(Side::Person, Command::Task(Box::new(Change::MakeRoom(name.clone()))))?;
         let (id, mut space) = (AgentId::of(&name), [0; 16]);
-        self.dice.fill_bytes(&mut space);
-        let (vault, _) = Vault::create(Protection::None, self.dice);
+        self.rng.fill_bytes(&mut space);
+        let (vault, _) = Vault::create(Protection::None, self.rng);
         self.start(&name, vault, space, None)?;
         let relationship = self.pair(id, &name)?;
         self.host.holder(id).relationship = Some(relationship);
@@ -228,7 +228,7 @@ impl<'a> Turn<'a> {
         let (id, settings) =
             (AgentId::of(name), Settings { name: name.to_owned(), kind: NodeKind::Agent, carrier: false });
         let view = Space { all: Overlay::new(self.view, &self.step.writes), space };
-        let (engine, step) = Engine::open(&view, vault, settings, self.now, self.dice)?;
+        let (engine, step) = Engine::open(&view, vault, settings, self.now, self.rng)?;
         self.host.holders.insert(id, Holder { engine, space, relationship, link: None });
         self.take(Side::Agent(id), step)?;
         self.run(Side::Agent(id), Event::Listening { addresses: vec![address(space)] })
@@ -291,7 +291,7 @@ impl<'a> Turn<'a> {
     }
 
     fn read<T>(&mut self, look: impl FnOnce(&Tx<'_>) -> T) -> T {
-        look(&Tx::new(&Overlay::new(self.view, &self.step.writes), self.host.person.vault_mut(), self.dice, self.now))
+        look(&Tx::new(&Overlay::new(self.view, &self.step.writes), self.host.person.vault_mut(), self.rng, self.now))
     }
 
     fn state(&mut self, peer: RelationshipId) -> Result<PeerState, StoreFault> {
@@ -311,7 +311,7 @@ impl<'a> Turn<'a> {
     fn run(&mut self, side: Side, event: Event) -> Result<(), StoreFault> {
         self.queue.push_back((side, event));
         while let Some((side, event)) = self.queue.pop_front() {
-            let step = self.with(side, |engine, now, dice, view| engine.handle(event, now, dice, view))?;
+            let step = self.with(side, |engine, now, rng, view| engine.handle(event, now, rng, view))?;
             self.take(side, step)?;
             // An engine answers at once or never.
             if self.queue.is_empty() {
@@ -325,10 +325,10 @@ impl<'a> Turn<'a> {
     fn with<T>(&mut self, side: Side, work: impl FnOnce(&mut Engine, Now, &mut dyn CryptoRng, &dyn View) -> T) -> T {
         let all = Overlay::new(self.view, &self.step.writes);
         match side {
-            Side::Person => work(&mut self.host.person, self.now, self.dice, &all),
+            Side::Person => work(&mut self.host.person, self.now, self.rng, &all),
             Side::Agent(id) => {
                 let holder = self.host.holder(id);
-                work(&mut holder.engine, self.now, self.dice, &Space { all, space: holder.space })
+                work(&mut holder.engine, self.now, self.rng, &Space { all, space: holder.space })
             }
         }
     }
@@ -392,7 +392,7 @@ impl<'a> Turn<'a> {
     }
 
     fn bytes(&mut self, side: Side, message: Message) -> Result<Option<Vec<u8>>, StoreFault> {
-        self.with(side, |engine, now, dice, view| engine.message_bytes(message, now, dice, view))
+        self.with(side, |engine, now, rng, view| engine.message_bytes(message, now, rng, view))
     }
 
     fn dial(&mut self, errand: Errand, addresses: Vec<String>) {
@@ -413,7 +413,7 @@ impl<'a> Turn<'a> {
     }
 
     fn save_vault(&mut self, id: AgentId) {
-        let vault = VaultRow(self.host.holder(id).engine.vault_bytes(self.dice).to_vec());
+        let vault = VaultRow(self.host.holder(id).engine.vault_bytes(self.rng).to_vec());
         let command = Command::Task(Box::new(Change::Vault(id, vault)));
         self.queue.push_back((Side::Person, Event::Command { ticket: IGNORED, command }));
     }

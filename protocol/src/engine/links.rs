@@ -72,13 +72,13 @@ impl Live {
         self.dialled.remove(&link);
         self.pairings.link_down(link);
         for id in self.sessions.link_down(link) {
-            self.dialler.lost(id, tx.now.running, &mut *tx.dice);
+            self.dialler.lost(id, tx.now.running, &mut *tx.rng);
         }
     }
 
     /// A hello came to nothing.
     pub(super) fn not_welcome(&mut self, tx: &mut Tx<'_>, id: RelationshipId, link: Link) -> Result<(), Stop> {
-        self.dialler.refused(id, tx.now, &mut *tx.dice);
+        self.dialler.refused(id, tx.now, &mut *tx.rng);
         self.let_go(tx, link, Some(id));
         if self.dialler.refused_for(id, tx.now.running) >= DISOWNED_AFTER
             && self.dialler.refusals(id) >= DISOWNED_CALLS
@@ -140,7 +140,7 @@ impl Live {
 
     fn offline(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
         self.waits.gone(tx, id);
-        self.dialler.lost(id, tx.now.running, &mut *tx.dice);
+        self.dialler.lost(id, tx.now.running, &mut *tx.rng);
         if let Some(relationship) = Relationship::find(tx, id)? {
             let own = log::own(tx, &relationship)?;
             if own.acknowledged + 1 < own.next && !relationship.their_profile.addresses.is_empty() {

@@ -31,7 +31,7 @@ impl Live {
         self.listening = addresses;
         self.subscribe(tx);
         if is_elsewhere {
-            self.dialler.hurry_all(tx.now.running, &mut *tx.dice);
+            self.dialler.hurry_all(tx.now.running, &mut *tx.rng);
         }
     }
 
@@ -104,7 +104,7 @@ impl Live {
     /// What a stranger is told who pairs: nobody hints before both sides confirmed, and then it hears of its mailbox.
     pub(super) fn first_profile(&self, tx: &mut Tx<'_>) -> Profile {
         let mut mailbox = [0];
-        tx.dice.fill_bytes(&mut mailbox);
+        tx.rng.fill_bytes(&mut mailbox);
         self.profile_with(mailbox[0] % MAILBOXES)
     }
 

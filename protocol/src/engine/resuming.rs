@@ -67,7 +67,7 @@ impl Live {
             let waits = incarnation::waits(tx, &relationship)?;
             if asking == Asking::Us && !waits {
                 // Neither of us was put back: whatever it refused, it was not that.
-                self.dialler.refused(id, tx.now, &mut *tx.dice);
+                self.dialler.refused(id, tx.now, &mut *tx.rng);
                 self.drop_session(tx, session);
             }
             return Ok(());
@@ -147,7 +147,7 @@ impl Live {
     /// A handshake stopped our dials to a peer, and has not led to a session with it.
     pub(super) fn dial_again_later(&mut self, tx: &mut Tx<'_>, id: RelationshipId) {
         if !self.sessions.is_coming(id) && !self.dialler.is_dialling(id) {
-            self.dialler.lost(id, tx.now.running, &mut *tx.dice);
+            self.dialler.lost(id, tx.now.running, &mut *tx.rng);
         }
     }
 

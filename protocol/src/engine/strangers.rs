@@ -18,7 +18,7 @@ use crate::{
     kinds::Body,
     log,
     relationship::{Relationship, Side},
-    rig::{Dice, Ours},
+    rig::{Ours, TestRng},
     table::Table,
     wire::{
         body::Profile,
@@ -31,7 +31,7 @@ use super::Step;
 /// Somebody at the other end of a pairing: over which link, and what it is called by.
 struct Stranger {
     link: Link,
-    dice: Dice,
+    rng: TestRng,
     secrets: BundleSecrets,
 }
 
@@ -45,42 +45,42 @@ struct Last {
 impl Stranger {
     /// It names its log as it likes.
     fn at(link: Link, log: Option<LogId>) -> Self {
-        let mut dice = Dice::default();
-        // Each link its own dice.
+        let mut rng = TestRng::default();
+        // Each link draws its own random bytes.
         for _ in 0..link.0 {
-            BundleSecrets::generate(&mut dice);
+            BundleSecrets::generate(&mut rng);
         }
-        let mut bytes = BundleSecrets::generate(&mut dice).to_bytes().to_vec();
+        let mut bytes = BundleSecrets::generate(&mut rng).to_bytes().to_vec();
         let end = bytes.len() - 16;
         if let Some(log) = log {
             bytes[end..].copy_from_slice(log.as_bytes());
         }
-        Self { link, dice, secrets: BundleSecrets::from_bytes(&bytes).unwrap() }
+        Self { link, rng, secrets: BundleSecrets::from_bytes(&bytes).unwrap() }
     }
 
     /// Scans a code of ours and says all but the last message.
     fn scans(mut self, ours: &mut Ours, invitation: &Invitation) -> Last {
-        let (state, noise) = Scanner::start(invitation, self.secrets, &mut self.dice).unwrap();
+        let (state, noise) = Scanner::start(invitation, self.secrets, &mut self.rng).unwrap();
         let Some(PairAnswer::Second { attempt, noise }) = asks(ours, self.link, &PairRequest::First { noise }) else {
             panic!("the second message")
         };
-        let (state, noise) = state.on_second(&noise, &mut self.dice).unwrap();
+        let (state, noise) = state.on_second(&noise, &mut self.rng).unwrap();
         let Some(PairAnswer::Fourth { noise }) = asks(ours, self.link, &PairRequest::Third { attempt, noise }) else {
             panic!("the fourth message")
         };
-        let (paired, noise) = state.on_fourth(&noise, &mut self.dice).unwrap();
+        let (paired, noise) = state.on_fourth(&noise, &mut self.rng).unwrap();
         let our_log = LogId::from_bytes(paired.their_bundle.log_id);
-        let profile = told(paired, Role::Scanner, &mut self.dice);
+        let profile = told(paired, Role::Scanner, &mut self.rng);
         Last { attempt, fifth: PairRequest::Fifth { attempt, noise, profile }, our_log }
     }
 }
 
 /// What a side tells of itself.
-fn told(paired: Paired, role: Role, dice: &mut Dice) -> Vec<u8> {
+fn told(paired: Paired, role: Role, rng: &mut TestRng) -> Vec<u8> {
     let profile = Profile { name: "somebody".to_owned(), kind: NodeKind::Person, addresses: Vec::new(), mailbox: 0 };
     let aad = Aad::new(b"pairing-profile").hash(&paired.transcript).u8(role.byte()).finish();
     let key = paired.rs.schedule().profile_key;
-    seal(&key, Domain::PairingMessage, &aad, &profile.encode(), Padding::Padme, dice)
+    seal(&key, Domain::PairingMessage, &aad, &profile.encode(), Padding::Padme, rng)
 }
 
 /// What we say on the pairing channel.
@@ -183,10 +183,10 @@ fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
         let (mut ours, known) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
         let id = known[0].ours;
         let taken = ours.sees(|tx| Relationship::load(tx, id).unwrap().their_log);
-        let Stranger { mut dice, secrets, .. } = Stranger::at(Link(77), is_known.then_some(taken));
+        let Stranger { mut rng, secrets, .. } = Stranger::at(Link(77), is_known.then_some(taken));
         let address = dial_address("/ip4/192.0.2.9/tcp/4001").unwrap();
         let expires = ours.now().wall.as_millis() / 1_000 + 60;
-        let invitation = Invitation::new(secrets.bundle().hash(), vec![address], expires, &mut dice).unwrap();
+        let invitation = Invitation::new(secrets.bundle().hash(), vec![address], expires, &mut rng).unwrap();
         let accept = Command::Accept { text: invitation.to_text().to_string(), petname: None };
         let dialled = ours.takes(Event::Command { ticket: Ticket(1), command: accept }).effects;
         let errand = dialled.iter().find_map(|effect| match effect {
@@ -195,16 +195,16 @@ fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
         });
         let (errand, first) = said(ours.takes(Event::LinkUp { link: Link(77), errand }));
         let PairRequest::First { noise } = first else { panic!("the first message") };
-        let (state, noise) = Inviter::begin(&invitation, secrets, &mut dice).unwrap().on_first(&noise).unwrap();
+        let (state, noise) = Inviter::begin(&invitation, secrets, &mut rng).unwrap().on_first(&noise).unwrap();
         let bytes = PairAnswer::Second { attempt: [1; 16], noise }.encode();
         let (errand, third) = said(ours.takes(Event::Answered { errand, bytes }));
         let PairRequest::Third { noise, .. } = third else { panic!("the third message") };
-        let (state, noise) = state.on_third(&noise, &mut dice).unwrap();
+        let (state, noise) = state.on_third(&noise, &mut rng).unwrap();
         let (errand, fifth) =
             said(ours.takes(Event::Answered { errand, bytes: PairAnswer::Fourth { noise }.encode() }));
         let PairRequest::Fifth { noise, .. } = fifth else { panic!("the fifth message") };
         let paired = state.on_fifth(&noise).unwrap();
-        let bytes = PairAnswer::Done { profile: told(paired, Role::Inviter, &mut dice) }.encode();
+        let bytes = PairAnswer::Done { profile: told(paired, Role::Inviter, &mut rng) }.encode();
         ours.takes(Event::Answered { errand, bytes });
         assert_eq!(peers(&mut ours), 2);
     }
@@ -274,8 +274,8 @@ fn who_says_first_words_without_end_keeps_nobody_else_from_being_heard() {
     for _ in 0..1_000 {
         assert_eq!(asks(&mut ours, Link(66), &PairRequest::First { noise: vec![7; 80] }), None);
     }
-    let mut dice = Dice::default();
-    let (_, noise) = Scanner::start(&invitation, BundleSecrets::generate(&mut dice), &mut dice).unwrap();
+    let mut rng = TestRng::default();
+    let (_, noise) = Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
     assert_eq!(asks(&mut ours, Link(66), &PairRequest::First { noise: noise.clone() }), None, "it said too many");
     assert!(matches!(asks(&mut ours, Link(77), &PairRequest::First { noise }), Some(PairAnswer::Second { .. })));
 }

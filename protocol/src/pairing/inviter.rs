@@ -63,12 +63,12 @@ impl Pairings {
         if chosen.is_empty() {
             return Err(Refusal::NoAddress {}.into());
         }
-        let secrets = BundleSecrets::generate(&mut *tx.dice);
+        let secrets = BundleSecrets::generate(&mut *tx.rng);
         let expires_s = tx.wall().after(lifetime).as_millis() / 1_000;
         let expires = Timestamp::from_millis(expires_s * 1_000);
-        let invitation = Invitation::new(secrets.bundle().hash(), chosen, expires_s, &mut *tx.dice)
+        let invitation = Invitation::new(secrets.bundle().hash(), chosen, expires_s, &mut *tx.rng)
             .map_err(|_| Refusal::NoAddress {})?;
-        let id = InvitationId::random(&mut *tx.dice);
+        let id = InvitationId::random(&mut *tx.rng);
         let row = InvitationRow {
             state: InvitationState::Open,
             expires,
@@ -98,7 +98,7 @@ impl Pairings {
                 else {
                     return self.broken(tx, id);
                 };
-                match state.on_third(&noise, &mut *tx.dice) {
+                match state.on_third(&noise, &mut *tx.rng) {
                     Ok((next, noise)) => {
                         pairing.handshake = Handshake::InviterAwaitsFifth(Box::new(next));
                         pairing.deadline = tx.now.running + STEP_DEADLINE;
@@ -186,7 +186,7 @@ impl Pairings {
             row.secrets.clear();
             tx.put(&key, &row);
             let mut attempt = [0; 16];
-            tx.dice.fill_bytes(&mut attempt);
+            tx.rng.fill_bytes(&mut attempt);
             let deadline = tx.now.running + STEP_DEADLINE;
             let pairing = self.pairings.entry(id).or_insert_with(|| Pairing::new(Role::Inviter, deadline));
             pairing.attempt = Some(attempt);
@@ -196,7 +196,7 @@ impl Pairings {
             let begun = secrets
                 .map_err(|_| Misbehaviour::Malformed)
                 .and_then(|secrets| {
-                    Inviter::begin(&invitation, secrets, &mut *tx.dice).map_err(|_| Misbehaviour::Forged)
+                    Inviter::begin(&invitation, secrets, &mut *tx.rng).map_err(|_| Misbehaviour::Forged)
                 })
                 .and_then(|inviter| inviter.on_first(noise).map_err(|_| Misbehaviour::Forged));
             return match begun {

@@ -52,14 +52,14 @@ impl Pairings {
             return Err(Refusal::TooManyOpen { most: PENDING_MAX as u64 }.into());
         }
         let addresses: Vec<String> = invitation.addresses().iter().map(multiaddr).collect();
-        let id = InvitationId::random(&mut *tx.dice);
+        let id = InvitationId::random(&mut *tx.rng);
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
         // A name of its own says that this is another one, behind the same address.
         pairing.connected_as =
             connected_at(tx, &addresses)?.filter(|known| petname.as_ref().is_none_or(|wished| wished == known));
         pairing.wished_petname = petname;
         pairing.handshake = Handshake::ScannerDials {
-            secrets: Box::new(BundleSecrets::generate(&mut *tx.dice)),
+            secrets: Box::new(BundleSecrets::generate(&mut *tx.rng)),
             invitation: Box::new(invitation),
         };
         self.pairings.insert(id, pairing);
@@ -73,7 +73,7 @@ impl Pairings {
             Handshake::ScannerDials { secrets, invitation } => {
                 pairing.link = Some(link);
                 pairing.deadline = tx.now.running + STEP_DEADLINE;
-                match Scanner::start(&invitation, *secrets, &mut *tx.dice) {
+                match Scanner::start(&invitation, *secrets, &mut *tx.rng) {
                     Ok((state, noise)) => {
                         pairing.handshake = Handshake::ScannerAwaitsSecond(Box::new(state));
                         Ok(PairingWork::Send { link, request: PairRequest::First { noise } })
@@ -111,7 +111,7 @@ impl Pairings {
                 Ok(PairingWork::Send { link, request: PairRequest::Declined { attempt } })
             }
             (Handshake::ScannerAwaitsSecond(state), PairAnswer::Second { attempt, noise }) => {
-                match state.on_second(&noise, &mut *tx.dice) {
+                match state.on_second(&noise, &mut *tx.rng) {
                     Ok((next, noise)) => {
                         pairing.attempt = Some(attempt);
                         pairing.handshake = Handshake::ScannerAwaitsFourth { state: Box::new(next) };
@@ -122,7 +122,7 @@ impl Pairings {
             }
             (Handshake::ScannerAwaitsFourth { state }, PairAnswer::Fourth { noise }) => {
                 let Some(attempt) = pairing.attempt else { return self.failed(tx, id) };
-                match state.on_fourth(&noise, &mut *tx.dice) {
+                match state.on_fourth(&noise, &mut *tx.rng) {
                     Ok((paired, noise)) => {
                         let (keys, rest) = take_keys(paired);
                         let proof = domain::proof(tx, &rest.transcript, Role::Scanner)?;

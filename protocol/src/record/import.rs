@@ -104,7 +104,7 @@ impl Import {
         source.truncate(end.unwrap_or(0));
         let import = match so_far.import {
             None if dry_run => None,
-            None => Some(ImportId::random(&mut *tx.dice)),
+            None => Some(ImportId::random(&mut *tx.rng)),
             known => known,
         };
         let me =

@@ -38,9 +38,9 @@ impl Relationship {
     /// Makes the rows of a pending relationship.
     pub fn create(tx: &mut Tx<'_>, new: NewRelationship, pending_until: Timestamp) -> Result<Self, StoreFault> {
         let mut mailbox = [0];
-        tx.dice.fill_bytes(&mut mailbox);
+        tx.rng.fill_bytes(&mut mailbox);
         let relationship = Self {
-            id: RelationshipId::random(&mut *tx.dice),
+            id: RelationshipId::random(&mut *tx.rng),
             side: new.side,
             state: PeerState::Pending,
             frozen: None,
@@ -74,7 +74,7 @@ impl Relationship {
             reserved_keys: Some(ReservedKeys::of(&new.keys)),
             their_domain: None,
             their_terms: AcceptedTerms::default(),
-            pseudonym_key: StoredKey::keep(&allod_crypto::SecretKey::random(&mut *tx.dice)),
+            pseudonym_key: StoredKey::keep(&allod_crypto::SecretKey::random(&mut *tx.rng)),
             doubts: Doubts::default(),
         };
         relationship.save(tx);

@@ -77,10 +77,10 @@ impl Contents {
     }
 
     /// Seals it so that only the asker can open it. Returns none if the key is unusable.
-    pub fn seal(&self, to: &AnswerKey, place: Place<'_>, dice: &mut dyn CryptoRng) -> Option<Vec<u8>> {
-        let (ciphertext, shared) = xwing::encapsulate(to.0.as_slice().try_into().ok()?, dice).ok()?;
+    pub fn seal(&self, to: &AnswerKey, place: Place<'_>, rng: &mut dyn CryptoRng) -> Option<Vec<u8>> {
+        let (ciphertext, shared) = xwing::encapsulate(to.0.as_slice().try_into().ok()?, rng).ok()?;
         let (key, plain) = (place.key(&shared, &ciphertext), Zeroizing::new(self.encode()));
-        Some(seal_behind(&ciphertext, &key, Domain::EntryPayload, &place.aad(), &plain, Padding::Padme, dice))
+        Some(seal_behind(&ciphertext, &key, Domain::EntryPayload, &place.aad(), &plain, Padding::Padme, rng))
     }
 
     /// Opens what [`Contents::seal`] made.

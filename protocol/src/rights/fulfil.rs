@@ -185,7 +185,7 @@ impl Plan {
         let mut parts = Vec::new();
         for (part, contents) in (0..).zip(Contents::cut(self.give)) {
             let place = Place { tag: &peer.tag, request: request.body.request, part };
-            let sealed = request.answer_key.as_ref().and_then(|key| contents.seal(key, place, &mut *tx.dice));
+            let sealed = request.answer_key.as_ref().and_then(|key| contents.seal(key, place, &mut *tx.rng));
             let too_old = || Refusal::TakesNoAnswer { peer: peer.petname.clone(), id: request.shown.to_string() };
             parts.push(sealed.ok_or_else(too_old)?);
         }

@@ -83,13 +83,13 @@ impl Task for New {
             return Err(Refusal::TooManyCases { peer: name, most: OPEN_MAX as u64, verb: VERB.to_owned() }.into());
         }
         paths.iter().try_for_each(|path| check_path(path))?;
-        let id = RequestId::random(&mut *tx.dice);
+        let id = RequestId::random(&mut *tx.rng);
         let theirs = paths.iter().map(|path| path_as_theirs(tx, &peer, path)).collect::<Result<_, _>>()?;
         let body =
             Requested { request: id, right, paths: theirs, text, asked: tx.wall(), received: None, extended: false };
         let mut request = Request::new(&peer, true, body);
         if right.brings_records() {
-            let secret = XWingSecret::generate(&mut *tx.dice);
+            let secret = XWingSecret::generate(&mut *tx.rng);
             tx.put(&Slot::Secret.key(request.key(), 0), &SecretRow(StoredKey::from_bytes(&secret.to_bytes())));
             request.answer_key = Some(AnswerKey(secret.public().to_vec()));
         }

@@ -80,7 +80,7 @@ impl Task for Add {
         if let Some((id, _)) = Rule::all(tx)?.into_iter().find(|(_, other)| *other == rule) {
             return view(tx, id, rule);
         }
-        let id = format!("{:08x}", tx.dice.next_u32());
+        let id = format!("{:08x}", tx.rng.next_u32());
         let fields = [
             ("action", if rule.lends { "lend" } else { "refuse" }.to_owned()),
             ("who", rule.peer.clone().unwrap_or_default()),

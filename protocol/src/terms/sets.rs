@@ -116,7 +116,7 @@ pub fn covers_basics(machine_lines: &[&str]) -> bool {
 /// Gives clauses a fresh salt.
 pub(crate) fn salted(tx: &mut Tx<'_>, clauses: Vec<Clause>) -> Text {
     let mut salt = [0; 16];
-    tx.dice.fill_bytes(&mut salt);
+    tx.rng.fill_bytes(&mut salt);
     Text { salt, clauses }
 }
 

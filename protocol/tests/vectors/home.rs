@@ -85,8 +85,8 @@ impl Home {
             Side::Scanner => ("holder", "lender"),
         };
         let (mine, theirs) = (Identity::of(my_name), Identity::of(their_name));
-        let mut dice = Stuck(STUCK);
-        let (vault, _) = Vault::create(Protection::None, &mut dice);
+        let mut rng = Stuck(STUCK);
+        let (vault, _) = Vault::create(Protection::None, &mut rng);
         let mut home = Self { memory: Memory::default(), vault, id: RelationshipId::from_bytes([STUCK; 16]) };
         let new = NewRelationship {
             side,
@@ -108,7 +108,7 @@ impl Home {
             their_static: theirs.agreement.public(),
             keys: schedule(),
         };
-        home.step(T0, &mut dice, |tx| {
+        home.step(T0, &mut rng, |tx| {
             let mut relationship = Relationship::create(tx, new, Timestamp::from_millis(T0))?;
             relationship.state = PeerState::Paired;
             relationship.save(tx);
@@ -122,11 +122,11 @@ impl Home {
     pub fn step<T>(
         &mut self,
         wall: u64,
-        dice: &mut dyn CryptoRng,
+        rng: &mut dyn CryptoRng,
         act: impl FnOnce(&mut Tx<'_>) -> Result<T, Stop>,
     ) -> Result<T, Stop> {
         let now = Now { wall: Timestamp::from_millis(wall), running: std::time::Duration::from_secs(1) };
-        let mut tx = Tx::new(&self.memory, &self.vault, dice, now);
+        let mut tx = Tx::new(&self.memory, &self.vault, rng, now);
         let done = act(&mut tx)?;
         let (batch, _) = tx.finish();
         self.memory.apply(&batch);
@@ -141,6 +141,6 @@ impl Home {
 
 /// Bundle secrets as `crypto/vectors/pairing.json` has them: the inviter's, then the scanner's.
 pub fn bundle_secrets() -> (BundleSecrets, BundleSecrets) {
-    let mut dice = crate::Dice::seeded(1);
-    (BundleSecrets::generate(&mut dice), BundleSecrets::generate(&mut dice))
+    let mut rng = crate::TestRng::seeded(1);
+    (BundleSecrets::generate(&mut rng), BundleSecrets::generate(&mut rng))
 }

@@ -26,7 +26,7 @@ use allod_protocol::{
 use serde_json::{Value as Json, json};
 
 use crate::{
-    Dice, Stuck,
+    Stuck, TestRng,
     bodies::{at, profile, purpose, selector},
     bytes16, bytes32, check, hex,
     home::{Home, Identity, STUCK, T0, relationship_shown, schedule, tag},
@@ -107,7 +107,7 @@ impl Cell {
 
     pub fn sealed_as(&self, name: &str, content: &[u8], padding: Padding) -> Vec<u8> {
         let key = record_key(&crate::key(self.key), self.record);
-        seal(&key, Domain::Cell, &self.aad(), content, padding, &mut Dice::named(name))
+        seal(&key, Domain::Cell, &self.aad(), content, padding, &mut TestRng::named(name))
     }
 
     pub fn reference(&self, place: u16) -> CellRef {
@@ -268,12 +268,12 @@ impl Making {
         let (_, body_key, payload_key) = self.keys();
         let (tag, sequence, previous) = &self.sealed_for;
         let aad = |kind| entry_aad(kind, tag, self.log, *sequence, previous);
-        let dice = |part: &str| Dice::named(&format!("{} {part}", self.name));
+        let rng = |part: &str| TestRng::named(&format!("{} {part}", self.name));
         let [body_kind, payload_kind] = self.kinds;
-        let body = seal(&body_key, self.domains[0], &aad(body_kind), &self.plain, self.padding, &mut dice("body"));
+        let body = seal(&body_key, self.domains[0], &aad(body_kind), &self.plain, self.padding, &mut rng("body"));
         let payload = match &self.payload {
             Some(plain) => {
-                seal(&payload_key, self.domains[1], &aad(payload_kind), plain, self.padding, &mut dice("payload"))
+                seal(&payload_key, self.domains[1], &aad(payload_kind), plain, self.padding, &mut rng("payload"))
             }
             None => Vec::new(),
         };

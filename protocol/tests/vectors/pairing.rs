@@ -20,7 +20,7 @@ use serde_json::json;
 use std::time::Duration;
 
 use crate::{
-    Dice,
+    TestRng,
     bodies::profile,
     bytes16, bytes32, check, hex,
     home::{Home, T0, bundle_secrets},
@@ -32,7 +32,7 @@ const LINK: Link = Link(1);
 
 fn sealed_profile(key: &SecretKey, tag: &[u8; 32], role: u8, plain: &[u8], padding: Padding) -> Vec<u8> {
     let aad = Aad::new(b"pairing-profile").hash(tag).u8(role).finish();
-    seal(key, Domain::PairingMessage, &aad, plain, padding, &mut Dice::named(&format!("profile {role}")))
+    seal(key, Domain::PairingMessage, &aad, plain, padding, &mut TestRng::named(&format!("profile {role}")))
 }
 
 fn scanners_profile() -> Profile {
@@ -84,15 +84,15 @@ fn pairing_on_the_channel_keeps_to_its_vector() {
     let (inviter, scanner) = bundle_secrets();
     let secret = allod_crypto::sha256(&[b"vector secret"]);
     let invitation =
-        Invitation::new(inviter.bundle().hash(), vec![], 1_795_000_000, &mut Dice::given(&secret)).unwrap();
+        Invitation::new(inviter.bundle().hash(), vec![], 1_795_000_000, &mut TestRng::given(&secret)).unwrap();
     let attempt = bytes16("attempt");
 
-    let inviter = Inviter::begin(&invitation, inviter, &mut Dice::seeded(2)).unwrap();
-    let (scanner, first) = Scanner::start(&invitation, scanner, &mut Dice::seeded(3)).unwrap();
+    let inviter = Inviter::begin(&invitation, inviter, &mut TestRng::seeded(2)).unwrap();
+    let (scanner, first) = Scanner::start(&invitation, scanner, &mut TestRng::seeded(3)).unwrap();
     let (inviter, second) = inviter.on_first(&first).unwrap();
-    let (scanner, third) = scanner.on_second(&second, &mut Dice::seeded(4)).unwrap();
-    let (inviter, fourth) = inviter.on_third(&third, &mut Dice::seeded(5)).unwrap();
-    let (scanner, fifth) = scanner.on_fourth(&fourth, &mut Dice::seeded(6)).unwrap();
+    let (scanner, third) = scanner.on_second(&second, &mut TestRng::seeded(4)).unwrap();
+    let (inviter, fourth) = inviter.on_third(&third, &mut TestRng::seeded(5)).unwrap();
+    let (scanner, fifth) = scanner.on_fourth(&fourth, &mut TestRng::seeded(6)).unwrap();
     let Paired { rs, transcript: tag, .. } = inviter.on_fifth(&fifth).unwrap();
     assert_eq!(scanner.transcript, tag);
     let KeySchedule { profile_key, .. } = rs.schedule();
@@ -132,16 +132,16 @@ struct Invited {
     home: Home,
     pairings: Pairings,
     invitation: Invitation,
-    dice: Dice,
+    rng: TestRng,
 }
 
 impl Invited {
     fn new() -> Self {
-        let (mut home, mut pairings, mut dice) = (Home::of(Side::Inviter), Pairings::default(), Dice::seeded(11));
+        let (mut home, mut pairings, mut rng) = (Home::of(Side::Inviter), Pairings::default(), TestRng::seeded(11));
         let addresses = [ADDRESS.to_owned()];
         let lifetime = Duration::from_secs(120);
-        let (_, text, _) = home.step(T0, &mut dice, |tx| pairings.invite(tx, &addresses, lifetime, None)).unwrap();
-        Self { home, pairings, invitation: Invitation::parse(&text).unwrap(), dice }
+        let (_, text, _) = home.step(T0, &mut rng, |tx| pairings.invite(tx, &addresses, lifetime, None)).unwrap();
+        Self { home, pairings, invitation: Invitation::parse(&text).unwrap(), rng }
     }
 
     /// What the engine answers at that time, over that link; none if it refuses.
@@ -149,7 +149,7 @@ impl Invited {
         let request = PairRequest::decode(&request.encode()).unwrap();
         let profile = profile("Alice", &[]);
         let pairings = &mut self.pairings;
-        match self.home.step(now, &mut self.dice, |tx| pairings.request(tx, link, request, &profile)).unwrap() {
+        match self.home.step(now, &mut self.rng, |tx| pairings.request(tx, link, request, &profile)).unwrap() {
             PairingWork::Answer(answer) => Some(answer),
             PairingWork::Refuse => None,
             _ => panic!("an inviter answers or refuses"),
@@ -157,8 +157,8 @@ impl Invited {
     }
 
     fn first(&mut self) -> (allod_crypto::pairing::ScannerAwaitsSecond, PairRequest) {
-        let secrets = BundleSecrets::generate(&mut self.dice);
-        let (scanner, noise) = Scanner::start(&self.invitation, secrets, &mut self.dice).unwrap();
+        let secrets = BundleSecrets::generate(&mut self.rng);
+        let (scanner, noise) = Scanner::start(&self.invitation, secrets, &mut self.rng).unwrap();
         (scanner, PairRequest::First { noise })
     }
 
@@ -166,10 +166,10 @@ impl Invited {
     fn up_to_fifth(&mut self) -> (Paired, [u8; 16], Vec<u8>) {
         let (scanner, first) = self.first();
         let Some(PairAnswer::Second { attempt, noise }) = self.ask(T0, LINK, first) else { panic!("no second") };
-        let (scanner, noise) = scanner.on_second(&noise, &mut self.dice).unwrap();
+        let (scanner, noise) = scanner.on_second(&noise, &mut self.rng).unwrap();
         let third = PairRequest::Third { attempt, noise };
         let Some(PairAnswer::Fourth { noise }) = self.ask(T0, LINK, third) else { panic!("no fourth") };
-        let (paired, noise) = scanner.on_fourth(&noise, &mut self.dice).unwrap();
+        let (paired, noise) = scanner.on_fourth(&noise, &mut self.rng).unwrap();
         (paired, attempt, noise)
     }
 
@@ -201,7 +201,7 @@ fn an_inviter_answers_each_first_message_as_the_document_says() {
 
     let mut invited = Invited::new();
     let pairings = &mut invited.pairings;
-    invited.home.step(T0, &mut invited.dice, |tx| Ok(pairings.cancel_all(tx)?)).unwrap();
+    invited.home.step(T0, &mut invited.rng, |tx| Ok(pairings.cancel_all(tx)?)).unwrap();
     let (_, first) = invited.first();
     assert_eq!(invited.ask(T0, LINK, first), Some(PairAnswer::Expired), "cancelled");
 }
@@ -214,7 +214,7 @@ fn an_attempt_is_named_and_keeps_to_its_link() {
         let Some(PairAnswer::Second { attempt: drawn, noise }) = invited.ask(T0, LINK, first) else {
             panic!("no second")
         };
-        let (_, noise) = scanner.on_second(&noise, &mut invited.dice).unwrap();
+        let (_, noise) = scanner.on_second(&noise, &mut invited.rng).unwrap();
         let third = |attempt| PairRequest::Third { attempt, noise: noise.clone() };
         assert_eq!(invited.ask(T0, link, third(attempt.unwrap_or(drawn))), Some(PairAnswer::Failed), "{name}");
         assert!(matches!(invited.ask(T0, LINK, third(drawn)), Some(PairAnswer::Fourth { .. })), "it harms nobody");

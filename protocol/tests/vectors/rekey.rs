@@ -8,7 +8,7 @@ use allod_protocol::{
 };
 use serde_json::{Value, json};
 
-use crate::{Dice, bytes16, bytes32, check, hex, home::schedule, shown};
+use crate::{TestRng, bytes16, bytes32, check, hex, home::schedule, shown};
 
 /// The body of a step, which the code that reads bodies takes.
 fn body(step: RekeyStep) -> (Vec<u8>, Value) {
@@ -30,8 +30,10 @@ fn a_change_of_keys_keeps_to_its_vector() {
     let secret = |name: &str| XWingSecret::from_bytes(&bytes32(name));
     let publics = [secret("inviter rekey").public(), secret("scanner rekey").public()];
     let route = |name: &str| RouteId::from_bytes(bytes16(name));
-    let (for_inviter, ss_inviter) = xwing::encapsulate(&publics[0], &mut Dice::given(&drawn("for inviter"))).unwrap();
-    let (for_scanner, ss_scanner) = xwing::encapsulate(&publics[1], &mut Dice::given(&drawn("for scanner"))).unwrap();
+    let (for_inviter, ss_inviter) =
+        xwing::encapsulate(&publics[0], &mut TestRng::given(&drawn("for inviter"))).unwrap();
+    let (for_scanner, ss_scanner) =
+        xwing::encapsulate(&publics[1], &mut TestRng::given(&drawn("for scanner"))).unwrap();
     assert_eq!(secret("inviter rekey").decapsulate(&for_inviter).unwrap().expose(), ss_inviter.expose());
     assert_eq!(secret("scanner rekey").decapsulate(&for_scanner).unwrap().expose(), ss_scanner.expose());
 

@@ -18,7 +18,7 @@ use allod_protocol::{
 use serde_json::{Value, json};
 
 use crate::{
-    Dice, bytes16, bytes32, check, hex,
+    TestRng, bytes16, bytes32, check, hex,
     home::{Home, Identity, T0, relationship_shown, schedule},
     log::{Log, head},
     shown, word,
@@ -59,7 +59,7 @@ impl Hello {
 
     fn start(&self) -> (SessionInitiator, Vec<u8>) {
         let mine = Identity::of(self.mine).agreement;
-        SessionInitiator::start(&mine, &self.theirs, &self.psk, &self.prologue, &mut Dice::named("hello")).unwrap()
+        SessionInitiator::start(&mine, &self.theirs, &self.psk, &self.prologue, &mut TestRng::named("hello")).unwrap()
     }
 }
 
@@ -76,7 +76,7 @@ fn asked(home: &mut Home, generation: u32, noise: &[u8]) -> (Sessions, Option<Ve
     let relationship = home.relationship();
     let mut sessions = Sessions::default();
     let answer = home
-        .step(NOW, &mut Dice::named("welcome"), |tx| {
+        .step(NOW, &mut TestRng::named("welcome"), |tx| {
             let keys = restore::keys_to_answer(tx, &relationship, generation)?;
             Ok(keys.and_then(|keys| sessions.answer_hello(tx, &relationship, LINK, live(), &keys, noise)))
         })
@@ -103,7 +103,7 @@ fn sync(log: &Log, count: usize, entries: Vec<WireEntry>) -> Sync {
 }
 
 fn sealed(keys: &SessionKeys, counter: u64, plain: &[u8], name: &str) -> Vec<u8> {
-    keys.seal_message(counter, MessageKind::Request, plain, &mut Dice::named(name))
+    keys.seal_message(counter, MessageKind::Request, plain, &mut TestRng::named(name))
 }
 
 #[test]
@@ -143,7 +143,7 @@ fn lender_asks(log: &Log) -> Value {
     // What the holder answers: its own empty log, and how far it has the lender's.
     crate::log::take(&mut home, NOW, &log.entries[3]).unwrap();
     let answer = home
-        .step(NOW, &mut Dice::named("answer"), |tx| Ok(sessions.message(tx, live(), Some(0), None)?))
+        .step(NOW, &mut TestRng::named("answer"), |tx| Ok(sessions.message(tx, live(), Some(0), None)?))
         .unwrap()
         .unwrap();
     let Ok(SessionAnswer::Sealed { sealed }) = SessionAnswer::decode(&answer) else { panic!("no answer") };
@@ -152,14 +152,14 @@ fn lender_asks(log: &Log) -> Value {
     assert_eq!(said.have[0].sequence, 4);
     assert_eq!(said.proof, [log.entries[3].header.as_slice(), &log.entries[3].signature].concat());
     json!({
-        "prologue": hex(&Hello::good().prologue), "hello_dice": hex(&dice("hello")), "hello": hex(&hello.encode()),
-        "welcome_dice": hex(&dice("welcome")), "welcome": hex(&welcome), "handshake_hash": hex(keys.hash()),
+        "prologue": hex(&Hello::good().prologue), "hello_dice": hex(&rng("hello")), "hello": hex(&hello.encode()),
+        "welcome_dice": hex(&rng("welcome")), "welcome": hex(&welcome), "handshake_hash": hex(keys.hash()),
         "request_sync": shown(&asks), "request": hex(&request.encode()),
         "answer_sync": shown(&said), "answer": hex(&answer),
     })
 }
 
-fn dice(name: &str) -> [u8; 32] {
+fn rng(name: &str) -> [u8; 32] {
     allod_crypto::sha256(&[b"vector dice ", name.as_bytes()])
 }
 
@@ -191,8 +191,8 @@ fn lender_was_put_back() -> Value {
     );
     let request = SessionRequest::Sealed { session: session_id(), counter: 0, sealed };
     json!({
-        "prologue": shown_prologue, "hello_dice": hex(&dice("hello")), "hello": hex(&hello.encode()),
-        "welcome_dice": hex(&dice("welcome")), "welcome": hex(&welcome), "handshake_hash": hex(keys.hash()),
+        "prologue": shown_prologue, "hello_dice": hex(&rng("hello")), "hello": hex(&hello.encode()),
+        "welcome_dice": hex(&rng("welcome")), "welcome": hex(&welcome), "handshake_hash": hex(keys.hash()),
         "request_resumption": shown(&says), "request": hex(&request.encode()),
     })
 }
@@ -202,10 +202,10 @@ fn holder_asks() -> Value {
     let mut home = Home::of(Side::Scanner);
     let relationship = home.relationship();
     let mut sessions = Sessions::default();
-    let drawn = [dice("hello of the holder").as_slice(), &bytes16("session of the holder")].concat();
+    let drawn = [rng("hello of the holder").as_slice(), &bytes16("session of the holder")].concat();
     let keys = relationship.speaking();
     let hello = home
-        .step(NOW, &mut Dice::given(&drawn), |tx| Ok(sessions.hello(tx, &relationship, keys, LINK, Errand(9))))
+        .step(NOW, &mut TestRng::given(&drawn), |tx| Ok(sessions.hello(tx, &relationship, keys, LINK, Errand(9))))
         .unwrap()
         .unwrap();
     let Ok(SessionRequest::Hello { noise, session, route, generation: 0 }) = SessionRequest::decode(&hello) else {
@@ -215,12 +215,12 @@ fn holder_asks() -> Value {
     let prologue = prologue(&lender, &holder, Role::Scanner, 0);
     let psk = schedule().session_psk;
     let theirs = holder.agreement.public();
-    let mut drawn = Dice::named("welcome of the lender");
+    let mut drawn = TestRng::named("welcome of the lender");
     let (noise, keys) = session::answer(&lender.agreement, &theirs, &psk, &prologue, &noise, &[], &mut drawn).unwrap();
     let taken = sessions.take_hello(Errand(9)).unwrap();
     assert_eq!(sessions.welcomed(taken, &noise, std::time::Duration::ZERO), Ok(SessionRef { id: session, link: LINK }));
     let request = home
-        .step(NOW, &mut Dice::named("request of the holder"), |tx| {
+        .step(NOW, &mut TestRng::named("request of the holder"), |tx| {
             Ok(sessions.message(tx, SessionRef { id: session, link: LINK }, None, Some(Errand(10)))?)
         })
         .unwrap()
@@ -230,8 +230,8 @@ fn holder_asks() -> Value {
     };
     let said = Sync::decode(&keys.open_message(0, MessageKind::Request, &sealed).unwrap()).unwrap();
     json!({
-        "prologue": hex(&prologue), "hello_dice": hex(&dice("hello of the holder")), "hello": hex(&hello),
-        "welcome_dice": hex(&dice("welcome of the lender")), "welcome": hex(&SessionAnswer::Welcome { noise }.encode()),
+        "prologue": hex(&prologue), "hello_dice": hex(&rng("hello of the holder")), "hello": hex(&hello),
+        "welcome_dice": hex(&rng("welcome of the lender")), "welcome": hex(&SessionAnswer::Welcome { noise }.encode()),
         "handshake_hash": hex(keys.hash()), "request_sync": shown(&said), "request": hex(&request),
     })
 }
@@ -274,7 +274,7 @@ fn refused_hellos() -> Vec<Value> {
     let relationship = home.relationship();
     let (mut sessions, first) = asked(&mut home, 0, &good);
     assert!(first.is_some());
-    let again = home.step(NOW, &mut Dice::named("welcome"), |tx| {
+    let again = home.step(NOW, &mut TestRng::named("welcome"), |tx| {
         let keys = relationship.speaking();
         Ok(sessions.answer_hello(tx, &relationship, LINK, live(), keys, &good))
     });
@@ -293,7 +293,7 @@ fn requests(log: &Log) -> Vec<Value> {
         *sealed.last_mut().unwrap() ^= 1;
         sealed
     };
-    let as_answer = keys.seal_message(9, MessageKind::Answer, &plain, &mut Dice::named("request 9"));
+    let as_answer = keys.seal_message(9, MessageKind::Answer, &plain, &mut TestRng::named("request 9"));
     let mut long = plain.clone();
     assert_eq!(long[2], 1);
     long.splice(2..3, [251, 1, 0]);

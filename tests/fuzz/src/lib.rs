@@ -4,7 +4,7 @@
 
 #[path = "../../src"]
 mod shared {
-    pub mod dice;
+    pub mod rng;
     pub mod disk;
     pub mod evil;
     pub mod inspect;

@@ -15,7 +15,7 @@ use crate::{
 impl Actors<'_> {
     /// Does several things at once.
     pub(super) fn act_at_once(&mut self, owner: NodeId) {
-        match self.dice.below(3) {
+        match self.rng.below(3) {
             0 => self.write_around_a_revocation(owner),
             1 => self.lend_and_remove(owner),
             _ => self.take_back_twice(owner),
@@ -26,9 +26,9 @@ impl Actors<'_> {
     fn write_around_a_revocation(&mut self, owner: NodeId) {
         let Some((peer, petname)) = self.peer(owner) else { return };
         let fields: Vec<FieldPath> = FIELDS.iter().map(|field| field.parse().expect("a field path")).collect();
-        let Some(before) = self.dice.pick(&fields).cloned() else { return };
+        let Some(before) = self.rng.pick(&fields).cloned() else { return };
         let others: Vec<FieldPath> = fields.into_iter().filter(|field| *field != before).collect();
-        let Some(after) = self.dice.pick(&others).cloned() else { return };
+        let Some(after) = self.rng.pick(&others).cloned() else { return };
         let (first, second) = (self.text(), self.text());
         let wall = self.world.wall(owner);
         self.say(|world| format!("{} writes, takes all back from {}, and writes", world.name(owner), world.name(peer)));
@@ -74,7 +74,7 @@ impl Actors<'_> {
         let Some((peer, petname)) = self.peer(owner) else { return };
         let there = self.model.present(owner).filter(|(_, present)| present.is_some()).map(|(path, _)| path.clone());
         let there: Vec<FieldPath> = there.collect();
-        let Some(path) = self.dice.pick(&there).cloned() else { return };
+        let Some(path) = self.rng.pick(&there).cloned() else { return };
         self.say(|world| format!("{} lends {path} to {}, and removes it", world.name(owner), world.name(peer)));
         let selectors = vec![Selector::Field(path.clone())];
         let lending =
@@ -95,7 +95,7 @@ impl Actors<'_> {
     fn take_back_twice(&mut self, owner: NodeId) {
         let given = self.world.stored_grants(owner, Direction::Given);
         let going: Vec<_> = given.iter().filter(|grant| grant.ended.is_none()).map(|grant| grant.id).collect();
-        let Some(grant) = self.dice.pick(&going).copied() else { return };
+        let Some(grant) = self.rng.pick(&going).copied() else { return };
         self.say(|world| format!("{} takes back {grant}, twice", world.name(owner)));
         let revoke = || Command::RevokeGrant { grant: grant.long() };
         let done = self.commands(owner, vec![revoke(), revoke()]);

@@ -12,9 +12,9 @@ impl Actors<'_> {
     /// Does one of the two.
     pub fn give_or_give_back(&mut self) {
         let Some(actor) = self.someone() else { return };
-        if self.world.nodes[actor.0].kind == NodeKind::Vendor && self.dice.below(5) > 0 {
+        if self.world.nodes[actor.0].kind == NodeKind::Vendor && self.rng.below(5) > 0 {
             self.give(actor);
-        } else if self.dice.below(3) == 0 {
+        } else if self.rng.below(3) == 0 {
             self.give_back(actor);
         }
     }
@@ -22,12 +22,12 @@ impl Actors<'_> {
     /// Writes an invoice about a peer, and half of the time gives it or all of that peer's invoices.
     fn give(&mut self, vendor: NodeId) {
         let Some((peer, petname)) = self.peer(vendor) else { return };
-        let record: RecordPath = format!("invoice/r{}", self.dice.below(4)).parse().expect("a record");
+        let record: RecordPath = format!("invoice/r{}", self.rng.below(4)).parse().expect("a record");
         self.write(vendor, &format!("{record}/total"));
         let done =
             self.command(vendor, Command::Set { items: Vec::new(), about: vec![(record.clone(), petname.clone())] });
         self.model.abouts.look(self.world, vendor, &record, done.span);
-        let selector = match self.dice.below(4) {
+        let selector = match self.rng.below(4) {
             0 => format!("{record}/total"),
             1 => "invoice/*/total".to_owned(),
             _ => return,
@@ -43,7 +43,7 @@ impl Actors<'_> {
     fn give_back(&mut self, holder: NodeId) {
         let mut held = self.world.stored_grants(holder, Direction::Held);
         held.retain(|grant| grant.ended.is_none());
-        let Some(grant) = self.dice.pick(&held) else { return };
+        let Some(grant) = self.rng.pick(&held) else { return };
         self.say(|world| format!("{} gives back {}", world.name(holder), grant.id));
         self.model.given_back.insert(grant.id);
         let done = self.long_job("giving back cut off", holder, Command::GiveBack { grant: grant.shown.long() });

@@ -21,7 +21,7 @@ impl Actors<'_> {
     /// Does one of them.
     pub fn act_rarely(&mut self) {
         let Some(actor) = self.someone() else { return };
-        match self.dice.below(24) {
+        match self.rng.below(24) {
             0 | 1 => self.write_several(actor),
             2 | 3 => self.import_twice(actor),
             4 | 5 => self.lend_with_ids(actor),
@@ -84,7 +84,7 @@ impl Actors<'_> {
     /// A value that is sealed in pieces, and too long for a first message between two nodes.
     fn write_much(&mut self, node: NodeId) {
         let (number, path) = (self.number(), "contact/me/street");
-        let long = usize::try_from(self.dice.between(66_000, 250_000)).expect("a value has an end");
+        let long = usize::try_from(self.rng.between(66_000, 250_000)).expect("a value has an end");
         let text = format!("text {number} {}", "x".repeat(long));
         let wall = self.world.wall(node);
         self.say(|world| format!("{} writes much to {path}", world.name(node)));
@@ -96,7 +96,7 @@ impl Actors<'_> {
     /// An import that is tried first says what it then does, and done again it changes nothing.
     fn import_twice(&mut self, node: NodeId) {
         let texts = [self.text(), self.text(), self.text()];
-        let first = self.dice.below(30);
+        let first = self.rng.below(30);
         let wall = self.world.wall(node);
         let wrote: Vec<(FieldPath, String)> = (first..)
             .zip(texts)
@@ -155,8 +155,8 @@ impl Actors<'_> {
     fn ask_in_detail(&mut self, vendor: NodeId) {
         let Some((peer, petname)) = self.peer(vendor) else { return };
         let (required, optional) = (self.selectors(false), self.selectors(true));
-        let mode = *self.dice.pick(&[Mode::Follow, Mode::Once, Mode::Reference]).expect("three modes");
-        let until = self.world.wall(vendor).after(self.pace * Duration::from_secs(self.dice.between(600, 40_000)));
+        let mode = *self.rng.pick(&[Mode::Follow, Mode::Once, Mode::Reference]).expect("three modes");
+        let until = self.world.wall(vendor).after(self.pace * Duration::from_secs(self.rng.between(600, 40_000)));
         self.say(|world| format!("{} asks {} in detail", world.name(vendor), world.name(peer)));
         let lending =
             Lending { peer: petname, selectors: required, purpose: purpose(), until: Some(until), mode, terms: None };
@@ -168,7 +168,7 @@ impl Actors<'_> {
         let done = self.command(vendor, Command::Asks { direction: Some(AskDirection::Outgoing), page: all() });
         let Some(Ok(Answer::Asks(asks))) = done.answer else { return };
         let open: Vec<_> = asks.items.into_iter().filter(|ask| ask.state == AskState::Open).collect();
-        let Some(ask) = self.dice.pick(&open).map(|ask| ask.ask.clone()) else { return };
+        let Some(ask) = self.rng.pick(&open).map(|ask| ask.ask.clone()) else { return };
         self.say(|world| format!("{} withdraws the ask {ask}", world.name(vendor)));
         self.command(vendor, Command::WithdrawAsk { ask });
     }
@@ -212,7 +212,7 @@ impl Actors<'_> {
         let have_met = |one, other| self.world.relationship_with(one, other).is_some();
         let strangers = others.iter().copied().filter(|other| !have_met(one, *other) && !have_met(*other, one));
         let strangers: Vec<NodeId> = strangers.collect();
-        let Some(other) = self.dice.pick(&strangers).copied() else { return };
+        let Some(other) = self.rng.pick(&strangers).copied() else { return };
         let is_reachable = !self.world.nodes[one.0].addresses().is_empty();
         let (inviter, scanner) = if is_reachable { (one, other) } else { (other, one) };
         self.say(|world| format!("{} and {} find different words", world.name(inviter), world.name(scanner)));
@@ -225,7 +225,7 @@ impl Actors<'_> {
             let shown = self.accepted(third, &text).is_some_and(|(_, stage)| stage == PairingStage::Comparing);
             assert!(!shown, "{} scans an invitation that was used", self.world.name(third));
         }
-        let (trusting, careful) = if self.dice.below(2) == 0 {
+        let (trusting, careful) = if self.rng.below(2) == 0 {
             ((inviter, invited), (scanner, id))
         } else {
             ((scanner, id), (inviter, invited))

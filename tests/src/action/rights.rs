@@ -16,21 +16,21 @@ const RIGHTS: [Right; 6] = [Right::Access, Right::Erase, Right::Port, Right::Acc
 pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
     let open = actors.world.inspect(node, |tx| intact(Request::all_open(tx)));
-    let task: Box<dyn AnyTask> = match actors.dice.pick(&open).filter(|one| !one.is_ours || actors.dice.below(3) == 0) {
+    let task: Box<dyn AnyTask> = match actors.rng.pick(&open).filter(|one| !one.is_ours || actors.rng.below(3) == 0) {
         Some(one) => {
             let steps: &[Step] = if one.is_ours {
                 &[Step::Withdrawn]
             } else {
                 &[Step::Extended, Step::Done, Step::Partly, Step::Refused]
             };
-            let step = *actors.dice.pick(steps).expect("there are steps");
+            let step = *actors.rng.pick(steps).expect("there are steps");
             let explanation = Explanation { ground: "the law on bills".to_owned(), ..Explanation::default() };
             let reply = Reply { request: one.shown.long(), step, explanation };
             Box::new(Fulfil { reply, keep: Vec::new(), until: None })
         }
         None => {
             let Some((_, peer)) = actors.peer(node) else { return };
-            let right = *actors.dice.pick(&RIGHTS).expect("there are rights");
+            let right = *actors.rng.pick(&RIGHTS).expect("there are rights");
             // Nobody lends invoices, so the model need not know of those that an answer brings.
             let paths = Vec::from_iter((right != Right::Rectify).then(|| "invoice/*/total".to_owned()));
             Box::new(New { peer, right, paths, text: String::new() })

@@ -12,7 +12,7 @@ use super::Actors;
 pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
     let held = actors.world.stored_grants(node, Direction::Held);
-    let task: Box<dyn AnyTask> = match (actors.dice.below(4), actors.dice.pick(&held)) {
+    let task: Box<dyn AnyTask> = match (actors.rng.below(4), actors.rng.pick(&held)) {
         (0, _) => Box::new(Ours::Remove),
         (1, _) | (_, None) => Box::new(Ours::Prove("shop.example".to_owned())),
         (_, Some(grant)) => {

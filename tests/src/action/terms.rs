@@ -14,11 +14,11 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
     let mut waiting = actors.world.inspect(node, |tx| intact(Proposal::all(tx)));
     waiting.retain(Proposal::is_our_turn);
-    let terms = actors.dice.pick(&READY).expect("there are sets").0.to_owned();
-    let task: Box<dyn AnyTask> = match actors.dice.pick(&waiting) {
+    let terms = actors.rng.pick(&READY).expect("there are sets").0.to_owned();
+    let task: Box<dyn AnyTask> = match actors.rng.pick(&waiting) {
         Some(one) => {
             let responses = [Response::Accept, Response::Accept, Response::Decline, Response::Counter(terms)];
-            let response = actors.dice.pick(&responses).expect("there are responses").clone();
+            let response = actors.rng.pick(&responses).expect("there are responses").clone();
             Box::new(Reply { id: one.shown.long(), response })
         }
         None => {

@@ -22,7 +22,7 @@ use rand_core::{TryCryptoRng, TryRng, utils};
 
 use super::{Loot, Spoils, entries::Entries};
 
-/// Dice that give one draw again.
+/// A random source that gives one draw again.
 struct Again([u8; 32]);
 
 impl TryRng for Again {
@@ -166,7 +166,7 @@ fn asked(side: &Side, draw: [u8; 32], hello: &Hello, welcome: &[u8]) -> Option<(
 /// The session, if this welcome of ours answers this hello.
 fn answered(side: &Side, draw: [u8; 32], hello: &Hello, welcome: &[u8]) -> Option<(SessionId, SessionKeys)> {
     let prologue = side.prologue(side.my_route, side.their_route, side.role.other());
-    let mut dice = Again(draw);
-    let answered = session::answer(&side.mine, &side.theirs, &side.psk, &prologue, &hello.noise, &[], &mut dice);
+    let mut rng = Again(draw);
+    let answered = session::answer(&side.mine, &side.theirs, &side.psk, &prologue, &hello.noise, &[], &mut rng);
     answered.ok().filter(|(second, _)| second == welcome).map(|(_, keys)| (hello.session, keys))
 }

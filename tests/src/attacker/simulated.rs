@@ -15,7 +15,7 @@ impl World {
     pub fn expose(&mut self, node: NodeId) {
         self.wiretap.get_or_insert_with(Vec::new);
         self.nodes[node.0].disk.keep_wreckage();
-        self.nodes[node.0].dice.keep_draws();
+        self.nodes[node.0].rng.keep_draws();
     }
 
     /// Everything that a node had since it was exposed, and all that was on any line. `older` are vaults that it had before.
@@ -28,7 +28,7 @@ impl World {
             rows: rows.chain(node.disk.rows().iter().map(|(key, value)| (key.clone(), value.clone()))).collect(),
             vaults: older.into_iter().chain([node.vault()]).collect(),
             frames: frames.map(|frame| frame.bytes.clone()).collect(),
-            draws: node.dice.draws().iter().filter_map(|draw| draw.as_slice().try_into().ok()).collect(),
+            draws: node.rng.draws().iter().filter_map(|draw| draw.as_slice().try_into().ok()).collect(),
             keys: Vec::new(),
         }
     }

@@ -82,12 +82,12 @@ fn check(vendor: &mut Node) {
 }
 
 fn floor(stores: &mut [Box<dyn Store>; 2], number: usize) -> Duration {
-    let mut dice = UnwrapErr(SysRng);
-    let key = SecretKey::random(&mut dice);
+    let mut rng = UnwrapErr(SysRng);
+    let key = SecretKey::random(&mut rng);
     let (aad, plain) = (vec![9; 180], vec![5; VALUE_BYTES + 8]);
     let start = Instant::now();
     let sealed: Vec<Vec<u8>> =
-        (0..ROWS).map(|_| seal(&key, Domain::Cell, &aad, &plain, Padding::None, &mut dice)).collect();
+        (0..ROWS).map(|_| seal(&key, Domain::Cell, &aad, &plain, Padding::None, &mut rng)).collect();
     for cell in &sealed {
         open(&key, Domain::Cell, &aad, cell, Padding::None).expect("it opens");
     }

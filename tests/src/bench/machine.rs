@@ -67,8 +67,8 @@ fn micros(mut call: impl FnMut()) -> f64 {
 }
 
 fn parts() -> String {
-    let mut dice = UnwrapErr(SysRng);
-    let key = SecretKey::random(&mut dice);
+    let mut rng = UnwrapErr(SysRng);
+    let key = SecretKey::random(&mut rng);
     let aad = [7; 200];
     let sealed = |bytes: usize| seal(&key, Domain::Row, &aad, &vec![1; bytes], Padding::None, &mut UnwrapErr(SysRng));
     let (small, large) = (sealed(256), sealed(4_096));

@@ -34,11 +34,11 @@ pub enum Kept {
     InMemory,
 }
 
-/// The engine, its store, its clock and its dice.
+/// The engine, its store, its clock and its random source.
 pub struct Node {
     engine: Engine,
     store: Box<dyn Store>,
-    dice: UnwrapErr<SysRng>,
+    rng: UnwrapErr<SysRng>,
     settings: Settings,
     started: Instant,
     /// How far both clocks are ahead, so that what is limited by time can be prepared without waiting.
@@ -63,8 +63,8 @@ pub struct Rows {
 impl Node {
     /// A new node. A directory is where it keeps its rows, if it keeps them.
     pub fn create(name: &str, kind: NodeKind, kept: Kept, dir: &Path) -> Node {
-        let mut dice = UnwrapErr(SysRng);
-        let (vault, _) = Vault::create(Protection::None, &mut dice);
+        let mut rng = UnwrapErr(SysRng);
+        let (vault, _) = Vault::create(Protection::None, &mut rng);
         let store: Box<dyn Store> = match kept {
             Kept::InMemory => Box::new(MemoryStore::new()),
             Kept::OnDisk(engine) => store::open(engine, dir, false).expect("an empty directory takes a new store"),
@@ -75,13 +75,13 @@ impl Node {
     /// Opens the engine over a store, as the daemon does at its start.
     pub fn start(vault: Vault, store: Box<dyn Store>, settings: Settings, ahead: Duration) -> Node {
         let started = Instant::now();
-        let mut dice = UnwrapErr(SysRng);
+        let mut rng = UnwrapErr(SysRng);
         let now = now(started, ahead);
-        let (engine, first) = Engine::open(&*store, vault, settings.clone(), now, &mut dice).expect("it opens");
+        let (engine, first) = Engine::open(&*store, vault, settings.clone(), now, &mut rng).expect("it opens");
         let mut node = Node {
             engine,
             store,
-            dice,
+            rng,
             settings,
             started,
             ahead,
@@ -156,7 +156,7 @@ impl Node {
         let now = self.now();
         let pending = Batch::new();
         let view = Overlay::new(&*self.store, &pending);
-        let step = self.engine.handle(event, now, &mut self.dice, &view).expect("the store can be read");
+        let step = self.engine.handle(event, now, &mut self.rng, &view).expect("the store can be read");
         self.commit(&step.writes);
         step.effects
     }
@@ -164,7 +164,7 @@ impl Node {
     /// The first half of [`Node::step`]: what would be written, and what would follow. Nothing is kept.
     pub fn handle(&mut self, event: Event) -> (Batch, Vec<Effect>) {
         let now = self.now();
-        let step = self.engine.handle(event, now, &mut self.dice, &*self.store).expect("the store can be read");
+        let step = self.engine.handle(event, now, &mut self.rng, &*self.store).expect("the store can be read");
         (step.writes, step.effects)
     }
 
@@ -182,7 +182,7 @@ impl Node {
     /// A message as it leaves.
     pub fn bytes_of(&mut self, message: Message) -> Option<Vec<u8>> {
         let now = self.now();
-        self.engine.message_bytes(message, now, &mut self.dice, &*self.store).expect("the store can be read")
+        self.engine.message_bytes(message, now, &mut self.rng, &*self.store).expect("the store can be read")
     }
 
     /// A command, as an event.

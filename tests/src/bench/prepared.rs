@@ -93,9 +93,9 @@ pub fn owner() -> String {
 
 /// Relationships as pairing leaves them, each with keys of its own, without the handshakes: with peers that are nowhere.
 pub fn relationships(node: &Node, petnames: impl Iterator<Item = String>) -> Batch {
-    let (vault, mut dice) = (node.vault(), UnwrapErr(SysRng));
+    let (vault, mut rng) = (node.vault(), UnwrapErr(SysRng));
     let now = node.now();
-    let mut tx = Tx::new(node.view(), &vault, &mut dice, now);
+    let mut tx = Tx::new(node.view(), &vault, &mut rng, now);
     let secret = || SecretKey::from_bytes(random());
     for petname in petnames {
         let new = NewRelationship {

@@ -122,13 +122,13 @@ struct Floor {
 
 impl Floor {
     fn beside(vendor: &mut Node, rows: usize) -> Floor {
-        let mut dice = UnwrapErr(SysRng);
-        let floor = Floor { key: SecretKey::random(&mut dice), aad: vec![9; AAD_BYTES] };
+        let mut rng = UnwrapErr(SysRng);
+        let floor = Floor { key: SecretKey::random(&mut rng), aad: vec![9; AAD_BYTES] };
         let plain = vec![5; VALUE_BYTES + 8];
         for start in (0..rows).step_by(500) {
             let mut batch = Batch::new();
             for number in start..(start + 500).min(rows) {
-                let sealed = seal(&floor.key, Domain::Cell, &floor.aad, &plain, Padding::None, &mut dice);
+                let sealed = seal(&floor.key, Domain::Cell, &floor.aad, &plain, Padding::None, &mut rng);
                 batch.put(scattered(number), sealed);
             }
             vendor.commit(&batch);
@@ -156,17 +156,17 @@ fn scattered(number: usize) -> Vec<u8> {
 
 /// Uniformly random places.
 struct Picks {
-    dice: UnwrapErr<SysRng>,
+    rng: UnwrapErr<SysRng>,
     below: usize,
 }
 
 impl Picks {
     fn new(below: usize) -> Picks {
-        Picks { dice: UnwrapErr(SysRng), below }
+        Picks { rng: UnwrapErr(SysRng), below }
     }
 
     fn take(&mut self, count: usize) -> Vec<usize> {
-        (0..count).map(|_| (self.dice.next_u64() % self.below as u64) as usize).collect()
+        (0..count).map(|_| (self.rng.next_u64() % self.below as u64) as usize).collect()
     }
 }
 

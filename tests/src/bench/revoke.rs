@@ -160,8 +160,8 @@ fn floor(person: &mut Node, number: usize) -> Duration {
 
 /// Bytes under keys that name neither this relationship, its logs nor this grant. Jobs are rows of our own.
 fn bytes_of_others(person: &Node, writes: &Batch, grant: &str) -> usize {
-    let (vault, mut dice) = (person.vault(), UnwrapErr(SysRng));
-    let tx = Tx::new(person.view(), &vault, &mut dice, person.now());
+    let (vault, mut rng) = (person.vault(), UnwrapErr(SysRng));
+    let tx = Tx::new(person.view(), &vault, &mut rng, person.now());
     let relationship = Relationship::named(&tx, &petname(0)).expect("we met");
     let grant = allod_protocol::grant::Grant::named(&tx, grant).expect("it stays on record");
     let (peer, log) = (relationship.id, relationship.my_log);

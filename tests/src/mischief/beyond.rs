@@ -21,8 +21,8 @@ use allod_protocol::{
 
 use super::handed_over;
 use crate::{
-    dice::Dice,
     evil::Evil,
+    rng::TestRng,
     world::{Came, World},
 };
 
@@ -109,17 +109,17 @@ pub(super) fn old_home(world: &mut World, peer: &mut Evil) {
 }
 
 /// Nobody is known by it, and an invitation that is open stays good for whoever was invited.
-pub(super) fn junk_pairings(world: &mut World, peer: &Evil, dice: &mut Dice) {
+pub(super) fn junk_pairings(world: &mut World, peer: &Evil, rng: &mut TestRng) {
     let victim = peer.victim;
     let known = world.known_peers(victim).len();
     let invited = world.command(victim, Command::Invite { lifetime: Duration::from_secs(600), account: None });
     for _ in 0..12 {
-        let junk = |dice: &mut Dice, most| -> Vec<u8> {
-            (0..dice.between(1, most)).map(|_| u8::try_from(dice.below(256)).expect("a byte")).collect()
+        let junk = |rng: &mut TestRng, most| -> Vec<u8> {
+            (0..rng.between(1, most)).map(|_| u8::try_from(rng.below(256)).expect("a byte")).collect()
         };
-        let (noise, profile) = (junk(dice, 1_500), junk(dice, 300));
-        let attempt = [u8::try_from(dice.below(256)).expect("a byte"); 16];
-        let request = match dice.below(5) {
+        let (noise, profile) = (junk(rng, 1_500), junk(rng, 300));
+        let attempt = [u8::try_from(rng.below(256)).expect("a byte"); 16];
+        let request = match rng.below(5) {
             0 => PairRequest::First { noise }.encode(),
             1 => PairRequest::Third { attempt, noise }.encode(),
             2 => PairRequest::Fifth { attempt, noise, profile }.encode(),

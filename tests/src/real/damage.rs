@@ -16,10 +16,10 @@ use std::{
 use super::{
     Findings, Plan,
     api::Fault,
-    dice::Dice,
     disk::{Prepared, prepare, told},
     kill::{spoke_of_a_panic, verified},
     process::{Ended, Node, NotReady, copy_home, tail},
+    rng::TestRng,
     workload,
 };
 
@@ -80,13 +80,13 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     let dir = plan.dir.join(format!("damage-{engine}"));
     let mut clean = prepare(plan, engine, &dir);
     let mut killed = kill_at_work(plan, &mut clean, &dir);
-    let mut dice = Dice::seeded(plan.seed).split(77);
+    let mut rng = TestRng::seeded(plan.seed).split(77);
     let flips = plan.rounds(30, 500);
     let others = plan.rounds(12, 120);
     let mut findings = Findings::new();
     let mut outcomes: BTreeMap<String, usize> = BTreeMap::new();
     for (how_ended, prepared) in [("ended", &mut clean), ("killed", &mut killed)] {
-        for (file, damage) in cases(&prepared.home, flips / 2, others / 2, &mut dice) {
+        for (file, damage) in cases(&prepared.home, flips / 2, others / 2, &mut rng) {
             let name = file.strip_prefix(&prepared.home).unwrap_or(&file).display().to_string();
             match one(plan, prepared, &dir, &name, damage) {
                 Ok(outcome) => *outcomes.entry(format!("{} {outcome}", damage.name())).or_default() += 1,
@@ -120,7 +120,7 @@ fn kill_at_work(plan: &Plan, clean: &mut Prepared, dir: &Path) -> Prepared {
 }
 
 /// Flips over all files, most of them in the store, and the other damages at the places where disks fail.
-fn cases(home: &Path, flips: usize, others: usize, dice: &mut Dice) -> Vec<(PathBuf, Damage)> {
+fn cases(home: &Path, flips: usize, others: usize, rng: &mut TestRng) -> Vec<(PathBuf, Damage)> {
     let store = files(&home.join("store"));
     let beside: Vec<_> = ["vault", "config.toml", "ports.toml"].iter().map(|name| home.join(name)).collect();
     let length = |path: &Path| fs::metadata(path).map_or(0, |metadata| metadata.len());
@@ -129,27 +129,27 @@ fn cases(home: &Path, flips: usize, others: usize, dice: &mut Dice) -> Vec<(Path
     let mut cases = Vec::new();
     for number in 0..flips {
         let file = match number % 10 {
-            0 => &beside[dice.index(beside.len())],
-            1 => &store[dice.index(store.len())],
+            0 => &beside[rng.index(beside.len())],
+            1 => &store[rng.index(store.len())],
             _ => &largest,
         };
         let end = if *file == largest { written } else { length(file) };
         if end > 0 {
-            cases.push((file.clone(), Damage::Flip { byte: dice.below(end), bit: (dice.below(8)) as u8 }));
+            cases.push((file.clone(), Damage::Flip { byte: rng.below(end), bit: (rng.below(8)) as u8 }));
         }
     }
     for number in 0..others {
         let last = written.div_ceil(SECTOR_BYTES);
-        let back = |dice: &mut Dice| SECTOR_BYTES * last.saturating_sub(dice.below(64));
+        let back = |rng: &mut TestRng| SECTOR_BYTES * last.saturating_sub(rng.below(64));
         cases.push(match number % 6 {
-            0 => (largest.clone(), Damage::Cut { length: back(dice) }),
-            1 => (largest.clone(), Damage::Cut { length: dice.below(last) * SECTOR_BYTES }),
-            2 => (largest.clone(), Damage::Zero { at: back(dice).saturating_sub(SECTOR_BYTES), bytes: SECTOR_BYTES }),
+            0 => (largest.clone(), Damage::Cut { length: back(rng) }),
+            1 => (largest.clone(), Damage::Cut { length: rng.below(last) * SECTOR_BYTES }),
+            2 => (largest.clone(), Damage::Zero { at: back(rng).saturating_sub(SECTOR_BYTES), bytes: SECTOR_BYTES }),
             3 => {
-                (largest.clone(), Damage::Zero { at: dice.below(written) / PAGE_BYTES * PAGE_BYTES, bytes: PAGE_BYTES })
+                (largest.clone(), Damage::Zero { at: rng.below(written) / PAGE_BYTES * PAGE_BYTES, bytes: PAGE_BYTES })
             }
-            4 => (largest.clone(), Damage::Grow { bytes: SECTOR_BYTES * (1 + dice.below(16)) }),
-            _ => (beside[dice.index(2)].clone(), Damage::Cut { length: dice.below(200) }),
+            4 => (largest.clone(), Damage::Grow { bytes: SECTOR_BYTES * (1 + rng.below(16)) }),
+            _ => (beside[rng.index(2)].clone(), Damage::Cut { length: rng.below(200) }),
         });
     }
     for file in store.iter().chain(&beside) {

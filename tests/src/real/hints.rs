@@ -20,10 +20,10 @@ use rand_core::UnwrapErr;
 
 use super::{
     Findings, Form, Plan,
-    dice::Dice,
     hostile::{Honest, RSS_MAX_BYTES, Watch, lent, picture, raise_open_files},
     kill::{spoke_of_a_panic, verified},
     raw::{Raw, Rpc, Score, Speaks, own_address},
+    rng::TestRng,
 };
 
 /// Peers that send them.
@@ -64,7 +64,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
         let address = format!("/ip4/127.0.0.1/tcp/{}", shop.port());
         let senders: Vec<Raw> =
             (0..SENDERS).map(|number| Raw::at(&address, own_address(number), Arc::clone(&score))).collect();
-        tokio::task::block_in_place(|| flood(&senders, &score, wanted, &mut Dice::seeded(plan.seed).split(71)))
+        tokio::task::block_in_place(|| flood(&senders, &score, wanted, &mut TestRng::seeded(plan.seed).split(71)))
     });
     let (under, took) = (honest.take(), began.elapsed());
     let most = watch.most();
@@ -122,7 +122,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
 }
 
 /// Hands over that many, as fast as they are taken; how many left.
-fn flood(senders: &[Raw], score: &Score, wanted: u64, dice: &mut Dice) -> u64 {
+fn flood(senders: &[Raw], score: &Score, wanted: u64, rng: &mut TestRng) -> u64 {
     let until = Instant::now() + DEADLINE;
     let now = Timestamp::from_millis(
         std::time::SystemTime::UNIX_EPOCH.elapsed().map_or(0, |since| u64::try_from(since.as_millis()).unwrap_or(0)),
@@ -137,7 +137,7 @@ fn flood(senders: &[Raw], score: &Score, wanted: u64, dice: &mut Dice) -> u64 {
         for sender in senders {
             let mut rpc = Rpc::default();
             for _ in 0..TOGETHER {
-                let mut noise = |length: usize| (0..length).map(|_| dice.next().to_le_bytes()[0]).collect::<Vec<u8>>();
+                let mut noise = |length: usize| (0..length).map(|_| rng.next().to_le_bytes()[0]).collect::<Vec<u8>>();
                 let kind = system_below(&mut system, 5);
                 let data = match kind {
                     0 => noise(HINT_BYTES),
@@ -149,7 +149,7 @@ fn flood(senders: &[Raw], score: &Score, wanted: u64, dice: &mut Dice) -> u64 {
                 if known.len() < 200 {
                     known.push(data.clone());
                 }
-                rpc = rpc.publish(&format!("/allod/mail/{:02}", dice.below(64)), &data);
+                rpc = rpc.publish(&format!("/allod/mail/{:02}", rng.below(64)), &data);
             }
             sender.write(Speaks::Mesh, rpc.bytes(), true);
         }

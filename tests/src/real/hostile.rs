@@ -27,12 +27,12 @@ pub(super) use honest::{Honest, Watch};
 use super::{
     Findings, Form, Plan,
     api::{Api, items},
-    dice::Dice,
     kill::{spoke_of_a_panic, verified},
     pairing::{Pair, pair},
     process::Node,
     processors::Processors,
     raw::{Asker, Raw, Rpc, Score, Speaks, connect_from, frame, own_address},
+    rng::TestRng,
 };
 
 /// Resident memory of a node under attack. Bytes.
@@ -208,7 +208,7 @@ const ATTACKS: &[(&str, Attack, Sources)] = &[
 /// Ten thousand, with four kinds of first words; as many as the node leaves open stay open.
 fn connections(target: &Target<'_>, sources: Sources) -> String {
     let count = target.form.pick(2_500, 10_000);
-    let mut dice = Dice::seeded(target.seed).split(31);
+    let mut rng = TestRng::seeded(target.seed).split(31);
     let mut open: Vec<TcpStream> = Vec::new();
     let mut refused = 0;
     let runtime = tokio::runtime::Handle::current();
@@ -227,7 +227,7 @@ fn connections(target: &Target<'_>, sources: Sources) -> String {
             1 => stream.write_all(b"\x13/multistream/1.0.0\n"),
             2 => stream.write_all(b"\x13/multistream/1.0.0\n\x07/noise\n\x00"),
             3 => stream.write_all(&[0xff; 600]),
-            _ => stream.write_all(&std::array::from_fn::<u8, 97, _>(|_| dice.next() as u8)),
+            _ => stream.write_all(&std::array::from_fn::<u8, 97, _>(|_| rng.next() as u8)),
         };
         open.push(stream);
     }
@@ -275,17 +275,17 @@ fn handshakes(target: &Target<'_>, sources: Sources) -> String {
 
 /// Junk to the QUIC port: noise, and noise with the first bytes of a handshake.
 fn datagrams(target: &Target<'_>, _: Sources) -> String {
-    let mut dice = Dice::seeded(target.seed).split(32);
+    let mut rng = TestRng::seeded(target.seed).split(32);
     let socket = UdpSocket::bind(("127.0.0.1", 0)).expect("a socket can be bound");
     let mut sent = 0u64;
     let until = Instant::now() + target.lasts;
     while Instant::now() < until {
-        let mut datagram: Vec<u8> = (0..1_200).map(|_| dice.next() as u8).collect();
-        match dice.below(4) {
+        let mut datagram: Vec<u8> = (0..1_200).map(|_| rng.next() as u8).collect();
+        match rng.below(4) {
             0 => {}
             // Long header, Initial, version 1, connection ids of eight bytes.
             1 | 2 => datagram[..6].copy_from_slice(&[0xc3, 0, 0, 0, 1, 8]),
-            _ => datagram.truncate(dice.index(60)),
+            _ => datagram.truncate(rng.index(60)),
         }
         sent += u64::from(socket.send_to(&datagram, target.tcp()).is_ok());
         if sent.is_multiple_of(50) {
@@ -298,12 +298,12 @@ fn datagrams(target: &Target<'_>, _: Sources) -> String {
 /// Peers that open streams and leave them: nothing said, lengths announced up to 4 GiB, a part of a frame.
 fn streams(target: &Target<'_>, sources: Sources) -> String {
     let (raws, score) = target.raws(target.form.pick(24, 150), sources);
-    let mut dice = Dice::seeded(target.seed).split(33);
+    let mut rng = TestRng::seeded(target.seed).split(33);
     let until = Instant::now() + target.lasts;
     while Instant::now() < until {
         for raw in &raws {
-            let speaks = if dice.one_in(2) { Speaks::Pair } else { Speaks::Session };
-            let (bytes, hold) = match dice.below(6) {
+            let speaks = if rng.one_in(2) { Speaks::Pair } else { Speaks::Session };
+            let (bytes, hold) = match rng.below(6) {
                 0 => (Vec::new(), true),
                 1 => (u32::MAX.to_be_bytes().to_vec(), true),
                 2 => (u32::MAX.to_be_bytes().to_vec(), false),
@@ -321,19 +321,19 @@ fn streams(target: &Target<'_>, sources: Sources) -> String {
 /// Whole frames of junk on both protocols, of all lengths, and a frame of the largest length now and then.
 fn frames(target: &Target<'_>, sources: Sources) -> String {
     let (raws, score) = target.raws(target.form.pick(24, 150), sources);
-    let mut dice = Dice::seeded(target.seed).split(34);
+    let mut rng = TestRng::seeded(target.seed).split(34);
     let until = Instant::now() + target.lasts;
     while Instant::now() < until {
         for raw in &raws {
-            let speaks = if dice.one_in(2) { Speaks::Pair } else { Speaks::Session };
-            let length = match (speaks, dice.below(20)) {
+            let speaks = if rng.one_in(2) { Speaks::Pair } else { Speaks::Session };
+            let length = match (speaks, rng.below(20)) {
                 (Speaks::Session, 0) => (1 << 20) - 100,
-                (Speaks::Session, 1..=4) => dice.index(60_000),
-                _ => dice.index(2_000),
+                (Speaks::Session, 1..=4) => rng.index(60_000),
+                _ => rng.index(2_000),
             };
             // The first bytes of a true message: a version, a kind, then what would be a route.
-            let mut body = vec![0, 1, 0, (dice.below(6)) as u8];
-            body.resize_with(4 + length, || dice.next() as u8);
+            let mut body = vec![0, 1, 0, (rng.below(6)) as u8];
+            body.resize_with(4 + length, || rng.next() as u8);
             raw.write(speaks, frame(&body), false);
         }
         thread::sleep(Duration::from_millis(20));
@@ -344,16 +344,16 @@ fn frames(target: &Target<'_>, sources: Sources) -> String {
 /// Ten thousand hints a second, of the right length in the right topics, all different, and some of wrong ones.
 fn gossip(target: &Target<'_>, sources: Sources) -> String {
     let (raws, score) = target.raws(10, sources);
-    let mut dice = Dice::seeded(target.seed).split(35);
+    let mut rng = TestRng::seeded(target.seed).split(35);
     let (mut hints, began) = (0u64, Instant::now());
     while began.elapsed() < target.lasts {
         for raw in &raws {
             let mut rpc = Rpc::default();
             for _ in 0..50 {
-                let topics = if dice.one_in(50) { 100 } else { 64 };
-                let topic = format!("/allod/mail/{:02}", dice.below(topics));
-                let length = if dice.one_in(200) { dice.index(900) } else { 512 };
-                let data: Vec<u8> = (0..length).map(|_| dice.next() as u8).collect();
+                let topics = if rng.one_in(50) { 100 } else { 64 };
+                let topic = format!("/allod/mail/{:02}", rng.below(topics));
+                let length = if rng.one_in(200) { rng.index(900) } else { 512 };
+                let data: Vec<u8> = (0..length).map(|_| rng.next() as u8).collect();
                 rpc = rpc.publish(&topic, &data);
             }
             if raw.write(Speaks::Mesh, rpc.bytes(), true) {
@@ -370,20 +370,20 @@ fn gossip(target: &Target<'_>, sources: Sources) -> String {
 /// Control messages that mean harm: endless backoffs, topics that nobody has, ids by the thousand.
 fn gossip_control(target: &Target<'_>, sources: Sources) -> String {
     let (raws, score) = target.raws(10, sources);
-    let mut dice = Dice::seeded(target.seed).split(36);
+    let mut rng = TestRng::seeded(target.seed).split(36);
     let until = Instant::now() + target.lasts;
     while Instant::now() < until {
         for raw in &raws {
-            let topic = format!("/allod/mail/{:02}", dice.below(64));
-            let rpc = match dice.below(6) {
+            let topic = format!("/allod/mail/{:02}", rng.below(64));
+            let rpc = match rng.below(6) {
                 0 => Rpc::default().prune(&topic, u64::MAX),
                 1 => Rpc::default().prune("/nobody/has/this", u64::MAX / 1_000),
                 2 => (0..200).fold(Rpc::default(), |rpc, _| rpc.graft(&topic)),
                 3 => (0..200).fold(Rpc::default(), |rpc, number| rpc.subscribe(&format!("/junk/{number}"))),
                 4 => (0..64).fold(Rpc::default(), |rpc, number| rpc.subscribe(&format!("/allod/mail/{number:02}"))),
                 _ => {
-                    let mut dice = dice.split(5);
-                    Rpc::default().i_have(&topic, (0..1_500).map(move |_| std::array::from_fn(|_| dice.next() as u8)))
+                    let mut rng = rng.split(5);
+                    Rpc::default().i_have(&topic, (0..1_500).map(move |_| std::array::from_fn(|_| rng.next() as u8)))
                 }
             };
             raw.write(Speaks::Mesh, rpc.bytes(), true);

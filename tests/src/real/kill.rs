@@ -16,10 +16,10 @@ use std::{
 use super::{
     Findings, Plan,
     api::{Api, Fault},
-    dice::Dice,
     oracle::Oracle,
     pairing::pair,
     process::{Node, NotReady, tail},
+    rng::TestRng,
     workload::{self, Sizes},
 };
 
@@ -40,12 +40,12 @@ pub fn run(plan: &Plan) -> Findings {
 }
 
 fn on(plan: &Plan, engine: &str, rounds: usize) -> Findings {
-    let dice = Dice::seeded(plan.seed);
+    let rng = TestRng::seeded(plan.seed);
     let mut done = Done::default();
     let mut findings = Findings::new();
     for first in (0..rounds).step_by(KILLS_PER_LIFE) {
         let dir = plan.dir.join(format!("kill-{engine}-{}", first / KILLS_PER_LIFE));
-        let found = live(plan, engine, &dir, first..rounds.min(first + KILLS_PER_LIFE), &dice, &mut done);
+        let found = live(plan, engine, &dir, first..rounds.min(first + KILLS_PER_LIFE), &rng, &mut done);
         if found.is_empty() {
             let _ = fs::remove_dir_all(&dir);
         }
@@ -88,7 +88,7 @@ struct Done {
 }
 
 /// Two homes from their first start to their last look.
-fn live(plan: &Plan, engine: &str, dir: &Path, rounds: Range<usize>, dice: &Dice, done: &mut Done) -> Findings {
+fn live(plan: &Plan, engine: &str, dir: &Path, rounds: Range<usize>, rng: &TestRng, done: &mut Done) -> Findings {
     let mut alice = Node::made(&plan.exe, &dir.join("alice"), "alice", engine);
     let mut shop = Node::made(&plan.exe, &dir.join("shop"), "shop", engine);
     alice.must_start();
@@ -98,7 +98,7 @@ fn live(plan: &Plan, engine: &str, dir: &Path, rounds: Range<usize>, dice: &Dice
     let mut findings = Findings::new();
     let end = rounds.end;
     for round in rounds {
-        let mut now = dice.split(round as u64);
+        let mut now = rng.split(round as u64);
         let pause = Duration::from_micros(1_000 + now.below(140_000));
         let stop = AtomicBool::new(false);
         let api = alice.api();

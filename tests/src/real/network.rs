@@ -21,12 +21,12 @@ use std::{
 use super::{
     Extent, Findings, Form, Plan,
     api::{Api, items},
-    dice::Dice,
     has_program, is_root,
     kill::{LEVEL_WITHIN, dishonest, spoke_of_a_panic, verified},
     oracle::{Oracle, read},
     pairing::{Pair, pair},
     process::Node,
+    rng::TestRng,
     workload::{self, Sizes},
 };
 
@@ -293,10 +293,10 @@ impl World {
     fn work(&self, plan: &Plan, lasts: Duration, in_the_middle: impl FnOnce()) -> Findings {
         let stop = AtomicBool::new(false);
         let api = self.alice.api();
-        let dice = Dice::seeded(plan.seed).split(900);
+        let rng = TestRng::seeded(plan.seed).split(900);
         thread::scope(|scope| {
             let calls =
-                scope.spawn(|| workload::run(&api, &self.names.acceptors, Sizes::Usual, &dice, &self.oracle, &stop));
+                scope.spawn(|| workload::run(&api, &self.names.acceptors, Sizes::Usual, &rng, &self.oracle, &stop));
             thread::sleep(lasts / 2);
             in_the_middle();
             thread::sleep(lasts / 2);

@@ -18,13 +18,12 @@ use std::{
 };
 
 use super::{
-    Extent, Findings, Plan,
-    dice::Dice,
-    has_program, is_root,
+    Extent, Findings, Plan, has_program, is_root,
     kill::{LEVEL_WITHIN, begin, dishonest, spoke_of_a_panic, verified},
     oracle::Oracle,
     pairing::pair,
     process::Node,
+    rng::TestRng,
     workload::{self, Sizes},
 };
 
@@ -59,11 +58,11 @@ fn cuts(plan: &Plan, engine: &str, rounds: usize) -> Findings {
             plan.left_out.note(Extent::Whole, "an image can't be mounted");
             return findings;
         };
-        let dice = Dice::seeded(plan.seed).split(1_000 + lives);
+        let rng = TestRng::seeded(plan.seed).split(1_000 + lives);
         for cut in 0..CUTS_PER_LIFE.min(rounds - done) {
             let sizes = [Sizes::Steps, Sizes::Large, Sizes::Usual][cut % 3];
             let last = cut + 1 == CUTS_PER_LIFE.min(rounds - done);
-            let found = life.cut(&dice.split(cut as u64), sizes, last);
+            let found = life.cut(&rng.split(cut as u64), sizes, last);
             let broken = !found.is_empty();
             findings.extend(found.into_iter().map(|what| format!("power {engine}, life {lives}, cut {cut}: {what}")));
             done += 1;
@@ -95,7 +94,7 @@ fn control(plan: &Plan) -> Findings {
             tries += 1;
             let dir = plan.dir.join(format!("power-control-{engine}-{number}"));
             let mut life = Life::begin(plan, engine, &dir, &lies)?;
-            life.cut(&Dice::seeded(plan.seed).split(5_000 + number as u64), Sizes::Steps, false).into_iter().next()
+            life.cut(&TestRng::seeded(plan.seed).split(5_000 + number as u64), Sizes::Steps, false).into_iter().next()
         });
         match caught {
             Some(what) => println!("power {engine}, control: a lying fsync is seen after {tries} cuts: {what}"),
@@ -143,17 +142,17 @@ impl Life {
     }
 
     /// Works for a random time, cuts the power, and looks at what is left.
-    fn cut(&mut self, dice: &Dice, sizes: Sizes, wait_until_level: bool) -> Findings {
+    fn cut(&mut self, rng: &TestRng, sizes: Sizes, wait_until_level: bool) -> Findings {
         let mut findings = Findings::new();
         self.alice.under.clone_from(&self.under);
         if let Err(what) = begin(&mut self.alice) {
             return vec![what];
         }
-        let pause = Duration::from_millis(30 + dice.split(7).below(700));
+        let pause = Duration::from_millis(30 + rng.split(7).below(700));
         let stop = AtomicBool::new(false);
         let api = self.alice.api();
         thread::scope(|scope| {
-            let calls = scope.spawn(|| workload::run(&api, &self.acceptors, sizes, dice, &self.oracle, &stop));
+            let calls = scope.spawn(|| workload::run(&api, &self.acceptors, sizes, rng, &self.oracle, &stop));
             thread::sleep(pause);
             self.alice.kill();
             self.disk.cut();

@@ -33,12 +33,12 @@ use self::{
 use super::{
     Findings, Form, Plan,
     api::{Api, Fault, items},
-    dice::Dice,
     hostile::{RSS_MAX_BYTES, Watch, raise_open_files},
     kill::{dishonest, spoke_of_a_panic, verified},
     oracle::Oracle,
     pairing::{Pair, pair},
     process::{Node, free_port},
+    rng::TestRng,
     workload::{self, Sizes},
 };
 
@@ -162,10 +162,10 @@ impl<'a> Story<'a> {
     /// The person's work for a while, or until `beside` is over if that is longer.
     fn work(&mut self, seed: u64, lasts: Duration, beside: impl FnOnce() + Send) {
         let (stop, api) = (AtomicBool::new(false), self.alice.api());
-        let dice = Dice::seeded(self.plan.seed).split(seed);
+        let rng = TestRng::seeded(self.plan.seed).split(seed);
         let (oracle, peer) = (&self.oracle, self.names.acceptors.as_str());
         let faults: Vec<Fault> = thread::scope(|scope| {
-            let calls = scope.spawn(|| workload::run(&api, peer, Sizes::Usual, &dice, oracle, &stop));
+            let calls = scope.spawn(|| workload::run(&api, peer, Sizes::Usual, &rng, oracle, &stop));
             let beside = scope.spawn(beside);
             let began = Instant::now();
             while began.elapsed() < lasts || !beside.is_finished() {
@@ -220,11 +220,11 @@ impl<'a> Story<'a> {
         let behind: Vec<String> = self.ports.map(|port| format!("/ip4/{BEHIND}/tcp/{port}")).to_vec();
         let each = self.frames().div_ceil(2 * REPEATERS);
         let repeat = |seed: u64| {
-            let dice = Dice::seeded(self.plan.seed).split(seed);
+            let rng = TestRng::seeded(self.plan.seed).split(seed);
             let (behind, seen, runtime) = (behind.clone(), Arc::clone(&seen), self.runtime.handle().clone());
             move || {
                 runtime.block_on(async {
-                    let all = (0..REPEATERS).map(|one| middle::replay(&behind, &seen, dice.split(one), each));
+                    let all = (0..REPEATERS).map(|one| middle::replay(&behind, &seen, rng.split(one), each));
                     futures::future::join_all(all).await;
                 });
             }
@@ -254,7 +254,7 @@ impl<'a> Story<'a> {
     /// The relay has the bytes alone.
     fn between_bytes(&mut self) {
         let name = format!("relay {}", self.engine);
-        let tapped = Tapped::new(Dice::seeded(self.plan.seed).split(51));
+        let tapped = Tapped::new(TestRng::seeded(self.plan.seed).split(51));
         let behind = self.ports.map(|port| SocketAddr::from((BEHIND, port)));
         let fronts = self.fronts.iter().zip(behind);
         let pairs: Vec<(SocketAddr, SocketAddr)> =
@@ -285,11 +285,11 @@ impl<'a> Story<'a> {
         );
         let each = self.pieces().div_ceil(2 * REPEATERS);
         let play = |seed: u64| {
-            let dice = Dice::seeded(self.plan.seed).split(seed);
+            let rng = TestRng::seeded(self.plan.seed).split(seed);
             let (tapped, runtime) = (Arc::clone(&tapped), self.runtime.handle().clone());
             move || {
                 runtime.block_on(async {
-                    let all = (0..REPEATERS).map(|one| wire::play(&behind, &tapped, dice.split(one), each));
+                    let all = (0..REPEATERS).map(|one| wire::play(&behind, &tapped, rng.split(one), each));
                     futures::future::join_all(all).await;
                 });
             }
@@ -382,8 +382,8 @@ fn middles(
 ) -> Result<Vec<Middle>, String> {
     let mut middles = Vec::new();
     for (number, (front, port)) in fronts.iter().zip(ports).enumerate() {
-        let (dial, dice) = (format!("/ip4/{BEHIND}/tcp/{port}"), Dice::seeded(seed).split(20 + number as u64));
-        middles.push(runtime.block_on(Middle::begin(front, &dial, seen, dice))?);
+        let (dial, rng) = (format!("/ip4/{BEHIND}/tcp/{port}"), TestRng::seeded(seed).split(20 + number as u64));
+        middles.push(runtime.block_on(Middle::begin(front, &dial, seen, rng))?);
     }
     Ok(middles)
 }

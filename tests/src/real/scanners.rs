@@ -246,12 +246,12 @@ async fn everybody(text: &str, address: &str, crowd: usize, goes_on: bool, told:
 
 /// One of the crowd: tries until it is told something about the invitation.
 async fn scan(text: &str, address: &str, number: usize, goes_on: bool, told: &Told) {
-    let mut dice = UnwrapErr(SysRng);
+    let mut rng = UnwrapErr(SysRng);
     let invitation = Invitation::parse(text).expect("the invitation is one");
     let mut wait = 40 + (number as u64 * 37) % 160;
     loop {
         let (state, noise) =
-            Scanner::start(&invitation, BundleSecrets::generate(&mut dice), &mut dice).expect("a handshake begins");
+            Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).expect("a handshake begins");
         told.connections.fetch_add(1, Relaxed);
         if let Some(mut asker) = Asker::connected(address, own_address(number), ANSWER_DEADLINE).await {
             let first = PairRequest::First { noise }.encode();
@@ -260,7 +260,7 @@ async fn scan(text: &str, address: &str, number: usize, goes_on: bool, told: &To
                     let counter = match PairAnswer::decode(&answer) {
                         Ok(PairAnswer::Second { attempt, noise }) => {
                             told.begun.fetch_add(1, Relaxed);
-                            if goes_on && let Ok((_, noise)) = state.on_second(&noise, &mut dice) {
+                            if goes_on && let Ok((_, noise)) = state.on_second(&noise, &mut rng) {
                                 let third = PairRequest::Third { attempt, noise }.encode();
                                 if let Heard::Answer(answer) = asker.ask(Speaks::Pair, &third, ANSWER_DEADLINE).await
                                     && matches!(PairAnswer::decode(&answer), Ok(PairAnswer::Fourth { .. }))

@@ -12,8 +12,8 @@ use serde_json::json;
 
 use super::{
     api::{Api, Fault},
-    dice::Dice,
     oracle::{Content, Oracle},
+    rng::TestRng,
 };
 
 /// Programs that call at once.
@@ -36,28 +36,35 @@ pub enum Sizes {
 
 impl Sizes {
     /// One of them. Bytes.
-    pub fn throw(self, dice: &mut Dice) -> usize {
+    pub fn throw(self, rng: &mut TestRng) -> usize {
         const STEPS: [usize; 12] =
             [24, 200, 1_000, 1_025, 4_050, 4_097, 8_192, 20_000, 60_000, 65_537, 200_000, TEXT_MAX_BYTES];
-        match (self, dice.below(20)) {
-            (Self::Usual, 0) => 65_000 + dice.index(TEXT_MAX_BYTES - 65_000),
-            (Self::Usual, 1..=3) => 1_000 + dice.index(9_000),
-            (Self::Usual, _) => 24 + dice.index(400),
-            (Self::Steps, _) => STEPS[dice.index(STEPS.len())],
-            (Self::Large, 0..=4) => 24 + dice.index(400),
-            (Self::Large, _) => TEXT_MAX_BYTES - dice.index(60_000),
+        match (self, rng.below(20)) {
+            (Self::Usual, 0) => 65_000 + rng.index(TEXT_MAX_BYTES - 65_000),
+            (Self::Usual, 1..=3) => 1_000 + rng.index(9_000),
+            (Self::Usual, _) => 24 + rng.index(400),
+            (Self::Steps, _) => STEPS[rng.index(STEPS.len())],
+            (Self::Large, 0..=4) => 24 + rng.index(400),
+            (Self::Large, _) => TEXT_MAX_BYTES - rng.index(60_000),
         }
     }
 }
 
 /// Calls until told to stop, or until a call fails; the faults that ended a lane, if they were any.
-pub fn run(api: &Api, peer: &str, sizes: Sizes, dice: &Dice, oracle: &Mutex<Oracle>, stop: &AtomicBool) -> Vec<Fault> {
+pub fn run(
+    api: &Api,
+    peer: &str,
+    sizes: Sizes,
+    rng: &TestRng,
+    oracle: &Mutex<Oracle>,
+    stop: &AtomicBool,
+) -> Vec<Fault> {
     thread::scope(|scope| {
         let lane = |number| {
-            let mut dice = dice.split(number);
+            let mut rng = rng.split(number);
             move || {
                 while !stop.load(Ordering::Relaxed) {
-                    step(api, peer, sizes, number, &mut dice, oracle)?;
+                    step(api, peer, sizes, number, &mut rng, oracle)?;
                 }
                 Ok(())
             }
@@ -76,15 +83,15 @@ pub fn step(
     peer: &str,
     sizes: Sizes,
     lane: u64,
-    dice: &mut Dice,
+    rng: &mut TestRng,
     oracle: &Mutex<Oracle>,
 ) -> Result<(), Fault> {
     let lock = || oracle.lock().unwrap_or_else(PoisonError::into_inner);
     let prefix = format!("note/lane-{lane}-");
-    let path = format!("{prefix}{}/text", dice.below(FIELDS));
-    match dice.below(20) {
+    let path = format!("{prefix}{}/text", rng.below(FIELDS));
+    match rng.below(20) {
         0..=9 => {
-            let content = lock().fresh(sizes.throw(dice));
+            let content = lock().fresh(sizes.throw(rng));
             set(api, &path, content, oracle)
         }
         10..=13 => {
@@ -98,7 +105,7 @@ pub fn step(
             if active.is_empty() {
                 return Ok(());
             }
-            revoke(api, &active[dice.index(active.len())], oracle)
+            revoke(api, &active[rng.index(active.len())], oracle)
         }
         _ => {
             if lock().content(&path) == Content::Absent {

@@ -139,7 +139,7 @@ impl World {
         );
         let Some(engine) = &mut node.engine else { return Err(Gone) };
         let view = Overlay::new(&node.disk, &batch.writes);
-        match engine.handle(event, now, &mut node.dice, &view) {
+        match engine.handle(event, now, &mut node.rng, &view) {
             Ok(step) => {
                 batch.add(step);
                 Ok(())
@@ -247,7 +247,7 @@ impl World {
             Effect::ReplaceVault => {
                 let node = &mut self.nodes[id.0];
                 let Some(engine) = &node.engine else { return Err(Gone) };
-                let bytes = engine.vault_bytes(&mut node.dice).to_vec();
+                let bytes = engine.vault_bytes(&mut node.rng).to_vec();
                 self.trace.note(now_us, &[&bytes]);
                 if let Err(fault) = node.disk.replace_vault(bytes) {
                     self.faulted(id, fault);
@@ -288,7 +288,7 @@ impl World {
         let node = &mut self.nodes[id.0];
         let now = node.now(now_us);
         let Some(engine) = &mut node.engine else { return Err(Gone) };
-        match engine.message_bytes(message, now, &mut node.dice, &node.disk) {
+        match engine.message_bytes(message, now, &mut node.rng, &node.disk) {
             Ok(bytes) => {
                 self.trace.note(now_us, &[bytes.as_deref().unwrap_or_default()]);
                 Ok(bytes)

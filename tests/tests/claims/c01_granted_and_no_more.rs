@@ -10,8 +10,8 @@ use allod_protocol::{command::Mode, kinds::Body, log, relationship::Relationship
 use allod_tests::{
     World,
     attacker::{Search, plunder, try_all},
-    dice::Dice,
     network::NodeId,
+    rng::TestRng,
     story::Terms,
 };
 
@@ -47,7 +47,7 @@ struct Life {
     alice: NodeId,
     vendors: Vec<NodeId>,
     grants: Vec<Lent>,
-    chance: Dice,
+    chance: TestRng,
     values: Vec<(&'static str, String)>,
     allowed: Vec<BTreeSet<String>>,
 }
@@ -64,7 +64,7 @@ impl Life {
             world.pair(alice, *vendor);
         }
         let allowed = vec![BTreeSet::new(); vendors.len()];
-        let chance = Dice::stream(seed, "grants");
+        let chance = TestRng::stream(seed, "grants");
         Self { world, alice, vendors, grants: Vec::new(), chance, values: Vec::new(), allowed }
     }
 
@@ -201,7 +201,7 @@ fn a_live_read_under_a_grant_to_somebody_else_is_answered_with_nothing() {
     let now_us = world.now_us;
     let node = &mut world.nodes[shop.0];
     let (vault, now) = (node.vault(), node.now(now_us));
-    let mut tx = Tx::new(&node.disk, &vault, &mut node.dice, now);
+    let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     let relationship = Relationship::named(&tx, "alice").unwrap();
     let read = Body::Read(Read { grant, selector: 0, record: None, nonce: [9; 16] });
     log::append(&mut tx, &relationship, &read, None).unwrap();

@@ -1,7 +1,7 @@
 //! C2: a ciphertext made for two keys is refused; so is any flipped byte of version, suite, nonce, commitment, ciphertext or AAD.
 
 use allod_crypto::{Domain, OpenError, Padding, SecretKey, open, seal};
-use allod_tests::dice::Dice;
+use allod_tests::rng::TestRng;
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -32,14 +32,14 @@ fn a_ciphertext_that_opens_under_two_keys_opens_under_the_one_it_was_sealed_for(
 
 #[test]
 fn no_byte_can_be_changed_added_or_taken_away() {
-    let mut dice = Dice::stream(2_000, "flips");
+    let mut rng = TestRng::stream(2_000, "flips");
     let mut flips = 0u64;
     for length in [0, 1, 20, 200, 1_000, 70_000] {
         for padding in [Padding::Padme, Padding::None] {
-            let key = SecretKey::random(&mut dice);
-            let plain: Vec<u8> = (0..length).map(|_| u8::try_from(dice.below(256)).unwrap()).collect();
+            let key = SecretKey::random(&mut rng);
+            let plain: Vec<u8> = (0..length).map(|_| u8::try_from(rng.below(256)).unwrap()).collect();
             let aad = b"the place of this".to_vec();
-            let sealed = seal(&key, Domain::Cell, &aad, &plain, padding, &mut dice);
+            let sealed = seal(&key, Domain::Cell, &aad, &plain, padding, &mut rng);
             assert_eq!(open(&key, Domain::Cell, &aad, &sealed, padding).unwrap().as_slice(), plain);
             let refuses = |sealed: &[u8], aad: &[u8], domain| {
                 assert!(open(&key, domain, aad, sealed, padding).is_err(), "{length} bytes, {padding:?}");

@@ -19,8 +19,8 @@ use allod_protocol::{
 use allod_tests::{
     World,
     attacker::{SealedCell, Search, plunder},
-    dice::Dice,
     network::NodeId,
+    rng::TestRng,
 };
 
 #[test]
@@ -48,11 +48,11 @@ fn of_all_places_a_cell_opens_in_its_own() {
     }
     // Without a record its bit says nothing.
     assert_eq!(places.len(), 4 * 3 * 64, "each place has an AAD of its own");
-    let mut dice = Dice::stream(3_000, "places");
-    let key = SecretKey::random(&mut dice);
+    let mut rng = TestRng::stream(3_000, "places");
+    let key = SecretKey::random(&mut rng);
     let mut tried = 0;
     for here in places.iter().step_by(5) {
-        let sealed = seal(&key, Domain::Cell, here, b"Paris", Padding::Padme, &mut dice);
+        let sealed = seal(&key, Domain::Cell, here, b"Paris", Padding::Padme, &mut rng);
         for there in &places {
             let opened = open(&key, Domain::Cell, there, &sealed, Padding::Padme).is_ok();
             assert_eq!(opened, here == there);
@@ -67,7 +67,7 @@ fn send_moved(world: &mut World, alice: NodeId, peer: &str, cell: &SealedCell, r
     let now_us = world.now_us;
     let node = &mut world.nodes[alice.0];
     let (vault, now) = (node.vault(), node.now(now_us));
-    let mut tx = Tx::new(&node.disk, &vault, &mut node.dice, now);
+    let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     let relationship = Relationship::named(&tx, peer).unwrap();
     let payload = CellsPayload { cells: vec![cell.sealed.clone().into()] }.encode();
     let body = Body::Cells(Cells { grant: cell.grant, cells: vec![reference] });

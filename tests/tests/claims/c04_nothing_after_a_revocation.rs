@@ -13,8 +13,8 @@ use allod_protocol::{
 use allod_tests::{
     World,
     attacker::{Loot, Search, plunder},
-    dice::Dice,
     network::NodeId,
+    rng::TestRng,
     story::Terms,
 };
 
@@ -187,7 +187,7 @@ fn after_purged_the_vendors_home_opens_nothing_of_the_grant() {
 /// Two worlds that are one until the key of the next epoch is drawn, and then draw differently.
 #[test]
 fn the_next_epochs_key_follows_from_nothing_that_was_there_before() {
-    let next_keys = |by_rekey: bool, other_dice: bool| {
+    let next_keys = |by_rekey: bool, other_rng: bool| {
         let mut world = World::seeded(4_400);
         let (alice, shop) = (world.person("alice"), world.vendor("shop"));
         world.expose(shop);
@@ -201,8 +201,8 @@ fn the_next_epochs_key_follows_from_nothing_that_was_there_before() {
             world.remove(alice, "contact/me/city");
             world.settle();
         }
-        if other_dice {
-            world.nodes[alice.0].dice = Dice::stream(4_401, "other dice");
+        if other_rng {
+            world.nodes[alice.0].rng = TestRng::stream(4_401, "other dice");
         }
         if by_rekey {
             world.run_for(Duration::from_secs(31 * 86_400));
@@ -217,7 +217,7 @@ fn the_next_epochs_key_follows_from_nothing_that_was_there_before() {
     };
     for by_rekey in [false, true] {
         let (one, same, other) = (next_keys(by_rekey, false), next_keys(by_rekey, false), next_keys(by_rekey, true));
-        assert_eq!(one, same, "the same dice draw the same");
+        assert_eq!(one, same, "the same seed draws the same");
         assert!(
             one.is_disjoint(&other),
             "rekey {by_rekey}: a key of the next epoch does not depend on what was drawn for it"

@@ -11,8 +11,8 @@ type Rows = BTreeMap<Vec<u8>, Vec<u8>>;
 fn names_of_others(world: &mut World, node: NodeId, peer: &str) -> BTreeSet<[u8; 16]> {
     let now_us = world.now_us;
     let node = &mut world.nodes[node.0];
-    let (vault, now, mut dice) = (node.vault(), node.now(now_us), node.dice.clone());
-    let tx = Tx::new(&node.disk, &vault, &mut dice, now);
+    let (vault, now, mut rng) = (node.vault(), node.now(now_us), node.rng.clone());
+    let tx = Tx::new(&node.disk, &vault, &mut rng, now);
     let mut names = BTreeSet::new();
     for other in Relationship::all(&tx).unwrap().into_iter().filter(|other| other.petname != peer) {
         names.extend([*other.id.as_bytes(), *other.my_log.as_bytes(), *other.their_log.as_bytes()]);

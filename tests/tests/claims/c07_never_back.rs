@@ -30,8 +30,8 @@ fn their_log(world: &mut World, node: NodeId, peer: &str) -> (u64, Option<(u64, 
     let now_us = world.now_us;
     let node = &mut world.nodes[node.0];
     let (vault, now) = (node.vault(), node.now(now_us));
-    let mut dice = node.dice.clone();
-    let tx = Tx::new(&node.disk, &vault, &mut dice, now);
+    let mut rng = node.rng.clone();
+    let tx = Tx::new(&node.disk, &vault, &mut rng, now);
     let relationship = Relationship::named(&tx, peer).unwrap();
     let their = log::theirs(&tx, &relationship).unwrap();
     (their.next, their.head.map(|head| (head.sequence, head.at)))
@@ -47,8 +47,8 @@ fn take_in<T>(
     let now_us = world.now_us;
     let node = &mut world.nodes[node.0];
     let (vault, now) = (node.vault(), node.now(now_us));
-    let mut dice = node.dice.clone();
-    let mut tx = Tx::new(&node.disk, &vault, &mut dice, now);
+    let mut rng = node.rng.clone();
+    let mut tx = Tx::new(&node.disk, &vault, &mut rng, now);
     let relationship = Relationship::named(&tx, peer).unwrap();
     let came = take(&mut tx, &relationship);
     let written = tx.written().0;
@@ -280,8 +280,8 @@ fn two_histories_of_one_owner_are_a_proof_that_anybody_can_check() {
 fn proofs(world: &mut World, node: NodeId) -> (allod_crypto::VerifyKey, Vec<Vec<u8>>) {
     let node = &mut world.nodes[node.0];
     let vault: Vault = node.vault();
-    let (now, mut dice) = (node.now(world.now_us), node.dice.clone());
-    let tx = Tx::new(&node.disk, &vault, &mut dice, now);
+    let (now, mut rng) = (node.now(world.now_us), node.rng.clone());
+    let tx = Tx::new(&node.disk, &vault, &mut rng, now);
     let relationship = Relationship::named(&tx, "alice").unwrap();
     let rows = tx.scan_raw(&Key::table(Table::ForkProofs), None, 10).unwrap();
     let logs: BTreeSet<_> = rows.iter().map(|(key, _)| key.sixteen(0)).collect();

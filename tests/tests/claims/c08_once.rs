@@ -9,16 +9,16 @@ use allod_protocol::{
     effect::Channel,
     wire::pair::{PairAnswer, PairRequest},
 };
-use allod_tests::{World, dice::Dice, network::NodeId};
+use allod_tests::{World, network::NodeId, rng::TestRng};
 
-fn first_messages(text: &str, count: usize, dice: &mut Dice) -> Vec<Vec<u8>> {
+fn first_messages(text: &str, count: usize, rng: &mut TestRng) -> Vec<Vec<u8>> {
     let invitation = Invitation::parse(text).unwrap();
-    let first = |dice: &mut Dice| {
-        let secrets = BundleSecrets::generate(dice);
-        let (_, noise) = Scanner::start(&invitation, secrets, dice).unwrap();
+    let first = |rng: &mut TestRng| {
+        let secrets = BundleSecrets::generate(rng);
+        let (_, noise) = Scanner::start(&invitation, secrets, rng).unwrap();
         PairRequest::First { noise }.encode()
     };
-    (0..count).map(|_| first(dice)).collect()
+    (0..count).map(|_| first(rng)).collect()
 }
 
 /// How the inviter answered: begun, used, expired.
@@ -40,8 +40,8 @@ fn of_a_thousand_racing_scanners_one_begins_and_the_owner_learns_of_the_others()
         world.wiretap = Some(Vec::new());
         let alice = world.person("alice");
         let (id, text) = world.invitation(alice);
-        let mut dice = Dice::stream(8_001, "scanners");
-        for (number, message) in first_messages(&text, 1_000, &mut dice).into_iter().enumerate() {
+        let mut rng = TestRng::stream(8_001, "scanners");
+        for (number, message) in first_messages(&text, 1_000, &mut rng).into_iter().enumerate() {
             world.inject(alice, Channel::Pair, message);
             if !at_once && number % 50 == 0 {
                 world.run_for(Duration::from_secs(1));
@@ -66,8 +66,8 @@ fn nor_does_it_work_again_after_a_crash_at_any_boundary_or_its_end() {
         world.wiretap = Some(Vec::new());
         let alice = world.person("alice");
         let (_, text) = world.invitation(alice);
-        let mut dice = Dice::stream(8_101, "scanners");
-        let messages = first_messages(&text, 21, &mut dice);
+        let mut rng = TestRng::stream(8_101, "scanners");
+        let messages = first_messages(&text, 21, &mut rng);
         world.crash_after(alice, boundary);
         for message in &messages[..10] {
             world.inject(alice, Channel::Pair, message.clone());
@@ -95,9 +95,9 @@ fn an_invitation_that_is_over_begins_nothing() {
     world.wiretap = Some(Vec::new());
     let alice = world.person("alice");
     let (_, text) = world.invitation(alice);
-    let mut dice = Dice::stream(8_201, "scanners");
+    let mut rng = TestRng::stream(8_201, "scanners");
     world.run_for(Duration::from_secs(121));
-    for message in first_messages(&text, 30, &mut dice) {
+    for message in first_messages(&text, 30, &mut rng) {
         world.inject(alice, Channel::Pair, message);
         world.run_for(Duration::from_millis(50));
     }

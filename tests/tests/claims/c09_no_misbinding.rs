@@ -10,13 +10,13 @@ use allod_crypto::{
     pairing::{Inviter, Scanner},
 };
 use allod_protocol::{relationship::Relationship, tx::Tx};
-use allod_tests::{World, dice::Dice, network::NodeId};
+use allod_tests::{World, network::NodeId, rng::TestRng};
 
 fn known(world: &mut World, node: NodeId, peer: &str) -> Relationship {
     let now_us = world.now_us;
     let node = &mut world.nodes[node.0];
-    let (vault, now, mut dice) = (node.vault(), node.now(now_us), node.dice.clone());
-    let tx = Tx::new(&node.disk, &vault, &mut dice, now);
+    let (vault, now, mut rng) = (node.vault(), node.now(now_us), node.rng.clone());
+    let tx = Tx::new(&node.disk, &vault, &mut rng, now);
     Relationship::named(&tx, peer).unwrap()
 }
 
@@ -37,33 +37,33 @@ fn both_sides_hold_each_others_keys_ids_and_opposite_roles() {
 }
 
 /// A handshake between two sides that read the same code.
-fn handshake(invitation: &Invitation, inviter: BundleSecrets, dice: &mut Dice) -> (Paired, Paired) {
-    let scanner = BundleSecrets::generate(dice);
-    let inviter = Inviter::begin(invitation, inviter, dice).unwrap();
-    let (scanner, first) = Scanner::start(invitation, scanner, dice).unwrap();
+fn handshake(invitation: &Invitation, inviter: BundleSecrets, rng: &mut TestRng) -> (Paired, Paired) {
+    let scanner = BundleSecrets::generate(rng);
+    let inviter = Inviter::begin(invitation, inviter, rng).unwrap();
+    let (scanner, first) = Scanner::start(invitation, scanner, rng).unwrap();
     let (inviter, second) = inviter.on_first(&first).unwrap();
-    let (scanner, third) = scanner.on_second(&second, dice).unwrap();
-    let (inviter, fourth) = inviter.on_third(&third, dice).unwrap();
-    let (scanned, fifth) = scanner.on_fourth(&fourth, dice).unwrap();
+    let (scanner, third) = scanner.on_second(&second, rng).unwrap();
+    let (inviter, fourth) = inviter.on_third(&third, rng).unwrap();
+    let (scanned, fifth) = scanner.on_fourth(&fourth, rng).unwrap();
     (inviter.on_fifth(&fifth).unwrap(), scanned)
 }
 
-fn invitation(dice: &mut Dice) -> (Invitation, BundleSecrets) {
-    let secrets = BundleSecrets::generate(dice);
+fn invitation(rng: &mut TestRng) -> (Invitation, BundleSecrets) {
+    let secrets = BundleSecrets::generate(rng);
     let address = allod_protocol::address::dial_address("/ip4/192.0.2.1/tcp/4433").unwrap();
-    (Invitation::new(secrets.bundle().hash(), vec![address], 1_800_000_000, dice).unwrap(), secrets)
+    (Invitation::new(secrets.bundle().hash(), vec![address], 1_800_000_000, rng).unwrap(), secrets)
 }
 
 #[test]
 fn somebody_in_the_middle_shows_the_two_people_different_words() {
-    let mut dice = Dice::stream(9_100, "in the middle");
+    let mut rng = TestRng::stream(9_100, "in the middle");
     let mut shown = BTreeSet::new();
     for _ in 0..100 {
-        let (real, secrets) = invitation(&mut dice);
-        let (false_one, false_secrets) = invitation(&mut dice);
+        let (real, secrets) = invitation(&mut rng);
+        let (false_one, false_secrets) = invitation(&mut rng);
         // Towards the inviter the thief scans; towards the other person it invites.
-        let (inviter, thief) = handshake(&real, secrets, &mut dice);
-        let (thief_too, scanner) = handshake(&false_one, false_secrets, &mut dice);
+        let (inviter, thief) = handshake(&real, secrets, &mut rng);
+        let (thief_too, scanner) = handshake(&false_one, false_secrets, &mut rng);
         assert_eq!((inviter.sas.words(), scanner.sas.words()), (thief.sas.words(), thief_too.sas.words()));
         assert_ne!(inviter.sas.words(), scanner.sas.words());
         assert_ne!(inviter.sas.emoji().map(|emoji| emoji.symbol), scanner.sas.emoji().map(|emoji| emoji.symbol));
@@ -75,15 +75,15 @@ fn somebody_in_the_middle_shows_the_two_people_different_words() {
 
 #[test]
 fn a_code_whose_bundle_is_another_ones_pairs_with_nobody() {
-    let mut dice = Dice::stream(9_200, "another bundle");
-    let (real, secrets) = invitation(&mut dice);
-    let (_, other_secrets) = invitation(&mut dice);
-    assert!(Inviter::begin(&real, other_secrets, &mut dice).is_err());
+    let mut rng = TestRng::stream(9_200, "another bundle");
+    let (real, secrets) = invitation(&mut rng);
+    let (_, other_secrets) = invitation(&mut rng);
+    assert!(Inviter::begin(&real, other_secrets, &mut rng).is_err());
     // Nor with an answer that was changed on the way.
-    let (scanner, first) = Scanner::start(&real, BundleSecrets::generate(&mut dice), &mut dice).unwrap();
-    let inviter = Inviter::begin(&real, secrets, &mut dice).unwrap();
+    let (scanner, first) = Scanner::start(&real, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
+    let inviter = Inviter::begin(&real, secrets, &mut rng).unwrap();
     let (_, mut second) = inviter.on_first(&first).unwrap();
     let last = second.len() - 1;
     second[last] ^= 1;
-    assert!(scanner.on_second(&second, &mut dice).is_err());
+    assert!(scanner.on_second(&second, &mut rng).is_err());
 }

@@ -22,7 +22,7 @@ use allod_protocol::{
 use allod_tests::{
     World,
     attacker::{Search, plunder},
-    dice::Dice,
+    rng::TestRng,
     story::Terms,
 };
 
@@ -149,7 +149,7 @@ fn samples() -> Vec<Vec<u8>> {
     // What a life shows rarely or never in the open: each kind of body, hints, and the bundle, which is always sealed.
     samples.extend(published(include_str!("../../../protocol/vectors/bodies.json"), "vectors", "bytes"));
     samples.extend(published(include_str!("../../../protocol/vectors/hints.json"), "cases", "hint"));
-    samples.push(BundleSecrets::generate(&mut Dice::stream(11_003, "bundle")).bundle().to_bytes().to_vec());
+    samples.push(BundleSecrets::generate(&mut TestRng::stream(11_003, "bundle")).bundle().to_bytes().to_vec());
     samples.sort_unstable();
     samples.dedup();
     samples
@@ -185,19 +185,19 @@ fn what_decodes_is_the_one_form_of_what_it_says() {
     for ((name, _), decoded) in decoders.iter().zip(&decoded) {
         assert!(*decoded > 0, "no sample of {name}");
     }
-    let mut dice = Dice::stream(11_001, "changes");
+    let mut rng = TestRng::stream(11_001, "changes");
     let pick =
-        |dice: &mut Dice, length: usize| usize::try_from(dice.below(u64::try_from(length.max(1)).unwrap())).unwrap();
+        |rng: &mut TestRng, length: usize| usize::try_from(rng.below(u64::try_from(length.max(1)).unwrap())).unwrap();
     let (mut cases, mut still) = (0u64, vec![0; decoders.len()]);
     for round in 0..12_000 {
-        let mut bytes = samples[pick(&mut dice, samples.len())].clone();
+        let mut bytes = samples[pick(&mut rng, samples.len())].clone();
         match round % 6 {
             0 => bytes.push(0),
-            1 => bytes.truncate(pick(&mut dice, bytes.len())),
+            1 => bytes.truncate(pick(&mut rng, bytes.len())),
             // An over-long number: one byte becomes a marker and the number in 2, 4 or 8.
             2 => {
-                let place = pick(&mut dice, bytes.len());
-                let width = 1usize << (1 + pick(&mut dice, 3));
+                let place = pick(&mut rng, bytes.len());
+                let width = 1usize << (1 + pick(&mut rng, 3));
                 let mut number =
                     vec![250 + u8::try_from(width.trailing_zeros()).unwrap(), bytes.get(place).copied().unwrap_or(0)];
                 number.resize(1 + width, 0);
@@ -205,19 +205,19 @@ fn what_decodes_is_the_one_form_of_what_it_says() {
             }
             // A length bomb.
             3 => {
-                let place = pick(&mut dice, bytes.len());
+                let place = pick(&mut rng, bytes.len());
                 bytes.splice(place..place, [253, 255, 255, 255, 255, 255, 255, 255, 127]);
             }
             4 => {
-                let other = &samples[pick(&mut dice, samples.len())];
-                let place = pick(&mut dice, bytes.len());
-                bytes.splice(place.., other[pick(&mut dice, other.len())..].iter().copied());
+                let other = &samples[pick(&mut rng, samples.len())];
+                let place = pick(&mut rng, bytes.len());
+                bytes.splice(place.., other[pick(&mut rng, other.len())..].iter().copied());
             }
             _ => {
-                for _ in 0..=pick(&mut dice, 4) {
+                for _ in 0..=pick(&mut rng, 4) {
                     if !bytes.is_empty() {
-                        let place = pick(&mut dice, bytes.len());
-                        bytes[place] = u8::try_from(dice.below(256)).unwrap();
+                        let place = pick(&mut rng, bytes.len());
+                        bytes[place] = u8::try_from(rng.below(256)).unwrap();
                     }
                 }
             }
@@ -231,7 +231,7 @@ fn what_decodes_is_the_one_form_of_what_it_says() {
 #[test]
 fn random_bytes_of_all_sizes_are_refused_quietly() {
     let decoders = decoders();
-    let mut dice = Dice::stream(11_002, "noise");
+    let mut rng = TestRng::stream(11_002, "noise");
     let mut decoded = vec![0; decoders.len()];
     for round in 0..2_000u64 {
         let length = match round {
@@ -239,7 +239,7 @@ fn random_bytes_of_all_sizes_are_refused_quietly() {
             1_999 => 1024 * 1024,
             round => round % 700,
         };
-        let mut bytes: Vec<u8> = (0..length.min(4_096)).map(|_| u8::try_from(dice.below(256)).unwrap()).collect();
+        let mut bytes: Vec<u8> = (0..length.min(4_096)).map(|_| u8::try_from(rng.below(256)).unwrap()).collect();
         bytes.resize(usize::try_from(length).unwrap(), 1);
         // Most would stop at the version.
         if round % 2 == 0 && bytes.len() > 2 {

@@ -90,8 +90,8 @@ fn pool(world: &World, vendor: NodeId, older: Vault) -> Windows {
 /// What a vendor's row says of ana.
 fn of_ana<T>(world: &World, vendor: NodeId, say: impl Fn(&Relationship) -> T) -> T {
     let node = &world.nodes[vendor.0];
-    let (vault, now, mut dice) = (node.vault(), node.now(world.now_us), node.dice.clone());
-    let tx = Tx::new(&node.disk, &vault, &mut dice, now);
+    let (vault, now, mut rng) = (node.vault(), node.now(world.now_us), node.rng.clone());
+    let tx = Tx::new(&node.disk, &vault, &mut rng, now);
     say(&Relationship::named(&tx, "ana").expect("they are paired"))
 }
 

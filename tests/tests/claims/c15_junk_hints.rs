@@ -8,7 +8,7 @@ use allod_protocol::{
     tx::Tx,
     wire::hint::{self, HINT_BYTES},
 };
-use allod_tests::{World, dice::Dice, network::NodeId};
+use allod_tests::{World, network::NodeId, rng::TestRng};
 use rand_core::Rng;
 use std::time::Duration;
 
@@ -24,7 +24,7 @@ fn hear(world: &mut World, node: NodeId, bytes: Vec<u8>) -> (Vec<Effect>, usize)
     let node = &mut world.nodes[node.0];
     let now = node.now(now_us);
     let engine = node.engine.as_mut().expect("it runs");
-    let step = engine.handle(Event::Hint { topic: 3, bytes }, now, &mut node.dice, &node.disk).expect("no fault");
+    let step = engine.handle(Event::Hint { topic: 3, bytes }, now, &mut node.rng, &node.disk).expect("no fault");
     (step.effects, step.writes.len())
 }
 
@@ -35,11 +35,11 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
     world.stop(shop);
     world.run_for(Duration::from_secs(400));
     let (now_us, node) = (world.now_us, &mut world.nodes[alice.0]);
-    let (vault, now, mut dice) = (node.vault(), node.now(now_us), node.dice.clone());
-    let relationship = Relationship::named(&Tx::new(&node.disk, &vault, &mut dice, now), "shop").unwrap();
+    let (vault, now, mut rng) = (node.vault(), node.now(now_us), node.rng.clone());
+    let relationship = Relationship::named(&Tx::new(&node.disk, &vault, &mut rng, now), "shop").unwrap();
     // Alice invited, the shop hints: not from the inviter.
     let key = relationship.hint_key();
-    let mut chance = Dice::stream(15_001, "junk");
+    let mut chance = TestRng::stream(15_001, "junk");
     let junk: Vec<Vec<u8>> = (0..JUNK)
         .map(|number| {
             let mut bytes = match number % 4 {

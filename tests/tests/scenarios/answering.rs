@@ -315,7 +315,7 @@ fn a_company_writes_only_the_parts_that_were_asked_for_and_sealed_to_the_request
             asked.filter_map(|wire| Body::decode_with_extras(wire.kind, &wire.bytes).unwrap().1.get()).last().unwrap();
         let other = AnswerKey(XWingSecret::from_bytes(&[1; 32]).public().to_vec());
         let [right, wrong] = [key, other]
-            .map(|key| contents.seal(&key, Place { tag: &peer.tag, request: access, part: 0 }, &mut *tx.dice).unwrap());
+            .map(|key| contents.seal(&key, Place { tag: &peer.tag, request: access, part: 0 }, &mut *tx.rng).unwrap());
         for (request, payload) in [(access, wrong), (erase, contents.encode())] {
             let part = Part { request, part: 0, gone: false };
             log::append(tx, peer, &part, Some(&right)).unwrap();

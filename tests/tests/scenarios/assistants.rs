@@ -18,7 +18,7 @@ use allod_protocol::{
     time::{Now, Timestamp},
     value::Value,
 };
-use allod_tests::dice::Dice;
+use allod_tests::rng::TestRng;
 
 const CITY: &str = "contact/me/city";
 const MINUTE: Duration = Duration::from_secs(60);
@@ -27,23 +27,23 @@ struct Home {
     host: Host,
     store: MemoryStore,
     phrase: Phrase,
-    dice: Dice,
+    rng: TestRng,
     now: Now,
 }
 
-fn open(store: &mut MemoryStore, vault: Vault, now: Now, dice: &mut Dice) -> Host {
+fn open(store: &mut MemoryStore, vault: Vault, now: Now, rng: &mut TestRng) -> Host {
     let settings = Settings { name: "Ana".into(), kind: NodeKind::Person, carrier: false };
-    let (host, step) = Host::open(store, vault, settings, now, dice).unwrap();
+    let (host, step) = Host::open(store, vault, settings, now, rng).unwrap();
     store.commit(&step.writes).unwrap();
     host
 }
 
 impl Home {
     fn with_max() -> Self {
-        let (mut dice, mut store) = (Dice::stream(1, "assistants"), MemoryStore::default());
+        let (mut rng, mut store) = (TestRng::stream(1, "assistants"), MemoryStore::default());
         let now = Now { wall: Timestamp::from_millis(1_800_000_000_000), running: Duration::ZERO };
-        let (vault, phrase) = Vault::create(Protection::Passphrase(b"hers"), &mut dice);
-        let mut home = Self { host: open(&mut store, vault, now, &mut dice), store, phrase, dice, now };
+        let (vault, phrase) = Vault::create(Protection::Passphrase(b"hers"), &mut rng);
+        let mut home = Self { host: open(&mut store, vault, now, &mut rng), store, phrase, rng, now };
         let city = SetItem {
             path: CITY.parse().unwrap(),
             explicit: None,
@@ -56,7 +56,7 @@ impl Home {
     }
 
     fn handle(&mut self, event: Event) -> Option<Outcome> {
-        let step = self.host.handle(event, self.now, &mut self.dice, &self.store).unwrap();
+        let step = self.host.handle(event, self.now, &mut self.rng, &self.store).unwrap();
         self.store.commit(&step.writes).unwrap();
         step.effects.into_iter().fold(None, |reply, effect| match effect {
             Effect::Reply { outcome, .. } => Some(outcome),
@@ -118,9 +118,9 @@ impl Home {
 
     fn restart(&mut self, meanwhile: impl FnOnce(&mut Self, &mut Vault)) {
         let mut vault =
-            Vault::read(&self.host.person().vault_bytes(&mut self.dice)).unwrap().unlock_phrase(&self.phrase).unwrap();
+            Vault::read(&self.host.person().vault_bytes(&mut self.rng)).unwrap().unlock_phrase(&self.phrase).unwrap();
         meanwhile(self, &mut vault);
-        self.host = open(&mut self.store, vault, self.now, &mut self.dice);
+        self.host = open(&mut self.store, vault, self.now, &mut self.rng);
     }
 }
 
@@ -156,11 +156,11 @@ fn an_assistant_gets_no_copy_no_column_no_more_than_a_day_and_nothing_unasked() 
 fn removing_restoring_or_dropping_the_passphrase_leaves_nothing_to_the_next_assistant_of_that_name() {
     let ends: [fn(&mut Home); 3] = [
         |home| drop(home.does(Command::Forget { peer: "Max".into() }).unwrap()),
-        |home| home.restart(|home, vault| vault.set_passphrase(Protection::None, &mut home.dice)),
+        |home| home.restart(|home, vault| vault.set_passphrase(Protection::None, &mut home.rng)),
         |home| {
             home.restart(|home, vault| {
                 let (writes, _) =
-                    restore::begin(&home.store, vault, NodeKind::Person, home.now, &mut home.dice, None).unwrap();
+                    restore::begin(&home.store, vault, NodeKind::Person, home.now, &mut home.rng, None).unwrap();
                 home.store.commit(&writes).unwrap();
             });
         },

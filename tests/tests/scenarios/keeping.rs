@@ -97,7 +97,7 @@ fn found_after(harm: impl FnOnce(&mut Tx<'_>, &Relationship)) -> Vec<&'static st
     let now_us = world.now_us;
     let node = &mut world.nodes[alice.0];
     let (vault, now) = (node.vault(), node.now(now_us));
-    let mut tx = Tx::new(&node.disk, &vault, &mut node.dice, now);
+    let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     let relationship = Relationship::named(&tx, "shop").unwrap();
     assert!(log::own(&tx, &relationship).unwrap().next > 4, "there are entries before and after the second");
     harm(&mut tx, &relationship);
@@ -121,7 +121,7 @@ fn a_check_of_the_logs_says_what_is_wrong_with_them() {
         let aad = entry_aad(b"body", &shop.tag, shop.my_log, 2, &of.previous);
         let sealed = tx.get_raw(&body(shop)).unwrap().unwrap();
         let plain = open(&stored.key(), Domain::EntryBody, &aad, &sealed, Padding::Padme).unwrap();
-        let sealed = seal(&stored.key(), Domain::EntryBody, &aad, &plain, Padding::Padme, &mut *tx.dice);
+        let sealed = seal(&stored.key(), Domain::EntryBody, &aad, &plain, Padding::Padme, &mut *tx.rng);
         tx.put_raw(&body(shop), sealed);
     });
     assert_eq!(sealed_anew, ["verify-body"], "what opens is not what is signed");
@@ -157,7 +157,7 @@ fn a_check_goes_through_the_logs_of_before_a_restore_too() {
     let now_us = world.now_us;
     let node = &mut world.nodes[alice.0];
     let (vault, now) = (node.vault(), node.now(now_us));
-    let mut tx = Tx::new(&node.disk, &vault, &mut node.dice, now);
+    let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     let relationship = Relationship::named(&tx, "shop").unwrap();
     let logs = incarnation::logs(&tx, &relationship).unwrap();
     assert_eq!(logs.len(), 4, "two ended");

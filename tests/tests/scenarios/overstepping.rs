@@ -31,9 +31,9 @@ use allod_protocol::{
 };
 use allod_tests::{
     World,
-    dice::Dice,
     evil::{Evil, Met},
     network::NodeId,
+    rng::TestRng,
     story::Terms,
 };
 
@@ -334,7 +334,7 @@ impl Coded for FieldKey {}
 
 /// A version of the city as an owner seals it, whatever she wrote before.
 fn tells_city(world: &mut World, evil: &mut Evil, grant: GrantId, epoch: u32, version: u64, text: &str) -> Met {
-    let mut dice = Dice::stream(version, "cells");
+    let mut rng = TestRng::stream(version, "cells");
     let sealed = world.inspect(evil.node, |tx| {
         let shop = Relationship::named(tx, "shop").unwrap();
         let key = match tx.get::<FieldKey>(&Key::field_key(shop.id.scope(grant), 0, epoch)).unwrap() {
@@ -353,7 +353,7 @@ fn tells_city(world: &mut World, evil: &mut Evil, grant: GrantId, epoch: u32, ve
             agreement: &row.agreement,
         };
         let plain = CellContent { at_s: 1, value: Value::text(text) }.encode();
-        seal(&key.key(), Domain::Cell, &place.aad(), &plain, Padding::Padme, &mut dice)
+        seal(&key.key(), Domain::Cell, &place.aad(), &plain, Padding::Padme, &mut rng)
     });
     let cell = CellRef { selector: 0, record: None, epoch, version, gone: false };
     let payload = CellsPayload { cells: vec![sealed.into()] }.encode();
@@ -493,7 +493,7 @@ fn a_live_read_of_what_was_taken_back_or_is_over_brings_nothing() {
 fn a_change_of_keys_is_begun_by_the_inviter_and_to_the_next_generation() {
     let (mut world, alice, shop, _) = lent(314, Terms::default());
     let start = |generation| {
-        let secret = XWingSecret::generate(&mut Dice::stream(314, "a change of keys"));
+        let secret = XWingSecret::generate(&mut TestRng::stream(314, "a change of keys"));
         let step = RekeyStep::Start { public: secret.public().to_vec(), route: RouteId::from_bytes([9; 16]) };
         Body::Rekey(Rekey { generation, step })
     };

@@ -57,7 +57,7 @@ fn said(change: impl FnOnce(&mut Tx<'_>)) -> Option<String> {
     let now_us = world.now_us;
     let node = &mut world.nodes[alice.0];
     let (vault, now) = (node.vault(), node.now(now_us));
-    let mut tx = Tx::new(&node.disk, &vault, &mut node.dice, now);
+    let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     change(&mut tx);
     let held = catch_unwind(AssertUnwindSafe(|| promise::hold(&tx)));
     held.map(|held| held.expect("the home is sound")).err().map(words)
@@ -228,7 +228,7 @@ fn what_was_taken_back_does_not_leave_even_if_it_lies_ready() {
     world.stop(alice);
     let node = &mut world.nodes[alice.0];
     let (vault, now) = (node.vault(), node.now(now_us));
-    let mut tx = Tx::new(&node.disk, &vault, &mut node.dice, now);
+    let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     let mut grant = only_grant(&tx, "bank");
     hands_over(&mut tx, "bank", &mut grant);
     grant.save(&mut tx);

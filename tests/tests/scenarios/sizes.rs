@@ -99,8 +99,8 @@ fn a_revocation_writes_few_rows_and_none_of_anyone_else_whatever_was_lent() {
         let (_, event) = pair.person.event_of(Command::RevokeGrant { grant: id.clone() });
         let (writes, _) = pair.person.handle(event);
         pair.person.commit(&writes);
-        let (vault, mut dice) = (pair.person.vault(), rand_core::UnwrapErr(getrandom::SysRng));
-        let tx = Tx::new(pair.person.view(), &vault, &mut dice, pair.person.now());
+        let (vault, mut rng) = (pair.person.vault(), rand_core::UnwrapErr(getrandom::SysRng));
+        let tx = Tx::new(pair.person.view(), &vault, &mut rng, pair.person.now());
         let peer = Relationship::named(&tx, &petname(0)).unwrap();
         let grant = allod_protocol::grant::Grant::named(&tx, &id).unwrap();
         let ours = [*peer.id.as_bytes(), *peer.my_log.as_bytes(), *grant.id.as_bytes()];
@@ -157,14 +157,14 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
         let stranger = prepared::relationships(&pair.vendor, std::iter::once(STRANGER.to_owned()));
         pair.vendor.commit(&stranger);
         let copies = {
-            let (vault, mut dice) = (pair.vendor.vault(), rand_core::UnwrapErr(getrandom::SysRng));
-            let mut tx = Tx::new(pair.vendor.view(), &vault, &mut dice, pair.vendor.now());
+            let (vault, mut rng) = (pair.vendor.vault(), rand_core::UnwrapErr(getrandom::SysRng));
+            let mut tx = Tx::new(pair.vendor.view(), &vault, &mut rng, pair.vendor.now());
             let [owner, stranger] =
                 [prepared::owner(), STRANGER.to_owned()].map(|name| Relationship::named(&tx, &name).unwrap().id);
             let held = Grant::open_with(&tx, owner).unwrap();
             let one = held.into_iter().find(|grant| grant.selectors.len() == SELECTORS_MAX).unwrap();
             for (relationship, _) in [owner, stranger].into_iter().flat_map(|id| (0..wide).map(move |n| (id, n))) {
-                let id = GrantId::random(&mut *tx.dice);
+                let id = GrantId::random(&mut *tx.rng);
                 Grant { id, relationship, ..one.clone() }.save(&mut tx);
             }
             tx.finish().0

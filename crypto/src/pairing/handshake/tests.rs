@@ -1,57 +1,57 @@
 use super::*;
-use crate::dice::SeededDice;
 use crate::pairing::invitation::{DialAddress, Host, Transport};
+use crate::rng::SeededRng;
 
 /// Two people about to pair, and the invitation that one shows the other.
 struct World {
     invitation: Invitation,
     inviter: BundleSecrets,
     scanner: BundleSecrets,
-    dice: SeededDice,
+    rng: SeededRng,
 }
 
 impl World {
     fn seeded(seed: u64) -> World {
-        let mut dice = SeededDice::new(seed);
-        let inviter = BundleSecrets::generate(&mut dice);
-        let scanner = BundleSecrets::generate(&mut dice);
-        let invitation = Invitation::new(inviter.bundle().hash(), vec![], 1_795_000_000, &mut dice).unwrap();
-        World { invitation, inviter, scanner, dice }
+        let mut rng = SeededRng::new(seed);
+        let inviter = BundleSecrets::generate(&mut rng);
+        let scanner = BundleSecrets::generate(&mut rng);
+        let invitation = Invitation::new(inviter.bundle().hash(), vec![], 1_795_000_000, &mut rng).unwrap();
+        World { invitation, inviter, scanner, rng }
     }
 
     /// After message 1.
-    fn first(self) -> (Inviter, ScannerAwaitsSecond, Vec<u8>, SeededDice) {
-        let World { invitation, inviter, scanner, mut dice } = self;
-        let inviter = Inviter::begin(&invitation, inviter, &mut dice).unwrap();
-        let (scanner, first) = Scanner::start(&invitation, scanner, &mut dice).unwrap();
-        (inviter, scanner, first, dice)
+    fn first(self) -> (Inviter, ScannerAwaitsSecond, Vec<u8>, SeededRng) {
+        let World { invitation, inviter, scanner, mut rng } = self;
+        let inviter = Inviter::begin(&invitation, inviter, &mut rng).unwrap();
+        let (scanner, first) = Scanner::start(&invitation, scanner, &mut rng).unwrap();
+        (inviter, scanner, first, rng)
     }
 
     /// After message 2.
-    fn second(self) -> (InviterAwaitsThird, ScannerAwaitsSecond, Vec<u8>, SeededDice) {
-        let (inviter, scanner, first, dice) = self.first();
+    fn second(self) -> (InviterAwaitsThird, ScannerAwaitsSecond, Vec<u8>, SeededRng) {
+        let (inviter, scanner, first, rng) = self.first();
         let (inviter, second) = inviter.on_first(&first).unwrap();
-        (inviter, scanner, second, dice)
+        (inviter, scanner, second, rng)
     }
 
     /// After message 3.
-    fn third(self) -> (InviterAwaitsThird, ScannerAwaitsFourth, Vec<u8>, SeededDice) {
-        let (inviter, scanner, second, mut dice) = self.second();
-        let (scanner, third) = scanner.on_second(&second, &mut dice).unwrap();
-        (inviter, scanner, third, dice)
+    fn third(self) -> (InviterAwaitsThird, ScannerAwaitsFourth, Vec<u8>, SeededRng) {
+        let (inviter, scanner, second, mut rng) = self.second();
+        let (scanner, third) = scanner.on_second(&second, &mut rng).unwrap();
+        (inviter, scanner, third, rng)
     }
 
     /// After message 4.
-    fn fourth(self) -> (InviterAwaitsFifth, ScannerAwaitsFourth, Vec<u8>, SeededDice) {
-        let (inviter, scanner, third, mut dice) = self.third();
-        let (inviter, fourth) = inviter.on_third(&third, &mut dice).unwrap();
-        (inviter, scanner, fourth, dice)
+    fn fourth(self) -> (InviterAwaitsFifth, ScannerAwaitsFourth, Vec<u8>, SeededRng) {
+        let (inviter, scanner, third, mut rng) = self.third();
+        let (inviter, fourth) = inviter.on_third(&third, &mut rng).unwrap();
+        (inviter, scanner, fourth, rng)
     }
 
     /// After message 5, which the inviter has not seen yet.
     fn fifth(self) -> (InviterAwaitsFifth, Paired, Vec<u8>) {
-        let (inviter, scanner, fourth, mut dice) = self.fourth();
-        let (scanner, fifth) = scanner.on_fourth(&fourth, &mut dice).unwrap();
+        let (inviter, scanner, fourth, mut rng) = self.fourth();
+        let (scanner, fifth) = scanner.on_fourth(&fourth, &mut rng).unwrap();
         (inviter, scanner, fifth)
     }
 
@@ -93,7 +93,7 @@ fn two_pairings_of_the_same_two_people_have_nothing_in_common() {
 fn only_a_message_by_somebody_who_holds_the_invitation_is_an_attempt() {
     let world = World::seeded(4);
     let stranger = World::seeded(5);
-    let (_, first) = Scanner::start(&world.invitation, world.scanner, &mut SeededDice::new(6)).unwrap();
+    let (_, first) = Scanner::start(&world.invitation, world.scanner, &mut SeededRng::new(6)).unwrap();
     assert!(first_message_is_genuine(&world.invitation, &first));
     assert!(!first_message_is_genuine(&stranger.invitation, &first));
     for byte in 0..first.len() {
@@ -113,62 +113,62 @@ fn an_invitation_that_was_changed_on_the_way_pairs_nobody() {
     let mut raw = world.invitation.to_bytes().to_vec();
     let count = 1 + 32 + 32 + 8;
     raw.truncate(count);
-    let other = Invitation::new(*world.invitation.bundle_hash(), vec![address], 1_795_000_000, &mut SeededDice::new(1));
+    let other = Invitation::new(*world.invitation.bundle_hash(), vec![address], 1_795_000_000, &mut SeededRng::new(1));
     raw.extend_from_slice(&other.unwrap().to_bytes()[count..]);
     let end = raw.len() - 4;
     let sum = sha256(&[&raw[..end]]);
     raw[end..].copy_from_slice(&sum[..4]);
     let changed = Invitation::from_bytes(&raw).unwrap();
-    let (_, first) = Scanner::start(&changed, world.scanner, &mut SeededDice::new(2)).unwrap();
+    let (_, first) = Scanner::start(&changed, world.scanner, &mut SeededRng::new(2)).unwrap();
     assert!(!first_message_is_genuine(&world.invitation, &first));
 }
 
 #[test]
 fn an_inviter_whose_bundle_is_not_in_the_qr_is_refused_by_both_sides() {
-    let World { invitation, inviter: _, scanner, mut dice } = World::seeded(8);
-    let impostor = BundleSecrets::generate(&mut dice);
+    let World { invitation, inviter: _, scanner, mut rng } = World::seeded(8);
+    let impostor = BundleSecrets::generate(&mut rng);
     assert_eq!(
-        Inviter::begin(&invitation, impostor, &mut dice).err(),
+        Inviter::begin(&invitation, impostor, &mut rng).err(),
         Some(PairingRefused::NotTheInviter),
         "our own node does not begin with keys that the invitation does not name"
     );
     // One that was patched does, and it knows the secret.
-    let impostor = BundleSecrets::generate(&mut dice);
-    let honest = Invitation::new(impostor.bundle().hash(), vec![], 1, &mut dice).unwrap();
-    let mut inviter = Inviter::begin(&honest, impostor, &mut dice).unwrap();
+    let impostor = BundleSecrets::generate(&mut rng);
+    let honest = Invitation::new(impostor.bundle().hash(), vec![], 1, &mut rng).unwrap();
+    let mut inviter = Inviter::begin(&honest, impostor, &mut rng).unwrap();
     let prologue = prologue(&invitation.hash());
     let psk = invitation.psk();
     inviter.handshake =
-        Handshake::new(PATTERN, Turn::Second, &inviter.secrets.agreement, None, &psk, &prologue, &mut dice).unwrap();
-    let (scanner, first) = Scanner::start(&invitation, scanner, &mut dice).unwrap();
+        Handshake::new(PATTERN, Turn::Second, &inviter.secrets.agreement, None, &psk, &prologue, &mut rng).unwrap();
+    let (scanner, first) = Scanner::start(&invitation, scanner, &mut rng).unwrap();
     let (_, second) = inviter.on_first(&first).unwrap();
-    assert_eq!(scanner.on_second(&second, &mut dice).err(), Some(PairingRefused::NotTheInviter));
+    assert_eq!(scanner.on_second(&second, &mut rng).err(), Some(PairingRefused::NotTheInviter));
 }
 
 #[test]
 fn an_inviter_who_shows_the_right_bundle_without_its_key_is_refused() {
-    let World { invitation, inviter, scanner, mut dice } = World::seeded(9);
-    let mut inviter = Inviter::begin(&invitation, inviter, &mut dice).unwrap();
-    let thief = AgreementIdentity::random(&mut dice);
+    let World { invitation, inviter, scanner, mut rng } = World::seeded(9);
+    let mut inviter = Inviter::begin(&invitation, inviter, &mut rng).unwrap();
+    let thief = AgreementIdentity::random(&mut rng);
     let prologue = prologue(&invitation.hash());
     inviter.handshake =
-        Handshake::new(PATTERN, Turn::Second, &thief, None, &invitation.psk(), &prologue, &mut dice).unwrap();
-    let (scanner, first) = Scanner::start(&invitation, scanner, &mut dice).unwrap();
+        Handshake::new(PATTERN, Turn::Second, &thief, None, &invitation.psk(), &prologue, &mut rng).unwrap();
+    let (scanner, first) = Scanner::start(&invitation, scanner, &mut rng).unwrap();
     let (_, second) = inviter.on_first(&first).unwrap();
-    assert_eq!(scanner.on_second(&second, &mut dice).err(), Some(PairingRefused::OtherStaticKey));
+    assert_eq!(scanner.on_second(&second, &mut rng).err(), Some(PairingRefused::OtherStaticKey));
 }
 
 #[test]
 fn a_scanner_cannot_choose_its_share_or_its_keys_after_it_saw_ours() {
-    let (inviter, mut scanner, second, mut dice) = World::seeded(10).second();
+    let (inviter, mut scanner, second, mut rng) = World::seeded(10).second();
     scanner.nonce[0] ^= 1;
-    let (_, third) = scanner.on_second(&second, &mut dice).unwrap();
-    assert_eq!(inviter.on_third(&third, &mut dice).err(), Some(PairingRefused::CommitmentBroken));
+    let (_, third) = scanner.on_second(&second, &mut rng).unwrap();
+    assert_eq!(inviter.on_third(&third, &mut rng).err(), Some(PairingRefused::CommitmentBroken));
 
-    let (inviter, mut scanner, second, mut dice) = World::seeded(11).second();
-    scanner.my_bundle.verify_key = SigningIdentity::random(&mut dice).public();
-    let (_, third) = scanner.on_second(&second, &mut dice).unwrap();
-    assert_eq!(inviter.on_third(&third, &mut dice).err(), Some(PairingRefused::CommitmentBroken));
+    let (inviter, mut scanner, second, mut rng) = World::seeded(11).second();
+    scanner.my_bundle.verify_key = SigningIdentity::random(&mut rng).public();
+    let (_, third) = scanner.on_second(&second, &mut rng).unwrap();
+    assert_eq!(inviter.on_third(&third, &mut rng).err(), Some(PairingRefused::CommitmentBroken));
 }
 
 /// A scanner that claims, from its first message on, a bundle which is not all its own.
@@ -176,25 +176,25 @@ fn misbound(seed: u64, change: impl FnOnce(&mut Bundle, &World)) -> (Result<(), 
     let world = World::seeded(seed);
     let mut claimed = world.scanner.bundle();
     change(&mut claimed, &world);
-    let World { invitation, inviter, scanner, mut dice } = world;
-    let inviter = Inviter::begin(&invitation, inviter, &mut dice).unwrap();
-    let (mut scanner, _) = Scanner::start(&invitation, scanner, &mut dice).unwrap();
+    let World { invitation, inviter, scanner, mut rng } = world;
+    let inviter = Inviter::begin(&invitation, inviter, &mut rng).unwrap();
+    let (mut scanner, _) = Scanner::start(&invitation, scanner, &mut rng).unwrap();
     let prologue = prologue(&invitation.hash());
     let mine = &scanner.secrets.agreement;
     scanner.handshake =
-        Handshake::new(PATTERN, Turn::First, mine, None, &invitation.psk(), &prologue, &mut dice).unwrap();
+        Handshake::new(PATTERN, Turn::First, mine, None, &invitation.psk(), &prologue, &mut rng).unwrap();
     scanner.my_bundle = claimed;
     let first = scanner.handshake.write(&commitment(&scanner.nonce, &scanner.my_bundle.to_bytes())).unwrap();
     let (inviter, second) = inviter.on_first(&first).unwrap();
-    let (scanner, third) = match scanner.on_second(&second, &mut dice) {
+    let (scanner, third) = match scanner.on_second(&second, &mut rng) {
         Ok(next) => next,
         Err(refused) => return (Err(refused), "the scanner itself, at message 2"),
     };
-    let (inviter, fourth) = match inviter.on_third(&third, &mut dice) {
+    let (inviter, fourth) = match inviter.on_third(&third, &mut rng) {
         Ok(next) => next,
         Err(refused) => return (Err(refused), "the inviter, at message 3"),
     };
-    let (_, fifth) = match scanner.on_fourth(&fourth, &mut dice) {
+    let (_, fifth) = match scanner.on_fourth(&fourth, &mut rng) {
         Ok(next) => next,
         Err(refused) => return (Err(refused), "the scanner, at message 4"),
     };
@@ -222,14 +222,14 @@ fn who_claims_the_keys_of_a_third_is_not_taken_for_it() {
 
 #[test]
 fn a_scanner_without_the_claimed_x_wing_key_is_refused_even_if_it_skips_its_own_checks() {
-    let (inviter, scanner, _, mut dice) = World::seeded(13).fourth();
+    let (inviter, scanner, _, mut rng) = World::seeded(13).fourth();
     let mut paired = inviter.paired;
     // It signs what was said, and guesses the secret.
     let said = said_by(&paired.transcript, Role::Scanner);
     let guess = RelationshipSecret::from_key(SecretKey::from_bytes([0; 32]));
     let mut proof = scanner.secrets.signing.sign(SIGNATURE_DOMAIN, &said).to_vec();
     proof.extend_from_slice(&hmac32(&guess.confirm_key(Role::Scanner), &[&said]));
-    let fifth = inviter.said.seal_fifth(&proof, &mut dice);
+    let fifth = inviter.said.seal_fifth(&proof, &mut rng);
     paired.role = Role::Inviter;
     let inviter = InviterAwaitsFifth { paired, said: inviter.said };
     assert_eq!(inviter.on_fifth(&fifth).err(), Some(PairingRefused::BadConfirmation));
@@ -255,22 +255,21 @@ fn nobody_pairs_with_an_echo_of_itself() {
 #[test]
 fn the_inviter_too_refuses_an_echo_of_itself() {
     // A scanner that was patched: it leaves its own checks out.
-    let World { invitation, inviter, scanner, mut dice } = World::seeded(15);
-    let inviter = Inviter::begin(&invitation, inviter, &mut dice).unwrap();
+    let World { invitation, inviter, scanner, mut rng } = World::seeded(15);
+    let inviter = Inviter::begin(&invitation, inviter, &mut rng).unwrap();
     let mut claimed = scanner.bundle();
     claimed.log_id = inviter.my_bundle.log_id;
     let prologue = prologue(&invitation.hash());
     let mut handshake =
-        Handshake::new(PATTERN, Turn::First, &scanner.agreement, None, &invitation.psk(), &prologue, &mut dice)
-            .unwrap();
+        Handshake::new(PATTERN, Turn::First, &scanner.agreement, None, &invitation.psk(), &prologue, &mut rng).unwrap();
     let nonce = [1; NONCE_BYTES];
     let first = handshake.write(&commitment(&nonce, &claimed.to_bytes())).unwrap();
     let xwing_public = inviter.my_bundle.xwing_public;
     let (inviter, second) = inviter.on_first(&first).unwrap();
     handshake.read(&second).unwrap();
-    let (ciphertext, _) = xwing::encapsulate(&xwing_public, &mut dice).unwrap();
+    let (ciphertext, _) = xwing::encapsulate(&xwing_public, &mut rng).unwrap();
     let third = handshake.write(&[nonce.as_slice(), &claimed.to_bytes(), &ciphertext].concat()).unwrap();
-    assert_eq!(inviter.on_third(&third, &mut dice).err(), Some(PairingRefused::Echo));
+    assert_eq!(inviter.on_third(&third, &mut rng).err(), Some(PairingRefused::Echo));
 }
 
 #[test]
@@ -296,69 +295,69 @@ fn a_proof_of_the_other_role_is_no_proof() {
 
 #[test]
 fn two_scanners_or_two_inviters_make_no_pair() {
-    let World { invitation, inviter, scanner, mut dice } = World::seeded(17);
-    let (one, first) = Scanner::start(&invitation, scanner, &mut dice).unwrap();
-    let (_, other_first) = Scanner::start(&invitation, BundleSecrets::generate(&mut dice), &mut dice).unwrap();
-    assert_eq!(one.on_second(&other_first, &mut dice).err(), Some(PairingRefused::NotGenuine));
+    let World { invitation, inviter, scanner, mut rng } = World::seeded(17);
+    let (one, first) = Scanner::start(&invitation, scanner, &mut rng).unwrap();
+    let (_, other_first) = Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
+    assert_eq!(one.on_second(&other_first, &mut rng).err(), Some(PairingRefused::NotGenuine));
     let copy = BundleSecrets::from_bytes(&inviter.to_bytes()).unwrap();
-    let (_, second) = Inviter::begin(&invitation, inviter, &mut dice).unwrap().on_first(&first).unwrap();
-    let other = Inviter::begin(&invitation, copy, &mut dice).unwrap();
+    let (_, second) = Inviter::begin(&invitation, inviter, &mut rng).unwrap().on_first(&first).unwrap();
+    let other = Inviter::begin(&invitation, copy, &mut rng).unwrap();
     assert_eq!(other.on_first(&second).err(), Some(PairingRefused::NotGenuine));
 }
 
 #[test]
 fn with_roles_the_other_way_round_in_one_prologue_nothing_opens() {
-    let World { invitation, inviter, scanner, mut dice } = World::seeded(18);
+    let World { invitation, inviter, scanner, mut rng } = World::seeded(18);
     let mut swapped = prologue(&invitation.hash());
     swapped[32..].reverse();
     let mut handshake =
-        Handshake::new(PATTERN, Turn::First, &scanner.agreement, None, &invitation.psk(), &swapped, &mut dice).unwrap();
+        Handshake::new(PATTERN, Turn::First, &scanner.agreement, None, &invitation.psk(), &swapped, &mut rng).unwrap();
     let first = handshake.write(&[0; 32]).unwrap();
     assert!(!first_message_is_genuine(&invitation, &first));
-    let refused = Inviter::begin(&invitation, inviter, &mut dice).unwrap().on_first(&first);
+    let refused = Inviter::begin(&invitation, inviter, &mut rng).unwrap().on_first(&first);
     assert_eq!(refused.err(), Some(PairingRefused::NotGenuine));
 }
 
 #[test]
 fn messages_of_one_attempt_are_nothing_in_another() {
-    // The same invitation and bundles, attempted twice: only the dice of the attempt differ.
+    // The same invitation and bundles, attempted twice: only the random bytes of the attempt differ.
     let attempt = |seed| {
         let World { invitation, inviter, scanner, .. } = World::seeded(19);
-        let mut dice = SeededDice::new(seed);
-        let inviter = Inviter::begin(&invitation, inviter, &mut dice).unwrap();
-        let (scanner, first) = Scanner::start(&invitation, scanner, &mut dice).unwrap();
+        let mut rng = SeededRng::new(seed);
+        let inviter = Inviter::begin(&invitation, inviter, &mut rng).unwrap();
+        let (scanner, first) = Scanner::start(&invitation, scanner, &mut rng).unwrap();
         let (inviter, second) = inviter.on_first(&first).unwrap();
-        (inviter, scanner, second, dice)
+        (inviter, scanner, second, rng)
     };
-    let (inviter_a, scanner_a, second_a, mut dice) = attempt(1);
+    let (inviter_a, scanner_a, second_a, mut rng) = attempt(1);
     let (inviter_b, scanner_b, second_b, _) = attempt(2);
-    assert_eq!(scanner_a.on_second(&second_b, &mut dice).err(), Some(PairingRefused::NotGenuine));
-    let (scanner_b, third_b) = scanner_b.on_second(&second_b, &mut dice).unwrap();
-    assert_eq!(inviter_a.on_third(&third_b, &mut dice).err(), Some(PairingRefused::NotGenuine));
+    assert_eq!(scanner_a.on_second(&second_b, &mut rng).err(), Some(PairingRefused::NotGenuine));
+    let (scanner_b, third_b) = scanner_b.on_second(&second_b, &mut rng).unwrap();
+    assert_eq!(inviter_a.on_third(&third_b, &mut rng).err(), Some(PairingRefused::NotGenuine));
 
     let (inviter_a, scanner_a, _, _) = attempt(1);
-    let (scanner_a, third_a) = scanner_a.on_second(&second_a, &mut dice).unwrap();
-    let (inviter_a, fourth_a) = inviter_a.on_third(&third_a, &mut dice).unwrap();
-    let (inviter_b, fourth_b) = inviter_b.on_third(&third_b, &mut dice).unwrap();
-    assert_eq!(scanner_a.on_fourth(&fourth_b, &mut dice).err(), Some(PairingRefused::NotGenuine));
-    let (_, fifth_b) = scanner_b.on_fourth(&fourth_b, &mut dice).unwrap();
+    let (scanner_a, third_a) = scanner_a.on_second(&second_a, &mut rng).unwrap();
+    let (inviter_a, fourth_a) = inviter_a.on_third(&third_a, &mut rng).unwrap();
+    let (inviter_b, fourth_b) = inviter_b.on_third(&third_b, &mut rng).unwrap();
+    assert_eq!(scanner_a.on_fourth(&fourth_b, &mut rng).err(), Some(PairingRefused::NotGenuine));
+    let (_, fifth_b) = scanner_b.on_fourth(&fourth_b, &mut rng).unwrap();
     assert_eq!(inviter_a.on_fifth(&fifth_b).err(), Some(PairingRefused::NotGenuine));
     assert_eq!(inviter_b.on_fifth(&fourth_a).err(), Some(PairingRefused::NotGenuine));
 }
 
 #[test]
 fn a_message_in_the_place_of_another_is_refused() {
-    let (inviter, _, first, mut dice) = World::seeded(20).first();
+    let (inviter, _, first, mut rng) = World::seeded(20).first();
     let (inviter, second) = inviter.on_first(&first).unwrap();
-    assert_eq!(inviter.on_third(&first, &mut dice).err(), Some(PairingRefused::NotGenuine));
-    let (inviter, _, second_again, mut dice) = World::seeded(20).second();
-    assert_eq!(second_again, second, "the same dice say the same");
-    assert_eq!(inviter.on_third(&second, &mut dice).err(), Some(PairingRefused::NotGenuine));
-    let (inviter, scanner, fourth, mut dice) = World::seeded(20).fourth();
+    assert_eq!(inviter.on_third(&first, &mut rng).err(), Some(PairingRefused::NotGenuine));
+    let (inviter, _, second_again, mut rng) = World::seeded(20).second();
+    assert_eq!(second_again, second, "the same seed says the same");
+    assert_eq!(inviter.on_third(&second, &mut rng).err(), Some(PairingRefused::NotGenuine));
+    let (inviter, scanner, fourth, mut rng) = World::seeded(20).fourth();
     assert_eq!(inviter.on_fifth(&fourth).err(), Some(PairingRefused::NotGenuine), "its own message comes back");
-    let (_, fifth) = scanner.on_fourth(&fourth, &mut dice).unwrap();
-    let (_, scanner, _, mut dice) = World::seeded(20).fourth();
-    assert_eq!(scanner.on_fourth(&fifth, &mut dice).err(), Some(PairingRefused::NotGenuine));
+    let (_, fifth) = scanner.on_fourth(&fourth, &mut rng).unwrap();
+    let (_, scanner, _, mut rng) = World::seeded(20).fourth();
+    assert_eq!(scanner.on_fourth(&fifth, &mut rng).err(), Some(PairingRefused::NotGenuine));
 }
 
 #[test]
@@ -377,21 +376,21 @@ fn every_flipped_byte_of_every_message_is_refused() {
         assert_eq!(inviter.on_first(&flipped(&first, byte)).err(), Some(PairingRefused::NotGenuine), "1, byte {byte}");
     }
     for byte in places(lengths[1]) {
-        let (_, scanner, second, mut dice) = World::seeded(21).second();
+        let (_, scanner, second, mut rng) = World::seeded(21).second();
         assert_eq!(second.len(), lengths[1]);
-        let refused = scanner.on_second(&flipped(&second, byte), &mut dice).err();
+        let refused = scanner.on_second(&flipped(&second, byte), &mut rng).err();
         assert_eq!(refused, Some(PairingRefused::NotGenuine), "2, byte {byte}");
     }
     for byte in places(lengths[2]) {
-        let (inviter, _, third, mut dice) = World::seeded(21).third();
+        let (inviter, _, third, mut rng) = World::seeded(21).third();
         assert_eq!(third.len(), lengths[2]);
-        let refused = inviter.on_third(&flipped(&third, byte), &mut dice).err();
+        let refused = inviter.on_third(&flipped(&third, byte), &mut rng).err();
         assert_eq!(refused, Some(PairingRefused::NotGenuine), "3, byte {byte}");
     }
     for byte in places(lengths[3]) {
-        let (_, scanner, fourth, mut dice) = World::seeded(21).fourth();
+        let (_, scanner, fourth, mut rng) = World::seeded(21).fourth();
         assert_eq!(fourth.len(), lengths[3]);
-        let refused = scanner.on_fourth(&flipped(&fourth, byte), &mut dice).err();
+        let refused = scanner.on_fourth(&flipped(&fourth, byte), &mut rng).err();
         assert_eq!(refused, Some(PairingRefused::NotGenuine), "4, byte {byte}");
     }
     for byte in places(lengths[4]) {
@@ -404,19 +403,19 @@ fn every_flipped_byte_of_every_message_is_refused() {
 #[test]
 fn a_man_in_the_middle_who_knows_the_secret_is_seen_on_the_two_screens() {
     // The thief pairs with the inviter as a scanner of their own; the honest scanner then compares with the inviter.
-    let World { invitation, inviter, scanner, mut dice } = World::seeded(22);
+    let World { invitation, inviter, scanner, mut rng } = World::seeded(22);
     let copy = BundleSecrets::from_bytes(&inviter.to_bytes()).unwrap();
-    let run = |inviter, scanner, dice: &mut SeededDice| {
-        let inviter = Inviter::begin(&invitation, inviter, dice).unwrap();
-        let (scanner, first) = Scanner::start(&invitation, scanner, dice).unwrap();
+    let run = |inviter, scanner, rng: &mut SeededRng| {
+        let inviter = Inviter::begin(&invitation, inviter, rng).unwrap();
+        let (scanner, first) = Scanner::start(&invitation, scanner, rng).unwrap();
         let (inviter, second) = inviter.on_first(&first).unwrap();
-        let (scanner, third) = scanner.on_second(&second, dice).unwrap();
-        let (inviter, fourth) = inviter.on_third(&third, dice).unwrap();
-        let (scanner, fifth) = scanner.on_fourth(&fourth, dice).unwrap();
+        let (scanner, third) = scanner.on_second(&second, rng).unwrap();
+        let (inviter, fourth) = inviter.on_third(&third, rng).unwrap();
+        let (scanner, fifth) = scanner.on_fourth(&fourth, rng).unwrap();
         (inviter.on_fifth(&fifth).unwrap().sas, scanner.sas)
     };
-    let (with_thief, thief) = run(inviter, BundleSecrets::generate(&mut dice), &mut dice);
-    let (honest_inviter, honest) = run(copy, scanner, &mut dice);
+    let (with_thief, thief) = run(inviter, BundleSecrets::generate(&mut rng), &mut rng);
+    let (honest_inviter, honest) = run(copy, scanner, &mut rng);
     assert!(with_thief == thief && honest_inviter == honest);
     assert!(with_thief.words() != honest.words() && with_thief.emoji() != honest.emoji());
 }
@@ -481,8 +480,8 @@ fn the_secret_and_what_is_signed_depend_on_everything_said() {
 
 #[test]
 fn a_bundle_is_read_strictly() {
-    let mut dice = SeededDice::new(25);
-    let bundle = BundleSecrets::generate(&mut dice).bundle();
+    let mut rng = SeededRng::new(25);
+    let bundle = BundleSecrets::generate(&mut rng).bundle();
     let bytes = bundle.to_bytes();
     assert_eq!(Bundle::from_bytes(&bytes), Ok(bundle));
     assert_eq!(Bundle::from_bytes(&bytes[1..]), Err(BundleError));
@@ -503,14 +502,14 @@ fn a_bundle_is_read_strictly() {
 
 #[test]
 fn bundle_secrets_are_written_without_growing_since_growing_leaves_them_behind() {
-    let bytes = BundleSecrets::generate(&mut SeededDice::new(5)).to_bytes();
+    let bytes = BundleSecrets::generate(&mut SeededRng::new(5)).to_bytes();
     assert_eq!(bytes.len(), bytes.capacity());
 }
 
 #[test]
 fn bundle_secrets_come_back_from_where_they_were_sealed() {
-    let mut dice = SeededDice::new(26);
-    let secrets = BundleSecrets::generate(&mut dice);
+    let mut rng = SeededRng::new(26);
+    let secrets = BundleSecrets::generate(&mut rng);
     let bytes = secrets.to_bytes();
     assert_eq!(BundleSecrets::from_bytes(&bytes).unwrap().bundle(), secrets.bundle());
     assert_eq!(BundleSecrets::from_bytes(&bytes[1..]).err(), Some(BundleError));
@@ -521,8 +520,8 @@ fn bundle_secrets_come_back_from_where_they_were_sealed() {
 proptest::proptest! {
     #[test]
     fn any_bytes_are_refused_as_any_message(bytes: Vec<u8>) {
-        let (inviter, scanner, _, mut dice) = World::seeded(27).first();
+        let (inviter, scanner, _, mut rng) = World::seeded(27).first();
         proptest::prop_assert!(inviter.on_first(&bytes).is_err());
-        proptest::prop_assert!(scanner.on_second(&bytes, &mut dice).is_err());
+        proptest::prop_assert!(scanner.on_second(&bytes, &mut rng).is_err());
     }
 }

@@ -1,5 +1,5 @@
 use super::*;
-use crate::dice::SeededDice;
+use crate::rng::SeededRng;
 
 const EXPIRES: u64 = 1_795_000_000;
 
@@ -12,7 +12,7 @@ fn dns(name: &str) -> DialAddress {
 }
 
 fn invitation(addresses: Vec<DialAddress>) -> Invitation {
-    Invitation::new([5; 32], addresses, EXPIRES, &mut SeededDice::new(1)).unwrap()
+    Invitation::new([5; 32], addresses, EXPIRES, &mut SeededRng::new(1)).unwrap()
 }
 
 fn refused(text: &str) -> Option<InvitationError> {
@@ -129,7 +129,7 @@ fn a_text_longer_than_any_invitation_is_not_even_decoded() {
 
 #[test]
 fn addresses_that_cannot_be_dialled_stand_in_no_invitation() {
-    let make = |addresses| Invitation::new([5; 32], addresses, EXPIRES, &mut SeededDice::new(1)).map(|_| ());
+    let make = |addresses| Invitation::new([5; 32], addresses, EXPIRES, &mut SeededRng::new(1)).map(|_| ());
     assert_eq!(make(vec![ip4(), ip4(), ip4()]), Err(AddressError::TooMany));
     assert_eq!(make(vec![DialAddress { port: 0, ..ip4() }]), Err(AddressError::NoPort));
     let long_label = "a".repeat(64);
@@ -167,8 +167,8 @@ fn raw_bytes_with_an_address_that_cannot_be_are_damaged() {
 
 #[test]
 fn no_invitation_shows_its_secret_and_no_two_share_one() {
-    let mut dice = SeededDice::new(2);
-    let mut psk = || Invitation::new([5; 32], vec![], EXPIRES, &mut dice).unwrap().psk();
+    let mut rng = SeededRng::new(2);
+    let mut psk = || Invitation::new([5; 32], vec![], EXPIRES, &mut rng).unwrap().psk();
     assert_ne!(psk().expose(), psk().expose());
     assert_eq!(format!("{:?}", invitation(vec![])), "Invitation(..)");
 }

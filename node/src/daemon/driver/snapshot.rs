@@ -31,7 +31,7 @@ impl Running {
             Ok(Ok(_)) | Err(_) => return Ok(Err(NodeRefusal::Internal { what: "nothing was counted".into() }.into())),
         };
         let Some(machine) = &mut self.machine else { return Ok(Err(Refusal::Locked {}.into())) };
-        let Driver { store, clock, dice, .. } = &mut self.driver;
+        let Driver { store, clock, rng, .. } = &mut self.driver;
         let about = About {
             at: clock.now().wall,
             node: settings.node.clone(),
@@ -42,7 +42,7 @@ impl Running {
             records: counts.records,
             peers: counts.peers_paired,
         };
-        match backup::make(file, about, &**store, machine.vault(), &mut **dice) {
+        match backup::make(file, about, &**store, machine.vault(), &mut **rng) {
             Ok(made) => Ok(Ok(made)),
             Err(MakeError::Store(fault)) => Err(Ended::Store(fault)),
             Err(MakeError::File(error)) => Ok(Err(backup::no_file(self.driver.vault_file.home(), &error))),

@@ -19,8 +19,8 @@ use super::*;
 use crate::{
     daemon::{
         bridge::Listening,
-        dice,
         rig::{self, LATEST, Script, opener, row_key},
+        rng,
         room::Space,
     },
     network::{self, Errand, Exchange, Link, NetworkCommand},
@@ -129,7 +129,7 @@ impl Rig {
             network,
             ring: Arc::clone(&ring),
             clock: Clock::start(),
-            dice: Box::new(dice()),
+            rng: Box::new(rng()),
             vault_file: Arc::clone(&vault_file),
             room: Room::new(look),
         };
@@ -331,8 +331,8 @@ async fn the_network_does_what_the_engine_wants_of_it() {
         Effect::Publish { topic: 5, bytes: vec![0; 8] },
         Effect::Subscribe { topics: vec![6] },
     ];
-    let open: Opener = Box::new(move |view, now, dice| {
-        let (machine, mut first) = opener(&script)(view, now, dice)?;
+    let open: Opener = Box::new(move |view, now, rng| {
+        let (machine, mut first) = opener(&script)(view, now, rng)?;
         first.effects = wanted;
         Ok((machine, first))
     });

@@ -90,8 +90,8 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
     let client = session.client.having_read_a_file(matches!(new_source, Some(Source::File(_))));
     let answer = match (client.post(&Url::new("/v1/passphrase"), request).await, &phrase) {
         (Err(ClientError::NotRunning), Some(phrase)) => {
-            let mut dice = daemon::dice();
-            daemon::set_by_phrase(&session.home, phrase.clone(), new.as_ref(), &mut dice)?;
+            let mut rng = daemon::rng();
+            daemon::set_by_phrase(&session.home, phrase.clone(), new.as_ref(), &mut rng)?;
             json!({ "protection": if args.no_passphrase { "none" } else { "passphrase" } })
         }
         (outcome, _) => outcome.map_err(|error| session.explain(error))?,

@@ -196,9 +196,9 @@ fn ten_thousand_rows_are_counted_in_pages() {
 }
 
 /// A row of digits that looks random and is the same each time.
-struct Dice(u64);
+struct TestRng(u64);
 
-impl Dice {
+impl TestRng {
     fn below(&mut self, limit: usize) -> usize {
         self.0 ^= self.0 << 13;
         self.0 ^= self.0 >> 7;
@@ -210,18 +210,18 @@ impl Dice {
 #[test]
 fn any_history_reads_like_a_sorted_map() {
     each_engine(|subject| {
-        let mut dice = Dice(0x2545_F491_4F6C_DD1D);
+        let mut rng = TestRng(0x2545_F491_4F6C_DD1D);
         let mut model: BTreeMap<Vec<u8>, Vec<u8>> = BTreeMap::new();
         for step in 0..400 {
             let mut batch = Batch::new();
-            for _ in 0..=dice.below(12) {
-                let key: Vec<u8> = (0..=dice.below(3)).map(|_| [0, 1, 0xFD, 0xFF][dice.below(4)]).collect();
-                if dice.below(3) == 0 {
+            for _ in 0..=rng.below(12) {
+                let key: Vec<u8> = (0..=rng.below(3)).map(|_| [0, 1, 0xFD, 0xFF][rng.below(4)]).collect();
+                if rng.below(3) == 0 {
                     model.remove(&key);
                     batch.delete(key);
                 } else {
-                    let length = LENGTHS_BYTES[dice.below(8)];
-                    let value = value(dice.below(256) as u8, length);
+                    let length = LENGTHS_BYTES[rng.below(8)];
+                    let value = value(rng.below(256) as u8, length);
                     model.insert(key.clone(), value.clone());
                     batch.put(key, value);
                 }
@@ -231,9 +231,9 @@ fn any_history_reads_like_a_sorted_map() {
                 subject.reopen();
                 subject.store().check().unwrap();
             }
-            let prefix: Vec<u8> = (0..dice.below(2)).map(|_| [0, 1, 0xFD, 0xFF][dice.below(4)]).collect();
-            let after: Vec<u8> = (0..dice.below(4)).map(|_| [0, 1, 0xFD, 0xFF][dice.below(4)]).collect();
-            let limit = dice.below(30);
+            let prefix: Vec<u8> = (0..rng.below(2)).map(|_| [0, 1, 0xFD, 0xFF][rng.below(4)]).collect();
+            let after: Vec<u8> = (0..rng.below(4)).map(|_| [0, 1, 0xFD, 0xFF][rng.below(4)]).collect();
+            let limit = rng.below(30);
             let rows = subject.store().scan(&prefix, Some(&after), limit).unwrap();
             let expected = model.iter().filter(|(key, _)| key.starts_with(&prefix) && **key > after).take(limit);
             assert!(rows.iter().map(|(key, value)| (key, value)).eq(expected), "step {step}");

@@ -188,7 +188,7 @@ impl Live {
             grant.reads.served += 1;
             grant.save(tx);
             let mut nonce = [0; 16];
-            tx.dice.fill_bytes(&mut nonce);
+            tx.rng.fill_bytes(&mut nonce);
             log::append_with(
                 tx,
                 &relationship,

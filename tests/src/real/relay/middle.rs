@@ -30,7 +30,7 @@ use tokio::{
 };
 
 use super::{
-    super::{Findings, dice::Dice},
+    super::{Findings, rng::TestRng},
     change::changed,
 };
 
@@ -84,15 +84,15 @@ impl Seen {
     }
 
     /// One of them, and another of the same channel.
-    fn two(&self, dice: &mut Dice, of: Option<Channel>) -> Option<(Channel, Vec<u8>, Vec<u8>)> {
+    fn two(&self, rng: &mut TestRng, of: Option<Channel>) -> Option<(Channel, Vec<u8>, Vec<u8>)> {
         let frames = self.frames.lock().unwrap_or_else(PoisonError::into_inner);
         let all = &frames.all;
         for _ in 0..64 {
             if all.is_empty() {
                 break;
             }
-            let (channel, bytes) = &all[dice.index(all.len())];
-            let (other_channel, other) = &all[dice.index(all.len())];
+            let (channel, bytes) = &all[rng.index(all.len())];
+            let (other_channel, other) = &all[rng.index(all.len())];
             if of.is_none_or(|of| of == *channel) && other_channel == channel {
                 return Some((*channel, bytes.clone(), other.clone()));
             }
@@ -147,7 +147,7 @@ impl Middle {
     ///
     /// # Errors
     /// Why it can't listen.
-    pub async fn begin(listen: &[String], dial: &str, seen: &Arc<Seen>, dice: Dice) -> Result<Self, String> {
+    pub async fn begin(listen: &[String], dial: &str, seen: &Arc<Seen>, rng: TestRng) -> Result<Self, String> {
         let (told, events) = mpsc::channel(512);
         let config = NetworkConfig {
             listen: listen.to_vec(),
@@ -162,7 +162,7 @@ impl Middle {
             network,
             dial,
             seen: Arc::clone(seen),
-            dice,
+            rng,
             other: HashMap::new(),
             waiting: HashMap::new(),
             asked: HashMap::new(),
@@ -201,7 +201,7 @@ struct Between {
     network: mpsc::Sender<NetworkCommand>,
     dial: String,
     seen: Arc<Seen>,
-    dice: Dice,
+    rng: TestRng,
     /// The other half of each link.
     other: HashMap<Link, Link>,
     /// Links that wait for one to the node, and what they said meanwhile.
@@ -301,20 +301,20 @@ impl Between {
 
     /// What is passed on in place of a frame. Three of four are let through, so that there is a session to disturb.
     fn made_of(&mut self, channel: Channel, bytes: Vec<u8>) -> Vec<(What, Vec<u8>)> {
-        if !self.seen.changes.load(Relaxed) || !self.dice.one_in(4) {
+        if !self.seen.changes.load(Relaxed) || !self.rng.one_in(4) {
             return vec![(What::Honest, bytes)];
         }
         self.seen.changed.fetch_add(1, Relaxed);
         let twin = What::Twin(self.last);
-        let old = self.seen.two(&mut self.dice, Some(channel)).map(|(_, old, _)| old).filter(|old| *old != bytes);
-        match (self.dice.below(5), old) {
+        let old = self.seen.two(&mut self.rng, Some(channel)).map(|(_, old, _)| old).filter(|old| *old != bytes);
+        match (self.rng.below(5), old) {
             (0, _) => vec![(twin, bytes.clone()), (twin, bytes)],
             (1, Some(old)) => vec![(What::Made, old)],
             (2, Some(old)) => vec![(What::Honest, bytes), (What::Made, old)],
             (3, Some(old)) => vec![(What::Made, old), (What::Honest, bytes)],
             (_, old) => {
                 let other = old.unwrap_or_default();
-                let new = changed(&mut self.dice, bytes.clone(), &other);
+                let new = changed(&mut self.rng, bytes.clone(), &other);
                 vec![(if new == bytes { What::Honest } else { What::Made }, new)]
             }
         }
@@ -334,10 +334,10 @@ impl Between {
             }
         }
         let Some(exchange) = exchange else { return };
-        let bytes = if self.seen.changes.load(Relaxed) && self.dice.one_in(6) {
+        let bytes = if self.seen.changes.load(Relaxed) && self.rng.one_in(6) {
             self.seen.changed.fetch_add(1, Relaxed);
-            let other = self.seen.two(&mut self.dice, Some(channel)).map(|(_, other, _)| other).unwrap_or_default();
-            changed(&mut self.dice, bytes, &other)
+            let other = self.seen.two(&mut self.rng, Some(channel)).map(|(_, other, _)| other).unwrap_or_default();
+            changed(&mut self.rng, bytes, &other)
         } else {
             bytes
         };
@@ -347,14 +347,14 @@ impl Between {
 
 /// Says that many frames again to the nodes, each to any of them, some changed, from new connections under a key of its own, while what
 /// the honest have goes on.
-pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut dice: Dice, count: u64) {
+pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count: u64) {
     let (told, mut events) = mpsc::channel(512);
     let network = network::start(NetworkConfig::default(), told).expect("a network that only dials starts");
     let (mut said, mut last, mut failures) = (0, 0, 0);
     while said < count && failures < 200 {
         last += 1;
         let dial = Errand(last);
-        let addresses = vec![nodes[dice.index(nodes.len())].clone()];
+        let addresses = vec![nodes[rng.index(nodes.len())].clone()];
         let _ = network.send(NetworkCommand::Dial { errand: dial, addresses }).await;
         let link = loop {
             match timeout(DIAL_DEADLINE, events.recv()).await {
@@ -375,12 +375,12 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut dice: Dice, count: u
         let mut open = HashMap::new();
         let mut waiting = 0;
         for _ in 0..AT_ONCE.min(usize::try_from(count - said).unwrap_or(AT_ONCE)) {
-            let Some((channel, bytes, other)) = seen.two(&mut dice, None) else { break };
-            let bytes = match dice.below(4) {
+            let Some((channel, bytes, other)) = seen.two(&mut rng, None) else { break };
+            let bytes = match rng.below(4) {
                 0 => bytes,
                 // The session's id is the one part of a hello that no key stands behind.
-                1 => with_another_session(&mut dice, channel, bytes),
-                _ => changed(&mut dice, bytes, &other),
+                1 => with_another_session(&mut rng, channel, bytes),
+                _ => changed(&mut rng, bytes, &other),
             };
             last += 1;
             open.insert(Errand(last), channel);
@@ -406,10 +406,10 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut dice: Dice, count: u
 }
 
 /// A hello under another session id; anything else as it is.
-fn with_another_session(dice: &mut Dice, channel: Channel, bytes: Vec<u8>) -> Vec<u8> {
+fn with_another_session(rng: &mut TestRng, channel: Channel, bytes: Vec<u8>) -> Vec<u8> {
     match SessionRequest::decode(&bytes) {
         Ok(SessionRequest::Hello { route, generation, noise, .. }) if channel == Channel::Session => {
-            let halves = [dice.next().to_le_bytes(), dice.next().to_le_bytes()].concat();
+            let halves = [rng.next().to_le_bytes(), rng.next().to_le_bytes()].concat();
             let session = SessionId(halves.try_into().expect("two halves of sixteen bytes"));
             SessionRequest::Hello { route, generation, session, noise }.encode()
         }

@@ -22,8 +22,8 @@ use tokio::{
 
 use super::{
     super::{
-        dice::Dice,
         raw::{connect_from, own_address},
+        rng::TestRng,
     },
     change::changed,
 };
@@ -42,7 +42,7 @@ const SAID_MAX: usize = 40;
 pub struct Tapped {
     /// Whether pieces are changed.
     pub changes: AtomicBool,
-    dice: Mutex<Dice>,
+    rng: Mutex<TestRng>,
     kept: Mutex<Vec<Vec<Vec<u8>>>>,
     pub connections: AtomicU64,
     pub passed: AtomicU64,
@@ -55,10 +55,10 @@ pub struct Tapped {
 impl Tapped {
     /// Nothing yet.
     #[must_use]
-    pub fn new(dice: Dice) -> Arc<Self> {
+    pub fn new(rng: TestRng) -> Arc<Self> {
         Arc::new(Self {
             changes: AtomicBool::new(false),
-            dice: Mutex::new(dice),
+            rng: Mutex::new(rng),
             kept: Mutex::default(),
             connections: AtomicU64::new(0),
             passed: AtomicU64::new(0),
@@ -69,8 +69,8 @@ impl Tapped {
         })
     }
 
-    fn dice<T>(&self, throw: impl FnOnce(&mut Dice) -> T) -> T {
-        throw(&mut self.dice.lock().unwrap_or_else(PoisonError::into_inner))
+    fn rng<T>(&self, throw: impl FnOnce(&mut TestRng) -> T) -> T {
+        throw(&mut self.rng.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
     fn begin(&self) -> Option<usize> {
@@ -91,18 +91,14 @@ impl Tapped {
     }
 
     /// A recording, and how many there are.
-    fn recording(&self, dice: &mut Dice) -> Option<Vec<Vec<u8>>> {
+    fn recording(&self, rng: &mut TestRng) -> Option<Vec<Vec<u8>>> {
         let kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
-        if kept.is_empty() { None } else { Some(kept[dice.index(kept.len())].clone()) }
+        if kept.is_empty() { None } else { Some(kept[rng.index(kept.len())].clone()) }
     }
 
     fn old(&self) -> Vec<u8> {
-        let recording = self.dice(|dice| self.recording(dice)).unwrap_or_default();
-        if recording.is_empty() {
-            vec![0; 60]
-        } else {
-            recording[self.dice(|dice| dice.index(recording.len()))].clone()
-        }
+        let recording = self.rng(|rng| self.recording(rng)).unwrap_or_default();
+        if recording.is_empty() { vec![0; 60] } else { recording[self.rng(|rng| rng.index(recording.len()))].clone() }
     }
 }
 
@@ -183,7 +179,7 @@ async fn one_way(
         }
         tapped.passed.fetch_add(1, Relaxed);
         let mut out = piece.to_vec();
-        let (touch, way) = tapped.dice(|dice| (dice.one_in(60), dice.below(6)));
+        let (touch, way) = tapped.rng(|rng| (rng.one_in(60), rng.below(6)));
         if touch && tapped.changes.load(Relaxed) {
             tapped.changed.fetch_add(1, Relaxed);
             match way {
@@ -203,7 +199,7 @@ async fn one_way(
                 }
                 _ => {
                     let old = tapped.old();
-                    out = tapped.dice(|dice| changed(dice, out, &old));
+                    out = tapped.rng(|rng| changed(rng, out, &old));
                 }
             }
         }
@@ -217,16 +213,16 @@ async fn one_way(
 }
 
 /// Says that many pieces again on new connections, each recording from its beginning, most of them changed somewhere.
-pub async fn play(nodes: &[SocketAddr], tapped: &Tapped, mut dice: Dice, count: u64) {
+pub async fn play(nodes: &[SocketAddr], tapped: &Tapped, mut rng: TestRng, count: u64) {
     let (mut said, mut failures) = (0, 0);
     while said < count && failures < 1_000 {
-        let Some(recording) = tapped.recording(&mut dice).filter(|recording| !recording.is_empty()) else {
+        let Some(recording) = tapped.recording(&mut rng).filter(|recording| !recording.is_empty()) else {
             failures += 1;
             continue;
         };
-        let node = nodes[dice.index(nodes.len())];
+        let node = nodes[rng.index(nodes.len())];
         // From addresses without end, each of which a node lets in.
-        let from = own_address(dice.index(1 << 16));
+        let from = own_address(rng.index(1 << 16));
         let Ok(Ok(mut stream)) = timeout(Duration::from_secs(5), connect_from(from, node)).await else {
             failures += 1;
             continue;
@@ -235,16 +231,16 @@ pub async fn play(nodes: &[SocketAddr], tapped: &Tapped, mut dice: Dice, count: 
         tapped.plays.fetch_add(1, Relaxed);
         let mut pieces: Vec<Vec<u8>> = recording.into_iter().take(SAID_MAX).collect();
         // As it was, in another order, or with changes from some piece on.
-        match dice.below(4) {
+        match rng.below(4) {
             0 => {}
             1 if pieces.len() > 2 => {
-                let (one, two) = (dice.index(pieces.len()), dice.index(pieces.len()));
+                let (one, two) = (rng.index(pieces.len()), rng.index(pieces.len()));
                 pieces.swap(one, two);
             }
             _ => {
-                let at = dice.index(pieces.len());
-                let other = pieces[dice.index(pieces.len())].clone();
-                pieces[at] = changed(&mut dice, std::mem::take(&mut pieces[at]), &other);
+                let at = rng.index(pieces.len());
+                let other = pieces[rng.index(pieces.len())].clone();
+                pieces[at] = changed(&mut rng, std::mem::take(&mut pieces[at]), &other);
             }
         }
         let mut answer = [0; 4096];

@@ -1,10 +1,10 @@
-//! Dice that a seed fixes: what was done can be done again. Not for secrets.
+//! A random source that a seed fixes: what was done can be done again. Not for secrets.
 
 /// SplitMix64.
 #[derive(Clone, Debug)]
-pub struct Dice(u64);
+pub struct TestRng(u64);
 
-impl Dice {
+impl TestRng {
     /// From a seed.
     #[must_use]
     pub const fn seeded(seed: u64) -> Self {

@@ -1,4 +1,4 @@
-//! Dice that one seed fixes: block `n` of a stream is SHA-256(seed ‖ stream ‖ n).
+//! A random source that one seed fixes: block `n` of a stream is SHA-256(seed ‖ stream ‖ n).
 //!
 //! Each part of a world draws from a stream of its own, so that one more message on the network does not change which keys a node draws.
 
@@ -9,7 +9,7 @@ use rand_core::{TryCryptoRng, TryRng, utils};
 
 /// One stream of chance.
 #[derive(Clone)]
-pub struct Dice {
+pub struct TestRng {
     key: [u8; 32],
     block: u64,
     left: Vec<u8>,
@@ -17,7 +17,7 @@ pub struct Dice {
     kept: Option<Vec<Vec<u8>>>,
 }
 
-impl Dice {
+impl TestRng {
     /// The stream of this name under a seed.
     #[must_use]
     pub fn stream(seed: u64, name: &str) -> Self {
@@ -52,7 +52,7 @@ impl Dice {
         self.kept.get_or_insert_with(Vec::new);
     }
 
-    /// What it gave since [`Dice::keep_draws`], draw by draw.
+    /// What it gave since [`TestRng::keep_draws`], draw by draw.
     #[must_use]
     pub fn draws(&self) -> &[Vec<u8>] {
         self.kept.as_deref().unwrap_or_default()
@@ -69,7 +69,7 @@ impl Dice {
     }
 }
 
-impl TryRng for Dice {
+impl TryRng for TestRng {
     type Error = Infallible;
 
     fn try_next_u32(&mut self) -> Result<u32, Infallible> {
@@ -89,7 +89,7 @@ impl TryRng for Dice {
     }
 }
 
-impl TryCryptoRng for Dice {}
+impl TryCryptoRng for TestRng {}
 
 #[cfg(test)]
 mod tests {
@@ -97,7 +97,7 @@ mod tests {
 
     #[test]
     fn a_stream_is_fixed_by_its_seed_and_name() {
-        let draw = |seed, name| Dice::stream(seed, name).below(u64::MAX);
+        let draw = |seed, name| TestRng::stream(seed, name).below(u64::MAX);
         assert_eq!(draw(7, "network"), draw(7, "network"));
         assert_ne!(draw(7, "network"), draw(8, "network"));
         assert_ne!(draw(7, "network"), draw(7, "disk"));
@@ -105,8 +105,8 @@ mod tests {
 
     #[test]
     fn what_never_happens_does_not_and_what_always_happens_does() {
-        let mut dice = Dice::stream(1, "test");
-        assert!((0..1_000).all(|_| !dice.happens(0) && dice.happens(1_000_000)));
-        assert!((0..1_000).all(|_| (3..=5).contains(&dice.between(3, 5))));
+        let mut rng = TestRng::stream(1, "test");
+        assert!((0..1_000).all(|_| !rng.happens(0) && rng.happens(1_000_000)));
+        assert!((0..1_000).all(|_| (3..=5).contains(&rng.between(3, 5))));
     }
 }

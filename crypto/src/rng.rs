@@ -1,4 +1,4 @@
-//! Dice for tests: a stream that one seed fixes, bytes given beforehand, and a generator that is stuck.
+//! Random sources for tests: a stream that one seed fixes, bytes given beforehand, and a generator that is stuck.
 
 use std::convert::Infallible;
 
@@ -7,18 +7,18 @@ use rand_core::{TryCryptoRng, TryRng, utils};
 use crate::key::sha256;
 
 /// Block n is SHA256(seed ‖ n).
-pub(crate) struct SeededDice {
+pub(crate) struct SeededRng {
     seed: u64,
     block: u64,
 }
 
-impl SeededDice {
-    pub(crate) fn new(seed: u64) -> SeededDice {
-        SeededDice { seed, block: 0 }
+impl SeededRng {
+    pub(crate) fn new(seed: u64) -> SeededRng {
+        SeededRng { seed, block: 0 }
     }
 }
 
-impl TryRng for SeededDice {
+impl TryRng for SeededRng {
     type Error = Infallible;
 
     fn try_next_u32(&mut self) -> Result<u32, Infallible> {
@@ -39,12 +39,12 @@ impl TryRng for SeededDice {
     }
 }
 
-impl TryCryptoRng for SeededDice {}
+impl TryCryptoRng for SeededRng {}
 
 /// Hands out the bytes that it was given, in order.
-pub(crate) struct GivenDice(pub(crate) Vec<u8>);
+pub(crate) struct GivenRng(pub(crate) Vec<u8>);
 
-impl TryRng for GivenDice {
+impl TryRng for GivenRng {
     type Error = Infallible;
 
     fn try_next_u32(&mut self) -> Result<u32, Infallible> {
@@ -62,12 +62,12 @@ impl TryRng for GivenDice {
     }
 }
 
-impl TryCryptoRng for GivenDice {}
+impl TryCryptoRng for GivenRng {}
 
 /// A generator that broke, or a machine woken again and again from one snapshot.
-pub(crate) struct StuckDice;
+pub(crate) struct StuckRng;
 
-impl TryRng for StuckDice {
+impl TryRng for StuckRng {
     type Error = Infallible;
 
     fn try_next_u32(&mut self) -> Result<u32, Infallible> {
@@ -84,4 +84,4 @@ impl TryRng for StuckDice {
     }
 }
 
-impl TryCryptoRng for StuckDice {}
+impl TryCryptoRng for StuckRng {}
