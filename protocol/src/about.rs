@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     codec::Coded,
-    command::PeerState,
+    command::{PeerState, Whose},
     id::RelationshipId,
-    path::{FieldPath, RecordPath, Selector},
+    path::{FieldPath, RecordPath},
     petname::{EVERYBODY, NOBODY},
     refusal::Refusal,
     relationship::Relationship,
@@ -19,28 +19,6 @@ use crate::{
     time::Timestamp,
     tx::{Stop, Tx},
 };
-
-/// Whom a record is about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Whose {
-    /// The person whose home this is.
-    Ours,
-    Nobody,
-    Everybody,
-    Peer(RelationshipId),
-}
-
-impl Whose {
-    /// Whether a peer may have the record under this selector.
-    #[must_use]
-    pub fn goes_to(self, peer: RelationshipId, selector: &Selector) -> bool {
-        match self {
-            Self::Ours | Self::Everybody => true,
-            Self::Nobody => matches!(selector, Selector::Field(_)),
-            Self::Peer(about) => about == peer,
-        }
-    }
-}
 
 /// Whom a company's record is about; a record about nobody has no row. None: everybody.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]

@@ -1,11 +1,9 @@
 //! A person's own assistant: a peer whose engine runs inside the person's node.
 //!
 //! To the person's engine it is a relationship like any other, with one row more that says so. What a peer calls itself never makes it an
-//! assistant. [`Host`] runs the engines side by side; this file has the rows and the limits on what an assistant is lent.
+//! assistant. [`crate::host::Host`] runs the engines side by side; this file has the rows and the limits on what an assistant is lent.
 
-mod host;
-
-pub use self::host::Host;
+pub use crate::{command::AgentCommand, id::AgentId};
 
 use std::time::Duration;
 
@@ -17,11 +15,10 @@ use crate::{
     ask::Ask,
     case::Case,
     codec::Coded,
-    command::{AskView, Command, Mode, NodeKind, PeerState},
-    grant::Grant,
-    id::{RelationshipId, id},
+    command::{AskView, Mode, NodeKind, PeerState},
+    grant::{Grant, Terms},
+    id::RelationshipId,
     job::Job,
-    lending::Terms,
     limits::{AGENT_LOAN, AGENT_LOAN_MAX, AGENTS_MAX},
     path::Selector,
     petname::{free_petname, is_own_name},
@@ -38,36 +35,23 @@ use crate::{
 /// What an assistant's engine calls the person. Their own name is not lent.
 pub const PERSON: &str = "person";
 
-id!(
-    /// One assistant. It follows from the name, so that a client finds its socket without reading the home.
-    AgentId, "agent-");
-
 impl AgentId {
     /// The id of the assistant that was added under this name.
     #[must_use]
     pub fn of(name: &str) -> Self {
         let hash = allod_crypto::sha256(&[b"allod/agent/1", name.nfc().collect::<String>().as_bytes()]);
-        Self(std::array::from_fn(|place| hash[place]))
+        Self::from_bytes(std::array::from_fn(|place| hash[place]))
     }
 
     /// The assistants of a store. This needs no keys, so a locked node knows them too.
     pub fn all(view: &dyn View) -> Result<Vec<Self>, StoreFault> {
         let rows = view.scan(Key::table(Table::Agents).as_bytes(), None, AGENTS_MAX)?;
-        Ok(rows.into_iter().map(|(key, _)| Self(Key::from_stored(key).last_id())).collect())
+        Ok(rows.into_iter().map(|(key, _)| Self::from_bytes(Key::from_stored(key).last_id())).collect())
     }
 
-    fn key(self, table: Table) -> Key {
-        Key::table(table).and(&self.0)
+    pub(crate) fn key(self, table: Table) -> Key {
+        Key::table(table).and(self.as_bytes())
     }
-}
-
-/// What only a [`Host`] can do.
-#[derive(Debug)]
-pub enum AgentCommand {
-    /// Makes an engine for an assistant and pairs it with the person's.
-    Add { name: String, company: Option<String> },
-    /// A command for that assistant's engine.
-    As(AgentId, Box<Command>),
 }
 
 /// An assistant's row.
@@ -79,13 +63,13 @@ pub struct Agent {
     pub company: Option<String>,
     pub relationship: RelationshipId,
     /// What the keys of its own rows begin with. It is random, so a later assistant of the same name inherits nothing.
-    space: [u8; 16],
+    pub(crate) space: [u8; 16],
 }
 
 impl Coded for Agent {}
 
 impl Agent {
-    fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+    pub(crate) fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
         Ok(tx.scan(&Key::table(Table::Agents), None, AGENTS_MAX)?.into_iter().map(|(_, row)| row).collect())
     }
 
@@ -98,7 +82,7 @@ impl Agent {
 
 /// The vault of an assistant's engine, as a row that the person's vault seals.
 #[derive(Serialize, Deserialize)]
-struct VaultRow(#[serde(with = "serde_bytes")] Vec<u8>);
+pub(crate) struct VaultRow(#[serde(with = "serde_bytes")] pub(crate) Vec<u8>);
 
 impl Coded for VaultRow {}
 
@@ -188,9 +172,9 @@ impl Task for Borrowed {
     }
 }
 
-/// The changes that a [`Host`] makes to the person's rows.
+/// The changes that a [`crate::host::Host`] makes to the person's rows.
 #[derive(Debug)]
-enum Change {
+pub(crate) enum Change {
     /// Checks that there is room for an assistant of this name. One that was removed gives its name up.
     MakeRoom(String),
     Add(Agent),
@@ -208,12 +192,12 @@ impl Task for Change {
             // Old bytes of the store hold the former vault, so the key that sealed it has to go too.
             Self::Vault(id, vault) => {
                 tx.put(&id.key(Table::AgentVaults), &vault);
-                Job::reseal(tx, id.0[0])?;
+                Job::reseal(tx, id.as_bytes()[0])?;
             }
             Self::Remove(id) => {
                 tx.delete(&id.key(Table::Agents));
                 tx.delete(&id.key(Table::AgentVaults));
-                Job::reseal(tx, id.0[0])?;
+                Job::reseal(tx, id.as_bytes()[0])?;
             }
         }
         Ok(())

@@ -5,6 +5,7 @@ mod peers;
 mod records;
 
 pub use self::{grants::*, peers::*, records::*};
+pub use crate::wire::body::{Mode, NodeKind};
 
 use std::any::Any;
 

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     case::{Case, Shelf},
+    clauses::sets,
     codec::Coded,
     command::{AskDirection, AskState, AskView, Direction, Happening, Lending, Mode, PeerState},
     grant::{Grant, check_terms},
@@ -19,7 +20,6 @@ use crate::{
     said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
     store::StoreFault,
     table::{Key, Table},
-    terms::sets,
     time::Timestamp,
     tx::{Note, Stop, Tx},
     wire::{

@@ -9,7 +9,7 @@ pub use crate::answer::*;
 use std::time::Duration;
 
 use crate::{
-    id::InvitationId,
+    id::{AgentId, InvitationId},
     path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
     purpose::Purpose,
     task::AnyTask,
@@ -152,7 +152,7 @@ pub struct LogQuery {
 #[derive(Debug)]
 pub enum Command {
     Task(Box<dyn AnyTask>),
-    Agent(crate::agent::AgentCommand),
+    Agent(AgentCommand),
     Status,
     // Records.
     /// Writes fields, and says whom records are about: a peer's name, `everybody` or `nobody`. All of it or nothing.
@@ -326,6 +326,15 @@ pub enum Command {
     Verify {
         peer: Option<String>,
     },
+}
+
+/// What only a [`crate::host::Host`] can do.
+#[derive(Debug)]
+pub enum AgentCommand {
+    /// Makes an engine for an assistant and pairs it with the person's.
+    Add { name: String, company: Option<String> },
+    /// A command for that assistant's engine.
+    As(AgentId, Box<Command>),
 }
 
 /// What two people say after comparing.

@@ -5,7 +5,11 @@
 //! at once, whether or not its peer is there, since it lends the versions of the moment of lending. Those versions are noted, so that a
 //! cell that is cut again holds the same value. A record's own versions and exact times never leave: cells carry the grant's counter and the day.
 
-use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
+mod followers;
+
+pub use self::followers::Followers;
+
+use std::collections::{BTreeMap, BTreeSet};
 
 use allod_crypto::SecretKey;
 use serde::{Deserialize, Serialize};
@@ -15,7 +19,7 @@ use crate::{
     case::Case,
     cell::seal_cell,
     codec::Coded,
-    command::Mode,
+    command::{Mode, Removed},
     field_keys::{FieldKeyRow, send_keys},
     flight::{FlightRow, note_flight},
     gift,
@@ -24,12 +28,12 @@ use crate::{
     job::Job,
     limits::{CELLS_PER_ENTRY_MAX, STEP_MAX_BYTES},
     log,
-    path::{FieldName, FieldPath, Kind, RecordPath, Selector},
-    record::{self, Present, Removed},
+    path::{RecordPath, Selector},
+    record::{self, Present},
     relationship::Relationship,
     secret::StoredKey,
     store::StoreFault,
-    table::{Key, Table},
+    table::Key,
     time::Timestamp,
     tx::{Stop, Tx},
     wire::{
@@ -164,104 +168,6 @@ pub fn withdraw_removed(
         grant.save(tx);
     }
     Ok(withdrawn)
-}
-
-/// Who follows what, as one step sees it: a step that changes many fields looks for the followers of a column once.
-#[derive(Debug)]
-pub struct Followers {
-    /// Nobody follows anything.
-    none: bool,
-    columns: BTreeMap<(Kind, FieldName), Vec<(GrantId, FollowerRow)>>,
-}
-
-impl Followers {
-    /// Those of this step, of which nothing was looked up yet.
-    pub fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
-        let none = tx.scan_raw(&Key::table(Table::Followers), None, 1)?.is_empty();
-        Ok(Self { none, columns: BTreeMap::new() })
-    }
-
-    /// Marks a changed field as due for everyone who follows it and is `concerned`. Returns which grants, of whom.
-    pub fn mark(
-        &mut self,
-        tx: &mut Tx<'_>,
-        path: &FieldPath,
-        gone: Option<u64>,
-        concerned: impl Fn(RelationshipId, &Selector) -> bool,
-    ) -> Result<BTreeSet<(RelationshipId, GrantId)>, StoreFault> {
-        let mut marked = BTreeSet::new();
-        if self.none {
-            return Ok(marked);
-        }
-        let found = self.found(tx, path, concerned)?;
-        for (grant, row) in found {
-            if row.not_after.is_some_and(|end| tx.wall() >= end) {
-                continue;
-            }
-            let record_tag = tx.record_tag(&path.record);
-            tx.put(&Key::due(grant, row.selector, record_tag), &DueRow { record: path.record.clone(), gone });
-            marked.insert((row.relationship, grant));
-            tx.touch(row.relationship);
-        }
-        Ok(marked)
-    }
-
-    /// Which of those who are `concerned` would be told if a field changed.
-    pub fn of_field(
-        &mut self,
-        tx: &Tx<'_>,
-        path: &FieldPath,
-        concerned: impl Fn(RelationshipId, &Selector) -> bool,
-    ) -> Result<BTreeSet<RelationshipId>, StoreFault> {
-        if self.none {
-            return Ok(BTreeSet::new());
-        }
-        let wall = tx.wall();
-        let found = self.found(tx, path, concerned)?;
-        let live = found.iter().filter(|(_, row)| row.not_after.is_none_or(|end| wall < end));
-        Ok(live.map(|(_, row)| row.relationship).collect())
-    }
-
-    /// Those who are concerned of all to whom a field is lent, by its own name or with its column.
-    fn found(
-        &mut self,
-        tx: &Tx<'_>,
-        path: &FieldPath,
-        concerned: impl Fn(RelationshipId, &Selector) -> bool,
-    ) -> Result<Vec<(GrantId, FollowerRow)>, StoreFault> {
-        let literal = Selector::Field(path.clone());
-        let column = Selector::Column { kind: path.record.kind.clone(), field: path.field.clone() };
-        let mut found = followers(tx, &literal)?;
-        found.retain(|(_, row)| concerned(row.relationship, &literal));
-        let of_column = self.of_column(tx, path)?.iter();
-        let is_gift = gift::is_given(&path.record);
-        for (id, row) in of_column.filter(|(_, row)| concerned(row.relationship, &column)) {
-            if is_gift
-                && let Some(grant) = Grant::find(tx, row.relationship, *id)?
-                && gift::is_withheld(tx, &grant, &column, &path.record)?
-            {
-                continue;
-            }
-            found.push((*id, *row));
-        }
-        Ok(found)
-    }
-
-    fn of_column(&mut self, tx: &Tx<'_>, path: &FieldPath) -> Result<&[(GrantId, FollowerRow)], StoreFault> {
-        let column = (path.record.kind.clone(), path.field.clone());
-        match self.columns.entry(column) {
-            Entry::Occupied(known) => Ok(known.into_mut()),
-            Entry::Vacant(unknown) => {
-                let (kind, field) = unknown.key().clone();
-                Ok(unknown.insert(followers(tx, &Selector::Column { kind, field })?))
-            }
-        }
-    }
-}
-
-fn followers(tx: &Tx<'_>, selector: &Selector) -> Result<Vec<(GrantId, FollowerRow)>, StoreFault> {
-    let rows = tx.scan::<FollowerRow>(&Key::followers_of(tx.selector_tag(selector)), None, usize::MAX)?;
-    Ok(rows.into_iter().map(|(key, row)| (GrantId::from_bytes(key.sixteen(16)), row)).collect())
 }
 
 /// Whether a grant has anything to hand over.

@@ -8,6 +8,7 @@ use std::time::Duration;
 use allod_crypto::{Role, SigningIdentity};
 use serde::{Deserialize, Serialize};
 
+pub use crate::answer::{DomainState as State, DomainView as Standing};
 use crate::{
     about,
     codec::Coded,
@@ -218,34 +219,6 @@ pub(crate) fn plan_check(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Sto
 pub(crate) fn erase(tx: &mut Tx<'_>, peer: RelationshipId) {
     tx.delete(&Checks::key(peer));
     tx.delete(&told_key(peer));
-}
-
-/// How far a peer's domain can be believed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
-    /// The first check has not ended.
-    Checking,
-    /// The domain has never answered.
-    Unchecked,
-    Proven,
-    /// It was proven, and has not answered or been asked lately.
-    Stale,
-    /// The domain does not name the key, and never did.
-    NotNamed,
-    /// It was proven. Now the domain does not name the key, or the peer does not show it.
-    Gone,
-}
-
-/// A peer's domain as people see it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Standing {
-    pub domain: String,
-    pub key: [u8; 32],
-    pub state: State,
-    /// When the domain last named the key.
-    pub checked: Option<Timestamp>,
-    /// When this domain took the place of another proven one.
-    pub moved: Option<Timestamp>,
 }
 
 /// Where a peer's domain stands; none if it claims none and never proved one.

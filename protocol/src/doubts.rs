@@ -5,6 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    answer::DoubtView,
     id::LogId,
     limits::FORMER_KEYS_KEPT,
     time::Timestamp,
@@ -33,15 +34,6 @@ pub(crate) struct WaitingOffer {
     pub(crate) backup_at: Timestamp,
     pub(crate) last_offered: Timestamp,
     pub(crate) is_accepted: bool,
-}
-
-/// One doubt as a person is shown it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct DoubtView {
-    /// Its id in the catalogues. Those that begin with `doubt-we-` are the peer's doubts about us.
-    pub id: &'static str,
-    /// The date of the backup, the end of the pause, or when the second node was seen.
-    pub at: Option<Timestamp>,
 }
 
 impl Doubts {

@@ -3,6 +3,7 @@
 use crate::{
     answer::{Happening, Outcome, Ticket},
     id::{Errand, Exchange, Link},
+    wire::session::SessionId,
 };
 
 /// Which of the two request-response protocols.
@@ -23,18 +24,6 @@ pub enum Message {
     Sync { session: SessionRef, errand: Errand },
     /// The same, as the answer to the request with this counter.
     SyncAnswer { session: SessionRef, counter: u64 },
-}
-
-/// The id of a session on the wire, chosen by whoever says hello.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
-pub struct SessionId(pub [u8; 16]);
-
-impl SessionId {
-    /// Its bytes.
-    #[must_use]
-    pub const fn as_bytes(&self) -> &[u8; 16] {
-        &self.0
-    }
 }
 
 /// One live session. Its id counts on its own link only, so that two peers who choose the same id learn nothing of each other.

@@ -15,6 +15,7 @@ mod first_word;
 mod former_homes;
 #[cfg(test)]
 mod hostile;
+mod incoming;
 mod jobs;
 mod links;
 #[cfg(test)]
@@ -40,38 +41,31 @@ use rand_core::CryptoRng;
 
 use crate::{
     backlog::Backlog,
-    codec::Coded,
     command::{Command, NodeKind, PeerState, Ticket},
     dialler::{Dialler, TURNS_MAX},
-    effect::{Channel, Effect, Message, SessionRef},
+    effect::{Channel, Effect, Message},
     engine::blame::Blame,
     event::Event,
     happening,
     hints::Hints,
-    id::{Errand, Exchange, Link, RelationshipId},
+    id::{Errand, Link, RelationshipId},
     job::{Job, ResealStage},
-    pairing::{PairingWork, Pairings, erase_unconfirmed},
+    pairing::{Pairings, erase_unconfirmed},
     promise,
     reading::ReadCache,
     reassign, rekey,
     relationship::{PeerRef, Relationship},
-    restore,
     session::Sessions,
     store::{Batch, StoreFault, View},
     table::{Key, Table},
     time::{Now, Timestamp},
     tx::{Stop, Tx},
     usage::{self, Uses},
-    wire::{
-        hint::MAILBOXES,
-        pair::{PairAnswer, PairRequest},
-        session::{SessionAnswer, SessionRequest},
-    },
+    wire::hint::MAILBOXES,
 };
 use first_word::FirstWord;
 use former_homes::Probes;
 use links::{is_over, wants_contact};
-use resuming::Asking;
 use sync::Heard;
 use waits::Waits;
 
@@ -457,130 +451,6 @@ impl Live {
             None => {
                 self.dialler.hurry(id, tx.now.running);
                 self.dial(tx)?;
-            }
-        }
-        Ok(())
-    }
-
-    fn pair_request(&mut self, tx: &mut Tx<'_>, link: Link, exchange: Exchange, bytes: &[u8]) -> Result<(), Stop> {
-        let Ok(request) = PairRequest::decode(bytes) else {
-            tx.effect(Effect::Refuse { exchange });
-            return Ok(());
-        };
-        let profile = self.first_profile(tx);
-        match self.pairings.request(tx, link, request, &profile)? {
-            PairingWork::Answer(answer) => {
-                tx.effect(Effect::Answer { exchange, message: Message::Bytes(answer.encode()) });
-            }
-            _ => tx.effect(Effect::Refuse { exchange }),
-        }
-        self.next_pairing = Some(tx.now.running);
-        Ok(())
-    }
-
-    fn pairing_work(&mut self, tx: &mut Tx<'_>, id: crate::id::InvitationId, work: PairingWork) {
-        if let PairingWork::Send { link, request } = work {
-            let errand = self.errand();
-            self.pairings.on_errand(errand, id);
-            let message = Message::Bytes(request.encode());
-            tx.effect(Effect::Send { errand, link, channel: Channel::Pair, message });
-        }
-        self.next_pairing = Some(tx.now.running);
-    }
-
-    fn answered(&mut self, tx: &mut Tx<'_>, errand: Errand, bytes: &[u8]) -> Result<(), Stop> {
-        if self.said_its_last(tx, errand) {
-            return Ok(());
-        }
-        if let Some(id) = self.pairings.take_errand(errand) {
-            let answer = PairAnswer::decode(bytes).unwrap_or(PairAnswer::Failed);
-            let profile = self.first_profile(tx);
-            let work = self.pairings.answered(tx, id, answer, &profile)?;
-            self.pairing_work(tx, id, work);
-            return Ok(());
-        }
-        if let Some(hello) = self.sessions.take_hello(errand) {
-            let (id, link) = (hello.relationship(), hello.link());
-            let welcomed = match SessionAnswer::decode(bytes) {
-                Ok(SessionAnswer::Welcome { noise }) => self.sessions.welcomed(hello, &noise, tx.now.running).ok(),
-                _ => None,
-            };
-            match welcomed {
-                Some(session) => self.proved(tx, session)?,
-                None => self.not_welcome(tx, id, link)?,
-            }
-            return Ok(());
-        }
-        if let Some((session, counter)) = self.sessions.take_request(errand) {
-            match SessionAnswer::decode(bytes) {
-                Ok(SessionAnswer::Sealed { sealed }) => match self.sessions.open_answer(session, counter, &sealed) {
-                    Ok(said) => {
-                        self.said(tx, session, said, Asking::Us)?;
-                        self.note_rival(tx, session, counter)?;
-                        self.part(tx, session)?;
-                    }
-                    Err(_) => self.drop_session(tx, session),
-                },
-                Ok(SessionAnswer::Unknown | SessionAnswer::Welcome { .. }) | Err(_) => self.drop_session(tx, session),
-            }
-        }
-        Ok(())
-    }
-
-    fn failed(&mut self, tx: &mut Tx<'_>, errand: Errand) -> Result<(), Stop> {
-        if self.said_its_last(tx, errand) {
-            return Ok(());
-        }
-        if let Some(id) = self.pairings.take_errand(errand) {
-            self.pairings.unanswered(tx, id);
-        } else if let Some(hello) = self.sessions.take_hello(errand) {
-            self.not_welcome(tx, hello.relationship(), hello.link())?;
-        } else if let Some((session, _)) = self.sessions.take_request(errand) {
-            self.drop_session(tx, session);
-        }
-        Ok(())
-    }
-
-    fn session_request(&mut self, tx: &mut Tx<'_>, link: Link, exchange: Exchange, bytes: &[u8]) -> Result<(), Stop> {
-        let Ok(request) = SessionRequest::decode(bytes) else {
-            tx.effect(Effect::Refuse { exchange });
-            return Ok(());
-        };
-        match request {
-            SessionRequest::Hello { route, generation, session, noise } => {
-                let session = SessionRef { id: session, link };
-                let answer = match Relationship::routed(tx, route)?.filter(|peer| self.may_greet(link, peer.id)) {
-                    Some(peer) => match restore::keys_to_answer(tx, &peer, generation)?
-                        .and_then(|set| self.sessions.answer_hello(tx, &peer, link, session, &set, &noise))
-                    {
-                        None => self.answer_former_home(tx, &peer, session, (route, generation), &noise)?,
-                        answer => answer,
-                    },
-                    None => None,
-                };
-                match answer {
-                    Some(bytes) => tx.effect(Effect::Answer { exchange, message: Message::Bytes(bytes) }),
-                    // An unknown route is answered like a failed handshake.
-                    None => tx.effect(Effect::Refuse { exchange }),
-                }
-            }
-            SessionRequest::Sealed { session, counter, sealed } => {
-                let session = SessionRef { id: session, link };
-                if self.sessions.get_mut(session).is_none() {
-                    let message = Message::Bytes(SessionAnswer::Unknown.encode());
-                    tx.effect(Effect::Answer { exchange, message });
-                    return Ok(());
-                }
-                let said = self.sessions.open_request(session, counter, &sealed)?;
-                self.proved(tx, session)?;
-                self.said(tx, session, said, Asking::Them)?;
-                if self.sessions.get_mut(session).is_none() {
-                    let message = Message::Bytes(SessionAnswer::Unknown.encode());
-                    tx.effect(Effect::Answer { exchange, message });
-                    return Ok(());
-                }
-                self.carried_by_answer(tx, session)?;
-                tx.effect(Effect::Answer { exchange, message: Message::SyncAnswer { session, counter } });
             }
         }
         Ok(())

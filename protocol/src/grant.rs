@@ -100,6 +100,19 @@ pub struct ReadCount {
 
 impl Coded for Grant {}
 
+/// What a new grant is to be.
+#[derive(Clone, Debug)]
+pub struct Terms {
+    pub selectors: Vec<Selector>,
+    pub purpose: Purpose,
+    pub mode: Mode,
+    pub until: Option<Timestamp>,
+    pub lease: Option<Duration>,
+    pub ask: Option<AskId>,
+    /// That of the person's default terms unless given.
+    pub agreement: Option<Hash>,
+}
+
 /// Who follows a selector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FollowerRow {

@@ -111,6 +111,9 @@ id!(
 id!(
     /// A record of a lent column, as the other side sees it.
     Pseudonym, "p-");
+id!(
+    /// One assistant. It follows from the name, so that a client finds its socket without reading the home.
+    AgentId, "agent-");
 
 macro_rules! number {
     ($(#[$doc:meta])* $name:ident) => {

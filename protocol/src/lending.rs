@@ -1,7 +1,5 @@
 //! The lender's acts: making a grant, revoking it, and closing it when its time is over.
 
-use std::time::Duration;
-
 use allod_crypto::SecretKey;
 
 use crate::{
@@ -11,13 +9,12 @@ use crate::{
     delivery,
     field_keys::{FieldKeyRow, destroy_keys, keys_payload},
     flight, gift,
-    grant::{Ended, Grant, Lent, ReadCount, check_terms, forget_end, overlap},
-    id::{AskId, GrantId, RelationshipId},
+    grant::{Ended, Grant, Lent, ReadCount, Terms, check_terms, forget_end, overlap},
+    id::{GrantId, RelationshipId},
     job::Job,
     limits::{LEASE_DEFAULT, READS_PER_HOUR},
     log,
     path::Selector,
-    purpose::Purpose,
     record,
     refusal::Refusal,
     relationship::Relationship,
@@ -29,23 +26,9 @@ use crate::{
     tx::{Stop, Tx},
     wire::{
         body::{Cells, Granted, KeysChanged, Revoked},
-        header::Hash,
         kind::EntryKind,
     },
 };
-
-/// What a new grant is to be.
-#[derive(Clone, Debug)]
-pub struct Terms {
-    pub selectors: Vec<Selector>,
-    pub purpose: Purpose,
-    pub mode: Mode,
-    pub until: Option<Timestamp>,
-    pub lease: Option<Duration>,
-    pub ask: Option<AskId>,
-    /// That of the person's default terms unless given.
-    pub agreement: Option<Hash>,
-}
 
 /// Lends: the grant's rows, its entry with the field keys, and what is due under it. Nothing is handed over here.
 ///

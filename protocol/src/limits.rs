@@ -59,6 +59,8 @@ pub const STATED_SELECTORS_MAX: usize = 16_384;
 pub const STATED_IN_ALL_MAX: usize = 8_192;
 /// Extras on one body. Count.
 pub const EXTRAS_MAX: usize = 32;
+/// Parts of one parcel: some three million values. Count.
+pub const PARTS_MAX: u32 = 16_384;
 /// Kinds in the list of what a node reads: ten times as many as exist. Count.
 pub const SPOKEN_KINDS_MAX: usize = 256;
 /// Entries of one peer that wait for an update. They are acted upon in one step, so they are as many as one message holds. Count.

@@ -1,7 +1,5 @@
 //! Two made-up releases of this program, for tests alone: the first adds a kind and an even extra, the second a case of an enum.
 
-use std::cell::Cell;
-
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -10,13 +8,8 @@ use crate::{
     said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
     store::StoreFault,
     tx::{Stop, Tx},
-    wire::extras::WithinLimits,
+    wire::extras::{WithinLimits, made_up::RELEASE},
 };
-
-thread_local! {
-    /// Which release the nodes of this test run at the moment; 0 is the real one.
-    pub static RELEASE: Cell<u16> = const { Cell::new(0) };
-}
 
 /// The new kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -60,18 +53,4 @@ impl WithinLimits for Greeted {
     fn newest_version() -> u16 {
         RELEASE.get()
     }
-}
-
-/// The new extra, on profiles and grants.
-#[derive(Debug, Serialize, Deserialize)]
-pub struct Condition;
-
-impl WithinLimits for Condition {
-    fn is_within_limits(&self) -> bool {
-        true
-    }
-}
-
-pub fn kinds_with_condition() -> &'static [u16] {
-    if RELEASE.get() == 0 { &[] } else { &[2, 7] }
 }

@@ -34,7 +34,7 @@ use crate::{
     pairing::invitation::{InvitationRow, cancel},
     petname::free_petname,
     refusal::Refusal,
-    relationship::{Relationship, Side, life::NewRelationship},
+    relationship::{NewRelationship, Relationship, Side},
     store::StoreFault,
     table::{Key, Table},
     time::Now,

@@ -14,6 +14,9 @@ use crate::limits::{NAME_MAX_BYTES, RECORD_ID_MAX_BYTES};
 /// The built-in field that holds a record's own id.
 pub const ID_FIELD: &str = "id";
 
+/// The criteria of a concluded field stand beside it, in a field whose name ends like this.
+pub const CONCLUDED: &str = ".concluded";
+
 /// Why a text is not a path.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PathError {
@@ -97,6 +100,11 @@ impl FieldName {
     #[must_use]
     pub fn id() -> Self {
         Self(ID_FIELD.to_owned())
+    }
+
+    /// A name that is known to be valid, such as a literal.
+    pub(crate) fn known(text: &str) -> Self {
+        Self::parse(text).expect("a plain name")
     }
 
     /// Whether this is the built-in field `id`.

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::{
-    about::{RuleRow, Whose, note, rule, whose},
+    about::{RuleRow, note, rule, whose},
     case::Case,
-    command::{Direction, NodeKind, Written},
+    command::{Direction, NodeKind, Whose, Written},
     delivery::{Followers, withdraw_removed},
     grant::Grant,
     id::{GrantId, RelationshipId},

@@ -3,32 +3,29 @@
 //! A record is one row with its present fields; each superseded version is a row of its own; values too long for a row stand apart. A
 //! version number is given once per record, also if the record is removed and made again.
 
-mod brought;
-pub mod import;
+pub(crate) mod brought;
+pub(crate) mod writing;
+
+pub(crate) use self::writing::write;
+pub use self::writing::{remove, set};
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use brought::Brought;
-
 use crate::{
-    about::{self, AmongRow, Whose, is_companys},
+    about::{self, AmongRow, is_companys},
     alike,
     codec::Coded,
-    command::{ExportedRecord, FieldView, Input, Listing, Page, RecordView, SetItem, Written},
+    command::{ExportedRecord, FieldView, Listing, Page, RecordView, Removed, Written},
     id::RelationshipId,
-    limits::FIELDS_PER_RECORD_MAX,
-    path::{FieldName, FieldPath, ID_FIELD, Kind, RecordId, RecordPath},
+    path::{FieldName, FieldPath, Kind, RecordId, RecordPath},
     refusal::Refusal,
     store::StoreFault,
     table::{Key, Table},
     time::Timestamp,
     tx::{Stop, Tx},
-    value::{Type, Value},
+    value::Value,
 };
-
-/// Values whose encoding is longer than this stand in a row of their own, in bytes: a record's row stays small whatever it holds.
-const INLINE_MAX_BYTES: usize = 1_024;
 
 /// An id never changes: one version for as long as the record stands.
 pub const ID_VERSION: u64 = 1;
@@ -62,7 +59,7 @@ enum Kept {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct VersionRow(FieldRow);
+pub(crate) struct VersionRow(pub(crate) FieldRow);
 
 impl Coded for VersionRow {}
 
@@ -95,13 +92,6 @@ pub fn counts(tx: &Tx<'_>) -> Result<Counts, StoreFault> {
     Ok(tx.get(&Key::meta("counts"))?.unwrap_or_default())
 }
 
-fn count(tx: &mut Tx<'_>, change: impl FnOnce(&mut Counts)) -> Result<(), StoreFault> {
-    let mut counts = counts(tx)?;
-    change(&mut counts);
-    tx.put(&Key::meta("counts"), &counts);
-    Ok(())
-}
-
 fn key_of(tx: &Tx<'_>, record: &RecordPath) -> (Key, [u8; 16]) {
     let tag = tx.record_tag(record);
     (Key::record(tx.kind_tag(&record.kind), tag), tag)
@@ -127,226 +117,7 @@ pub(crate) fn last_about_another(tx: &Tx<'_>, record: &RecordPath) -> Result<u64
     Ok(row.map_or(0, |row| row.last_version))
 }
 
-/// Writes fields, all or none.
-///
-/// # Errors
-/// [`Stop::Refused`] for the first that cannot be written.
-pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> Result<Vec<Written>, Stop> {
-    let mut written = Vec::with_capacity(items.len());
-    for item in items {
-        let path = item.path.to_string();
-        if item.path.field.is_id() {
-            return Err(Refusal::IdIsBuiltIn { path }.into());
-        }
-        let present = row_of(tx, &item.path.record)?
-            .and_then(|row| row.fields.into_iter().find(|field| field.name == item.path.field));
-        let value = match &item.input {
-            Input::Typed(value) => value.clone().checked(),
-            Input::Written { text, readings } => {
-                let present_type = match &present {
-                    Some(field) => Some(load(tx, &item.path, field)?.kind_of()),
-                    None => None,
-                };
-                let expected = item.explicit.or(item.schema).or(present_type).unwrap_or(Type::Text);
-                match readings.iter().find(|reading| reading.kind_of() == expected) {
-                    Some(reading) => reading.clone().checked(),
-                    None => Value::parse(expected, text),
-                }
-            }
-        };
-        let value = value.map_err(|error| Refusal::bad_value(&path, &error))?;
-        written.push(write(tx, &item.path, value, SOURCE_TYPED)?);
-    }
-    Ok(written)
-}
-
-/// Counts what came to be.
-fn add(tx: &mut Tx<'_>, added: Counts) -> Result<(), StoreFault> {
-    if added == Counts::default() {
-        return Ok(());
-    }
-    count(tx, |counts| {
-        counts.records += added.records;
-        counts.fields += added.fields;
-    })
-}
-
-pub(crate) fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &str) -> Result<Written, Stop> {
-    let mut writing = Writing::begin(tx, &path.record, Graves::Some)?;
-    let written = writing.write(tx, &path.field, value, source)?;
-    let added = writing.finish(tx);
-    add(tx, added)?;
-    Ok(written)
-}
-
-/// One record under way: its row is read once and written once, however many of its fields change.
-struct Writing<'r> {
-    record: &'r RecordPath,
-    key: Key,
-    tag: [u8; 16],
-    row: RecordRow,
-    is_new: bool,
-    fields_before: usize,
-    changed: bool,
-    /// What imports brought, once that matters.
-    brought: Option<Brought>,
-}
-
-impl<'r> Writing<'r> {
-    fn begin(tx: &Tx<'_>, record: &'r RecordPath, graves: Graves) -> Result<Self, StoreFault> {
-        Self::of(tx, record, row_of(tx, record)?, graves)
-    }
-
-    /// The same, of a record whose row was read.
-    fn of(tx: &Tx<'_>, record: &'r RecordPath, row: Option<RecordRow>, graves: Graves) -> Result<Self, StoreFault> {
-        let (key, tag) = key_of(tx, record);
-        let (row, is_new) = match row {
-            Some(row) => (row, false),
-            None => {
-                let grave: Option<GraveRow> = match graves {
-                    Graves::None => None,
-                    Graves::Some => tx.get(&Key::grave(tag))?,
-                };
-                let row = RecordRow {
-                    kind: record.kind.clone(),
-                    id: record.id.clone(),
-                    last_version: grave.map_or(0, |grave| grave.last_version),
-                    fields: Vec::new(),
-                };
-                (row, true)
-            }
-        };
-        let fields_before = row.fields.len();
-        Ok(Self { record, key, tag, row, is_new, fields_before, changed: false, brought: None })
-    }
-
-    fn place(&self, name: &FieldName) -> Result<usize, usize> {
-        self.row.fields.binary_search_by(|field| field.name.cmp(name))
-    }
-
-    /// Whether the field has this value already.
-    fn holds(&self, tx: &Tx<'_>, name: &FieldName, value: &Value) -> Result<bool, StoreFault> {
-        match self.place(name) {
-            Ok(place) => self.is_at(tx, place, value),
-            Err(_) => Ok(false),
-        }
-    }
-
-    fn is_at(&self, tx: &Tx<'_>, place: usize, value: &Value) -> Result<bool, StoreFault> {
-        let field = &self.row.fields[place];
-        match &field.value {
-            Kept::Here(present) => Ok(present == value),
-            Kept::Apart => Ok(load(tx, &self.record.field(field.name.clone()), field)? == *value),
-        }
-    }
-
-    /// The field's value, if it has one.
-    fn value(&self, tx: &Tx<'_>, name: &FieldName) -> Result<Option<Value>, StoreFault> {
-        let Ok(place) = self.place(name) else { return Ok(None) };
-        load(tx, &self.record.field(name.clone()), &self.row.fields[place]).map(Some)
-    }
-
-    fn write(&mut self, tx: &mut Tx<'_>, name: &FieldName, value: Value, source: &str) -> Result<Written, Stop> {
-        let path = self.record.field(name.clone());
-        if let Ok(place) = self.place(name) {
-            let present = &self.row.fields[place];
-            // The same criteria are new when they are stated for the next customer.
-            let is_restated = name.as_str().ends_with(crate::rights::CONCLUDED)
-                && present.version <= last_about_another(tx, self.record)?;
-            if !is_restated && present.source == source && self.is_at(tx, place, &value)? {
-                return Ok(Written { path, version: present.version, unchanged: true, made_record: false });
-            }
-        }
-        self.note_typed(tx, name, source)?;
-        self.put(tx, name, value, source, tx.wall())
-    }
-
-    /// What a person types over is remembered as what the last import brought; what an import writes is so by itself.
-    fn note_typed(&mut self, tx: &Tx<'_>, name: &FieldName, source: &str) -> Result<(), StoreFault> {
-        if source != SOURCE_TYPED {
-            if let Some(brought) = &mut self.brought {
-                brought.put(tx.field_tag(name), None);
-            }
-            return Ok(());
-        }
-        let Ok(place) = self.place(name) else { return Ok(()) };
-        if self.row.fields[place].source != SOURCE_TYPED
-            && let Some(value) = self.value(tx, name)?
-        {
-            let mut brought = match self.brought.take() {
-                Some(brought) => brought,
-                None => Brought::load(tx, self.tag)?,
-            };
-            brought.note(tx, name, &value);
-            self.brought = Some(brought);
-        }
-        Ok(())
-    }
-
-    fn put(
-        &mut self,
-        tx: &mut Tx<'_>,
-        name: &FieldName,
-        value: Value,
-        source: &str,
-        at: Timestamp,
-    ) -> Result<Written, Stop> {
-        let place = self.place(name);
-        if let Ok(place) = place {
-            let present = &self.row.fields[place];
-            let field_tag = tx.field_tag(name);
-            tx.put(&Key::version(self.tag, field_tag, present.version), &VersionRow(present.clone()));
-        } else if self.row.fields.len() >= FIELDS_PER_RECORD_MAX {
-            let most = u64::try_from(FIELDS_PER_RECORD_MAX).expect("the limit fits 64 bits");
-            return Err(Refusal::TooManyFields { record: self.record.to_string(), most }.into());
-        }
-        self.row.last_version += 1;
-        self.changed = true;
-        let version = self.row.last_version;
-        let value = if value.encoded_bytes() > INLINE_MAX_BYTES {
-            let field_tag = tx.field_tag(name);
-            tx.put(&Key::long_value(self.tag, field_tag, version), &value);
-            Kept::Apart
-        } else {
-            Kept::Here(value)
-        };
-        let field = FieldRow { name: name.clone(), value, version, at, source: source.to_owned() };
-        match place {
-            Ok(place) => self.row.fields[place] = field,
-            Err(place) => self.row.fields.insert(place, field),
-        }
-        let made_record = self.is_new && self.row.fields.len() == 1;
-        Ok(Written { path: self.record.field(name.clone()), version, unchanged: false, made_record })
-    }
-
-    /// Takes a field out of the record. Its versions stay, to be looked at and to be restored, until it is removed.
-    fn retire(&mut self, tx: &mut Tx<'_>, name: &FieldName) -> Result<Option<Removed>, StoreFault> {
-        let Ok(place) = self.place(name) else { return Ok(None) };
-        let field = self.row.fields.remove(place);
-        let version = field.version;
-        let field_tag = tx.field_tag(name);
-        tx.put(&Key::version(self.tag, field_tag, version), &VersionRow(field));
-        count(tx, |counts| counts.fields = counts.fields.saturating_sub(1))?;
-        self.fields_before -= 1;
-        self.changed = true;
-        Ok(Some(Removed { path: self.record.field(name.clone()), version }))
-    }
-
-    /// Writes the row, if anything changed. Returns by how much there is more.
-    fn finish(mut self, tx: &mut Tx<'_>) -> Counts {
-        if let Some(brought) = self.brought.take() {
-            brought.save(tx);
-        }
-        if !self.changed {
-            return Counts::default();
-        }
-        tx.put(&self.key, &self.row);
-        let more = self.row.fields.len() - self.fields_before;
-        Counts { records: u64::from(self.is_new), fields: u64::try_from(more).expect("a record holds few fields") }
-    }
-}
-
-fn load(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> Result<Value, StoreFault> {
+pub(crate) fn load(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> Result<Value, StoreFault> {
     match &field.value {
         Kept::Here(value) => Ok(value.clone()),
         Kept::Apart => {
@@ -601,85 +372,6 @@ pub(crate) fn all_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<Removed>, S
     Ok(all)
 }
 
-/// What somebody has no more: a field with the version that it had.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Removed {
-    pub path: FieldPath,
-    pub version: u64,
-}
-
-/// What is gone of one record, and whom that was about.
-#[derive(Clone, Debug)]
-pub struct Gone {
-    pub record: RecordPath,
-    pub whose: Whose,
-    pub fields: Vec<Removed>,
-}
-
-/// Removes one field, or a whole record where no field is named. The rows go here; the rotation that makes old bytes unreadable follows.
-///
-/// # Errors
-/// [`Refusal::NoRecord`] or [`Refusal::NoField`].
-pub fn remove(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> Result<Vec<Removed>, Stop> {
-    if let Some(row) = row_of(tx, record)? {
-        // A file that is read again does not bring back what a person removed.
-        let mut brought = Brought::load(tx, tx.record_tag(record))?;
-        let gone = row.fields.iter().filter(|one| field.is_none_or(|field| one.name == *field));
-        for one in gone.filter(|one| one.source != SOURCE_TYPED) {
-            brought.note(tx, &one.name, &load(tx, &record.field(one.name.clone()), one)?);
-        }
-        brought.save(tx);
-    }
-    take_out(tx, record, field)
-}
-
-/// The same, and an import may bring it again.
-fn take_out(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> Result<Vec<Removed>, Stop> {
-    let (key, record_tag) = key_of(tx, record);
-    let mut row: RecordRow = tx.get(&key)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?;
-    let removed = |field: &FieldRow| Removed { path: record.field(field.name.clone()), version: field.version };
-    let fields_before = row.fields.len();
-    let (gone, versions, long_values) = match field {
-        Some(name) if name.is_id() => return Err(Refusal::IdIsBuiltIn { path: format!("{record}/{ID_FIELD}") }.into()),
-        Some(name) => {
-            let field_tag = tx.field_tag(name);
-            let versions = Key::versions_of(record_tag, field_tag);
-            let gone = match row.fields.iter().position(|field| field.name == *name) {
-                Some(place) => removed(&row.fields.remove(place)),
-                // An import took it out, and only its past is left.
-                None => {
-                    let past = tx.scan::<VersionRow>(&versions, None, usize::MAX)?.pop();
-                    removed(&past.ok_or_else(|| no_field(&row, &record.field(name.clone())))?.1.0)
-                }
-            };
-            (vec![gone], versions, Key::long_values_of(record_tag, field_tag))
-        }
-        None => {
-            let gone = std::mem::take(&mut row.fields).iter().map(removed).collect();
-            (gone, Key::all_versions_of(record_tag), Key::all_long_values_of(record_tag))
-        }
-    };
-    for prefix in [versions, long_values] {
-        for (key, _) in tx.scan_raw(&prefix, None, usize::MAX)? {
-            tx.delete(&key);
-        }
-    }
-    if row.fields.is_empty() {
-        tx.delete(&key);
-        tx.put(&Key::grave(record_tag), &GraveRow { last_version: row.last_version });
-        about::note(tx, record, Whose::Nobody)?;
-    } else {
-        tx.put(&key, &row);
-    }
-    let records = u64::from(row.fields.is_empty());
-    let fields = u64::try_from(fields_before - row.fields.len()).expect("a record holds few fields");
-    count(tx, |counts| {
-        counts.records = counts.records.saturating_sub(records);
-        counts.fields = counts.fields.saturating_sub(fields);
-    })?;
-    Ok(gone)
-}
-
 /// The record whose row has this key in the store, if there is one.
 pub fn stored_at(tx: &Tx<'_>, key: &[u8]) -> Result<Option<RecordPath>, StoreFault> {
     let Some((front, record)) = key.split_last_chunk() else { return Ok(None) };
@@ -743,11 +435,4 @@ pub(crate) fn covered(
     let missing = || StoreFault::Damaged { detail: "a record about somebody is missing".to_owned() };
     let rows = tags.into_iter().take(limit).map(|tag| tx.get(&Key::record(kind, tag))?.ok_or_else(missing));
     Ok(rows.collect::<Result<_, _>>()?)
-}
-
-/// Whether any record was ever removed: where none was, nobody looks for one that was.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Graves {
-    None,
-    Some,
 }

@@ -3,8 +3,6 @@
 //! `Pending -> Paired -> Closed`, and `Frozen` where the other side showed two histories. Pending grants nothing and is erased when nobody
 //! confirmed in time. Closed is final: meeting again is a new pairing with new keys.
 
-pub mod life;
-
 use allod_crypto::{AgreementIdentity, Role, SigningIdentity, VerifyKey, hmac16};
 use serde::{Deserialize, Serialize};
 
@@ -164,7 +162,68 @@ impl KeySet {
     }
 }
 
+/// What pairing leaves, before there is a row.
+pub struct NewRelationship {
+    pub side: Side,
+    pub petname: String,
+    pub their_profile: Profile,
+    pub tag: Hash,
+    pub my_route: RouteId,
+    pub their_route: RouteId,
+    pub my_log: LogId,
+    pub their_log: LogId,
+    pub signing: SigningIdentity,
+    pub agreement: AgreementIdentity,
+    pub their_verify: [u8; 32],
+    pub their_static: [u8; 32],
+    pub keys: allod_crypto::KeySchedule,
+}
+
 impl Relationship {
+    /// The row of a new pairing, not yet stored.
+    pub(crate) fn pending(tx: &mut Tx<'_>, new: &NewRelationship, pending_until: Timestamp) -> Self {
+        let mut mailbox = [0];
+        tx.rng.fill_bytes(&mut mailbox);
+        Self {
+            id: RelationshipId::random(&mut *tx.rng),
+            side: new.side,
+            state: PeerState::Pending,
+            frozen: None,
+            petname: new.petname.clone(),
+            since: tx.wall(),
+            pending_until,
+            confirmed_here: false,
+            confirmed_there: false,
+            their_profile: new.their_profile.clone(),
+            told_profile: None,
+            mailbox: mailbox[0] % crate::wire::hint::MAILBOXES,
+            tag: new.tag,
+            key_sets: vec![KeySet {
+                generation: 0,
+                my_route: new.my_route,
+                their_route: new.their_route,
+                psk: StoredKey::keep(&new.keys.session_psk),
+            }],
+            speaks: 0,
+            rekey: None,
+            rekeyed_at: tx.wall(),
+            my_log: new.my_log,
+            their_log: new.their_log,
+            signing_seed: StoredKey::from_bytes(&new.signing.to_bytes()),
+            static_seed: StoredKey::from_bytes(&new.agreement.to_bytes()),
+            their_verify: new.their_verify,
+            their_static: new.their_static,
+            rekey_key: StoredKey::keep(&new.keys.rekey_key),
+            hint_key: StoredKey::keep(&new.keys.hint_key),
+            restore_psk: StoredKey::keep(&new.keys.restore_psk),
+            reserved_keys: Some(ReservedKeys::of(&new.keys)),
+            their_domain: None,
+            their_terms: AcceptedTerms::default(),
+            pseudonym_key: StoredKey::keep(&allod_crypto::SecretKey::random(&mut *tx.rng)),
+            doubts: Doubts::default(),
+        }
+    }
+
     /// Our person said that the words are the same, and `profile` is what the other side is told. It may take that and be paired before it
     /// is heard: what it relies on stays for longer than what nobody confirmed.
     pub(crate) fn confirm(&mut self, tx: &mut Tx<'_>, profile: Profile) {
@@ -200,7 +259,7 @@ impl Relationship {
         }
     }
 
-    fn forget_hint_keys(&self, tx: &mut Tx<'_>) {
+    pub(crate) fn forget_hint_keys(&self, tx: &mut Tx<'_>) {
         tx.delete(&Key::hint_key(self.id));
         self.forget_former_hint_key(tx);
     }

@@ -284,8 +284,9 @@ mod tests {
     use super::*;
     use crate::{
         command::Mode,
+        grant::Terms,
         kinds::{self, Body},
-        lending::{Terms, give},
+        lending::give,
         limits::STATED_MAX,
         purpose::Purpose,
         rekey,

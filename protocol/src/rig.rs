@@ -11,7 +11,7 @@ use rand_core::{TryCryptoRng, TryRng, utils};
 use crate::{
     codec::Coded,
     command::{Answer, Command, NodeKind, PeerState, Ticket},
-    effect::{Channel, Effect, Message, SessionId},
+    effect::{Channel, Effect, Message},
     engine::{Engine, Settings, Step},
     event::Event,
     id::{Errand, Exchange, Link, LogId, RelationshipId, RouteId},
@@ -19,14 +19,14 @@ use crate::{
     log,
     refusal::Refusal,
     rekey,
-    relationship::{Relationship, Side, life::NewRelationship},
+    relationship::{NewRelationship, Relationship, Side},
     store::{Batch, Row, StoreFault, View},
     time::{Now, Timestamp},
     tx::Tx,
     wire::{
         body::{Acknowledged, Profile},
         header::{ENTRY_DOMAIN, Header},
-        session::{PROTOCOL, SessionAnswer, SessionRequest, Sync},
+        session::{PROTOCOL, SessionAnswer, SessionId, SessionRequest, Sync},
     },
 };
 

@@ -2,26 +2,20 @@
 //!
 //! The company's node signs a receipt by itself, which starts the month. The company may extend it once by two months. An answer or a
 //! withdrawal is final. All of it also counts in a relationship that is closed or frozen, since people often ask after they have left.
-//! The company's node carries out access, portability, erasure and rectification itself: see [`Fulfil`].
+//! The company's node carries out access, portability, erasure and rectification itself: see [`crate::fulfil`].
 
 mod contents;
 mod entries;
-mod fulfil;
-mod holdings;
-mod outcome;
 pub(crate) mod parcel;
-mod rows;
-mod tasks;
+pub(crate) mod rows;
+pub(crate) mod tasks;
 
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-pub use contents::{AnswerKey, Contents, Item, Place};
-pub use entries::{Answered, Explanation, Requested, Right, Step};
-pub use fulfil::{Correction, Fulfil, Plan, Preview};
-pub use holdings::{COMPANY_LOG, CONCLUDED, FORMER_VALUE, LENT_COPY, names};
-pub use outcome::{Outcome, Tally};
+pub use contents::{COMPANY_LOG, Contents, FORMER_VALUE, Item, LENT_COPY, Place};
+pub use entries::{Answered, Explanation, Requested, Right, Step, names};
 pub use parcel::{Fetch, Parcel, Part, Transfer};
 use rows::Slot;
 pub(crate) use rows::note_restore;
@@ -44,6 +38,10 @@ use crate::{
     tx::{Stop, Tx},
     wire::{extras::Extras, kind::Draft, statement::Open},
 };
+pub use crate::{
+    path::CONCLUDED,
+    wire::extras::{AnswerKey, Outcome, Tally},
+};
 
 /// Requests of one peer that may be open at once.
 pub const OPEN_MAX: usize = 32;
@@ -63,7 +61,7 @@ id!(
 /// One request's row, on either side.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Request {
-    relationship: RelationshipId,
+    pub(crate) relationship: RelationshipId,
     pub shown: RequestId,
     /// Our side asked.
     pub is_ours: bool,
@@ -77,7 +75,7 @@ pub struct Request {
     /// Where a request of ours first stood in our log.
     entry: Option<(LogId, u64)>,
     /// The key that the answer's values are sealed to, while the request is open.
-    answer_key: Option<AnswerKey>,
+    pub(crate) answer_key: Option<AnswerKey>,
     /// What the company's node did; none if the answer is only words.
     pub outcome: Option<Outcome>,
 }
@@ -147,7 +145,7 @@ impl Request {
     }
 
     /// Records a step of either side.
-    fn take(&mut self, tx: &mut Tx<'_>, step: Answered) -> Result<(), StoreFault> {
+    pub(crate) fn take(&mut self, tx: &mut Tx<'_>, step: Answered) -> Result<(), StoreFault> {
         match step.step {
             Step::Received => self.body.received = Some(step.at),
             Step::Extended => (self.body.extended, self.extension) = (true, Some(step)),
@@ -192,7 +190,7 @@ impl Request {
     }
 
     /// A step that needs no explanation.
-    fn step(&self, step: Step, at: Timestamp) -> Answered {
+    pub(crate) fn step(&self, step: Step, at: Timestamp) -> Answered {
         Answered { request: self.body.request, step, at, explanation: Explanation::default() }
     }
 

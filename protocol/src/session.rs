@@ -3,28 +3,29 @@
 //! Nothing here is stored. A session lives as long as its link; each side has one sync request under way at a time, and answers the other's
 //! whenever they come. What is sent is put together after the commit that it depends on ([`Sessions::message`]).
 
+mod handshake;
+
 use std::{collections::BTreeMap, time::Duration};
 
-use allod_crypto::{MessageKind, ReplayWindow, Role, SessionInitiator, SessionKeys, session};
+use allod_crypto::{MessageKind, ReplayWindow, SessionKeys};
 
+use self::handshake::Hello;
 use crate::{
     codec::Coded,
     command::PeerState,
-    effect::{SessionId, SessionRef},
-    id::{Errand, Link, RelationshipId, RouteId},
+    effect::SessionRef,
+    id::{Errand, Link, RelationshipId},
     incarnation::Incarnation,
-    limits::{
-        ENTRIES_PER_SYNC_MAX, HEAD_ASKED_EVERY, LEASE_MAX, MESSAGE_MAX_BYTES, SESSIONS_MAX, USED_REPORTS_AT_ONCE,
-    },
+    limits::{ENTRIES_PER_SYNC_MAX, HEAD_ASKED_EVERY, LEASE_MAX, MESSAGE_MAX_BYTES, USED_REPORTS_AT_ONCE},
     log, promise,
-    relationship::{KeySet, Relationship},
+    relationship::Relationship,
     store::StoreFault,
     time::Timestamp,
     tx::{Misbehaviour, Tx},
     wire::{
         body::Acknowledged,
         doubt::Objection,
-        session::{PROTOCOL, RESTORE_GENERATION, Resumption, SessionAnswer, SessionRequest, Sync},
+        session::{RESTORE_GENERATION, Resumption, SessionAnswer, SessionRequest, Sync},
     },
 };
 
@@ -34,12 +35,6 @@ const SYNC_BUDGET_BYTES: usize = 384 * 1024;
 /// The same for requests before the other side said a word in the session. To its network we may still be a stranger, whose larger frames wait
 /// behind those of all others: with its seals and names such a request stays below 64 KiB.
 const FIRST_BUDGET_BYTES: usize = 48 * 1024;
-
-/// Sessions of one peer that nobody proved yet: two nodes that call each other at once need two.
-const UNPROVED_MAX: usize = 4;
-
-/// Sessions of one peer in all: more than it has links, so that it takes nobody's place but its own.
-const OF_ONE_PEER_MAX: usize = 8;
 
 /// How long a peer that came has its place for sure. Whoever lost its own calls again at once: without this a node with one peer more than it
 /// has room for would change them without end.
@@ -94,15 +89,6 @@ pub struct Session {
     challenged: Option<u64>,
 }
 
-#[derive(Debug)]
-struct Hello {
-    relationship: RelationshipId,
-    link: Link,
-    session: SessionRef,
-    generation: u32,
-    initiator: SessionInitiator,
-}
-
 /// All sessions, and the hellos that wait for an answer.
 #[derive(Debug, Default)]
 pub struct Sessions {
@@ -119,164 +105,7 @@ pub struct Sessions {
     ended: Vec<EndedSession>,
 }
 
-/// `name ‖ route of whoever answers ‖ route of whoever asks ‖ role of whoever asks ‖ generation`.
-fn prologue(answerer: RouteId, asker: RouteId, asker_role: Role, generation: u32) -> Vec<u8> {
-    let mut bytes = PROTOCOL.to_vec();
-    bytes.extend(answerer.as_bytes());
-    bytes.extend(asker.as_bytes());
-    bytes.push(asker_role.byte());
-    bytes.extend(generation.to_le_bytes());
-    bytes
-}
-
 impl Sessions {
-    /// Starts a handshake over a link. Returns the request.
-    pub fn hello(
-        &mut self,
-        tx: &mut Tx<'_>,
-        relationship: &Relationship,
-        keys: &KeySet,
-        link: Link,
-        errand: Errand,
-    ) -> Option<Vec<u8>> {
-        let prologue = prologue(keys.their_route, keys.my_route, relationship.side.role(), keys.generation);
-        let (initiator, noise) = SessionInitiator::start(
-            &relationship.agreement(),
-            &relationship.their_static,
-            &keys.psk.key(),
-            &prologue,
-            &mut *tx.rng,
-        )
-        .ok()?;
-        let mut session = [0; 16];
-        tx.rng.fill_bytes(&mut session);
-        let session = SessionRef { id: SessionId(session), link };
-        let hello = Hello { relationship: relationship.id, link, session, generation: keys.generation, initiator };
-        self.hellos.insert(errand, hello);
-        let request =
-            SessionRequest::Hello { route: keys.their_route, generation: keys.generation, session: session.id, noise };
-        Some(request.encode())
-    }
-
-    /// Whether a handshake with this peer waits for its answer.
-    #[must_use]
-    pub fn is_greeting(&self, relationship: RelationshipId) -> bool {
-        self.hellos.values().any(|hello| hello.relationship == relationship)
-    }
-
-    /// The errand was a hello: whose, and over which link. It is taken out.
-    pub fn take_hello(&mut self, errand: Errand) -> Option<TakenHello> {
-        self.hellos.remove(&errand).map(|hello| TakenHello { hello })
-    }
-
-    /// The answer to a hello: the session lives.
-    ///
-    /// # Errors
-    /// [`Misbehaviour::Forged`] if the other side does not hold the relationship's keys.
-    pub fn welcomed(&mut self, taken: TakenHello, noise: &[u8], running: Duration) -> Result<SessionRef, Misbehaviour> {
-        let Hello { relationship, link, session, generation, initiator } = taken.hello;
-        let (keys, _) = initiator.finish(noise).map_err(|_| Misbehaviour::Forged)?;
-        self.insert(session, (relationship, generation), link, keys, running);
-        Ok(session)
-    }
-
-    /// Answers a hello, if it proves the relationship's keys.
-    pub fn answer_hello(
-        &mut self,
-        tx: &mut Tx<'_>,
-        relationship: &Relationship,
-        link: Link,
-        session: SessionRef,
-        set: &KeySet,
-        noise: &[u8],
-    ) -> Option<Vec<u8>> {
-        let is_known = relationship.state == PeerState::Pending || self.is_live(relationship.id);
-        if self.live.contains_key(&session) || !is_known && !self.has_place(tx.now.running) {
-            return None;
-        }
-        let prologue = prologue(set.my_route, set.their_route, relationship.side.role().other(), set.generation);
-        let (answer, keys) = session::answer(
-            &relationship.agreement(),
-            &relationship.their_static,
-            &set.psk.key(),
-            &prologue,
-            noise,
-            &[],
-            &mut *tx.rng,
-        )
-        .ok()?;
-        self.insert(session, (relationship.id, set.generation), link, keys, tx.now.running);
-        Some(SessionAnswer::Welcome { noise: answer }.encode())
-    }
-
-    /// Whether one more peer can come, if need be in the place of another.
-    fn has_place(&self, running: Duration) -> bool {
-        self.live.len() < SESSIONS_MAX || self.live.values().any(|session| !session.keeps_its_place(running))
-    }
-
-    fn insert(
-        &mut self,
-        id: SessionRef,
-        whose: (RelationshipId, u32),
-        link: Link,
-        keys: SessionKeys,
-        running: Duration,
-    ) {
-        let (relationship, generation) = whose;
-        // Whoever once saw a hello can say it again, under any session id, and never prove it. Of those few are kept, and they go first.
-        let unproved = |(_, session): &(&SessionRef, &Session)| session.relationship == relationship && !session.proved;
-        if self.live.iter().filter(unproved).count() >= UNPROVED_MAX
-            && let Some(oldest) =
-                self.live.iter().filter(unproved).min_by_key(|(_, session)| session.renewed).map(|(id, _)| *id)
-        {
-            self.remove(oldest);
-        }
-        let own = |(_, session): &(&SessionRef, &Session)| session.relationship == relationship;
-        if self.live.iter().filter(own).count() >= OF_ONE_PEER_MAX
-            && let Some(oldest) = self
-                .live
-                .iter()
-                .filter(own)
-                .min_by_key(|(_, session)| (session.proved, session.renewed))
-                .map(|(id, _)| *id)
-        {
-            self.remove(oldest);
-        }
-        if self.live.len() >= SESSIONS_MAX {
-            // Then the one that was renewed longest ago: it is the least used.
-            let use_of = |session: &Session| (session.keeps_its_place(running), session.proved, session.renewed);
-            if let Some(oldest) = self.live.iter().min_by_key(|(_, session)| use_of(session)).map(|(id, _)| *id) {
-                self.remove(oldest);
-            }
-        }
-        let session = Session {
-            relationship,
-            generation,
-            link,
-            keys,
-            counter: 0,
-            window: ReplayWindow::default(),
-            proved: false,
-            under_way: false,
-            wanted: false,
-            have: 0,
-            sent: 0,
-            had: 0,
-            told: false,
-            renew_every: None,
-            lacks_head: false,
-            renewed: running,
-            since: running,
-            resuming: generation == RESTORE_GENERATION,
-            is_doubtful: false,
-            left_entries: false,
-            reports: 0,
-            objection: None,
-            challenged: None,
-        };
-        self.live.insert(id, session);
-    }
-
     /// The other side holds the session's keys: this is the session to use.
     pub fn prove(&mut self, id: SessionRef, have: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else { return false };
@@ -697,26 +526,6 @@ pub struct EndedSession {
     pub link: Link,
     /// The peer, if it was its last: it is not there any more.
     pub gone: Option<RelationshipId>,
-}
-
-/// A hello that was answered, or failed.
-#[derive(Debug)]
-pub struct TakenHello {
-    hello: Hello,
-}
-
-impl TakenHello {
-    /// With whom.
-    #[must_use]
-    pub fn relationship(&self) -> RelationshipId {
-        self.hello.relationship
-    }
-
-    /// Over which link.
-    #[must_use]
-    pub fn link(&self) -> Link {
-        self.hello.link
-    }
 }
 
 impl Session {

@@ -1,14 +1,15 @@
 //! The entries by which nodes of different versions get along: the list of what each reads, and notices.
 
 use crate::{
-    breach, domain, happening,
+    breach,
+    clauses::sets,
+    domain, happening,
     id::GrantId,
     kinds::Body,
     log,
     relationship::Relationship,
     said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
     store::StoreFault,
-    terms::sets,
     tx::{Stop, Tx},
     vocabulary::{self, Vocabulary},
     wire::{

@@ -4,27 +4,23 @@
 //! accepted, grants name the agreement's hash, and every value is sealed with it.
 
 pub mod choice;
-pub mod clauses;
 mod negotiation;
 pub mod receipt;
-pub mod sets;
 mod tasks;
 
 use serde::{Deserialize, Serialize};
-
-pub use negotiation::{DomainSignature, Negotiation, Parties, Party, SIGNED_AS, State, Step, Text, Verb, text_hash};
-pub use tasks::{List, Propose, Reply, Response, Show, View};
 
 use crate::{
     about,
     ask::Ask,
     case::{Case, Shelf},
+    clauses::fits,
     codec::Coded,
-    command::PeerState,
+    command::{NodeKind, PeerState},
     domain,
     grant::{Ended, Grant},
     happening,
-    id::{RelationshipId, id},
+    id::{AskId, RelationshipId, id},
     limits::PROOF_KEPT,
     log,
     refusal::Refusal,
@@ -33,8 +29,13 @@ use crate::{
     store::StoreFault,
     time::Timestamp,
     tx::{Stop, Tx},
-    wire::{body::Closed, header::Hash, kind::EntryKind, statement::Open},
+    wire::{body::Closed, extras::Clause, header::Hash, kind::EntryKind, statement::Open},
 };
+
+pub use negotiation::{DomainSignature, Negotiation, Parties, Party, SIGNED_AS, State, Step, Verb, text_hash};
+pub use tasks::{List, Propose, Reply, Response, Show, View};
+
+pub use crate::clauses::{self, Text, sets};
 
 /// Proposals that one relationship keeps, signed ones included.
 pub const KEPT_MAX: usize = 128;
@@ -123,6 +124,52 @@ impl Proposal {
         let mut texts = sets::accepted(tx)?.into_iter().map(|set| set.clauses).chain(asked.map(|text| text.clauses));
         Ok(texts.any(|text| clauses::are_same(&text, &self.body.first.clauses)))
     }
+}
+
+/// Terms go from a person to a company.
+fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+    if about::is_companys(tx)? {
+        return Err(Refusal::OnlyPeoplePropose {}.into());
+    }
+    if peer.their_profile.kind != NodeKind::Vendor {
+        return Err(Refusal::NotACompany { peer: peer.petname.clone() }.into());
+    }
+    Ok(())
+}
+
+/// A peer with whom something may be signed now.
+fn signer(tx: &Tx<'_>, name: &str) -> Result<Relationship, Stop> {
+    let peer = Relationship::paired(tx, name)?;
+    if peer.gets_values() { Ok(peer) } else { Err(Refusal::PeerPaused { peer: peer.petname }.into()) }
+}
+
+/// Proposes a text, unless the same proposal is still open.
+fn propose(
+    tx: &mut Tx<'_>,
+    peer: &str,
+    clauses: Vec<Clause>,
+    ask: Option<AskId>,
+    until: Option<Timestamp>,
+) -> Result<Proposal, Stop> {
+    let peer = signer(tx, peer)?;
+    check_parties(tx, &peer)?;
+    let all = Proposal::with(tx, peer.id)?;
+    let is_same = |Proposal { body, .. }: &&Proposal| {
+        !body.next_verbs().is_empty() && (body.ask, body.until) == (ask, until) && body.first.clauses == clauses
+    };
+    if let Some(open) = all.iter().find(is_same) {
+        return Ok(open.clone());
+    }
+    if all.len() >= KEPT_MAX {
+        return Err(Refusal::TooManyCases { peer: peer.petname, most: KEPT_MAX as u64, verb: VERB.to_owned() }.into());
+    }
+    let first = sets::salted(tx, clauses);
+    if !fits(&first) {
+        return Err(Refusal::TermsTooLong {}.into());
+    }
+    let mut proposal = Proposal::start(tx, &peer, Negotiation { first, counter: None, ask, until, steps: Vec::new() })?;
+    proposal.take(tx, &peer, Verb::Proffer)?;
+    Ok(proposal)
 }
 
 /// When a relationship was closed: by our own `Closed` entry, or else when we last heard from the peer.

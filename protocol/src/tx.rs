@@ -12,7 +12,7 @@ use allod_crypto::{Domain, Padding, Vault, Zeroizing, hmac16, open, seal_behind}
 use rand_core::CryptoRng;
 
 use crate::{
-    answer::{FieldView, Happening, Outcome, Ticket, Written},
+    answer::{FieldView, Gone, Happening, Outcome, Ticket, Written},
     codec::Coded,
     effect::Effect,
     id::{AskId, RelationshipId},
@@ -114,7 +114,7 @@ pub struct Tx<'a> {
     /// Fields of ours that a peer's entry changed. Their followers are told at the end of the step.
     pub(crate) received: Vec<Written>,
     /// What a task removed of our records. The engine tells their followers and shreds the old bytes.
-    pub(crate) removed: Vec<crate::record::Gone>,
+    pub(crate) removed: Vec<Gone>,
     /// Rows as they stand that were read.
     stood: InClear,
     /// Rows as they were put.

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     case::Case,
     codec::Coded,
-    command::{Direction, UsedView},
+    command::{Direction, Unusual, UsedView},
     grant::Grant,
     happening::tell_of,
     id::{GrantId, LogId, RelationshipId},
@@ -184,14 +184,6 @@ pub(crate) fn answered(
     keep(tx, relationship, log, sequence, Direction::Given, at, vec![(line, note)]);
     tell_of(tx, relationship, "used", Some(grant), &[usize::from(selector)].into(), at);
     Ok(())
-}
-
-/// A month with more than three times the usual use.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Unusual {
-    pub count: u64,
-    /// The median of the earlier months that had any use.
-    pub usual: u64,
 }
 
 /// Judges a month, from the third after the first use on.

@@ -9,16 +9,15 @@ use std::collections::BTreeMap;
 
 pub use self::latest::latest;
 use crate::{
-    about::{self, Whose, rule},
+    about::{self, rule},
     ask::Ask,
     case::Case,
     command::{
-        AskDirection, AskView, Direction, EntryView, FieldView, GrantState, GrantView, Listing, LogQuery, Missing,
-        Page, PeerState, PeerView, Purge, Unconfirmed,
+        AskDirection, AskView, Direction, DoubtView, EntryView, FieldView, GrantState, GrantView, Listing, LogQuery,
+        Missing, Page, PeerState, PeerView, Purge, Unconfirmed, Whose,
     },
     delivery,
     dialler::Dialler,
-    doubts::DoubtView,
     gift,
     grant::{Ended, Grant, hex},
     id::{LogId, RelationshipId},

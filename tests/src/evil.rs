@@ -10,7 +10,7 @@ use allod_protocol::{
     case::Case,
     codec::Coded,
     command::Direction,
-    effect::{Channel, SessionId},
+    effect::Channel,
     grant::Grant,
     id::{Exchange, Link, LogId},
     incarnation::Incarnation,
@@ -25,7 +25,7 @@ use allod_protocol::{
         body::Acknowledged,
         doubt::Objection,
         header::{ENTRY_DOMAIN, Head, Header, SignedHead, WireEntry},
-        session::{Offer, PROTOCOL, Resumption, SessionAnswer, SessionRequest, Sync},
+        session::{Offer, PROTOCOL, Resumption, SessionAnswer, SessionId, SessionRequest, Sync},
     },
 };
 

@@ -1,10 +1,10 @@
 //! Looking into a node's home as it stands, without a command, an event or a draw of its random source.
 
 use allod_protocol::{
-    about::{self, Whose},
+    about,
     ask::Ask,
     case::Case,
-    command::{AskDirection, AskState, Direction, PeerState, PeerView},
+    command::{AskDirection, AskState, Direction, PeerState, PeerView, Whose},
     dialler::Dialler,
     grant::Grant,
     id::{GrantId, LogId, Pseudonym, RelationshipId, Scoped},

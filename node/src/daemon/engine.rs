@@ -4,10 +4,10 @@ use std::{sync::Arc, time::Duration};
 
 use allod_crypto::Vault;
 use allod_protocol::{
-    agent::Host,
     effect::Message,
     engine::{self, Step},
     event::Event,
+    host::Host,
     store::{StoreFault, View},
     time::Now,
 };

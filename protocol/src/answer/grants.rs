@@ -1,45 +1,7 @@
 //! What commands and their answers say about asks, grants and their use.
 
 use super::peers::Told;
-use crate::{path::Selector, purpose::Purpose, time::Timestamp};
-
-/// How a grant passes on what it covers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-pub enum Mode {
-    /// This version and later ones.
-    Follow,
-    /// The version at the time of lending.
-    Once,
-    /// Nothing is kept by the other side; each read is live.
-    Reference,
-    /// This version and later ones become the other side's own records. Only a company gives.
-    Give,
-}
-
-impl Mode {
-    /// Whether later versions are handed over too.
-    #[must_use]
-    pub const fn follows(self) -> bool {
-        matches!(self, Self::Follow | Self::Give)
-    }
-
-    /// The word on the command line and in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Follow => "follow",
-            Self::Once => "once",
-            Self::Reference => "reference",
-            Self::Give => "give",
-        }
-    }
-
-    /// The mode of that word.
-    #[must_use]
-    pub fn parse(word: &str) -> Option<Self> {
-        [Self::Follow, Self::Once, Self::Reference, Self::Give].into_iter().find(|mode| mode.as_str() == word)
-    }
-}
+use crate::{path::Selector, purpose::Purpose, time::Timestamp, wire::body::Mode};
 
 /// Which way a grant or an ask goes, seen from here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
@@ -239,5 +201,13 @@ pub struct UsedView {
     /// The holder keeps it in its own database, where reads are not counted.
     pub kept: bool,
     /// Set if the peer used our things far more than usual in the month of this report.
-    pub unusual: Option<crate::usage::Unusual>,
+    pub unusual: Option<Unusual>,
+}
+
+/// A month with more than three times the usual use.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Unusual {
+    pub count: u64,
+    /// The median of the earlier months that had any use.
+    pub usual: u64,
 }

@@ -7,28 +7,8 @@ use crate::{
     limits::CLOCK_AHEAD_MAX,
     refusal::Refusal,
     time::Timestamp,
+    wire::body::NodeKind,
 };
-
-/// A person's node or a company's: a label that the node gives itself.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-pub enum NodeKind {
-    Person,
-    Vendor,
-    /// A person's own assistant, which borrows as a company does.
-    Agent,
-}
-
-impl NodeKind {
-    /// The word on the command line and in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Person => "person",
-            Self::Vendor => "vendor",
-            Self::Agent => "agent",
-        }
-    }
-}
 
 /// Whether a peer has it, durably, or will be told when it is back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -168,7 +148,7 @@ pub struct PeerView {
     pub peer: String,
     pub kind: Option<NodeKind>,
     pub calls_itself: String,
-    pub domain: Option<crate::domain::Standing>,
+    pub domain: Option<DomainView>,
     pub since: Timestamp,
     pub online: bool,
     pub last_seen: Option<Timestamp>,
@@ -187,7 +167,7 @@ pub struct PeerView {
     /// It is a company that has not said that it reads requests.
     pub needs_letters: bool,
     /// Doubts about who one of the two sides is, after somebody restored a backup.
-    pub doubts: Vec<crate::doubts::DoubtView>,
+    pub doubts: Vec<DoubtView>,
     pub addresses: Vec<String>,
     /// Why it was not reached last: a message id of the catalogue, and when.
     pub last_problem: Option<(&'static str, Timestamp)>,
@@ -238,4 +218,41 @@ impl Concern {
         let concern = if theirs > ours { Self::ClockAhead { minutes } } else { Self::ClockBehind { minutes } };
         (apart > CLOCK_AHEAD_MAX).then_some(concern)
     }
+}
+
+/// How far a peer's domain can be believed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DomainState {
+    /// The first check has not ended.
+    Checking,
+    /// The domain has never answered.
+    Unchecked,
+    Proven,
+    /// It was proven, and has not answered or been asked lately.
+    Stale,
+    /// The domain does not name the key, and never did.
+    NotNamed,
+    /// It was proven. Now the domain does not name the key, or the peer does not show it.
+    Gone,
+}
+
+/// A peer's domain as people see it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DomainView {
+    pub domain: String,
+    pub key: [u8; 32],
+    pub state: DomainState,
+    /// When the domain last named the key.
+    pub checked: Option<Timestamp>,
+    /// When this domain took the place of another proven one.
+    pub moved: Option<Timestamp>,
+}
+
+/// One doubt as a person is shown it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct DoubtView {
+    /// Its id in the catalogues. Those that begin with `doubt-we-` are the peer's doubts about us.
+    pub id: &'static str,
+    /// The date of the backup, the end of the pause, or when the second node was seen.
+    pub at: Option<Timestamp>,
 }

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use crate::{
-    id::ImportId,
+    id::{ImportId, RelationshipId},
     path::{FieldName, FieldPath, Kind, RecordPath, Selector},
     time::Timestamp,
     value::Value,
@@ -24,6 +24,43 @@ pub struct Written {
     pub unchanged: bool,
     /// The record was not there before this field, whether or not it ever was.
     pub made_record: bool,
+}
+
+/// What somebody has no more: a field with the version that it had.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Removed {
+    pub path: FieldPath,
+    pub version: u64,
+}
+
+/// What is gone of one record, and whom that was about.
+#[derive(Clone, Debug)]
+pub struct Gone {
+    pub record: RecordPath,
+    pub whose: Whose,
+    pub fields: Vec<Removed>,
+}
+
+/// Whom a record is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Whose {
+    /// The person whose home this is.
+    Ours,
+    Nobody,
+    Everybody,
+    Peer(RelationshipId),
+}
+
+impl Whose {
+    /// Whether a peer may have the record under this selector.
+    #[must_use]
+    pub fn goes_to(self, peer: RelationshipId, selector: &Selector) -> bool {
+        match self {
+            Self::Ours | Self::Everybody => true,
+            Self::Nobody => matches!(selector, Selector::Field(_)),
+            Self::Peer(about) => about == peer,
+        }
+    }
 }
 
 /// An import under way. Whoever sends its pages keeps it in between.

@@ -84,7 +84,7 @@ impl Live {
     pub(super) fn probe_ended(&mut self, tx: &mut Tx<'_>, errand: Errand, answer: Option<&[u8]>) -> Result<(), Stop> {
         let Some((id, _)) = self.probes.under_way.remove(&errand) else { return Ok(()) };
         if let Some(hello) = self.sessions.take_hello(errand) {
-            let link = hello.link();
+            let link = hello.link;
             if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)
                 && let Ok(session) = self.sessions.welcomed(hello, &noise, tx.now.running)
             {

@@ -2,6 +2,7 @@
 
 use crate::{
     case::Case,
+    clauses::sets,
     command::{Concern, Direction, FieldView, Mode, NodeKind, PeerState},
     concern::{Noted, Quota},
     delivery, domain, door,
@@ -20,7 +21,6 @@ use crate::{
     restore, speaks,
     store::StoreFault,
     table::Key,
-    terms::sets,
     tx::{Misbehaviour, Note, Stop, Tx},
     usage,
     wire::{

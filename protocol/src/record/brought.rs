@@ -15,7 +15,7 @@ impl Coded for BroughtRow {}
 
 /// The digests of one record.
 #[derive(Debug)]
-pub(super) struct Brought {
+pub(crate) struct Brought {
     key: Key,
     row: BroughtRow,
     stood: bool,
@@ -24,21 +24,21 @@ pub(super) struct Brought {
 
 impl Brought {
     /// Those of a record of which no import knows anything.
-    pub(super) fn none(record: [u8; 16]) -> Self {
+    pub(crate) fn none(record: [u8; 16]) -> Self {
         Self { key: Key::brought(record), row: BroughtRow::default(), stood: false, changed: false }
     }
 
-    pub(super) fn load(tx: &Tx<'_>, record: [u8; 16]) -> Result<Self, StoreFault> {
+    pub(crate) fn load(tx: &Tx<'_>, record: [u8; 16]) -> Result<Self, StoreFault> {
         let key = Key::brought(record);
         let row: Option<BroughtRow> = tx.get(&key)?;
         Ok(Self { key, stood: row.is_some(), row: row.unwrap_or_default(), changed: false })
     }
 
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.row.0.is_empty()
     }
 
-    pub(super) fn of(&self, tx: &Tx<'_>, name: &FieldName) -> Option<[u8; 8]> {
+    pub(crate) fn of(&self, tx: &Tx<'_>, name: &FieldName) -> Option<[u8; 8]> {
         if self.is_empty() {
             return None;
         }
@@ -47,29 +47,29 @@ impl Brought {
     }
 
     /// Whether any field was brought with this value.
-    pub(super) fn holds(&self, tx: &Tx<'_>, value: &Value) -> bool {
+    pub(crate) fn holds(&self, tx: &Tx<'_>, value: &Value) -> bool {
         let digest = tx.value_tag(value);
         self.row.0.iter().any(|(_, known)| *known == digest)
     }
 
-    pub(super) fn note(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
+    pub(crate) fn note(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
         self.put(tx.field_tag(name), Some(tx.value_tag(value)));
     }
 
     /// Notes a digest again, or that there is none.
-    pub(super) fn put(&mut self, field: [u8; 8], digest: Option<[u8; 8]>) {
+    pub(crate) fn put(&mut self, field: [u8; 8], digest: Option<[u8; 8]>) {
         let before = self.row.0.len();
         self.row.0.retain(|(known, _)| *known != field);
         self.changed |= digest.is_some() || self.row.0.len() != before;
         self.row.0.extend(digest.map(|digest| (field, digest)));
     }
 
-    pub(super) fn forget(&mut self) {
+    pub(crate) fn forget(&mut self) {
         self.changed |= self.stood;
         self.row.0.clear();
     }
 
-    pub(super) fn save(self, tx: &mut Tx<'_>) {
+    pub(crate) fn save(self, tx: &mut Tx<'_>) {
         if !self.changed {
             return;
         }

@@ -12,21 +12,18 @@ use crate::{
     limits::STEP_MAX_BYTES,
     path::FieldPath,
     value::Value,
-    wire::{extras::WithinLimits, header::Hash},
+    wire::{extras::AnswerKey, header::Hash},
 };
 
 /// Values in one part. The receiver writes them in one step.
 const ITEMS_MAX: usize = 200;
 
-/// An extra on a request: a fresh X-Wing public key. A backup from before the request cannot open the answer.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct AnswerKey(#[serde(with = "serde_bytes")] pub Vec<u8>);
-
-impl WithinLimits for AnswerKey {
-    fn is_within_limits(&self) -> bool {
-        self.0.len() == xwing::PUBLIC_BYTES
-    }
-}
+/// The kind of an answer's records that show the company's copies of what the person lent.
+pub const LENT_COPY: &str = "lent_copy";
+/// The kind of those that show superseded values.
+pub const FORMER_VALUE: &str = "former_value";
+/// The kind of those that show the company's log.
+pub const COMPANY_LOG: &str = "company_log";
 
 /// One value, under the name that the company has for it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,7 +50,7 @@ pub struct Place<'a> {
 
 impl Contents {
     /// Cuts values into parts that each fit an entry.
-    pub(super) fn cut(items: Vec<Item>) -> Vec<Self> {
+    pub(crate) fn cut(items: Vec<Item>) -> Vec<Self> {
         let (mut parts, mut bytes) = (Vec::<Self>::new(), 0);
         for item in items {
             let size = item.value.encoded_bytes();

@@ -9,7 +9,7 @@ use crate::{
     happening, incarnation,
     limits::{SELECTORS_MAX, TEXT_MAX_BYTES},
     log,
-    path::{Path, Selector},
+    path::{CONCLUDED, Path, Selector},
     refusal::Refusal,
     relationship::Relationship,
     said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
@@ -140,6 +140,15 @@ pub(super) fn check_path(text: &str) -> Result<(), Refusal> {
         Err(error) if text.parse::<Selector>().is_err() => Err(Refusal::bad_path(text, &error)),
         _ => Ok(()),
     }
+}
+
+/// Whether a path of a request names this field. The id `me` stands for any record about the person, and criteria go with their field.
+#[must_use]
+pub fn names(path: &str, kind: &str, id: &str, field: &str) -> bool {
+    let mut parts = path.split('/');
+    parts.next() == Some(kind)
+        && parts.next().is_none_or(|named| ["*", "me", id].contains(&named))
+        && parts.next().is_none_or(|named| named == field || Some(named) == field.strip_suffix(CONCLUDED))
 }
 
 impl WithinLimits for Requested {

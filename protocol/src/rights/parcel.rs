@@ -79,7 +79,7 @@ pub struct Parcel {
 impl Coded for Parcel {}
 
 /// Until when the peer gets no values; none if it gets them now. [`Timestamp::NEVER`] stands for a doubt that no clock here ends.
-pub(super) fn held_until(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, StoreFault> {
+pub(crate) fn held_until(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, StoreFault> {
     if peer.state != PeerState::Closed || peer.frozen.is_some() {
         return Ok((!peer.gets_values()).then_some(Timestamp::NEVER));
     }
@@ -116,7 +116,7 @@ impl Parcel {
     }
 
     /// Stores parts for the peer to fetch. Returns how many there are.
-    pub(super) fn pack(tx: &mut Tx<'_>, request: &Request, parts: Vec<Vec<u8>>) -> u32 {
+    pub(crate) fn pack(tx: &mut Tx<'_>, request: &Request, parts: Vec<Vec<u8>>) -> u32 {
         let mut count = 0;
         for part in parts {
             tx.put(&Slot::Outgoing.key(request.key(), count), &PartRow(part));
@@ -169,7 +169,7 @@ impl Parcel {
         Slot::Secret.shred(tx, self.key())
     }
 
-    pub(super) fn transfer(&self) -> Transfer {
+    pub(crate) fn transfer(&self) -> Transfer {
         match (self.is_over, self.wanted.is_some()) {
             (false, true) => Transfer::Held,
             _ if self.passed == self.parts => Transfer::Complete,

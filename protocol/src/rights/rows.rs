@@ -17,11 +17,11 @@ use crate::{
     tx::Tx,
 };
 
-pub(super) type Of = (RelationshipId, RequestId);
+pub(crate) type Of = (RelationshipId, RequestId);
 
 /// What a row holds.
 #[derive(Clone, Copy)]
-pub(super) enum Slot {
+pub(crate) enum Slot {
     /// The seed of the request's key, until the answer is here.
     Secret,
     /// The parts that the peer may fetch.
@@ -37,7 +37,7 @@ impl Slot {
         Key::table(Table::Rights).and(peer.as_bytes()).and(request.as_bytes()).and(&[self as u8])
     }
 
-    pub(super) fn key(self, of: Of, part: u32) -> Key {
+    pub(crate) fn key(self, of: Of, part: u32) -> Key {
         self.all(of).and(&part.to_be_bytes())
     }
 

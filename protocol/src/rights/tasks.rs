@@ -8,7 +8,6 @@ use super::{
     AnswerKey, Answered, Contents, Explanation, Item, OPEN_MAX, Parcel, Request, RequestId, Requested, Right, State,
     Step, Transfer, VERB,
     entries::check_path,
-    holdings,
     rows::{self, SecretRow, Slot},
 };
 use crate::{
@@ -19,7 +18,7 @@ use crate::{
     gift, grant,
     limits::FORMER_KEYS_KEPT,
     log,
-    path::{Path, RecordId, RecordPath, Selector},
+    path::{FieldName, Path, RecordId, RecordPath, Selector},
     record,
     refusal::Refusal,
     relationship::Relationship,
@@ -44,7 +43,7 @@ pub struct View {
     pub transfer: Option<Transfer>,
 }
 
-pub(super) fn view(tx: &Tx<'_>, request: Request) -> Result<View, Stop> {
+pub(crate) fn view(tx: &Tx<'_>, request: Request) -> Result<View, Stop> {
     let peer = Relationship::load(tx, request.relationship)?;
     let is_restored = rows::restored_at(tx, peer.id)?.is_some_and(|at| tx.wall().since(at) < FORMER_KEYS_KEPT);
     let in_doubt = peer.frozen.is_some() || peer.doubts.paused_until.is_some() || is_restored;
@@ -105,7 +104,7 @@ impl Task for New {
 
 /// The company's own name for a record that one of its answers brought. Any other record keeps its name.
 fn as_theirs(tx: &Tx<'_>, peer: &Relationship, ours: &RecordPath) -> Result<RecordPath, Stop> {
-    let their_id = ours.field(holdings::name("their_id"));
+    let their_id = ours.field(FieldName::known("their_id"));
     if gift::is_given(ours)
         && let Some(id) = record::present(tx, &their_id)?.and_then(|id| RecordId::parse(&id.value.to_string()).ok())
     {
@@ -136,7 +135,7 @@ fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> Result<Vec
         };
         let theirs = as_theirs(tx, peer, &record)?;
         for FieldView { path, value, .. } in fields {
-            let field = holdings::name(path.rsplit('/').next().unwrap_or_default());
+            let field = FieldName::known(path.rsplit('/').next().unwrap_or_default());
             // What could not be lent does not leave in this way either.
             grant::check_terms(&[Selector::Field(record.field(field.clone()))], None, None, tx.wall())?;
             about::refuse_another(tx, Some(peer.id), &record.field(field.clone()))?;
@@ -159,7 +158,7 @@ pub struct Reply {
 
 impl Reply {
     /// Its request, if our side may take this step now.
-    pub(super) fn checked(&self, tx: &Tx<'_>) -> Result<Request, Stop> {
+    pub(crate) fn checked(&self, tx: &Tx<'_>) -> Result<Request, Stop> {
         let (step, explanation) = (self.step, &self.explanation);
         let request = Request::named(tx, &self.request)?;
         let (id, verb) = (request.shown.to_string(), VERB.to_owned());

@@ -2,18 +2,17 @@
 
 use std::cmp::Reverse;
 
-use super::{
-    AgreementId, Negotiation, Proposal, State,
-    clauses::are_same,
-    sets::{self, BUILT_IN},
-    tasks::{check_parties, propose},
-};
+use super::{AgreementId, Negotiation, Proposal, State, check_parties, propose};
 use crate::{
     about,
     agent::Agent,
     agreement,
     ask::{self, Ask},
     case::Case,
+    clauses::{
+        are_same,
+        sets::{self, BUILT_IN},
+    },
     command::NodeKind,
     id::AskId,
     purpose::Purpose,

@@ -5,24 +5,20 @@ use serde::{Deserialize, Serialize};
 
 use super::ProposalId;
 use crate::{
+    clauses::{Text, fits, text_bytes},
     id::AskId,
     relationship::Relationship,
     time::Timestamp,
     wire::{
-        extras::{AskTerms, DomainProof, WithinLimits},
+        extras::{DomainProof, WithinLimits},
         header::Hash,
     },
 };
 
 /// The domain of each step's signature.
 pub const SIGNED_AS: &str = "allod/terms/1";
-/// The hashed bytes of one text.
-pub(super) const TEXT_MAX_BYTES: usize = 32 * 1024;
 /// The start of the year 9999. A receipt has to show every signed time as a date.
 const TIME_MAX: Timestamp = Timestamp::from_millis(253_370_764_800_000);
-
-/// Clauses with their salt, in the form that they also have on an ask.
-pub type Text = AskTerms;
 
 /// A negotiation as far as it has come. The person takes the even steps, and the company the odd ones.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -117,28 +113,10 @@ impl Parties {
     }
 }
 
-pub(super) fn text_bytes(text: &Text) -> Vec<u8> {
-    let count = |count: usize| u32::try_from(count).expect("texts are capped").to_le_bytes();
-    let string = |string: &str| [&count(string.len()), string.as_bytes()].concat();
-    let mut bytes = [&text.salt[..], &count(text.clauses.len())].concat();
-    for clause in &text.clauses {
-        bytes.extend(string(&clause.machine));
-        bytes.extend(count(clause.sentences.len()));
-        for (language, sentence) in &clause.sentences {
-            bytes.extend([string(language), string(sentence)].concat());
-        }
-    }
-    bytes
-}
-
 /// The hash by which a statement names a text.
 #[must_use]
 pub fn text_hash(text: &Text) -> Hash {
     sha256(&[b"allod/terms-text/1", &text_bytes(text)])
-}
-
-pub(super) fn fits(text: &Text) -> bool {
-    text.is_within_limits() && text_bytes(text).len() <= TEXT_MAX_BYTES
 }
 
 pub(super) fn is_signed(key: [u8; 32], domain: &'static str, bytes: &[u8], signature: &[u8]) -> bool {

@@ -1,22 +1,20 @@
 //! What our side does with proposals: make one, answer one, and look at them.
 
-use super::{
-    AgreementId, KEPT_MAX, Negotiation, Proposal, State, VERB, Verb, choice,
-    clauses::are_same,
-    negotiation::fits,
-    sets::{self, Set},
-};
+use super::{AgreementId, Proposal, State, VERB, Verb, choice, propose, signer};
 use crate::{
-    about, ask,
+    ask,
     case::Case,
-    command::{Listing, NodeKind, Page, PeerState},
+    clauses::{
+        are_same,
+        sets::{self, Set},
+    },
+    command::{Listing, Page, PeerState},
     id::{self, AskId},
     refusal::Refusal,
     relationship::Relationship,
     task::Task,
     time::Timestamp,
     tx::{Stop, Tx},
-    wire::extras::Clause,
 };
 
 /// A proposal as people see it.
@@ -49,52 +47,6 @@ impl Proposal {
         }
         all.pop().ok_or_else(|| Refusal::NoSuchCase { id: beginning.to_owned(), verb: "agreements".to_owned() })
     }
-}
-
-/// Terms go from a person to a company.
-pub(super) fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
-    if about::is_companys(tx)? {
-        return Err(Refusal::OnlyPeoplePropose {}.into());
-    }
-    if peer.their_profile.kind != NodeKind::Vendor {
-        return Err(Refusal::NotACompany { peer: peer.petname.clone() }.into());
-    }
-    Ok(())
-}
-
-/// A peer with whom something may be signed now.
-fn signer(tx: &Tx<'_>, name: &str) -> Result<Relationship, Stop> {
-    let peer = Relationship::paired(tx, name)?;
-    if peer.gets_values() { Ok(peer) } else { Err(Refusal::PeerPaused { peer: peer.petname }.into()) }
-}
-
-/// Proposes a text, unless the same proposal is still open.
-pub(super) fn propose(
-    tx: &mut Tx<'_>,
-    peer: &str,
-    clauses: Vec<Clause>,
-    ask: Option<AskId>,
-    until: Option<Timestamp>,
-) -> Result<Proposal, Stop> {
-    let peer = signer(tx, peer)?;
-    check_parties(tx, &peer)?;
-    let all = Proposal::with(tx, peer.id)?;
-    let is_same = |Proposal { body, .. }: &&Proposal| {
-        !body.next_verbs().is_empty() && (body.ask, body.until) == (ask, until) && body.first.clauses == clauses
-    };
-    if let Some(open) = all.iter().find(is_same) {
-        return Ok(open.clone());
-    }
-    if all.len() >= KEPT_MAX {
-        return Err(Refusal::TooManyCases { peer: peer.petname, most: KEPT_MAX as u64, verb: VERB.to_owned() }.into());
-    }
-    let first = sets::salted(tx, clauses);
-    if !fits(&first) {
-        return Err(Refusal::TermsTooLong {}.into());
-    }
-    let mut proposal = Proposal::start(tx, &peer, Negotiation { first, counter: None, ask, until, steps: Vec::new() })?;
-    proposal.take(tx, &peer, Verb::Proffer)?;
-    Ok(proposal)
 }
 
 /// Signs a set of terms and sends it to a company.

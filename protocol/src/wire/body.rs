@@ -9,9 +9,7 @@ use allod_crypto::{
 };
 use serde::{Deserialize, Serialize};
 
-pub use super::statement::{Resumed, Stated};
 use crate::{
-    answer::{Mode, NodeKind},
     codec::Coded,
     id::{AskId, GrantId, LogId, Pseudonym, RouteId},
     limits::{
@@ -24,6 +22,8 @@ use crate::{
     value::Value,
     wire::{doubt::Doubt, extras::WithinLimits, header::Hash, kind::EntryKind},
 };
+
+pub use super::statement::{Resumed, Stated};
 
 /// An acknowledgement that cannot be denied later: how far the writer had verified the other side's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -52,6 +52,65 @@ impl WireBody {
     #[must_use]
     pub fn read<T: EntryKind>(&self) -> Option<T> {
         (self.kind == T::KIND).then(|| T::read(&self.bytes).ok())?.map(|(body, _)| body)
+    }
+}
+
+/// A person's node or a company's: a label that the node gives itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+pub enum NodeKind {
+    Person,
+    Vendor,
+    /// A person's own assistant, which borrows as a company does.
+    Agent,
+}
+
+impl NodeKind {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Person => "person",
+            Self::Vendor => "vendor",
+            Self::Agent => "agent",
+        }
+    }
+}
+
+/// How a grant passes on what it covers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+pub enum Mode {
+    /// This version and later ones.
+    Follow,
+    /// The version at the time of lending.
+    Once,
+    /// Nothing is kept by the other side; each read is live.
+    Reference,
+    /// This version and later ones become the other side's own records. Only a company gives.
+    Give,
+}
+
+impl Mode {
+    /// Whether later versions are handed over too.
+    #[must_use]
+    pub const fn follows(self) -> bool {
+        matches!(self, Self::Follow | Self::Give)
+    }
+
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Follow => "follow",
+            Self::Once => "once",
+            Self::Reference => "reference",
+            Self::Give => "give",
+        }
+    }
+
+    /// The mode of that word.
+    #[must_use]
+    pub fn parse(word: &str) -> Option<Self> {
+        [Self::Follow, Self::Once, Self::Reference, Self::Give].into_iter().find(|mode| mode.as_str() == word)
     }
 }
 

@@ -5,16 +5,17 @@
 
 use std::collections::BTreeMap;
 
-use allod_crypto::{Role, VerifyKey};
+use allod_crypto::{Role, VerifyKey, xwing};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_bytes::ByteBuf;
 
 use crate::{
     codec::{self, DecodeError},
     limits::{
-        CLAUSES_MAX, DOMAIN_MAX_BYTES, EXTRAS_MAX, LANGUAGES_MAX, NAME_MAX_BYTES, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES,
-        SPOKEN_KINDS_MAX, TEXT_MAX_BYTES,
+        CLAUSES_MAX, DOMAIN_MAX_BYTES, EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES, PARTS_MAX,
+        SELECTORS_MAX, SHORT_TEXT_MAX_BYTES, SPOKEN_KINDS_MAX, TEXT_MAX_BYTES,
     },
+    path::{FieldName, Kind},
     time::Timestamp,
     wire::header::Hash,
 };
@@ -69,10 +70,10 @@ extras! {
     9 => AskTerms, on [5];
     11 => ReadReason, on [12];
     13 => UseNotes, on [14];
-    15 => crate::rights::AnswerKey, on [15];
-    17 => crate::rights::Outcome, on [16];
+    15 => AnswerKey, on [15];
+    17 => Outcome, on [16];
     #[cfg(test)]
-    9_000 => crate::made_up::Condition, on crate::made_up::kinds_with_condition();
+    9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
 
 /// The extras of one body, known or not, as they travel.
@@ -285,5 +286,74 @@ pub struct UseNote {
 impl WithinLimits for UseNotes {
     fn is_within_limits(&self) -> bool {
         self.0.len() <= SELECTORS_MAX && self.0.iter().all(|note| note.reason.len() <= SHORT_TEXT_MAX_BYTES)
+    }
+}
+
+/// An extra on a request: a fresh X-Wing public key. A backup from before the request cannot open the answer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AnswerKey(#[serde(with = "serde_bytes")] pub Vec<u8>);
+
+impl WithinLimits for AnswerKey {
+    fn is_within_limits(&self) -> bool {
+        self.0.len() == xwing::PUBLIC_BYTES
+    }
+}
+
+/// What the company's node did for an answer to a rights request. It is signed and stays as proof, so it holds no value and no record id.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Outcome {
+    /// How many parts the person can fetch.
+    pub parts: u32,
+    /// What was given, erased or corrected, depending on the right.
+    pub done: Vec<Tally>,
+    /// What the request covers and the company left as it is.
+    pub kept: Vec<Tally>,
+    /// Until when that is kept.
+    pub until: Option<Timestamp>,
+}
+
+/// Some records of one kind.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Tally {
+    pub kind: Kind,
+    /// They are copies of what the person lent.
+    pub lent: bool,
+    pub records: u32,
+    pub fields: Vec<FieldName>,
+}
+
+impl WithinLimits for Outcome {
+    fn is_within_limits(&self) -> bool {
+        let fits = |list: &[Tally]| {
+            list.len() <= SELECTORS_MAX && list.iter().all(|one| one.fields.len() <= FIELDS_PER_RECORD_MAX)
+        };
+        self.parts <= PARTS_MAX && fits(&self.done) && fits(&self.kept)
+    }
+}
+
+/// The extra of a made-up release of this program.
+#[cfg(test)]
+pub(crate) mod made_up {
+    use std::cell::Cell;
+
+    use super::*;
+
+    thread_local! {
+        /// Which release the nodes of this test run at the moment; 0 is the real one.
+        pub static RELEASE: Cell<u16> = const { Cell::new(0) };
+    }
+
+    /// The new extra, on profiles and grants.
+    #[derive(Debug, Serialize, Deserialize)]
+    pub struct Condition;
+
+    impl WithinLimits for Condition {
+        fn is_within_limits(&self) -> bool {
+            true
+        }
+    }
+
+    pub fn kinds_with_condition() -> &'static [u16] {
+        if RELEASE.get() == 0 { &[] } else { &[2, 7] }
     }
 }

@@ -5,7 +5,6 @@ use zeroize::Zeroize;
 
 use crate::{
     codec::Coded,
-    effect::SessionId,
     id::{LogId, RouteId},
     limits::{ENTRIES_PER_SYNC_MAX, MESSAGE_MAX_BYTES},
     wire::{
@@ -17,6 +16,18 @@ use crate::{
 
 /// The name that stands in every prologue.
 pub const PROTOCOL: &[u8] = b"/allod/session/1";
+
+/// The id of a session on the wire, chosen by whoever says hello.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct SessionId(pub [u8; 16]);
+
+impl SessionId {
+    /// Its bytes.
+    #[must_use]
+    pub const fn as_bytes(&self) -> &[u8; 16] {
+        &self.0
+    }
+}
 
 /// A request on the session channel.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -6,7 +6,7 @@ use allod_crypto::{
 use allod_protocol::{
     command::{NodeKind, PeerState},
     id::{LogId, RelationshipId, RouteId},
-    relationship::{Relationship, Side, life::NewRelationship},
+    relationship::{NewRelationship, Relationship, Side},
     time::{Now, Timestamp},
     tx::{Stop, Tx},
     wire::body::Profile,

@@ -4,7 +4,7 @@
 use allod_crypto::{MessageKind, Role, SecretKey, SessionInitiator, SessionKeys, session};
 use allod_protocol::{
     codec::Coded,
-    effect::{SessionId, SessionRef},
+    effect::SessionRef,
     id::{Errand, Link, LogId},
     relationship::Side,
     restore,
@@ -12,7 +12,7 @@ use allod_protocol::{
     wire::{
         body::Acknowledged,
         header::WireEntry,
-        session::{Offer, RESTORE_GENERATION, Resumption, SessionAnswer, SessionRequest, Sync},
+        session::{Offer, RESTORE_GENERATION, Resumption, SessionAnswer, SessionId, SessionRequest, Sync},
     },
 };
 use serde_json::{Value, json};

@@ -3,8 +3,9 @@
 use allod_protocol::{
     case::Case,
     command::Command,
+    fulfil::Fulfil,
     relationship::Relationship,
-    rights::{Explanation, Fulfil, New, Reply, Request, Right, Step},
+    rights::{Explanation, New, Reply, Request, Right, Step},
     task::AnyTask,
 };
 

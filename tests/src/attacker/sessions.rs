@@ -13,10 +13,9 @@ use allod_crypto::{
 };
 use allod_protocol::{
     codec::Coded,
-    effect::SessionId,
     id::RouteId,
     relationship::Relationship,
-    wire::session::{PROTOCOL, SessionAnswer, SessionRequest, Sync},
+    wire::session::{PROTOCOL, SessionAnswer, SessionId, SessionRequest, Sync},
 };
 use rand_core::{TryCryptoRng, TryRng, utils};
 

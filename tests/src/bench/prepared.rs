@@ -7,7 +7,7 @@ use allod_protocol::{
     command::{Command, ImportItem, Mode, NodeKind, PeerState},
     id::{LogId, RouteId},
     path::{FieldName, RecordPath},
-    relationship::{Relationship, Side, life::NewRelationship},
+    relationship::{NewRelationship, Relationship, Side},
     store::Batch,
     tx::Tx,
     value::Value,

@@ -3,11 +3,14 @@
 use allod_protocol::{
     codec::Coded,
     command::{Direction, Mode},
-    effect::{Channel, SessionId},
+    effect::Channel,
     id::{GrantId, Pseudonym, RouteId},
     kinds::Body,
     relationship::Relationship,
-    wire::{body::Read, session::SessionRequest},
+    wire::{
+        body::Read,
+        session::{SessionId, SessionRequest},
+    },
 };
 use allod_tests::{
     World,

@@ -5,11 +5,12 @@ use std::time::Duration;
 use allod_crypto::{Phrase, Protection, Vault};
 use allod_node::store::MemoryStore;
 use allod_protocol::{
-    agent::{AgentCommand, AgentId, Host, PERSON},
+    agent::{AgentCommand, AgentId, PERSON},
     command::{Answer, Command, Input, Lending, Mode, NodeKind, Outcome, Purge, SetItem, Ticket},
     effect::Effect,
     engine::Settings,
     event::Event,
+    host::Host,
     path::Path,
     purpose::Purpose,
     restore,

@@ -5,9 +5,9 @@ use std::{collections::BTreeSet, time::Duration};
 use allod_protocol::{
     codec::Coded,
     command::{Answer, Command, Concern, Direction, Hindrance, PeerState, Purge},
-    effect::{Channel, SessionId},
+    effect::Channel,
     refusal::{Code, Refusal},
-    wire::session::SessionRequest,
+    wire::session::{SessionId, SessionRequest},
 };
 use allod_tests::{World, disk::Mood, network::NodeId, story::set};
 

@@ -451,7 +451,7 @@ async fn in_store_order(api: &Api, records: Vec<ImportItem>) -> Result<Vec<Impor
     let mut places = Vec::with_capacity(records.len());
     for some in records.chunks(IMPORT_WRITES_MAX) {
         let paths = some.iter().map(|item| item.record.clone()).collect();
-        places.extend(api.run(allod_protocol::record::import::StoreOrder(paths)).await?.0);
+        places.extend(api.run(allod_protocol::import::StoreOrder(paths)).await?.0);
     }
     let mut placed: Vec<_> = places.into_iter().zip(records).collect();
     placed.sort_by_cached_key(|(place, _)| *place);

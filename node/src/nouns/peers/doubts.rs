@@ -1,6 +1,6 @@
 //! Doubts about who one side of a relationship is, after somebody restored a backup: their JSON, and what the terminal says of them.
 
-use allod_protocol::{doubts::DoubtView, refusal::Refusal};
+use allod_protocol::{command::DoubtView, refusal::Refusal};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -2,6 +2,7 @@
 
 use allod_protocol::{
     command::Told,
+    fulfil,
     rights::{
         self, COMPANY_LOG, CONCLUDED, Explanation, FORMER_VALUE, LENT_COPY, Outcome, Right, Step, Tally, Transfer, View,
     },
@@ -187,7 +188,7 @@ pub async fn answer(api: &Api, request: String, answer: RightAnswerRequest) -> R
     let until =
         answer.until.map(|until| parse_rfc3339(&until).ok_or_else(|| bad_parameter("until", "is not RFC 3339")));
     let ((view, changed), told) =
-        api.run(rights::Fulfil { reply, keep: answer.keep, until: until.transpose()? }).await?;
+        api.run(fulfil::Fulfil { reply, keep: answer.keep, until: until.transpose()? }).await?;
     api.changed(changed.iter().map(ToString::to_string)).await;
     Ok((view, told))
 }
@@ -196,7 +197,7 @@ pub async fn answer(api: &Api, request: String, answer: RightAnswerRequest) -> R
 #[utoipa::path(get, path = "/v1/rights/{id}/preview", tag = "rights", params(("id" = String, Path)),
     responses((status = 200, body = RightPreviewJson), (status = "default", body = ErrorJson)))]
 async fn preview_right(State(api): State<Api>, PathPart(id): PathPart) -> Reply<RightPreviewJson> {
-    let Some(plan) = api.run(rights::Preview(id)).await?.0 else { return Ok(Json::default()) };
+    let Some(plan) = api.run(fulfil::Preview(id)).await?.0 else { return Ok(Json::default()) };
     let corrections = plan.corrections.iter().map(|one| RightCorrectionJson {
         path: one.path.to_string(),
         old: one.old.as_ref().map(json::to_json),

@@ -6,10 +6,13 @@ use super::*;
 use crate::{
     backlog::Backlog,
     limits::BACKLOG_MAX,
-    made_up::{Condition, Greeted, RELEASE},
+    made_up::Greeted,
     wire::{
         body::{Closed, Profile},
-        extras::{AcceptedTerms, AskTerms, Clause, DomainProof, Extra, Extras, Speaks, UseNote, UseNotes},
+        extras::{
+            AcceptedTerms, AskTerms, Clause, DomainProof, Extra, Extras, Speaks, UseNote, UseNotes,
+            made_up::{Condition, RELEASE},
+        },
         notice::Notice,
     },
 };

@@ -17,10 +17,9 @@ use std::{
 use allod_node::network::{self, Channel, Errand, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent};
 use allod_protocol::{
     codec::Coded,
-    effect::SessionId,
     wire::{
         pair::PairAnswer,
-        session::{SessionAnswer, SessionRequest},
+        session::{SessionAnswer, SessionId, SessionRequest},
     },
 };
 use tokio::{

@@ -2,13 +2,9 @@
 //!
 //! Our own are records of the kind `terms`, so they are searched, exported and removed like any other. Their names never travel.
 
-use super::{
-    Text,
-    clauses::{self, are_same},
-    negotiation::fits,
-};
 use crate::{
     about,
+    clauses::{self, Text, are_same, fits},
     codec::Coded,
     command::Page,
     id::RelationshipId,
@@ -125,7 +121,7 @@ pub(crate) fn code_of(clauses: &[Clause]) -> Option<String> {
     READY.iter().filter_map(|(code, _)| ready(code)).find(|set| are_same(&set.clauses, clauses)).map(|set| set.name)
 }
 
-pub(super) fn all(tx: &Tx<'_>) -> Result<Vec<Set>, Stop> {
+pub(crate) fn all(tx: &Tx<'_>) -> Result<Vec<Set>, Stop> {
     let kind = Kind::parse("terms").expect("a kind");
     let records = record::export(tx, Some(&kind), &Page { limit: usize::MAX, after: None })?.items;
     let mut own: Vec<&str> = records.iter().map(|one| one.record.id.as_str()).collect();
@@ -135,7 +131,7 @@ pub(super) fn all(tx: &Tx<'_>) -> Result<Vec<Set>, Stop> {
 }
 
 /// The default for a purpose. One whose set was removed is refused, so that nothing is lent under weaker terms unnoticed.
-pub(super) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> Result<Set, Stop> {
+pub(crate) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> Result<Set, Stop> {
     for scope in [purpose.as_str(), class(purpose), ALL] {
         if let Some(name) = read(tx, DEFAULTS, scope)? {
             return Ok(find(tx, &name)?.ok_or_else(|| Refusal::DefaultTermsGone { name, scope: scope.to_owned() })?);
@@ -144,7 +140,7 @@ pub(super) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> Result<Set, Stop> {
     named(tx, BUILT_IN)
 }
 
-pub(super) fn accepted(tx: &Tx<'_>) -> Result<Vec<Set>, StoreFault> {
+pub(crate) fn accepted(tx: &Tx<'_>) -> Result<Vec<Set>, StoreFault> {
     read(tx, ACCEPTED, "sets")?.unwrap_or_default().lines().filter_map(|name| find(tx, name).transpose()).collect()
 }
 

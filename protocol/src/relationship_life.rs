@@ -1,82 +1,21 @@
 //! How a relationship is created and erased, together with its logs and other rows.
 
-use allod_crypto::{AgreementIdentity, SigningIdentity};
-
-use super::{KeySet, PeerRef, Relationship, ReservedKeys, Side};
 use crate::{
     about,
     command::PeerState,
     deadline::{Deadline, PAIRING},
-    doubts::Doubts,
-    id::{LogId, RelationshipId, RouteId},
+    relationship::{NewRelationship, PeerRef, Relationship},
     secret::StoredKey,
     store::StoreFault,
     table::Key,
     time::Timestamp,
     tx::Tx,
-    wire::{body::Profile, extras::AcceptedTerms, header::Hash},
 };
-
-/// What pairing leaves, before there is a row.
-pub struct NewRelationship {
-    pub side: Side,
-    pub petname: String,
-    pub their_profile: Profile,
-    pub tag: Hash,
-    pub my_route: RouteId,
-    pub their_route: RouteId,
-    pub my_log: LogId,
-    pub their_log: LogId,
-    pub signing: SigningIdentity,
-    pub agreement: AgreementIdentity,
-    pub their_verify: [u8; 32],
-    pub their_static: [u8; 32],
-    pub keys: allod_crypto::KeySchedule,
-}
 
 impl Relationship {
     /// Makes the rows of a pending relationship.
     pub fn create(tx: &mut Tx<'_>, new: NewRelationship, pending_until: Timestamp) -> Result<Self, StoreFault> {
-        let mut mailbox = [0];
-        tx.rng.fill_bytes(&mut mailbox);
-        let relationship = Self {
-            id: RelationshipId::random(&mut *tx.rng),
-            side: new.side,
-            state: PeerState::Pending,
-            frozen: None,
-            petname: new.petname,
-            since: tx.wall(),
-            pending_until,
-            confirmed_here: false,
-            confirmed_there: false,
-            their_profile: new.their_profile,
-            told_profile: None,
-            mailbox: mailbox[0] % crate::wire::hint::MAILBOXES,
-            tag: new.tag,
-            key_sets: vec![KeySet {
-                generation: 0,
-                my_route: new.my_route,
-                their_route: new.their_route,
-                psk: StoredKey::keep(&new.keys.session_psk),
-            }],
-            speaks: 0,
-            rekey: None,
-            rekeyed_at: tx.wall(),
-            my_log: new.my_log,
-            their_log: new.their_log,
-            signing_seed: StoredKey::from_bytes(&new.signing.to_bytes()),
-            static_seed: StoredKey::from_bytes(&new.agreement.to_bytes()),
-            their_verify: new.their_verify,
-            their_static: new.their_static,
-            rekey_key: StoredKey::keep(&new.keys.rekey_key),
-            hint_key: StoredKey::keep(&new.keys.hint_key),
-            restore_psk: StoredKey::keep(&new.keys.restore_psk),
-            reserved_keys: Some(ReservedKeys::of(&new.keys)),
-            their_domain: None,
-            their_terms: AcceptedTerms::default(),
-            pseudonym_key: StoredKey::keep(&allod_crypto::SecretKey::random(&mut *tx.rng)),
-            doubts: Doubts::default(),
-        };
+        let relationship = Self::pending(tx, &new, pending_until);
         relationship.save(tx);
         Deadline::new(relationship.id, PAIRING).set(tx, pending_until, relationship.id);
         relationship.save_hint_key(tx);

@@ -1,23 +1,24 @@
 //! The company's node carries a request out: it gives, erases or corrects, and signs what it did in the same step.
 
-use super::{
-    Answered, Contents, Item, Outcome, Place, Reply, Request, Right, Step, Transfer, View,
-    holdings::{self, Holding, names},
-    outcome::count,
-    parcel::{self, Parcel},
-    rows::Slot,
-    tasks::view,
-};
+mod holdings;
+
+use self::holdings::Holding;
 use crate::{
-    about::Whose,
     case::Case,
+    command::{Gone, Whose},
     give_back,
     grant::Grant,
     log,
-    path::{FieldName, FieldPath, RecordPath, Selector},
-    record::{self, Gone, SOURCE_TYPED},
+    path::{FieldName, FieldPath, Kind, RecordPath, Selector},
+    record::{self, SOURCE_TYPED},
     refusal::Refusal,
     relationship::Relationship,
+    rights::{
+        Answered, Contents, Item, Outcome, Place, Reply, Request, Right, Step, Tally, Transfer, View, names,
+        parcel::{self, Parcel},
+        rows::Slot,
+        tasks::view,
+    },
     task::Task,
     time::Timestamp,
     tx::{Stop, Tx},
@@ -250,5 +251,24 @@ impl Task for Fulfil {
         log::append_with(tx, &peer, &body, &Extras::of(request.outcome.as_ref()), None)?;
         request.take(tx, body)?;
         Ok((view(tx, request)?, changed))
+    }
+}
+
+/// Adds one record to a list, unless it has no fields.
+fn count<'f>(list: &mut Vec<Tally>, kind: &Kind, lent: bool, fields: impl Iterator<Item = &'f FieldName>) {
+    let mut fields = fields.peekable();
+    if fields.peek().is_none() {
+        return;
+    }
+    let place = list.binary_search_by(|one| (one.lent, &one.kind).cmp(&(lent, kind))).unwrap_or_else(|place| {
+        list.insert(place, Tally { kind: kind.clone(), lent, records: 0, fields: Vec::new() });
+        place
+    });
+    let tally = &mut list[place];
+    tally.records += 1;
+    for field in fields {
+        if let Err(place) = tally.fields.binary_search(field) {
+            tally.fields.insert(place, field.clone());
+        }
     }
 }

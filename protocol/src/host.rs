@@ -14,8 +14,8 @@ use std::{
 use allod_crypto::{Protection, ProtectionKind, Vault};
 use rand_core::CryptoRng;
 
-use super::{Agent, AgentCommand, AgentId, Change, PERSON, VaultRow};
 use crate::{
+    agent::{Agent, AgentCommand, AgentId, Change, PERSON, VaultRow},
     command::{Answer, Command, NodeKind, Outcome, PeerState, Ticket, WordsAre},
     effect::{Effect, Message},
     engine::{Engine, Settings, Step},

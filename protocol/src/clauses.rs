@@ -2,10 +2,18 @@
 //!
 //! The sentences stand here and not in the message catalogues because they are signed: a changed letter makes another clause.
 
-use crate::wire::extras::Clause;
+pub mod sets;
+
+use crate::wire::extras::{AskTerms, Clause, WithinLimits};
 
 /// The machine line of a clause in somebody's own words.
 const OWN_WORDS: &str = "dpv:hasRule dpv:Rule";
+
+/// The hashed bytes of one text.
+const TEXT_MAX_BYTES: usize = 32 * 1024;
+
+/// Clauses with their salt, in the form that they also have on an ask.
+pub type Text = AskTerms;
 
 /// What stands behind a clause. Each reader decides this for itself; it does not travel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -191,7 +199,7 @@ fn in_both(en: &str, fr: &str) -> Vec<(String, String)> {
 
 /// Reads a ready clause's word, a sentence, or `WORD=SENTENCE` for a sentence in place of a ready clause. A sentence may be
 /// `ENGLISH | FRENCH`. One unknown word is taken for a typing mistake.
-pub(super) fn parse(typed: &str) -> Option<Clause> {
+fn parse(typed: &str) -> Option<Clause> {
     if let Some(ready) = Ready::named(typed) {
         return Some(ready.clause());
     }
@@ -207,7 +215,7 @@ pub(super) fn parse(typed: &str) -> Option<Clause> {
 }
 
 /// The place of the ready clause that a machine line is or replaces.
-pub(super) fn place(machine: &str) -> Option<usize> {
+fn place(machine: &str) -> Option<usize> {
     READY.iter().position(|ready| machine == ready.machine || machine == ready.replacement())
 }
 
@@ -236,6 +244,24 @@ pub fn difference<'c>(persons: &'c [Clause], companys: &'c [Clause]) -> Vec<(Opt
     }
     pairs.extend(added.into_iter().map(|clause| (None, Some(clause))));
     pairs
+}
+
+pub(crate) fn text_bytes(text: &Text) -> Vec<u8> {
+    let count = |count: usize| u32::try_from(count).expect("texts are capped").to_le_bytes();
+    let string = |string: &str| [&count(string.len()), string.as_bytes()].concat();
+    let mut bytes = [&text.salt[..], &count(text.clauses.len())].concat();
+    for clause in &text.clauses {
+        bytes.extend(string(&clause.machine));
+        bytes.extend(count(clause.sentences.len()));
+        for (language, sentence) in &clause.sentences {
+            bytes.extend([string(language), string(sentence)].concat());
+        }
+    }
+    bytes
+}
+
+pub(crate) fn fits(text: &Text) -> bool {
+    text.is_within_limits() && text_bytes(text).len() <= TEXT_MAX_BYTES
 }
 
 #[cfg(test)]

@@ -13,20 +13,18 @@ mod who;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-pub use undo::{Undone, list, undo};
-
-use holders::Holders;
-use places::{Former, Place, Slot};
-use undo::{FieldChange, ImportRow, Wrote};
-use who::{Circumstances, Who};
-
-use super::{Counts, Removed, SOURCE_TYPED, Writing, add};
 use crate::{
-    command::{BroughtView, Consent, HeldBackView, ImportItem, ImportPage, ImportSoFar, ImportedView, Written},
+    command::{
+        BroughtView, Consent, HeldBackView, ImportItem, ImportPage, ImportSoFar, ImportedView, Removed, Written,
+    },
     id::ImportId,
     limits::{HELD_BACK_MAX, SOURCE_MAX_BYTES},
     path::{FieldName, Kind, RecordId, RecordPath},
-    record::{Graves, brought::Brought},
+    record::{
+        Counts, SOURCE_TYPED,
+        brought::Brought,
+        writing::{Graves, Writing, add},
+    },
     refusal::Refusal,
     schema::Schema,
     store::StoreFault,
@@ -34,6 +32,12 @@ use crate::{
     tx::{Stop, Tx},
     value::Value,
 };
+use holders::Holders;
+use places::{Former, Place, Slot};
+use undo::{FieldChange, ImportRow, Wrote};
+use who::{Circumstances, Who};
+
+pub use undo::{Undone, list, undo};
 
 /// Pictures are left out of many an export: a card without its photo says nothing about it.
 const LEFT_OUT: [&str; 4] = ["photo", "logo", "sound", "key"];

@@ -10,11 +10,18 @@ use super::{hold_back, holders::Holders};
 use crate::{
     about,
     codec::Coded,
-    command::{Consent, HeldBackView, ImportCounts, ImportView, ImportedView, Listing, Page, UndoneView, Written},
+    command::{
+        Consent, Gone, HeldBackView, ImportCounts, ImportView, ImportedView, Listing, Page, UndoneView, Written,
+    },
     id::{ImportId, told_apart},
     limits::{HELD_BACK_MAX, IMPORT_SOURCES_MAX},
     path::{FieldName, RecordPath},
-    record::{FieldRow, Gone, Graves, RecordRow, VersionRow, Writing, add, brought::Brought, load, take_out},
+    record::{
+        FieldRow, RecordRow, VersionRow,
+        brought::Brought,
+        load,
+        writing::{Graves, Writing, add, take_out},
+    },
     refusal::Refusal,
     store::StoreFault,
     table::{Key, Table},

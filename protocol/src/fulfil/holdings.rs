@@ -4,16 +4,16 @@
 
 use std::collections::BTreeMap;
 
-use super::Item;
 use crate::{
     case::Case,
     command::{Direction, LogQuery, Mode, Page},
     grant::Grant,
     id::Pseudonym,
-    path::{FieldName, FieldPath, Kind, RecordId, RecordPath, Selector},
+    path::{CONCLUDED, FieldName, FieldPath, Kind, RecordId, RecordPath, Selector},
     reading,
     record::{self, RecordRow},
     relationship::Relationship,
+    rights::{COMPANY_LOG, FORMER_VALUE, Item, LENT_COPY, names},
     store::StoreFault,
     table::Key,
     time::Timestamp,
@@ -22,26 +22,9 @@ use crate::{
     view,
 };
 
-/// The criteria of a concluded field stand beside it, in a field whose name ends like this.
-pub const CONCLUDED: &str = ".concluded";
-/// The kind of an answer's records that show the company's copies of what the person lent.
-pub const LENT_COPY: &str = "lent_copy";
-/// The kind of those that show superseded values.
-pub const FORMER_VALUE: &str = "former_value";
-/// The kind of those that show the company's log.
-pub const COMPANY_LOG: &str = "company_log";
 /// So many lines of the log fit one value.
 const LINES_PER_RECORD: usize = 100;
 const LINE_MAX_CHARS: usize = 500;
-
-/// Whether a path of a request names this field. The id `me` stands for any record about the person, and criteria go with their field.
-#[must_use]
-pub fn names(path: &str, kind: &str, id: &str, field: &str) -> bool {
-    let mut parts = path.split('/');
-    parts.next() == Some(kind)
-        && parts.next().is_none_or(|named| ["*", "me", id].contains(&named))
-        && parts.next().is_none_or(|named| named == field || Some(named) == field.strip_suffix(CONCLUDED))
-}
 
 /// One record's fields.
 pub(super) struct Holding {
@@ -130,8 +113,8 @@ pub(super) fn lent(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<(Grant, Vec<H
 
 /// A copy as an answer shows it. Under its own kind it would count twice in the person's sums.
 pub(super) fn as_copy(peer: &Relationship, grant: &Grant, Holding { record, mut fields }: Holding) -> Holding {
-    fields.push((name("copy_of"), Value::text(record.to_string())));
-    fields.push((name("lent_for"), Value::text(grant.purpose.as_str())));
+    fields.push((FieldName::known("copy_of"), Value::text(record.to_string())));
+    fields.push((FieldName::known("lent_for"), Value::text(grant.purpose.as_str())));
     Holding { record: made(LENT_COPY, &format!("{}.{}", grant.id.long(), peer.pseudonym(&record).long())), fields }
 }
 
@@ -144,7 +127,11 @@ pub(super) fn former(tx: &Tx<'_>, peer: &Relationship, holding: &Holding) -> Res
         for old in superseded.filter(|old| old.version > anothers) {
             let record = made(FORMER_VALUE, &format!("{}.{}", peer.pseudonym(&path.record).long(), old.version));
             let since = Value::Scalar(Scalar::Instant(moment(old.at)));
-            let fields = vec![(name("of"), Value::text(old.path)), (name("value"), old.value), (name("since"), since)];
+            let fields = vec![
+                (FieldName::known("of"), Value::text(old.path)),
+                (FieldName::known("value"), old.value),
+                (FieldName::known("since"), since),
+            ];
             all.push(Holding { record, fields });
         }
     }
@@ -155,9 +142,9 @@ pub(super) fn former(tx: &Tx<'_>, peer: &Relationship, holding: &Holding) -> Res
 pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, Stop> {
     let addresses = peer.their_profile.addresses.iter().cloned().map(Scalar::Text).collect();
     let fields = vec![
-        (name("known_as"), Value::text(&peer.petname)),
-        (name("calls_itself"), Value::text(&peer.their_profile.name)),
-        (name("addresses"), Value::List(addresses)),
+        (FieldName::known("known_as"), Value::text(&peer.petname)),
+        (FieldName::known("calls_itself"), Value::text(&peer.their_profile.name)),
+        (FieldName::known("addresses"), Value::List(addresses)),
     ];
     let mut all = vec![Holding { record: made(COMPANY_LOG, "who"), fields }];
     let entries = view::entries(tx, &LogQuery { peer: Some(peer.id.long()), since: None, page: everything() })?.items;
@@ -166,7 +153,7 @@ pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, Stop
             let line = format!("{} {} {} {}", moment(entry.at), entry.direction, entry.kind, entry.selectors.join(" "));
             Scalar::Text(line.trim_end().chars().take(LINE_MAX_CHARS).collect())
         });
-        let fields = vec![(name("lines"), Value::List(lines.collect()))];
+        let fields = vec![(FieldName::known("lines"), Value::List(lines.collect()))];
         all.push(Holding { record: made(COMPANY_LOG, &number.to_string()), fields });
     }
     Ok(all)
@@ -182,10 +169,6 @@ pub(super) fn meant(own: &[Holding], path: &FieldPath) -> Option<(FieldPath, Val
         Some((one.record.field(field.clone()), value.clone()))
     });
     found.next().filter(|_| found.next().is_none())
-}
-
-pub(super) fn name(text: &str) -> FieldName {
-    FieldName::parse(text).expect("a plain name")
 }
 
 fn made(kind: &str, id: &str) -> RecordPath {

@@ -1,0 +1,113 @@
+//! Finds the grants that follow a field, and marks the field as due for them.
+
+use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
+
+use super::DueRow;
+use crate::{
+    case::Case,
+    gift,
+    grant::{FollowerRow, Grant},
+    id::{GrantId, RelationshipId},
+    path::{FieldName, FieldPath, Kind, Selector},
+    store::StoreFault,
+    table::{Key, Table},
+    tx::Tx,
+};
+
+/// Who follows what, as one step sees it: a step that changes many fields looks for the followers of a column once.
+#[derive(Debug)]
+pub struct Followers {
+    /// Nobody follows anything.
+    none: bool,
+    columns: BTreeMap<(Kind, FieldName), Vec<(GrantId, FollowerRow)>>,
+}
+
+impl Followers {
+    /// Those of this step, of which nothing was looked up yet.
+    pub fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
+        let none = tx.scan_raw(&Key::table(Table::Followers), None, 1)?.is_empty();
+        Ok(Self { none, columns: BTreeMap::new() })
+    }
+
+    /// Marks a changed field as due for everyone who follows it and is `concerned`. Returns which grants, of whom.
+    pub fn mark(
+        &mut self,
+        tx: &mut Tx<'_>,
+        path: &FieldPath,
+        gone: Option<u64>,
+        concerned: impl Fn(RelationshipId, &Selector) -> bool,
+    ) -> Result<BTreeSet<(RelationshipId, GrantId)>, StoreFault> {
+        let mut marked = BTreeSet::new();
+        if self.none {
+            return Ok(marked);
+        }
+        let found = self.found(tx, path, concerned)?;
+        for (grant, row) in found {
+            if row.not_after.is_some_and(|end| tx.wall() >= end) {
+                continue;
+            }
+            let record_tag = tx.record_tag(&path.record);
+            tx.put(&Key::due(grant, row.selector, record_tag), &DueRow { record: path.record.clone(), gone });
+            marked.insert((row.relationship, grant));
+            tx.touch(row.relationship);
+        }
+        Ok(marked)
+    }
+
+    /// Which of those who are `concerned` would be told if a field changed.
+    pub fn of_field(
+        &mut self,
+        tx: &Tx<'_>,
+        path: &FieldPath,
+        concerned: impl Fn(RelationshipId, &Selector) -> bool,
+    ) -> Result<BTreeSet<RelationshipId>, StoreFault> {
+        if self.none {
+            return Ok(BTreeSet::new());
+        }
+        let wall = tx.wall();
+        let found = self.found(tx, path, concerned)?;
+        let live = found.iter().filter(|(_, row)| row.not_after.is_none_or(|end| wall < end));
+        Ok(live.map(|(_, row)| row.relationship).collect())
+    }
+
+    /// Those who are concerned of all to whom a field is lent, by its own name or with its column.
+    fn found(
+        &mut self,
+        tx: &Tx<'_>,
+        path: &FieldPath,
+        concerned: impl Fn(RelationshipId, &Selector) -> bool,
+    ) -> Result<Vec<(GrantId, FollowerRow)>, StoreFault> {
+        let literal = Selector::Field(path.clone());
+        let column = Selector::Column { kind: path.record.kind.clone(), field: path.field.clone() };
+        let mut found = followers(tx, &literal)?;
+        found.retain(|(_, row)| concerned(row.relationship, &literal));
+        let of_column = self.of_column(tx, path)?.iter();
+        let is_gift = gift::is_given(&path.record);
+        for (id, row) in of_column.filter(|(_, row)| concerned(row.relationship, &column)) {
+            if is_gift
+                && let Some(grant) = Grant::find(tx, row.relationship, *id)?
+                && gift::is_withheld(tx, &grant, &column, &path.record)?
+            {
+                continue;
+            }
+            found.push((*id, *row));
+        }
+        Ok(found)
+    }
+
+    fn of_column(&mut self, tx: &Tx<'_>, path: &FieldPath) -> Result<&[(GrantId, FollowerRow)], StoreFault> {
+        let column = (path.record.kind.clone(), path.field.clone());
+        match self.columns.entry(column) {
+            Entry::Occupied(known) => Ok(known.into_mut()),
+            Entry::Vacant(unknown) => {
+                let (kind, field) = unknown.key().clone();
+                Ok(unknown.insert(followers(tx, &Selector::Column { kind, field })?))
+            }
+        }
+    }
+}
+
+fn followers(tx: &Tx<'_>, selector: &Selector) -> Result<Vec<(GrantId, FollowerRow)>, StoreFault> {
+    let rows = tx.scan::<FollowerRow>(&Key::followers_of(tx.selector_tag(selector)), None, usize::MAX)?;
+    Ok(rows.into_iter().map(|(key, row)| (GrantId::from_bytes(key.sixteen(16)), row)).collect())
+}

@@ -1,0 +1,225 @@
+//! Commands that change our records, and hand the changes to the peers that follow them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::{
+    about,
+    case::Case,
+    command::{
+        Answer, Consent, Direction, Gone, Happening, Hindrance, ImportPage, PeerState, Removed, SetItem, Ticket, Whose,
+        Written, WrittenView,
+    },
+    delivery,
+    engine::{Live, waits::Telling},
+    grant::Grant,
+    id::{GrantId, RelationshipId},
+    import,
+    job::Job,
+    path::{FieldName, Path, RecordPath, Selector},
+    reassign, record,
+    relationship::{Freeze, Relationship},
+    tx::{Stop, Tx},
+};
+
+impl Live {
+    pub(super) fn set(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        items: &[SetItem],
+        about: Vec<(RecordPath, String)>,
+    ) -> Result<(), Stop> {
+        let about = about.into_iter().map(|(record, name)| Ok((record, about::read(tx, &name)?)));
+        let about = about.collect::<Result<Vec<_>, Stop>>()?;
+        let written = record::set(tx, items)?;
+        let telling = self.tell_changes(tx, &written, &about)?;
+        let views = written.into_iter().map(|one| WrittenView { path: one.path, version: one.version }).collect();
+        self.waits.tell(tx, ticket, Answer::Written { written: views, told: Vec::new() }, telling);
+        Ok(())
+    }
+
+    pub(super) fn import(&mut self, tx: &mut Tx<'_>, mut page: ImportPage) -> Result<Answer, Stop> {
+        let items = std::mem::take(&mut page.items);
+        let dry_run = page.dry_run;
+        let mut about = Vec::new();
+        let mut import = import::Import::begin(tx, page)?;
+        for item in items {
+            let whose = item.about.as_ref().map(|name| about::read(tx, name)).transpose()?;
+            let mut taken = import.take(tx, item)?;
+            if let Some(whose) = whose {
+                if taken.outcome == import::ImportOutcome::Unchanged && about::whose(tx, &taken.record)? != whose {
+                    taken.outcome = import::ImportOutcome::Changed;
+                }
+                about.extend((!dry_run).then(|| (taken.record.clone(), whose)));
+            }
+            import.count(taken);
+        }
+        let import::Imported { view, written, gone } = import.finish(tx)?;
+        self.tell_changes(tx, &written, &about)?;
+        self.tell_gone(tx, &gone)?;
+        Ok(Answer::Imported(view))
+    }
+
+    pub(super) fn undo_import(
+        &mut self,
+        tx: &mut Tx<'_>,
+        import: &str,
+        consent: Consent,
+        after: Option<u32>,
+    ) -> Result<Answer, Stop> {
+        let import::Undone { view, written, gone } = import::undo(tx, import, consent, after)?;
+        self.tell_changes(tx, &written, &[])?;
+        self.withdraw(tx, gone)?;
+        Ok(Answer::Undone(view))
+    }
+
+    /// Whoever follows a field that has no value any more is told so.
+    fn tell_gone(&mut self, tx: &mut Tx<'_>, gone: &[Removed]) -> Result<(), Stop> {
+        let mut followers = delivery::Followers::of(tx)?;
+        let mut marked = BTreeSet::new();
+        for one in gone {
+            let whose = about::whose(tx, &one.path.record)?;
+            let has_it = |peer, selector: &Selector| whose.goes_to(peer, selector);
+            marked.extend(followers.mark(tx, &one.path, Some(one.version), has_it)?);
+        }
+        self.wait_for_all(tx, &marked)?;
+        self.cut_marked(tx, marked)?;
+        Ok(())
+    }
+
+    /// Changed fields are due to whoever follows them, and cut at once for who is there. So are those of records that are about others now.
+    pub(in crate::engine) fn tell_changes(
+        &mut self,
+        tx: &mut Tx<'_>,
+        written: &[Written],
+        about: &[(RecordPath, Whose)],
+    ) -> Result<Vec<Telling>, Stop> {
+        let mut marked = reassign::records(tx, about, written)?;
+        self.wait_for_all(tx, &marked)?;
+        let mut followers = delivery::Followers::of(tx)?;
+        for one in written.iter().filter(|one| !one.unchanged) {
+            let whose = about::whose(tx, &one.path.record)?;
+            let has_it = |peer, selector: &Selector| whose.goes_to(peer, selector);
+            marked.extend(followers.mark(tx, &one.path, None, has_it)?);
+            // A record's own id can be lent too, and is there from its first field on.
+            if one.made_record {
+                marked.extend(followers.mark(tx, &one.path.record.field(FieldName::id()), None, has_it)?);
+            }
+            tx.happened(Happening {
+                at: tx.wall(),
+                id: None,
+                event: "field_changed",
+                peer: None,
+                grant: None,
+                ask: None,
+                selectors: Vec::new(),
+                path: Some(one.path.text()),
+            });
+        }
+        self.cut_marked(tx, marked)
+    }
+
+    /// Some of what these are told may take something back from them.
+    fn wait_for_all(&mut self, tx: &mut Tx<'_>, marked: &BTreeSet<(RelationshipId, GrantId)>) -> Result<(), Stop> {
+        for peer in marked.iter().map(|(peer, _)| *peer).collect::<BTreeSet<_>>() {
+            self.wait_for(tx, &Relationship::load(tx, peer)?)?;
+        }
+        Ok(())
+    }
+
+    fn cut_marked(
+        &mut self,
+        tx: &mut Tx<'_>,
+        marked: BTreeSet<(RelationshipId, GrantId)>,
+    ) -> Result<Vec<Telling>, Stop> {
+        let mut telling: BTreeMap<RelationshipId, Telling> = BTreeMap::new();
+        for (id, grant) in marked {
+            let relationship = Relationship::load(tx, id)?;
+            let mut sequence = None;
+            if self.sessions.is_live(id)
+                && let Some(mut grant) = Grant::find(tx, id, grant)?
+            {
+                sequence = delivery::cut(tx, &relationship, &mut grant)?;
+                if delivery::is_due(tx, &grant)? {
+                    // More than one entry holds: the rest follows when this one has arrived.
+                    sequence = None;
+                }
+            }
+            let because = self.withheld(&relationship);
+            let new = Telling { relationship: id, peer: relationship.petname, sequence, because };
+            let entry = telling.entry(id).or_insert(new);
+            entry.sequence = match (entry.sequence, sequence) {
+                (Some(one), Some(other)) => Some(one.max(other)),
+                _ => None,
+            };
+        }
+        Ok(telling.into_values().collect())
+    }
+
+    /// Why a value that changed does not reach a peer.
+    fn withheld(&self, relationship: &Relationship) -> Hindrance {
+        match (relationship.state, relationship.frozen) {
+            (_, Some(Freeze::WeAreOlder)) => Hindrance::OlderCopy,
+            (_, Some(Freeze::Forked)) => Hindrance::Forked,
+            (_, Some(Freeze::Contested | Freeze::ContestedWhileRestored | Freeze::Replaced)) => Hindrance::Contested,
+            (PeerState::Restored, None) => Hindrance::Suspended,
+            _ if relationship.doubts.paused_until.is_some() => Hindrance::Paused,
+            _ => self.absence(relationship.id),
+        }
+    }
+
+    pub(super) fn remove(&mut self, tx: &mut Tx<'_>, ticket: Ticket, path: &Path) -> Result<(), Stop> {
+        let (record, field) = match path {
+            Path::Record(record) => (record, None),
+            Path::Field(path) => (&path.record, Some(&path.field)),
+        };
+        let whose = about::whose(tx, record)?;
+        let removed = record::remove(tx, record, field)?;
+        let count = u64::try_from(removed.len()).unwrap_or(u64::MAX);
+        let telling = self.withdraw(tx, vec![Gone { record: record.clone(), whose, fields: removed }])?;
+        self.waits.tell(tx, ticket, Answer::Removed { removed: count, told: Vec::new() }, telling);
+        Ok(())
+    }
+
+    /// What is gone of these records goes to nobody any more, whoever has it is told, and what old bytes hold of it becomes unreadable.
+    pub(super) fn withdraw(&mut self, tx: &mut Tx<'_>, removed: Vec<Gone>) -> Result<Vec<Telling>, Stop> {
+        if removed.is_empty() {
+            return Ok(Vec::new());
+        }
+        let mut given = Grant::all_open(tx)?;
+        given.retain(|grant| grant.direction == Direction::Given && !grant.unacknowledged.is_empty());
+        let mut followers = delivery::Followers::of(tx)?;
+        let mut marked = BTreeSet::new();
+        let (mut paths, mut columns) = (BTreeSet::new(), BTreeSet::new());
+        for Gone { record, whose, mut fields } in removed {
+            let had_it = |peer, selector: &Selector| whose.goes_to(peer, selector);
+            let id = record.field(FieldName::id());
+            if record::present(tx, &id)?.is_none() {
+                fields.push(Removed { path: id, version: record::ID_VERSION });
+            }
+            marked.extend(delivery::withdraw_removed(tx, &mut given, &record, &fields, had_it)?);
+            for one in fields {
+                marked.extend(followers.mark(tx, &one.path, Some(one.version), had_it)?);
+                columns.insert((record.kind.clone(), one.path.field.clone()));
+                paths.insert(one.path);
+            }
+            // What the rows held is unreadable for good once its bucket has a new key.
+            Job::reseal(tx, tx.record_tag(&record)[0])?;
+        }
+        self.wait_for_all(tx, &marked)?;
+        let telling = self.cut_marked(tx, marked)?;
+        // So is what was handed over: its payloads opened by chain values that old bytes of these rows still hold.
+        let is_gone = |selector: &Selector| match selector {
+            Selector::Field(path) => paths.contains(path),
+            Selector::Column { kind, field } => columns.contains(&(kind.clone(), field.clone())),
+        };
+        for grant in Grant::all(tx)? {
+            if grant.direction == Direction::Given && grant.selectors.iter().any(|lent| is_gone(&lent.selector)) {
+                Job::reseal(tx, grant.relationship.as_bytes()[0])?;
+                // What was due to its holder in the meantime named the record.
+                Job::reseal(tx, grant.id.as_bytes()[0])?;
+            }
+        }
+        Ok(telling)
+    }
+}

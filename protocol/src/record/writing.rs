@@ -1,0 +1,331 @@
+//! Writes and removes the fields of our own records.
+
+use super::{
+    Counts, FieldRow, GraveRow, Kept, RecordRow, SOURCE_TYPED, VersionRow, counts, key_of, last_about_another, load,
+    no_field, row_of,
+};
+use crate::{
+    about,
+    codec::Coded,
+    command::{Input, Removed, SetItem, Whose, Written},
+    limits::FIELDS_PER_RECORD_MAX,
+    path::{CONCLUDED, FieldName, FieldPath, ID_FIELD, RecordPath},
+    record::brought::Brought,
+    refusal::Refusal,
+    store::StoreFault,
+    table::Key,
+    time::Timestamp,
+    tx::{Stop, Tx},
+    value::{Type, Value},
+};
+
+/// Values whose encoding is longer than this stand in a row of their own, in bytes: a record's row stays small whatever it holds.
+const INLINE_MAX_BYTES: usize = 1_024;
+
+/// Writes fields, all or none.
+///
+/// # Errors
+/// [`Stop::Refused`] for the first that cannot be written.
+pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> Result<Vec<Written>, Stop> {
+    let mut written = Vec::with_capacity(items.len());
+    for item in items {
+        let path = item.path.to_string();
+        if item.path.field.is_id() {
+            return Err(Refusal::IdIsBuiltIn { path }.into());
+        }
+        let present = row_of(tx, &item.path.record)?
+            .and_then(|row| row.fields.into_iter().find(|field| field.name == item.path.field));
+        let value = match &item.input {
+            Input::Typed(value) => value.clone().checked(),
+            Input::Written { text, readings } => {
+                let present_type = match &present {
+                    Some(field) => Some(load(tx, &item.path, field)?.kind_of()),
+                    None => None,
+                };
+                let expected = item.explicit.or(item.schema).or(present_type).unwrap_or(Type::Text);
+                match readings.iter().find(|reading| reading.kind_of() == expected) {
+                    Some(reading) => reading.clone().checked(),
+                    None => Value::parse(expected, text),
+                }
+            }
+        };
+        let value = value.map_err(|error| Refusal::bad_value(&path, &error))?;
+        written.push(write(tx, &item.path, value, SOURCE_TYPED)?);
+    }
+    Ok(written)
+}
+
+pub(crate) fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &str) -> Result<Written, Stop> {
+    let mut writing = Writing::begin(tx, &path.record, Graves::Some)?;
+    let written = writing.write(tx, &path.field, value, source)?;
+    let added = writing.finish(tx);
+    add(tx, added)?;
+    Ok(written)
+}
+
+/// Removes one field, or a whole record where no field is named. The rows go here; the rotation that makes old bytes unreadable follows.
+///
+/// # Errors
+/// [`Refusal::NoRecord`] or [`Refusal::NoField`].
+pub fn remove(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> Result<Vec<Removed>, Stop> {
+    if let Some(row) = row_of(tx, record)? {
+        // A file that is read again does not bring back what a person removed.
+        let mut brought = Brought::load(tx, tx.record_tag(record))?;
+        let gone = row.fields.iter().filter(|one| field.is_none_or(|field| one.name == *field));
+        for one in gone.filter(|one| one.source != SOURCE_TYPED) {
+            brought.note(tx, &one.name, &load(tx, &record.field(one.name.clone()), one)?);
+        }
+        brought.save(tx);
+    }
+    take_out(tx, record, field)
+}
+
+/// The same, and an import may bring it again.
+pub(crate) fn take_out(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> Result<Vec<Removed>, Stop> {
+    let (key, record_tag) = key_of(tx, record);
+    let mut row: RecordRow = tx.get(&key)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?;
+    let removed = |field: &FieldRow| Removed { path: record.field(field.name.clone()), version: field.version };
+    let fields_before = row.fields.len();
+    let (gone, versions, long_values) = match field {
+        Some(name) if name.is_id() => return Err(Refusal::IdIsBuiltIn { path: format!("{record}/{ID_FIELD}") }.into()),
+        Some(name) => {
+            let field_tag = tx.field_tag(name);
+            let versions = Key::versions_of(record_tag, field_tag);
+            let gone = match row.fields.iter().position(|field| field.name == *name) {
+                Some(place) => removed(&row.fields.remove(place)),
+                // An import took it out, and only its past is left.
+                None => {
+                    let past = tx.scan::<VersionRow>(&versions, None, usize::MAX)?.pop();
+                    removed(&past.ok_or_else(|| no_field(&row, &record.field(name.clone())))?.1.0)
+                }
+            };
+            (vec![gone], versions, Key::long_values_of(record_tag, field_tag))
+        }
+        None => {
+            let gone = std::mem::take(&mut row.fields).iter().map(removed).collect();
+            (gone, Key::all_versions_of(record_tag), Key::all_long_values_of(record_tag))
+        }
+    };
+    for prefix in [versions, long_values] {
+        for (key, _) in tx.scan_raw(&prefix, None, usize::MAX)? {
+            tx.delete(&key);
+        }
+    }
+    if row.fields.is_empty() {
+        tx.delete(&key);
+        tx.put(&Key::grave(record_tag), &GraveRow { last_version: row.last_version });
+        about::note(tx, record, Whose::Nobody)?;
+    } else {
+        tx.put(&key, &row);
+    }
+    let records = u64::from(row.fields.is_empty());
+    let fields = u64::try_from(fields_before - row.fields.len()).expect("a record holds few fields");
+    count(tx, |counts| {
+        counts.records = counts.records.saturating_sub(records);
+        counts.fields = counts.fields.saturating_sub(fields);
+    })?;
+    Ok(gone)
+}
+
+/// Counts what came to be.
+pub(crate) fn add(tx: &mut Tx<'_>, added: Counts) -> Result<(), StoreFault> {
+    if added == Counts::default() {
+        return Ok(());
+    }
+    count(tx, |counts| {
+        counts.records += added.records;
+        counts.fields += added.fields;
+    })
+}
+
+fn count(tx: &mut Tx<'_>, change: impl FnOnce(&mut Counts)) -> Result<(), StoreFault> {
+    let mut counts = counts(tx)?;
+    change(&mut counts);
+    tx.put(&Key::meta("counts"), &counts);
+    Ok(())
+}
+
+/// Whether any record was ever removed: where none was, nobody looks for one that was.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Graves {
+    None,
+    Some,
+}
+
+/// One record under way: its row is read once and written once, however many of its fields change.
+pub(crate) struct Writing<'r> {
+    pub(crate) record: &'r RecordPath,
+    key: Key,
+    tag: [u8; 16],
+    pub(crate) row: RecordRow,
+    pub(crate) is_new: bool,
+    fields_before: usize,
+    changed: bool,
+    /// What imports brought, once that matters.
+    pub(crate) brought: Option<Brought>,
+}
+
+impl<'r> Writing<'r> {
+    fn begin(tx: &Tx<'_>, record: &'r RecordPath, graves: Graves) -> Result<Self, StoreFault> {
+        Self::of(tx, record, row_of(tx, record)?, graves)
+    }
+
+    /// The same, of a record whose row was read.
+    pub(crate) fn of(
+        tx: &Tx<'_>,
+        record: &'r RecordPath,
+        row: Option<RecordRow>,
+        graves: Graves,
+    ) -> Result<Self, StoreFault> {
+        let (key, tag) = key_of(tx, record);
+        let (row, is_new) = match row {
+            Some(row) => (row, false),
+            None => {
+                let grave: Option<GraveRow> = match graves {
+                    Graves::None => None,
+                    Graves::Some => tx.get(&Key::grave(tag))?,
+                };
+                let row = RecordRow {
+                    kind: record.kind.clone(),
+                    id: record.id.clone(),
+                    last_version: grave.map_or(0, |grave| grave.last_version),
+                    fields: Vec::new(),
+                };
+                (row, true)
+            }
+        };
+        let fields_before = row.fields.len();
+        Ok(Self { record, key, tag, row, is_new, fields_before, changed: false, brought: None })
+    }
+
+    pub(crate) fn place(&self, name: &FieldName) -> Result<usize, usize> {
+        self.row.fields.binary_search_by(|field| field.name.cmp(name))
+    }
+
+    /// Whether the field has this value already.
+    pub(crate) fn holds(&self, tx: &Tx<'_>, name: &FieldName, value: &Value) -> Result<bool, StoreFault> {
+        match self.place(name) {
+            Ok(place) => self.is_at(tx, place, value),
+            Err(_) => Ok(false),
+        }
+    }
+
+    pub(crate) fn is_at(&self, tx: &Tx<'_>, place: usize, value: &Value) -> Result<bool, StoreFault> {
+        let field = &self.row.fields[place];
+        match &field.value {
+            Kept::Here(present) => Ok(present == value),
+            Kept::Apart => Ok(load(tx, &self.record.field(field.name.clone()), field)? == *value),
+        }
+    }
+
+    /// The field's value, if it has one.
+    pub(crate) fn value(&self, tx: &Tx<'_>, name: &FieldName) -> Result<Option<Value>, StoreFault> {
+        let Ok(place) = self.place(name) else { return Ok(None) };
+        load(tx, &self.record.field(name.clone()), &self.row.fields[place]).map(Some)
+    }
+
+    pub(crate) fn write(
+        &mut self,
+        tx: &mut Tx<'_>,
+        name: &FieldName,
+        value: Value,
+        source: &str,
+    ) -> Result<Written, Stop> {
+        let path = self.record.field(name.clone());
+        if let Ok(place) = self.place(name) {
+            let present = &self.row.fields[place];
+            // The same criteria are new when they are stated for the next customer.
+            let is_restated =
+                name.as_str().ends_with(CONCLUDED) && present.version <= last_about_another(tx, self.record)?;
+            if !is_restated && present.source == source && self.is_at(tx, place, &value)? {
+                return Ok(Written { path, version: present.version, unchanged: true, made_record: false });
+            }
+        }
+        self.note_typed(tx, name, source)?;
+        self.put(tx, name, value, source, tx.wall())
+    }
+
+    /// What a person types over is remembered as what the last import brought; what an import writes is so by itself.
+    fn note_typed(&mut self, tx: &Tx<'_>, name: &FieldName, source: &str) -> Result<(), StoreFault> {
+        if source != SOURCE_TYPED {
+            if let Some(brought) = &mut self.brought {
+                brought.put(tx.field_tag(name), None);
+            }
+            return Ok(());
+        }
+        let Ok(place) = self.place(name) else { return Ok(()) };
+        if self.row.fields[place].source != SOURCE_TYPED
+            && let Some(value) = self.value(tx, name)?
+        {
+            let mut brought = match self.brought.take() {
+                Some(brought) => brought,
+                None => Brought::load(tx, self.tag)?,
+            };
+            brought.note(tx, name, &value);
+            self.brought = Some(brought);
+        }
+        Ok(())
+    }
+
+    pub(crate) fn put(
+        &mut self,
+        tx: &mut Tx<'_>,
+        name: &FieldName,
+        value: Value,
+        source: &str,
+        at: Timestamp,
+    ) -> Result<Written, Stop> {
+        let place = self.place(name);
+        if let Ok(place) = place {
+            let present = &self.row.fields[place];
+            let field_tag = tx.field_tag(name);
+            tx.put(&Key::version(self.tag, field_tag, present.version), &VersionRow(present.clone()));
+        } else if self.row.fields.len() >= FIELDS_PER_RECORD_MAX {
+            let most = u64::try_from(FIELDS_PER_RECORD_MAX).expect("the limit fits 64 bits");
+            return Err(Refusal::TooManyFields { record: self.record.to_string(), most }.into());
+        }
+        self.row.last_version += 1;
+        self.changed = true;
+        let version = self.row.last_version;
+        let value = if value.encoded_bytes() > INLINE_MAX_BYTES {
+            let field_tag = tx.field_tag(name);
+            tx.put(&Key::long_value(self.tag, field_tag, version), &value);
+            Kept::Apart
+        } else {
+            Kept::Here(value)
+        };
+        let field = FieldRow { name: name.clone(), value, version, at, source: source.to_owned() };
+        match place {
+            Ok(place) => self.row.fields[place] = field,
+            Err(place) => self.row.fields.insert(place, field),
+        }
+        let made_record = self.is_new && self.row.fields.len() == 1;
+        Ok(Written { path: self.record.field(name.clone()), version, unchanged: false, made_record })
+    }
+
+    /// Takes a field out of the record. Its versions stay, to be looked at and to be restored, until it is removed.
+    pub(crate) fn retire(&mut self, tx: &mut Tx<'_>, name: &FieldName) -> Result<Option<Removed>, StoreFault> {
+        let Ok(place) = self.place(name) else { return Ok(None) };
+        let field = self.row.fields.remove(place);
+        let version = field.version;
+        let field_tag = tx.field_tag(name);
+        tx.put(&Key::version(self.tag, field_tag, version), &VersionRow(field));
+        count(tx, |counts| counts.fields = counts.fields.saturating_sub(1))?;
+        self.fields_before -= 1;
+        self.changed = true;
+        Ok(Some(Removed { path: self.record.field(name.clone()), version }))
+    }
+
+    /// Writes the row, if anything changed. Returns by how much there is more.
+    pub(crate) fn finish(mut self, tx: &mut Tx<'_>) -> Counts {
+        if let Some(brought) = self.brought.take() {
+            brought.save(tx);
+        }
+        if !self.changed {
+            return Counts::default();
+        }
+        tx.put(&self.key, &self.row);
+        let more = self.row.fields.len() - self.fields_before;
+        Counts { records: u64::from(self.is_new), fields: u64::try_from(more).expect("a record holds few fields") }
+    }
+}
