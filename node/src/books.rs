@@ -2,6 +2,7 @@
 
 pub mod contracts;
 pub mod readings;
+pub mod row;
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
@@ -12,11 +13,8 @@ use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 use serde::Deserialize;
 
-use self::{contracts::Contract, readings::Usage};
-use crate::{
-    index::{Index, Row},
-    payee::{self, Payee},
-};
+use self::{contracts::Contract, readings::Usage, row::Row};
+use crate::payee::{self, Payee};
 
 /// The kinds that the books are made of.
 pub const KINDS: [&str; 3] = ["transaction", "consumption", "steps"];
@@ -68,14 +66,15 @@ pub struct Books {
 }
 
 impl Books {
-    pub(crate) fn read(index: &Index) -> rusqlite::Result<Self> {
+    /// `each` visits the records of a kind.
+    pub(crate) fn read(each: impl Fn(&str, &mut dyn FnMut(&Row)) -> rusqlite::Result<()>) -> rusqlite::Result<Self> {
         let zone = TimeZone::system();
         let (mut payments, mut payees) = (Vec::new(), HashMap::new());
         let mut answers: BTreeMap<String, Vec<Payment>> = BTreeMap::new();
-        index.each("request", &mut |row| {
+        each("request", &mut |row| {
             answers.insert(row.text("who").to_owned(), Vec::new());
         })?;
-        index.each("transaction", &mut |row| {
+        each("transaction", &mut |row| {
             // An answer to a letter is imported as `COMPANY/FILE`.
             let file = row.source.strip_prefix("import:").and_then(|name| name.split_once('/'));
             let listed = file.and_then(|(company, _)| answers.get_mut(company));
@@ -86,8 +85,8 @@ impl Books {
         }
         payments.sort_by_key(|payment| payment.day);
         let mut meters = readings::Meters::default();
-        index.each("consumption", &mut |row| meters.add(row, &zone))?;
-        index.each("steps", &mut |row| meters.add_steps(row, &zone))?;
+        each("consumption", &mut |row| meters.add(row, &zone))?;
+        each("steps", &mut |row| meters.add_steps(row, &zone))?;
         Ok(Self { contracts: contracts::find(&payments), payments, usage: meters.usage() })
     }
 

@@ -12,7 +12,6 @@ pub mod forms;
 pub mod listing;
 pub mod new_file;
 pub mod notes;
-pub mod open;
 pub mod progress;
 pub mod screen;
 pub mod service;

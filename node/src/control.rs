@@ -1,6 +1,6 @@
 //! The whole control API: the routes of all nouns, and the OpenAPI document that describes them.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use axum::{
     Router,
@@ -16,6 +16,7 @@ use crate::{
     daemon::Node,
     failure::{Failure, NodeRefusal},
     nouns::{self, records::search},
+    page::Page,
 };
 
 fn with_routes() -> OpenApiRouter<Api> {
@@ -38,10 +39,11 @@ pub fn openapi() -> serde_json::Value {
 }
 
 /// All routes, for this node.
-pub fn router(node: Arc<Node>) -> Router {
+pub fn router(node: Arc<Node>, page: Page) -> Router {
     let (router, openapi) = with_routes().split_for_parts();
     let document = document::completed(&openapi).to_string();
     let api = Api::new(node, document);
+    api.kept::<OnceLock<Page>>().get_or_init(|| page);
     tokio::spawn(nouns::domain::check::keep_checking(api.clone()));
     tokio::spawn(nouns::collect::watcher::watch(api.clone()));
     tokio::spawn(search::prepare(api.clone()));

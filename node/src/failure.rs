@@ -152,6 +152,10 @@ allod_protocol::refusals! {
     ImportNewer { version: Text } = "node-import-newer", Invalid;
     /// No record is in the file; `skip` is the reason for what was left out first, whose facts stand beside these, or empty.
     ImportNothing { looks_like: Text, skip: Text } = "node-import-nothing", Invalid;
+    /// A company's file names its own records, or holds a reserved kind.
+    ImportForeignExport { } = "letter-foreign-export", Invalid;
+    /// A company's file holds records that a loan would pass on.
+    ImportWouldLeave { } = "letter-would-leave", Invalid;
     /// None of the cards is known to be the person's own.
     NoOwnCard { cards: Number } = "node-no-own-card", Invalid;
     /// Several cards could be the person's own.

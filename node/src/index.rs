@@ -17,7 +17,10 @@ use serde_json::Value as Json;
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 use crate::{
-    books::{self, Books},
+    books::{
+        self, Books,
+        row::{Cell, Row},
+    },
     json, payee,
     time_text::known_time,
 };
@@ -51,30 +54,6 @@ const NAMES: [&str; 7] = ["name", "label", "title", "counterparty", "description
 pub struct Index {
     tables: Connection,
     books: Option<Arc<Books>>,
-}
-
-/// A record with its values in their written form.
-#[derive(Default)]
-pub struct Row {
-    pub id: String,
-    /// Where its first field came from.
-    pub source: String,
-    pub cells: Vec<Cell>,
-}
-
-/// One field of a [`Row`].
-pub struct Cell {
-    pub field: String,
-    pub of: Option<Type>,
-    pub text: String,
-}
-
-impl Row {
-    /// A field's value; empty if there is none.
-    #[must_use]
-    pub fn text(&self, field: &str) -> &str {
-        self.cells.iter().find(|cell| cell.field == field).map_or("", |cell| &cell.text)
-    }
 }
 
 /// A field that was found.
@@ -161,7 +140,7 @@ impl Index {
     pub fn books(&mut self) -> rusqlite::Result<Arc<Books>> {
         let books = match self.books.take() {
             Some(books) => books,
-            None => Arc::new(Books::read(self)?),
+            None => Arc::new(Books::read(|kind, visit| self.each(kind, visit))?),
         };
         Ok(Arc::clone(self.books.insert(books)))
     }

@@ -12,8 +12,9 @@ use fluent::{FluentArgs, FluentResource, FluentValue, concurrent::FluentBundle};
 use jiff::tz::TimeZone;
 use serde_json::Value;
 
+use crate::time_text;
+
 pub use crate::lang::Lang;
-use crate::{nouns, time_text};
 
 /// The facts of a sentence, by name.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -92,15 +93,11 @@ pub struct Messages {
 static ENGLISH: LazyLock<Messages> = LazyLock::new(|| Messages::load(Lang::English));
 static FRENCH: LazyLock<Messages> = LazyLock::new(|| Messages::load(Lang::French));
 
-/// The catalogue's own text.
+/// All catalogues of a language, as `build.rs` joined them.
 fn source(lang: Lang) -> String {
     match lang {
-        Lang::English => {
-            [include_str!("../messages/en.ftl"), include_str!("../messages/page.en.ftl"), nouns::ENGLISH].concat()
-        }
-        Lang::French => {
-            [include_str!("../messages/fr.ftl"), include_str!("../messages/page.fr.ftl"), nouns::FRENCH].concat()
-        }
+        Lang::English => include_str!(concat!(env!("OUT_DIR"), "/en.ftl")).to_owned(),
+        Lang::French => include_str!(concat!(env!("OUT_DIR"), "/fr.ftl")).to_owned(),
     }
 }
 
@@ -373,7 +370,11 @@ mod tests {
     }
 
     fn all_cases() -> impl Iterator<Item = (&'static str, &'static [&'static str])> {
-        Refusal::CASES.iter().chain(NodeRefusal::CASES).chain(nouns::letters::LetterRefusal::CASES).copied()
+        Refusal::CASES
+            .iter()
+            .chain(NodeRefusal::CASES)
+            .chain(crate::nouns::rights::letters::LetterRefusal::CASES)
+            .copied()
     }
 
     #[test]

@@ -14,12 +14,12 @@ pub mod events;
 pub mod grants;
 pub mod imports;
 pub mod insights;
-pub mod letters;
 pub mod log;
 pub mod node;
 pub mod pairing;
 pub mod peers;
 pub mod records;
+pub mod relationships;
 pub mod rights;
 pub mod rules;
 pub mod terms;
@@ -57,7 +57,7 @@ macro_rules! verbs {
 }
 use verbs;
 
-/// Joins the nouns' verbs, routes and sentences. `allod --help` lists the verbs in this order.
+/// Joins the nouns' verbs and routes. `allod --help` lists the verbs in this order.
 /// `NOUN + page` adds the screens of `NOUN/page.rs` to the page.
 macro_rules! nouns {
     ($($noun:ident $(+ $page:ident)?,)+) => {
@@ -87,10 +87,6 @@ macro_rules! nouns {
         pub fn routes() -> OpenApiRouter<Api> {
             OpenApiRouter::new()$(.merge($noun::routes::routes()))+
         }
-
-        // Letters have no verb of their own, so they are not in the table.
-        pub const ENGLISH: &str = concat!($(include_str!(concat!("nouns/", stringify!($noun), "/en.ftl"))),+, include_str!("nouns/letters/en.ftl"));
-        pub const FRENCH: &str = concat!($(include_str!(concat!("nouns/", stringify!($noun), "/fr.ftl"))),+, include_str!("nouns/letters/fr.ftl"));
     };
 }
 
@@ -99,13 +95,14 @@ nouns! {
     records,
     insights + page,
     imports,
-    collect,
-    pairing,
-    peers,
+    collect + page,
+    pairing + page,
+    peers + page,
+    relationships,
     domain + page,
-    asks,
-    grants,
-    companies,
+    asks + page,
+    grants + page,
+    companies + page,
     rules + page,
     watching + page,
     terms + page,

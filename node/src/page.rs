@@ -1,4 +1,5 @@
-//! The page: Allod in a browser of this computer, for people who will never open a terminal.
+//! The page: Allod in a browser of this computer, for people who will never open a terminal. This module has its server and the parts
+//! that screens are made of. The screens themselves are in `nouns` and `screens`.
 //!
 //! It decides nothing and knows no way to the engine of its own: each screen asks the control API, as the command line does, and shows the
 //! answer. Screens are made here, whole; one script adds what can't be had without it (the camera, what happens by itself), and everything
@@ -7,48 +8,35 @@
 //! Every web site and every program on this computer can reach a port of it. So the page has a name that nobody can guess and a port of its
 //! own, both kept in `page.toml`; who comes in has a link that `allod open` made, good once; and `door` looks at each request first.
 
-pub(crate) mod asks;
-mod bring;
 mod caller;
-mod collecting;
-pub(crate) mod companies;
-mod concerns;
-mod connect;
-pub mod data;
+pub(crate) mod concerns;
+pub(crate) mod document;
 pub(crate) mod door;
-mod doubts;
-mod finding;
-mod first;
+pub(crate) mod first_visit;
 pub(crate) mod frame;
-mod giving;
 pub(crate) mod happened;
 pub(crate) mod json;
-mod lent;
-mod live;
-mod moving;
-pub mod news;
-mod notices;
-mod overview;
-mod paging;
-mod register;
-mod restart;
-mod settings;
+pub(crate) mod lent;
+pub(crate) mod live;
+pub(crate) mod news;
+pub(crate) mod overview;
+pub(crate) mod paging;
+pub(crate) mod places;
+pub(crate) mod records;
 pub(crate) mod speech;
-mod taking;
-pub mod things;
-mod today;
-mod upload;
-mod usual;
+pub(crate) mod things;
+pub(crate) mod upload;
+pub(crate) mod usual;
 
 use std::{
     io,
     net::{Ipv4Addr, Ipv6Addr, SocketAddr},
     path::{Path, PathBuf},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError},
     time::Duration,
 };
 
-use axum::{Router, middleware, routing::get};
+use axum::{Router, http::Extensions, middleware, routing::get};
 use hyper::server::conn::http1;
 use hyper_util::{
     rt::{TokioIo, TokioTimer},
@@ -56,22 +44,27 @@ use hyper_util::{
 };
 use rand_core::Rng;
 use serde::{Deserialize, Serialize};
+use serde_json::json;
 use tokio::{
     net::{TcpListener, TcpStream},
     sync::{Mutex as AsyncMutex, Semaphore},
-    task::JoinSet,
+    task::{JoinSet, spawn_blocking},
 };
+use zeroize::Zeroizing;
 
 use self::door::Door;
 use crate::{
-    client::Client,
+    api::Api,
+    client::{Client, Url},
     daemon,
+    desktop::{autostart::Autostart, keyring},
     failure::{Failure, NodeRefusal},
     messages::Lang,
     store::home::{open_file, replace_file},
 };
 
-pub use self::first::{FirstVisit, Made};
+pub use self::first_visit::FirstVisit;
+
 /// Where the page is, in the home.
 const FILE: &str = "page.toml";
 /// Connections at once: a browser makes six.
@@ -81,19 +74,19 @@ const HEADERS_WITHIN: Duration = Duration::from_secs(10);
 
 /// Where the page is, and how it speaks: the same at each start, so that a bookmark stays good.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Place {
+pub(crate) struct Place {
     /// In front of `.localhost`. A browser keeps cookies apart by this name, but not by port.
     name: String,
     port: u16,
     lang: String,
     /// When a copy of everything was saved last, RFC 3339.
     #[serde(skip_serializing_if = "Option::is_none")]
-    copied: Option<String>,
+    pub(crate) copied: Option<String>,
     /// Whether the person chose that the keyring opens Allod.
     #[serde(default)]
     keyring: bool,
     /// When the weekly notification was last sent, RFC 3339.
-    reminded: Option<String>,
+    pub(crate) reminded: Option<String>,
 }
 
 impl Place {
@@ -135,15 +128,15 @@ struct Inner {
     /// The tasks that listen; none until the page is opened for the first time.
     listening: AsyncMutex<JoinSet<()>>,
     first: FirstVisit,
-    codes: connect::Codes,
-    brought: bring::Brought,
+    screens: fn() -> Router<Page>,
+    kept: Mutex<Extensions>,
     overview: overview::Cache,
 }
 
 impl Page {
     /// The page of this home, which nobody can open yet.
     #[must_use]
-    pub fn of(home: &Path, first: FirstVisit) -> Self {
+    pub fn of(home: &Path, first: FirstVisit, screens: fn() -> Router<Self>) -> Self {
         let lang = Lang::of_environment(|name| std::env::var(name).ok());
         let place = Place::load(home).unwrap_or_else(|| Place::new(lang));
         Self(Arc::new(Inner {
@@ -153,10 +146,15 @@ impl Page {
             place: Mutex::new(place),
             listening: AsyncMutex::new(JoinSet::new()),
             first,
-            codes: connect::Codes::default(),
-            brought: bring::Brought::default(),
+            screens,
+            kept: Mutex::default(),
             overview: overview::Cache::default(),
         }))
+    }
+
+    /// The page of the node that serves this API.
+    pub(crate) fn beside(api: &Api) -> Self {
+        api.kept::<OnceLock<Self>>().get().cloned().expect("`control::router` sets it before any route runs")
     }
 
     /// Connects the page with its node, once that has started.
@@ -195,8 +193,7 @@ impl Page {
 
     /// Drops everything of the person that the page keeps in memory. The node calls it when it is locked.
     pub async fn forget(&self) {
-        self.0.codes.clear();
-        self.0.brought.clear();
+        self.0.kept.lock().unwrap_or_else(PoisonError::into_inner).clear();
         self.0.door.forget_said();
         self.0.door.forget_proofs();
         self.0.overview.clear().await;
@@ -207,7 +204,28 @@ impl Page {
         self.0.listening.lock().await.shutdown().await;
     }
 
-    fn place(&self) -> MutexGuard<'_, Place> {
+    pub(crate) fn home(&self) -> &Path {
+        &self.0.home
+    }
+
+    pub(crate) fn client(&self) -> &Client {
+        &self.0.client
+    }
+
+    pub(crate) fn door(&self) -> &Door {
+        &self.0.door
+    }
+
+    pub(crate) fn first(&self) -> &FirstVisit {
+        &self.0.first
+    }
+
+    /// What a screen keeps in memory until the node is locked, found by its type.
+    pub(crate) fn kept<T: Default + Send + Sync + 'static>(&self) -> Arc<T> {
+        Arc::clone(self.0.kept.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert_default::<Arc<T>>())
+    }
+
+    pub(crate) fn place(&self) -> MutexGuard<'_, Place> {
         self.0.place.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -217,7 +235,7 @@ impl Page {
         if self.place().lang == Lang::French.as_str() { Lang::French } else { Lang::English }
     }
 
-    fn speak(&self, lang: Lang) {
+    pub(crate) fn speak(&self, lang: Lang) {
         self.place().lang = lang.as_str().to_owned();
         if self.0.home.join(FILE).exists() {
             self.settle();
@@ -225,9 +243,41 @@ impl Page {
     }
 
     /// A copy of everything was saved now.
-    fn copied(&self) {
+    pub(crate) fn copied(&self) {
         self.place().copied = Some(crate::time_text::rfc3339(crate::time_text::now()));
         self.settle();
+    }
+
+    /// Whether the keyring opens this home.
+    #[must_use]
+    pub fn uses_keyring(&self) -> bool {
+        self.place().keyring
+    }
+
+    /// Puts the passphrase into the keyring, or with `None` takes it out. Returns whether the keyring did so; it is not used otherwise.
+    pub async fn set_keyring(&self, passphrase: Option<Zeroizing<String>>) -> bool {
+        let (home, wanted) = (self.0.home.clone(), passphrase.is_some());
+        let done = spawn_blocking(move || keyring::set(&home, passphrase.as_deref().map(String::as_str)))
+            .await
+            .unwrap_or(false);
+        self.place().keyring = wanted && done;
+        self.settle();
+        done
+    }
+
+    /// Returns whether the node is open now.
+    pub(crate) async fn open_by_keyring(&self) -> bool {
+        let (home, chosen) = (self.0.home.clone(), self.uses_keyring());
+        let Ok(Some(passphrase)) = spawn_blocking(move || chosen.then(|| keyring::get(&home))?).await else {
+            return false;
+        };
+        self.0.client.post(&Url::new("/v1/unlock"), json!({ "passphrase": *passphrase })).await.is_ok()
+    }
+
+    /// Makes Allod start at login. If that fails, it still starts when it is opened.
+    pub(crate) async fn start_at_login(&self) {
+        let home = self.0.home.clone();
+        let _ = spawn_blocking(move || Autostart::on_desktop(&home).map(|entry| entry.install(None))).await;
     }
 
     async fn listen(&self) -> io::Result<()> {
@@ -307,26 +357,7 @@ async fn answer(stream: TcpStream, router: Router) {
 }
 
 fn router(page: Page) -> Router {
-    Router::new()
-        .merge(today::routes())
-        .merge(happened::routes())
-        .merge(data::routes())
-        .merge(bring::routes())
-        .merge(companies::routes())
-        .merge(register::routes())
-        .merge(finding::routes())
-        .merge(collecting::routes())
-        .merge(doubts::routes())
-        .merge(taking::routes())
-        .merge(giving::routes())
-        .merge(asks::routes())
-        .merge(connect::routes())
-        .merge(moving::routes())
-        .merge(settings::routes())
-        .merge(restart::routes())
-        .merge(first::routes())
-        .merge(live::routes())
-        .merge(crate::nouns::screens())
+    (page.0.screens)()
         .route("/in/{ticket}", get(door::enter))
         .fallback(frame::nothing_there)
         .layer(middleware::from_fn_with_state(page.clone(), door::guard))
@@ -334,7 +365,7 @@ fn router(page: Page) -> Router {
 }
 
 /// Random letters, as many as 160 bits take.
-fn letters() -> String {
+pub(crate) fn letters() -> String {
     let mut bytes = [0; 20];
     daemon::rng().fill_bytes(&mut bytes);
     data_encoding::BASE32_NOPAD.encode(&bytes).to_ascii_lowercase()

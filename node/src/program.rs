@@ -11,6 +11,7 @@ use clap::{Args, FromArgMatches, Parser, Subcommand, ValueEnum};
 use crate::{
     cli::{
         Session,
+        asking::{self, passphrase_question},
         ending::{Done, Ending},
         give_up,
         screen::{Form, Screen},
@@ -22,7 +23,14 @@ use crate::{
     },
     demo,
     messages::{Facts, Lang, Messages},
-    nouns::{self, asks, backup, node},
+    nouns::{
+        self, asks, backup,
+        node::{
+            self,
+            verbs::{RunArgs, older_than},
+        },
+    },
+    run::RunOptions,
 };
 
 #[derive(Parser, Debug)]
@@ -141,7 +149,7 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
     match verb {
         // The daemon watches for signals itself.
         nouns::Verb::node(node::Verb::Run(args)) => {
-            match threads()?.block_on(crate::run::run(node::verbs::run_options(&session, args)))? {
+            match threads()?.block_on(crate::run::run(run_options(&session, args)))? {
                 Farewell::Interrupted => Err(Ending::Interrupted),
                 Farewell::Asked | Farewell::Terminated => Ok(()),
             }
@@ -214,4 +222,34 @@ fn home(global: &Global) -> Done<PathBuf> {
     etcetera::choose_base_strategy()
         .map(|strategy| strategy.data_dir().join("allod"))
         .map_err(|_| Ending::usage("cli-no-home-directory", Facts::none()))
+}
+
+/// What the daemon needs to know.
+fn run_options(session: &Session, args: RunArgs) -> RunOptions {
+    // From here on a fault is for the log, with its place.
+    drop(std::panic::take_hook());
+    if let Some(file) = &args.passphrase_file {
+        asking::warn_of_open_file(&session.screen, file);
+    }
+    RunOptions {
+        home: session.home.clone(),
+        listen: args.listen,
+        passphrase_file: args.passphrase_file,
+        prompt: asking::prompt(passphrase_question(session)),
+        locked: args.locked,
+        warn: (!session.screen.is_json()).then(|| warn_in(session.screen.lang())),
+        json: session.screen.is_json(),
+        lang: session.screen.lang(),
+        first_visit: args.first_visit,
+    }
+}
+
+/// Tells the person beside the log, which is in English and names nobody.
+fn warn_in(lang: Lang) -> crate::run::Warn {
+    Box::new(move |peers| {
+        let messages = Messages::of(lang);
+        let (what, attempt) = messages.two_lines("doctor-peers-older", &older_than(peers));
+        // Nobody may be reading.
+        let _ = writeln!(std::io::stderr(), "{what}\n{}{attempt}", messages.word("label-try"));
+    })
 }

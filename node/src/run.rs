@@ -57,9 +57,10 @@ use crate::{
     messages::{Lang, Messages},
     network::{self, NetworkCommand, NetworkConfig, StartError},
     page::{FirstVisit, Page},
+    screens,
     store::{
         self,
-        home::{Home, HomeError},
+        home::{Home, HomeError, own_user},
     },
 };
 
@@ -90,6 +91,7 @@ pub type Warn = Box<dyn FnOnce(&[String]) + Send>;
 /// A node that runs.
 pub struct Daemon {
     node: Arc<Node>,
+    pub(crate) page: Page,
     end: oneshot::Receiver<Ended>,
     network: mpsc::Sender<NetworkCommand>,
     serving: JoinHandle<()>,
@@ -184,10 +186,9 @@ impl Daemon {
             None => Ok(()),
         };
         let socket_path = dir.join(SOCKET);
-        let page = page.unwrap_or_else(|| Page::of(&dir, FirstVisit::default()));
+        let page = page.unwrap_or_else(|| Page::of(&dir, FirstVisit::default(), screens::routes));
         let node = Arc::new(Node {
             home: dir,
-            page,
             store_is_new: store_is_new.into(),
             settings,
             clock,
@@ -213,8 +214,8 @@ impl Daemon {
                 return Err(failure);
             }
         };
-        let router = crate::control::router(Arc::clone(&node));
-        node.page.attach(api::server::serve_inside(router.clone(), node.stopping()), Arc::clone(&node.gate));
+        let router = crate::control::router(Arc::clone(&node), page.clone());
+        page.attach(api::server::serve_inside(router.clone(), node.stopping()), Arc::clone(&node.gate));
         let premises = Premises {
             home,
             store: store_place,
@@ -222,11 +223,11 @@ impl Daemon {
             socket: socket_path,
             socket_gone: socket.gone(),
         };
-        let serving = api::server::serve(socket, hygiene::own_user(), router, Pace::default(), node.stopping());
+        let serving = api::server::serve(socket, own_user(), router, Pace::default(), node.stopping());
         let serving = tokio::spawn(serving);
-        node.page.resume().await;
+        page.resume().await;
         node.listening.until(|addresses| addresses.len() >= listen.len(), LISTENING_WITHIN).await;
-        Ok(Self { node, end, network, serving, background, premises })
+        Ok(Self { node, page, end, network, serving, background, premises })
     }
 
     /// The node.
@@ -256,7 +257,7 @@ impl Daemon {
         let logged = |failure: &Failure| tracing::error!(id = failure.id, "the node cannot go on and stops");
         let ended = ended.inspect_err(logged);
         notify(&[sd_notify::NotifyState::Stopping]);
-        self.node.page.close().await;
+        self.page.close().await;
         self.node.door.stop().await;
         let ended = match ended {
             Ok(farewell) => match self.end.await.unwrap_or_else(|_| thread_gone()) {
@@ -302,7 +303,7 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     let telling = in_window.then(|| tokio::spawn(notice::tell(daemon.node().ring(), Messages::of(lang), locked)));
     // `open` and the service start a node locked; one that a program runs for its JSON stays silent.
     let on_desktop = (locked || !json && !in_window) && crate::desktop::has_bus();
-    let speaking = on_desktop.then(|| tokio::spawn(daemon.node().page().clone().speak_up(unattended && !in_window)));
+    let speaking = on_desktop.then(|| tokio::spawn(daemon.page.clone().speak_up(unattended && !in_window)));
     let warning = tokio::spawn(warn_of_an_older_copy(Arc::clone(daemon.node()), warn));
     notify(&[sd_notify::NotifyState::Ready]);
     tracing::info!("ready");
@@ -334,7 +335,7 @@ async fn warn_of_an_older_copy(node: Arc<Node>, warn: Warn) {
 async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
     init::confirm_free(&parts.home)?;
     let (visit, made) = FirstVisit::begin();
-    let page = Page::of(&parts.home, visit);
+    let page = Page::of(&parts.home, visit, screens::routes);
     let url = page.link().await?;
     let links = FirstVisit::hand_out_links(page.clone());
     // Whoever started this sends the browser there.

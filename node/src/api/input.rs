@@ -7,7 +7,7 @@ use std::{str::FromStr, sync::Arc};
 
 use allod_protocol::{
     command::{Mode, Page},
-    path::{FieldPath, Path, RecordPath, Selector},
+    path::{FieldPath, Kind, Path, RecordPath, Selector},
     purpose::Purpose,
     refusal::Refusal,
 };
@@ -175,4 +175,8 @@ pub(crate) fn read_purpose(word: &str) -> Result<Purpose, Failure> {
 pub(crate) fn read_mode(word: Option<&str>) -> Result<Mode, Failure> {
     let Some(word) = word else { return Ok(Mode::Follow) };
     Mode::parse(word).ok_or_else(|| bad_parameter("mode", "is not follow, once, reference or give"))
+}
+
+pub fn read_kind(text: &str) -> Result<Kind, Failure> {
+    Kind::parse(text).map_err(|error| Refusal::bad_path(text, &error).into())
 }

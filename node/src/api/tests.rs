@@ -20,11 +20,12 @@ use tokio::{task::JoinHandle, time::timeout};
 use super::server::{Pace, Socket, serve};
 use crate::{
     daemon::{
-        Farewell, hygiene,
+        Farewell,
         limits::{BODY_MAX_BYTES, HEAD_MAX_BYTES, IMPORT_MAX_BYTES, WATCHERS_MAX},
         rig::{Caller, Script, TestHome, call, peer, silent},
     },
     run::Daemon,
+    store::home::own_user,
 };
 
 /// Far longer than anything here takes.
@@ -51,7 +52,7 @@ impl Running {
     /// The same node behind a second socket, for another user or with less patience.
     fn serve(&self, path: &Path, owner: u32, pace: Pace) -> JoinHandle<()> {
         let node = self.daemon.node();
-        let router = crate::control::router(Arc::clone(node));
+        let router = crate::control::router(Arc::clone(node), self.daemon.page.clone());
         tokio::spawn(serve(Socket::bind(path).unwrap(), owner, router, pace, node.stopping()))
     }
 
@@ -169,7 +170,7 @@ async fn a_file_of_bytes_becomes_text_only_where_text_is_meant() {
 async fn another_user_is_turned_away_with_one_sentence() {
     let node = Running::new(None).await;
     let path = node.second_socket();
-    let serving = node.serve(&path, hygiene::own_user() + 1, Pace::default());
+    let serving = node.serve(&path, own_user() + 1, Pace::default());
     let mut stream = silent(&path);
     let answer = tokio::task::spawn_blocking(move || {
         // Nothing needs to be said to be turned away.
@@ -189,7 +190,7 @@ async fn slow_clients_are_cut_off() {
     let node = Running::new(None).await;
     let path = node.second_socket();
     let quick = Duration::from_millis(150);
-    let _serving = node.serve(&path, hygiene::own_user(), Pace { deadline: quick, ..Pace::default() });
+    let _serving = node.serve(&path, own_user(), Pace { deadline: quick, ..Pace::default() });
     for beginning in [
         "",
         "GET /v1/st",
@@ -213,7 +214,7 @@ async fn a_body_that_is_late_is_answered_with_that() {
     let path = node.second_socket();
     let quick = Duration::from_millis(150);
     let pace = Pace { deadline: quick, ..Pace::default() };
-    let _serving = node.serve(&path, hygiene::own_user(), pace);
+    let _serving = node.serve(&path, own_user(), pace);
     let mut stream = silent(&path);
     stream.write_all(b"POST /v1/set HTTP/1.1\r\nhost: allod\r\ncontent-length: 9\r\n\r\n{").unwrap();
     let answer = tokio::task::spawn_blocking(move || {
@@ -229,7 +230,7 @@ async fn a_connection_beyond_the_cap_is_answered_once_another_has_ended() {
     let node = Running::new(None).await;
     let path = node.second_socket();
     let pace = Pace { deadline: Duration::from_secs(1), connections_max: 1, ..Pace::default() };
-    let _serving = node.serve(&path, hygiene::own_user(), pace);
+    let _serving = node.serve(&path, own_user(), pace);
     let mut first = silent(&path);
     assert_eq!(timeout(PATIENCE, call(&path, "GET", "/v1/status", Value::Null)).await.unwrap().0, 200);
     first.set_nonblocking(true).unwrap();
@@ -302,7 +303,7 @@ async fn a_body_without_an_announced_length_is_capped_too_and_so_is_a_file() {
     let node = Running::new(None).await;
     let path = node.second_socket();
     let file_max_bytes = 2 * BODY_MAX_BYTES;
-    let _serving = node.serve(&path, hygiene::own_user(), Pace { file_max_bytes, ..Pace::default() });
+    let _serving = node.serve(&path, own_user(), Pace { file_max_bytes, ..Pace::default() });
     for (what, most) in [("set", BODY_MAX_BYTES), ("import", file_max_bytes)] {
         let mut stream = silent(&path);
         let answer = tokio::task::spawn_blocking(move || {

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use jiff::{Span, Timestamp, civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
-use super::{amount, day};
-use crate::{index::Row, payee::key};
+use super::{amount, day, row::Row};
+use crate::payee::key;
 
 const DAY_SECONDS: i64 = 86_400;
 /// The shortest day, when clocks go forward.
@@ -141,7 +141,7 @@ impl Meters {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::index::Cell;
+    use crate::books::row::Cell;
 
     /// The days' totals, where each reading comes from a source of its own.
     fn totals(readings: &[&str]) -> String {

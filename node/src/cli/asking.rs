@@ -263,3 +263,8 @@ async fn blocking<T: Send + 'static>(ask: impl FnOnce() -> io::Result<T> + Send 
     let asked = tokio::task::spawn_blocking(ask).await;
     Ok(asked.map_err(|_| Ending::Interrupted)??)
 }
+
+/// Says which vault the passphrase is for.
+pub fn passphrase_question(session: &Session) -> String {
+    session.screen.text("ask-passphrase", &Facts::none().text("home", session.home.display().to_string()))
+}

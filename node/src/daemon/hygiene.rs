@@ -214,13 +214,6 @@ pub fn outlives_its_terminal() -> bool {
     }
 }
 
-/// The user that this process acts as.
-#[must_use]
-pub fn own_user() -> u32 {
-    // SAFETY: has no arguments and cannot fail.
-    unsafe { libc::geteuid() }
-}
-
 /// What this process takes of the machine's memory; 0 where the system does not say.
 #[must_use]
 pub fn resident_bytes() -> u64 {

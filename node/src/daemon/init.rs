@@ -420,7 +420,7 @@ mod tests {
         let dir = outside.path().join("allod");
         fs::create_dir(&dir).unwrap();
         fs::set_permissions(&dir, fs::Permissions::from_mode(0o755)).unwrap();
-        if std::os::unix::fs::chown(&dir, Some(crate::daemon::hygiene::own_user() + 1), None).is_err() {
+        if std::os::unix::fs::chown(&dir, Some(crate::store::home::own_user() + 1), None).is_err() {
             println!("skipped: only root can give a directory away");
             return;
         }

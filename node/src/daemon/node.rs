@@ -29,7 +29,6 @@ use crate::{
     config::Settings,
     failure::{Failure, NodeRefusal},
     network::{NetworkCommand, only_here, ports},
-    page::Page,
 };
 
 /// Makes an engine's opener of an open vault.
@@ -48,7 +47,6 @@ pub struct Node {
     pub(crate) vault_file: Arc<VaultFile>,
     pub(crate) make_opener: MakeOpener,
     pub(crate) stages: Stages,
-    pub(crate) page: Page,
     /// Whether the store was made at this start, before anybody knew whether there had been one.
     pub(crate) store_is_new: AtomicBool,
     /// Locking, unlocking and changing the passphrase, one at a time.
@@ -124,12 +122,6 @@ impl Node {
     #[must_use]
     pub fn ring(&self) -> Arc<Ring> {
         Arc::clone(&self.ring)
-    }
-
-    /// The page.
-    #[must_use]
-    pub fn page(&self) -> &Page {
-        &self.page
     }
 
     /// Becomes true when the control socket closes.

@@ -5,13 +5,14 @@ use std::io::{Read, Seek};
 use zip::ZipArchive;
 
 use super::{
-    LooksLike, detect,
+    LooksLike,
+    detect::{self, WORKBOOK},
     limits::{ARCHIVE_MAX_BYTES, FILE_MAX_BYTES, RATIO_MAX, SNIFF_MAX_BYTES},
     mail::Survey,
 };
 
 /// Parts by which an office document is told from an archive.
-const OFFICE: [&str; 3] = [super::xlsx::WORKBOOK, "[Content_Types].xml", "mimetype"];
+const OFFICE: [&str; 3] = [WORKBOOK, "[Content_Types].xml", "mimetype"];
 
 /// An archive that is being read.
 pub struct Archive<R> {

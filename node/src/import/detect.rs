@@ -1,8 +1,13 @@
 //! Telling what a file is, by its content first and its name second.
 
-use std::path::Path;
+use std::{io::Cursor, path::Path};
 
-use super::{Format, LooksLike, limits::SNIFF_MAX_BYTES, text, vcard, xlsx};
+use zip::ZipArchive;
+
+use super::{Format, LooksLike, limits::SNIFF_MAX_BYTES, text, vcard};
+
+/// The part that makes a ZIP archive a workbook.
+pub(super) const WORKBOOK: &str = "xl/workbook.xml";
 
 /// The format of a file, or what it looks like if it is none of ours.
 pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
@@ -11,7 +16,7 @@ pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
         return Err(LooksLike::Mail);
     }
     match signature(bytes) {
-        Some(LooksLike::Zip) if xlsx::is_workbook(bytes) => return Ok(Format::Xlsx),
+        Some(LooksLike::Zip) if is_workbook(bytes) => return Ok(Format::Xlsx),
         Some(known) => return Err(known),
         None => {}
     }
@@ -90,6 +95,10 @@ fn prefix(text: &str) -> Option<LooksLike> {
     }
     let starts = |prefix: &str| text.get(..prefix.len()).is_some_and(|head| head.eq_ignore_ascii_case(prefix));
     KNOWN.iter().find(|(prefix, _)| starts(prefix)).map(|(_, what)| *what)
+}
+
+pub(super) fn is_workbook(bytes: &[u8]) -> bool {
+    ZipArchive::new(Cursor::new(bytes)).is_ok_and(|archive| archive.index_for_name(WORKBOOK).is_some())
 }
 
 #[cfg(test)]

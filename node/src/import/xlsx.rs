@@ -10,13 +10,7 @@ use super::{
     limits::{COLUMNS_MAX, FILE_MAX_BYTES, RECORDS_MAX},
 };
 
-/// The part that makes a ZIP archive a workbook.
-pub(super) const WORKBOOK: &str = "xl/workbook.xml";
 const DAMAGED: ImportError = ImportError::UnknownFormat { looks_like: LooksLike::Damaged };
-
-pub(super) fn is_workbook(bytes: &[u8]) -> bool {
-    ZipArchive::new(Cursor::new(bytes)).is_ok_and(|archive| archive.index_for_name(WORKBOOK).is_some())
-}
 
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
     refuse_bombs(bytes)?;

@@ -19,8 +19,8 @@ use rusqlite::{
 use rust_decimal::Decimal;
 use serde_json::{Map, Value as Json};
 
-use super::{Cell, Index};
-use crate::daemon::hygiene::resident_bytes;
+use super::Index;
+use crate::{books::row::Cell, daemon::hygiene::resident_bytes};
 
 /// SQLite allows 2,000 columns, and one is `id`.
 const COLUMNS_MAX: usize = 1_999;

@@ -8,6 +8,7 @@ pub mod mcp;
 pub mod page;
 pub mod question;
 pub mod routes;
+pub mod shown;
 pub mod sockets;
 pub mod tools;
 pub mod verbs;

@@ -1,6 +1,7 @@
 //! Requests for fields, and their answers.
 
 pub mod alike;
+pub mod page;
 pub mod routes;
 pub mod verbs;
 

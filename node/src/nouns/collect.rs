@@ -2,6 +2,7 @@
 
 mod disk;
 mod folders;
+pub mod page;
 pub mod routes;
 pub mod verbs;
 pub mod watcher;

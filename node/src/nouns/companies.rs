@@ -2,6 +2,7 @@
 
 mod directory;
 pub mod mail;
+pub mod page;
 mod register;
 pub mod routes;
 pub mod things;

@@ -1,7 +1,9 @@
 //! Grants: lending, taking back, and who has or used what.
 
 pub mod access;
+pub mod gift_page;
 pub mod give_back;
+pub mod page;
 pub mod revoke;
 pub mod routes;
 pub mod verbs;

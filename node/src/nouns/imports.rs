@@ -12,7 +12,7 @@ use self::routes::{ImportJson, ImportedJson, UndoneJson};
 use crate::cli::notes::Notes;
 
 super::verbs! {
-    Import(verbs::ImportArgs) => verbs::import,
+    Import(batch::ImportArgs) => verbs::import,
         Notes::json::<ImportedJson>().or::<UndoneJson>("--undo").example("allod import contacts.vcf").reminding();
     Imports(verbs::ImportsArgs) => verbs::imports, Notes::items::<ImportJson>();
     Export(export::ExportArgs) => export::export,

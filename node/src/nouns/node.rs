@@ -1,5 +1,6 @@
 //! The node itself: creating, running, locking and checking it.
 
+mod open;
 pub mod routes;
 pub mod verbs;
 
@@ -9,7 +10,7 @@ use crate::cli::{
     arguments::{self, NoArgs},
     ending::Done,
     notes::Notes,
-    open, service,
+    service,
 };
 
 super::verbs! {

@@ -1,5 +1,6 @@
 //! Invitations, and the pairing of two nodes.
 
+pub mod page;
 pub mod routes;
 pub mod verbs;
 

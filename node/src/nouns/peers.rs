@@ -1,16 +1,16 @@
-//! Paired peers: listing, renaming, forgetting, and resuming after a restore.
+//! Paired peers: listing, renaming and syncing them, and how each is doing.
 
+pub mod domain;
 pub mod doubts;
+pub mod page;
 pub mod routes;
 pub mod shown;
 pub mod verbs;
 
-use self::routes::{ForgottenJson, PeerJson, ResumedJson};
+use self::routes::PeerJson;
 use crate::cli::notes::Notes;
 
 super::verbs! {
     Peers(verbs::PeersArgs) => verbs::peers, Notes::items::<PeerJson>().example("allod peers").reminding();
     Sync(verbs::SyncArgs) => verbs::sync, Notes::items::<PeerJson>().reminding();
-    Forget(verbs::ForgetArgs) => verbs::forget, Notes::json::<ForgottenJson>().example("allod forget 'Corner Shop'");
-    Resume(verbs::ResumeArgs) => verbs::resume, Notes::json::<ResumedJson>().example("allod resume 'Corner Shop'");
 }

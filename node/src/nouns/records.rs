@@ -6,6 +6,7 @@ pub mod remove;
 pub mod routes;
 pub mod search;
 mod search_lent;
+pub mod sender;
 pub mod set;
 
 use self::routes::{FieldJson, RecordJson, RemovedJson, WrittenJson};

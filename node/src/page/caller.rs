@@ -11,7 +11,7 @@ use std::{
 
 use tokio::net::TcpStream;
 
-use crate::daemon::hygiene::own_user;
+use crate::store::home::own_user;
 
 const TABLES: [&str; 2] = ["/proc/net/tcp", "/proc/net/tcp6"];
 /// The state of an open connection. A socket that was closed is listed as root's, so no other state counts.

@@ -7,7 +7,7 @@ use super::{json::text, speech::Speech};
 use crate::messages::Facts;
 
 /// All that is wrong with a company although the relationship goes on.
-pub(super) fn about(speech: &Speech, peer: &Value) -> Option<Markup> {
+pub fn about(speech: &Speech, peer: &Value) -> Option<Markup> {
     let sentences = peer["concerns"].as_array()?.iter().filter_map(|concern| {
         speech.terminal(text(&concern["id"]), &Facts::of_json(concern).text("peer", text(&peer["peer"])))
     });
@@ -15,7 +15,7 @@ pub(super) fn about(speech: &Speech, peer: &Value) -> Option<Markup> {
 }
 
 /// Why the company has not confirmed that it dropped one of these grants, if more is known than that it was not reached.
-pub(super) fn unconfirmed(speech: &Speech, grants: &[Value]) -> Option<Markup> {
+pub fn unconfirmed(speech: &Speech, grants: &[Value]) -> Option<Markup> {
     let grant = grants.iter().find(|grant| grant["unconfirmed"].is_string())?;
     let id = if grant["unconfirmed"] == "lost" { "purge-unconfirmed-lost" } else { "purge-unconfirmed-heard" };
     Some(html! { (speech.terminal(id, &Facts::none().text("peer", text(&grant["peer"])))?) })

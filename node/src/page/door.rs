@@ -29,12 +29,19 @@ use serde::Deserialize;
 use serde_json::Value;
 use subtle::ConstantTimeEq;
 
-use super::{Page, frame, letters, speech::Speech};
+use super::{
+    Page,
+    document::{bare, come_in_first},
+    letters,
+    speech::Speech,
+};
 use crate::{
     client::{ClientError, Url},
     daemon::gate::Gate,
-    nouns::agents,
 };
+
+/// The form that connects an assistant.
+pub const ASSISTANTS: &str = "/assistants";
 
 /// How long a link is good.
 const TICKET_LIFETIME: Duration = Duration::from_secs(60);
@@ -60,7 +67,7 @@ const PUBLIC: [&str; 2] = ["/link", "/style.css"];
 /// Links and sessions. They live in memory: after a restart `allod open` makes another.
 #[derive(Default)]
 pub struct Door {
-    pub(super) gate: OnceLock<Arc<Gate>>,
+    pub gate: OnceLock<Arc<Gate>>,
     tickets: Mutex<VecDeque<(String, Instant)>>,
     sessions: Mutex<VecDeque<Session>>,
     /// The last click, on both clocks: the monotonic one stops while a laptop sleeps, and the wall clock can be set back.
@@ -207,7 +214,7 @@ pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Re
             let (host, query) = (page.place().host(), request.uri().query().unwrap_or_default());
             Redirect::to(&format!("http://{host}/in/{}?launched=true&{query}", page.0.door.ticket())).into_response()
         }
-        Verdict::Foreign => frame::come_in_first(&page),
+        Verdict::Foreign => come_in_first(&page),
         Verdict::Ours => until_guarded(&page, request, next).await,
     };
     let headers = response.headers_mut();
@@ -224,7 +231,7 @@ pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Re
 
 /// Answers, unless the first assistant is added meanwhile: a program could begin a form before that and finish it later.
 async fn until_guarded(page: &Page, request: Request, next: Next) -> Response {
-    let gate = page.0.door.gate.get().filter(|gate| !gate.is_closed() && request.uri().path() != agents::page::NEW);
+    let gate = page.0.door.gate.get().filter(|gate| !gate.is_closed() && request.uri().path() != ASSISTANTS);
     let Some(gate) = gate else { return next.run(request).await };
     tokio::select! {
         biased;
@@ -258,7 +265,7 @@ impl Then {
 /// A link from `allod open`: a session begins, and the address is left behind.
 pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, Query(then): Query<Then>) -> Response {
     if !page.0.door.take(&ticket) {
-        return frame::come_in_first(&page);
+        return come_in_first(&page);
     }
     let cookie = format!("{COOKIE_NAME}={}; Path=/; HttpOnly; SameSite=Strict", page.0.door.begin());
     let path = then.path();
@@ -269,7 +276,7 @@ pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, Query(t
     let speech = Speech::new(page.lang());
     let content = html! { h1 { "Allod" } p { a href=(path) { (speech.word("page-go-on")) } } };
     let headers = [(SET_COOKIE, cookie), (REFRESH, format!("0; url={path}"))];
-    (headers, frame::bare(&speech, StatusCode::OK, "Allod", &content)).into_response()
+    (headers, bare(&speech, StatusCode::OK, "Allod", &content)).into_response()
 }
 
 /// Somebody with a session: what every screen is made for.
@@ -333,7 +340,7 @@ impl FromRequestParts<Page> for Guest {
 
     async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
         match Self::find(page, parts) {
-            None => Err(frame::come_in_first(page)),
+            None => Err(come_in_first(page)),
             Some((guest, true)) => Err(Redirect::to(&guest.opening()).into_response()),
             Some((guest, false)) => Ok(guest),
         }
@@ -347,7 +354,7 @@ impl FromRequestParts<Page> for Sleeper {
     type Rejection = Response;
 
     async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
-        Guest::find(page, parts).map(|(guest, _)| Self(guest)).ok_or_else(|| frame::come_in_first(page))
+        Guest::find(page, parts).map(|(guest, _)| Self(guest)).ok_or_else(|| come_in_first(page))
     }
 }
 

@@ -9,21 +9,23 @@ use axum::{
     },
     response::{IntoResponse, Redirect, Response},
 };
-use maud::{DOCTYPE, Markup, PreEscaped, Render, html};
+use maud::{Markup, PreEscaped, Render, html};
 use serde_json::{Value, json};
 
 use super::{
     Page,
+    document::{LOGO, document},
     door::{Guest, IDLE_MAX},
     json::text,
     speech::{Speech, bdi},
 };
 use crate::{
     client::{Body, ClientError, Url},
-    messages::{Facts, Lang, plain},
+    messages::Facts,
 };
 
-const LOGO: &str = r#"<svg viewBox="0 0 24 24" aria-hidden="true"><path class="lent" d="M12.6 2.5 21.5 4l-.9 7.6-9.1-1.2z"/><path class="land" d="M2.5 3.6 21.5 4l-1.2 17.4-17-.9zM12.6 3.8l-1.9 17M2.9 9.5l17.9 2.1"/></svg>"#;
+/// The names below `/companies` that are screens, and not companies.
+const SCREENS: [&str; 4] = ["find", "found", "search", "add"];
 
 /// The places that are always in sight.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -60,44 +62,6 @@ impl From<Response> for Trouble {
 
 /// What a screen's function gives.
 pub type Shown = Result<Response, Trouble>;
-
-/// A whole document as an answer.
-fn document(status: StatusCode, lang: Lang, title: &str, body_class: &str, body: &Markup) -> Response {
-    let page = html! {
-        (DOCTYPE)
-        html lang=(lang.as_str()) {
-            head {
-                meta charset="utf-8";
-                meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover";
-                title { @if title != "Allod" { (plain(title)) " · " } "Allod" }
-                link rel="stylesheet" href="/style.css";
-                link rel="icon" href="/icon.svg" type="image/svg+xml";
-                }
-            body class=(body_class) { (body) }
-        }
-    };
-    (status, [(CONTENT_TYPE, "text/html; charset=utf-8")], page.into_string()).into_response()
-}
-
-/// A screen without places: the first visit, a locked node, and whoever has no session.
-pub fn bare(speech: &Speech, status: StatusCode, title: &str, content: &Markup) -> Response {
-    let body = html! {
-        a.skip href="#page" { (speech.word("page-skip")) }
-        header.rail { span.brand { (PreEscaped(LOGO)) "Allod" } }
-        main #page tabindex="-1" { (content) }
-    };
-    document(status, speech.lang(), title, "frame asking", &body)
-}
-
-/// For a request without a session: nothing of the person, and how to come in.
-pub fn come_in_first(page: &Page) -> Response {
-    let speech = Speech::new(page.lang());
-    let content = html! {
-        div.top { h1 { (speech.word("page-come-in")) } p.lead { (speech.word("page-come-in-how")) } }
-        pre.code { "allod open" }
-    };
-    bare(&speech, StatusCode::FORBIDDEN, &speech.text("page-come-in", []), &content)
-}
 
 /// No such page.
 pub async fn nothing_there(guest: Guest) -> Response {
@@ -263,6 +227,18 @@ impl Guest {
         let known = error["id"].as_str().and_then(|id| self.speech.terminal(id, &Facts::of_json(&error["facts"])));
         known.unwrap_or_else(|| text(&error["message"]).to_owned())
     }
+
+    /// Asks the API to do something. Returns whether it did; if it refused, the next page says why.
+    pub async fn post_or_say(&self, url: &Url, body: Value) -> Result<bool, Trouble> {
+        match self.try_post(url, body).await {
+            Ok(_) => Ok(true),
+            Err(ClientError::Answered(error)) if error["code"] != "locked" => {
+                self.say_next(html! { span.late { (self.reason(&error)) } });
+                Ok(false)
+            }
+            Err(error) => Err(self.trouble(&error)),
+        }
+    }
 }
 
 fn trouble_of(code: &str) -> &'static str {
@@ -305,7 +281,7 @@ pub fn company(peer: &str) -> Markup {
 pub fn company_path(peer: &str) -> String {
     // A browser takes two names for steps between folders, and a few are screens.
     // No name begins with a space, and `Named` takes it away again.
-    let is_taken = matches!(peer, "." | "..") || super::finding::SCREENS.contains(&peer);
+    let is_taken = matches!(peer, "." | "..") || SCREENS.contains(&peer);
     let name = if is_taken { format!(" {peer}") } else { peer.to_owned() };
     Url::new("/companies").part(&name).as_str().to_owned()
 }

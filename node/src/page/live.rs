@@ -14,7 +14,7 @@ use axum::{
 };
 use futures::{StreamExt, future::ready, stream};
 
-use super::{Page, door, frame};
+use super::{Page, document::come_in_first, door};
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/live", get(live))
@@ -22,7 +22,7 @@ pub fn routes() -> Router<Page> {
 
 async fn live(State(page): State<Page>, headers: HeaderMap) -> Response {
     if !door::is_known(&page, &headers) {
-        return frame::come_in_first(&page);
+        return come_in_first(&page);
     }
     let Ok(events) = page.0.client.watch(None).await else {
         return axum::http::StatusCode::SERVICE_UNAVAILABLE.into_response();

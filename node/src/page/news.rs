@@ -1,10 +1,9 @@
 //! What is worth the person's attention: one ranked list behind Today and the notifications.
 //!
-//! A noun adds to it with a function `async fn(&Reader) -> Result<Vec<Item>, ClientError>` and one line in `sources!`.
+//! A noun adds to it with a function `async fn(&Reader) -> Result<Vec<Item>, ClientError>` and one line in `screens/news.rs`.
 
 use std::time::Duration;
 
-use futures::{FutureExt, future::BoxFuture};
 use maud::{Markup, Render, html};
 use serde_json::Value;
 
@@ -13,27 +12,6 @@ use crate::client::{ClientError, Url};
 
 /// A deadline is near from this long before it.
 pub const NEAR: Duration = Duration::from_secs(3 * 86_400);
-
-macro_rules! sources {
-    ($($source:path,)+) => {
-        /// Each source's items, still to be awaited.
-        pub(super) fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientError>>> {
-            vec![$($source(reader).boxed()),+]
-        }
-    };
-}
-
-sources! {
-    crate::nouns::rights::queue_page::news,
-    crate::nouns::rules::page::news,
-    crate::nouns::watching::page::news,
-    crate::nouns::domain::page::news,
-    crate::nouns::insights::news::news,
-    crate::nouns::letters::news,
-    crate::nouns::terms::page::news,
-    super::collecting::news,
-    super::register::news,
-}
 
 /// What sort of news an item is, the most important first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -66,9 +44,9 @@ impl Rank {
 
 /// One piece of news.
 pub struct Item {
-    pub(super) rank: Rank,
-    pub(super) link: String,
-    pub(super) notice: Option<(String, String)>,
+    pub rank: Rank,
+    pub link: String,
+    pub notice: Option<(String, String)>,
     title: Markup,
     line: Markup,
     end: Option<Markup>,
@@ -123,7 +101,7 @@ impl Reader {
         Self { speech: guest.speech.clone(), page: guest.page.clone(), token: guest.token.clone() }
     }
 
-    pub(super) fn unattended(page: &Page) -> Self {
+    pub fn unattended(page: &Page) -> Self {
         Self { speech: Speech::new(page.lang()), page: page.clone(), token: String::new() }
     }
 

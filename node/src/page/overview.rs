@@ -11,7 +11,7 @@ use tokio::sync::Mutex;
 use super::{
     door::Guest,
     frame::Trouble,
-    json::{number, text, texts},
+    json::{list, number, text, texts},
 };
 use crate::client::Url;
 
@@ -34,7 +34,7 @@ impl Company {
         let company = Self {
             id: text(&peer["id"]).to_owned(),
             is_closed: peer["state"] == "closed",
-            is_doubted: super::doubts::is_news(peer),
+            is_doubted: is_news(peer),
             grants: Vec::new(),
         };
         (text(&peer["peer"]).to_owned(), company)
@@ -147,4 +147,9 @@ impl Overview {
         self.latest.extend(guest.latest(peer, 0, LATEST).await?);
         Ok(())
     }
+}
+
+/// Whether a company's doubts belong on the first screen. After our own restore every company pauses, which is no news.
+pub fn is_news(peer: &Value) -> bool {
+    list(&peer["doubts"]).iter().any(|doubt| doubt["id"] != "doubt-we-are-paused")
 }

@@ -5,11 +5,12 @@ use allod_protocol::{
     schema::Schema,
 };
 use jiff::civil::Date;
+use maud::Markup;
 use serde_json::Value;
 
 use super::{
     json::{text, time},
-    speech::Speech,
+    speech::{Speech, bdi},
 };
 use crate::messages::{Lang, plain};
 
@@ -254,6 +255,13 @@ fn address(speech: &Speech, group: &str, thing: Thing, mut lines: Vec<(usize, St
         speech.text("page-thing-of", [("thing", label.into()), ("record", as_name(speech, kind, id).into())])
     };
     Thing { label, value: written, ..thing }
+}
+
+/// What it is for, as a sentence's end: "to deliver your order".
+#[must_use]
+pub fn purpose(speech: &Speech, ask: &Value) -> Markup {
+    let id = format!("page-for-{}", text(&ask["purpose"]));
+    if speech.has(&id) { speech.word(&id) } else { bdi(text(&ask["purpose"])) }
 }
 
 #[cfg(test)]

@@ -5,14 +5,14 @@
 //! people. The directory itself is locked too: whoever takes the lock's file for a stale one and removes it lets no second process
 //! in. A file is replaced whole or not at all, whenever the power goes.
 
-use std::fs::{self, DirBuilder, File, OpenOptions, TryLockError};
-use std::io::{self, Read, Seek, Write};
-use std::os::unix::fs::{DirBuilderExt, FileExt, MetadataExt, OpenOptionsExt, PermissionsExt};
-use std::path::{Path, PathBuf};
+use std::{
+    fs::{self, DirBuilder, File, OpenOptions, TryLockError},
+    io::{self, Read, Seek, Write},
+    os::unix::fs::{DirBuilderExt, FileExt, MetadataExt, OpenOptionsExt, PermissionsExt},
+    path::{Path, PathBuf},
+};
 
 use zeroize::Zeroizing;
-
-use crate::daemon::hygiene::own_user;
 
 /// The file whose lock says that a process owns the home.
 const LOCK_FILE: &str = "lock";
@@ -274,6 +274,14 @@ fn process_in(lock: &mut File) -> Option<u32> {
 
 fn io_error(path: &Path, error: &io::Error) -> HomeError {
     HomeError::Io { path: path.to_owned(), detail: error.to_string() }
+}
+
+/// The user that this process acts as.
+#[must_use]
+#[expect(unsafe_code, reason = "the standard library does not tell the user")]
+pub fn own_user() -> u32 {
+    // SAFETY: has no arguments and cannot fail.
+    unsafe { libc::geteuid() }
 }
 
 #[cfg(test)]

@@ -9,14 +9,14 @@ use allod_protocol::{
 };
 
 use super::{
-    super::{
-        Collected, Format, ImportError, Imported, Notes, Place, Reason,
-        drafts::content_of,
-        limits::{PROPERTIES_PER_CARD_MAX, RECORDS_MAX},
-        names::{SOURCE_ID, numbered},
-    },
-    identity::letters,
-    table::{Draft, PAYMENT_TEXTS, READING_TOLD_BY, take_settled},
+    identity::{Draft, letters},
+    table::{PAYMENT_TEXTS, READING_TOLD_BY, take_settled},
+};
+use crate::import::{
+    Collected, Format, ImportError, Imported, Notes, Place, Reason,
+    drafts::content_of,
+    limits::{PROPERTIES_PER_CARD_MAX, RECORDS_MAX},
+    names::{SOURCE_ID, numbered},
 };
 
 /// One row. What is empty or missing becomes no field, and a second value of one name gets a number.

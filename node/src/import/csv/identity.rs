@@ -8,12 +8,10 @@ use allod_protocol::{
 };
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
-use super::{
-    super::{
-        digest::{Content, Digest},
-        names::Ids,
-    },
-    table::Draft,
+use super::money::Paid;
+use crate::import::{
+    digest::{Content, Digest},
+    names::Ids,
 };
 
 /// What tells people of one name apart.
@@ -105,4 +103,19 @@ fn people(fields: &[(FieldName, Value)]) -> Vec<String> {
             format!("{telling}:{value}:{name}")
         })
         .collect()
+}
+
+/// A record before all rows are read: what its amount's sign is, and which of several equal ones it is, the others tell.
+pub struct Draft {
+    pub(super) line: u64,
+    pub(super) fields: Vec<(FieldName, Value)>,
+    pub(super) paid: Option<Paid>,
+    pub(super) day: Option<String>,
+    pub(super) account: String,
+    /// What it is told by, beside day, account and amount.
+    pub(super) told_by: Option<String>,
+    /// The identifier that its writer gave it, and the title of its column.
+    pub(super) given: Option<(String, String)>,
+    pub(super) about: Option<String>,
+    pub(super) content: Digest,
 }

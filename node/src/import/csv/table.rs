@@ -9,21 +9,21 @@ use allod_protocol::{
 use csv::StringRecord;
 
 use super::{
-    super::{
-        Collected, Hints, ImportError, ImportItem, Place, Reason,
-        digest::{Content, Digest},
-        limits::RECORDS_MAX,
-        too_many_fields,
-        words::{WORDS, is_currency, measure},
-        written::{instant, without_hour},
-    },
     balance::{self, Verdict},
     columns::{Column, Columns, DAYS, Seen},
     header::is_money,
-    identity::{self, letters},
+    identity::{self, Draft, letters},
     map::{TableMap, plain_title},
     money::{Money, Paid, Signs},
     rows::Row,
+};
+use crate::import::{
+    Collected, Hints, ImportError, ImportItem, Place, Reason,
+    digest::{Content, Digest},
+    limits::RECORDS_MAX,
+    too_many_fields,
+    words::{WORDS, is_currency, measure},
+    written::{instant, without_hour},
 };
 
 /// What a payment is told by, the best first, beside its day and amount.
@@ -55,21 +55,6 @@ pub(super) struct Table<'k> {
     /// The columns by which rows are told apart.
     pub(super) told_by: Vec<usize>,
     above: Above,
-}
-
-/// A record before all rows are read: what its amount's sign is, and which of several equal ones it is, the others tell.
-pub(super) struct Draft {
-    pub(super) line: u64,
-    pub(super) fields: Vec<(FieldName, Value)>,
-    pub(super) paid: Option<Paid>,
-    pub(super) day: Option<String>,
-    pub(super) account: String,
-    /// What it is told by, beside day, account and amount.
-    pub(super) told_by: Option<String>,
-    /// The identifier that its writer gave it, and the title of its column.
-    pub(super) given: Option<(String, String)>,
-    pub(super) about: Option<String>,
-    pub(super) content: Digest,
 }
 
 impl Above {

@@ -16,14 +16,15 @@ use serde_json::{Value, json};
 
 use super::{
     routes::{AgentJson, HERE},
+    shown::{goes_to, may_keep, passphrase, path, when, wrong},
     tools::handed,
     verbs::wants_passphrase,
 };
 use crate::{
-    client::{ClientError, Url},
+    client::Url,
     page::{
         Page,
-        door::Guest,
+        door::{ASSISTANTS, Guest},
         frame::{Field, Named, Room, Sent, Shown, Trouble, back, company_path, nothing},
         happened::mention_own,
         json::{items, list, text, texts, time},
@@ -33,23 +34,16 @@ use crate::{
     time_text,
 };
 
-/// The form that connects an assistant.
-pub const NEW: &str = "/assistants";
 const WEEK: Duration = Duration::from_secs(7 * 86_400);
 
 pub fn routes() -> Router<Page> {
     Router::new()
-        .route(NEW, get(new).post(add))
+        .route(ASSISTANTS, get(new).post(add))
         .route("/assistants/{name}", get(one))
         .route("/assistants/{name}/lines", get(lines))
         .route("/assistants/{name}/take-back", post(take_back))
         .route("/assistants/{name}/end", post(end))
         .route("/assistant-asks/{id}", post(super::question::lend))
-}
-
-/// An assistant's screen, or one below it.
-pub fn path(name: &str, below: &str) -> String {
-    company_path(name).replacen("/companies", NEW, 1) + below
 }
 
 pub async fn all(guest: &Guest) -> Result<Vec<AgentJson>, Trouble> {
@@ -60,44 +54,6 @@ pub async fn all(guest: &Guest) -> Result<Vec<AgentJson>, Trouble> {
 async fn named(guest: &Guest, name: &str) -> Result<AgentJson, Trouble> {
     let found = all(guest).await?.into_iter().find(|agent| agent.agent == name);
     found.ok_or_else(|| Redirect::to(&company_path(name)).into_response().into())
-}
-
-pub fn goes_to(speech: &Speech, runs_at: &str) -> Markup {
-    speech.say(
-        if runs_at == HERE { "agent-runs-here" } else { "agent-runs-there" },
-        [("company", html! { b { (bdi(runs_at)) } }.into())],
-    )
-}
-
-pub fn may_keep(speech: &Speech, runs_at: &str) -> Markup {
-    speech.say(if runs_at == HERE { "agent-keeps-here" } else { "agent-keeps-there" }, [("company", runs_at.into())])
-}
-
-/// A time within the next 24 hours.
-pub fn when(speech: &Speech, at: Timestamp) -> String {
-    let clock = speech.clock(at);
-    if speech.date(at) == speech.date(time_text::now()) {
-        clock
-    } else {
-        speech.text("agent-tomorrow", [("clock", clock.into())])
-    }
-}
-
-/// The box for the passphrase, below what was wrong with the form.
-pub fn passphrase(speech: &Speech, hint: Option<&str>, mistake: Option<Markup>) -> Markup {
-    let label =
-        html! { (speech.word("page-passphrase")) @if let Some(hint) = hint { " " span.hint { (speech.word(hint)) } } };
-    let field = Field { name: "pass", label, kind: "password", complete: "current-password", value: "" };
-    html! { @if let Some(mistake) = &mistake { p.late #said role="alert" { (mistake) } } (field.checked(mistake.is_some())) }
-}
-
-/// What a form says when the node refuses it.
-pub fn wrong(guest: &Guest, error: &ClientError) -> Result<Markup, Trouble> {
-    match error {
-        ClientError::Answered(error) if error["id"] == "node-wrong-passphrase" => Ok(guest.speech.word("agent-wrong")),
-        ClientError::Answered(error) if error["code"] != "locked" => Ok(bdi(&guest.reason(error))),
-        error => Err(guest.trouble(error)),
-    }
 }
 
 /// What an assistant has now, and what it read in the last seven days. The reads are those of `allod used NAME --since 7d`.
@@ -177,7 +133,7 @@ pub async fn section(guest: &Guest, agents: &[AgentJson]) -> Result<Markup, Trou
                     }
                 }
             }
-            p { a href=(NEW) { (speech.word("agent-connect")) } }
+            p { a href=(ASSISTANTS) { (speech.word("agent-connect")) } }
         }
     })
 }
@@ -202,7 +158,7 @@ fn form(guest: &Guest, sent: &Sent, mistake: Option<Markup>) -> Response {
     let field = |name, label| Field { name, label, kind: "text", complete: "off", value: sent.one(name) };
     let content = html! {
         (back("/companies", speech.word("page-place-companies")))
-        form.stack data-still method="post" action=(guest.to(NEW)) {
+        form.stack data-still method="post" action=(guest.to(ASSISTANTS)) {
             div.part {
                 div.top { h1 { (speech.word("agent-connect")) } p.lead { (speech.word("agent-connect-lead")) } }
                 (field("name", speech.word("agent-name")))

@@ -13,7 +13,7 @@ use axum::{
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
-use super::page::{goes_to, may_keep, passphrase, when, wrong};
+use super::shown::{goes_to, may_keep, passphrase, when, wrong};
 use crate::{
     client::Url,
     page::{
@@ -21,7 +21,7 @@ use crate::{
         frame::{Room, Sent, Shown, back},
         json::{list, number, text, time},
         speech::{Speech, bdi, marked},
-        things::selector_label,
+        things::{purpose, selector_label},
     },
     time_text,
 };
@@ -79,7 +79,7 @@ pub fn screen(guest: &Guest, ask: &Value, sent: Option<(&Sent, Markup)>) -> Resp
                 p.lead { (speech.say("agent-quoted", [("reason", text(&ask["reason"]).into())])) }
                 p.soft { (speech.word("agent-own-words")) }
                 @if ask["purpose"] != "RequestedServiceProvision" {
-                    p { (speech.say("page-ask-purpose", [("purpose", crate::page::asks::purpose(speech, ask).into())])) }
+                    p { (speech.say("page-ask-purpose", [("purpose", purpose(speech, ask).into())])) }
                 }
             }
             fieldset.part {
@@ -154,7 +154,7 @@ pub async fn lend(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
     Ok(match (guest.post_proved(&url.word("answer"), answer, sent.exact("pass")).await, until) {
         (Ok(_), _) => {
             guest.say_next(html! { span.best { (guest.speech.word("agent-go-on")) } });
-            Redirect::to(&super::page::path(text(&ask["peer"]), "")).into_response()
+            Redirect::to(&super::shown::path(text(&ask["peer"]), "")).into_response()
         }
         (Err(error), Some(end)) => once_more(&guest, &ask, &sent, end, Some(wrong(&guest, &error)?)),
         (Err(error), None) => screen(&guest, &ask, Some((&sent, wrong(&guest, &error)?))),

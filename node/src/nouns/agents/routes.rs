@@ -1,6 +1,6 @@
 //! `/v1/agents`: connects, lists and removes assistants.
 
-use std::sync::{PoisonError, atomic::Ordering};
+use std::sync::PoisonError;
 
 use allod_crypto::ProtectionKind;
 use allod_protocol::{
@@ -16,7 +16,10 @@ use unicode_normalization::UnicodeNormalization;
 use utoipa::ToSchema;
 use utoipa_axum::{router::OpenApiRouter, routes};
 
-use super::{sockets, tools::Seen};
+use super::{
+    sockets,
+    tools::{Seen, check_passphrase_is_typed},
+};
 use crate::{
     api::{
         Api,
@@ -25,8 +28,7 @@ use crate::{
         input::{Body, PathPart},
         reply::{DoneJson, Items, Reply, known_time},
     },
-    daemon::{Node, init::confirm_socket_path},
-    desktop::autostart::Autostart,
+    daemon::init::confirm_socket_path,
     failure::{Failure, NodeRefusal},
     messages::{for_shell, plain},
 };
@@ -103,7 +105,7 @@ pub async fn all(api: &Api) -> Result<Vec<AgentJson>, Failure> {
         runs_at: agent.company.unwrap_or_else(|| HERE.to_owned()),
         since: known_time(since),
         seen: seen.0.lock().unwrap_or_else(PoisonError::into_inner).contains(&AgentId::of(&agent.name)),
-        cut_off: check_passphrase_is_typed(api.node()).err().map(|failure| failure.id.to_owned()),
+        cut_off: check_passphrase_is_typed(api).err().map(|failure| failure.id.to_owned()),
         // Linux adds this word after an update has replaced the program.
         command: command.trim_end_matches(" (deleted)").to_owned(),
         socket: sockets::path(home, AgentId::of(&agent.name)).display().to_string(),
@@ -140,19 +142,6 @@ pub async fn check_answer(api: &Api, ask: &str, proved: Option<Extension<Proved>
     Ok(())
 }
 
-/// Refuses if the passphrase is known to be where an assistant could read it.
-pub fn check_passphrase_is_typed(node: &Node) -> Result<(), Failure> {
-    if node.page().uses_keyring() {
-        return Err(NodeRefusal::AgentKeyring {}.into());
-    }
-    let service =
-        Autostart::of(node.home(), &node.settings().node).and_then(|entry| std::fs::read_to_string(entry.file).ok());
-    if node.gate().from_file.load(Ordering::Relaxed) || service.is_some_and(|text| text.contains("--passphrase-file")) {
-        return Err(NodeRefusal::AgentFile {}.into());
-    }
-    Ok(())
-}
-
 /// The connected assistants.
 #[utoipa::path(get, path = "/v1/agents", tag = "agents",
     responses((status = 200, body = Items<AgentJson>), (status = "default", body = ErrorJson)))]
@@ -173,7 +162,7 @@ async fn agent_add(
     if node.vault_file().read()?.protection() == ProtectionKind::None {
         return Err(NodeRefusal::AgentUnprotected {}.into());
     }
-    check_passphrase_is_typed(node)?;
+    check_passphrase_is_typed(&api)?;
     let runs_at = plain(&request.runs_at).trim().to_owned();
     if !(1..=PETNAME_MAX_BYTES).contains(&runs_at.chars().count()) {
         return Err(NodeRefusal::AgentWhere { most: PETNAME_MAX_BYTES as u64 }.into());

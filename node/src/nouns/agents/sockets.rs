@@ -18,8 +18,9 @@ use crate::{
         Api,
         server::{Pace, Socket, serve},
     },
-    daemon::{hygiene, init::io_failure, node::reached},
+    daemon::{init::io_failure, node::reached},
     failure::Failure,
+    store::home::own_user,
 };
 
 const SOCKET: &str = "mcp.sock";
@@ -74,7 +75,7 @@ pub fn update(api: &Api) -> Result<(), Failure> {
         DirBuilder::new().recursive(true).mode(0o700).create(&folder).map_err(|error| io_failure(&folder, &error))?;
         let (socket, tools) = (Socket::bind(&path(home, id))?, super::tools::router(api.clone(), id));
         let pace = Pace { connections_max: CONNECTIONS_MAX, file_max_bytes: 0, ..Pace::default() };
-        served.insert(id, tokio::spawn(serve(socket, hygiene::own_user(), tools, pace, api.stopping())).abort_handle());
+        served.insert(id, tokio::spawn(serve(socket, own_user(), tools, pace, api.stopping())).abort_handle());
     }
     Ok(())
 }

@@ -5,7 +5,7 @@
 
 use std::{
     collections::BTreeSet,
-    sync::{Mutex, PoisonError},
+    sync::{Mutex, PoisonError, atomic::Ordering},
     time::Duration,
 };
 
@@ -29,7 +29,8 @@ use serde_json::{Value, json};
 
 use crate::{
     api::{Api, input::Whole, reply::known_time},
-    failure::Failure,
+    desktop::autostart::Autostart,
+    failure::{Failure, NodeRefusal},
     messages::plain,
 };
 
@@ -146,7 +147,7 @@ async fn call(
     uri: Uri,
     Extension(Whole(body)): Extension<Whole>,
 ) -> Result<Json<Value>, Denied> {
-    super::routes::check_passphrase_is_typed(caller.api.node())?;
+    check_passphrase_is_typed(&caller.api)?;
     caller.api.kept::<Seen>().0.lock().unwrap_or_else(PoisonError::into_inner).insert(caller.id);
     let answer = match uri.path() {
         "/ask" => caller.ask(serde_json::from_slice(&body)?).await,
@@ -278,4 +279,18 @@ pub fn handed(value: &Value) -> String {
         Some(_) => text.chars().take(VALUE_MAX_CHARS - 1).chain(['…']).collect(),
         None => text,
     }
+}
+
+/// Refuses if the passphrase is known to be where an assistant could read it.
+pub fn check_passphrase_is_typed(api: &Api) -> Result<(), Failure> {
+    let node = api.node();
+    if crate::page::Page::beside(api).uses_keyring() {
+        return Err(NodeRefusal::AgentKeyring {}.into());
+    }
+    let service =
+        Autostart::of(node.home(), &node.settings().node).and_then(|entry| std::fs::read_to_string(entry.file).ok());
+    if node.gate().from_file.load(Ordering::Relaxed) || service.is_some_and(|text| text.contains("--passphrase-file")) {
+        return Err(NodeRefusal::AgentFile {}.into());
+    }
+    Ok(())
 }

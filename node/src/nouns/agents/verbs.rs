@@ -1,37 +1,22 @@
 //! `agent`, the answer to an assistant's ask, and the question for the passphrase that comes before other commands.
 
-use std::time::Duration;
-
-use allod_protocol::{
-    limits::{AGENT_LOAN, AGENT_LOAN_MAX},
-    refusal::{Code, Refusal},
-};
+use allod_protocol::refusal::{Code, Refusal};
 use clap::{Args, Subcommand};
 use serde_json::json;
 
-use super::routes::{AgentAskJson, AgentJson, HERE};
+use super::routes::{AgentJson, HERE};
 use crate::{
     api::gate::NEEDED,
     cli::{
         Session, answers,
-        asking::{self, Consent},
+        asking::{self, passphrase_question},
         ending::{Done, Ending},
-        forms, listing,
+        forms,
         screen::Screen,
     },
     client::{ClientError, Url},
     daemon::hygiene,
     messages::{Facts, for_shell},
-    nouns::{
-        asks::{
-            routes::AskDetailJson,
-            verbs::{AnswerArgs, choose},
-        },
-        grants::routes::GrantedJson,
-        node::verbs::passphrase_question,
-        records::routes::FieldJson,
-    },
-    time_text,
 };
 
 /// Verbs that are not preceded by the question: five that need no passphrase, those that ask for a secret in their own way, and `mcp`.
@@ -166,49 +151,5 @@ pub fn goes_to(screen: &Screen, runs_at: &str) -> String {
     screen.text(
         if runs_at == HERE { "agent-runs-here" } else { "agent-runs-there" },
         &Facts::none().text("company", runs_at),
-    )
-}
-
-/// `answer`, for an assistant's ask. What has no value stays out, since an assistant can only guess at paths.
-pub async fn answer(session: &Session, detail: &AskDetailJson, agent: &AgentAskJson, args: AnswerArgs) -> Done {
-    let (screen, ask, until) = (&session.screen, &detail.ask, forms::end(session, args.until.as_deref())?);
-    let (now, consent) = (time_text::now(), asking::consent(args.yes));
-    let usual = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_LOAN));
-    let end = until.as_deref().and_then(time_text::parse_rfc3339).unwrap_or(usual);
-    if end > now.after(AGENT_LOAN_MAX) {
-        return Err(Refusal::AgentTerms { peer: ask.peer.clone() }.into());
-    }
-    let facts = Facts::none().text("peer", &ask.peer).text("ask", &ask.ask).text("until", screen.moment(end));
-    if detail.values.is_empty() {
-        return Err(Ending::failed(Code::NotFound, "agent-no-values", facts));
-    }
-    let mut only = choose(session, ask, &[], args.only.clone(), consent).await?;
-    only.retain(|path| args.only.contains(path) || detail.values.iter().any(|value| value.path == *path));
-    if only.is_empty() {
-        return Err(Ending::usage("cli-nothing-chosen", facts));
-    }
-    if consent == Consent::Asked || !screen.is_json() {
-        let values = Vec::from_iter(detail.values.iter().filter(|value| only.contains(&value.path)));
-        let row = |_: &Screen, value: &&FieldJson| [forms::text(&value.path), forms::value(&value.value)];
-        screen.note(&screen.text("agent-would-get", &facts));
-        screen.note(&screen.draw(listing::table(screen, &["column-path", "column-value"], &row, &values)));
-        screen.note(&screen.text("leaving-purpose", &Facts::none().text("purpose", screen.purpose(&ask.purpose))));
-        let reason = screen.text("agent-quoted", &Facts::none().text("reason", forms::text(&ask.reason)));
-        screen.note(&format!("{reason} {}\n{}", screen.word("agent-own-words"), goes_to(screen, &agent.runs_at)));
-    }
-    asking::confirm_or_end(session, consent, "grant-ask", &facts).await?;
-    // `--yes` is one yes. More than an hour takes a second one.
-    if end > now.after(AGENT_LOAN) {
-        asking::confirm_or_end(session, Consent::Asked, "agent-longer-ask", &facts).await?;
-    }
-    let request = json!({ "only": only, "until": until, "mode": args.mode.map(forms::mode) });
-    let answer = session.post(&Url::new("/v1/asks").part(&ask.ask).word("answer"), request).await?;
-    let Some(granted) = screen.json_or::<GrantedJson>(&answer)? else { return Ok(()) };
-    screen.say(
-        "agent-lent",
-        &Facts::none()
-            .text("quoted", for_shell(&ask.peer))
-            .text("peer", &ask.peer)
-            .text("until", screen.time(&granted.until)),
     )
 }

@@ -3,7 +3,12 @@
 //! An answer names every selector that it lends, so that what leaves is what stood on the screen and nothing that came in between.
 //! Optional selectors are off until chosen: by `--only`, by a yes to each, or by `--yes` to all.
 
-use allod_protocol::refusal::{Code, Refusal};
+use std::time::Duration;
+
+use allod_protocol::{
+    limits::{AGENT_LOAN, AGENT_LOAN_MAX},
+    refusal::{Code, Refusal},
+};
 use clap::{Args, Subcommand};
 use serde_json::json;
 
@@ -20,7 +25,15 @@ use crate::{
     },
     client::Url,
     messages::{Facts, for_shell},
-    nouns::{grants, peers::shown, records::routes::FieldJson, rules::verbs::note_flags, terms::verbs::choice_lines},
+    nouns::{
+        agents::{routes::AgentAskJson, verbs::goes_to},
+        grants::{self, routes::GrantedJson},
+        peers::shown,
+        records::routes::FieldJson,
+        rules::verbs::note_flags,
+        terms::verbs::choice_lines,
+    },
+    time_text,
 };
 
 #[derive(Args, Debug)]
@@ -319,7 +332,7 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
         return Err(Refusal::AskIsOver { id: detail.ask.ask, state: detail.ask.state }.into());
     }
     if let Some(agent) = &detail.agent {
-        return crate::nouns::agents::verbs::answer(session, &detail, agent, args).await;
+        return answer_assistant(session, &detail, agent, args).await;
     }
     let peer = forms::text(&detail.ask.peer);
     let mut unproven = None;
@@ -475,4 +488,48 @@ pub async fn decline(session: &Session, args: DeclineArgs) -> Done {
     let request = args.reason.map_or_else(|| json!({}), |reason| json!({ "reason": reason }));
     let answer = session.post(&Url::new("/v1/asks").part(&args.ask).word("decline"), request).await?;
     session.screen.json_or_say(&answer, "decline-done", &Facts::none().text("ask", args.ask))
+}
+
+/// `answer`, for an assistant's ask. What has no value stays out, since an assistant can only guess at paths.
+async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &AgentAskJson, args: AnswerArgs) -> Done {
+    let (screen, ask, until) = (&session.screen, &detail.ask, forms::end(session, args.until.as_deref())?);
+    let (now, consent) = (time_text::now(), asking::consent(args.yes));
+    let usual = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_LOAN));
+    let end = until.as_deref().and_then(time_text::parse_rfc3339).unwrap_or(usual);
+    if end > now.after(AGENT_LOAN_MAX) {
+        return Err(Refusal::AgentTerms { peer: ask.peer.clone() }.into());
+    }
+    let facts = Facts::none().text("peer", &ask.peer).text("ask", &ask.ask).text("until", screen.moment(end));
+    if detail.values.is_empty() {
+        return Err(Ending::failed(Code::NotFound, "agent-no-values", facts));
+    }
+    let mut only = choose(session, ask, &[], args.only.clone(), consent).await?;
+    only.retain(|path| args.only.contains(path) || detail.values.iter().any(|value| value.path == *path));
+    if only.is_empty() {
+        return Err(Ending::usage("cli-nothing-chosen", facts));
+    }
+    if consent == Consent::Asked || !screen.is_json() {
+        let values = Vec::from_iter(detail.values.iter().filter(|value| only.contains(&value.path)));
+        let row = |_: &Screen, value: &&FieldJson| [forms::text(&value.path), forms::value(&value.value)];
+        screen.note(&screen.text("agent-would-get", &facts));
+        screen.note(&screen.draw(listing::table(screen, &["column-path", "column-value"], &row, &values)));
+        screen.note(&screen.text("leaving-purpose", &Facts::none().text("purpose", screen.purpose(&ask.purpose))));
+        let reason = screen.text("agent-quoted", &Facts::none().text("reason", forms::text(&ask.reason)));
+        screen.note(&format!("{reason} {}\n{}", screen.word("agent-own-words"), goes_to(screen, &agent.runs_at)));
+    }
+    asking::confirm_or_end(session, consent, "grant-ask", &facts).await?;
+    // `--yes` is one yes. More than an hour takes a second one.
+    if end > now.after(AGENT_LOAN) {
+        asking::confirm_or_end(session, Consent::Asked, "agent-longer-ask", &facts).await?;
+    }
+    let request = json!({ "only": only, "until": until, "mode": args.mode.map(forms::mode) });
+    let answer = session.post(&Url::new("/v1/asks").part(&ask.ask).word("answer"), request).await?;
+    let Some(granted) = screen.json_or::<GrantedJson>(&answer)? else { return Ok(()) };
+    screen.say(
+        "agent-lent",
+        &Facts::none()
+            .text("quoted", for_shell(&ask.peer))
+            .text("peer", &ask.peer)
+            .text("until", screen.time(&granted.until)),
+    )
 }

@@ -12,7 +12,7 @@ use serde_json::json;
 use crate::{
     cli::{
         Session,
-        asking::{self, Source},
+        asking::{self, Source, passphrase_question},
         ending::Done,
     },
     client::{ClientError, Url},
@@ -21,7 +21,6 @@ use crate::{
         vault_file::{Key, VaultFile},
     },
     messages::Facts,
-    nouns::node,
 };
 
 /// Refuses a wrong key at once. Whatever else is the matter with the vault is for the node to say.
@@ -66,7 +65,7 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
         // A home without a passphrase has no old one: nothing is sent, and the node decides.
         match Source::find(args.passphrase_file.as_deref()) {
             Ok(source) => {
-                let old = source.read(screen, node::verbs::passphrase_question(session)).await?;
+                let old = source.read(screen, passphrase_question(session)).await?;
                 if !old.is_empty() {
                     confirm_opens(session, Key::Passphrase(old.clone())).await?;
                     request["old"] = old.as_str().into();

@@ -9,28 +9,23 @@ use allod_protocol::{
 };
 use axum::{Json, extract::State};
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 use utoipa::ToSchema;
 
-use super::{directory::is_email, register::Stored, routes::Turn};
+use super::{
+    directory::is_email,
+    register::{Stored, Turn},
+};
 use crate::{
     api::{
         Api,
         errors::ErrorJson,
-        input::{Body, bad_parameter, path},
+        input::{Body, bad_parameter, path, read_kind},
         reply::Reply,
     },
-    client::{Client, ClientError, Url},
     failure::Failure,
-    import::mail::{Sender, Survey, key, label},
-    nouns::{
-        imports::routes::{ImportedJson, Writing, whole_id},
-        records::routes::read_kind,
-    },
+    import::mail::{Sender, key, label},
+    nouns::imports::routes::{ImportedJson, Writing, whole_id},
 };
-
-/// Senders in one request: with the longest names they fit its body. Count.
-const SENT_AT_ONCE: usize = 1_000;
 
 /// What `POST /v1/senders` takes.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -43,25 +38,6 @@ pub struct SendersRequest {
     pub import: Option<String>,
     #[serde(default)]
     pub dry_run: bool,
-}
-
-/// Sends a survey to the node. The answer is that of an import, with the number of `mails`.
-pub async fn send(
-    client: &Client,
-    name: &str,
-    survey: &Survey,
-    import: Option<&str>,
-    dry_run: bool,
-) -> Result<serde_json::Value, ClientError> {
-    let (mut all, mut senders) = (json!({ "import": import, "mails": survey.mails }), survey.senders.values());
-    loop {
-        let some: Vec<_> = senders.by_ref().take(SENT_AT_ONCE).collect();
-        let request = json!({ "name": name, "senders": some, "import": all["import"], "dry_run": dry_run });
-        crate::nouns::imports::batch::add(&mut all, name, client.post(&Url::new("/v1/senders"), request).await?);
-        if senders.len() == 0 {
-            return Ok(all);
-        }
-    }
 }
 
 /// Adds what the headers of a mail archive show to the register. Repeating it changes nothing.

@@ -11,14 +11,15 @@ use allod_protocol::{
     path::{Path, RecordPath},
     value::{Scalar, Value},
 };
+use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value as Json};
+use utoipa::ToSchema;
 
-use super::who::PaidJson;
 use crate::{
     api::{
         Api,
         errors::unexpected,
-        input::{field_path, record_path},
+        input::{field_path, read_kind, record_path},
     },
     daemon::limits::PAGE_MAX,
     failure::{Failure, NodeRefusal},
@@ -28,7 +29,7 @@ use crate::{
     },
     index::Index,
     json,
-    nouns::records::{routes::read_kind, search::with_index},
+    nouns::records::search::with_index,
 };
 
 /// One record with its values.
@@ -324,3 +325,17 @@ async fn payees(api: &Api) -> Result<Vec<(PaidJson, bool)>, Failure> {
 fn noon(day: jiff::civil::Date) -> String {
     format!("{day}T12:00:00.000Z")
 }
+
+/// The payments to one company.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct PaidJson {
+    /// What the bank calls it.
+    pub name: String,
+    pub payments: u64,
+    pub first: String,
+    pub last: String,
+}
+
+/// A change reads the register before it writes, so changes take turns.
+#[derive(Default)]
+pub struct Turn(pub tokio::sync::Mutex<()>);

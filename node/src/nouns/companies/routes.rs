@@ -12,10 +12,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use utoipa_axum::{router::OpenApiRouter, routes};
 
-pub use super::directory::ListedJson;
 use super::{
     directory::{self, Directory},
-    register::{Entry, Register, Stored, now},
+    register::{Entry, Register, Stored, Turn, now},
     things,
     who::{self, CompanyJson},
 };
@@ -31,6 +30,8 @@ use crate::{
     import::mail::key,
     messages::{plain, plain_lines},
 };
+
+pub use super::directory::ListedJson;
 
 /// A name, or a thing that is noted. Characters.
 const WORDS_MAX: usize = 200;
@@ -51,10 +52,6 @@ pub fn routes() -> OpenApiRouter<Api> {
         .routes(routes!(companies_find, companies_update))
         .routes(routes!(super::mail::companies_senders))
 }
-
-/// A change reads the register before it writes, so changes take turns.
-#[derive(Default)]
-pub(super) struct Turn(pub tokio::sync::Mutex<()>);
 
 /// What `POST /v1/companies` takes. What is left out stays as it is, and an empty text clears it.
 #[derive(clap::Args, Debug, Serialize, Deserialize, ToSchema)]

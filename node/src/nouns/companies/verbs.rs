@@ -8,7 +8,6 @@ use jiff::tz::TimeZone;
 use serde_json::json;
 
 use super::{
-    mail,
     routes::{CompanyRequest, DirectoryJson, ListedJson},
     things,
     who::CompanyJson,
@@ -25,7 +24,10 @@ use crate::{
     client::Url,
     import::mail::Survey,
     messages::{Facts, plain},
-    nouns::imports::files::{Content, Files, last_part},
+    nouns::imports::{
+        batch::send_survey,
+        files::{Content, Files, last_part},
+    },
     time_text,
 };
 
@@ -209,7 +211,7 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
         if survey.mails == 0 {
             return Err(no_mail(&name));
         }
-        mail::send(&session.client, &name, &survey, None, false).await.map_err(|error| session.explain(error))?;
+        send_survey(&session.client, &name, &survey, None, false).await.map_err(|error| session.explain(error))?;
     }
     let mut answer = session.post(&Url::new("/v1/discover"), json!({})).await?;
     let all: Vec<CompanyJson> = answers::items(&answer)?;

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use allod_protocol::{
-    command::{Answer, Command, Direction, GrantState, GrantView, Page},
+    command::{Answer, Command, GrantState, GrantView, Page},
     rights,
 };
 use serde::{Deserialize, Serialize};
@@ -11,14 +11,15 @@ use utoipa::ToSchema;
 
 use super::{
     directory::{Directory, ListedJson},
-    register::{Entry, Register, Stored},
+    register::{Entry, PaidJson, Register, Stored},
     things,
 };
 use crate::{
-    api::{Api, errors::unexpected},
+    api::Api,
     daemon::limits::PAGE_MAX,
     failure::Failure,
     import::mail::{Sender, key},
+    nouns::peers::routes::loans,
     time_text::known_time,
 };
 
@@ -71,16 +72,6 @@ pub struct HoldJson {
     pub by: String,
 }
 
-/// The payments to one company.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct PaidJson {
-    /// What the bank calls it.
-    pub name: String,
-    pub payments: u64,
-    pub first: String,
-    pub last: String,
-}
-
 /// The company of the register, or the peer, that `who` names.
 pub async fn resolve(api: &Api, who: &str) -> Result<Who, Failure> {
     Ok(one(api, who).await?.who)
@@ -112,22 +103,6 @@ pub async fn having(api: &Api, what: &str) -> Result<Vec<CompanyJson>, Failure> 
     companies.retain(|company| !company.holds.is_empty());
     companies.sort_by_key(|company| !company.holds.iter().any(|hold| hold.sure));
     Ok(companies)
-}
-
-/// Everything that the person lends or has lent, to one peer or to all.
-pub async fn loans(api: &Api, peer: Option<String>) -> Result<Vec<GrantView>, Failure> {
-    let (mut all, mut after) = (Vec::new(), None);
-    loop {
-        let (direction, page) = (Some(Direction::Given), Page { limit: PAGE_MAX, after });
-        let Answer::Grants(listing) = api.ask(Command::Grants { direction, peer: peer.clone(), page }).await? else {
-            return Err(unexpected("grants"));
-        };
-        all.extend(listing.items);
-        after = listing.next;
-        if after.is_none() {
-            return Ok(all);
-        }
-    }
 }
 
 /// How many requests went to each name, by letter or over Allod.

@@ -2,16 +2,14 @@
 
 use std::time::Duration;
 
-use allod_protocol::{
-    domain::{Check, Checked, Claim, Due, Found},
-    grant::hex,
-};
+use allod_protocol::domain::{Check, Checked, Claim, Due, Found};
 use serde_json::Value;
 use tokio::time::timeout;
 
 use crate::{
     api::Api,
     failure::Failure,
+    nouns::peers::domain::key_text,
     web::{self, Reach, WebError},
 };
 
@@ -24,11 +22,6 @@ const WAIT_MAX: Duration = Duration::from_secs(3_600);
 
 pub fn url(claim: &Claim) -> String {
     format!("https://{}/.well-known/allod.json", claim.domain)
-}
-
-/// A key as the file names it.
-pub fn key_text(key: &[u8; 32]) -> String {
-    format!("ed25519:{}", hex(key))
 }
 
 pub async fn fetch(claim: &Claim) -> Found {

@@ -10,9 +10,10 @@ use maud::{Markup, html};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::routes::{DomainJson, LostDomainJson};
+use super::routes::LostDomainJson;
 use crate::{
     client::{ClientError, Url},
+    nouns::peers::domain::DomainJson,
     page::{
         Page,
         door::Guest,

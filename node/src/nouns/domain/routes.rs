@@ -2,7 +2,7 @@
 
 use allod_protocol::{
     command::{Answer, Command},
-    domain::{self, Due, Found, Lost, Ours, Standing},
+    domain::{Due, Found, Lost, Ours},
     refusal::Refusal,
 };
 use axum::{Json, extract::State};
@@ -17,9 +17,12 @@ use crate::{
         Api,
         errors::{ErrorJson, unexpected},
         input::{Body, PathPart},
-        reply::{DoneJson, Items, Reply, known_time},
+        reply::{DoneJson, Items, Reply},
     },
-    nouns::peers::routes::PeerJson,
+    nouns::peers::{
+        domain::{DomainJson, key_text},
+        routes::PeerJson,
+    },
 };
 
 pub fn routes() -> OpenApiRouter<Api> {
@@ -50,55 +53,6 @@ pub struct OwnDomainJson {
     pub state: String,
 }
 
-/// The domain that a peer names.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct DomainJson {
-    /// In ASCII, so that letters of other scripts show as punycode.
-    pub name: String,
-    pub key: String,
-    /// `checking`, `unchecked` (it never answered), `denied`, `proven`, `stale` (no answer lately) or `gone` (it was proven before).
-    pub state: String,
-    /// When the domain last named the key.
-    pub checked: Option<String>,
-}
-
-impl From<Standing> for DomainJson {
-    fn from(standing: Standing) -> Self {
-        let state = match standing.state {
-            domain::State::Checking => "checking",
-            domain::State::Unchecked => "unchecked",
-            domain::State::NotNamed => "denied",
-            domain::State::Proven => "proven",
-            domain::State::Stale => "stale",
-            domain::State::Gone => "gone",
-        };
-        let (key, checked) = (check::key_text(&standing.key), standing.checked.map(known_time));
-        Self { name: standing.domain, key, state: state.to_owned(), checked }
-    }
-}
-
-impl DomainJson {
-    /// The registered domain comes first, so that `bank.example.thief.example` does not read as the bank's.
-    pub fn site(&self) -> String {
-        match psl::domain_str(&self.name).filter(|registered| *registered != self.name) {
-            Some(registered) => format!("{registered} ({})", self.name),
-            None => self.name.clone(),
-        }
-    }
-
-    /// The id of its sentence. A domain that was never checked has none, since showing it would lend it credit.
-    pub fn message(&self, is_today: bool) -> Option<&'static str> {
-        match self.state.as_str() {
-            "proven" if is_today => Some("domain-today"),
-            "proven" => Some("domain-proven"),
-            "stale" => Some("domain-stale"),
-            "denied" => Some("domain-denied"),
-            "gone" => Some("domain-gone"),
-            _ => None,
-        }
-    }
-}
-
 /// A peer whose proof is gone.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct LostDomainJson {
@@ -113,7 +67,7 @@ async fn own(api: &Api, task: Ours) -> Reply<OwnDomainJson> {
         Found::NotNamed => "denied",
         Found::NoAnswer => "unchecked",
     };
-    let (key, url) = (check::key_text(&claim.key), check::url(&claim));
+    let (key, url) = (key_text(&claim.key), check::url(&claim));
     let file = json!({ "format": 1, "keys": [key] }).to_string();
     Ok(Json(OwnDomainJson { domain: claim.domain, key, url, file, state: state.to_owned() }))
 }

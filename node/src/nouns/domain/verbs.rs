@@ -3,13 +3,12 @@
 use clap::{Args, Subcommand};
 use serde_json::json;
 
-use super::routes::{DomainJson, OwnDomainJson};
+use super::routes::OwnDomainJson;
 use crate::{
-    cli::{Session, asking, ending::Done, screen::Screen},
+    cli::{Session, asking, ending::Done},
     client::Url,
     messages::Facts,
     nouns::peers::shown,
-    time_text,
 };
 
 #[derive(Args, Debug)]
@@ -62,13 +61,4 @@ pub async fn domain(session: &Session, args: DomainArgs) -> Done {
         screen.note(&screen.word("domain-own-next"));
     }
     Ok(())
-}
-
-/// What a check showed: "Its web site is shop.example, checked today."
-pub fn sentence(screen: &Screen, domain: Option<&DomainJson>) -> Option<String> {
-    let domain = domain?;
-    let date = |time: String| time.split(' ').next().unwrap_or_default().to_owned();
-    let day = date(screen.time(&domain.checked));
-    let id = domain.message(day == date(screen.moment(time_text::now())))?;
-    Some(screen.text(id, &Facts::none().text("site", domain.site()).text("day", day)))
 }

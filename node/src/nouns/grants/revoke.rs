@@ -11,14 +11,16 @@ use super::routes::{GrantJson, RevokedGrantJson, RevokedJson};
 use crate::{
     cli::{
         Session,
+        arguments::Page,
         asking::{self, Consent},
         ending::{Done, Ending},
         forms,
+        listing::{Pages, Paging},
         screen::Screen,
     },
     client::Url,
     messages::Facts,
-    nouns::peers,
+    nouns::{grants, peers::shown},
 };
 
 /// What a grant's short form begins with; a petname never does.
@@ -52,7 +54,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
             let is_ours = |grant: &GrantJson| grant.direction != "held";
             if consent != Consent::Given {
                 let facts = Facts::none().text("peer", target.clone());
-                match peers::verbs::preview_grants(session, consent, &target, is_ours).await {
+                match preview_grants(session, consent, &target, is_ours).await {
                     Ok(false) => {}
                     Ok(true) => asking::confirm_or_end(session, consent, "revoke-ask", &facts).await?,
                     // Taking back needs no passphrase, but the list of what is lent does.
@@ -106,4 +108,30 @@ fn is_still_lent(answer: &RevokedJson, selector: &str) -> bool {
 /// Whether anything was handed over before.
 fn had(revoked: &RevokedGrantJson) -> bool {
     revoked.delivered_through > 0
+}
+
+/// The grants to or from a peer that go on, or wait to.
+pub async fn open_grants(session: &Session, peer: &str, concerns: impl Fn(&GrantJson) -> bool) -> Done<Vec<GrantJson>> {
+    let url = Url::new("/v1/grants").with("peer", peer);
+    // The oldest come first, and what ended stands among them.
+    let mut pages = Pages::new(session, url, Paging::ByNode, &Page::default());
+    let is_open = |grant: &GrantJson| matches!(grant.state.as_str(), "active" | "suspended");
+    Ok(pages.all().await?.into_iter().filter(|grant| is_open(grant) && concerns(grant)).collect())
+}
+
+/// The grants that a question is about, on stderr where somebody is asked: what would end. Returns whether there are any.
+pub async fn preview_grants(
+    session: &Session,
+    consent: Consent,
+    peer: &str,
+    concerns: impl Fn(&GrantJson) -> bool,
+) -> Done<bool> {
+    let (screen, open) = (&session.screen, open_grants(session, peer, concerns).await?);
+    if consent == Consent::Asked {
+        screen.note(&shown::about(screen, &session.fetch(&Url::new("/v1/peers").part(peer)).await?));
+        if !open.is_empty() {
+            screen.note(&screen.draw(grants::verbs::table(screen, &open)));
+        }
+    }
+    Ok(!open.is_empty())
 }

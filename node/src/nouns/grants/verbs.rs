@@ -3,6 +3,8 @@
 //! Before anything leaves, the exact values stand on the screen: path, value, and under which selector. The purpose, the end and what
 //! enforces each rule stand beside them.
 
+use std::collections::BTreeMap;
+
 use allod_protocol::limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES};
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
@@ -20,7 +22,7 @@ use crate::{
         screen::{Screen, Table},
     },
     client::Url,
-    messages::Facts,
+    messages::{Facts, for_shell},
     nouns::{log, peers::shown, records::routes::FieldJson},
 };
 
@@ -364,7 +366,7 @@ pub async fn used(session: &Session, args: UsedArgs) -> Done {
         return screen.say("no-use", &Facts::none());
     }
     screen.table(used_table(screen, &reports))?;
-    crate::nouns::watching::verbs::say_unusual(screen, &reports)?;
+    say_unusual(screen, &reports)?;
     if let Some(next) = pages.rest() {
         screen.note(&screen.text("more-follow", &Facts::none().text("cursor", next)));
     }
@@ -386,4 +388,22 @@ pub fn say_heard(screen: &Screen, told: &[ToldJson], revoked: Option<&RevokedJso
         (_, Some("unanswered")) => screen.say("revoke-unanswered", &facts),
         _ => screen.say("revoke-away", &facts),
     }
+}
+
+/// Names each company's latest unusual month among these reports, and how to ask about it.
+fn say_unusual(screen: &Screen, reports: &[UsedJson]) -> Done {
+    let latest: BTreeMap<_, _> =
+        reports.iter().filter_map(|one| Some((&one.peer, (&one.at, one.unusual.as_ref()?)))).collect();
+    for (peer, (at, unusual)) in latest {
+        let facts = Facts::none()
+            .text("peer", peer)
+            .text("month", at.get(..7).unwrap_or_default())
+            .number("count", unusual.count)
+            .number("usual", unusual.usual);
+        screen.say("watching-unusual", &facts)?;
+        let question = screen.text("watching-question", &facts);
+        let line = format!("allod rights request {} access --text {}", for_shell(peer), for_shell(&question));
+        screen.say("watching-ask-why", &Facts::none().text("line", line))?;
+    }
+    Ok(())
 }

@@ -3,6 +3,7 @@
 use std::{
     collections::BTreeMap,
     io,
+    path::PathBuf,
     sync::{
         Arc, Mutex, PoisonError,
         atomic::{AtomicU64, Ordering},
@@ -10,6 +11,7 @@ use std::{
 };
 
 use allod_protocol::refusal::Code;
+use clap::Args;
 use futures::stream;
 use http_body_util::{BodyExt, Full, StreamBody};
 use hyper::{
@@ -22,7 +24,6 @@ use tokio::{fs::File, io::AsyncReadExt};
 use super::{
     files::{Content, Files, Found},
     table_map::{self, WHICH_DAY},
-    verbs::ImportArgs,
 };
 use crate::{
     cli::{
@@ -31,11 +32,13 @@ use crate::{
         forms,
         progress::with_progress,
     },
-    client::{Body, IMPORT_DEADLINE, Url},
-    import::LooksLike,
+    client::{Body, Client, ClientError, IMPORT_DEADLINE, Url},
+    import::{Format, LooksLike, mail::Survey},
     messages::{Facts, plain},
-    nouns::companies::mail,
 };
+
+/// Senders in one request: with the longest names they fit its body. Count.
+const SENT_AT_ONCE: usize = 1_000;
 
 /// The largest file that the node takes. Bytes.
 const FILE_MAX_BYTES: u64 = 256 * 1024 * 1024;
@@ -163,7 +166,7 @@ impl<'c> Batch<'c> {
                 return session.call(Method::POST, &url, body, IMPORT_DEADLINE).await;
             }
             Content::Mail(survey) => {
-                let sent = mail::send(&session.client, &file.name, survey, import, args.dry_run).await;
+                let sent = send_survey(&session.client, &file.name, survey, import, args.dry_run).await;
                 return sent.map_err(|error| session.explain(error));
             }
             Content::LeftOut(what) => {
@@ -229,4 +232,49 @@ fn body(file: File, reading: Arc<Reading>) -> Body {
         }
     });
     Body::Raw(StreamBody::new(pieces).boxed_unsync())
+}
+
+/// Sends a survey to the node. The answer is that of an import, with the number of `mails`.
+pub async fn send_survey(
+    client: &Client,
+    name: &str,
+    survey: &Survey,
+    import: Option<&str>,
+    dry_run: bool,
+) -> Result<serde_json::Value, ClientError> {
+    let (mut all, mut senders) = (json!({ "import": import, "mails": survey.mails }), survey.senders.values());
+    loop {
+        let some: Vec<_> = senders.by_ref().take(SENT_AT_ONCE).collect();
+        let request = json!({ "name": name, "senders": some, "import": all["import"], "dry_run": dry_run });
+        add(&mut all, name, client.post(&Url::new("/v1/senders"), request).await?);
+        if senders.len() == 0 {
+            return Ok(all);
+        }
+    }
+}
+
+#[derive(Args, Clone, Debug)]
+pub struct ImportArgs {
+    #[arg(value_name = "FILE", required_unless_present_any = ["undo", "how"])]
+    pub file: Vec<PathBuf>,
+    #[arg(long)]
+    pub me: bool,
+    #[arg(long, value_name = "FORMAT", value_parser = Format::WORDS.to_vec())]
+    pub format: Option<String>,
+    #[arg(long, value_name = "KIND")]
+    pub kind: Option<String>,
+    #[arg(long, value_name = "FILE")]
+    pub map: Option<PathBuf>,
+    #[arg(long, value_name = "COLUMN")]
+    pub about: Option<String>,
+    #[arg(long, conflicts_with = "undo")]
+    pub how: bool,
+    #[arg(long)]
+    pub dry_run: bool,
+    #[arg(long)]
+    pub strict: bool,
+    #[arg(long, value_name = "IMPORT", conflicts_with_all = ["file", "me", "format", "kind", "dry_run"])]
+    pub undo: Option<String>,
+    #[arg(long, short)]
+    pub yes: bool,
 }

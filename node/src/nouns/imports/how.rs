@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::verbs::ImportArgs;
+use super::batch::ImportArgs;
 use crate::{
     cli::{ending::Done, screen::Screen},
     import::{EXPORTS, Format},

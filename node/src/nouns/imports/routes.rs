@@ -29,7 +29,7 @@ use crate::{
     api::{
         Api,
         errors::{ErrorJson, fact, unexpected},
-        input::{Body, Parameters, PathPart, Whole, bad_parameter, path},
+        input::{Body, Parameters, PathPart, Whole, bad_parameter, path, read_kind},
         reply::{Items, Reply, known_time, time},
     },
     daemon::{
@@ -40,7 +40,6 @@ use crate::{
     import::{self, Format, Hints, Imported, Place, Reason, Skipped, TableMap, TableMaps},
     json,
     messages::Lang,
-    nouns::{companies::who, records::routes::read_kind},
 };
 
 /// Where an import's file stands in the history of a field, before its name.
@@ -235,10 +234,10 @@ async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(f
         tokio::task::spawn_blocking(read).await.unwrap_or_else(|_| Err(unexpected("import")))?;
     // An export names its records itself, so a company could plant a rule or replace the person's own details with one.
     if from.is_some() && (format == Format::Allod || records.iter().any(|item| item.record.kind.is_reserved())) {
-        return Err(crate::nouns::letters::LetterRefusal::ForeignExport {}.into());
+        return Err(NodeRefusal::ImportForeignExport {}.into());
     }
     if from.is_some() && !yes && would_leave(&api, &records).await? {
-        return Err(crate::nouns::letters::LetterRefusal::WouldLeave {}.into());
+        return Err(NodeRefusal::ImportWouldLeave {}.into());
     }
     if !wants_reserved {
         skipped.extend(leave_out_reserved(&mut records));
@@ -268,7 +267,7 @@ fn leave_out_reserved(records: &mut Vec<ImportItem>) -> Vec<Skipped> {
 /// The engine holds back changes of lent values, but it lets new values into a lent column, and changes behind a paused loan.
 pub async fn would_leave(api: &Api, records: &[ImportItem]) -> Result<bool, Failure> {
     let kinds: BTreeSet<&str> = records.iter().map(|item| item.record.kind.as_str()).collect();
-    let loans = who::loans(api, None).await?;
+    let loans = crate::nouns::peers::routes::loans(api, None).await?;
     Ok(loans.iter().filter(|loan| loan.mode != Mode::Once).any(|loan| {
         let mut lent = loan
             .selectors

@@ -1,13 +1,14 @@
 //! `import`, `imports`: a file goes to the node as it is, and the node says what is new, what it left out, and what waits for a yes.
 
-use std::path::PathBuf;
-
 use allod_protocol::{id::SHOWN_LETTERS, refusal::Code};
 use clap::Args;
 use hyper::Method;
 use serde_json::{Value, json};
 
-use super::{batch::Batch, how};
+use super::{
+    batch::{Batch, ImportArgs},
+    how,
+};
 use crate::{
     cli::{
         Session,
@@ -19,7 +20,7 @@ use crate::{
         screen::{Screen, Table},
     },
     client::{Body, IMPORT_DEADLINE, Url},
-    import::{Format, said},
+    import::said,
     messages::{Facts, Lang, for_shell, plain},
 };
 
@@ -29,32 +30,6 @@ const SKIPPED_SHOWN: usize = 20;
 const HELD_BACK_SHOWN: usize = 20;
 /// Names of records in one sentence.
 const NAMES_SHOWN: usize = 3;
-
-#[derive(Args, Clone, Debug)]
-pub struct ImportArgs {
-    #[arg(value_name = "FILE", required_unless_present_any = ["undo", "how"])]
-    pub file: Vec<PathBuf>,
-    #[arg(long)]
-    pub me: bool,
-    #[arg(long, value_name = "FORMAT", value_parser = Format::WORDS.to_vec())]
-    pub format: Option<String>,
-    #[arg(long, value_name = "KIND")]
-    pub kind: Option<String>,
-    #[arg(long, value_name = "FILE")]
-    pub map: Option<PathBuf>,
-    #[arg(long, value_name = "COLUMN")]
-    pub about: Option<String>,
-    #[arg(long, conflicts_with = "undo")]
-    pub how: bool,
-    #[arg(long)]
-    pub dry_run: bool,
-    #[arg(long)]
-    pub strict: bool,
-    #[arg(long, value_name = "IMPORT", conflicts_with_all = ["file", "me", "format", "kind", "dry_run"])]
-    pub undo: Option<String>,
-    #[arg(long, short)]
-    pub yes: bool,
-}
 
 pub async fn import(session: &Session, args: ImportArgs) -> Done {
     if let Some(id) = &args.undo {

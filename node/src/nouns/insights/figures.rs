@@ -172,3 +172,12 @@ impl MeterJson {
         Some((speech.text("insights-against", title), speech.text("insights-against-line", line)))
     }
 }
+
+/// "You used 212 kWh of electricity in December 2026".
+pub fn used(speech: &Speech, group: &str, amount: String, day: jiff::civil::Date) -> String {
+    let (what, month) = (group_name(speech, group), month(speech, day));
+    speech.text(
+        "insights-used",
+        [("group", group.into()), ("what", what.into()), ("amount", amount.into()), ("month", month.into())],
+    )
+}

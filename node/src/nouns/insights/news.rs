@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use serde::Deserialize;
 
 use super::{
-    figures::{day, measure, money, number},
+    figures::{day, measure, money, number, used},
     routes::{ContractJson, InsightsJson, SumJson},
 };
 use crate::{
@@ -61,10 +61,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
                 let mut sums = items(&sums).iter().flat_map(SumJson::deserialize);
                 let last = sums.rfind(|sum| sum.group == meter.group && sum.unit == meter.unit);
                 let amount = measure(speech, last.map(|sum| number(&sum.value)).unwrap_or_default(), &meter.unit);
-                (
-                    super::page::used(speech, &meter.group, amount, day(&meter.last)),
-                    speech.text("insights-one-year", []),
-                )
+                (used(speech, &meter.group, amount, day(&meter.last)), speech.text("insights-one-year", []))
             }
         };
         news.push(Item::new(Rank::Figure, html! { (title) }, "/insights/energy".to_owned(), html! { (line) }));

@@ -15,7 +15,7 @@ use serde_json::json;
 
 use super::{
     chart::{Chart, Column, table},
-    figures::{Series, day, group_name, measure, money, month, month_name, months_before, number},
+    figures::{Series, day, group_name, measure, money, month, month_name, months_before, number, used},
     news::{self, KEPT, charges_path},
     routes::{By, ContractJson, InsightsJson, MeterJson, SumJson},
 };
@@ -23,10 +23,11 @@ use crate::{
     client::Url,
     page::{
         Page,
-        data::{indexed, places},
         door::Guest,
         frame::{Room, Sent, Shown, Trouble, back, company_path},
         json::items,
+        places::data_places,
+        records::indexed,
         speech::{Speech, bdi},
     },
 };
@@ -64,7 +65,7 @@ async fn year(guest: Guest) -> Shown {
     let speech = &guest.speech;
     let dearer = contracts.iter().filter(|contract| contract.rose_within(speech, BACK)).count();
     let content = html! {
-        div.top { h1 { (speech.word("insights-title")) } (places(speech, "/insights")) p.lead { (speech.word("insights-lead")) } }
+        div.top { h1 { (speech.word("insights-title")) } (data_places(speech, "/insights")) p.lead { (speech.word("insights-lead")) } }
         @if !contracts.is_empty() {
             ul.ledger { li { div.row {
                 a href="/insights/renews" { (renews_title(speech, &contracts)) }
@@ -132,15 +133,6 @@ fn spending(speech: &Speech, series: &Series<'_>) -> Markup {
             p.soft.small { (speech.word("insights-guessed")) }
         }
     }
-}
-
-/// "You used 212 kWh of electricity in December 2026".
-pub fn used(speech: &Speech, group: &str, amount: String, day: jiff::civil::Date) -> String {
-    let (what, month) = (group_name(speech, group), month(speech, day));
-    speech.text(
-        "insights-used",
-        [("group", group.into()), ("what", what.into()), ("amount", amount.into()), ("month", month.into())],
-    )
 }
 
 fn usage(speech: &Speech, series: &Series<'_>) -> Markup {

@@ -21,7 +21,7 @@ use crate::{
     client::Url,
     messages::Facts,
     nouns::records::search::FoundJson,
-    page::{data::beside, json::items, speech::Speech},
+    page::{json::items, records::beside, speech::Speech},
     time_text::Meaning,
 };
 

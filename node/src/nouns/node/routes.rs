@@ -27,6 +27,7 @@ use crate::{
     failure::{Failure, NodeRefusal},
     messages::{self, Facts},
     nouns::peers::routes::ProblemJson,
+    page::Page,
 };
 
 /// Peers that `status` looks at: it is called often, and a vendor has a hundred thousand of them. Count.
@@ -200,7 +201,7 @@ pub async fn lock(State(api): State<Api>) -> Reply<VaultJson> {
         api.shown().clear();
         *api.index().lock().await = None;
         api.take_stale().await;
-        node.page().forget().await;
+        Page::beside(&api).forget().await;
         Ok(())
     });
     locked.await?;
@@ -285,12 +286,13 @@ async fn passphrase(State(api): State<Api>, Body(request): Body<PassphraseReques
     let old = key(request.old, request.phrase)?;
     let new = request.new.map(Secret::wiped);
     let protection = if new.is_some() { "passphrase" } else { "none" };
+    let page = Page::beside(&api);
     api.node()
         .to_its_end(|node| async move {
             node.change_passphrase(old, new.clone()).await?;
-            if node.page().uses_keyring() {
+            if page.uses_keyring() {
                 // An assistant can write that choice into `page.toml` itself.
-                node.page().set_keyring(new.filter(|_| !node.gate().is_closed())).await;
+                page.set_keyring(new.filter(|_| !node.gate().is_closed())).await;
             }
             Ok(())
         })
@@ -309,7 +311,7 @@ pub struct OpenedJson {
 #[utoipa::path(post, path = "/v1/open", tag = "node",
     responses((status = 200, body = OpenedJson), (status = "default", body = ErrorJson)))]
 async fn open(State(api): State<Api>) -> Reply<OpenedJson> {
-    Ok(Json(OpenedJson { url: api.node().page().link().await? }))
+    Ok(Json(OpenedJson { url: Page::beside(&api).link().await? }))
 }
 
 /// What was looked at, and what to do about it.

@@ -1,6 +1,6 @@
 //! `init`, `run`, `status`, `stop`, `lock`, `unlock`, `doctor`: the node itself.
 
-use std::{io::Write, path::PathBuf};
+use std::path::PathBuf;
 
 use allod_protocol::{command::NodeKind, refusal::Code};
 use clap::{Args, ValueEnum};
@@ -11,7 +11,7 @@ use crate::{
     cli::{
         Session, answers,
         arguments::NoArgs,
-        asking::{self, Source},
+        asking::{self, Source, passphrase_question},
         ending::{Done, Ending},
         forms,
         screen::Screen,
@@ -19,9 +19,8 @@ use crate::{
     client::{ClientError, Url},
     config,
     daemon::{self, InitOptions},
-    messages::{Facts, Lang, Messages},
+    messages::Facts,
     nouns::peers::shown,
-    run::RunOptions,
     time_text,
 };
 
@@ -135,37 +134,7 @@ pub struct RunArgs {
     pub first_visit: bool,
 }
 
-/// What the daemon needs to know.
-pub fn run_options(session: &Session, args: RunArgs) -> RunOptions {
-    // From here on a fault is for the log, with its place.
-    drop(std::panic::take_hook());
-    if let Some(file) = &args.passphrase_file {
-        asking::warn_of_open_file(&session.screen, file);
-    }
-    RunOptions {
-        home: session.home.clone(),
-        listen: args.listen,
-        passphrase_file: args.passphrase_file,
-        prompt: asking::prompt(passphrase_question(session)),
-        locked: args.locked,
-        warn: (!session.screen.is_json()).then(|| warn_in(session.screen.lang())),
-        json: session.screen.is_json(),
-        lang: session.screen.lang(),
-        first_visit: args.first_visit,
-    }
-}
-
-/// Tells the person beside the log, which is in English and names nobody.
-fn warn_in(lang: Lang) -> crate::run::Warn {
-    Box::new(move |peers| {
-        let messages = Messages::of(lang);
-        let (what, attempt) = messages.two_lines("doctor-peers-older", &older_than(peers));
-        // Nobody may be reading.
-        let _ = writeln!(std::io::stderr(), "{what}\n{}{attempt}", messages.word("label-try"));
-    })
-}
-
-fn older_than(peers: &[String]) -> Facts {
+pub fn older_than(peers: &[String]) -> Facts {
     Facts::none().text("peers", peers.join(", "))
 }
 
@@ -272,11 +241,6 @@ pub async fn unlock(session: &Session, args: UnlockArgs) -> Done {
     let client = session.client.having_read_a_file(matches!(source, Source::File(_)));
     let answer = client.post(&url, json!({ "passphrase": passphrase.as_str() })).await;
     session.screen.json_or_say(&answer.map_err(|error| session.explain(error))?, "unlock-done", &Facts::none())
-}
-
-/// Says which vault the passphrase is for.
-pub fn passphrase_question(session: &Session) -> String {
-    session.screen.text("ask-passphrase", &Facts::none().text("home", session.home.display().to_string()))
 }
 
 #[derive(Args, Debug)]

@@ -32,8 +32,6 @@ told-paused = { $peer } gets this later: it says it restored its data from a cop
     .try = allod peers show { $peer }
 told-contested = { $peer } does not get this: its data or yours is in use on two computers.
     .try = allod peers show { $peer }
-resume-ask-sure = Are you sure that this is { $peer }? It gets all that you lend it.
-resume-backup-done = { $peer } is let in the next time it connects.
 peer-state-paused = paused: it restored a copy
 peer-state-contested = stopped: two computers in one name
 event-doubt = a second computer says it is { $peer }, or you; allod peers show tells more
@@ -41,7 +39,6 @@ log-doubt-lifted = ended the pause after a restore
 log-doubt-rival = turned away a second computer that used the other side's name
 log-doubt-paused = paused lending, because the other side restored a copy
 log-doubt-contested = stopped sharing, because two computers used the other side's name
-help-resume-backup = Let in a restored copy of their data that is waiting for your yes
 
 ## Errors.
 
@@ -85,17 +82,6 @@ sync-started = { $has-peer ->
    *[no] Contacting everyone you are connected with.
  }
 no-grants-with = Nothing is lent between you and { $peer }.
-resume-ask = Lend this to { $peer } again?
-resume-done = { $count } { $count ->
-    [one] loan is
-   *[other] loans are
- } active again.
-forget-ask = Disconnect from { $peer }, and end everything that you lend each other?
-forget-told = { $peer } has been told.
-forget-done = You and { $peer } are no longer connected.{ $count ->
-    [0] {""}
-   *[other] {" "}What you lent is taken back.
- }
 peer-state-paired = connected
 peer-state-pending = not confirmed yet
 peer-state-frozen = stopped: your histories differ
@@ -150,10 +136,6 @@ help-peers-rename = Changes what you call one of them
 help-peers-rename-old = The current name
 help-peers-rename-new = The new name
 help-sync = Sends and fetches changes now
-help-resume = Resumes paused loans, after showing what would be sent
-help-resume-more = Restoring your data pauses all your loans. You can resume them once the other side has been online. A company's older loans with a * are paused too: check each customer's rows, and name the customer where it is missing with allod set RECORD --about NAME.
-help-forget = Disconnects from someone, and ends everything that you lend each other
-help-forget-more = They may remember what they have already read.
 
 ## The page, where the other side is a person.
 

@@ -32,8 +32,6 @@ told-paused = { $peer } recevra ceci plus tard : vos prêts sont en pause depuis
     .try = allod peers show { $peer }
 told-contested = { $peer } ne reçoit pas ceci : ses données ou les vôtres servent sur deux ordinateurs.
     .try = allod peers show { $peer }
-resume-ask-sure = Est-ce bien { $peer } ? Tout ce que vous lui prêtez lui sera envoyé.
-resume-backup-done = La copie de { $peer } sera acceptée à sa prochaine connexion.
 peer-state-paused = en pause : une copie a été restaurée
 peer-state-contested = arrêté : deux ordinateurs sous un même nom
 event-doubt = un deuxième ordinateur dit être { $peer }, ou vous ; allod peers show en dit plus
@@ -41,7 +39,6 @@ log-doubt-lifted = a levé la pause qui suit une restauration
 log-doubt-rival = a refusé un deuxième ordinateur qui se présentait au nom de l’autre partie
 log-doubt-paused = a mis ses prêts en pause, car l’autre partie a restauré une copie
 log-doubt-contested = a cessé de partager, car deux ordinateurs se présentaient au nom de l’autre partie
-help-resume-backup = Accepter une copie restaurée de ses données qui attend votre accord
 
 ## Erreurs.
 
@@ -85,17 +82,6 @@ sync-started = { $has-peer ->
    *[no] Allod contacte toutes vos relations.
  }
 no-grants-with = Rien n’est prêté entre vous et { $peer }.
-resume-ask = Prêter de nouveau ces données à { $peer } ?
-resume-done = { $count } { $count ->
-    [one] prêt est relancé
-   *[other] prêts sont relancés
- }.
-forget-ask = Mettre fin à votre relation avec { $peer }, et à tous les prêts entre vous ?
-forget-told = { $peer } est au courant.
-forget-done = Vous et { $peer } n’êtes plus en relation.{ $count ->
-    [0] {""}
-   *[other] {" "}Ce que vous prêtiez est repris.
- }
 peer-state-paired = en relation
 peer-state-pending = pas encore confirmé
 peer-state-frozen = à l’arrêt : vos historiques divergent
@@ -150,10 +136,6 @@ help-peers-rename = Change le nom que vous donnez à une relation
 help-peers-rename-old = Le nom actuel
 help-peers-rename-new = Le nouveau nom
 help-sync = Envoie et reçoit les changements sans attendre
-help-resume = Relance les prêts en pause, après avoir affiché ce qui serait envoyé
-help-resume-more = Une restauration met tous vos prêts en pause. Vous pouvez les relancer dès que leur destinataire a été en ligne. Les anciens prêts d’une entreprise avec * sont aussi en pause : vérifiez les lignes de chaque client, et complétez avec allod set FICHE --about NOM.
-help-forget = Met fin à une relation et à tous les prêts entre vous
-help-forget-more = Le destinataire peut se souvenir de ce qu’il a déjà lu.
 
 ## La page, quand l’autre est une personne.
 

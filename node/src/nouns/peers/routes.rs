@@ -1,21 +1,22 @@
 //! `/v1/peers` and `/v1/sync`: who is paired with us, and how it stands with them.
 
-use allod_protocol::command::{Answer, Command, PeerView};
+use allod_protocol::command::{Answer, Command, Direction, GrantView, Page, PeerView};
 use axum::{Json, extract::State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use utoipa_axum::{router::OpenApiRouter, routes};
 
-use super::doubts::DoubtJson;
+use super::{domain::DomainJson, doubts::DoubtJson};
 use crate::{
     api::{
         Api,
         errors::{ErrorJson, unexpected},
-        input::{Body, Parameters, PathPart, selectors},
-        reply::{DoneJson, Items, Reply, ToldJson, known_time, time, told},
+        input::{Body, Parameters, PathPart},
+        reply::{DoneJson, Items, Reply, known_time, time},
     },
+    daemon::limits::PAGE_MAX,
+    failure::Failure,
     messages::{self, Facts},
-    nouns::grants::routes::{GrantJson, RevokedJson, revoked},
 };
 
 pub fn routes() -> OpenApiRouter<Api> {
@@ -25,10 +26,6 @@ pub fn routes() -> OpenApiRouter<Api> {
         .routes(routes!(peer))
         .routes(routes!(rename))
         .routes(routes!(sync))
-        .routes(routes!(forget))
-        .routes(routes!(resume))
-        .routes(routes!(accept_backup))
-        .routes(routes!(revoke))
 }
 
 /// One relationship.
@@ -43,7 +40,7 @@ pub struct PeerJson {
     /// Its own name for itself, which nothing proves.
     pub calls_itself: String,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub domain: Option<crate::nouns::domain::routes::DomainJson>,
+    pub domain: Option<DomainJson>,
     pub since: String,
     pub online: bool,
     pub last_seen: Option<String>,
@@ -156,32 +153,6 @@ pub struct SyncRequest {
     peer: Option<String>,
 }
 
-/// What `POST /v1/peers/{name}/revoke` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct RevokePeerRequest {
-    /// All that is lent to the peer where none is named.
-    #[serde(default)]
-    selectors: Vec<String>,
-}
-
-/// A relationship that is closed.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ForgottenJson {
-    pub peer: String,
-    /// The grants that ended with it.
-    pub revoked: Vec<String>,
-    pub told: Vec<ToldJson>,
-}
-
-/// What goes on after a restore.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ResumedJson {
-    pub peer: String,
-    /// The grants that go on.
-    pub resumed: Vec<GrantJson>,
-}
-
 /// All peers.
 #[utoipa::path(get, path = "/v1/peers", tag = "peers",
     responses((status = 200, body = Items<PeerJson>), (status = "default", body = ErrorJson)))]
@@ -255,45 +226,18 @@ async fn sync(State(api): State<Api>, Body(request): Body<SyncRequest>) -> Reply
     }
 }
 
-/// Closes the relationship: revokes everything, both ways.
-#[utoipa::path(post, path = "/v1/peers/{name}/forget", tag = "peers", params(("name" = String, Path)),
-    responses((status = 200, body = ForgottenJson), (status = "default", body = ErrorJson)))]
-async fn forget(State(api): State<Api>, PathPart(name): PathPart) -> Reply<ForgottenJson> {
-    match api.ask(Command::Forget { peer: name }).await? {
-        Answer::Forgotten { peer, revoked, told: who } => Ok(Json(ForgottenJson { peer, revoked, told: told(who) })),
-        _ => Err(unexpected("forget")),
-    }
-}
-
-/// After a restore: what is lent to a peer goes on.
-#[utoipa::path(post, path = "/v1/peers/{name}/resume", tag = "peers", params(("name" = String, Path)),
-    responses((status = 200, body = ResumedJson), (status = "default", body = ErrorJson)))]
-async fn resume(State(api): State<Api>, PathPart(name): PathPart) -> Reply<ResumedJson> {
-    match api.ask(Command::Resume { peer: name.clone() }).await? {
-        Answer::Resumed(grants) => {
-            Ok(Json(ResumedJson { peer: name, resumed: grants.into_iter().map(GrantJson::from).collect() }))
+/// Everything that the person lends or has lent, to one peer or to all.
+pub async fn loans(api: &Api, peer: Option<String>) -> Result<Vec<GrantView>, Failure> {
+    let (mut all, mut after) = (Vec::new(), None);
+    loop {
+        let (direction, page) = (Some(Direction::Given), Page { limit: PAGE_MAX, after });
+        let Answer::Grants(listing) = api.ask(Command::Grants { direction, peer: peer.clone(), page }).await? else {
+            return Err(unexpected("grants"));
+        };
+        all.extend(listing.items);
+        after = listing.next;
+        if after.is_none() {
+            return Ok(all);
         }
-        _ => Err(unexpected("resume")),
     }
-}
-
-/// Lets in the restored backup of a peer that waits for a yes (`doubt-backup-waits`). What is lent goes to it when it next connects.
-#[utoipa::path(post, path = "/v1/peers/{name}/accept-backup", tag = "peers", params(("name" = String, Path)),
-    responses((status = 200, body = ResumedJson), (status = "default", body = ErrorJson)))]
-async fn accept_backup(State(api): State<Api>, PathPart(name): PathPart) -> Reply<ResumedJson> {
-    api.ask(Command::AcceptBackup { peer: name.clone() }).await?;
-    Ok(Json(ResumedJson { peer: name, resumed: Vec::new() }))
-}
-
-/// Takes back what is lent to a peer, all of it or some selectors, durably, before it answers.
-#[utoipa::path(post, path = "/v1/peers/{name}/revoke", tag = "grants", operation_id = "revoke_peer",
-    request_body = RevokePeerRequest, params(("name" = String, Path)),
-    responses((status = 200, body = RevokedJson), (status = "default", body = ErrorJson)))]
-async fn revoke(
-    State(api): State<Api>,
-    PathPart(name): PathPart,
-    Body(request): Body<RevokePeerRequest>,
-) -> Reply<RevokedJson> {
-    let command = Command::RevokePeer { peer: name, selectors: selectors(&request.selectors)? };
-    revoked(api.ask(command).await?)
 }

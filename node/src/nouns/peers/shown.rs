@@ -3,6 +3,7 @@
 use allod_protocol::{petname::unadorned, refusal::Refusal};
 
 use super::{
+    domain::sentence,
     doubts,
     routes::{PeerJson, ProblemJson},
 };
@@ -10,7 +11,6 @@ use crate::{
     cli::{Session, answers, ending::Done, forms, screen::Screen},
     client::Url,
     messages::Facts,
-    nouns::domain::verbs::sentence,
 };
 
 /// What a peer calls itself, and what was checked; a column or line says what the name is.

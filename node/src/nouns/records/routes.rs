@@ -2,7 +2,7 @@
 
 use allod_protocol::{
     command::{Answer, Command, ExportedRecord, FieldView, Input, RecordView, SetItem, Why, WrittenView},
-    path::{FieldPath, Kind, Path},
+    path::{FieldPath, Path},
     petname::{EVERYBODY, NOBODY},
     refusal::{Code, Refusal},
     rights::CONCLUDED,
@@ -24,7 +24,7 @@ use crate::{
     api::{
         Api,
         errors::{ErrorJson, unexpected},
-        input::{Body, Parameters, bad_parameter, field_path, path, read_purpose, record_path},
+        input::{Body, Parameters, bad_parameter, field_path, path, read_kind, read_purpose, record_path},
         reply::{Items, Reply, ToldJson, known_time, told},
     },
     export,
@@ -341,10 +341,6 @@ async fn records(State(api): State<Api>, mut parameters: Parameters) -> Reply<It
         Answer::Records(listing) => Ok(Json(Items::of(listing))),
         _ => Err(unexpected("list")),
     }
-}
-
-pub fn read_kind(text: &str) -> Result<Kind, Failure> {
-    Kind::parse(text).map_err(|error| Refusal::bad_path(text, &error).into())
 }
 
 /// Every version of a field.

@@ -13,12 +13,12 @@ use tokio::sync::MutexGuard;
 use utoipa::ToSchema;
 use utoipa_axum::{router::OpenApiRouter, routes};
 
-use super::{routes::read_kind, search_lent::LentSearch};
+use super::search_lent::LentSearch;
 use crate::{
     api::{
         Api,
         errors::{ErrorJson, unexpected},
-        input::{Parameters, PathPart, bad_parameter, read_purpose},
+        input::{Parameters, PathPart, bad_parameter, read_kind, read_purpose},
         reply::{Items, Reply, known_time},
     },
     failure::{Failure, NodeRefusal},

@@ -20,7 +20,7 @@ use clap::Args;
 use data_encoding::BASE64;
 use serde_json::{Value, json};
 
-use super::routes::WrittenJson;
+use super::{routes::WrittenJson, sender::ADDRESS};
 use crate::{
     cli::{
         Session, asking,
@@ -29,6 +29,7 @@ use crate::{
     },
     client::Url,
     messages::Facts,
+    page::json::{items, list, text},
 };
 
 /// What one request may carry. Bytes.
@@ -116,7 +117,7 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
     }
     forms::say_told(&session.screen, &answer.told)?;
     if answer.written.iter().any(|one| one.path == "contact/me/street" && one.version > 1) {
-        crate::nouns::letters::verbs::after_move(session).await?;
+        after_move(session).await?;
     }
     for item in &items {
         if let Some(usual) = usual_path(&item.path) {
@@ -277,6 +278,20 @@ async fn read_asked(session: &Session, items: &[Item]) -> Done<Vec<Content>> {
         .zip(lines)
         .map(|(item, line)| content(item, line.strip_suffix(b"\r").unwrap_or(line).to_vec()))
         .collect())
+}
+
+/// After a change of address: who still has the old one, and the command that writes to each.
+async fn after_move(session: &Session) -> Done {
+    // The address is saved by now, so a register that can't be read is no failure.
+    let listed = session.client.get(&Url::new("/v1/companies").with("has", ADDRESS)).await.unwrap_or_default();
+    for company in items(&listed) {
+        let any = |key: &str| list(&company["holds"]).iter().any(|hold| hold[key] == true);
+        if !any("lent") {
+            let facts = Facts::none().text("peer", text(&company["company"])).number("sure", any("sure").into());
+            session.screen.say("letter-how-move", &facts)?;
+        }
+    }
+    Ok(())
 }
 
 #[cfg(test)]

@@ -3,22 +3,20 @@
 use allod_protocol::{
     command::Told,
     fulfil,
-    rights::{
-        self, COMPANY_LOG, CONCLUDED, Explanation, FORMER_VALUE, LENT_COPY, Outcome, Right, Step, Tally, Transfer, View,
-    },
+    rights::{self, COMPANY_LOG, CONCLUDED, Explanation, FORMER_VALUE, LENT_COPY, Step, View},
 };
 use axum::{Json, extract::State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use utoipa_axum::{router::OpenApiRouter, routes};
 
-use super::routes::{OutcomeWord, RightAnswerRequest};
+use super::json::{OutcomeWord, RequestJson, RightAnswerRequest, RightTallyJson, tallies};
 use crate::{
     api::{
         Api,
         errors::ErrorJson,
         input::{PathPart, bad_parameter},
-        reply::{Items, Reply, known_time},
+        reply::{Items, Reply},
     },
     failure::Failure,
     json,
@@ -29,41 +27,6 @@ use crate::{
 
 pub fn routes() -> OpenApiRouter<Api> {
     OpenApiRouter::new().routes(routes!(preview_right)).routes(routes!(right_values))
-}
-
-/// What an answer did. All of it is absent where the answer is only words.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct RightOutcomeJson {
-    /// How many records the answer gives.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub records: Option<u64>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub given: Option<Vec<RightTallyJson>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub erased: Option<Vec<RightTallyJson>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub corrected: Option<Vec<RightTallyJson>>,
-    /// What the request covers and the company left as it is.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub kept: Option<Vec<RightTallyJson>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub kept_until: Option<String>,
-    /// How far the values have come: `under_way`, `held`, `complete` or `lost`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub transfer: Option<String>,
-    /// Until when request and answer stay as proof.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub proof_until: Option<String>,
-}
-
-/// Some records of one kind.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RightTallyJson {
-    pub kind: String,
-    /// They are copies of what the person lent.
-    pub lent: bool,
-    pub records: u64,
-    pub fields: Vec<String>,
 }
 
 /// What the answer `done` would do now.
@@ -83,62 +46,7 @@ pub struct RightCorrectionJson {
     pub new: serde_json::Value,
 }
 
-fn tallies(list: &[Tally]) -> Vec<RightTallyJson> {
-    let one = |tally: &Tally| RightTallyJson {
-        kind: tally.kind.to_string(),
-        lent: tally.lent,
-        records: tally.records.into(),
-        fields: tally.fields.iter().map(ToString::to_string).collect(),
-    };
-    list.iter().map(one).collect()
-}
-
-impl RightOutcomeJson {
-    pub fn of(request: &rights::Request, transfer: Option<Transfer>) -> Self {
-        let transfer = transfer.map(|transfer| match transfer {
-            Transfer::UnderWay => "under_way",
-            Transfer::Held => "held",
-            Transfer::Complete => "complete",
-            Transfer::Lost => "lost",
-        });
-        let proof_until = request.proof_until().map(known_time);
-        let plain = Self { transfer: transfer.map(str::to_owned), proof_until, ..Self::default() };
-        let Some(Outcome { done, kept, until, .. }) = &request.outcome else { return plain };
-        let right = request.body.right;
-        Self {
-            records: right.brings_records().then(|| done.iter().map(|tally| u64::from(tally.records)).sum()),
-            given: right.brings_records().then(|| tallies(done)),
-            erased: (right == Right::Erase).then(|| tallies(done)),
-            corrected: (right == Right::Rectify).then(|| tallies(done)),
-            kept: Some(tallies(kept)),
-            kept_until: until.map(known_time),
-            ..plain
-        }
-    }
-
-    /// The lists that it has, each with the id of its heading.
-    pub fn lists(&self) -> Vec<(&'static str, &[RightTallyJson])> {
-        let kept = match (&self.given, &self.corrected) {
-            (Some(_), _) => "rights-list-withheld",
-            (_, Some(_)) => "rights-list-unchanged",
-            _ => "rights-list-kept",
-        };
-        let all = [
-            ("rights-list-given", self.given.as_deref()),
-            ("rights-list-gone", self.erased.as_deref()),
-            ("rights-list-corrected", self.corrected.as_deref()),
-            (kept, self.kept.as_deref().filter(|kept| !kept.is_empty())),
-        ];
-        all.into_iter().filter_map(|(id, list)| Some((id, list?))).collect()
-    }
-
-    /// Whether an erasure keeps something and names no end for that.
-    pub fn keeps_without_end(&self) -> bool {
-        self.erased.is_some() && self.kept_until.is_none() && self.kept.as_ref().is_some_and(|kept| !kept.is_empty())
-    }
-}
-
-impl super::routes::RequestJson {
+impl RequestJson {
     /// The sentence for values that are not where they should be yet.
     pub fn transfer_message(&self) -> Option<&'static str> {
         let is_answer = self.outcome.given.is_some();

@@ -18,18 +18,19 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{
-    outcome::{RightTallyJson, is_annex, lendable},
-    routes::RequestJson,
+    json::{RequestJson, RightTallyJson},
+    outcome::{is_annex, lendable},
+    shown::correct_path,
 };
 use crate::{
     client::Url,
     nouns::{domain::page::identity, records::routes::FieldJson},
     page::{
         Page,
-        data::record_path,
         door::Guest,
         frame::{Room, Sent, Shown, Trouble, back, company_path},
         json::{items, text},
+        places::record_path,
         speech::{Speech, bdi, marked},
         things::{self, ME, field_label, kind_label, parts},
     },
@@ -47,11 +48,6 @@ pub fn routes() -> Router<Page> {
     Router::new()
         .route("/requests/correct", get(choose_corrections).post(correct))
         .route("/requests/{id}/lend", get(choose_loan).post(lend))
-}
-
-/// Where the person sends a company the right values of a record.
-pub fn correct_path(who: &str, record: &str) -> String {
-    Url::new("/requests/correct").with("who", who).with("record", record).as_str().to_owned()
 }
 
 /// What the records of a tally are called.

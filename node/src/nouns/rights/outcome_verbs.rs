@@ -10,8 +10,9 @@ use clap::Args;
 use serde_json::json;
 
 use super::{
-    outcome::{RightPreviewJson, RightTallyJson, is_annex, lendable},
-    routes::{NewRightRequest, RequestJson, RightWord},
+    json::{NewRightRequest, RequestJson, RightTallyJson},
+    outcome::{RightPreviewJson, is_annex, lendable},
+    right::RightWord,
 };
 use crate::{
     cli::{

@@ -1,7 +1,5 @@
 //! A person's requests on the page: all of them, a new one, and how far one has come.
 
-use std::time::Duration;
-
 use axum::{
     Router,
     extract::Path,
@@ -12,16 +10,19 @@ use maud::{Markup, html};
 use serde::Deserialize;
 use serde_json::json;
 
-use super::routes::{ExplanationJson, RequestJson};
+use super::{
+    json::{ExplanationJson, RequestJson},
+    letters::page::{self as letters, choosing},
+    shown::{last_day, path, standing},
+};
 use crate::{
     client::Url,
-    nouns::letters::page::{self as letters, choosing},
     page::{
         Page,
-        companies::places,
         door::Guest,
         frame::{Room, Shown, back, nothing_there},
         happened::mention_own,
+        places::company_places,
         speech::{Speech, bdi},
         things::{kind_label, parts},
     },
@@ -53,7 +54,7 @@ async fn all(guest: Guest) -> Shown {
     let (speech, open) =
         (&guest.speech, requests.iter().filter(|request| request.next.is_some() && request.state != "draft").count());
     let content = html! {
-        div.top { h1 { (speech.say("page-requests-title", [("count", open.into())])) } (places(speech, "/requests")) }
+        div.top { h1 { (speech.say("page-requests-title", [("count", open.into())])) } (company_places(speech, "/requests")) }
         (super::queue_page::link(&guest).await?)
         @if requests.is_empty() { p { (speech.word("page-requests-none")) } }
         @for group in guest.paged(&requests).chunk_by(|one, other| one.next.is_some() == other.next.is_some()) {
@@ -144,23 +145,4 @@ fn in_words(speech: &Speech, paths: &[String]) -> Markup {
 async fn withdraw(guest: Guest, Path(id): Path<String>) -> Shown {
     guest.post(&Url::new("/v1/rights").part(&id).word("withdraw"), json!({})).await?;
     Ok(Redirect::to(&path(&id)).into_response())
-}
-
-/// The state of a request in one line.
-pub fn standing(speech: &Speech, request: &RequestJson) -> String {
-    if let Some(letter) = &request.letter {
-        return letter.title(speech.lang());
-    }
-    let parts = [("peer", (&request.who).into()), ("day", last_day(speech, request).into())];
-    speech.text(&format!("page-request-is-{}", request.state), parts)
-}
-
-/// The deadline is a day in UTC. Its noon has the same date in local time.
-pub(super) fn last_day(speech: &Speech, request: &RequestJson) -> String {
-    parse_rfc3339(&request.due).map(|due| speech.date(due.before(Duration::from_secs(12 * 3_600)))).unwrap_or_default()
-}
-
-/// The screen of a request.
-pub fn path(id: &str) -> String {
-    Url::new("/requests").part(id).as_str().to_owned()
 }

@@ -11,10 +11,11 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{
+    json::RequestJson,
     outcome::RightPreviewJson,
     outcome_page::{outcome, tallies},
-    page::last_day,
-    routes::{RequestJson, RightWord},
+    right::RightWord,
+    shown::last_day,
 };
 use crate::{
     client::{ClientError, Url},

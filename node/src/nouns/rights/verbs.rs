@@ -4,9 +4,11 @@ use clap::{Args, Subcommand};
 use jiff::tz::TimeZone;
 use serde_json::json;
 
-use super::outcome_verbs::{self, CompanyOptions, LendArgs};
-use super::routes::{
-    ExplanationJson, NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, RightWord, SentRequestJson,
+use super::{
+    json::{ExplanationJson, NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, SentRequestJson},
+    letters::verbs as letters,
+    outcome_verbs::{self, CompanyOptions, LendArgs},
+    right::RightWord,
 };
 use crate::{
     cli::{
@@ -20,10 +22,7 @@ use crate::{
     },
     client::Url,
     messages::Facts,
-    nouns::{
-        letters::{routes::ADDRESS, verbs as letters},
-        peers::shown,
-    },
+    nouns::{peers::shown, records::sender::ADDRESS},
     time_text,
 };
 

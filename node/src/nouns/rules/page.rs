@@ -15,15 +15,14 @@ use crate::{
     nouns::domain::page::identity,
     page::{
         Page,
-        asks::purpose,
-        companies::{places, take_back_path},
         door::Guest,
         frame::{Room, Sent, Shown, company_path},
         happened::{mention, mention_own},
         json::{items, list, number, text, texts, time},
         news::{Item, Rank, Reader},
+        places::{company_places, take_back_path},
         speech::{Speech, bdi},
-        things::kind_label,
+        things::{kind_label, purpose},
     },
 };
 
@@ -56,7 +55,7 @@ async fn all(guest: Guest) -> Shown {
         (no, yes) => speech.say("page-rules-title", [("no", no.into()), ("yes", yes.into())]),
     };
     let content = html! {
-        div.top { h1 { (title) } (places(speech, "/rules")) p.lead { (speech.word("page-rules-lead")) } }
+        div.top { h1 { (title) } (company_places(speech, "/rules")) p.lead { (speech.word("page-rules-lead")) } }
         section.part { h2 { (speech.word("rules-refuses")) } (ledger(&guest, &refusing)) (refuse_form(&guest, items(&peers))) }
         section.part {
             h2 { (speech.word("rules-lends")) }

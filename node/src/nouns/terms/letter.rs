@@ -6,14 +6,10 @@ use super::json::TermsJson;
 use crate::{
     api::Api,
     failure::Failure,
-    letter::Letter,
+    letter::{Letter, long_date},
     messages::{Lang, Messages},
-    nouns::{
-        companies::who,
-        letters::{calendar::Day, store},
-    },
+    nouns::{companies::who, records::sender},
     page::json::text,
-    time_text,
 };
 
 /// Whether a proposal failed because the company cannot get it through Allod.
@@ -28,7 +24,7 @@ pub fn stem(who: &str) -> String {
 
 /// The company gets the person's name and one way to answer.
 pub async fn write(api: &Api, who: &str, set: &TermsJson, lang: Lang) -> Result<Letter, Failure> {
-    let (company, sender) = (who::resolve(api, who).await?, store::sender(api).await?);
+    let (company, sender) = (who::resolve(api, who).await?, sender::sender(api).await?);
     let word = |part: &str| Messages::of(lang).word(&format!("terms-letter-{part}"));
     let is_by_post = company.email.is_none() && company.address.is_some() && !sender.address.is_empty();
     let mut from = if is_by_post { sender.address } else { vec![sender.email] };
@@ -44,7 +40,7 @@ pub async fn write(api: &Api, who: &str, set: &TermsJson, lang: Lang) -> Result<
         from,
         to,
         email: company.email.unwrap_or_default(),
-        dated: Day::of(time_text::now()).long(lang),
+        dated: long_date(jiff::Timestamp::now().to_zoned_datetime(jiff::tz::TimeZone::system()).date(), lang),
         subject: word("subject"),
         body,
         name: sender.name,

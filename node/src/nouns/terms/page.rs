@@ -24,14 +24,14 @@ use crate::{
     nouns::domain::page::identity,
     page::{
         Page,
-        asks::purpose,
-        companies::places,
         door::Guest,
         frame::{Room, Sent, Shown, Trouble, back, nothing_there},
         happened::mention_own,
         json::{items, list, text, texts},
         news::{Item, Rank, Reader},
+        places::company_places,
         speech::{Speech, bdi, marked},
+        things::purpose,
     },
     time_text::parse_rfc3339,
 };
@@ -108,7 +108,7 @@ async fn mine(guest: Guest) -> Shown {
     let content = html! {
         div.top {
             h1 { (speech.say("terms-page-title", [("count", default.map_or(0, |set| set.clauses.len()).into())])) }
-            (places(speech, "/terms"))
+            (company_places(speech, "/terms"))
             @if default.is_some() { p.lead { (speech.word("terms-page-lead")) } }
         }
         @if let Some(set) = default {

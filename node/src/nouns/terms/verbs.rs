@@ -26,7 +26,7 @@ use crate::{
     client::{ClientError, Url},
     letter::Letter,
     messages::{Facts, for_shell},
-    nouns::{asks::routes::AskDetailJson, peers::shown},
+    nouns::peers::shown,
 };
 
 #[derive(Args, Debug)]
@@ -249,15 +249,23 @@ fn show_proposal(screen: &Screen, answer: &Value, detail: Detail) -> Done {
     one.answers.iter().try_for_each(next)
 }
 
+/// The part of an ask that concerns its terms.
+#[derive(serde::Deserialize, utoipa::ToSchema)]
+struct AskTerms {
+    ask: String,
+    peer: String,
+    under: Option<TermsChoiceJson>,
+}
+
 async fn show_ask(session: &Session, id: String) -> Done {
     let screen = &session.screen;
-    let AskDetailJson { ask, under, .. } = session.fetch(&Url::new("/v1/asks").part(&id)).await?;
+    let AskTerms { ask, peer, under } = session.fetch(&Url::new("/v1/asks").part(&id)).await?;
     let Some(choice) = under else { return Err(Refusal::TermsAnswered { id }.into()) };
     if screen.is_json() {
         return screen.json(&json!(choice));
     }
-    print(screen, &choice_lines(screen, &ask.ask, &ask.peer, Some(&choice)))?;
-    screen.print(&shown::unproven_of(session, &ask.peer).await)?;
+    print(screen, &choice_lines(screen, &ask, &peer, Some(&choice)))?;
+    screen.print(&shown::unproven_of(session, &peer).await)?;
     if choice.state == "built_in" {
         print(screen, &clause_lines(screen, &choice.clauses, Detail::Sentences))?;
     }

@@ -14,14 +14,14 @@ use crate::{
     nouns::domain::page::identity,
     page::{
         Page,
-        asks::purpose,
-        companies::take_back_path,
         door::Guest,
         frame::{Named, Room, Sent, Shown, back, company_path, nothing_there},
         happened::mention_own,
         json::{items, number, text, texts, time},
         news::{Item, Rank, Reader},
+        places::take_back_path,
         speech::{Speech, bdi},
+        things::purpose,
     },
 };
 

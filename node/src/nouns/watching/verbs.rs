@@ -1,7 +1,5 @@
 //! `breach` and `breaches`, and what `used` says about an unusual month.
 
-use std::collections::BTreeMap;
-
 use clap::{Args, Subcommand};
 use hyper::Method;
 use serde_json::json;
@@ -18,7 +16,6 @@ use crate::{
     },
     client::{Body, IMPORT_DEADLINE, Url},
     messages::{Facts, for_shell},
-    nouns::grants::routes::UsedJson,
     time_text::Meaning,
 };
 
@@ -107,22 +104,4 @@ fn show(screen: &Screen, breach: &BreachJson) -> Done {
 /// The command that takes these things back from a peer, under whichever grants it has them.
 pub fn revoke_line(peer: &str, selectors: &[String]) -> String {
     selectors.iter().fold(format!("allod revoke {}", for_shell(peer)), |line, one| format!("{line} {}", for_shell(one)))
-}
-
-/// Names each company's latest unusual month among these reports, and how to ask about it.
-pub fn say_unusual(screen: &Screen, reports: &[UsedJson]) -> Done {
-    let latest: BTreeMap<_, _> =
-        reports.iter().filter_map(|one| Some((&one.peer, (&one.at, one.unusual.as_ref()?)))).collect();
-    for (peer, (at, unusual)) in latest {
-        let facts = Facts::none()
-            .text("peer", peer)
-            .text("month", at.get(..7).unwrap_or_default())
-            .number("count", unusual.count)
-            .number("usual", unusual.usual);
-        screen.say("watching-unusual", &facts)?;
-        let question = screen.text("watching-question", &facts);
-        let line = format!("allod rights request {} access --text {}", for_shell(peer), for_shell(&question));
-        screen.say("watching-ask-why", &Facts::none().text("line", line))?;
-    }
-    Ok(())
 }

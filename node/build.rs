@@ -1,0 +1,29 @@
+//! Joins all catalogues of a language into one file, so that a noun brings its own sentences and `messages` names no noun.
+
+use std::{env, fs, io, path::Path};
+
+const FOLDERS: [&str; 2] = ["messages", "src/nouns"];
+
+fn main() -> io::Result<()> {
+    let out = env::var_os("OUT_DIR").expect("cargo sets it");
+    for name in ["en.ftl", "fr.ftl"] {
+        let text: io::Result<String> = FOLDERS.iter().map(|folder| gather(Path::new(folder), name)).collect();
+        fs::write(Path::new(&out).join(name), text?)?;
+    }
+    for folder in FOLDERS {
+        println!("cargo::rerun-if-changed={folder}");
+    }
+    Ok(())
+}
+
+/// The text of each file below `path` whose name has this ending. The order is fixed, so that builds are reproducible.
+fn gather(path: &Path, ending: &str) -> io::Result<String> {
+    if !path.is_dir() {
+        return if path.to_string_lossy().ends_with(ending) { fs::read_to_string(path) } else { Ok(String::new()) };
+    }
+    let mut paths = fs::read_dir(path)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
+    // Editors and file managers leave hidden files beside the real ones.
+    paths.retain(|path| !path.to_string_lossy().contains("/."));
+    paths.sort();
+    paths.iter().map(|path| gather(path, ending)).collect()
+}

@@ -1,0 +1,116 @@
+//! What a company gives or lends to the person, and how they refuse it or give it back.
+
+use std::collections::BTreeSet;
+
+use axum::{
+    Router,
+    extract::Path,
+    response::{IntoResponse, Redirect},
+    routing::get,
+};
+use maud::{Markup, html};
+use serde_json::{Value, json};
+
+use crate::{
+    client::Url,
+    page::{
+        Page,
+        door::Guest,
+        frame::{Room, Sent, Shown, back, company_path},
+        happened::mention_theirs,
+        json::{text, texts},
+        speech::{Speech, bdi},
+        things::parts,
+    },
+};
+
+pub fn routes() -> Router<Page> {
+    Router::new().route("/give-back/{grant}", get(first).post(give_back))
+}
+
+/// The part of a company's page that lists its gifts and its running loans.
+pub fn held(speech: &Speech, grants: &[Value]) -> Markup {
+    let shown: Vec<&Value> = grants.iter().filter(|grant| is_gift(grant) || is_active(grant)).collect();
+    html! {
+        @if !shown.is_empty() {
+            section.part {
+                h2 { (speech.word("page-gifts-title")) }
+                ul.ledger {
+                    @for grant in shown {
+                        @let selectors = texts(&grant["selectors"]);
+                        @let kinds: BTreeSet<&str> = selectors.iter().map(|selector| parts(selector).0).collect();
+                        @let (state, action) = words(grant);
+                        li { div.row {
+                            span {
+                                (mention_theirs(speech, &selectors)) br; span.soft { (speech.word(state)) }
+                                @for kind in kinds.into_iter().filter(|_| is_gift(grant)) {
+                                    " " a href=(Url::new("/data").part(kind).as_str()) { (speech.word("page-gift-see")) }
+                                }
+                            }
+                            a.end href=(path(grant).as_str()) { (speech.word(action)) }
+                        } }
+                    }
+                }
+            }
+        }
+    }
+}
+
+async fn first(guest: Guest, Path(id): Path<String>) -> Shown {
+    let grant = guest.get(&Url::new("/v1/grants").part(&id)).await?;
+    let guest = guest.about(text(&grant["peer"])).await;
+    let (speech, peer, (_, action)) = (&guest.speech, text(&grant["peer"]), words(&grant));
+    let (title, outcome) = match (is_gift(&grant), is_active(&grant)) {
+        (true, true) => ("page-refuse-title", "page-refuse-what"),
+        (true, false) => ("page-gift-remove-title", "page-gift-remove-what"),
+        (false, _) => ("page-give-back-title", "page-give-back-what"),
+    };
+    let content = html! {
+        (back(&company_path(peer), bdi(peer)))
+        div.top {
+            h1 { (speech.say(title, [("peer", bdi(peer).into())])) }
+            p.lead { (mention_theirs(speech, &texts(&grant["selectors"]))) }
+        }
+        p { (speech.word(outcome)) }
+        form.actions method="post" action=(guest.to(path(&grant).as_str())) {
+            @if !is_gift(&grant) {
+                button { (speech.word(action)) }
+            } @else if is_active(&grant) {
+                button { (speech.word("page-refuse-keep")) }
+                button.second name="remove" value="yes" { (speech.word("page-refuse-remove")) }
+            } @else {
+                button name="remove" value="yes" { (speech.word(action)) }
+            }
+            a href=(company_path(peer)) { (speech.word("page-give-back-leave")) }
+        }
+    };
+    Ok(guest.question(Room::Companies, &speech.text(action, []), &content))
+}
+
+async fn give_back(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
+    let url = || Url::new("/v1/grants").part(&id);
+    guest.post(&url().word("give-back"), json!({ "remove": sent.one("remove") == "yes" })).await?;
+    let grant = guest.get(&url()).await?;
+    Ok(Redirect::to(&company_path(text(&grant["peer"]))).into_response())
+}
+
+/// The message ids of a grant's state, and of what can be done about it.
+fn words(grant: &Value) -> (&'static str, &'static str) {
+    match (is_gift(grant), is_active(grant)) {
+        (true, true) => ("page-gift-running", "page-refuse"),
+        (true, false) => ("page-gift-ended", "page-gift-remove"),
+        (false, _) => ("page-held-lent", "page-give-back"),
+    }
+}
+
+fn path(grant: &Value) -> Url {
+    Url::new("/give-back").part(text(&grant["grant"]))
+}
+
+fn is_gift(grant: &Value) -> bool {
+    grant["mode"] == "give"
+}
+
+fn is_active(grant: &Value) -> bool {
+    grant["state"] == "active"
+}

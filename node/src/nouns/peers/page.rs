@@ -1,0 +1,89 @@
+//! What the page says and offers when somebody restored a backup, and it is not certain who.
+
+use axum::{
+    Router,
+    response::{IntoResponse, Redirect},
+    routing::post,
+};
+use maud::{Markup, html};
+use serde_json::Value;
+
+use super::doubts::{BACKUP_WAITS, PAUSED};
+use crate::{
+    client::Url,
+    page::{
+        Page,
+        door::Guest,
+        frame::{self, Named, Shown, company_path},
+        json::{list, text, time},
+        speech::{Speech, bdi},
+    },
+};
+
+pub fn routes() -> Router<Page> {
+    Router::new().route("/companies/{peer}/accept-backup", post(accept_backup))
+}
+
+/// The sentence of a company's first doubt, for lists.
+pub fn first(speech: &Speech, peer: &Value) -> Option<Markup> {
+    list(&peer["doubts"]).first().map(|doubt| sentence(speech, text(&peer["peer"]), doubt))
+}
+
+fn sentence(speech: &Speech, name: &str, doubt: &Value) -> Markup {
+    let at = time(&doubt["at"]).map(|at| speech.date(at)).unwrap_or_default();
+    speech.say(&format!("page-{}", text(&doubt["id"])), [("peer", bdi(name).into()), ("at", at.into())])
+}
+
+/// A note for each doubt, with what the person can do about it.
+pub fn notes(guest: &Guest, peer: &Value) -> Markup {
+    let (speech, name) = (&guest.speech, text(&peer["peer"]));
+    let path = |action: &str| format!("{}/{action}", company_path(name));
+    let yes = |action: &str| {
+        html! {
+            form.actions method="post" action=(guest.to(&path(action))) {
+                button.second { span { (speech.say("page-doubt-yes", [("peer", bdi(name).into())])) } }
+            }
+        }
+    };
+    html! {
+        @for doubt in list(&peer["doubts"]) {
+            div.note {
+                p { (sentence(speech, name, doubt)) }
+                @match text(&doubt["id"]) {
+                    PAUSED => { (yes("resume")) }
+                    BACKUP_WAITS => { (yes("accept-backup")) }
+                    "doubt-we-are-paused" | "doubt-we-are-connected" | "doubt-we-need-a-yes" => {}
+                    _ => { p { a href=(path("end")) { (speech.word("page-doubt-end")) } } }
+                }
+            }
+        }
+    }
+}
+
+/// The notes for the first screen.
+pub async fn of_all(guest: &Guest) -> Result<Markup, frame::Trouble> {
+    const SHOWN: usize = 3;
+    let overview = guest.overview().await?;
+    let doubted = overview.companies.iter().filter(|(_, company)| company.is_doubted);
+    let names: Vec<&str> = doubted.map(|(name, _)| name.as_str()).take(SHOWN).collect();
+    let peers = views(guest, &names).await?;
+    Ok(html! { @for peer in &peers { (notes(guest, peer)) } })
+}
+
+async fn accept_backup(guest: Guest, Named(name): Named) -> Shown {
+    guest.post(&Url::new("/v1/peers").part(&name).word("accept-backup"), frame::nothing()).await?;
+    guest.say_next(html! { span.best { (guest.speech.say("page-doubt-accepted", [("peer", bdi(&name).into())])) } });
+    Ok(Redirect::to(&company_path(&name)).into_response())
+}
+
+/// How these companies are doing now.
+pub async fn views(guest: &Guest, names: &[&str]) -> Result<Vec<Value>, frame::Trouble> {
+    /// Requests at once; the control socket has other callers too.
+    const AT_ONCE: usize = 10;
+    let mut views = Vec::new();
+    for some in names.chunks(AT_ONCE) {
+        let urls: Vec<Url> = some.iter().map(|name| Url::new("/v1/peers").part(name)).collect();
+        views.extend(futures::future::try_join_all(urls.iter().map(|url| guest.get(url))).await?);
+    }
+    Ok(views)
+}

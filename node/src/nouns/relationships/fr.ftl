@@ -1,0 +1,18 @@
+resume-ask-sure = Est-ce bien { $peer } ? Tout ce que vous lui prêtez lui sera envoyé.
+resume-backup-done = La copie de { $peer } sera acceptée à sa prochaine connexion.
+resume-ask = Prêter de nouveau ces données à { $peer } ?
+resume-done = { $count } { $count ->
+    [one] prêt est relancé
+   *[other] prêts sont relancés
+ }.
+forget-ask = Mettre fin à votre relation avec { $peer }, et à tous les prêts entre vous ?
+forget-told = { $peer } est au courant.
+forget-done = Vous et { $peer } n’êtes plus en relation.{ $count ->
+    [0] {""}
+   *[other] {" "}Ce que vous prêtiez est repris.
+ }
+help-resume-backup = Accepter une copie restaurée de ses données qui attend votre accord
+help-resume = Relance les prêts en pause, après avoir affiché ce qui serait envoyé
+help-resume-more = Une restauration met tous vos prêts en pause. Vous pouvez les relancer dès que leur destinataire a été en ligne. Les anciens prêts d’une entreprise avec * sont aussi en pause : vérifiez les lignes de chaque client, et complétez avec allod set FICHE --about NOM.
+help-forget = Met fin à une relation et à tous les prêts entre vous
+help-forget-more = Le destinataire peut se souvenir de ce qu’il a déjà lu.

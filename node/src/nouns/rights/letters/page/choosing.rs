@@ -1,0 +1,205 @@
+//! A new request: which company, and what the person wants from it. It goes over Allod where it can, and else becomes a letter.
+
+use allod_protocol::rights::Right;
+use axum::response::{IntoResponse, Redirect};
+use clap::ValueEnum;
+use maud::{Markup, html};
+use serde_json::{Value, json};
+
+use super::{hinted, load};
+use crate::{
+    client::{ClientError, Url},
+    nouns::{
+        domain::page::identity,
+        rights::{
+            letters::{answer::steps_url, law::Law},
+            shown::{correct_path, path},
+        },
+    },
+    page::{
+        door::Guest,
+        frame::{Field, Room, Sent, Shown, back},
+        json::{items, text},
+        speech::bdi,
+    },
+};
+
+/// Requests that are not about data, so that the GDPR's month does not apply.
+const ABOUT_CONTRACT: [&str; 2] = ["cancel", "undo"];
+
+pub async fn new(guest: Guest, chosen: Sent) -> Shown {
+    if !chosen.one("draft").is_empty() {
+        let draft = load(&guest, chosen.one("draft")).await?.proceeding;
+        let mut pairs = vec![("draft", draft.request), ("who", draft.who), ("text", draft.text), ("lang", draft.lang)];
+        pairs.extend([("right", Right::from(draft.right).word().to_owned()), ("law", draft.law.word().to_owned())]);
+        let chosen: Vec<_> = pairs.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
+        return form(&guest, &chosen.into()).await;
+    }
+    if !chosen.one("who").is_empty() {
+        return form(&guest, &chosen).await;
+    }
+    let listed = guest.get(&Url::new("/v1/companies")).await?;
+    let (speech, companies) = (&guest.speech, items(&listed));
+    let content = html! {
+        (back("/requests", speech.word("page-requests")))
+        div.top { h1 { (speech.word("page-request-who")) } }
+        form.part action="/requests/new" {
+            (Field { name: "who", label: hinted(&guest, "letter-company"), kind: "text", complete: "off", value: "" })
+            div.actions { button { (speech.word("letter-go-on")) } }
+        }
+        ul.ledger {
+            @for name in guest.paged(companies).iter().map(|company| text(&company["company"])) {
+                li { a href=(Url::new("/requests/new").with("who", name).as_str()) { (bdi(name)) } }
+            }
+        }
+        (guest.pager(companies.len()))
+    };
+    Ok(guest.question(Room::Companies, &speech.text("page-request-new", []), &content))
+}
+
+/// What the API has at an address; null if that is nothing.
+async fn known(guest: &Guest, url: &Url) -> Result<Value, ClientError> {
+    match guest.client().get(url).await {
+        Err(ClientError::Answered(error)) if error["code"] == "not_found" => Ok(Value::Null),
+        other => other,
+    }
+}
+
+/// Only the form for a letter has a law.
+fn goes_over_allod(company: &Value, chosen: &Sent) -> bool {
+    company["peer"].is_string() && chosen.one("law").is_empty()
+}
+
+async fn form(guest: &Guest, chosen: &Sent) -> Shown {
+    let (speech, who, trouble) = (&guest.speech, chosen.one("who"), |error| guest.trouble(&error));
+    let company = known(guest, &Url::new("/v1/companies").part(who)).await.map_err(trouble)?;
+    let card = known(guest, &Url::new("/v1/fields").with("path", "contact/me")).await.map_err(trouble)?;
+    let is_direct = goes_over_allod(&company, chosen);
+    let peer =
+        if is_direct { guest.get(&Url::new("/v1/peers").part(text(&company["peer"]))).await? } else { Value::Null };
+    let is_too_old = peer["needs_letters"] == true;
+    let is_direct = is_direct && !is_too_old;
+    let choices = |rights: &[&str]| {
+        html! {
+            div.choices {
+                @for right in rights {
+                    div.choice {
+                        input type="radio" name="right" id=(right) value=(right) checked[*right == or(chosen, "right", "access")];
+                        label for=(right) { b { (speech.word(&format!("right-{right}"))) } " " span.hint { (speech.word(&format!("letter-hint-{right}"))) } }
+                    }
+                }
+            }
+        }
+    };
+    let content = html! {
+        (back("/requests", speech.word("page-requests")))
+        form.stack method="post" action=(guest.to("/requests")) data-still {
+            @for name in ["who", "draft"] { input type="hidden" name=(name) value=(chosen.one(name)); }
+            fieldset.part {
+                legend { h1 { (speech.say("page-request-what", [("peer", bdi(who).into())])) } }
+                @if !ABOUT_CONTRACT.contains(&chosen.one("right")) { p { (speech.word("page-request-law")) } }
+                (choices(&["access", "rectify", "erase", "object", "restrict", "port", "review"]))
+            }
+            fieldset.part { legend { (speech.word("letter-or-contract")) } (choices(&ABOUT_CONTRACT)) }
+            div.field { label for="text" { (hinted(guest, "letter-own-words")) } textarea #text name="text" maxlength="1000" { (chosen.one("text")) } }
+            @if is_too_old { p { (speech.say("letter-too-old", [("peer", bdi(who).into())])) } }
+            @if is_direct {
+                p { (identity(speech, &peer)) }
+                p { (speech.say("letter-direct", [("peer", bdi(who).into())])) }
+                p { a href=(correct_path(who, "contact/me")) { (speech.say("letter-send-details", [("peer", bdi(who).into())])) } }
+            }
+            @else { (letter_fields(guest, chosen, &company, items(&card))) }
+            div.actions {
+                button { (speech.word(if is_direct { "page-request-send" } else { "letter-show" })) }
+                a href="/requests/new" { (speech.word("page-request-other")) }
+            }
+        }
+    };
+    Ok(guest.question(Room::Companies, &speech.text("page-request-new", []), &content))
+}
+
+fn or<'c>(chosen: &'c Sent, name: &str, usual: &'c str) -> &'c str {
+    Some(chosen.one(name)).filter(|typed| !typed.is_empty()).unwrap_or(usual)
+}
+
+fn letter_fields(guest: &Guest, chosen: &Sent, company: &Value, card: &[Value]) -> Markup {
+    let speech = &guest.speech;
+    let own = |name| {
+        card.iter()
+            .find(|field| field["path"] == format!("contact/me/{name}"))
+            .map_or("", |field| text(&field["value"]))
+    };
+    let law = or(chosen, "law", Law::of(own("country"), own("postcode"), speech.lang()).word());
+    html! {
+        fieldset.part {
+            legend { (speech.word("letter-where")) }
+            @if company["guessed"] == true { p { (speech.say("letter-guessed", [("peer", bdi(chosen.one("who")).into())])) } }
+            (Field { name: "email", label: hinted(guest, "letter-their-email"), kind: "email", complete: "off", value: or(chosen, "email", text(&company["email"])) })
+            div.field { label for="address" { (speech.word("letter-their-address")) } textarea #address name="address" { (or(chosen, "address", text(&company["address"]))) } }
+            @if own("name").is_empty() { (Field { name: "name", label: speech.word("letter-your-name"), kind: "text", complete: "name", value: chosen.one("name") }) }
+            div.field {
+                label for="law" { (speech.word("letter-where-you-live")) }
+                select #law name="law" {
+                    @for each in Law::value_variants() { option value=(each.word()) selected[each.word() == law] { (speech.word(&format!("letter-law-{}", each.word()))) } }
+                }
+            }
+            div.field {
+                label for="lang" { (speech.word("letter-language")) }
+                select #lang name="lang" {
+                    @for (tag, name) in [("en", "English"), ("fr", "Français")] { option value=(tag) lang=(tag) selected[tag == or(chosen, "lang", speech.lang().as_str())] { (name) } }
+                }
+            }
+        }
+    }
+}
+
+pub async fn send(mut guest: Guest, sent: Sent) -> Shown {
+    match request(&guest, &sent).await {
+        Ok(made) => Ok(Redirect::to(&path(text(&made["request"]))).into_response()),
+        Err(ClientError::Answered(error)) if error["code"] != "locked" => {
+            guest.said = Some(html! { span.late { (guest.reason(&error)) } });
+            form(&guest, &sent).await
+        }
+        Err(error) => Err(guest.trouble(&error)),
+    }
+}
+
+async fn request(guest: &Guest, sent: &Sent) -> Result<Value, ClientError> {
+    let who = sent.one("who");
+    let company = known(guest, &Url::new("/v1/companies").part(who)).await?;
+    let mut new =
+        json!({ "who": company["peer"].as_str().unwrap_or(who), "right": sent.one("right"), "text": sent.one("text") });
+    if goes_over_allod(&company, sent) {
+        match guest.try_post(&Url::new("/v1/rights"), new.clone()).await {
+            Err(ClientError::Answered(error)) if error["id"] == "peer-too-old" => {
+                guest.say_next(guest.speech.say("letter-too-old", [("peer", bdi(who).into())]));
+            }
+            other => return other,
+        }
+    }
+    // A guess that the person left as it was stays a guess.
+    let typed = ["email", "address"].map(|name| (name, sent.one(name).replace('\r', "")));
+    if company.is_null() || typed.iter().any(|(name, value)| !value.is_empty() && company[name] != *value) {
+        let given = typed.into_iter().filter(|(_, value)| !value.is_empty());
+        let entry: Value = given.chain([("name", who.to_owned())]).collect();
+        guest.try_post(&Url::new("/v1/companies"), entry).await?;
+    }
+    if !sent.one("name").is_empty() {
+        let items = json!({ "items": [{ "path": "contact/me/name", "value": sent.one("name") }] });
+        guest.try_post(&Url::new("/v1/set"), items).await?;
+    }
+    let former = match sent.one("draft") {
+        "" => Value::Null,
+        draft => known(guest, &Url::new("/v1/rights").part(draft)).await?,
+    };
+    if former["right"] == new["right"] {
+        new["paths"] = former["paths"].clone();
+    }
+    new["lang"] = or(sent, "lang", guest.speech.lang().as_str()).into();
+    new["law"] = Some(sent.one("law")).filter(|law| !law.is_empty()).into();
+    let made = guest.try_post(&Url::new("/v1/letters"), new).await?;
+    if former["state"] == "draft" {
+        guest.try_post(&steps_url(sent.one("draft")), json!({ "what": "withdrawn" })).await?;
+    }
+    Ok(made)
+}

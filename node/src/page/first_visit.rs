@@ -1,0 +1,100 @@
+//! How far the first visit has come, and how `allod open` finds one that another process serves.
+
+use std::{
+    path::Path,
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    time::Duration,
+};
+
+use tokio::{
+    io::{AsyncReadExt, AsyncWriteExt},
+    net::{UnixListener, UnixStream},
+    sync::oneshot,
+};
+use zeroize::Zeroizing;
+
+use super::Page;
+use crate::{
+    daemon::{Initialised, init::Unfinished},
+    store::home::own_user,
+};
+
+/// How long the node may take to start after its home is made.
+pub const START_WITHIN: Duration = Duration::from_secs(60);
+
+/// A home was made, and this opens it.
+pub type Made = oneshot::Receiver<Option<Zeroizing<String>>>;
+
+/// How far a first visit is; over from the start where there is a home.
+#[derive(Clone, Default)]
+pub struct FirstVisit(Arc<Mutex<Stage>>);
+
+#[derive(Default)]
+pub enum Stage {
+    #[default]
+    Over,
+    /// No home yet.
+    Asking { name: String, made: oneshot::Sender<Option<Zeroizing<String>>> },
+    /// The home is there but for its mark.
+    Words {
+        asked: [usize; 3],
+        keyring: bool,
+        home: Unfinished,
+        shown: Initialised,
+        passphrase: Zeroizing<String>,
+        made: oneshot::Sender<Option<Zeroizing<String>>>,
+    },
+}
+
+impl FirstVisit {
+    /// A visit to make a home, and what tells that it is made.
+    #[must_use]
+    pub fn begin() -> (Self, Made) {
+        let (made, told) = oneshot::channel();
+        (Self(Arc::new(Mutex::new(Stage::Asking { name: String::new(), made }))), told)
+    }
+
+    pub(crate) fn stage(&self) -> MutexGuard<'_, Stage> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Hands out new links for as long as the visit lasts, so that a person who closed the browser goes on where they were.
+    pub fn hand_out_links(page: Page) -> tokio::task::JoinHandle<()> {
+        let listener = UnixListener::bind(socket(&page.0.home));
+        tokio::spawn(async move {
+            while let Ok(listener) = &listener
+                && let Ok((mut stream, _)) = listener.accept().await
+            {
+                if is_own(&stream)
+                    && let Ok(link) = page.link().await
+                {
+                    let _ = stream.write_all(link.as_bytes()).await;
+                }
+            }
+        })
+    }
+
+    /// A link to the visit that another process serves for this home, if there is one.
+    pub async fn link_to(home: &Path) -> Option<String> {
+        let stream = UnixStream::connect(socket(home)).await.ok().filter(is_own)?;
+        let mut link = String::new();
+        tokio::time::timeout(START_WITHIN, stream.take(1_024).read_to_string(&mut link)).await.ok()?.ok()?;
+        Some(link).filter(|link| !link.is_empty())
+    }
+
+    /// Whether there is no home yet.
+    #[must_use]
+    pub fn is_under_way(&self) -> bool {
+        !matches!(*self.stage(), Stage::Over)
+    }
+}
+
+/// An abstract socket, since there is no home yet to put one in. Every user can reach it, so both ends check who the other is.
+fn socket(home: &Path) -> String {
+    let home = std::path::absolute(home).unwrap_or_else(|_| home.to_owned());
+    format!("\0allod-{}", data_encoding::HEXLOWER.encode(&allod_crypto::sha256(&[home.as_os_str().as_encoded_bytes()])))
+}
+
+fn is_own(stream: &UnixStream) -> bool {
+    stream.peer_cred().is_ok_and(|peer| peer.uid() == own_user())
+}

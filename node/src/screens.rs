@@ -1,0 +1,36 @@
+//! The screens that show several nouns together, and the router of the whole page. A screen of one noun is in its folder.
+
+mod bring;
+mod companies;
+mod data;
+mod finding;
+mod first;
+mod moving;
+mod news;
+mod notices;
+mod restart;
+mod settings;
+mod today;
+
+use axum::Router;
+
+use crate::{
+    nouns,
+    page::{Page, happened, live},
+};
+
+/// All screens.
+pub fn routes() -> Router<Page> {
+    nouns::screens()
+        .merge(today::routes())
+        .merge(happened::routes())
+        .merge(data::routes())
+        .merge(bring::routes())
+        .merge(companies::routes())
+        .merge(finding::routes())
+        .merge(moving::routes())
+        .merge(settings::routes())
+        .merge(restart::routes())
+        .merge(first::routes())
+        .merge(live::routes())
+}

@@ -1,0 +1,501 @@
+//! Bringing in files: chosen or dropped, read by the node, and what came of each.
+
+use std::{
+    collections::BTreeSet,
+    sync::{Mutex, MutexGuard, PoisonError},
+};
+
+use axum::{
+    Router,
+    body::Bytes,
+    extract::{DefaultBodyLimit, Path, Request},
+    response::{IntoResponse, Redirect},
+    routing::{get, post},
+};
+use http_body_util::{BodyExt, Full};
+use maud::{Markup, html};
+use serde_json::{Value, json};
+
+use crate::{
+    client::{Body, ClientError, Url},
+    import::{EXPORTS, Member},
+    messages::{Facts, Messages},
+    nouns::imports::{batch::send_survey, table_map::WHICH_DAY},
+    page::{
+        Page,
+        door::Guest,
+        frame::{Room, Sent, Shown, back},
+        json::{items, list, number, text, texts, time},
+        places::data_places,
+        speech::{Speech, bdi, marked},
+        things,
+        upload::Upload,
+    },
+};
+
+/// Imports among which one to undo is looked for: all, for people.
+const IMPORTS_MAX: usize = 10_000;
+/// Left-out parts of a file that are shown.
+const SKIPPED_SHOWN: usize = 20;
+/// Left-out files of archives that are named.
+const FILES_SHOWN: usize = 200;
+/// Kinds that a file can be about which does not say so itself.
+const KINDS: [&str; 5] = ["transaction", "contact", "consumption", "measurement", "document"];
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/import", get(choose).post(read).layer(DefaultBodyLimit::disable()))
+        .route("/import/done", get(done))
+        .route("/import/days", post(choose_days))
+        .route("/import/how/{export}", get(how))
+        .route("/import/held", get(held).post(choose_values))
+        .route("/import/{id}/undo", get(undo_first).post(undo))
+}
+
+/// What came of the files that were brought in last, until the page was seen.
+#[derive(Default)]
+pub struct Brought(Mutex<Vec<Outcome>>, Mutex<BTreeSet<String>>);
+
+impl Brought {
+    /// The private senders of the mail among them.
+    pub fn people(&self) -> MutexGuard<'_, BTreeSet<String>> {
+        self.1.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// A file, and what came of it.
+#[derive(Clone)]
+struct Outcome {
+    name: String,
+    read: Result<Value, String>,
+    /// Whether it came inside an archive, where files that cannot be read are to be expected.
+    is_packed: bool,
+    /// The file and its kind, until the person says whether its dates begin with the day.
+    waiting: Option<(Bytes, String)>,
+}
+
+async fn choose(guest: Guest) -> Shown {
+    let imports = guest.get(&Url::new("/v1/imports").with("limit", "20")).await?;
+    let brought = items(&imports).iter().filter(|import| number(&import["new"]) + number(&import["changed"]) > 0);
+    let brought: Vec<&Value> = brought.collect();
+    let folders = crate::nouns::collect::page::section(&guest).await?;
+    let speech = &guest.speech;
+    let content = html! {
+        div.top { h1 { (speech.word("page-import-title")) } (data_places(speech, "/import")) p.lead { (speech.word("page-import-lead")) } }
+        (file_form(&guest))
+        section.part {
+            h2 { (speech.word("page-import-where")) }
+            ul.ledger {
+                @for export in EXPORTS {
+                    li { h3 { a href={ "/import/how/" (export) } { (speech.word(&format!("import-from-{export}"))) } } }
+                }
+            }
+        }
+        (folders)
+        @if !brought.is_empty() {
+            section.part {
+                h2 { (speech.word("page-import-brought")) }
+                ul.ledger {
+                    @for import in brought {
+                        li { div.row {
+                            span.yours { (bdi(&files_of(speech, import))) }
+                            span.end.soft {
+                                (time(&import["at"]).map(|at| speech.moment(at)).unwrap_or_default()) " "
+                                @if import["undone"].is_null() { a href={ "/import/" (text(&import["import"])) "/undo" } { (speech.word("page-undo")) span.unseen { " " (files_of(speech, import)) } } }
+                                @else { (speech.word("page-undone")) }
+                            }
+                        } }
+                    }
+                }
+            }
+        }
+    };
+    Ok(guest.screen(Room::Data, &speech.text("page-import-title", []), &content))
+}
+
+/// How to get one export, step by step.
+async fn how(guest: Guest, Path(export): Path<String>) -> Shown {
+    if !EXPORTS.contains(&export.as_str()) {
+        return Ok(Redirect::to("/import").into_response());
+    }
+    let speech = &guest.speech;
+    let (title, steps) =
+        (speech.text(&format!("import-from-{export}"), []), speech.text(&format!("import-how-{export}"), []));
+    let content = html! {
+        (back("/import", speech.word("page-import-title")))
+        div.top { h1 { (title) } }
+        ol.way {
+            @for (step, more) in steps.lines().map(|line| line.split_once(". ").unwrap_or((line, ""))) {
+                li.ahead { b { (step) } span.soft { (more) } }
+            }
+        }
+        (file_form(&guest))
+    };
+    Ok(guest.question(Room::Data, &title, &content))
+}
+
+fn file_form(guest: &Guest) -> Markup {
+    let speech = &guest.speech;
+    html! {
+        form.part method="post" enctype="multipart/form-data" action=(guest.to("/import")) {
+            div.field { label for="file" { (speech.word("page-import-choose")) " " span.hint { (speech.word("page-import-several")) } } input type="file" id="file" name="file" multiple required; }
+            details {
+                summary { (speech.word("page-import-kind")) }
+                div.opened { div.field { label for="kind" { (speech.word("page-import-kind-what")) }
+                    select #kind name="kind" { option value="" { (speech.word("page-import-kind-self")) } @for kind in KINDS { option value=(kind) { (things::kind_label(speech, kind)) } } }
+                } }
+            }
+            div.actions { button { (speech.word("page-import-read")) } }
+        }
+    }
+}
+
+async fn read(guest: Guest, form: Request) -> Shown {
+    let outcomes = bring_all(&guest, Upload::read(form).await).await.map_err(|error| guest.trouble(&error))?;
+    if outcomes.is_empty() {
+        return Ok(Redirect::to("/import").into_response());
+    }
+    *guest.page.kept::<Brought>().0.lock().unwrap_or_else(PoisonError::into_inner) = outcomes;
+    Ok(Redirect::to("/import/done").into_response())
+}
+
+/// The files of one form are one import, and are undone together.
+fn import_of(outcomes: &[Outcome]) -> Option<&str> {
+    outcomes.iter().find_map(|outcome| outcome.read.as_ref().ok()?["import"].as_str())
+}
+
+/// Where the next file of that import goes.
+fn next_of(outcomes: &[Outcome]) -> Url {
+    Url::new("/v1/import").with_some("import", import_of(outcomes))
+}
+
+async fn bring_all(guest: &Guest, upload: Upload) -> Result<Vec<Outcome>, ClientError> {
+    let mut outcomes = Vec::new();
+    for (Member { name, content, .. }, is_packed) in upload.files {
+        let outcome = match content {
+            Ok(bytes) => bring(guest, next_of(&outcomes), name, bytes.into(), &upload.kind).await?,
+            Err(looks_like) => {
+                let why = guest.speech.text("node-import-unknown", [("looks_like", looks_like.as_str().into())]);
+                Outcome { name, read: Err(why), is_packed, waiting: None }
+            }
+        };
+        outcomes.push(Outcome { is_packed, ..outcome });
+    }
+    if let Some((name, survey)) = upload.mail {
+        let read = Ok(send_survey(guest.page.client(), &name, &survey, import_of(&outcomes), false).await?);
+        outcomes.push(Outcome { name, read, is_packed: false, waiting: None });
+        *guest.page.kept::<Brought>().people() = survey.people;
+    }
+    Ok(outcomes)
+}
+
+async fn bring(guest: &Guest, url: Url, name: String, bytes: Bytes, kind: &str) -> Result<Outcome, ClientError> {
+    let url = url.with("name", &name).with_some("kind", Some(kind).filter(|kind| !kind.is_empty()));
+    let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
+    let (read, waiting) = match guest.call(hyper::Method::POST, &url, body).await {
+        Ok(answer) => (Ok(answer), None),
+        Err(ClientError::Answered(error)) if error["code"] != "locked" => {
+            (Err(guest.reason(&error)), (error["id"] == WHICH_DAY).then(|| (bytes, kind.to_owned())))
+        }
+        Err(error) => return Err(error),
+    };
+    Ok(Outcome { name, read, is_packed: false, waiting })
+}
+
+/// Reads a file again, now that the person said whether its dates begin with the day.
+async fn choose_days(guest: Guest, sent: Sent) -> Shown {
+    let mut outcomes = guest.outcomes();
+    let url = next_of(&outcomes).with("map", &format!("days = {:?}", sent.one("days")));
+    if let Some(outcome) =
+        outcomes.iter_mut().find(|outcome| outcome.waiting.is_some() && outcome.name == sent.one("file"))
+        && let Some((bytes, kind)) = outcome.waiting.take()
+    {
+        *outcome =
+            bring(&guest, url, outcome.name.clone(), bytes, &kind).await.map_err(|error| guest.trouble(&error))?;
+        *guest.page.kept::<Brought>().0.lock().unwrap_or_else(PoisonError::into_inner) = outcomes;
+    }
+    Ok(Redirect::to("/import/done").into_response())
+}
+
+/// The names of an import's files.
+fn files_of(speech: &Speech, import: &Value) -> String {
+    match &texts(&import["files"])[..] {
+        [] => speech.text("page-import-unnamed", []),
+        [first, others @ ..] if others.len() > 2 => {
+            speech.text("import-names-more", [("names", (&first[..]).into()), ("count", others.len().into())])
+        }
+        files => files.join(", "),
+    }
+}
+
+/// A value that a file would change though others have it.
+struct Held<'v> {
+    path: &'v str,
+    now: &'v Value,
+    then: &'v Value,
+    peers: Vec<&'v str>,
+    file: &'v str,
+}
+
+/// What waits for a choice, each field once.
+fn waiting(outcomes: &[Outcome]) -> Vec<Held<'_>> {
+    let mut all: Vec<Held<'_>> = Vec::new();
+    for outcome in outcomes {
+        for one in outcome.read.iter().flat_map(|answer| list(&answer["held_back"])) {
+            let (path, peer) = (text(&one["path"]), text(&one["peer"]));
+            match all.iter_mut().find(|known| known.path == path) {
+                Some(known) if known.peers.contains(&peer) => {}
+                Some(known) => known.peers.push(peer),
+                None => {
+                    let (now, then) = (&one["now"], &one["then"]);
+                    all.push(Held { path, now, then, peers: vec![peer], file: &outcome.name });
+                }
+            }
+        }
+    }
+    all
+}
+
+impl Guest {
+    fn outcomes(&self) -> Vec<Outcome> {
+        self.page.kept::<Brought>().0.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+}
+
+async fn held(guest: Guest) -> Shown {
+    let outcomes = guest.outcomes();
+    let (all, speech) = (waiting(&outcomes), &guest.speech);
+    let Some(first) = all.first() else { return Ok(Redirect::to("/import").into_response()) };
+    let mut peers: Vec<&str> = all.iter().flat_map(|held| &held.peers).copied().collect();
+    peers.sort_unstable();
+    peers.dedup();
+    let have = |peers: &[&str]| {
+        let names = speech.some_of(&peers.iter().map(|peer| bdi(peer)).collect::<Vec<_>>());
+        [("count", peers.len().into()), ("peers", names.into())]
+    };
+    let content = html! {
+        (back("/import/done", speech.word("page-import-title")))
+        div.top { h1 { (speech.say("page-held-title", have(&peers))) } p.lead { (speech.say("page-held-lead", [("file", bdi(first.file).into())])) } }
+        form.stack method="post" action=(guest.to("/import/held")) {
+            @for (place, held) in all.iter().enumerate() {
+                fieldset.part {
+                    legend { (things::selector_label(speech, held.path)) }
+                    div.asked {
+                        (choice(speech, held.path, &format!("a{place}"), (true, held.now), &speech.word("page-held-now"), &speech.say("page-held-have", have(&held.peers))))
+                        (choice(speech, held.path, &format!("b{place}"), (false, held.then), &speech.say("page-held-file", [("file", bdi(held.file).into())]), &speech.say("page-held-get", have(&held.peers))))
+                    }
+                }
+            }
+            div.part {
+                p { (speech.word("page-held-until")) }
+                div.actions { button { (speech.word("page-held-keep")) } a href="/import/done" { (speech.word("page-ask-later")) } }
+            }
+        }
+    };
+    Ok(guest.question(Room::Data, &speech.text("page-import-title", []), &content))
+}
+
+/// One of two values to choose from. What is there now is chosen unless the person says else.
+fn choice(
+    speech: &Speech,
+    path: &str,
+    id: &str,
+    (is_now, value): (bool, &Value),
+    what: &Markup,
+    who: &Markup,
+) -> Markup {
+    let shown = things::value(speech, &json!({ "value": value }));
+    html! {
+        div.item {
+            input type="radio" id=(id) name=(path) value=(if is_now { "now" } else { "then" }) checked[is_now];
+            label for=(id) {
+                span.what { span { (what) } } " "
+                span.value { @if shown.is_empty() { span.soft { (speech.word("page-value-none")) } } @else { (marked(&shown)) } } " "
+                span.small { (who) }
+            }
+        }
+    }
+}
+
+/// A value that was chosen from a file is the person's own word from then on; all others stay as they are.
+async fn choose_values(guest: Guest, sent: Sent) -> Shown {
+    let outcomes = guest.outcomes();
+    let chosen: Vec<Held<'_>> = waiting(&outcomes).into_iter().filter(|held| sent.one(held.path) == "then").collect();
+    let (gone, new): (Vec<&Held<'_>>, Vec<&Held<'_>>) = chosen.iter().partition(|held| held.then.is_null());
+    if !new.is_empty() {
+        let items: Vec<Value> = new.iter().map(|held| json!({ "path": held.path, "value": held.then })).collect();
+        guest.post(&Url::new("/v1/set"), json!({ "items": items })).await?;
+    }
+    for held in gone {
+        guest.post(&Url::new("/v1/remove"), json!({ "path": held.path })).await?;
+    }
+    for outcome in guest.page.kept::<Brought>().0.lock().unwrap_or_else(PoisonError::into_inner).iter_mut() {
+        if let Ok(answer) = &mut outcome.read {
+            answer["held_back"] = json!([]);
+        }
+    }
+    guest.say_next(guest.speech.say("page-held-kept", [("count", chosen.len().into())]));
+    Ok(Redirect::to("/import/done").into_response())
+}
+
+async fn done(guest: Guest) -> Shown {
+    let outcomes = guest.outcomes();
+    if outcomes.is_empty() {
+        return Ok(Redirect::to("/import").into_response());
+    }
+    let speech = &guest.speech;
+    let read = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count();
+    let new: u64 =
+        outcomes.iter().filter_map(|outcome| outcome.read.as_ref().ok()).map(|answer| number(&answer["new"])).sum();
+    let (passed_over, shown): (Vec<_>, Vec<_>) =
+        outcomes.iter().partition(|one| one.is_packed && one.read.is_err() && one.waiting.is_none());
+    let title = match &outcomes[..] {
+        [Outcome { waiting: Some(_), .. }] => speech.word("page-import-days"),
+        [Outcome { name, read: Err(_), .. }] => speech.say("page-import-nothing", [("file", name.into())]),
+        [_] => speech.say("page-import-new", [("count", new.into())]),
+        several => speech.say("page-import-files", [("read", read.into()), ("count", several.len().into())]),
+    };
+    let content = html! {
+        (back("/import", speech.word("page-import-title")))
+        div.top { h1 { (title) } @if read > 0 { p.lead { (speech.word("page-import-only-here")) } } }
+        @for outcome in &shown {
+            section.part {
+                h2 { span.yours { (bdi(&outcome.name)) } }
+                @match &outcome.read {
+                    Err(why) if outcome.waiting.is_some() => {
+                        p { (why) }
+                        form.actions method="post" action=(guest.to("/import/days")) {
+                            input type="hidden" name="file" value=(outcome.name);
+                            @for order in ["day-first", "month-first"] { button name="days" value=(order) { (speech.word(&format!("page-import-{order}"))) } }
+                        }
+                    }
+                    Err(why) => {
+                        div.note.bad role="alert" { p { b { (why) } " " (speech.word("page-trouble-safe")) } }
+                        @if is_pdf(&outcome.name) { p { a href="/import/how/bank" { (speech.word("page-import-pdf")) } } }
+                    }
+                    Ok(answer) => (file(speech, answer)),
+                }
+            }
+        }
+        @if !passed_over.is_empty() {
+            details {
+                summary { (speech.say("page-import-passed-over", [("count", passed_over.len().into())])) }
+                ul.opened { @for one in passed_over.iter().take(FILES_SHOWN) {
+                    li { span.yours { (bdi(&one.name)) } " " @if let Err(why) = &one.read { span.soft { (why) } } }
+                } }
+            }
+        }
+        @if read == 0 && shown.iter().all(|one| one.waiting.is_none()) { (file_form(&guest)) }
+        @else if read > 0 { div.actions { a.button href="/data" { (speech.word("page-import-see")) } a href="/import" { (speech.word("page-import-more")) }
+            @if let Some(id) = import_of(&outcomes) { a href={ "/import/" (id) "/undo" } { (speech.word("page-undo-this")) } }
+        } }
+    };
+    Ok(guest.screen(Room::Data, &speech.text("page-import-title", []), &content))
+}
+
+fn is_pdf(name: &str) -> bool {
+    name.rsplit_once('.').is_some_and(|(_, ending)| ending.eq_ignore_ascii_case("pdf"))
+}
+
+/// What came of a file that was read.
+fn file(speech: &Speech, answer: &Value) -> Markup {
+    let skipped = list(&answer["skipped"]);
+    let held = list(&answer["held_back"]).iter().map(|held| text(&held["path"])).collect::<BTreeSet<_>>().len();
+    let names = |state: &str, count: u64| {
+        let brought = list(&answer["brought"]).iter().filter(|record| record["state"] == state);
+        let mut names: Vec<Markup> =
+            brought.filter_map(|record| record["name"].as_str()).take(if count > 4 { 3 } else { 4 }).map(bdi).collect();
+        if count > 4 && !names.is_empty() {
+            names.push(speech.say("page-others", [("count", (count - names.len() as u64).into())]));
+        }
+        let kind = text(&answer["brought"][0]["record"]).split_once('/').filter(|_| state == "new");
+        html! {
+            @if !names.is_empty() { p.yours { (speech.list(&names)) } }
+            @else if let Some((kind, _)) = kind { p.soft { (things::kind_label(speech, kind)) } }
+        }
+    };
+    let line = |id: &str, state: &str| html! { @let count = number(&answer[state]); @if count > 0 { li { div.row { h3.name { (speech.word(id)) } p.end { (speech.amount(&count.to_string())) } } (names(state, count)) } } };
+    let has_payments = text(&answer["brought"][0]["record"]).starts_with("transaction/");
+    html! {
+        @if has_payments { p { a href="/insights" { (speech.word("page-import-spending")) } } }
+        @if answer["format"] == "mail" || has_payments {
+            p {
+                @if let Some(mails) = answer["mails"].as_u64() { (speech.say("companies-mail-read", [("count", mails.into())])) " " }
+                a href="/companies/found" { (speech.word("page-found-see")) }
+            }
+        }
+        @if held > 0 {
+            div.note {
+                p { b { (speech.say("page-import-held", [("count", held.into())])) } " " (speech.word("page-import-held-how")) }
+                div.actions { a.button href="/import/held" { (speech.word("page-import-held-see")) } }
+            }
+        }
+        ul.ledger {
+            (line("page-import-is-new", "new"))
+            (line("page-import-changed", "changed"))
+            (line("page-import-before", "unchanged"))
+            @if !skipped.is_empty() {
+                li {
+                    div.row { h3.name { (speech.word("page-import-left-out")) } p.end { (skipped.len()) } }
+                    ul.tight { @for part in skipped.iter().take(SKIPPED_SHOWN) { li.small { (left_out(speech, part)) } } }
+                }
+            }
+        }
+    }
+}
+
+/// Where and why, in the reader's language.
+fn left_out(speech: &Speech, part: &Value) -> String {
+    let id = text(&part["id"]);
+    if speech.has(id) && Messages::of(speech.lang()).has(id) {
+        let [place, why] = crate::import::said(speech.lang(), id, &Facts::of_json(&part["facts"])).into();
+        return format!("{place}: {why}");
+    }
+    format!("{}: {}", text(&part["where"]), text(&part["why"]))
+}
+
+async fn undo_first(guest: Guest, Path(id): Path<String>) -> Shown {
+    let imports = guest.all(&Url::new("/v1/imports"), IMPORTS_MAX).await?;
+    let import = imports.into_iter().find(|import| text(&import["import"]) == id);
+    let Some(import) = import.filter(|import| import["undone"].is_null()) else {
+        return Ok(Redirect::to("/import").into_response());
+    };
+    let speech = &guest.speech;
+    let when = time(&import["at"]).map(|at| speech.moment(at)).unwrap_or_default();
+    let content = html! {
+        (back("/import", speech.word("page-import-title")))
+        div.top { h1 { (speech.say("page-undo-title", [("file", bdi(&files_of(speech, &import)).into())])) } p.lead { (speech.say("page-undo-when", [("when", when.into())])) } }
+        ul.terms {
+            li { span { (speech.say("page-undo-new", [("count", number(&import["new"]).into())])) } }
+            @if number(&import["changed"]) > 0 { li { span { (speech.word("page-undo-changed")) } } }
+            li { span { (speech.word("page-undo-by-hand")) } }
+        }
+        p { (speech.word("page-undo-file")) }
+        form.actions method="post" action=(guest.to(&format!("/import/{id}/undo"))) { button { (speech.word("page-undo-do")) } a href="/import" { (speech.word("page-undo-leave")) } }
+    };
+    Ok(guest.question(Room::Data, &speech.text("page-undo", []), &content))
+}
+
+async fn undo(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
+    let url = Url::new("/v1/imports").part(&id).word("undo");
+    let answer = guest.post(&url, json!({ "yes": sent.one("yes") == "yes" })).await?;
+    let (held, speech) = (list(&answer["held_back"]), &guest.speech);
+    if held.is_empty() {
+        guest.say_next(html! { span.best { (speech.word("page-undone-now")) } });
+        return Ok(Redirect::to("/import").into_response());
+    }
+    let content = html! {
+        (back("/import", speech.word("page-import-title")))
+        div.top { h1 { (speech.word("page-undo-held")) } p.lead { (speech.word("page-undo-held-how")) } }
+        ul.tight {
+            @for each in held { li {
+                (marked(things::selector_label(speech, text(&each["path"])))) " " (speech.say("page-import-held-by", [("peer", bdi(text(&each["peer"])).into())]))
+            } }
+        }
+        form.actions method="post" action=(guest.to(&format!("/import/{id}/undo"))) {
+            input type="hidden" name="yes" value="yes";
+            button { (speech.word("page-undo-held-do")) } a href="/import" { (speech.word("page-undo-leave")) }
+        }
+    };
+    Ok(guest.question(Room::Data, &speech.text("page-undo", []), &content))
+}

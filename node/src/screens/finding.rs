@@ -1,0 +1,270 @@
+//! The ways into the register: from mail and payments, from the public list, and by hand.
+
+use axum::{
+    Router,
+    extract::{DefaultBodyLimit, Query, Request},
+    response::{IntoResponse, Redirect, Response},
+    routing::get,
+};
+use maud::{Markup, html};
+use serde::Deserialize;
+use serde_json::json;
+
+use super::{bring::Brought, data::hits};
+use crate::{
+    client::{ClientError, Url},
+    nouns::{companies::page as register, imports::batch::send_survey},
+    page::{
+        Page,
+        door::Guest,
+        frame::{self, Field, Room, Sent, Shown, back, company_path},
+        json::{items, number, text, time},
+        speech::bdi,
+        upload::Upload,
+    },
+};
+
+/// Paid companies that stand above the form of the others.
+const PAID_SHOWN: usize = 8;
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/companies/find", get(find).post(read_mail).layer(DefaultBodyLimit::disable()))
+        .route("/companies/found", get(found).post(keep))
+        .route("/companies/search", get(search).post(update))
+        .route("/companies/add", get(add_first).post(add))
+}
+
+async fn find(guest: Guest) -> Shown {
+    let kinds = guest.get(&Url::new("/v1/kinds")).await?;
+    let payments =
+        items(&kinds).iter().find(|kind| kind["kind"] == "transaction").map_or(0, |kind| number(&kind["records"]));
+    let (speech, title) = (&guest.speech, guest.speech.text("page-find-title", []));
+    let content = html! {
+        (back("/companies", speech.word("page-place-companies")))
+        form.stack method="post" enctype="multipart/form-data" action=(guest.to("/companies/find")) {
+            div.part {
+                div.top { h1 { (title) } p.lead { (speech.word("page-find-lead")) } }
+                div.field {
+                    label for="file" { (speech.word("page-find-mail")) }
+                    input type="file" id="file" name="file" multiple aria-describedby="only";
+                    p.hint #only { (speech.word("page-find-only")) " " a href="/import/how/mail" { (speech.word("page-find-how")) } }
+                }
+                p { @if payments > 0 { (speech.say("page-find-payments", [("count", payments.into())])) } @else { a href="/import/how/bank" { (speech.word("page-find-no-payments")) } } }
+            }
+            div.actions { button { (speech.word("page-find-do")) } a href="/companies/search" { (speech.word("page-find-by-name")) } }
+        }
+    };
+    Ok(guest.question(Room::Companies, &title, &content))
+}
+
+async fn read_mail(guest: Guest, form: Request) -> Shown {
+    let Upload { files, mail, .. } = Upload::read(form).await;
+    if let Some((name, survey)) = mail {
+        send_survey(guest.page.client(), &name, &survey, None, false).await.map_err(|error| guest.trouble(&error))?;
+        guest.say_next(guest.speech.say("companies-mail-read", [("count", survey.mails.into())]));
+        *guest.page.kept::<Brought>().people() = survey.people;
+    } else if !files.is_empty() {
+        guest.say_next(html! { span.late { (guest.speech.word("page-find-no-mail")) } });
+        return Ok(Redirect::to("/companies/find").into_response());
+    }
+    Ok(Redirect::to("/companies/found").into_response())
+}
+
+async fn found(guest: Guest) -> Shown {
+    let all =
+        register::without_allod(&guest).await?.into_iter().filter(|one| one.bank.is_some() || !one.mail.is_empty());
+    let (mut paid, mut writing): (Vec<_>, Vec<_>) = all.partition(|one| one.bank.is_some());
+    let (speech, count) = (&guest.speech, paid.len() + writing.len());
+    paid.sort_by_key(|one| std::cmp::Reverse(one.mails() + one.bank.as_ref().map_or(0, |paid| paid.payments)));
+    // A company with a note of the person is certain, and unticking it would remove the note.
+    writing.retain(|one| one.known_by == ["mail"]);
+    writing.sort_by_key(|one| std::cmp::Reverse(one.mails()));
+    let people: Vec<Markup> = guest.page.kept::<Brought>().people().iter().map(|name| bdi(name)).collect();
+    let title = speech.text("page-found-companies", [("count", count.into())]);
+    let content = html! {
+        (back("/companies", speech.word("page-place-companies")))
+        div.top { h1 { (title) } @if count > 0 { p.lead { (speech.word("page-found-companies-lead")) } } @else { p { a href="/companies/find" { (speech.word("page-register-find")) } } } }
+        @if !paid.is_empty() && guest.skipped() == 0 {
+            section.part {
+                h2 { (speech.word("page-found-paid")) }
+                (register::ledger(speech, &paid[..paid.len().min(PAID_SHOWN)], &[]))
+                @if paid.len() > PAID_SHOWN { p { a href="/companies?has=bank_account" { (speech.say("page-all-companies", [("count", paid.len().into())])) } } }
+            }
+        }
+        @if !guest.paged(&writing).is_empty() {
+            form.stack method="post" action=(guest.to("/companies/found")) {
+                fieldset.part {
+                    legend { (speech.word("page-found-writing")) }
+                    p { (speech.word("page-found-untick")) }
+                    div.choices { @for (place, one) in guest.paged(&writing).iter().enumerate() { div.choice {
+                        input type="checkbox" id={ "c" (place) } name="kept" value=(one.who.company) checked;
+                        label for={ "c" (place) } { b { (bdi(&one.who.company)) } " " span.hint { (register::summary(speech, one)) } }
+                    } } }
+                }
+                @for one in guest.paged(&writing) { input type="hidden" name="shown" value=(one.who.company); }
+                @if guest.skipped() + guest.paged(&writing).len() < writing.len() { input type="hidden" name="skipped" value=(guest.skipped()); }
+                div.actions { button { (speech.word("page-found-keep")) } button.second name="none" value="true" { (speech.word("page-found-keep-none")) } }
+            }
+        }
+        (guest.pager(writing.len()))
+        @if !people.is_empty() {
+            details {
+                summary { (speech.say("page-found-people", [("count", people.len().into())])) }
+                div.opened {
+                    p { span.yours { (speech.some_of(&people)) } ". " (speech.word("page-found-people-why")) }
+                    p { a href="/companies/add" { (speech.word("page-found-people-add")) } }
+                }
+            }
+        }
+    };
+    Ok(guest.screen(Room::Companies, &title, &content))
+}
+
+async fn keep(guest: Guest, sent: Sent) -> Shown {
+    let kept = if sent.one("none").is_empty() { sent.all("kept") } else { Vec::new() };
+    for name in sent.all("shown").into_iter().filter(|name| !kept.contains(name)) {
+        guest.post(&Url::new("/v1/companies").part(name).word("remove"), frame::nothing()).await?;
+    }
+    guest.say_next(html! { span.best { (guest.speech.say("page-found-kept", [("count", kept.len().into())])) } });
+    let next = sent
+        .one("skipped")
+        .parse::<u32>()
+        .map(|skipped| format!("/companies/found?skip={}", skipped as usize + kept.len()));
+    Ok(Redirect::to(next.as_deref().unwrap_or("/companies")).into_response())
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Wanted {
+    /// What is searched in the public list.
+    q: String,
+    /// The place of the chosen company among the results.
+    pick: Option<usize>,
+    /// The company of the register whose address is looked for.
+    name: String,
+}
+
+impl Wanted {
+    fn at(&self, path: &str) -> Url {
+        Url::new(path).with("q", &self.q).with("name", &self.name)
+    }
+}
+
+async fn search(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
+    let list = guest.get(&Url::new("/v1/directory").with("q", &wanted.q)).await?;
+    let (speech, listed) = (&guest.speech, number(&list["companies"]));
+    let title = match listed == 0 || wanted.q.trim().is_empty() {
+        true => speech.text("page-directory-search", []),
+        false => speech
+            .text("page-companies-found", [("count", number(&list["found"]).into()), ("words", (&wanted.q).into())]),
+    };
+    let day = time(&list["date"]).map(|at| speech.date(at)).unwrap_or_default();
+    let content = html! {
+        (back("/companies", speech.word("page-place-companies")))
+        div.top { h1 { (title) } }
+        @if listed > 0 {
+            form.search role="search" {
+                input type="search" name="q" value=(wanted.q) aria-label=(speech.text("page-companies-search", []));
+                button { (speech.word("page-search")) }
+                input type="hidden" name="name" value=(wanted.name);
+            }
+        }
+        @if !items(&list).is_empty() { ul.ledger { @for (place, one) in (guest.skipped()..).zip(guest.paged(items(&list))) {
+            @let known = one["known_as"].as_str();
+            @let pick = wanted.at("/companies/add").with("pick", &place.to_string()).as_str().to_owned();
+            li {
+                div.row {
+                    a href=(known.filter(|_| wanted.name.is_empty()).map_or(pick, company_path)) { bdi { (hits(text(&one["company"]), &wanted.q)) } }
+                    p.end.until { (speech.word(if known.is_some() { "page-directory-known" } else { "page-directory-unknown" })) }
+                }
+                p.small.soft { (bdi(&["domain", "email", "address"].iter().filter_map(|part| one[part].as_str()).collect::<Vec<_>>().join(" · ").replace('\n', ", "))) }
+            }
+        } } }
+        (guest.pager(items(&list).len()))
+        form.part method="post" action=(guest.to(wanted.at("/companies/search").as_str())) {
+            @if listed == 0 { p { (speech.word("page-directory-none")) } } @else { p.soft { (speech.say("companies-updated", [("count", listed.into()), ("day", day.into())])) } }
+            div.actions { button.second[listed > 0] { (speech.word(if listed == 0 { "page-directory-fetch" } else { "page-directory-newest" })) } }
+        }
+        p { a href=(wanted.at("/companies/add").as_str()) { (speech.word("page-directory-by-hand")) } }
+    };
+    Ok(guest.screen(Room::Companies, &title, &content))
+}
+
+async fn update(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
+    guest.post_or_say(&Url::new("/v1/directory"), frame::nothing()).await?;
+    Ok(Redirect::to(wanted.at("/companies/search").as_str()).into_response())
+}
+
+async fn add_first(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
+    let mut known = match wanted.pick {
+        Some(place) => guest.get(&Url::new("/v1/directory").with("q", &wanted.q)).await?["items"][place].clone(),
+        None if wanted.name.is_empty() => json!({ "company": wanted.q }),
+        None => json!(register::read(&guest, &wanted.name).await?.who),
+    };
+    known["name"] = known["company"].take();
+    known["known"] = wanted.name.into();
+    let pairs =
+        ["known", "name", "email", "address", "web"].map(|name| (name.to_owned(), text(&known[name]).to_owned()));
+    Ok(add_form(&guest, &pairs.to_vec().into(), ""))
+}
+
+/// The form for a new company, or for the address of the one in `known`.
+fn add_form(guest: &Guest, sent: &Sent, wrong: &str) -> Response {
+    let (speech, known) = (&guest.speech, sent.one("known"));
+    let field = |name, id, kind| {
+        Field { name, label: speech.word(id), kind, complete: "off", value: sent.one(name) }.checked(name == wrong)
+    };
+    let (title, up) = match known {
+        "" => (speech.text("page-register-add-title", []), "/companies".to_owned()),
+        name => (speech.text("page-register-write", [("name", name.into())]), company_path(name)),
+    };
+    let content = html! {
+        (back(&up, if known.is_empty() { speech.word("page-place-companies") } else { bdi(known) }))
+        form.stack method="post" action=(guest.to("/companies/add")) {
+            div.part {
+                div.top { h1 { (title) } }
+                @if known.is_empty() {
+                    (field("name", "page-register-add-name", "text"))
+                    div.field { label for="has" { (speech.word("page-register-add-has")) " " span.hint { (speech.word("page-register-add-has-how")) } } textarea #has name="has" { (sent.one("has")) } }
+                }
+            }
+            fieldset.part {
+                legend { (speech.word("page-register-where")) }
+                p { (speech.word("page-register-where-how")) }
+                (field("email", "companies-thing-email", "email"))
+                div.field { label for="address" { (speech.word("companies-thing-address")) } textarea #address name="address" autocomplete="off" { (sent.one("address")) } }
+                (field("web", "page-register-add-web", "text"))
+            }
+            div.actions { button { (speech.word(if known.is_empty() { "page-register-add-do" } else { "page-save" })) } a href=(up) { (speech.word("page-register-not-now")) } }
+            input type="hidden" name="known" value=(known);
+        }
+    };
+    guest.question(Room::Companies, &title, &content)
+}
+
+async fn add(mut guest: Guest, sent: Sent) -> Shown {
+    let is_new = sent.one("known").is_empty();
+    let name = sent.one(if is_new { "name" } else { "known" });
+    // The form for a new company did not show what may be known under that name, so it clears nothing.
+    let [email, address, web] =
+        ["email", "address", "web"].map(|way| Some(sent.one(way)).filter(|text| !is_new || !text.is_empty()));
+    let url = Url::new("/v1/companies");
+    let mut added = guest.try_post(&url, json!({ "name": name, "email": email, "address": address, "web": web })).await;
+    let has: Vec<&str> = sent.one("has").lines().filter(|line| !line.trim().is_empty()).collect();
+    if added.is_ok() && !has.is_empty() {
+        added = guest.try_post(&url.part(name).word("note"), json!({ "what": has })).await;
+    }
+    match added {
+        Ok(added) => {
+            let (name, id) = (text(&added["company"]), if is_new { "companies-added" } else { "companies-noted" });
+            guest.say_next(html! { span.best { (guest.speech.say(id, [("name", name.into())])) } });
+            Ok(Redirect::to(&company_path(name)).into_response())
+        }
+        Err(ClientError::Answered(error)) if error["code"] == "usage" => {
+            guest.said = Some(html! { span.late { (guest.reason(&error)) } });
+            Ok(add_form(&guest, &sent, text(&error["facts"]["what"])))
+        }
+        Err(error) => Err(guest.trouble(&error)),
+    }
+}

@@ -1,0 +1,162 @@
+//! Moving house: one change, who gets it, and who has it now.
+
+use axum::{
+    Router,
+    response::{IntoResponse, Redirect},
+    routing::get,
+};
+use maud::{Markup, html};
+use serde_json::Value;
+
+use super::{data::write, today::address_fields};
+use crate::{
+    client::Url,
+    nouns::rights::{letters::page::moving as letters, shown::correct_path},
+    page::{
+        Page,
+        door::Guest,
+        frame::{Room, Sent, Shown, back, company},
+        json::{items, text, time},
+        lent::{Holding, Lent},
+        places::take_back_path,
+        records::own_details,
+        speech::bdi,
+        things::{self, ME},
+    },
+};
+
+/// What a move changes.
+const FIELDS: [&str; 3] = ["street", "postcode", "city"];
+
+pub fn routes() -> Router<Page> {
+    Router::new().route("/move", get(first).post(change)).route("/move/sent", get(sent))
+}
+
+fn paths() -> [String; 3] {
+    FIELDS.map(|field| format!("{ME}/{field}"))
+}
+
+/// The fields that a move changes: the person's own, and those of `address/home` while that is the same address.
+async fn moved(guest: &Guest, mine: &[Value]) -> Vec<String> {
+    let home = guest.page.client().get(&Url::new("/v1/fields").with("path", "address/home")).await.unwrap_or_default();
+    let name = |field: &Value| things::parts(text(&field["path"])).2.to_owned();
+    let lines = items(&home).iter().filter(|line| FIELDS.contains(&name(line).as_str()));
+    let is_same =
+        lines.clone().all(|line| mine.iter().any(|own| name(own) == name(line) && own["value"] == line["value"]));
+    paths().into_iter().chain(lines.filter(|_| is_same).map(|line| text(&line["path"]).to_owned())).collect()
+}
+
+/// The address as one line.
+fn address(guest: &Guest, mine: &[Value]) -> String {
+    let fields = mine.iter().filter(|field| paths().iter().any(|path| path == text(&field["path"])));
+    let things = things::gather(&guest.speech, fields.map(|field| (text(&field["path"]), Some(field))));
+    things.into_iter().map(|thing| thing.value).next().unwrap_or_default()
+}
+
+/// The companies that have some of the address.
+fn holders(lent: &Lent, paths: &[String]) -> Vec<Holding> {
+    let is_held = |selector: &String| paths.iter().any(|path| crate::page::lent::covers(selector, path));
+    lent.by_company().into_iter().filter(|holding| holding.selectors.iter().any(is_held)).collect()
+}
+
+/// Says which companies have the address and are not kept up to date.
+fn keep_the_old(guest: &Guest, lent: &Lent, paths: &[String], following: &[Holding]) -> Markup {
+    let is_left = |holding: &&Holding| following.binary_search_by(|other| other.peer.cmp(&holding.peer)).is_err();
+    let left: Vec<Markup> = holders(lent, paths).iter().filter(is_left).map(|holding| bdi(&holding.peer)).collect();
+    html! { @if !left.is_empty() { p { (guest.speech.say("page-move-old", [("peers", guest.speech.some_of(&left).into()), ("count", left.len().into())])) } } }
+}
+
+async fn first(guest: Guest) -> Shown {
+    form(&guest, ["", "", ""]).await
+}
+
+async fn form(guest: &Guest, typed: [&str; 3]) -> Shown {
+    let (mine, lent) = (own_details(guest).await?, Lent::all(guest).await?);
+    let speech = &guest.speech;
+    let paths = moved(guest, &mine).await;
+    let (now, holders) = (address(guest, &mine), holders(&lent.following(), &paths));
+    let following: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
+    let by_letter = letters::choices(guest, &following).await?;
+    let content = html! {
+        (back("/", speech.word("page-place-today")))
+        div.top { h1 { (speech.word("page-move-title")) } p.lead hidden[now.is_empty()] { (speech.word("page-move-now")) " " @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } } } }
+        form.stack method="post" action=(guest.to("/move")) {
+            div.part { (address_fields(speech, typed)) }
+            section.part hidden[holders.is_empty() && !by_letter.0.is_empty()] {
+                h2 { (speech.say("page-move-who", [("count", holders.len().into())])) }
+                ul.ledger { @for holding in guest.paged(&holders) { li { div.row { span { (bdi(&holding.peer)) } span.end.until { (speech.until(holding.until)) } } } } }
+                (guest.pager(holders.len()))
+                (keep_the_old(guest, &lent, &paths, &holders))
+                @if let Some(holding) = holders.first() {
+                    @let path = if holders.len() == 1 { take_back_path(&holding.peer, &paths) } else { "/companies".to_owned() };
+                    p { (speech.word("page-move-not-know")) " " a href=(path) { (speech.word("page-move-take-back")) } }
+                }
+            }
+            (by_letter)
+            div.actions { button { (speech.word("page-move-do")) } a href="/" { (speech.word("page-not-now")) } }
+        }
+    };
+    Ok(guest.question(Room::Today, &speech.text("page-move-title", []), &content))
+}
+
+async fn change(mut guest: Guest, sent: Sent) -> Shown {
+    let paths = moved(&guest, &own_details(&guest).await?).await;
+    let fields: Vec<(String, &str)> =
+        paths.iter().map(|path| (path.clone(), sent.one(things::parts(path).2))).collect();
+    // Half an address would send somebody's parcel to a street in another city.
+    if fields.iter().any(|(_, value)| value.is_empty()) {
+        guest.said = Some(guest.speech.word("page-move-whole"));
+        return form(&guest, FIELDS.map(|name| sent.one(name))).await;
+    }
+    write(&guest, &fields, "/move/sent").await?;
+    letters::write(&guest, &sent.all("letter")).await?;
+    Ok(Redirect::to("/move/sent").into_response())
+}
+
+async fn sent(guest: Guest) -> Shown {
+    let (mine, lent) = (own_details(&guest).await?, Lent::all(&guest).await?);
+
+    let speech = &guest.speech;
+    let paths = moved(&guest, &mine).await;
+    let holders = holders(&lent.following(), &paths);
+    let names: Vec<&str> = guest.paged(&holders).iter().map(|holding| holding.peer.as_str()).collect();
+    let peers = crate::nouns::peers::page::views(&guest, &names).await?;
+    let views: std::collections::HashMap<&str, &Value> = peers.iter().map(|peer| (text(&peer["peer"]), peer)).collect();
+    let view = |name: &str| views.get(name);
+    let has_it = |name: &str| view(name).is_some_and(|peer| peer["due"] == 0 && peer["queued"] == 0);
+    let old = keep_the_old(&guest, &lent, &paths, &holders);
+    let changed =
+        mine.iter().filter(|field| paths.iter().any(|path| field["path"] == *path)).map(|field| text(&field["at"]));
+    let by_letter = letters::rows(&guest, changed.max().unwrap_or_default()).await?;
+
+    // No event tells that a company has taken a value.
+    let is_on_its_way = holders
+        .iter()
+        .any(|holding| !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| peer["online"] == true));
+    let have = holders.iter().filter(|holding| has_it(&holding.peer)).count();
+    let content = html! {
+        div.top {
+            @if holders.is_empty() && !by_letter.is_empty() { h1 { (speech.say("letter-move-title", [("count", by_letter.len().into())])) } }
+            @else { h1 { (speech.say(if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" }, [("have", have.into()), ("count", holders.len().into())])) } }
+            p.lead { @if holders.is_empty() { span.yours { (address(&guest, &mine)) } } @else { mark.yours { (address(&guest, &mine)) } } }
+        }
+        ul.ledger aria-live="polite" data-wait[is_on_its_way] {
+            @for holding in guest.paged(&holders) {
+                li {
+                    div.row { h2.name { (company(&holding.peer)) } p.end { @if has_it(&holding.peer) { span.best { (speech.word("page-moved-has")) } } @else { (speech.word("page-moved-waits")) } } }
+                    @if !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| peer["online"] != true) {
+                        @let since = view(&holding.peer).and_then(|peer| time(&peer["last_seen"])).map(|at| speech.since(at)).unwrap_or_default();
+                        p { (speech.say("page-moved-away", [("since", since.into())])) }
+                    }
+                }
+            }
+            @for row in &by_letter { (row) }
+        }
+        (guest.pager(holders.len())) (old)
+        @for Holding { peer, .. } in self::holders(&lent, &paths).iter().filter(|one| holders.binary_search_by(|other| other.peer.cmp(&one.peer)).is_err()) {
+            p { a href=(correct_path(peer, ME)) { (speech.say("letter-send-details", [("peer", bdi(peer).into())])) } }
+        }
+        div.actions { a.button href="/" { (speech.word("page-back-today")) } @if have < names.len() { a href="/move/sent" { (speech.word("page-look-again")) } } }
+    };
+    Ok(guest.question(Room::Today, &speech.text("page-move-title", []), &content))
+}

@@ -1,0 +1,200 @@
+//! What Allod tells the person while no page is open: a title, a line, and the screen that a click opens.
+//!
+//! A notification never holds a value, nor the name of a thing that is asked for.
+
+use std::{
+    collections::HashMap,
+    hash::{BuildHasher, RandomState},
+    time::{Duration, Instant},
+};
+
+use futures::future::join_all;
+use maud::Markup;
+use serde_json::Value;
+use tokio::{runtime::Handle, sync::Semaphore, time::sleep};
+
+use super::news::sources;
+use crate::{
+    client::{ClientError, Url},
+    desktop::{self, notification::Notification},
+    page::{
+        Page,
+        frame::company_path,
+        json::{text, time},
+        news::{Item, NEAR, Rank, Reader},
+        speech::Speech,
+    },
+    time_text,
+};
+
+/// A company that asks again within this time gets no second notification.
+const QUIET: Duration = Duration::from_secs(10 * 60);
+/// News that nobody waits for comes once a week at most.
+const WEEK: Duration = Duration::from_secs(7 * 86_400);
+/// How often deadlines are looked at, and how soon again if the node was locked.
+const DEADLINES_EVERY: Duration = Duration::from_secs(3_600);
+const LOCKED_AGAIN: Duration = Duration::from_secs(60);
+/// At login the node may be up before the desktop, so a notification is tried this often, with a pause between.
+const TRIES: usize = 12;
+const PAUSE: Duration = Duration::from_secs(5);
+/// Notifications that are open at once, each with a thread. Further news waits on the page.
+static OPEN: Semaphore = Semaphore::const_new(32);
+
+impl Page {
+    fn notify(&self, title: String, line: String, screen: String) {
+        let Ok(seat) = OPEN.try_acquire() else { return };
+        let (page, runtime, action) = (self.clone(), Handle::current(), Speech::new(self.lang()).text("page-open", []));
+        // Not a task of the runtime, which would wait for it when the node stops.
+        let _ = std::thread::Builder::new().name("notification".to_owned()).spawn(move || {
+            let shown = (0..TRIES).find_map(|tried| {
+                if tried > 0 {
+                    std::thread::sleep(PAUSE);
+                }
+                Notification::show(&title, &line, Some(&action))
+            });
+            if shown.is_some_and(|shown| shown.is_clicked())
+                && let Ok(link) = runtime.block_on(page.link())
+            {
+                let _ = desktop::browse(Url::new(&link).with("then", &screen).as_str());
+            }
+            drop(seat);
+        });
+    }
+
+    /// Opens a locked node with the keyring if the person chose that, then sends notifications until it is dropped.
+    /// `unattended` says that nobody is about to see the page.
+    pub async fn speak_up(self, unattended: bool) {
+        let start = async {
+            let status = self.client().get(&Url::new("/v1/status")).await.unwrap_or_default();
+            if status["vault"] == "sealed" && !self.open_by_keyring().await && unattended {
+                let speech = Speech::new(self.lang());
+                self.notify(
+                    speech.text("page-locked-title", []),
+                    speech.text("page-notice-locked", []),
+                    "/".to_owned(),
+                );
+            }
+            self.tell_of_news().await;
+        };
+        tokio::join!(self.tell_of_asks(), start);
+    }
+
+    async fn tell_of_news(&self) {
+        let mut told = Told::default();
+        loop {
+            let reader = Reader::unattended(self);
+            let Ok(ending) = ending_loan(&reader).await else {
+                sleep(LOCKED_AGAIN).await;
+                continue;
+            };
+            let items = join_all(sources(&reader)).await.into_iter().flatten().flatten().chain(ending).collect();
+            let (now, last) = (time_text::now(), self.place().reminded.as_deref().and_then(time_text::parse_rfc3339));
+            for item in told.choose(items, last.is_none_or(|last| now >= last.after(WEEK))) {
+                if !item.rank.is_pressing() {
+                    self.place().reminded = Some(time_text::rfc3339(now));
+                    self.settle();
+                }
+                if let Some((title, line)) = item.notice {
+                    self.notify(title, line, item.link);
+                }
+            }
+            sleep(DEADLINES_EVERY).await;
+        }
+    }
+
+    async fn tell_of_asks(&self) {
+        // An id that the node does not know makes it send all that it still has.
+        let (mut last, mut told) = ("start".to_owned(), HashMap::<u64, Instant>::new());
+        let names = std::hash::RandomState::new();
+        loop {
+            let mut events = self.client().watch(Some(&last)).await;
+            while let Ok(events) = &mut events
+                && let Ok(Some(event)) = events.next().await
+            {
+                last = event.id.unwrap_or(last);
+                let event: Value = serde_json::from_str(&event.data).unwrap_or_default();
+                // Hashed, so that no name stays in memory when the node is locked.
+                let peer = std::hash::BuildHasher::hash_one(&names, text(&event["peer"]));
+                told.retain(|_, at| at.elapsed() < QUIET);
+                // The person waits for an assistant's next question, so a yes ends the quiet time.
+                if event["event"] == "answered" && self.door().is_guarded() {
+                    told.remove(&peer);
+                }
+                if event["event"] != "asked" || told.contains_key(&peer) {
+                    continue;
+                }
+                let id = text(&event["ask"]);
+                let ask = self.client().get(&Url::new("/v1/asks").part(id)).await.unwrap_or_default();
+                if ask["state"] == "open" && ask["direction"] == "in" {
+                    told.insert(peer, Instant::now());
+                    let speech = Speech::new(self.lang());
+                    let count = crate::nouns::asks::page::things(&speech, &ask, &[]).len();
+                    let title = speech
+                        .text("page-company-asks", [("peer", text(&ask["peer"]).into()), ("count", count.into())]);
+                    self.notify(title, speech.text("page-notice-asks", []), format!("/asks/{id}"));
+                }
+            }
+            sleep(PAUSE).await;
+        }
+    }
+}
+
+/// The loan that ends next, if that is soon. Today shows the ends of loans elsewhere, so this is only a notification.
+async fn ending_loan(reader: &Reader) -> Result<Option<Item>, ClientError> {
+    let (speech, now) = (&reader.speech, time_text::now());
+    let grants = reader.all(&Url::new("/v1/grants").with("direction", "given")).await?;
+    let active = grants.iter().filter(|grant| grant["state"] == "active");
+    let ends = active.filter_map(|grant| Some((time(&grant["until"])?, text(&grant["peer"]))));
+    Ok(ends.filter(|(end, _)| (now..now.after(NEAR)).contains(end)).min().map(|(end, peer)| {
+        let title = speech.text("page-notice-ends", [("peer", peer.into()), ("day", speech.date(end).into())]);
+        Item::new(Rank::Ends, Markup::default(), company_path(peer), Markup::default())
+            .notice(title, speech.text("page-notice-ends-then", []))
+    }))
+}
+
+/// The news that was notified while the node runs. It is hashed, so that no name stays in memory when the node is locked.
+#[derive(Default)]
+struct Told {
+    hasher: RandomState,
+    hashes: Vec<u64>,
+}
+
+impl Told {
+    /// What to notify now: all that is pressing and new, and the best of the rest if a week has passed.
+    fn choose(&mut self, mut items: Vec<Item>, mut is_week_over: bool) -> Vec<Item> {
+        let before = std::mem::take(&mut self.hashes);
+        items.sort_by_key(|item| item.rank);
+        items.retain(|item| {
+            let Some((title, _)) = &item.notice else { return false };
+            let hash = self.hasher.hash_one((item.rank as u8, &item.link, title));
+            let is_old = before.contains(&hash);
+            let is_chosen = !is_old && (item.rank.is_pressing() || std::mem::take(&mut is_week_over));
+            if is_old || is_chosen {
+                self.hashes.push(hash);
+            }
+            is_chosen
+        });
+        items
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn pressing_news_is_told_once_and_of_the_rest_the_best_each_week() {
+        let item = |rank| Item::new(rank, Markup::default(), String::new(), Markup::default());
+        let mut told = Told::default();
+        let mut choose = |is_week_over| {
+            let items =
+                [Rank::Dearer, Rank::Renews, Rank::Due].map(|rank| item(rank).notice(String::new(), String::new()));
+            let items = items.into_iter().chain([item(Rank::Figure)]).collect();
+            told.choose(items, is_week_over).iter().map(|item| item.rank).collect::<Vec<_>>()
+        };
+        assert_eq!(choose(true), [Rank::Due, Rank::Renews]);
+        assert_eq!(choose(false), []);
+        assert_eq!(choose(true), [Rank::Dearer]);
+        assert_eq!(choose(true), []);
+    }
+}

@@ -1,0 +1,176 @@
+//! Today: what needs the person, what happened, and who has what.
+
+use axum::{Router, response::Response, routing::get};
+use futures::future::join_all;
+use maud::{Markup, html};
+use serde_json::Value;
+
+use super::{companies::things_until, news::sources};
+use crate::{
+    client::Url,
+    nouns::asks::page::{NEEDS_SHOWN, all_asks, ask_items, open_asks},
+    page::{
+        Page,
+        door::Guest,
+        frame::{self, Field, Room, Shown, company, tally},
+        happened,
+        json::text,
+        lent::Lent,
+        news::{Item, Reader},
+        records::own_details,
+        speech::{Speech, bdi},
+        things::ME,
+    },
+};
+
+/// How long Today waits for a source of news. After unlocking, the search index may take a minute to fill.
+const NEWS_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
+const HAPPENED_SHOWN: usize = 5;
+const HOLDERS_SHOWN: usize = 8;
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/", get(today))
+        .route("/style.css", get(frame::asset))
+        .route("/page.js", get(frame::asset))
+        .route("/icon.svg", get(frame::asset))
+}
+
+async fn today(guest: Guest) -> Shown {
+    let mine = own_details(&guest).await?;
+    let find = |name: &str| mine.iter().find(|field| text(&field["path"]) == format!("{ME}/{name}"));
+    let name = find("given_name").or_else(|| find("name")).map(|field| text(&field["value"])).unwrap_or_default();
+    let status = if name.is_empty() { guest.get(&Url::new("/v1/status")).await? } else { Value::Null };
+    let first_name = status["name"].as_str().unwrap_or(name).split_whitespace().next().unwrap_or_default().to_owned();
+    let asks = open_asks(&guest).await?;
+    let lent = Lent::all(&guest).await?;
+    let events = happened::of_late(&guest, None, HAPPENED_SHOWN).await?;
+    let doubts = crate::nouns::peers::page::of_all(&guest).await?;
+    let has_address = find("street").is_some();
+    let (mut news, is_complete) = gather(&guest).await;
+    let pressing = asks.len() + news.iter().filter(|item| item.rank.is_pressing()).count();
+    news.extend(ask_items(&guest.speech, &asks));
+    news.sort_by_key(|item| item.rank);
+    let is_alone = lent.grants().is_empty() && events.is_empty();
+    if is_alone && doubts.0.is_empty() && news.is_empty() && is_complete {
+        return Ok(if has_address { what_now(&guest, &first_name) } else { begin(&guest, &first_name) });
+    }
+    let speech = &guest.speech;
+    let greeting = speech.say(
+        "page-today-title",
+        [
+            ("part", speech.part_of_day().to_owned().into()),
+            ("name", bdi(&first_name).into()),
+            ("named", u64::from(!first_name.is_empty()).into()),
+            ("count", pressing.into()),
+            ("news", news.len().into()),
+        ],
+    );
+    let holdings = lent.by_company();
+    let (shown, rest) = news.split_at(news.len().min(NEEDS_SHOWN));
+    let first = html! {
+        (doubts)
+        @if !shown.is_empty() { ul.needs { @for item in shown { (item) } } }
+        @if !rest.is_empty() {
+            details { summary { (speech.say("page-today-more", [("count", rest.len().into())])) } ul.needs { @for item in rest { (item) } } }
+        }
+        (all_asks(speech, &asks))
+        @if !is_complete { p.soft { (speech.word("page-today-incomplete")) " " a href="/" { (speech.word("page-look-again")) } } }
+    };
+    let content = html! {
+        div.top { p.soft { (speech.today()) } h1 { (greeting) } }
+        @if is_alone {
+            (first)
+            @if is_complete { p.soft { (speech.word("page-today-nothing-else")) } }
+            (ways(speech))
+        } @else { div.sides {
+            div.stack {
+                (first)
+                section.part {
+                    h2 { (speech.word("page-happened-short")) }
+                    @if events.is_empty() { p { (speech.word("page-happened-nothing")) } }
+                    (happened::list(&events))
+                    p { a href="/happened" { (speech.word("page-happened-title")) } }
+                }
+            }
+            aside.part aria-labelledby="now" {
+                h2 #now { (speech.word("page-who-has-what")) }
+                @if holdings.is_empty() { p { (speech.word("page-companies-none")) } }
+                ul.ledger {
+                    @for holding in holdings.iter().take(HOLDERS_SHOWN) {
+                        li { (company(&holding.peer)) span.small.soft { (tally(things_until(speech, holding).0)) (things_until(speech, holding).1) } }
+                    }
+                }
+                @if holdings.len() > HOLDERS_SHOWN { p { a href="/companies" { (speech.say("page-all-companies", [("count", holdings.len().into())])) } } }
+                @if has_address && !holdings.is_empty() { p.small.soft { (speech.word("page-moving")) } }
+            }
+        } }
+    };
+    Ok(guest.screen(Room::Today, &speech.text("page-place-today", []), &content))
+}
+
+/// The news of all sources that answer in time, and whether all did.
+async fn gather(guest: &Guest) -> (Vec<Item>, bool) {
+    let reader = Reader::of(guest);
+    let mut awaited = Vec::new();
+    for source in sources(&reader) {
+        awaited.push(tokio::time::timeout(NEWS_AWAITED, source));
+    }
+    let answers = join_all(awaited).await;
+    let is_complete = answers.iter().all(|answer| matches!(answer, Ok(Ok(_))));
+    (answers.into_iter().flatten().flatten().flatten().collect(), is_complete)
+}
+
+/// The first day without details: an address is what companies ask for most.
+fn begin(guest: &Guest, name: &str) -> Response {
+    let speech = &guest.speech;
+    let content = html! {
+        div.top {
+            p.soft { (speech.today()) }
+            h1 { (speech.say("page-begin-title", [("name", bdi(name).into()), ("named", u64::from(!name.is_empty()).into())])) }
+            p.lead { (speech.word("page-begin-lead")) }
+        }
+        form.part method="post" action=(guest.to("/me")) {
+            (address_fields(speech, ["", "", ""]))
+            div.actions { button { (speech.word("page-begin-keep")) } }
+        }
+        section.part { h2 { (speech.word("page-begin-other")) } (ways(speech)) }
+    };
+    guest.screen(Room::Today, &speech.text("page-place-today", []), &content)
+}
+
+/// Street, postcode and city.
+#[must_use]
+pub fn address_fields(speech: &Speech, [street, postcode, city]: [&str; 3]) -> Markup {
+    // Values are only given when a form comes back with something left out.
+    let is_back = [street, postcode, city] != [""; 3];
+    let field = |name, id, complete, value| {
+        Field { name, label: speech.word(id), kind: "text", complete, value }.checked(is_back && value.is_empty())
+    };
+    html! {
+        (field("street", "page-field-street", "address-line1", street))
+        div.pair {
+            (field("postcode", "page-field-postcode", "postal-code", postcode))
+            (field("city", "page-field-city", "address-level2", city))
+        }
+    }
+}
+
+fn what_now(guest: &Guest, name: &str) -> Response {
+    let speech = &guest.speech;
+    let content = html! {
+        div.top { h1 { (speech.say("page-now-title", [("name", bdi(name).into()), ("named", u64::from(!name.is_empty()).into())])) } }
+        (ways(speech))
+        p.soft { (speech.word("page-now-no-hurry")) }
+    };
+    guest.screen(Room::Today, &speech.text("page-place-today", []), &content)
+}
+
+fn ways(speech: &Speech) -> Markup {
+    html! {
+        ul.ledger {
+            li { h2.name { a href="/import" { (speech.word("page-now-import")) } } p { (speech.word("page-now-import-how")) } }
+            li { h2.name { a href="/connect" { (speech.word("page-now-connect")) } } p { (speech.word("page-now-connect-how")) } }
+        }
+    }
+}
