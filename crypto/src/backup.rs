@@ -8,8 +8,6 @@
 //! file that was changed. Each part is bound to the id, to its place and to whether it is the last: parts that were cut off, exchanged,
 //! repeated, or taken from another backup do not open. What the parts hold is their caller's business; nothing here touches a file.
 
-use std::fmt;
-
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
@@ -61,11 +59,8 @@ impl BackupSealer {
     pub fn begin(key: SecretKey, rng: &mut dyn CryptoRng) -> (BackupSealer, Vec<u8>) {
         let mut id = [0; 16];
         rng.fill_bytes(&mut id);
-        let mut header = Vec::with_capacity(BACKUP_HEADER_BYTES);
-        header.extend_from_slice(MAGIC);
-        header.extend_from_slice(&VERSION.to_le_bytes());
-        header.extend_from_slice(&id);
-        header.extend_from_slice(&seal(&key, Domain::Backup, &header_aad(&id), &[], Padding::None, rng));
+        let sealed = seal(&key, Domain::Backup, &header_aad(&id), &[], Padding::None, rng);
+        let mut header = [MAGIC.as_slice(), &VERSION.to_le_bytes(), &id, &sealed].concat();
         let hash = sha256(&[&header]);
         header.extend_from_slice(&hash);
         (BackupSealer { key, id, next: 0 }, header)
@@ -83,12 +78,6 @@ impl BackupSealer {
         let length = u32::try_from(part.len() - 4).expect("a part is far shorter than 4 GiB");
         part[..4].copy_from_slice(&length.to_le_bytes());
         part
-    }
-}
-
-impl fmt::Debug for BackupSealer {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("BackupSealer(..)")
     }
 }
 
@@ -152,11 +141,7 @@ impl BackupOpener {
     }
 }
 
-impl fmt::Debug for BackupOpener {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("BackupOpener(..)")
-    }
-}
+opaque_debug!(BackupSealer, BackupOpener);
 
 fn header_aad(id: &[u8; 16]) -> Vec<u8> {
     Aad::new(b"backup-header").id(id).finish()

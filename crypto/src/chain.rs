@@ -3,8 +3,6 @@
 //! Each step yields the next value and two keys, for the entry's body and for its payload. The step consumes the value, and
 //! the caller stores the next one in the commit that uses the keys: a thief of today's state learns no key of yesterday.
 
-use std::fmt;
-
 use zeroize::Zeroizing;
 
 use crate::key::{SecretKey, hkdf};
@@ -46,11 +44,7 @@ impl ChainValue {
     }
 }
 
-impl fmt::Debug for ChainValue {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("ChainValue(..)")
-    }
-}
+opaque_debug!(ChainValue);
 
 #[cfg(test)]
 mod tests {

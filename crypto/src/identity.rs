@@ -4,8 +4,6 @@
 //! and neither is ever converted into the other kind. Signatures name their domain, and are checked strictly: a key of small
 //! order, a signature in a second encoding or a point off the curve is refused.
 
-use std::fmt;
-
 use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
 use rand_core::CryptoRng;
 use x25519_dalek::{PublicKey, StaticSecret};
@@ -28,9 +26,7 @@ pub struct SigningIdentity(SigningKey);
 
 impl SigningIdentity {
     pub fn random(rng: &mut dyn CryptoRng) -> SigningIdentity {
-        let mut seed = Zeroizing::new([0; 32]);
-        rng.fill_bytes(seed.as_mut_slice());
-        SigningIdentity::from_bytes(&seed)
+        SigningIdentity::from_bytes(SecretKey::random(rng).expose())
     }
 
     pub fn from_bytes(seed: &[u8; 32]) -> SigningIdentity {
@@ -49,12 +45,6 @@ impl SigningIdentity {
     /// Signs `u8 length of domain ‖ domain ‖ bytes`.
     pub fn sign(&self, domain: &'static str, bytes: &[u8]) -> [u8; 64] {
         self.0.sign(&signed_bytes(domain, bytes)).to_bytes()
-    }
-}
-
-impl fmt::Debug for SigningIdentity {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("SigningIdentity(..)")
     }
 }
 
@@ -93,20 +83,12 @@ impl VerifyKey {
     }
 }
 
-impl fmt::Debug for VerifyKey {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("VerifyKey(..)")
-    }
-}
-
 /// Our X25519 key towards one relationship: the static key of its Noise handshakes.
 pub struct AgreementIdentity(StaticSecret);
 
 impl AgreementIdentity {
     pub fn random(rng: &mut dyn CryptoRng) -> AgreementIdentity {
-        let mut bytes = Zeroizing::new([0; 32]);
-        rng.fill_bytes(bytes.as_mut_slice());
-        AgreementIdentity::from_bytes(&bytes)
+        AgreementIdentity::from_bytes(SecretKey::random(rng).expose())
     }
 
     pub fn from_bytes(bytes: &[u8; 32]) -> AgreementIdentity {
@@ -130,11 +112,7 @@ impl AgreementIdentity {
     }
 }
 
-impl fmt::Debug for AgreementIdentity {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("AgreementIdentity(..)")
-    }
-}
+opaque_debug!(SigningIdentity, VerifyKey, AgreementIdentity);
 
 /// Whether an X25519 public key contributes to a shared secret. One scalar tells, since all are multiples of the cofactor.
 pub(crate) fn is_contributory(public: &[u8; 32]) -> bool {
@@ -143,11 +121,7 @@ pub(crate) fn is_contributory(public: &[u8; 32]) -> bool {
 
 fn signed_bytes(domain: &'static str, bytes: &[u8]) -> Vec<u8> {
     let length = u8::try_from(domain.len()).expect("signature domains are short words in the source");
-    let mut signed = Vec::with_capacity(1 + domain.len() + bytes.len());
-    signed.push(length);
-    signed.extend_from_slice(domain.as_bytes());
-    signed.extend_from_slice(bytes);
-    signed
+    [&[length], domain.as_bytes(), bytes].concat()
 }
 
 #[cfg(test)]

@@ -4,8 +4,6 @@
 //! when one opens what the other sealed. Whoever needs it twice says so with [`SecretKey::duplicate`]. Its bytes have a place of their own
 //! that does not move with it: what is moved leaves a copy behind, which nobody wipes.
 
-use std::fmt;
-
 use hkdf::{Hkdf, HkdfExtract};
 use hmac::{Hmac, KeyInit, Mac};
 use rand_core::CryptoRng;
@@ -99,23 +97,13 @@ impl ExtractedKey {
     }
 }
 
-impl fmt::Debug for ExtractedKey {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("ExtractedKey(..)")
-    }
-}
-
 impl Drop for SecretKey {
     fn drop(&mut self) {
         self.0.zeroize();
     }
 }
 
-impl fmt::Debug for SecretKey {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("SecretKey(..)")
-    }
-}
+opaque_debug!(ExtractedKey, SecretKey);
 
 /// HKDF-SHA256 (RFC 5869) over parts that are taken one after the other.
 ///

@@ -8,6 +8,17 @@
 //!
 //! Exact layouts, for whoever writes another implementation, stand in `docs/PROTOCOL.md`; `vectors/*.json` holds them to it.
 
+/// Implements a `Debug` that prints only the type's name, so that no key can reach a log.
+macro_rules! opaque_debug {
+    ($($name:ident),*) => {$(
+        impl std::fmt::Debug for $name {
+            fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+                f.write_str(concat!(stringify!($name), "(..)"))
+            }
+        }
+    )*};
+}
+
 pub mod backup;
 pub mod chain;
 pub mod identity;
@@ -16,6 +27,7 @@ pub mod limits;
 mod noise;
 pub mod pairing;
 pub mod phrase;
+mod reader;
 pub mod relationship;
 #[cfg(test)]
 mod rng;

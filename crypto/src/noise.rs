@@ -4,14 +4,11 @@
 //! mixed with our static key, so that a weak generator alone does not give the ephemeral keys away. X25519 refuses a shared
 //! secret that everybody knows. Hash and cipher come from `ring`.
 
-use std::fmt;
-
 use rand_core::CryptoRng;
 use snow::params::{CipherChoice, DHChoice, HashChoice, NoiseParams};
 use snow::resolvers::{CryptoResolver, RingResolver};
 use snow::types::{Cipher, Dh, Hash, Random};
 use snow::{Builder, HandshakeState};
-use x25519_dalek::{PublicKey, StaticSecret};
 use zeroize::Zeroizing;
 
 use crate::identity::AgreementIdentity;
@@ -169,29 +166,11 @@ impl Random for SeededRng {
     }
 }
 
+/// The default has no key: `snow` sets or generates one before it uses it.
+#[derive(Default)]
 struct X25519 {
-    private: StaticSecret,
-    private_bytes: Zeroizing<[u8; DH_BYTES]>,
+    private: Zeroizing<[u8; DH_BYTES]>,
     public: [u8; DH_BYTES],
-}
-
-impl X25519 {
-    fn from_private(private_bytes: Zeroizing<[u8; DH_BYTES]>) -> X25519 {
-        let private = StaticSecret::from(*private_bytes);
-        let public = PublicKey::from(&private).to_bytes();
-        X25519 { private, private_bytes, public }
-    }
-}
-
-impl Default for X25519 {
-    /// Without a key yet: `snow` sets or draws one before it uses it.
-    fn default() -> X25519 {
-        X25519 {
-            private: StaticSecret::from([0; DH_BYTES]),
-            private_bytes: Zeroizing::new([0; DH_BYTES]),
-            public: [0; DH_BYTES],
-        }
-    }
 }
 
 impl Dh for X25519 {
@@ -208,15 +187,14 @@ impl Dh for X25519 {
     }
 
     fn set(&mut self, privkey: &[u8]) {
-        let mut bytes = Zeroizing::new([0; DH_BYTES]);
-        bytes.copy_from_slice(privkey);
-        *self = X25519::from_private(bytes);
+        self.private.copy_from_slice(privkey);
+        self.public = AgreementIdentity::from_bytes(&self.private).public();
     }
 
     fn generate(&mut self, rng: &mut dyn Random) -> Result<(), snow::Error> {
         let mut bytes = Zeroizing::new([0; DH_BYTES]);
         rng.try_fill_bytes(bytes.as_mut_slice())?;
-        *self = X25519::from_private(bytes);
+        self.set(bytes.as_slice());
         Ok(())
     }
 
@@ -225,27 +203,19 @@ impl Dh for X25519 {
     }
 
     fn privkey(&self) -> &[u8] {
-        self.private_bytes.as_slice()
+        self.private.as_slice()
     }
 
     fn dh(&self, pubkey: &[u8], out: &mut [u8]) -> Result<(), snow::Error> {
         // `snow` hands over a buffer longer than the key.
-        let theirs: [u8; DH_BYTES] =
-            pubkey.get(..DH_BYTES).and_then(|key| key.try_into().ok()).ok_or(snow::Error::Dh)?;
-        let shared = self.private.diffie_hellman(&PublicKey::from(theirs));
-        if !shared.was_contributory() {
-            return Err(snow::Error::Dh);
-        }
-        out.get_mut(..DH_BYTES).ok_or(snow::Error::Dh)?.copy_from_slice(shared.as_bytes());
+        let theirs = pubkey.first_chunk().ok_or(snow::Error::Dh)?;
+        let shared = AgreementIdentity::from_bytes(&self.private).dh(theirs).map_err(|_| snow::Error::Dh)?;
+        out.get_mut(..DH_BYTES).ok_or(snow::Error::Dh)?.copy_from_slice(shared.expose());
         Ok(())
     }
 }
 
-impl fmt::Debug for Handshake {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Handshake(..)")
-    }
-}
+opaque_debug!(Handshake);
 
 #[cfg(test)]
 mod tests {

@@ -3,8 +3,6 @@
 //! It opens the vault when the passphrase is forgotten, and backup files. It brings no data back by itself. The list is
 //! always the English one, so that a phrase can be read on any node in any language; only the words around it are translated.
 
-use std::fmt;
-
 use bip39::{Language, Mnemonic};
 use rand_core::CryptoRng;
 use zeroize::{Zeroize, Zeroizing};
@@ -90,11 +88,7 @@ impl Phrase {
     }
 }
 
-impl fmt::Debug for Phrase {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Phrase(..)")
-    }
-}
+opaque_debug!(Phrase);
 
 #[cfg(test)]
 mod tests {

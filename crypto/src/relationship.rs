@@ -6,8 +6,6 @@
 //! [`RelationshipSecret::schedule`] consumes the secret: once its keys are out, it is gone. The next one comes from the rekey
 //! key *and* from two fresh X-Wing secrets, so that a thief who copied a state and then only listens is shut out.
 
-use std::fmt;
-
 use crate::chain::ChainValue;
 use crate::key::{SecretKey, sha256};
 
@@ -31,14 +29,6 @@ impl Role {
         match self {
             Role::Inviter => 1,
             Role::Scanner => 2,
-        }
-    }
-
-    pub fn from_byte(byte: u8) -> Option<Role> {
-        match byte {
-            1 => Some(Role::Inviter),
-            2 => Some(Role::Scanner),
-            _ => None,
         }
     }
 }
@@ -139,20 +129,9 @@ impl KeySchedule {
             Role::Scanner => &self.chain_scanner,
         }
     }
-
-    pub fn confirm_key_of(&self, role: Role) -> &SecretKey {
-        match role {
-            Role::Inviter => &self.confirm_inviter,
-            Role::Scanner => &self.confirm_scanner,
-        }
-    }
 }
 
-impl fmt::Debug for RelationshipSecret {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("RelationshipSecret(..)")
-    }
-}
+opaque_debug!(RelationshipSecret);
 
 #[cfg(test)]
 mod tests {
@@ -216,12 +195,9 @@ mod tests {
         let keys = next(1, 2, 3, b"said");
         assert_eq!(*keys.chain_of(Role::Inviter).to_bytes(), *keys.chain_inviter.to_bytes());
         assert_eq!(*keys.chain_of(Role::Scanner).to_bytes(), *keys.chain_scanner.to_bytes());
-        assert_eq!(keys.confirm_key_of(Role::Inviter).expose(), keys.confirm_inviter.expose());
-        assert_eq!(keys.confirm_key_of(Role::Scanner).expose(), keys.confirm_scanner.expose());
         for role in [Role::Inviter, Role::Scanner] {
-            assert_eq!(Role::from_byte(role.byte()), Some(role));
             assert_eq!(role.other().other(), role);
         }
-        assert_eq!((Role::from_byte(0), Role::from_byte(3)), (None, None));
+        assert_eq!([Role::Inviter, Role::Scanner].map(Role::byte), [1, 2]);
     }
 }

@@ -14,8 +14,6 @@
 //! The AAD says what is sealed and where it belongs. The opener *builds* it with [`Aad`] from what it asked for, and never
 //! reads it from the message: that is what keeps a cell from being moved to another field.
 
-use std::fmt;
-
 use chacha20poly1305::{AeadInOut, ChaCha20Poly1305, KeyInit, Nonce, Tag};
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
@@ -304,11 +302,7 @@ impl SealedKey {
     }
 }
 
-impl fmt::Debug for SealedKey {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("SealedKey(..)")
-    }
-}
+opaque_debug!(SealedKey);
 
 /// How many bytes a plaintext of this length becomes before it is encrypted.
 pub fn body_length(plaintext_bytes: usize, padding: Padding) -> usize {

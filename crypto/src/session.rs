@@ -5,8 +5,6 @@
 //! counters and arrive in any order, and a [`ReplayWindow`] refuses a counter seen before. Each message's AAD holds the hash
 //! of the handshake, its direction's kind and its counter, so that none passes for another.
 
-use std::fmt;
-
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
@@ -139,11 +137,7 @@ impl SessionKeys {
     }
 }
 
-impl fmt::Debug for SessionKeys {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("SessionKeys(..)")
-    }
-}
+opaque_debug!(SessionKeys);
 
 fn direction_key(split: &SecretKey, hash: &[u8; 32]) -> SecretKey {
     split.derive_parts(&[b"allod/session/1", hash])

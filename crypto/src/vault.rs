@@ -17,7 +17,7 @@
 mod file;
 mod passphrase;
 
-use std::{cell::RefCell, collections::VecDeque, fmt};
+use std::{cell::RefCell, collections::VecDeque};
 
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
@@ -26,7 +26,7 @@ use crate::identity::SigningIdentity;
 use crate::key::{SecretKey, ct_eq};
 use crate::phrase::Phrase;
 use crate::seal::{Domain, OpenError, Padding, open, seal};
-use file::{Content, OpenSlot, VaultFile};
+use file::{OpenSlot, VaultFile};
 use passphrase::{Cost, PassphraseKey};
 
 pub const BUCKETS: usize = 256;
@@ -130,15 +130,7 @@ impl Vault {
     /// If the 64 MiB that the passphrase takes are not there.
     pub fn create(protection: Protection<'_>, rng: &mut dyn CryptoRng) -> (Vault, Phrase) {
         let phrase = Phrase::random(rng);
-        (Vault::create_with_phrase(protection, &phrase, rng), phrase)
-    }
-
-    /// A vault for a home that is set up again from a backup, with the phrase that its owner has already.
-    ///
-    /// # Panics
-    /// If the 64 MiB that the passphrase takes are not there.
-    pub fn create_with_phrase(protection: Protection<'_>, phrase: &Phrase, rng: &mut dyn CryptoRng) -> Vault {
-        Vault::create_at_cost(protection, phrase, Cost::DEFAULT, rng)
+        (Vault::create_at_cost(protection, &phrase, Cost::DEFAULT, rng), phrase)
     }
 
     fn create_at_cost(protection: Protection<'_>, phrase: &Phrase, cost: Cost, rng: &mut dyn CryptoRng) -> Vault {
@@ -258,28 +250,10 @@ impl Vault {
         };
         let root_slot =
             seal(&self.root.slot_key(), Domain::VaultSlot, &file::root_slot_aad(), vault_key, Padding::None, rng);
-        let content = Content {
-            root: self.root.root(),
-            index_key: &self.index_key,
-            store_created: self.store_created,
-            passphrase_key: self.passphrase.as_ref().map(|passphrase| &passphrase.key),
-            buckets: &self.buckets,
-        };
-        let content = seal(
-            &self.vault_key,
-            Domain::VaultContent,
-            &file::content_aad(self.protection()),
-            &content.encode(),
-            Padding::None,
-            rng,
-        );
+        let aad = file::content_aad(self.protection());
+        let content =
+            seal(&self.vault_key, Domain::VaultContent, &aad, &file::encode_content(self), Padding::None, rng);
         VaultFile { open_slot, root_slot, content }.encode()
-    }
-}
-
-impl fmt::Debug for Vault {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Vault(..)")
     }
 }
 
@@ -326,7 +300,7 @@ impl LockedVault {
         let aad = file::content_aad(self.protection());
         let content = open(&vault_key, Domain::VaultContent, &aad, &self.0.content, Padding::None)
             .map_err(|OpenError| UnlockError::Damaged)?;
-        let content = file::decode_content(&content).ok_or(UnlockError::Damaged)?;
+        let content = file::decode_content(&content).map_err(|_| UnlockError::Damaged)?;
         let passphrase = match (&self.0.open_slot, content.passphrase_key) {
             (OpenSlot::Clear(_), None) => None,
             (OpenSlot::Passphrase { cost, salt, .. }, Some(key)) => {
@@ -346,11 +320,7 @@ impl LockedVault {
     }
 }
 
-impl fmt::Debug for LockedVault {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("LockedVault(..)")
-    }
-}
+opaque_debug!(Vault, LockedVault);
 
 fn new_passphrase(protection: Protection<'_>, cost: Cost, rng: &mut dyn CryptoRng) -> Option<PassphraseKey> {
     match protection {

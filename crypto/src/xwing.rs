@@ -4,8 +4,6 @@
 //! seed is kept, never the expanded key, which does not bind its ciphertexts. Decapsulation of a foreign or changed
 //! ciphertext does not fail, it yields another secret: whoever uses one learns of it where a seal or a MAC refuses.
 
-use std::fmt;
-
 use rand_core::CryptoRng;
 use x_wing::{
     Ciphertext, DecapsulationKeyRejectNonContrib, Decapsulator, Encapsulate, EncapsulationKey, KeyExport,
@@ -65,11 +63,7 @@ impl XWingSecret {
     }
 }
 
-impl fmt::Debug for XWingSecret {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("XWingSecret(..)")
-    }
-}
+opaque_debug!(XWingSecret);
 
 /// Makes a secret that only the holder of `public`'s seed can take out of the ciphertext.
 ///

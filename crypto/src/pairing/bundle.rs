@@ -3,13 +3,12 @@
 //! All of it is fresh for each invitation and each scan, so that no two relationships have a key or an id in common. A bundle
 //! is read strictly: whatever it holds can be used, or it is refused.
 
-use std::fmt;
-
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
 use crate::identity::{AgreementIdentity, SigningIdentity, VerifyKey, is_contributory};
 use crate::key::sha256;
+use crate::reader::Reader;
 use crate::xwing::{self, PUBLIC_BYTES, XWingSecret};
 
 /// What one side shows of itself towards one relationship.
@@ -35,7 +34,6 @@ impl Bundle {
 
     /// `version:u8 ‖ verify key:32 ‖ agreement key:32 ‖ X-Wing key:1216 ‖ route id:16 ‖ log id:16`
     pub fn to_bytes(&self) -> [u8; Bundle::BYTES] {
-        let mut bytes = [0; Bundle::BYTES];
         let parts: [&[u8]; 6] = [
             &[Bundle::VERSION],
             self.verify_key.as_bytes(),
@@ -44,31 +42,25 @@ impl Bundle {
             &self.route_id,
             &self.log_id,
         ];
-        let mut rest = bytes.as_mut_slice();
-        for part in parts {
-            let (place, after) = rest.split_at_mut(part.len());
-            place.copy_from_slice(part);
-            rest = after;
-        }
-        bytes
+        parts.concat().try_into().expect("`BYTES` is the sum of these lengths")
     }
 
     /// # Errors
     /// [`BundleError`] if the length or version is another, or a key in it could not be used.
     pub fn from_bytes(bytes: &[u8]) -> Result<Bundle, BundleError> {
-        let mut parts = Parts(bytes);
-        if parts.array::<1>().ok_or(BundleError)? != [Bundle::VERSION] {
+        let mut parts = Reader { rest: bytes, error: BundleError };
+        if parts.array::<1>()? != [Bundle::VERSION] {
             return Err(BundleError);
         }
         let bundle = Bundle {
-            verify_key: VerifyKey::from_bytes(parts.array().ok_or(BundleError)?),
-            agreement: parts.array().ok_or(BundleError)?,
-            xwing_public: parts.array().ok_or(BundleError)?,
-            route_id: parts.array().ok_or(BundleError)?,
-            log_id: parts.array().ok_or(BundleError)?,
+            verify_key: VerifyKey::from_bytes(parts.array()?),
+            agreement: parts.array()?,
+            xwing_public: parts.array()?,
+            route_id: parts.array()?,
+            log_id: parts.array()?,
         };
-        let is_usable = parts.0.is_empty()
-            && bundle.verify_key.is_usable()
+        parts.end()?;
+        let is_usable = bundle.verify_key.is_usable()
             && is_contributory(&bundle.agreement)
             && xwing::is_usable(&bundle.xwing_public);
         if is_usable { Ok(bundle) } else { Err(BundleError) }
@@ -85,12 +77,6 @@ impl Bundle {
             || self.xwing_public == other.xwing_public
             || self.route_id == other.route_id
             || self.log_id == other.log_id
-    }
-}
-
-impl fmt::Debug for Bundle {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Bundle(..)")
     }
 }
 
@@ -140,33 +126,18 @@ impl BundleSecrets {
     /// # Errors
     /// [`BundleError`] if the length is another.
     pub fn from_bytes(bytes: &[u8]) -> Result<BundleSecrets, BundleError> {
-        let mut parts = Parts(bytes);
-        let mut key = || parts.array().map(Zeroizing::new).ok_or(BundleError);
+        let mut parts = Reader { rest: bytes, error: BundleError };
+        let mut key = || parts.array().map(Zeroizing::new);
         let (signing, agreement, xwing) = (key()?, key()?, key()?);
         let secrets = BundleSecrets {
             signing: SigningIdentity::from_bytes(&signing),
             agreement: AgreementIdentity::from_bytes(&agreement),
             xwing: XWingSecret::from_bytes(&xwing),
-            route_id: parts.array().ok_or(BundleError)?,
-            log_id: parts.array().ok_or(BundleError)?,
+            route_id: parts.array()?,
+            log_id: parts.array()?,
         };
-        if parts.0.is_empty() { Ok(secrets) } else { Err(BundleError) }
+        parts.end().map(|()| secrets)
     }
 }
 
-impl fmt::Debug for BundleSecrets {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("BundleSecrets(..)")
-    }
-}
-
-/// Takes parts of fixed width from the front.
-pub(super) struct Parts<'a>(pub(super) &'a [u8]);
-
-impl Parts<'_> {
-    pub(super) fn array<const N: usize>(&mut self) -> Option<[u8; N]> {
-        let (array, rest) = self.0.split_first_chunk::<N>()?;
-        self.0 = rest;
-        Some(*array)
-    }
-}
+opaque_debug!(Bundle, BundleSecrets);

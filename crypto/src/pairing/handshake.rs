@@ -16,17 +16,16 @@
 //!
 //! A message that does not fit ends the attempt: each step consumes the state, and returns none when it refuses.
 
-use std::fmt;
-
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
-use super::bundle::{Bundle, BundleError, BundleSecrets, Parts};
+use super::bundle::{Bundle, BundleError, BundleSecrets};
 use super::invitation::Invitation;
 use super::words::{SAS_BYTES, Sas};
 use crate::identity::{AgreementIdentity, SigningIdentity};
 use crate::key::{SecretKey, ct_eq, hkdf, hmac32, sha256};
 use crate::noise::{Handshake, HandshakeError, Split, Turn};
+use crate::reader::Reader;
 use crate::relationship::{RelationshipSecret, Role};
 use crate::seal::{Aad, Domain, OpenError, Padding, open, seal};
 use crate::xwing::{self, BadXWing, CIPHERTEXT_BYTES};
@@ -178,13 +177,11 @@ impl InviterAwaitsThird {
     ) -> Result<(InviterAwaitsFifth, Vec<u8>), PairingRefused> {
         let Inviter { mut handshake, secrets, my_bundle, nonce, invitation_hash } = self.inviter;
         let payload = handshake.read(third)?;
-        let mut parts = Parts(&payload);
-        let their_nonce = parts.array::<NONCE_BYTES>().ok_or(PairingRefused::Malformed)?;
-        let their_bundle_bytes = parts.array::<{ Bundle::BYTES }>().ok_or(PairingRefused::Malformed)?;
-        let for_inviter = parts.array::<CIPHERTEXT_BYTES>().ok_or(PairingRefused::Malformed)?;
-        if !parts.0.is_empty() {
-            return Err(PairingRefused::Malformed);
-        }
+        let mut parts = Reader { rest: &payload, error: PairingRefused::Malformed };
+        let their_nonce = parts.array::<NONCE_BYTES>()?;
+        let their_bundle_bytes = parts.array::<{ Bundle::BYTES }>()?;
+        let for_inviter = parts.array::<CIPHERTEXT_BYTES>()?;
+        parts.end()?;
         if !ct_eq(&self.commitment, &commitment(&their_nonce, &their_bundle_bytes)) {
             return Err(PairingRefused::CommitmentBroken);
         }
@@ -202,7 +199,7 @@ impl InviterAwaitsThird {
         };
         let outcome = said.outcome(&secret_for_inviter, &secret_for_scanner, &their_nonce, &nonce);
         let proof = outcome.proof(Role::Inviter, &secrets.signing);
-        let fourth = said.seal_fourth(&[for_scanner.as_slice(), &proof].concat(), rng);
+        let fourth = said.seal(Role::Inviter, &[for_scanner.as_slice(), &proof].concat(), rng);
         let paired = outcome.paired(Role::Inviter, secrets.signing, secrets.agreement, my_bundle, their_bundle);
         Ok((InviterAwaitsFifth { paired, said }, fourth))
     }
@@ -221,7 +218,7 @@ impl InviterAwaitsFifth {
     /// # Errors
     /// [`PairingRefused`] says what did not fit.
     pub fn on_fifth(self, fifth: &[u8]) -> Result<Paired, PairingRefused> {
-        let proof = self.said.open_fifth(fifth)?;
+        let proof = self.said.open(Role::Scanner, fifth)?;
         check_proof(&proof, Role::Scanner, &self.paired.rs, &self.paired.transcript, &self.paired.their_bundle)?;
         Ok(self.paired)
     }
@@ -276,12 +273,10 @@ impl ScannerAwaitsSecond {
         rng: &mut dyn CryptoRng,
     ) -> Result<(ScannerAwaitsFourth, Vec<u8>), PairingRefused> {
         let payload = self.handshake.read(second)?;
-        let mut parts = Parts(&payload);
-        let their_bundle_bytes = parts.array::<{ Bundle::BYTES }>().ok_or(PairingRefused::Malformed)?;
-        let their_nonce = parts.array::<NONCE_BYTES>().ok_or(PairingRefused::Malformed)?;
-        if !parts.0.is_empty() {
-            return Err(PairingRefused::Malformed);
-        }
+        let mut parts = Reader { rest: &payload, error: PairingRefused::Malformed };
+        let their_bundle_bytes = parts.array::<{ Bundle::BYTES }>()?;
+        let their_nonce = parts.array::<NONCE_BYTES>()?;
+        parts.end()?;
         if !ct_eq(&sha256(&[&their_bundle_bytes]), &self.bundle_hash) {
             return Err(PairingRefused::NotTheInviter);
         }
@@ -329,17 +324,17 @@ impl ScannerAwaitsFourth {
     /// # Errors
     /// [`PairingRefused`] says what did not fit.
     pub fn on_fourth(mut self, fourth: &[u8], rng: &mut dyn CryptoRng) -> Result<(Paired, Vec<u8>), PairingRefused> {
-        let payload = self.said.open_fourth(fourth)?;
-        let mut parts = Parts(&payload);
-        self.said.for_scanner = parts.array().ok_or(PairingRefused::Malformed)?;
-        let their_proof = parts.0;
+        let payload = self.said.open(Role::Inviter, fourth)?;
+        let mut parts = Reader { rest: &payload, error: PairingRefused::Malformed };
+        self.said.for_scanner = parts.array()?;
+        let their_proof = parts.rest;
 
         let secret_for_scanner = self.secrets.xwing.decapsulate(&self.said.for_scanner)?;
         let outcome =
             self.said.outcome(&self.secret_for_inviter, &secret_for_scanner, &self.my_nonce, &self.their_nonce);
         check_proof(their_proof, Role::Inviter, &outcome.rs, &outcome.transcript, &self.their_bundle)?;
         let proof = outcome.proof(Role::Scanner, &self.secrets.signing);
-        let fifth = self.said.seal_fifth(&proof, rng);
+        let fifth = self.said.seal(Role::Scanner, &proof, rng);
         let BundleSecrets { signing, agreement, .. } = self.secrets;
         Ok((outcome.paired(Role::Scanner, signing, agreement, self.my_bundle, self.their_bundle), fifth))
     }
@@ -390,38 +385,28 @@ impl Said {
         Outcome { rs, transcript, sas: Sas::from_bytes(sas) }
     }
 
-    fn seal_fourth(&self, payload: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
-        let (key, aad) = self.sealing(&self.split.from_second, 4);
+    fn seal(&self, sender: Role, payload: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
+        let (key, aad) = self.sealing(sender);
         seal(&key, Domain::PairingMessage, &aad, payload, Padding::None, rng)
     }
 
-    fn open_fourth(&self, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, OpenError> {
-        let (key, aad) = self.sealing(&self.split.from_second, 4);
+    fn open(&self, sender: Role, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, OpenError> {
+        let (key, aad) = self.sealing(sender);
         open(&key, Domain::PairingMessage, &aad, sealed, Padding::None)
     }
 
-    fn seal_fifth(&self, payload: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
-        let (key, aad) = self.sealing(&self.split.from_first, 5);
-        seal(&key, Domain::PairingMessage, &aad, payload, Padding::None, rng)
-    }
-
-    fn open_fifth(&self, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, OpenError> {
-        let (key, aad) = self.sealing(&self.split.from_first, 5);
-        open(&key, Domain::PairingMessage, &aad, sealed, Padding::None)
-    }
-
-    /// Key and AAD of message 4 or 5. The split keys themselves are material of RS_0, and encrypt nothing.
-    fn sealing(&self, direction: &SecretKey, message: u8) -> (SecretKey, Vec<u8>) {
+    /// The key and AAD of message 4 or 5. The split keys themselves go into RS_0 and encrypt nothing.
+    fn sealing(&self, sender: Role) -> (SecretKey, Vec<u8>) {
+        let (direction, message) = match sender {
+            Role::Inviter => (&self.split.from_second, 4),
+            Role::Scanner => (&self.split.from_first, 5),
+        };
         let key = direction.derive_parts(&[b"allod/pair/message/1", &[message], &self.split.hash]);
         (key, Aad::new(b"pairing-message").hash(&self.split.hash).u8(message).finish())
     }
 }
 
-impl fmt::Debug for Said {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Said(..)")
-    }
-}
+opaque_debug!(Said);
 
 /// What all that was said amounts to.
 struct Outcome {
@@ -460,12 +445,10 @@ fn check_proof(
     transcript: &[u8; 32],
     bundle: &Bundle,
 ) -> Result<(), PairingRefused> {
-    let mut parts = Parts(proof);
-    let signature = parts.array::<SIGNATURE_BYTES>().ok_or(PairingRefused::Malformed)?;
-    let mac = parts.array::<MAC_BYTES>().ok_or(PairingRefused::Malformed)?;
-    if !parts.0.is_empty() {
-        return Err(PairingRefused::Malformed);
-    }
+    let mut parts = Reader { rest: proof, error: PairingRefused::Malformed };
+    let signature = parts.array::<SIGNATURE_BYTES>()?;
+    let mac = parts.array::<MAC_BYTES>()?;
+    parts.end()?;
     let said = said_by(transcript, role);
     bundle.verify_key.verify(SIGNATURE_DOMAIN, &said, &signature).map_err(|_| PairingRefused::BadSignature)?;
     if ct_eq(&hmac32(&rs.confirm_key(role), &[&said]), &mac) { Ok(()) } else { Err(PairingRefused::BadConfirmation) }

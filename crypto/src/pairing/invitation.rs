@@ -12,7 +12,6 @@
 //!
 //! The secret serves one attempt. Whoever holds an invitation can try to pair, and so be seen; it opens nothing by itself.
 
-use std::fmt;
 use std::net::{Ipv4Addr, Ipv6Addr};
 
 use data_encoding::BASE32_NOPAD;
@@ -21,6 +20,7 @@ use zeroize::Zeroizing;
 
 use crate::key::{SecretKey, sha256};
 use crate::limits::{HOST_NAME_MAX_BYTES, INVITATION_ADDRESSES_MAX, INVITATION_TEXT_MAX_BYTES};
+use crate::reader::Reader;
 
 const PREFIX: &str = "ALLOD:";
 const VERSION: u8 = 1;
@@ -134,7 +134,7 @@ impl Invitation {
             }
             Some(_) => return Err(InvitationError::Damaged),
         }
-        let mut reader = Reader(&raw[1..]);
+        let mut reader = Reader { rest: &raw[1..], error: InvitationError::CutShort };
         let secret = SecretKey::from_bytes(reader.array()?);
         let bundle_hash = reader.array()?;
         let expires_unix_s = u64::from_le_bytes(reader.array()?);
@@ -144,7 +144,7 @@ impl Invitation {
         }
         let addresses = (0..count).map(|_| reader.address()).collect::<Result<Vec<_>, _>>()?;
         reader.array::<CHECKSUM_BYTES>()?;
-        if !reader.0.is_empty() || !has_checksum(raw) {
+        if !reader.rest.is_empty() || !has_checksum(raw) {
             return Err(InvitationError::Damaged);
         }
         if addresses.iter().any(|address| address.check().is_err()) {
@@ -203,11 +203,7 @@ impl Invitation {
     }
 }
 
-impl fmt::Debug for Invitation {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Invitation(..)")
-    }
-}
+opaque_debug!(Invitation);
 
 impl DialAddress {
     /// # Errors
@@ -304,20 +300,7 @@ fn decode_base32(text: &str) -> Result<(Zeroizing<Vec<u8>>, Tail), InvitationErr
     Ok((raw, tail))
 }
 
-/// Reads parts from the front; what is not there was cut off.
-struct Reader<'a>(&'a [u8]);
-
-impl Reader<'_> {
-    fn array<const N: usize>(&mut self) -> Result<[u8; N], InvitationError> {
-        let (array, rest) = self.0.split_first_chunk::<N>().ok_or(InvitationError::CutShort)?;
-        self.0 = rest;
-        Ok(*array)
-    }
-
-    fn u8(&mut self) -> Result<u8, InvitationError> {
-        self.array::<1>().map(|[byte]| byte)
-    }
-
+impl Reader<'_, InvitationError> {
     fn address(&mut self) -> Result<DialAddress, InvitationError> {
         let host = match self.u8()? {
             4 => Host::Ip4(Ipv4Addr::from(self.array::<4>()?)),
@@ -335,9 +318,7 @@ impl Reader<'_> {
 
     fn host_name(&mut self) -> Result<String, InvitationError> {
         let length = usize::from(self.u8()?);
-        let (name, rest) = self.0.split_at_checked(length).ok_or(InvitationError::CutShort)?;
-        self.0 = rest;
-        String::from_utf8(name.to_vec()).map_err(|_| InvitationError::Damaged)
+        String::from_utf8(self.bytes(length)?).map_err(|_| InvitationError::Damaged)
     }
 }
 

@@ -7,8 +7,6 @@
 //! two nodes in two languages show the same: no two differ in fewer than three letters or begin with the same four, and none
 //! has a homophone in either language.
 
-use std::fmt;
-
 const EMOJI_COUNT: usize = 7;
 const WORD_COUNT: usize = 6;
 const EMOJI_BITS: u32 = 6;
@@ -48,11 +46,7 @@ impl Sas {
     }
 }
 
-impl fmt::Debug for Sas {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Sas(..)")
-    }
-}
+opaque_debug!(Sas);
 
 /// Cuts the 42 bits into groups, most significant first.
 fn groups<const N: usize>(bits: u64, width: u32) -> [u8; N] {

@@ -12,9 +12,10 @@
 use zeroize::Zeroizing;
 
 use super::passphrase::Cost;
-use super::{BUCKETS, Bucket, ProtectionKind, VaultError};
+use super::{BUCKETS, Bucket, ProtectionKind, Vault, VaultError};
 use crate::key::{SecretKey, sha256};
 use crate::phrase::Phrase;
+use crate::reader::Reader;
 use crate::seal::{Aad, SEAL_OVERHEAD_BYTES};
 
 const MAGIC: &[u8; 8] = b"ALLODVLT";
@@ -36,15 +37,6 @@ pub(super) struct VaultFile {
 pub(super) enum OpenSlot {
     Clear(SecretKey),
     Passphrase { cost: Cost, salt: [u8; 32], sealed: Vec<u8> },
-}
-
-/// What the vault holds, about to be written.
-pub(super) struct Content<'a> {
-    pub(super) root: &'a SecretKey,
-    pub(super) index_key: &'a SecretKey,
-    pub(super) store_created: bool,
-    pub(super) passphrase_key: Option<&'a SecretKey>,
-    pub(super) buckets: &'a [Bucket],
 }
 
 /// What the vault held, just read.
@@ -113,34 +105,32 @@ impl VaultFile {
         if sha256(&[signed]) != *checksum {
             return Err(VaultError::Damaged);
         }
-        let mut reader = Reader(signed);
-        if reader.array::<8>() != Some(*MAGIC) {
+        let mut reader = Reader { rest: signed, error: VaultError::Damaged };
+        if reader.array()? != *MAGIC {
             return Err(VaultError::Damaged);
         }
         // Later versions keep magic, version and checksum where they are, so that this program can name them.
-        match reader.array().map(u16::from_le_bytes) {
-            Some(VERSION) => reader.slots_and_content().ok_or(VaultError::Damaged),
-            Some(version) if version > VERSION => Err(VaultError::Newer { version }),
+        match u16::from_le_bytes(reader.array()?) {
+            VERSION => reader.slots_and_content(),
+            version if version > VERSION => Err(VaultError::Newer { version }),
             _ => Err(VaultError::Damaged),
         }
     }
 }
 
-impl Content<'_> {
-    pub(super) fn encode(&self) -> Zeroizing<Vec<u8>> {
-        let mut bytes = Zeroizing::new(Vec::with_capacity(CONTENT_BYTES));
-        bytes.extend_from_slice(self.root.expose());
-        bytes.extend_from_slice(self.index_key.expose());
-        bytes.push(u8::from(self.store_created));
-        push_optional_key(&mut bytes, self.passphrase_key, &[]);
-        for bucket in self.buckets {
-            bytes.extend_from_slice(&bucket.generation.to_le_bytes());
-            bytes.extend_from_slice(bucket.key.expose());
-            let (generation, key) = bucket.previous().map_or((0, None), |(generation, key)| (generation, Some(key)));
-            push_optional_key(&mut bytes, key, &generation.to_le_bytes());
-        }
-        bytes
+pub(super) fn encode_content(vault: &Vault) -> Zeroizing<Vec<u8>> {
+    let mut bytes = Zeroizing::new(Vec::with_capacity(CONTENT_BYTES));
+    bytes.extend_from_slice(vault.root.root().expose());
+    bytes.extend_from_slice(vault.index_key.expose());
+    bytes.push(u8::from(vault.store_created));
+    push_optional_key(&mut bytes, vault.passphrase.as_ref().map(|passphrase| &passphrase.key), &[]);
+    for bucket in &vault.buckets {
+        bytes.extend_from_slice(&bucket.generation.to_le_bytes());
+        bytes.extend_from_slice(bucket.key.expose());
+        let (generation, key) = bucket.previous().map_or((0, None), |(generation, key)| (generation, Some(key)));
+        push_optional_key(&mut bytes, key, &generation.to_le_bytes());
     }
+    bytes
 }
 
 /// Presence, then what stands before the key, then the key or zeros.
@@ -151,82 +141,52 @@ fn push_optional_key(bytes: &mut Vec<u8>, key: Option<&SecretKey>, before: &[u8]
     bytes.extend_from_slice(key.map_or(&absent, SecretKey::expose).as_slice());
 }
 
-pub(super) fn decode_content(bytes: &[u8]) -> Option<ReadContent> {
-    let mut reader = Reader(bytes);
+pub(super) fn decode_content(bytes: &[u8]) -> Result<ReadContent, VaultError> {
+    let mut reader = Reader { rest: bytes, error: VaultError::Damaged };
     let root = Phrase::from_root(reader.key()?.expose());
     let index_key = reader.key()?;
     let store_created = reader.flag()?;
     let passphrase_present = reader.flag()?;
-    let passphrase_key = reader.optional_key(passphrase_present)?;
-    let mut buckets = Vec::with_capacity(BUCKETS);
-    for _ in 0..BUCKETS {
-        buckets.push(reader.bucket()?);
-    }
-    reader.at_end().then_some(ReadContent { root, index_key, store_created, passphrase_key, buckets })
+    let passphrase_key = Some(reader.key()?).filter(|_| passphrase_present);
+    let buckets = (0..BUCKETS).map(|_| reader.bucket()).collect::<Result<_, _>>()?;
+    reader.end().map(|()| ReadContent { root, index_key, store_created, passphrase_key, buckets })
 }
 
-/// Reads fixed-width parts from the front; each part is there whole or not at all.
-struct Reader<'a>(&'a [u8]);
-
-impl Reader<'_> {
-    fn slots_and_content(&mut self) -> Option<VaultFile> {
-        let open_slot = match self.array::<1>()? {
-            [0] => OpenSlot::Clear(self.key()?),
-            [1] => {
-                let cost = Cost::checked(self.u32()?, self.u32()?, self.u32()?)?;
-                OpenSlot::Passphrase { cost, salt: self.array()?, sealed: self.bytes(SEALED_KEY_BYTES)? }
-            }
-            _ => return None,
+impl Reader<'_, VaultError> {
+    fn slots_and_content(&mut self) -> Result<VaultFile, VaultError> {
+        let open_slot = if self.flag()? {
+            let cost = Cost::checked(self.u32()?, self.u32()?, self.u32()?).ok_or(VaultError::Damaged)?;
+            OpenSlot::Passphrase { cost, salt: self.array()?, sealed: self.bytes(SEALED_KEY_BYTES)? }
+        } else {
+            OpenSlot::Clear(self.key()?)
         };
         let root_slot = self.bytes(SEALED_KEY_BYTES)?;
-        let content_bytes = usize::try_from(self.u32()?).ok()?;
+        let content_bytes = self.u32()? as usize;
         let content = self.bytes(content_bytes)?;
-        self.at_end().then_some(VaultFile { open_slot, root_slot, content })
+        self.end().map(|()| VaultFile { open_slot, root_slot, content })
     }
 
-    fn bucket(&mut self) -> Option<Bucket> {
+    fn bucket(&mut self) -> Result<Bucket, VaultError> {
         let generation = self.u32()?;
         let key = self.key()?;
         let previous_present = self.flag()?;
-        let previous_generation = self.u32()?;
-        let previous = self.optional_key(previous_present)?.map(|key| (previous_generation, key));
-        Some(Bucket { generation, key, previous })
+        let previous = (self.u32()?, self.key()?);
+        Ok(Bucket { generation, key, previous: previous_present.then_some(previous) })
     }
 
-    fn array<const N: usize>(&mut self) -> Option<[u8; N]> {
-        let (array, rest) = self.0.split_first_chunk::<N>()?;
-        self.0 = rest;
-        Some(*array)
-    }
-
-    fn bytes(&mut self, length: usize) -> Option<Vec<u8>> {
-        let (bytes, rest) = self.0.split_at_checked(length)?;
-        self.0 = rest;
-        Some(bytes.to_vec())
-    }
-
-    fn u32(&mut self) -> Option<u32> {
+    fn u32(&mut self) -> Result<u32, VaultError> {
         self.array().map(u32::from_le_bytes)
     }
 
-    fn flag(&mut self) -> Option<bool> {
-        match self.array::<1>()? {
-            [0] => Some(false),
-            [1] => Some(true),
-            _ => None,
+    fn flag(&mut self) -> Result<bool, VaultError> {
+        match self.u8()? {
+            0 => Ok(false),
+            1 => Ok(true),
+            _ => Err(VaultError::Damaged),
         }
     }
 
-    fn key(&mut self) -> Option<SecretKey> {
+    fn key(&mut self) -> Result<SecretKey, VaultError> {
         self.array().map(SecretKey::from_bytes)
-    }
-
-    fn optional_key(&mut self, is_present: bool) -> Option<Option<SecretKey>> {
-        let key = self.key()?;
-        Some(is_present.then_some(key))
-    }
-
-    fn at_end(&self) -> bool {
-        self.0.is_empty()
     }
 }

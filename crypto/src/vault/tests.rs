@@ -42,18 +42,6 @@ fn contents(vault: &Vault) -> Vec<u8> {
     all
 }
 
-/// What the vault seals, before it is sealed.
-fn encoded(vault: &Vault) -> Zeroizing<Vec<u8>> {
-    let content = Content {
-        root: vault.root.root(),
-        index_key: &vault.index_key,
-        store_created: vault.store_created,
-        passphrase_key: None,
-        buckets: &vault.buckets,
-    };
-    content.encode()
-}
-
 /// Repairs the hash at the end, as somebody would who changes a file on purpose.
 fn with_checksum(mut file: Vec<u8>) -> Vec<u8> {
     let signed = file.len() - 32;
@@ -145,27 +133,27 @@ fn a_byte_too_many_is_damage_in_the_file_and_in_what_it_seals() {
     file.insert(file.len() - 32, 0);
     assert_eq!(Vault::read(&with_checksum(file)).err(), Some(VaultError::Damaged));
 
-    let content = encoded(&home.vault);
-    assert!(file::decode_content(&content).is_some());
-    assert!(file::decode_content(&[content.as_slice(), &[0]].concat()).is_none());
+    let content = file::encode_content(&home.vault);
+    assert!(file::decode_content(&content).is_ok());
+    assert!(file::decode_content(&[content.as_slice(), &[0]].concat()).is_err());
 }
 
 #[test]
 fn a_flag_that_is_neither_is_damage() {
     let home = Home::with(Protection::None);
-    let content = encoded(&home.vault);
+    let content = file::encode_content(&home.vault);
     // Behind both keys: whether there is a store, and whether there is a passphrase.
     for at in [64, 65] {
         let mut changed = content.to_vec();
         changed[at] = 2;
-        assert!(file::decode_content(&changed).is_none(), "{at}");
+        assert!(file::decode_content(&changed).is_err(), "{at}");
     }
 }
 
 #[test]
 fn what_is_sealed_is_written_without_growing_since_growing_leaves_keys_behind() {
     let mut home = Home::with(Protection::None);
-    let content = encoded(&home.vault);
+    let content = file::encode_content(&home.vault);
     assert_eq!(content.len(), content.capacity());
     let file = home.vault.to_bytes(&mut home.rng);
     assert!(file.capacity() - file.len() < 256, "no more room than a slot with a passphrase would need");
@@ -287,7 +275,7 @@ fn a_new_home_costs_what_it_should_and_shares_no_key_with_another() {
     let locked = Vault::read(&vault.to_bytes(&mut rng)).unwrap();
     assert_eq!(contents(&locked.unlock_passphrase(PASSPHRASE).unwrap()), contents(&vault));
 
-    let again = Vault::create_with_phrase(Protection::None, &phrase, &mut rng);
+    let again = Vault::create_at_cost(Protection::None, &phrase, CHEAP, &mut rng);
     assert_eq!(again.backup_key().expose(), vault.backup_key().expose(), "the same phrase opens old backups");
     assert_ne!(again.index_key().expose(), vault.index_key().expose());
     let mut keys: Vec<_> = (0..=255).flat_map(|n| [&vault, &again].map(|v| *v.bucket(n).key().expose())).collect();

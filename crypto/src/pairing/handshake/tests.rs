@@ -229,7 +229,7 @@ fn a_scanner_without_the_claimed_x_wing_key_is_refused_even_if_it_skips_its_own_
     let guess = RelationshipSecret::from_key(SecretKey::from_bytes([0; 32]));
     let mut proof = scanner.secrets.signing.sign(SIGNATURE_DOMAIN, &said).to_vec();
     proof.extend_from_slice(&hmac32(&guess.confirm_key(Role::Scanner), &[&said]));
-    let fifth = inviter.said.seal_fifth(&proof, &mut rng);
+    let fifth = inviter.said.seal(Role::Scanner, &proof, &mut rng);
     paired.role = Role::Inviter;
     let inviter = InviterAwaitsFifth { paired, said: inviter.said };
     assert_eq!(inviter.on_fifth(&fifth).err(), Some(PairingRefused::BadConfirmation));
