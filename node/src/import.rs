@@ -39,7 +39,7 @@ mod xlsx;
 use allod_protocol::{
     limits::FIELDS_PER_RECORD_MAX,
     path::{FieldName, Kind},
-    value::{Value, ValueError},
+    value::Value,
 };
 
 use self::limits::{COLUMNS_MAX, FILE_MAX_BYTES, JSON_ITEM_MAX_BYTES, RECORDS_MAX, SKIPS_MAX};
@@ -203,6 +203,11 @@ pub fn read(bytes: &[u8], hints: Hints<'_>) -> Result<Imported, ImportError> {
     Ok(imported)
 }
 
+/// The value of the field with this name, as text.
+fn text_of(fields: &[(FieldName, Value)], name: &str) -> Option<String> {
+    fields.iter().find(|(field, _)| field.as_str() == name).map(|(_, value)| value.to_string())
+}
+
 fn too_many_fields(count: usize) -> Reason {
     Reason::TooManyFields { fields: count as u64, most: FIELDS_PER_RECORD_MAX as u64 }
 }
@@ -243,13 +248,7 @@ impl Collected {
 
     /// The value, if it is within the limits; else it is skipped.
     fn checked(&mut self, value: Value, place: &Place, what: &str) -> Option<Value> {
-        match value.checked() {
-            Ok(value) => Some(value),
-            Err(ValueError::TooLarge { .. } | ValueError::Shape | ValueError::NotA { .. }) => {
-                self.skip(place.clone(), too_large(what));
-                None
-            }
-        }
+        value.checked().inspect_err(|_| self.skip(place.clone(), too_large(what))).ok()
     }
 
     fn finish(mut self, format: Format, notes: Notes) -> Imported {

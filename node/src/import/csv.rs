@@ -25,7 +25,7 @@ use self::{
     entries::Entries,
     header::{Head, Known, is_money, is_value, most_common},
     map::{plain_title, shape},
-    rows::{Quotes, Row, Rows, SEPARATORS, filled, with_plain_line_ends},
+    rows::{Row, Rows, SEPARATORS, filled, with_plain_line_ends},
     table::{Above, Table},
 };
 use super::{
@@ -50,14 +50,13 @@ pub(super) fn recognises(text: &str) -> bool {
 pub(super) fn sound_rows(bytes: &[u8], separator: char, entries: &mut Entries) -> Vec<(u64, StringRecord)> {
     let mut rows = Vec::new();
     for row in Rows::new(&with_plain_line_ends(&decode(bytes).0), separator).filter(|row| filled(&row.cells) > 0) {
-        match row.quotes {
-            Quotes::Sound if rows.len() > RECORDS_MAX => {
+        match row.open_quote {
+            Some(reason) => entries.skip(row.line, reason),
+            None if rows.len() > RECORDS_MAX => {
                 entries.skip(row.line, Reason::CutOff {});
                 break;
             }
-            Quotes::Sound => rows.push((row.line, row.cells)),
-            Quotes::Open => entries.skip(row.line, Reason::OpenQuote {}),
-            Quotes::OpenThrough { last_line } => entries.skip(row.line, Reason::OpenQuotes { last_line }),
+            None => rows.push((row.line, row.cells)),
         }
     }
     rows
@@ -120,7 +119,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
         }
         count += 1;
         let says_something = filled(&row.cells) > 0 && !row.cells.iter().eq(&titles);
-        if row.quotes == Quotes::Sound && says_something {
+        if row.open_quote.is_none() && says_something {
             columns.observe(&row.cells);
         }
     }
@@ -137,14 +136,12 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
 
     let (mut drafts, mut is_first) = (Vec::new(), at.is_some());
     for row in rows().skip(begin).take(count) {
-        match row.quotes {
-            Quotes::Sound if filled(&row.cells) == 0 => continue,
-            Quotes::Sound => match table.aside(&row.cells, is_first) {
-                None => drafts.extend(table.draft(&row, &mut collected)),
-                Some(reason) => collected.skip(row.place(), reason),
-            },
-            Quotes::Open => collected.skip(row.place(), Reason::OpenQuote {}),
-            Quotes::OpenThrough { last_line } => collected.skip(row.place(), Reason::OpenQuotes { last_line }),
+        if row.open_quote.is_none() && filled(&row.cells) == 0 {
+            continue;
+        }
+        match row.open_quote.clone().or_else(|| table.aside(&row.cells, is_first)) {
+            None => drafts.extend(table.draft(&row, &mut collected)),
+            Some(reason) => collected.skip(row.place(), reason),
         }
         is_first = false;
         if drafts.len() > RECORDS_MAX {

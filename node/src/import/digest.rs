@@ -5,13 +5,10 @@ use sha2::{Digest as _, Sha256};
 use crate::json::Members;
 
 /// A digest under way. Every part is preceded by its length, so that two cells never read as one.
+#[derive(Default)]
 pub(super) struct Content(Sha256);
 
 impl Content {
-    pub(super) fn new() -> Self {
-        Self(Sha256::new())
-    }
-
     pub(super) fn part(&mut self, bytes: &[u8]) {
         self.0.update((bytes.len() as u64).to_be_bytes());
         self.0.update(bytes);
@@ -50,6 +47,12 @@ impl Content {
 pub(super) struct Digest([u8; 32]);
 
 impl Digest {
+    pub(super) fn of(parts: impl IntoIterator<Item: AsRef<[u8]>>) -> Self {
+        let mut content = Content::default();
+        parts.into_iter().for_each(|part| content.part(part.as_ref()));
+        content.finish()
+    }
+
     /// Twelve digits: among a million records of one day, two share them once in 560 files, and then the second gets a number.
     pub(super) fn short(&self) -> String {
         data_encoding::HEXLOWER.encode(&self.0[..6])

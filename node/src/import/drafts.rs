@@ -15,15 +15,16 @@ use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 use super::{
     Collected, Identity, ImportError, ImportItem, Place, Reason,
-    digest::{Content, Digest},
+    digest::Digest,
     limits::RECORDS_MAX,
     names::{Ids, first_day, slug},
+    text_of,
 };
 
 /// What tells people of one name apart, the best first.
 const TELLING: [&str; 6] = ["email", "phone", "birthday", "birthday_text", "street", "organisation"];
 /// Digits at the end of a phone number that stay the same with and without the code of the country.
-const PHONE_DIGITS: usize = 7;
+pub(super) const PHONE_DIGITS: usize = 7;
 /// What a program says about its own writing, and changes without a change.
 const WRITERS_OWN: [&str; 3] = ["vcard_version", "prodid", "revised"];
 
@@ -99,9 +100,7 @@ impl<'k> Drafts<'k> {
 
     /// What a record of a kind without a schema is called.
     fn plain_title(&self, fields: &[(FieldName, Value)]) -> Option<String> {
-        let titled = |wanted: &str| fields.iter().find(|(name, _)| name.as_str() == wanted);
-        let (_, title) = self.schema.is_none().then(|| titled("name").or_else(|| titled("title")))??;
-        slug(&title.to_string())
+        slug(&self.schema.is_none().then(|| text_of(fields, "name").or_else(|| text_of(fields, "title")))??)
     }
 
     /// What identifies a record in life: never a name alone.
@@ -152,12 +151,14 @@ fn people(fields: &[(FieldName, Value)], name: &str) -> Vec<String> {
     people
 }
 
-/// The words of a name in order of the alphabet: `Novák, Jan` and `Jan Novak` are one.
-fn name_of(fields: &[(FieldName, Value)]) -> String {
-    let part =
-        |wanted: &str| fields.iter().find(|(name, _)| name.as_str() == wanted).map(|(_, value)| value.to_string());
-    let parts = || [part("given_name"), part("family_name")].into_iter().flatten().collect::<Vec<_>>().join(" ");
-    let name = part("name").unwrap_or_else(parts).to_lowercase();
+/// The given name and the family name, as far as a record has them.
+pub(super) fn joined_name(fields: &[(FieldName, Value)]) -> String {
+    ["given_name", "family_name"].iter().filter_map(|part| text_of(fields, part)).collect::<Vec<_>>().join(" ")
+}
+
+/// The words of a name in alphabetical order, so that `Novák, Jan` equals `Jan Novak`.
+pub(super) fn name_of(fields: &[(FieldName, Value)]) -> String {
+    let name = text_of(fields, "name").unwrap_or_else(|| joined_name(fields)).to_lowercase();
     let plain: String = name.nfkd().filter(|letter| !is_combining_mark(*letter)).collect();
     let mut words: Vec<&str> =
         plain.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
@@ -189,12 +190,7 @@ pub(super) fn content_of(fields: &[(FieldName, Value)]) -> Digest {
     let fields = fields.iter().filter(|(name, _)| !own(name));
     let mut parts: Vec<_> = fields.map(|(name, value)| (base(name.as_str()), value.encode())).collect();
     parts.sort_unstable();
-    let mut content = Content::new();
-    for (name, value) in parts {
-        content.part(name.as_bytes());
-        content.part(&value);
-    }
-    content.finish()
+    Digest::of(parts.iter().flat_map(|(name, value)| [name.as_bytes(), value]))
 }
 
 /// An identifier from the member or property that is called so: `urn:uuid:` in front of it, and capitals in a UUID, say nothing.

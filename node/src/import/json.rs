@@ -17,8 +17,8 @@ use allod_protocol::{
     value::{Scalar, Type, Value, ValueError},
 };
 use serde::{
-    Deserialize, Deserializer,
-    de::{Error as _, MapAccess, SeqAccess, Visitor},
+    Deserializer as _,
+    de::{Error, MapAccess, SeqAccess, Visitor},
 };
 use serde_json::{Value as Json, error::Category, value::RawValue};
 
@@ -203,11 +203,12 @@ impl<'t> Reader<'t, '_> {
     }
 
     fn pairs(&self, json: &'t RawValue) -> Result<Vec<(String, &'t RawValue)>, ImportError> {
-        serde_json::from_str(json.get()).map(|Pairs(pairs)| pairs).map_err(|error| self.unreadable(json, &error))
+        pairs_of(json).map_err(|error| self.unreadable(json, &error))
     }
 
     fn elements(&self, json: &'t RawValue) -> Result<Vec<&'t RawValue>, ImportError> {
-        serde_json::from_str(json.get()).map(|Elements(all)| all).map_err(|error| self.unreadable(json, &error))
+        let elements = serde_json::Deserializer::from_str(json.get()).deserialize_seq(Elements);
+        elements.map_err(|error| self.unreadable(json, &error))
     }
 
     /// The parser's complaint about the file.
@@ -271,7 +272,7 @@ impl<'t> Reader<'t, '_> {
             self.collected.skip(place, Reason::NoValue {});
             return Ok(());
         }
-        let mut content = Content::new();
+        let mut content = Content::default();
         content.members(members);
         let (given, number) = identifier(members);
         drafts.push(Draft { fields, given, number, content: content.finish(), place })
@@ -361,7 +362,7 @@ fn whole(raw: &RawValue, levels: usize) -> Result<Json, JsonFault> {
             items.into_iter().map(|item| whole(item, below)).collect()
         }
         b'{' => {
-            let Pairs(pairs) = serde_json::from_str(raw.get()).map_err(fault)?;
+            let pairs = pairs_of(raw).map_err(fault)?;
             let mut members = Members::with_capacity(pairs.len());
             let mut numbers: HashMap<String, usize> = HashMap::new();
             for (name, member) in pairs {
@@ -471,27 +472,20 @@ fn value(field: Option<&Field>, json: &Json) -> Value {
 /// What is said of an array or object of more than an import has records.
 const TOO_MANY: &str = "too many";
 
-/// The elements of an array, not yet read.
-struct Elements<'t>(Vec<&'t RawValue>);
-
-/// The members of an object, in their order, not yet read and none lost.
-struct Pairs<'t>(Vec<(String, &'t RawValue)>);
-
-impl<'de> Deserialize<'de> for Elements<'de> {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_seq(Each).map(Self)
-    }
+/// The members of an object in their order, unparsed. Duplicate names are kept.
+fn pairs_of(json: &RawValue) -> serde_json::Result<Vec<(String, &RawValue)>> {
+    serde_json::Deserializer::from_str(json.get()).deserialize_map(Pairs)
 }
 
-impl<'de> Deserialize<'de> for Pairs<'de> {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_map(EachPair).map(Self)
-    }
+/// Collects up to [`RECORDS_MAX`] items.
+fn bounded<T, E: Error>(mut next: impl FnMut() -> Result<Option<T>, E>) -> Result<Vec<T>, E> {
+    let all: Vec<T> = std::iter::from_fn(|| next().transpose()).take(RECORDS_MAX + 1).collect::<Result<_, E>>()?;
+    if all.len() > RECORDS_MAX { Err(E::custom(TOO_MANY)) } else { Ok(all) }
 }
 
-struct Each;
+struct Elements;
 
-impl<'de> Visitor<'de> for Each {
+impl<'de> Visitor<'de> for Elements {
     type Value = Vec<&'de RawValue>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -499,20 +493,13 @@ impl<'de> Visitor<'de> for Each {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut elements: A) -> Result<Self::Value, A::Error> {
-        let mut all = Vec::new();
-        while let Some(element) = elements.next_element()? {
-            if all.len() >= RECORDS_MAX {
-                return Err(A::Error::custom(TOO_MANY));
-            }
-            all.push(element);
-        }
-        Ok(all)
+        bounded(|| elements.next_element())
     }
 }
 
-struct EachPair;
+struct Pairs;
 
-impl<'de> Visitor<'de> for EachPair {
+impl<'de> Visitor<'de> for Pairs {
     type Value = Vec<(String, &'de RawValue)>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -520,13 +507,6 @@ impl<'de> Visitor<'de> for EachPair {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut pairs: A) -> Result<Self::Value, A::Error> {
-        let mut all = Vec::new();
-        while let Some(pair) = pairs.next_entry()? {
-            if all.len() >= RECORDS_MAX {
-                return Err(A::Error::custom(TOO_MANY));
-            }
-            all.push(pair);
-        }
-        Ok(all)
+        bounded(|| pairs.next_entry())
     }
 }

@@ -10,8 +10,9 @@ use allod_protocol::{
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 use super::{
-    digest::{Content, Digest},
+    digest::Digest,
     limits::{FOREIGN_NAME_MAX_BYTES, SLUG_MAX_BYTES},
+    text_of,
 };
 
 /// What the built-in field name `id` becomes when a file uses it: it is a value of theirs, and not our record's id.
@@ -60,9 +61,7 @@ pub(super) fn fitting(plain: String, made_from: &str) -> String {
 
 /// A few digits of the digest of a name.
 pub(super) fn digits_of(name: &str) -> String {
-    let mut content = Content::new();
-    content.part(name.as_bytes());
-    content.finish().short()
+    Digest::of([name]).short()
 }
 
 /// A word for people from a name: `Dr. Max Möhrke` gives `dr-max-möhrke`.
@@ -191,10 +190,7 @@ impl Ids {
 
 fn named_by(schema: &Schema, fields: &[(FieldName, Value)]) -> Option<String> {
     schema.key.iter().find_map(|key| {
-        let parts: Option<Vec<String>> = key
-            .iter()
-            .map(|part| fields.iter().find(|(name, _)| name == part).map(|(_, value)| value.to_string()))
-            .collect();
+        let parts: Option<Vec<String>> = key.iter().map(|part| text_of(fields, part.as_str())).collect();
         slug(&parts?.join(" "))
     })
 }

@@ -34,19 +34,17 @@ use allod_protocol::{
 use encoding_rs::Encoding;
 
 use self::{
-    cards::{Card, Cards, Piece},
+    cards::{Card, Cards, Piece, begins_card},
     property::{Content as Held, OMITTED_YEAR, Property, soft_breaks},
 };
 use super::{
     Collected, Format, Hints, ImportError, Imported, Notes, Place, Reason,
-    drafts::{Draft, Drafts, content_of, uid},
+    drafts::{Draft, Drafts, content_of, joined_name, uid},
     limits::PROPERTY_MAX_BYTES,
     names::{fitting, numbered, plain_name},
-    text,
+    text, text_of,
     written::Days,
 };
-
-use self::cards::begins_card;
 
 /// What the parts of N become, in their order.
 const NAME_PARTS: [&str; 5] = ["family_name", "given_name", "additional_names", "name_prefix", "name_suffix"];
@@ -140,7 +138,7 @@ fn record(
     if fields.iter().all(|(name, _)| name.as_str() == "vcard_version") {
         return None;
     }
-    let given = fields.iter().find(|(name, _)| name.as_str() == "uid").map(|(_, value)| uid(&value.to_string()));
+    let given = text_of(&fields, "uid").map(|text| uid(&text));
     Some(Draft { given, number: None, content: content_of(&fields), place: Place::Line(card.line), fields })
 }
 
@@ -181,10 +179,7 @@ impl Reading {
     /// The fields that a property becomes.
     fn fields_of(&mut self, property: &Property, held: Held) -> Vec<(FieldName, Value)> {
         let known = known(&property.name);
-        let base = match known {
-            Some(base) => base.to_owned(),
-            None => self.own_name(&property.name),
-        };
+        let base = known.map_or_else(|| self.own_name(&property.name), str::to_owned);
         let held = without_omitted_year(property, held);
         let is_bytes = matches!(held, Held::Bytes { .. });
         let mut fields = values(&property.name, &base, held);
@@ -234,13 +229,8 @@ impl Reading {
 
     /// Cards of version 2.1 may have no FN: the name is then its parts, as people say them.
     fn name_from_parts(&mut self) {
-        let part = |wanted: &str| self.fields.iter().find(|(name, _)| name.as_str() == wanted);
-        if part("name").is_some() || self.fields.len() >= FIELDS_PER_RECORD_MAX {
-            return;
-        }
-        let parts = ["given_name", "family_name"].iter().filter_map(|wanted| part(wanted));
-        let name = parts.map(|(_, value)| value.to_string()).collect::<Vec<_>>().join(" ");
-        if !name.is_empty() {
+        let name = joined_name(&self.fields);
+        if !name.is_empty() && text_of(&self.fields, "name").is_none() && self.fields.len() < FIELDS_PER_RECORD_MAX {
             self.fields.insert(0, (FieldName::parse("name").expect("a name"), Value::text(name)));
         }
     }

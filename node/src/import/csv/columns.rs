@@ -33,6 +33,7 @@ const UNNAMED: &str = "unnamed";
 pub(super) const DAYS: [&str; 4] = ["date", "from", "at", "value_date"];
 
 /// A column: where its cells go, and how they are written.
+#[derive(Default)]
 pub(super) struct Column {
     pub(super) title: String,
     pub(super) plain: String,
@@ -98,18 +99,8 @@ impl Seen {
 impl Column {
     fn new(title: &str) -> Self {
         let plain = plain_title(title);
-        let tells_apart = WORDS.columns.identifier.contains(&plain);
-        Self {
-            title: title.trim().to_owned(),
-            plain,
-            name: None,
-            value_type: None,
-            century: None,
-            numbers: Numbers::default(),
-            days: Days::default(),
-            is_amount: false,
-            seen: Seen { distinct: tells_apart.then(HashSet::new), ..Seen::default() },
-        }
+        let distinct = WORDS.columns.identifier.contains(&plain).then(HashSet::new);
+        Self { title: title.trim().to_owned(), plain, seen: Seen { distinct, ..Seen::default() }, ..Self::default() }
     }
 
     fn observe(&mut self, cell: &str) {
@@ -164,6 +155,11 @@ impl Column {
     pub(super) fn measure(&self) -> Option<&'static str> {
         measured(&self.plain).1
     }
+}
+
+/// A field's own name, and then its aliases.
+fn names(field: &Field) -> impl Iterator<Item = &str> {
+    std::iter::once(field.name.as_str()).chain(field.also.iter().map(String::as_str))
 }
 
 fn line<'s>(schema: &'s Schema, field: &str) -> Option<&'s Field> {
@@ -247,8 +243,7 @@ impl Columns {
                 let called = |name: &str| {
                     self.0.iter().position(|column| column.is_free() && column.is_called(name) && fits(column))
                 };
-                let own = called(field.name.as_str());
-                if let Some(at) = own.or_else(|| field.also.iter().find_map(|name| called(name))) {
+                if let Some(at) = names(field).find_map(called) {
                     self.0[at].become_field(field);
                 }
             }
@@ -282,8 +277,7 @@ impl Columns {
     /// Makes a column this field by its title alone: a month without a payment has its header and a total.
     fn trust_title(&mut self, schema: &Schema, field: &str) -> bool {
         let Some(field) = line(schema, field) else { return false };
-        let names: Vec<String> = std::iter::once(field.name.to_string()).chain(field.also.iter().cloned()).collect();
-        let found = self.named(&names);
+        let found = self.named(&names(field).map(str::to_owned).collect::<Vec<_>>());
         if let Some(at) = found {
             self.0[at].become_field(field);
         }
@@ -330,10 +324,9 @@ impl Columns {
             };
             let text = (1..).map(|number| numbered(base, number)).find(|text| taken.insert(text.clone()));
             let text = text.expect("numbers do not end");
-            let line = schema.into_iter().flat_map(|schema| &schema.fields).find(|field| {
-                let names = std::iter::once(field.name.as_str()).chain(field.also.iter().map(String::as_str));
-                names.into_iter().any(|name| column.is_called(name)) && column.seen.fit(field.value_type)
-            });
+            let fits =
+                |field: &&Field| names(field).any(|name| column.is_called(name)) && column.seen.fit(field.value_type);
+            let line = schema.and_then(|schema| schema.fields.iter().find(fits));
             let is_money = WORDS.columns.debit.iter().chain(&WORDS.columns.credit).any(|name| column.is_called(name));
             let is_money = schema.is_some() && is_money && column.seen.fit(Type::Decimal);
             column.value_type = line.map(|field| field.value_type).or(is_money.then_some(Type::Decimal));

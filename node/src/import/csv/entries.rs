@@ -4,7 +4,6 @@
 
 use allod_protocol::{
     path::{FieldName, ID_FIELD, Kind},
-    schema::Schema,
     value::{Date, Decimal, Moment, Scalar, Value},
 };
 
@@ -17,6 +16,7 @@ use crate::import::{
     drafts::content_of,
     limits::{PROPERTIES_PER_CARD_MAX, RECORDS_MAX},
     names::{SOURCE_ID, numbered},
+    text_of,
 };
 
 /// One row. What is empty or missing becomes no field, and a second value of one name gets a number.
@@ -68,8 +68,7 @@ impl Entry {
 
     /// The value of a field as text; empty if there is none.
     pub(in crate::import) fn get(&self, name: &str) -> String {
-        let found = self.fields.iter().find(|(field, _)| field.as_str() == name);
-        found.map(|(_, value)| value.to_string()).unwrap_or_default()
+        text_of(&self.fields, name).unwrap_or_default()
     }
 }
 
@@ -78,7 +77,6 @@ pub(in crate::import) struct Entries {
     kind: Kind,
     told_by: &'static [&'static str],
     drafts: Vec<Draft>,
-    amounts: Vec<Option<Decimal>>,
     collected: Collected,
 }
 
@@ -86,7 +84,7 @@ impl Entries {
     /// Rows of a kind, which are told apart by their day and these fields.
     pub(in crate::import) fn of(kind: &str, told_by: &'static [&'static str]) -> Self {
         let kind = Kind::parse(kind).expect("readers name built-in kinds");
-        Self { kind, told_by, drafts: Vec::new(), amounts: Vec::new(), collected: Collected::default() }
+        Self { kind, told_by, drafts: Vec::new(), collected: Collected::default() }
     }
 
     pub(in crate::import) fn of_payments() -> Self {
@@ -121,14 +119,15 @@ impl Entries {
         };
         let fields: Vec<_> = entry.fields.into_iter().filter_map(checked).collect();
         let (line, given, content) = (entry.line, entry.given, content_of(&fields));
-        self.amounts.push(amount.filter(|_| is_payment));
+        let (amount, told_by) = (amount.filter(|_| is_payment), Some(told_by));
         self.drafts.push(Draft {
             line,
             fields,
             paid: None,
+            amount,
             day,
             account,
-            told_by: Some(told_by),
+            told_by,
             given,
             about: None,
             content,
@@ -137,7 +136,7 @@ impl Entries {
     }
 
     pub(in crate::import) fn finish(mut self, format: Format) -> Result<Imported, ImportError> {
-        take_settled(&self.kind, Schema::of(&self.kind), self.drafts, &self.amounts, &mut self.collected)?;
+        take_settled(&self.kind, self.drafts, &mut self.collected)?;
         Ok(self.collected.finish(format, Notes::default()))
     }
 }

@@ -91,10 +91,8 @@ pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
         let (known, schema) = (Known::of(Some(&kind)), Schema::of(&kind)?);
         let titles = &by_names(&candidates, &known)?.plain;
         let has = |wanted: &[&str]| {
-            let fields = schema.fields.iter().filter(|field| wanted.contains(&field.name.as_str()));
-            fields
-                .into_iter()
-                .any(|field| titles.iter().any(|title| field.name.as_str() == title || field.also.contains(title)))
+            let mut fields = schema.fields.iter().filter(|field| wanted.contains(&field.name.as_str()));
+            fields.any(|field| titles.iter().any(|title| field.name.as_str() == title || field.also.contains(title)))
         };
         let (is_dated, names) = known.score(titles);
         let has_unit = titles

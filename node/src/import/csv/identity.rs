@@ -10,14 +10,14 @@ use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 use super::money::Paid;
 use crate::import::{
-    digest::{Content, Digest},
+    digest::Digest,
+    drafts::{PHONE_DIGITS, name_of},
     names::Ids,
+    text_of,
 };
 
 /// What tells people of one name apart.
 const TELLING: [&str; 2] = ["email", "phone"];
-/// Digits at the end of a phone number that stay the same with and without the code of the country.
-const PHONE_DIGITS: usize = 7;
 
 /// The letters and digits of a text, without accents: another encoding, more blanks or capitals change nothing.
 pub(super) fn letters(text: &str) -> String {
@@ -31,12 +31,8 @@ pub(super) fn letters(text: &str) -> String {
 /// An id and an identity for each row; no id for one of a named kind that repeats another.
 ///
 /// Equal rows are counted, and which of them is the first does not depend on where they stand.
-pub(super) fn settle(
-    schema: Option<&Schema>,
-    drafts: &[Draft],
-    amounts: &[Option<Decimal>],
-) -> (Vec<Option<RecordId>>, Vec<Identity>) {
-    let keys: Vec<Digest> = drafts.iter().zip(amounts).map(|(draft, amount)| key(draft, *amount)).collect();
+pub(super) fn settle(schema: Option<&Schema>, drafts: &[Draft]) -> (Vec<Option<RecordId>>, Vec<Identity>) {
+    let keys: Vec<Digest> = drafts.iter().map(key).collect();
     let mut order: Vec<usize> = (0..drafts.len()).collect();
     order.sort_unstable_by_key(|at| (keys[*at], drafts[*at].content, *at));
     let is_named = schema.is_some_and(|schema| !schema.key.is_empty());
@@ -51,7 +47,7 @@ pub(super) fn settle(
         last = Some((key, content));
         let given = draft.given.as_ref().map(|(title, value)| {
             // The two sides of a transfer between one's own accounts may share it.
-            let way = amounts[at].map_or("", |amount| if amount.is_negative() { "-" } else { "+" });
+            let way = draft.amount.map_or("", |amount| if amount.is_negative() { "-" } else { "+" });
             format!("{title}:{}:{way}:{value}", draft.account)
         });
         let mut likely = Vec::with_capacity(2);
@@ -60,7 +56,7 @@ pub(super) fn settle(
             found[at] = ids.give(schema, &draft.fields, None, content);
         } else {
             likely.push(format!("row:{}:{equal}", key.short()));
-            let told = given.as_ref().map_or(key, |given| digest(&[given]));
+            let told = given.as_ref().map_or(key, |given| Digest::of([given]));
             let day = draft.day.as_ref().map_or_else(String::new, |day| format!("{day}-"));
             found[at] = Some(ids.numbered(format!("{day}{}", told.short())));
         }
@@ -71,30 +67,16 @@ pub(super) fn settle(
 }
 
 /// What tells a row from others that are not equal to it.
-fn key(draft: &Draft, amount: Option<Decimal>) -> Digest {
+fn key(draft: &Draft) -> Digest {
     let Some(told_by) = &draft.told_by else { return draft.content };
-    let amount = amount.map(|amount| amount.to_string()).unwrap_or_default();
-    digest(&[draft.day.as_deref().unwrap_or_default(), &draft.account, &amount, told_by])
-}
-
-fn digest(parts: &[impl AsRef<str>]) -> Digest {
-    let mut content = Content::new();
-    parts.iter().for_each(|part| content.part(part.as_ref().as_bytes()));
-    content.finish()
+    let amount = draft.amount.map(|amount| amount.to_string()).unwrap_or_default();
+    Digest::of([draft.day.as_deref().unwrap_or_default(), &draft.account, &amount, told_by])
 }
 
 /// A name with each address or number that stands beside it.
 fn people(fields: &[(FieldName, Value)]) -> Vec<String> {
-    let held =
-        |wanted: &str| fields.iter().find(|(name, _)| name.as_str() == wanted).map(|(_, value)| value.to_string());
-    let parts = || ["given_name", "family_name"].into_iter().filter_map(held).collect::<Vec<_>>().join(" ");
-    let name = held("name").unwrap_or_else(parts).to_lowercase();
-    let name: String = name.nfkd().filter(|letter| !is_combining_mark(*letter)).collect();
-    let mut words: Vec<&str> =
-        name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    words.sort_unstable();
-    let name = words.join(" ");
-    let telling = TELLING.into_iter().filter_map(|telling| Some((telling, held(telling)?)));
+    let name = name_of(fields);
+    let telling = TELLING.into_iter().filter_map(|telling| Some((telling, text_of(fields, telling)?)));
     telling
         .map(|(telling, value)| {
             let digits: String = value.chars().filter(char::is_ascii_digit).collect();
@@ -110,6 +92,8 @@ pub struct Draft {
     pub(super) line: u64,
     pub(super) fields: Vec<(FieldName, Value)>,
     pub(super) paid: Option<Paid>,
+    /// A payment's signed amount, once the table's sign convention is known.
+    pub(super) amount: Option<Decimal>,
     pub(super) day: Option<String>,
     pub(super) account: String,
     /// What it is told by, beside day, account and amount.

@@ -6,7 +6,7 @@ use allod_protocol::path::{FieldName, Kind};
 use serde::{Deserialize, Serialize};
 
 use super::super::{
-    digest::Content,
+    digest::Digest,
     names::{digits_of, plain_name},
     written::{Days, Numbers},
 };
@@ -98,9 +98,7 @@ pub(super) fn plain_title(title: &str) -> String {
 pub(super) fn shape(plain_titles: &[String]) -> String {
     let mut sorted: Vec<_> = plain_titles.iter().filter(|title| !title.is_empty()).collect();
     sorted.sort();
-    let mut content = Content::new();
-    sorted.iter().for_each(|title| content.part(title.as_bytes()));
-    content.finish().short()
+    Digest::of(sorted).short()
 }
 
 /// The maps that a home was given, by the shape of their tables. They hold titles, and no cell.

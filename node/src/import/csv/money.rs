@@ -14,15 +14,11 @@ use super::{
 };
 
 /// Where a table has its amounts.
-pub(super) struct Money {
-    columns: Apart,
-    /// Says which way each amount goes.
-    way: Option<usize>,
-}
-
-enum Apart {
-    No { amount: usize },
-    Yes { debit: Option<usize>, credit: Option<usize> },
+pub(super) enum Money {
+    /// One column, and perhaps another that gives each amount's direction.
+    Together { amount: usize, way: Option<usize> },
+    /// One column for each direction.
+    Apart { debit: Option<usize>, credit: Option<usize> },
 }
 
 /// An amount of one row.
@@ -63,21 +59,21 @@ impl Money {
         let (debit, credit) =
             if is_mapped { (debit, credit) } else { (columns.named(&words.debit), columns.named(&words.credit)) };
         let any = debit.is_some() || credit.is_some();
-        Ok(any.then_some(Self { columns: Apart::Yes { debit, credit }, way: None }))
+        Ok(any.then_some(Self::Apart { debit, credit }))
     }
 
     /// One column for both, and the one that tells which way, if there is one.
     pub(super) fn together(columns: &Columns) -> Option<Self> {
         let amount = columns.of("amount")?;
         let way = columns.0.iter().position(|column| column.seen.are_ways());
-        Some(Self { columns: Apart::No { amount }, way })
+        Some(Self::Together { amount, way })
     }
 
     /// Whether a column's cells go into the amount, and into no field of their own.
     pub(super) fn takes(&self, column: usize) -> bool {
-        match self.columns {
-            Apart::No { amount } => amount == column,
-            Apart::Yes { debit, credit } => debit == Some(column) || credit == Some(column),
+        match *self {
+            Self::Together { amount, .. } => amount == column,
+            Self::Apart { debit, credit } => debit == Some(column) || credit == Some(column),
         }
     }
 
@@ -98,9 +94,9 @@ impl Money {
     /// What the cells of an amount say.
     pub(super) fn cells<'r>(&self, cells: &'r StringRecord) -> impl Iterator<Item = &'r str> {
         let of = |column: usize| cells.get(column);
-        let both = match self.columns {
-            Apart::No { amount } => [of(amount), None],
-            Apart::Yes { debit, credit } => [debit.and_then(of), credit.and_then(of)],
+        let both = match *self {
+            Self::Together { amount, .. } => [of(amount), None],
+            Self::Apart { debit, credit } => [debit.and_then(of), credit.and_then(of)],
         };
         both.into_iter().flatten().filter(|cell| !WORDS.cells.is_nothing(cell))
     }
@@ -108,13 +104,13 @@ impl Money {
     /// The amount of a row.
     pub(super) fn of(&self, columns: &[Column], cells: &StringRecord) -> Option<Paid> {
         let read = |column: usize| columns[column].numbers.amount(cells.get(column)?);
-        match self.columns {
-            Apart::No { amount } => {
+        match *self {
+            Self::Together { amount, way } => {
                 let mut read = read(amount)?;
-                read.way = read.way.or_else(|| Way::of(cells.get(self.way?)?));
+                read.way = read.way.or_else(|| Way::of(cells.get(way?)?));
                 Some(Paid::AsWritten(read))
             }
-            Apart::Yes { debit, credit } => {
+            Self::Apart { debit, credit } => {
                 // Some write what went out with a minus, others without.
                 let (out, into) = (debit.and_then(read), credit.and_then(read));
                 let currency = out.and_then(|out| out.measure).or_else(|| into?.measure);

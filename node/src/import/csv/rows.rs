@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use csv::{ReaderBuilder, StringRecord};
 
-use super::super::{Place, limits::UNCLOSED_QUOTES_MAX};
+use super::super::{Place, Reason, limits::UNCLOSED_QUOTES_MAX};
 
 /// In order of trust: a comma may as well be the point of a number.
 pub(super) const SEPARATORS: [char; 4] = [';', '\t', '|', ','];
@@ -36,19 +36,8 @@ pub(super) fn filled(cells: &StringRecord) -> usize {
 pub(super) struct Row {
     pub(super) cells: StringRecord,
     pub(super) line: u64,
-    pub(super) quotes: Quotes,
-}
-
-/// Whether the quotation marks of a row can be trusted.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Quotes {
-    Sound,
-    /// One opens in this line and never closes, or closes in the middle of a later cell; the row is this line alone.
-    Open,
-    /// The same, and the row is all the lines up to this one.
-    OpenThrough {
-        last_line: u64,
-    },
+    /// Set if a quotation mark never closes, or closes in the middle of a later cell. Such a row is skipped.
+    pub(super) open_quote: Option<Reason>,
 }
 
 impl Row {
@@ -59,8 +48,8 @@ impl Row {
 
 /// The rows of a table.
 ///
-/// A quotation mark without a partner would make one cell of the rows behind it. Such a line is given back as [`Quotes::Open`], and
-/// reading goes on with the next line; when that has happened too often, the swallowed lines are given back as one.
+/// An unclosed quotation mark would swallow the following rows into one cell. Its line is returned with [`Row::open_quote`] set, and
+/// reading restarts on the next line. After too many restarts, the swallowed lines are returned as one row.
 pub(super) struct Rows<'t> {
     reader: csv::Reader<&'t [u8]>,
     text: &'t str,
@@ -105,17 +94,17 @@ impl Iterator for Rows<'_> {
         let line = self.start_line + line - 1 + blank.matches('\n').count() as u64;
         let row = row.trim_end_matches('\n');
         let Some(first_line) = row.find('\n').filter(|_| !closes_its_quotes(row, self.separator)) else {
-            return Some(Row { cells, line, quotes: Quotes::Sound });
+            return Some(Row { cells, line, open_quote: None });
         };
         if self.restarts == UNCLOSED_QUOTES_MAX {
             let last_line = line + row.matches('\n').count() as u64;
-            return Some(Row { cells, line, quotes: Quotes::OpenThrough { last_line } });
+            return Some(Row { cells, line, open_quote: Some(Reason::OpenQuotes { last_line }) });
         }
         self.start = start + blank.len() + first_line + 1;
         self.start_line = line + 1;
         self.reader = reader(&self.text[self.start..], self.separator);
         self.restarts += 1;
-        Some(Row { cells, line, quotes: Quotes::Open })
+        Some(Row { cells, line, open_quote: Some(Reason::OpenQuote {}) })
     }
 }
 

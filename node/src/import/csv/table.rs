@@ -20,7 +20,6 @@ use super::{
 use crate::import::{
     Collected, Hints, ImportError, ImportItem, Place, Reason,
     digest::{Content, Digest},
-    limits::RECORDS_MAX,
     too_many_fields,
     words::{WORDS, is_currency, measure},
     written::{instant, without_hour},
@@ -143,13 +142,11 @@ impl<'k> Table<'k> {
 
     /// The titles of the columns, each with the field that it became.
     pub(super) fn into_names(self) -> Vec<(String, FieldName)> {
-        let amount = FieldName::parse("amount").expect("this is a name");
-        let (columns, money) = (self.columns.0, self.money);
-        let name = |(index, column): (usize, Column)| {
-            let is_amount = money.as_ref().is_some_and(|money| money.takes(index));
-            (column.title, if is_amount { amount.clone() } else { column.name.expect("all columns are named") })
+        let name = |(index, column): (usize, &Column)| {
+            let name = column.name.clone().expect("all columns are named");
+            (column.title.clone(), if self.takes(index) { field_name("amount") } else { name })
         };
-        columns.into_iter().enumerate().map(name).collect()
+        self.columns.0.iter().enumerate().map(name).collect()
     }
 
     /// Whether a column's cells go into the amount.
@@ -220,6 +217,7 @@ impl<'k> Table<'k> {
         Some(Draft {
             line: row.line,
             paid,
+            amount: None,
             day: self.when.and_then(|column| self.day(&row.cells, column)),
             account: account.map(letters).unwrap_or_default(),
             told_by: self.told_by(&row.cells),
@@ -270,7 +268,7 @@ impl<'k> Table<'k> {
         let titled = self.columns.0.iter().map(|column| column.plain.as_str()).zip(cells);
         let mut parts: Vec<_> = titled.filter(|(_, cell)| !cell.trim().is_empty()).collect();
         parts.sort_unstable();
-        let mut content = Content::new();
+        let mut content = Content::default();
         for (title, cell) in parts {
             content.part(title.as_bytes());
             content.part(letters(cell).as_bytes());
@@ -280,28 +278,19 @@ impl<'k> Table<'k> {
 
     /// Makes records of all rows, now that they are read.
     pub(super) fn take(&self, mut drafts: Vec<Draft>, collected: &mut Collected) -> Result<(), ImportError> {
-        if drafts.len() > RECORDS_MAX {
-            return Err(ImportError::TooManyRecords);
-        }
         let signs = Signs::of(drafts.iter().filter_map(|draft| draft.paid.as_ref()));
-        let amounts: Vec<_> = drafts.iter().map(|draft| draft.paid.map(|paid| signs.amount(paid))).collect();
-        for (draft, amount) in drafts.iter_mut().zip(&amounts) {
-            draft.fields.extend(amount.map(|amount| (field_name("amount"), Value::Scalar(Scalar::Decimal(amount)))));
+        for draft in &mut drafts {
+            draft.amount = draft.paid.map(|paid| signs.amount(paid));
+            draft.fields.extend(draft.amount.map(|sum| (field_name("amount"), Value::Scalar(Scalar::Decimal(sum)))));
         }
-        check_balances(&drafts, &amounts, collected);
-        take_settled(self.kind, self.schema, drafts, &amounts, collected)
+        check_balances(&drafts, collected);
+        take_settled(self.kind, drafts, collected)
     }
 }
 
 /// Gives rows their ids and identities, and makes records of them.
-pub(super) fn take_settled(
-    kind: &Kind,
-    schema: Option<&Schema>,
-    drafts: Vec<Draft>,
-    amounts: &[Option<Decimal>],
-    collected: &mut Collected,
-) -> Result<(), ImportError> {
-    let (ids, identities) = identity::settle(schema, &drafts, amounts);
+pub(super) fn take_settled(kind: &Kind, drafts: Vec<Draft>, collected: &mut Collected) -> Result<(), ImportError> {
+    let (ids, identities) = identity::settle(Schema::of(kind), &drafts);
     for ((draft, id), identity) in drafts.into_iter().zip(ids).zip(identities) {
         let place = Place::Line(draft.line);
         let Some(id) = id else {
@@ -318,20 +307,17 @@ fn field_name(name: &str) -> FieldName {
     FieldName::parse(name).expect("this is a name")
 }
 
-fn check_balances(drafts: &[Draft], amounts: &[Option<Decimal>], collected: &mut Collected) {
+fn check_balances(drafts: &[Draft], collected: &mut Collected) {
     let held = |draft: &Draft| {
         draft.fields.iter().find(|(name, _)| name.as_str() == "balance").and_then(|(_, value)| match value {
             Value::Scalar(Scalar::Decimal(balance)) => Some(*balance),
             _ => None,
         })
     };
-    let lines: Vec<_> = drafts
-        .iter()
-        .zip(amounts)
-        .filter_map(|(draft, amount)| {
-            Some(balance::Line { line: draft.line, account: &draft.account, amount: (*amount)?, balance: held(draft) })
-        })
-        .collect();
+    let lines = drafts.iter().filter_map(|draft| {
+        Some(balance::Line { line: draft.line, account: &draft.account, amount: draft.amount?, balance: held(draft) })
+    });
+    let lines: Vec<_> = lines.collect();
     match balance::check(&lines) {
         Verdict::Follows => {}
         Verdict::Gaps(lines) => {

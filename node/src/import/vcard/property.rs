@@ -323,15 +323,9 @@ pub(super) fn soft_breaks(raw: &[u8]) -> (usize, usize) {
     if colon(raw).is_none_or(|colon| Carrier::of(&raw[..colon]) != Carrier::QuotedPrintable) {
         return (0, 0);
     }
-    let mut lines = raw.split(|byte| *byte == b'\n').map(|line| line.strip_suffix(b"\r").unwrap_or(line)).peekable();
-    let (mut all, mut indented) = (0, 0);
-    while let Some(line) = lines.next() {
-        if let Some(next) = lines.peek().filter(|_| line.ends_with(b"=")) {
-            all += 1;
-            indented += usize::from(begins_blank(next));
-        }
-    }
-    (all, indented)
+    let lines = raw.split(|byte| *byte == b'\n').map(|line| line.strip_suffix(b"\r").unwrap_or(line));
+    let breaks = lines.clone().zip(lines.skip(1)).filter(|(line, _)| line.ends_with(b"="));
+    breaks.fold((0, 0), |(all, indented), (_, next)| (all + 1, indented + usize::from(begins_blank(next))))
 }
 
 #[cfg(test)]
