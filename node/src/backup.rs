@@ -25,8 +25,7 @@ use allod_protocol::{
 use zeroize::Zeroizing;
 
 use crate::{
-    config::KindWord,
-    config::{CONFIG_MAX_BYTES, VAULT_MAX_BYTES},
+    config::{CONFIG_MAX_BYTES, KindWord, VAULT_MAX_BYTES},
     store::RESERVED_TABLE,
 };
 
@@ -77,30 +76,18 @@ impl<W: Write> BackupWriter<W> {
         // Filled to exactly this size: a buffer that grew would leave what it held behind.
         let part = Zeroizing::new(Vec::with_capacity(BACKUP_PART_MAX_BYTES));
         let mut writer = Self { out, sealer, part, rows: 0, size_bytes: header.len() as u64 };
-        let mut front = Vec::new();
-        front.extend_from_slice(&VERSION.to_le_bytes());
-        front.extend_from_slice(&about.at.as_millis().to_le_bytes());
-        for text in [&about.node, &about.name] {
-            front.extend_from_slice(&length_of(text.as_bytes(), PETNAME_MAX_BYTES)?);
-            front.extend_from_slice(text.as_bytes());
-        }
-        front.push(match about.kind {
-            KindWord::Person => 0,
-            KindWord::Vendor => 1,
-        });
-        front.push(match about.carry {
-            None => 0,
-            Some(false) => 1,
-            Some(true) => 2,
-        });
-        front.extend_from_slice(&about.records.to_le_bytes());
-        front.extend_from_slice(&about.peers.to_le_bytes());
+        let kind = u8::from(about.kind == KindWord::Vendor);
+        let carry = about.carry.map_or(0, |carry| 1 + u8::from(carry));
         let listen = about.listen.as_deref().unwrap_or_default().join("\n");
-        front.extend_from_slice(&length_of(listen.as_bytes(), CONFIG_MAX_BYTES as usize)?);
-        front.extend_from_slice(listen.as_bytes());
-        writer.push(&front, rng)?;
-        writer.push(&length_of(vault, VAULT_MAX_BYTES as usize)?, rng)?;
-        writer.push(vault, rng)?;
+        writer.push(&VERSION.to_le_bytes(), rng)?;
+        writer.push(&about.at.as_millis().to_le_bytes(), rng)?;
+        writer.push_long(about.node.as_bytes(), PETNAME_MAX_BYTES, rng)?;
+        writer.push_long(about.name.as_bytes(), PETNAME_MAX_BYTES, rng)?;
+        writer.push(&[kind, carry], rng)?;
+        writer.push(&about.records.to_le_bytes(), rng)?;
+        writer.push(&about.peers.to_le_bytes(), rng)?;
+        writer.push_long(listen.as_bytes(), CONFIG_MAX_BYTES as usize, rng)?;
+        writer.push_long(vault, VAULT_MAX_BYTES as usize, rng)?;
         Ok(writer)
     }
 
@@ -116,8 +103,7 @@ impl<W: Write> BackupWriter<W> {
         self.rows += 1;
         self.push(&[ROW, key_length], rng)?;
         self.push(key, rng)?;
-        self.push(&length_of(value, BACKUP_VALUE_MAX_BYTES)?, rng)?;
-        self.push(value, rng)
+        self.push_long(value, BACKUP_VALUE_MAX_BYTES, rng)
     }
 
     /// Ends it, and says how long it became.
@@ -130,6 +116,14 @@ impl<W: Write> BackupWriter<W> {
         self.seal(PartPlace::Last, rng)?;
         self.out.flush()?;
         Ok((self.out, self.size_bytes))
+    }
+
+    /// Writes a length and the bytes. It refuses what the reader would refuse, since nobody would notice before the backup is needed.
+    fn push_long(&mut self, bytes: &[u8], size_max_bytes: usize, rng: &mut dyn CryptoRng) -> io::Result<()> {
+        let length = u32::try_from(bytes.len()).ok().filter(|_| bytes.len() <= size_max_bytes);
+        let too_long = || io::Error::new(io::ErrorKind::InvalidData, "a part of it is longer than a backup holds");
+        self.push(&length.ok_or_else(too_long)?.to_le_bytes(), rng)?;
+        self.push(bytes, rng)
     }
 
     fn push(&mut self, mut bytes: &[u8], rng: &mut dyn CryptoRng) -> io::Result<()> {
@@ -153,13 +147,6 @@ impl<W: Write> BackupWriter<W> {
     }
 }
 
-/// The length as it stands before the bytes. What no reader takes is not written: nobody would notice before the backup is needed.
-fn length_of(bytes: &[u8], size_max_bytes: usize) -> io::Result<[u8; 4]> {
-    let length = u32::try_from(bytes.len()).ok().filter(|_| bytes.len() <= size_max_bytes);
-    let too_long = || io::Error::new(io::ErrorKind::InvalidData, "a part of it is longer than a backup holds");
-    length.map(u32::to_le_bytes).ok_or_else(too_long)
-}
-
 /// Why a backup is not read on.
 #[derive(Debug, thiserror::Error)]
 pub enum ReadError {
@@ -176,12 +163,6 @@ pub enum ReadError {
     WrongPhrase,
 }
 
-impl From<OpenError> for ReadError {
-    fn from(OpenError: OpenError) -> Self {
-        Self::Damaged
-    }
-}
-
 /// A backup of which the header was read.
 pub struct ClosedBackup<R> {
     input: R,
@@ -194,13 +175,12 @@ impl<R: Read> ClosedBackup<R> {
     /// # Errors
     /// [`ReadError`], but for the words.
     pub fn read(mut input: R) -> Result<Self, ReadError> {
-        let mut bytes = [0; BACKUP_HEADER_BYTES];
-        let read = read_up_to(&mut input, &mut bytes)?;
-        let header = BackupHeader::read(&bytes[..read]).map_err(|error| match error {
-            BackupError::NoBackup => ReadError::NoBackup,
-            BackupError::Damaged => ReadError::Damaged,
-            BackupError::Newer { version } => ReadError::Newer { version: version.into() },
-        })?;
+        let header =
+            BackupHeader::read(&read_up_to(&mut input, BACKUP_HEADER_BYTES)?).map_err(|error| match error {
+                BackupError::NoBackup => ReadError::NoBackup,
+                BackupError::Damaged => ReadError::Damaged,
+                BackupError::Newer { version } => ReadError::Newer { version: version.into() },
+            })?;
         Ok(Self { input, header })
     }
 
@@ -266,7 +246,7 @@ pub struct Rows<R> {
     at: usize,
     place: PartPlace,
     /// What was read beyond the part, to know whether it is the last.
-    next_length: Option<[u8; 4]>,
+    next_length: Option<Vec<u8>>,
     last_key: Vec<u8>,
     rows: u64,
 }
@@ -325,11 +305,8 @@ impl<R: Read> Rows<R> {
             if self.at == self.part.len() {
                 self.next_part()?;
             }
-            let count = into.len().min(self.part.len() - self.at);
-            let (now, later) = into.split_at_mut(count);
-            now.copy_from_slice(&self.part[self.at..self.at + count]);
-            self.at += count;
-            into = later;
+            // Writing to a slice advances it.
+            self.at += into.write(&self.part[self.at..])?;
         }
         Ok(())
     }
@@ -338,44 +315,33 @@ impl<R: Read> Rows<R> {
         if self.place == PartPlace::Last {
             return Err(ReadError::Damaged);
         }
-        let mut ahead = [0; 4];
-        let length = match self.next_length.take() {
-            Some(length) => length,
-            None if read_up_to(&mut self.input, &mut ahead)? == ahead.len() => ahead,
-            None => return Err(ReadError::Damaged),
-        };
-        let length = u32::from_le_bytes(length) as usize;
+        let length = self.next_length.take().map_or_else(|| read_up_to(&mut self.input, 4), Ok)?;
+        let length = u32::from_le_bytes(length.try_into().map_err(|_| ReadError::Damaged)?) as usize;
         // A part that holds nothing would let a file go on for ever.
         if !(SEAL_OVERHEAD_BYTES + 1..=BACKUP_SEALED_MAX_BYTES).contains(&length) {
             return Err(ReadError::Damaged);
         }
-        let mut sealed = vec![0; length];
-        if read_up_to(&mut self.input, &mut sealed)? < length {
+        let sealed = read_up_to(&mut self.input, length)?;
+        if sealed.len() < length {
             return Err(ReadError::Damaged);
         }
-        match read_up_to(&mut self.input, &mut ahead)? {
+        let ahead = read_up_to(&mut self.input, 4)?;
+        match ahead.len() {
             0 => self.place = PartPlace::Last,
             4 => self.next_length = Some(ahead),
             _ => return Err(ReadError::Damaged),
         }
-        self.part = self.opener.part(&sealed, self.place)?;
+        self.part = self.opener.part(&sealed, self.place).map_err(|OpenError| ReadError::Damaged)?;
         self.at = 0;
         Ok(())
     }
 }
 
-/// Reads until the buffer is full or the input ends; says how much.
-fn read_up_to(input: &mut impl Read, buffer: &mut [u8]) -> io::Result<usize> {
-    let mut filled = 0;
-    while filled < buffer.len() {
-        match input.read(&mut buffer[filled..]) {
-            Ok(0) => break,
-            Ok(count) => filled += count,
-            Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
-            Err(error) => return Err(error),
-        }
-    }
-    Ok(filled)
+/// Reads `length` bytes, or fewer if the input ends.
+fn read_up_to(input: &mut dyn Read, length: usize) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::with_capacity(length);
+    input.take(length as u64).read_to_end(&mut bytes)?;
+    Ok(bytes)
 }
 
 #[cfg(test)]

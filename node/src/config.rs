@@ -5,7 +5,7 @@
 use std::{
     collections::BTreeMap,
     io::{self, Read},
-    net::{IpAddr, Ipv6Addr, SocketAddr, TcpListener, UdpSocket},
+    net::{IpAddr, Ipv6Addr, TcpListener, UdpSocket},
     path::Path,
 };
 
@@ -158,17 +158,15 @@ impl Settings {
     pub fn let_others_reach(home: &Path, port: u16) -> Result<Vec<String>, Failure> {
         /// Where the addresses stand in the file.
         #[derive(Deserialize)]
-        struct Place {
+        struct Spans {
             listen: Option<toml::Spanned<Vec<String>>>,
         }
         let path = home.join(FILE);
-        let failed =
-            |error: io::Error| NodeRefusal::HomeIo { path: path.display().to_string(), detail: error.to_string() };
+        let failed = |error: io::Error| Failure::io(&path, &error);
         let mut text = read_small(&path).map_err(failed)?;
         let listen = listen_everywhere(port);
-        let place: Place =
-            toml::from_str(&text).map_err(|error| failed(io::Error::other(error.message().to_owned())))?;
-        match place.listen {
+        let spans: Spans = toml::from_str(&text).map_err(|error| failed(io::Error::other(error.message())))?;
+        match spans.listen {
             Some(former) => text.replace_range(former.span(), &list(&listen)),
             // Before all else: below a heading it would belong to that.
             None => text.insert_str(0, &format!("listen = {}\n", list(&listen))),
@@ -197,21 +195,19 @@ impl Settings {
     pub fn load(home: &Path) -> Result<Self, Failure> {
         let path = home.join(FILE);
         let shown = path.display().to_string();
-        let text = match read_small(&path) {
-            Ok(text) => text,
-            // "There is none" would send its owner to make another, while the whole life is here.
+        let refusal = match read_small(&path) {
+            Ok(text) => return Self::read(&text, shown),
+            // "No home" would tell the owner to make a new one, although all the data is still here.
             Err(error) if error.kind() == io::ErrorKind::NotFound && home.join(VAULT).exists() => {
-                return Err(NodeRefusal::SettingsGone { path: shown }.into());
+                NodeRefusal::SettingsGone { path: shown }
             }
-            Err(error) if error.kind() == io::ErrorKind::NotFound => {
-                return Err(NodeRefusal::NoHome { home: home.display().to_string() }.into());
-            }
-            Err(error) if error.kind() == io::ErrorKind::InvalidData => {
-                return Err(NodeRefusal::BadSettings { path: shown, why: error.to_string() }.into());
-            }
-            Err(error) => return Err(NodeRefusal::HomeIo { path: shown, detail: error.to_string() }.into()),
+            Err(error) => match error.kind() {
+                io::ErrorKind::NotFound => NodeRefusal::NoHome { home: home.display().to_string() },
+                io::ErrorKind::InvalidData => NodeRefusal::BadSettings { path: shown, why: error.to_string() },
+                _ => return Err(Failure::io(&path, &error)),
+            },
         };
-        Self::read(&text, shown)
+        Err(refusal.into())
     }
 
     fn read(text: &str, path: String) -> Result<Self, Failure> {
@@ -298,16 +294,10 @@ impl Ports {
     /// This address with a port that is free: the remembered one if it is, else one that the system chooses. Other addresses stay
     /// as they are.
     pub fn choose(&mut self, address: &str) -> String {
-        let Some(wanted) = Wanted::read(address) else { return address.to_owned() };
-        let remembered = self.0.get(address).copied();
-        let free = |port| wanted.try_port(port).ok();
-        match remembered.and_then(free).or_else(|| free(0)) {
-            Some(port) => {
-                self.0.insert(address.to_owned(), port);
-                wanted.with_port(port)
-            }
-            None => address.to_owned(),
-        }
+        let remembered = self.0.get(address).and_then(|port| try_port(address, *port));
+        let Some((port, chosen)) = remembered.or_else(|| try_port(address, 0)) else { return address.to_owned() };
+        self.0.insert(address.to_owned(), port);
+        chosen
     }
 
     /// Forgets the port of this address.
@@ -325,48 +315,17 @@ impl Ports {
     }
 }
 
-/// An address with port 0.
-struct Wanted<'a> {
-    family: &'a str,
-    ip: IpAddr,
-    transport: Transport,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Transport {
-    Tcp,
-    Quic,
-}
-
-impl<'a> Wanted<'a> {
-    fn read(address: &'a str) -> Option<Self> {
-        let parts: Vec<_> = address.split('/').collect();
-        let (family, ip, transport) = match parts[..] {
-            ["", family, ip, "tcp", "0"] => (family, ip, Transport::Tcp),
-            ["", family, ip, "udp", "0", "quic-v1"] => (family, ip, Transport::Quic),
-            _ => return None,
-        };
-        let ip: IpAddr = ip.parse().ok()?;
-        Some(Self { family, ip, transport }).filter(|_| family == if ip.is_ipv4() { "ip4" } else { "ip6" })
-    }
-
-    /// Whether this port is free at this moment, and which it is if it was left open.
-    fn try_port(&self, port: u16) -> io::Result<u16> {
-        let at = SocketAddr::new(self.ip, port);
-        let bound = match self.transport {
-            Transport::Tcp => TcpListener::bind(at)?.local_addr()?,
-            Transport::Quic => UdpSocket::bind(at)?.local_addr()?,
-        };
-        Ok(bound.port())
-    }
-
-    fn with_port(&self, port: u16) -> String {
-        let Self { family, ip, .. } = self;
-        match self.transport {
-            Transport::Tcp => format!("/{family}/{ip}/tcp/{port}"),
-            Transport::Quic => format!("/{family}/{ip}/udp/{port}/quic-v1"),
-        }
-    }
+/// Binds `port` for a moment in place of an address's port 0. Returns the port that was bound, and the address with it.
+fn try_port(address: &str, port: u16) -> Option<(u16, String)> {
+    let ["", family, ip, ref rest @ ..] = address.split('/').collect::<Vec<_>>()[..] else { return None };
+    let ip = ip.parse::<IpAddr>().ok().filter(|ip| family == if ip.is_ipv4() { "ip4" } else { "ip6" })?;
+    let (bound, transport, suffix) = match rest {
+        ["tcp", "0"] => (TcpListener::bind((ip, port)).ok()?.local_addr(), "tcp", ""),
+        ["udp", "0", "quic-v1"] => (UdpSocket::bind((ip, port)).ok()?.local_addr(), "udp", "/quic-v1"),
+        _ => return None,
+    };
+    let port = bound.ok()?.port();
+    Some((port, format!("/{family}/{ip}/{transport}/{port}{suffix}")))
 }
 
 #[cfg(test)]

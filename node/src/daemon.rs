@@ -9,6 +9,7 @@ pub mod doctor;
 pub mod driver;
 pub mod engine;
 pub mod gate;
+pub mod handle;
 pub mod hygiene;
 pub mod init;
 pub mod limits;
@@ -25,7 +26,7 @@ pub mod room;
 pub mod signals;
 pub mod vault_file;
 
-use std::{path::Path, time::Duration};
+use std::{path::PathBuf, time::Duration};
 
 use allod_protocol::store::StoreFault;
 use rand_core::{CryptoRng, UnwrapErr};
@@ -37,10 +38,11 @@ use crate::{
 };
 
 pub use self::{
+    engine::MakeOpener,
     init::{InitOptions, Initialised, init},
-    node::{MakeOpener, Node},
+    node::Node,
     passphrase::{Prompt, set_by_phrase},
-    restore::{RestoreOptions, Restored, restore},
+    restore::{RestoreOptions, restore},
 };
 
 /// The control socket's name in the home.
@@ -67,45 +69,46 @@ pub fn rng() -> impl CryptoRng + Send {
     UnwrapErr(getrandom::SysRng)
 }
 
-/// What a home's error says to a person.
-pub(crate) fn home_failure(error: &HomeError) -> Failure {
-    let shown = |path: &Path| path.display().to_string();
-    match error {
-        HomeError::Missing { dir } => NodeRefusal::NoHome { home: shown(dir) },
-        HomeError::OpenToOthers { path, mode } => {
-            NodeRefusal::HomeOpenToOthers { path: shown(path), mode: format!("{mode:o}") }
+impl From<HomeError> for Failure {
+    fn from(error: HomeError) -> Self {
+        let shown = |path: PathBuf| path.display().to_string();
+        match error {
+            HomeError::Missing { dir } => NodeRefusal::NoHome { home: shown(dir) },
+            HomeError::OpenToOthers { path, mode } => {
+                NodeRefusal::HomeOpenToOthers { path: shown(path), mode: format!("{mode:o}") }
+            }
+            HomeError::InUse { process } => NodeRefusal::AlreadyRunning {
+                process: process.map_or_else(|| "?".to_owned(), |process| process.to_string()),
+            },
+            HomeError::OfAnother { dir, owner } => NodeRefusal::HomeOfAnother { home: shown(dir), owner: owner.into() },
+            HomeError::NotADirectory { dir } => return Self::io(&dir, &"it is not a directory"),
+            HomeError::Io { path, detail } => return Self::io(&path, &detail),
         }
-        HomeError::InUse { process } => NodeRefusal::AlreadyRunning {
-            process: process.map_or_else(|| "?".to_owned(), |process| process.to_string()),
-        },
-        HomeError::OfAnother { dir, owner } => {
-            NodeRefusal::HomeOfAnother { home: shown(dir), owner: u64::from(*owner) }
-        }
-        HomeError::NotADirectory { dir } => {
-            NodeRefusal::HomeIo { path: shown(dir), detail: "it is not a directory".to_owned() }
-        }
-        HomeError::Io { path, detail } => NodeRefusal::HomeIo { path: shown(path), detail: detail.clone() },
-    }
-    .into()
-}
-
-pub(crate) fn store_failure(fault: &StoreFault) -> Failure {
-    match fault {
-        StoreFault::Damaged { detail } => NodeRefusal::StoreDamaged { detail: detail.clone() }.into(),
-        StoreFault::Full => allod_protocol::refusal::Refusal::DiskFull {}.into(),
-        StoreFault::Io { detail } => NodeRefusal::StoreIo { detail: detail.clone() }.into(),
+        .into()
     }
 }
 
-pub(crate) fn start_failure(error: StartError) -> Failure {
-    match error {
-        StartError::SecretsWouldBeLogged => NodeRefusal::SecretsWouldBeLogged {}.into(),
-        StartError::BadAddress { address } => NodeRefusal::BadListen { address }.into(),
-        StartError::PortTaken { address, port } => {
-            let free = network::ports::free(&mut rng());
-            let listen = address.replace(&format!("/{port}"), &format!("/{free}"));
-            NodeRefusal::PortTaken { port: port.into(), listen }.into()
+impl From<StoreFault> for Failure {
+    fn from(fault: StoreFault) -> Self {
+        match fault {
+            StoreFault::Damaged { detail } => NodeRefusal::StoreDamaged { detail }.into(),
+            StoreFault::Full => allod_protocol::refusal::Refusal::DiskFull {}.into(),
+            StoreFault::Io { detail } => NodeRefusal::StoreIo { detail }.into(),
         }
-        error => NodeRefusal::NetworkFailed { why: error.to_string() }.into(),
+    }
+}
+
+impl From<StartError> for Failure {
+    fn from(error: StartError) -> Self {
+        match error {
+            StartError::SecretsWouldBeLogged => NodeRefusal::SecretsWouldBeLogged {}.into(),
+            StartError::BadAddress { address } => NodeRefusal::BadListen { address }.into(),
+            StartError::PortTaken { address, port } => {
+                let free = network::ports::free(&mut rng());
+                let listen = address.replace(&format!("/{port}"), &format!("/{free}"));
+                NodeRefusal::PortTaken { port: port.into(), listen }.into()
+            }
+            error => NodeRefusal::NetworkFailed { why: error.to_string() }.into(),
+        }
     }
 }

@@ -44,19 +44,26 @@ pub struct DemoFailed {
 /// The step that failed.
 pub fn run(afterwards: Afterwards, messages: &Messages, out: &mut dyn Write) -> Result<(), DemoFailed> {
     let mut show = Show { messages, out, step: String::new(), number: 0 };
-    let place = tempfile::Builder::new().prefix("allod-demo-").tempdir().map_err(|error| show.failed(&error))?;
+    on_two_nodes(&mut show, afterwards).map_err(|why| DemoFailed { step: show.step, why: why.to_string() })
+}
+
+/// The reason why a step failed.
+type Why = Box<dyn std::error::Error>;
+
+fn on_two_nodes(show: &mut Show<'_>, afterwards: Afterwards) -> Result<(), Why> {
+    let place = tempfile::Builder::new().prefix("allod-demo-").tempdir()?;
     let began = Instant::now();
-    let mut ana = Node::new(place.path(), "ana").map_err(|error| show.failed(&error))?;
-    let mut shop = Node::new(place.path(), "shop").map_err(|error| show.failed(&error))?;
-    act(&mut show, &mut ana, &mut shop, place.path())?;
+    let mut ana = Node::new(place.path(), "ana")?;
+    let mut shop = Node::new(place.path(), "shop")?;
+    act(show, &mut ana, &mut shop, place.path())?;
     show.end(began.elapsed());
     if afterwards == Afterwards::Keep {
-        let link = show.json(&ana, &["open"])?["url"].as_str().unwrap_or_default().to_owned();
-        show.plain_with("demo-kept-page", Facts::none().text("link", link));
-        show.plain("demo-kept");
+        let link = ana.json(&["open"])?["url"].as_str().unwrap_or_default().to_owned();
+        show.plain("demo-kept-page", Facts::none().text("link", link));
+        show.plain("demo-kept", Facts::none());
         for node in [&mut ana, &mut shop] {
             let home = node.home.display().to_string();
-            show.plain_with("demo-kept-node", Facts::none().text("name", node.name).text("home", home));
+            show.plain("demo-kept-node", Facts::none().text("name", node.name).text("home", home));
             node.keep();
         }
         // Whoever keeps the nodes keeps their place.
@@ -65,98 +72,100 @@ pub fn run(afterwards: Afterwards, messages: &Messages, out: &mut dyn Write) -> 
     Ok(())
 }
 
-fn act(show: &mut Show<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> Result<(), DemoFailed> {
+fn act(show: &mut Show<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> Result<(), Why> {
     for (node, kind) in [(&mut *ana, "person"), (&mut *shop, "vendor")] {
         let facts = Facts::none().text("name", node.name).text("home", node.home.display().to_string());
         show.step("demo-start", facts);
-        let made = show.json(node, &["init", "--name", node.name, "--kind", kind, "--no-passphrase"])?;
-        show.check(made["phrase"].as_array().is_some_and(|words| words.len() == 24), "no recovery phrase")?;
-        let process = node.start().map_err(|why| show.failed(&why))?;
+        let made = node.json(&["init", "--name", node.name, "--kind", kind, "--no-passphrase"])?;
+        check(made["phrase"].as_array().is_some_and(|words| words.len() == 24), "no recovery phrase")?;
+        let process = node.start()?;
         show.note("demo-runs", Facts::none().number("process", u64::from(process)));
     }
 
     show.step("demo-import", Facts::none().text("file", CONTACT_NAME));
     let file = place.join(CONTACT_NAME);
-    std::fs::write(&file, CONTACT).map_err(|error| show.failed(&error))?;
-    let imported = show.json(ana, &["import", "--me", text(&file)])?;
-    show.check(imported["new"].as_u64().is_some_and(|new| new > 0), "nothing was imported")?;
-    let listed = show.json(ana, &["list", "contact"])?;
+    std::fs::write(&file, CONTACT)?;
+    let imported = ana.json(&["import", "--me", text(&file)])?;
+    check(imported["new"].as_u64().is_some_and(|new| new > 0), "nothing was imported")?;
+    let listed = ana.json(&["list", "contact"])?;
     let record = listed["items"][0]["id"].as_str().unwrap_or_default().to_owned();
-    show.check(record.starts_with("contact/"), "no contact is listed")?;
+    check(record.starts_with("contact/"), "no contact is listed")?;
     let of = |field: &str| format!("{record}/{field}");
     let (city, email, phone) = (of("city"), of("email"), of("phone"));
-    let first_city = show.json(ana, &["get", &city])?["items"][0]["value"].as_str().unwrap_or_default().to_owned();
-    show.check(!first_city.is_empty(), "the contact has no city")?;
+    let first_city = ana.json(&["get", &city])?["items"][0]["value"].as_str().unwrap_or_default().to_owned();
+    check(!first_city.is_empty(), "the contact has no city")?;
     show.note("demo-imported", Facts::none().text("record", &*record).text("city", &*first_city));
 
     show.step("demo-pair", Facts::none());
     let picture = place.join("invitation.png");
-    let mut waiting =
-        ana.spawn(&["invite", "--yes", "--json", "--png", text(&picture)]).map_err(|error| show.failed(&error))?;
+    let mut waiting = ana.spawn(&["invite", "--yes", "--json", "--png", text(&picture)])?;
     let mut lines = BufReader::new(waiting.stdout.take().expect("its output is piped"));
-    let invitation = next_json(&mut lines).map_err(|why| show.failed(&why))?;
-    show.check(invitation["invitation"].as_str().is_some_and(|text| text.starts_with("ALLOD:")), "no invitation")?;
-    let accepted = show.json(shop, &["accept", "--image", text(&picture), "--yes"])?;
-    let invited = next_json(&mut lines).map_err(|why| show.failed(&why))?;
+    let invitation = next_json(&mut lines)?;
+    check(invitation["invitation"].as_str().is_some_and(|text| text.starts_with("ALLOD:")), "no invitation")?;
+    let accepted = shop.json(&["accept", "--image", text(&picture), "--yes"])?;
+    let invited = next_json(&mut lines)?;
     let _ = waiting.wait();
-    show.check(accepted["words"] == invited["words"] && invited["confirmed"] == true, "the words differ")?;
+    check(accepted["words"] == invited["words"] && invited["confirmed"] == true, "the words differ")?;
     let words: Vec<&str> = invited["words"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
     show.note("demo-words", Facts::none().text("words", words.join(" ")));
     let the_shop = invited["peer"].as_str().unwrap_or_default().to_owned();
     let ana_there = accepted["peer"].as_str().unwrap_or_default().to_owned();
-    let nothing = show.refused(shop, &["get", &city, "--from", &ana_there])?;
-    show.note("demo-refused", Facts::none().text("name", shop.name).text("what", nothing));
+    show.refused(shop, &city, &ana_there)?;
 
     show.step("demo-ask", Facts::none());
-    let asked = show.json(
-        shop,
-        &["ask", &ana_there, &city, &email, "--optional", &phone, "--purpose", "DeliveryOfGoods", "--until", "30d"],
-    )?;
-    show.check(asked["ask"].is_string(), "no ask")?;
-    let ask = show.eventually(ana, &["asks", "--in"], |asks| {
+    let asked = shop.json(&[
+        "ask",
+        &ana_there,
+        &city,
+        &email,
+        "--optional",
+        &phone,
+        "--purpose",
+        "DeliveryOfGoods",
+        "--until",
+        "30d",
+    ])?;
+    check(asked["ask"].is_string(), "no ask")?;
+    let ask = ana.eventually(&["asks", "--in"], |asks| {
         asks["items"].as_array()?.iter().find(|ask| ask["state"] == "open")?["ask"].as_str().map(str::to_owned)
     })?;
 
     show.step("demo-lend", Facts::none());
-    let lent = show.json(ana, &["answer", &ask, "--only", &city, "--only", &email, "--yes"])?;
+    let lent = ana.json(&["answer", &ask, "--only", &city, "--only", &email, "--yes"])?;
     let grant = lent["grant"].as_str().unwrap_or_default().to_owned();
     for path in [&city, &email] {
-        let value = show.eventually(shop, &["get", path, "--from", &ana_there], value_of)?;
+        let value = shop.eventually(&["get", path, "--from", &ana_there], value_of)?;
         show.note("demo-reads", Facts::none().text("name", shop.name).text("path", &**path).text("value", value));
     }
-    let nothing = show.refused(shop, &["get", &phone, "--from", &ana_there])?;
-    show.note("demo-refused", Facts::none().text("name", shop.name).text("what", nothing));
+    show.refused(shop, &phone, &ana_there)?;
 
     show.step("demo-change", Facts::none());
-    show.json(ana, &["set", &format!("{city}=Lyon")])?;
-    show.eventually(shop, &["get", &city, "--from", &ana_there], |read| (value_of(read)? == "Lyon").then_some(()))?;
+    ana.json(&["set", &format!("{city}=Lyon")])?;
+    shop.eventually(&["get", &city, "--from", &ana_there], |read| (value_of(read)? == "Lyon").then_some(()))?;
     show.note("demo-reads", Facts::none().text("name", shop.name).text("path", &*city).text("value", "Lyon"));
 
     show.step("demo-revoke", Facts::none());
-    let revoked = show.json(ana, &["revoke", &grant, "--yes"])?;
-    show.check(revoked["revoked"].as_array().is_some_and(|all| !all.is_empty()), "nothing was taken back")?;
-    show.json(ana, &["set", &format!("{city}=Marseille")])?;
-    show.eventually(ana, &["grants", "--given", &the_shop], |grants| {
+    let revoked = ana.json(&["revoke", &grant, "--yes"])?;
+    check(revoked["revoked"].as_array().is_some_and(|all| !all.is_empty()), "nothing was taken back")?;
+    ana.json(&["set", &format!("{city}=Marseille")])?;
+    ana.eventually(&["grants", "--given", &the_shop], |grants| {
         let ours = grants["items"].as_array()?.iter().find(|row| row["grant"] == grant.as_str())?;
         (ours["purge"] == "confirmed").then_some(())
     })?;
     show.note("demo-purged", Facts::none().text("name", shop.name));
     for path in [&city, &email] {
-        let nothing = show.refused(shop, &["get", path, "--from", &ana_there])?;
-        show.note("demo-refused", Facts::none().text("name", shop.name).text("what", nothing));
+        show.refused(shop, path, &ana_there)?;
     }
-    let own = show.json(ana, &["get", &city])?;
-    show.check(own["items"][0]["value"] == "Marseille", "the owner lost a value")?;
-    show.plain("demo-limits");
+    let own = ana.json(&["get", &city])?;
+    check(own["items"][0]["value"] == "Marseille", "the owner lost a value")?;
+    show.plain("demo-limits", Facts::none());
 
     for (node, peer) in [(&*ana, &the_shop), (&*shop, &ana_there)] {
         show.step("demo-log", Facts::none().text("name", node.name));
-        let verified = show.json(node, &["log", peer, "--verify"])?;
-        show.check(verified["ok"] == true, "the log does not verify")?;
-        let mut command = node.command(&["log", peer]);
-        command.args(["--lang", show.messages.lang().as_str()]);
-        let shown = command.output().map_err(|error| show.failed(&error))?;
-        show.check(shown.status.success(), "the log is not shown")?;
+        let verified = node.json(&["log", peer, "--verify"])?;
+        check(verified["ok"] == true, "the log does not verify")?;
+        let shown = node.command(&["log", peer, "--lang", show.messages.lang().as_str()]).output()?;
+        check(shown.status.success(), "the log is not shown")?;
         show.raw(&String::from_utf8_lossy(&shown.stdout));
     }
     Ok(())
@@ -182,28 +191,21 @@ impl Show<'_> {
     fn step(&mut self, id: &str, facts: Facts) {
         self.number += 1;
         self.step = self.messages.text(id, &facts);
-        let line = format!("\n{}. {}\n", self.number, self.step);
-        self.raw(&line);
+        self.raw(&format!("\n{}. {}\n", self.number, self.step));
     }
 
     fn note(&mut self, id: &str, facts: Facts) {
-        let line = format!("   {}\n", self.messages.text(id, &facts));
-        self.raw(&line);
+        self.raw(&format!("   {}\n", self.messages.text(id, &facts)));
     }
 
-    fn plain(&mut self, id: &str) {
-        self.plain_with(id, Facts::none());
-    }
-
-    fn plain_with(&mut self, id: &str, facts: Facts) {
-        let line = format!("\n{}\n", self.messages.text(id, &facts));
-        self.raw(&line);
+    fn plain(&mut self, id: &str, facts: Facts) {
+        self.raw(&format!("\n{}\n", self.messages.text(id, &facts)));
     }
 
     fn end(&mut self, took: Duration) {
         let tenths = u64::try_from(took.as_millis() / 100).unwrap_or_default();
         let seconds = format!("{}.{}", tenths / 10, tenths % 10);
-        self.plain_with("demo-done", Facts::none().number("steps", self.number).text("seconds", seconds));
+        self.plain("demo-done", Facts::none().number("steps", self.number).text("seconds", seconds));
     }
 
     fn raw(&mut self, text: &str) {
@@ -211,47 +213,18 @@ impl Show<'_> {
         let _ = self.out.write_all(text.as_bytes()).and_then(|()| self.out.flush());
     }
 
-    fn failed(&self, why: &dyn ToString) -> DemoFailed {
-        DemoFailed { step: self.step.clone(), why: why.to_string() }
-    }
-
-    fn check(&self, holds: bool, otherwise: &str) -> Result<(), DemoFailed> {
-        if holds { Ok(()) } else { Err(self.failed(&otherwise)) }
-    }
-
-    fn json(&self, node: &Node, arguments: &[&str]) -> Result<Value, DemoFailed> {
-        node.json(arguments).map_err(|why| self.failed(&why))
-    }
-
-    /// The first line of the refusal that a command must end with.
-    fn refused(&self, node: &Node, arguments: &[&str]) -> Result<String, DemoFailed> {
-        let mut command = node.command(arguments);
-        command.args(["--lang", self.messages.lang().as_str()]);
-        let output = command.output().map_err(|error| self.failed(&error))?;
+    /// Checks that `node` can't read a field of `owner`, and shows the refusal.
+    fn refused(&mut self, node: &Node, path: &str, owner: &str) -> Result<(), Why> {
+        let output = node.command(&["get", path, "--from", owner, "--lang", self.messages.lang().as_str()]).output()?;
         let said = String::from_utf8_lossy(&output.stderr).lines().next().unwrap_or_default().to_owned();
-        self.check(output.status.code() == Some(5), &format!("this was not refused: {}", arguments.join(" ")))?;
-        Ok(said)
+        check(output.status.code() == Some(5), &format!("this was not refused: get {path} --from {owner}"))?;
+        self.note("demo-refused", Facts::none().text("name", node.name).text("what", said));
+        Ok(())
     }
+}
 
-    fn eventually<T>(
-        &self,
-        node: &Node,
-        arguments: &[&str],
-        holds: impl Fn(&Value) -> Option<T>,
-    ) -> Result<T, DemoFailed> {
-        let end = Instant::now() + PATIENCE;
-        loop {
-            let answer = node.json(arguments);
-            if let Some(found) = answer.as_ref().ok().and_then(&holds) {
-                return Ok(found);
-            }
-            if Instant::now() > end {
-                let last = answer.map_or_else(|why| why, |answer| answer.to_string());
-                return Err(self.failed(&last));
-            }
-            thread::sleep(Duration::from_millis(50));
-        }
-    }
+fn check(holds: bool, otherwise: &str) -> Result<(), Why> {
+    if holds { Ok(()) } else { Err(otherwise.into()) }
 }
 
 /// One daemon and its home.
@@ -278,35 +251,45 @@ impl Node {
         command
     }
 
-    fn start(&mut self) -> Result<u32, String> {
-        let log = File::create(self.home.join("log").join("demo.log")).map_err(|error| error.to_string())?;
+    fn start(&mut self) -> Result<u32, Why> {
+        let log = File::create(self.home.join("log").join("demo.log"))?;
         let listen = ["--listen", "/ip4/127.0.0.1/tcp/0", "--listen", "/ip4/127.0.0.1/udp/0/quic-v1"];
         let mut command = self.command(&["run", "--json"]);
         command.args(listen).stdout(Stdio::piped()).stderr(log);
-        let mut daemon = command.spawn().map_err(|error| error.to_string())?;
+        let mut daemon = command.spawn()?;
         let mut output = BufReader::new(daemon.stdout.take().expect("its output is piped"));
         let process = daemon.id();
         self.daemon = Some(daemon);
         let ready = next_json(&mut output)?;
         self.output = Some(output);
-        if ready["ready"] == true { Ok(process) } else { Err(ready.to_string()) }
+        if ready["ready"] == true { Ok(process) } else { Err(ready.to_string().into()) }
     }
 
     fn spawn(&self, arguments: &[&str]) -> std::io::Result<Child> {
         self.command(arguments).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()
     }
 
-    fn json(&self, arguments: &[&str]) -> Result<Value, String> {
-        let output = self.command(arguments).arg("--json").output().map_err(|error| error.to_string())?;
-        if !output.status.success() {
-            return Err(String::from_utf8_lossy(&output.stderr).trim().to_owned());
-        }
+    fn json(&self, arguments: &[&str]) -> Result<Value, Why> {
+        let output = self.command(arguments).arg("--json").output()?;
+        check(output.status.success(), String::from_utf8_lossy(&output.stderr).trim())?;
         // Commands that print a stream end with what counts.
         let text = String::from_utf8_lossy(&output.stdout);
         let last = text.trim();
         serde_json::from_str(last)
             .or_else(|_| serde_json::from_str(last.lines().last().unwrap_or_default()))
-            .map_err(|error| format!("{}: {error}", arguments.join(" ")))
+            .map_err(|error| format!("{}: {error}", arguments.join(" ")).into())
+    }
+
+    /// Repeats a command until `holds` finds something in its answer.
+    fn eventually<T>(&self, arguments: &[&str], holds: impl Fn(&Value) -> Option<T>) -> Result<T, Why> {
+        let end = Instant::now() + PATIENCE;
+        loop {
+            let found = self.json(arguments).and_then(|answer| holds(&answer).ok_or_else(|| answer.to_string().into()));
+            if found.is_ok() || Instant::now() > end {
+                return found;
+            }
+            thread::sleep(Duration::from_millis(50));
+        }
     }
 
     /// Lets the daemon go on after this process.
@@ -328,8 +311,8 @@ impl Drop for Node {
     }
 }
 
-fn next_json(lines: &mut BufReader<ChildStdout>) -> Result<Value, String> {
+fn next_json(lines: &mut BufReader<ChildStdout>) -> Result<Value, Why> {
     let mut line = String::new();
-    lines.read_line(&mut line).map_err(|error| error.to_string())?;
-    serde_json::from_str(&line).map_err(|_| format!("not JSON: {}", line.trim()))
+    lines.read_line(&mut line)?;
+    serde_json::from_str(&line).map_err(|_| format!("not JSON: {}", line.trim()).into())
 }

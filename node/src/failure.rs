@@ -217,6 +217,14 @@ pub struct Failure {
     pub facts: Vec<(&'static str, Fact)>,
 }
 
+impl Failure {
+    /// A file or directory of the home could not be read or written.
+    #[must_use]
+    pub fn io(path: &std::path::Path, error: &dyn std::fmt::Display) -> Self {
+        NodeRefusal::HomeIo { path: path.display().to_string(), detail: error.to_string() }.into()
+    }
+}
+
 impl From<Refusal> for Failure {
     fn from(refusal: Refusal) -> Self {
         Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts() }

@@ -17,7 +17,6 @@ use tokio::sync::{mpsc, oneshot};
 
 mod addresses;
 mod admission;
-pub mod backoff;
 mod behaviour;
 mod bucket;
 mod codec;
@@ -36,27 +35,16 @@ mod streams;
 #[cfg(test)]
 mod tests;
 
+pub use allod_protocol::effect::Channel;
 pub use allod_protocol::id::{Errand, Exchange, Link};
-pub use backoff::Backoff;
 pub use codec::Received;
 pub use reach::only_here;
 
-/// The protocol of a request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Channel {
-    /// `/allod/pair/1`
-    Pair,
-    /// `/allod/session/1`
-    Session,
-}
-
-impl Channel {
-    /// The largest message it carries.
-    pub const fn frame_max_bytes(self) -> usize {
-        match self {
-            Self::Pair => limits::PAIR_FRAME_MAX_BYTES,
-            Self::Session => limits::SESSION_FRAME_MAX_BYTES,
-        }
+/// The largest message that a channel carries.
+const fn frame_max_bytes(channel: Channel) -> usize {
+    match channel {
+        Channel::Pair => limits::PAIR_FRAME_MAX_BYTES,
+        Channel::Session => limits::SESSION_FRAME_MAX_BYTES,
     }
 }
 
@@ -122,56 +110,27 @@ pub enum NetworkEvent {
 /// What the engine asks of the network.
 pub enum NetworkCommand {
     /// One attempt over all addresses: [`NetworkEvent::LinkUp`] with the errand, or [`NetworkEvent::DialFailed`].
-    Dial {
-        errand: Errand,
-        addresses: Vec<String>,
-    },
+    Dial { errand: Errand, addresses: Vec<String> },
     /// [`NetworkEvent::Answered`] or [`NetworkEvent::Failed`] follows, and exactly one of them.
-    Request {
-        errand: Errand,
-        link: Link,
-        channel: Channel,
-        bytes: Vec<u8>,
-    },
-    Answer {
-        exchange: Exchange,
-        bytes: Vec<u8>,
-    },
+    Request { errand: Errand, link: Link, channel: Channel, bytes: Vec<u8> },
+    /// Answers a peer's request.
+    Answer { exchange: Exchange, bytes: Vec<u8> },
     /// Ends the exchange without an answer.
-    Refuse {
-        exchange: Exchange,
-    },
+    Refuse { exchange: Exchange },
     /// Ends a link.
-    Close {
-        link: Link,
-    },
+    Close { link: Link },
     /// Sends a hint of [`limits::HINT_BYTES`] to whoever listens; nobody listening is no error.
-    Publish {
-        topic: u8,
-        bytes: Vec<u8>,
-    },
+    Publish { topic: u8, bytes: Vec<u8> },
     /// The mailbox topics we want, in place of those before. A node that carries for others keeps all of them.
-    Subscribe {
-        topics: Vec<u8>,
-    },
-    /// The peer proved that it is one of ours (or ceased to be): it leaves the strangers' seats, memory, rate and clock.
-    Protect {
-        link: Link,
-        protected: bool,
-    },
+    Subscribe { topics: Vec<u8> },
+    /// The peer proved that it is paired with us, so the limits for strangers stop applying to it.
+    Protect { link: Link },
     /// A person typed these addresses: the next dials of them may lead to this machine too.
-    Expect {
-        addresses: Vec<String>,
-    },
+    Expect { addresses: Vec<String> },
     /// Listen at these addresses in place of those of this machine alone, which stay if these can't be had.
-    Listen {
-        addresses: Vec<String>,
-        done: oneshot::Sender<Result<(), StartError>>,
-    },
+    Listen { addresses: Vec<String>, done: oneshot::Sender<Result<(), StartError>> },
     /// Flush answers, say goodbye, stop. `done` is told when the connections are closed.
-    Shutdown {
-        done: oneshot::Sender<()>,
-    },
+    Shutdown { done: oneshot::Sender<()> },
 }
 
 /// Debug shows what kind of event it is and its numbers, never an address or a payload.

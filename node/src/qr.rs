@@ -9,4 +9,4 @@ mod read;
 mod render;
 
 pub use read::{PICTURE_PIXELS_MAX, PICTURE_SIZE_MAX_BYTES, ReadError, read};
-pub use render::{Code, Fit, Ground, Margin, Paint, TerminalSize, TooLong};
+pub use render::{Code, Margin, Paint, TooLong};

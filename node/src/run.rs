@@ -39,7 +39,7 @@ use crate::{
         driver::{Driver, Ended},
         engine,
         gate::{Gate, fingerprint},
-        home_failure, hygiene, init,
+        hygiene, init,
         limits::{GOODBYE, NETWORK_EVENTS_MAX, PREDECESSOR},
         logging,
         node::{Stages, blocking, reached},
@@ -50,7 +50,6 @@ use crate::{
         rng,
         room::{Room, Space},
         signals::Signals,
-        start_failure, store_failure,
         vault_file::{Key, VaultFile},
     },
     failure::{Failure, NodeRefusal},
@@ -155,9 +154,9 @@ impl Daemon {
         };
         let known = vault.as_ref().map(|vault| fingerprint(vault).into()).unwrap_or_default();
         let gate = Arc::new(Gate { vault: known, from_file: from_file.into(), ..Gate::default() });
-        gate.follow(&*store).map_err(|fault| store_failure(&fault))?;
-        let store_place = store::place(settings.store.engine, &dir.join(init::STORE))
-            .map_err(|error| init::io_failure(&dir, &error))?;
+        gate.follow(&*store)?;
+        let store_place =
+            store::place(settings.store.engine, &dir.join(init::STORE)).map_err(|error| Failure::io(&dir, &error))?;
 
         let listen = if listen.is_empty() { settings.listens() } else { listen };
         let (events_in, events) = mpsc::channel(NETWORK_EVENTS_MAX);
@@ -199,7 +198,7 @@ impl Daemon {
             ring,
             vault_file,
             make_opener,
-            stages: Stages::new(),
+            stages: Stages::default(),
             turn: Mutex::new(()),
         });
         let socket = match opened {
@@ -380,7 +379,7 @@ async fn take(dir: &Path) -> Result<Home, Failure> {
             && std::os::unix::net::UnixStream::connect(dir.join(SOCKET)).is_err()
             && began.elapsed() < PREDECESSOR;
         if !leaving {
-            return Err(home_failure(&error));
+            return Err(error.into());
         }
         sleep(Duration::from_millis(50)).await;
     }
@@ -395,16 +394,14 @@ struct Opened {
 
 /// Opens vault and store. That a store exists is noted in the vault as soon as it does: one that is missing later is lost, not new.
 fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Path) -> Result<Opened, Failure> {
-    if let Some(found) = store::kept_by_other(settings.store.engine, &dir.join(init::STORE)) {
+    let (engine, store_dir) = (settings.store.engine, dir.join(init::STORE));
+    if let Some(found) = store::kept_by_other(engine, &store_dir) {
         let path = dir.join(crate::config::FILE).display().to_string();
-        let (wanted, found) = (settings.store.engine.to_string(), found.to_string());
-        return Err(NodeRefusal::OtherStore { path, wanted, found }.into());
+        return Err(NodeRefusal::OtherStore { path, wanted: engine.to_string(), found: found.to_string() }.into());
     }
-    let open = |must_exist| {
-        store::open(settings.store.engine, &dir.join(init::STORE), must_exist).map_err(|fault| store_failure(&fault))
-    };
+    let open = |must_exist| store::open(engine, &store_dir, must_exist);
     let Some(key) = key else {
-        let store_is_new = store::is_absent(settings.store.engine, &dir.join(init::STORE));
+        let store_is_new = store::is_absent(engine, &store_dir);
         file.look_after()?;
         return Ok(Opened { vault: None, store: open(!store_is_new)?, store_is_new });
     };
@@ -425,7 +422,7 @@ fn thread_gone() -> Ended {
 fn end_failure(ended: Ended) -> Failure {
     match ended {
         Ended::Stopped => NodeRefusal::Stopping {}.into(),
-        Ended::Store(fault) => store_failure(&fault),
+        Ended::Store(fault) => fault.into(),
         Ended::Vault(failure) => failure,
         Ended::Engine(detail) => NodeRefusal::EngineFault { detail }.into(),
         Ended::Network => NodeRefusal::NetworkFailed { why: "it ended".to_owned() }.into(),
@@ -453,10 +450,7 @@ fn start_network(
         let config = NetworkConfig { listen, ..wanted.clone() };
         match network::start(config, events.clone()) {
             Ok(network) => {
-                ports.save(dir).map_err(|error| NodeRefusal::HomeIo {
-                    path: dir.display().to_string(),
-                    detail: error.to_string(),
-                })?;
+                ports.save(dir).map_err(|error| Failure::io(dir, &error))?;
                 return Ok(network);
             }
             // Between choosing a port and listening there somebody else took it.
@@ -465,7 +459,7 @@ fn start_network(
             {
                 wanted.listen.iter().for_each(|address| ports.forget(address));
             }
-            Err(error) => return Err(start_failure(error)),
+            Err(error) => return Err(error.into()),
         }
     }
     Err(NodeRefusal::NetworkFailed { why: "no port was free".to_owned() }.into())

@@ -22,7 +22,6 @@ use std::fmt;
 use std::fs;
 use std::io;
 use std::path::Path;
-use std::str::FromStr;
 use std::thread;
 use std::time::Duration;
 
@@ -76,23 +75,6 @@ impl EngineName {
 impl fmt::Display for EngineName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_str())
-    }
-}
-
-/// No engine has this name.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("no store engine is called \"{0}\": it is sled or redb")]
-pub struct UnknownEngine(pub String);
-
-impl FromStr for EngineName {
-    type Err = UnknownEngine;
-
-    fn from_str(name: &str) -> Result<Self, Self::Err> {
-        match name {
-            "sled" => Ok(Self::Sled),
-            "redb" => Ok(Self::Redb),
-            _ => Err(UnknownEngine(name.to_owned())),
-        }
     }
 }
 
@@ -174,16 +156,15 @@ pub fn ended_cleanly(dir: &Path) -> bool {
 
 /// An engine takes a missing or empty file for a new store, which would be silent loss of everything.
 fn confirm_exists(engine: EngineName, dir: &Path) -> Result<(), StoreFault> {
-    let length_bytes = |engine: EngineName| match fs::metadata(dir.join(engine.data_file())) {
-        Ok(metadata) => Ok(Some(metadata.len())),
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-        Err(error) => Err(fault_of(&error)),
-    };
-    match length_bytes(engine)? {
-        Some(0) => Err(StoreFault::Damaged { detail: format!("the file of the {engine} store is empty") }),
+    match home::if_found(fs::metadata(dir.join(engine.data_file()))).map_err(|error| fault_of(&error))? {
+        Some(file) if file.len() == 0 => Err(damaged(&format!("the file of the {engine} store is empty"))),
         Some(_) => Ok(()),
-        None => Err(StoreFault::Damaged { detail: format!("the {engine} store is gone") }),
+        None => Err(damaged(&format!("the {engine} store is gone"))),
     }
+}
+
+fn damaged(detail: &str) -> StoreFault {
+    StoreFault::Damaged { detail: detail.to_owned() }
 }
 
 /// What an error of the operating system means for the store.

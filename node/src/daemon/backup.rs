@@ -38,22 +38,13 @@ pub(super) enum MakeError {
     File(#[from] io::Error),
 }
 
-/// A file in this home that has no name, for its owner alone.
-///
-/// # Errors
-/// The failure to show.
-pub fn nameless_file(home: &Path) -> Result<File, Failure> {
-    tempfile::tempfile_in(home).map_err(|error| no_file(home, &error))
-}
-
 /// What it says to a person that the file could not be made or written.
 pub(super) fn no_file(home: &Path, error: &io::Error) -> Failure {
-    let home = home.display().to_string();
     match error.kind() {
         io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded | io::ErrorKind::FileTooLarge => {
-            NodeRefusal::BackupNoRoom { home }.into()
+            NodeRefusal::BackupNoRoom { home: home.display().to_string() }.into()
         }
-        _ => NodeRefusal::HomeIo { path: home, detail: error.to_string() }.into(),
+        _ => Failure::io(home, error),
     }
 }
 

@@ -5,11 +5,11 @@
 
 use std::{collections::HashSet, time::Duration};
 
-use allod_protocol::{effect::Channel, event::Event};
+use allod_protocol::event::Event;
 use tokio::sync::{mpsc, watch};
 
 use super::logging::Seldom;
-use crate::network::{self, Errand, Exchange, Link, NetworkCommand, NetworkEvent};
+use crate::network::{Errand, Link, NetworkCommand, NetworkEvent};
 
 /// Bits of an errand's number that are the engine's own.
 const ERRAND_BITS: u32 = 48;
@@ -30,10 +30,6 @@ impl Listening {
     pub async fn until(&self, wanted: impl Fn(&[String]) -> bool, at_most: Duration) {
         let mut changes = self.0.subscribe();
         let _ = tokio::time::timeout(at_most, changes.wait_for(|addresses| wanted(addresses))).await;
-    }
-
-    fn set(&self, addresses: Vec<String>) {
-        self.0.send_replace(addresses);
     }
 }
 
@@ -70,12 +66,12 @@ impl Bridge {
     pub fn event(&mut self, event: NetworkEvent, engine_runs: bool) -> Option<Event> {
         let event = match event {
             NetworkEvent::Listening { addresses } => {
-                self.listening.set(addresses.clone());
+                self.listening.0.send_replace(addresses.clone());
                 Event::Listening { addresses }
             }
             NetworkEvent::LinkUp { link, dialled } => {
                 if !engine_runs {
-                    self.close(link);
+                    self.send(NetworkCommand::Close { link });
                     return None;
                 }
                 self.links.insert(link);
@@ -91,13 +87,9 @@ impl Bridge {
             }
             NetworkEvent::Request { link, exchange, channel, bytes } => {
                 if !engine_runs {
-                    self.refuse(exchange);
+                    self.send(NetworkCommand::Refuse { exchange });
                     return None;
                 }
-                let channel = match channel {
-                    network::Channel::Pair => Channel::Pair,
-                    network::Channel::Session => Channel::Session,
-                };
                 Event::Request { link, exchange, channel, bytes: bytes.into_bytes() }
             }
             NetworkEvent::TooLarge { channel, announced_bytes, .. } => {
@@ -123,61 +115,25 @@ impl Bridge {
         engine_runs.then_some(event)
     }
 
-    pub fn dial(&self, errand: Errand, addresses: Vec<String>) {
-        self.tell(NetworkCommand::Dial { errand: self.numbered(errand), addresses });
-    }
-
-    pub fn request(&self, errand: Errand, link: Link, channel: Channel, bytes: Vec<u8>) {
-        let channel = match channel {
-            Channel::Pair => network::Channel::Pair,
-            Channel::Session => network::Channel::Session,
-        };
-        self.tell(NetworkCommand::Request { errand: self.numbered(errand), link, channel, bytes });
-    }
-
-    pub fn answer(&self, exchange: Exchange, bytes: Vec<u8>) {
-        self.tell(NetworkCommand::Answer { exchange, bytes });
-    }
-
-    pub fn refuse(&self, exchange: Exchange) {
-        self.tell(NetworkCommand::Refuse { exchange });
-    }
-
-    pub fn close(&self, link: Link) {
-        self.tell(NetworkCommand::Close { link });
-    }
-
-    pub fn protect(&self, link: Link) {
-        self.tell(NetworkCommand::Protect { link, protected: true });
-    }
-
-    pub fn publish(&self, topic: u8, bytes: Vec<u8>) {
-        self.tell(NetworkCommand::Publish { topic, bytes });
-    }
-
-    pub fn subscribe(&self, topics: Vec<u8>) {
-        self.tell(NetworkCommand::Subscribe { topics });
-    }
-
     /// Ends every link, and listens for no hints: the engine is gone.
     pub fn close_all(&mut self) {
         for link in std::mem::take(&mut self.links) {
-            self.close(link);
+            self.send(NetworkCommand::Close { link });
         }
-        self.subscribe(Vec::new());
+        self.send(NetworkCommand::Subscribe { topics: Vec::new() });
         self.engine += 1;
-    }
-
-    fn numbered(&self, errand: Errand) -> Errand {
-        Errand(self.engine << ERRAND_BITS | errand.0 & ERRAND_MASK)
     }
 
     fn ours(&self, errand: Errand) -> Option<Errand> {
         (errand.0 >> ERRAND_BITS == self.engine).then_some(Errand(errand.0 & ERRAND_MASK))
     }
 
-    /// Waits while the swarm is behind, which never waits for us. One that is gone shows as the end of its events.
-    fn tell(&self, command: NetworkCommand) {
+    /// Sends a command, with its errand tagged for the current engine. It may block while the swarm is behind, since the swarm never
+    /// waits for us. A swarm that has ended is noticed by the end of its events.
+    pub fn send(&self, mut command: NetworkCommand) {
+        if let NetworkCommand::Dial { errand, .. } | NetworkCommand::Request { errand, .. } = &mut command {
+            *errand = Errand(self.engine << ERRAND_BITS | errand.0 & ERRAND_MASK);
+        }
         let _ = self.network.blocking_send(command);
     }
 }
@@ -199,7 +155,7 @@ mod tests {
         let (mut bridge, _commands) = bridge();
         let text = said(LevelFilter::INFO, || {
             for _ in 0..1_000 {
-                let channel = network::Channel::Session;
+                let channel = crate::network::Channel::Session;
                 let event = NetworkEvent::TooLarge { link: Link(1), channel, announced_bytes: u32::MAX };
                 assert!(bridge.event(event, true).is_none());
             }

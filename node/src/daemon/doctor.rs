@@ -54,52 +54,6 @@ impl Check {
     }
 }
 
-/// The ids of all details: what the catalogues must cover, with the facts of each.
-pub const DETAILS: &[(&str, &[&str])] = &[
-    ("doctor-home-ok", &[]),
-    ("doctor-home-open", &["path", "mode"]),
-    ("doctor-home-odd", &["detail"]),
-    ("doctor-home-closed", &["detail"]),
-    ("doctor-vault-ok", &[]),
-    ("doctor-vault-unprotected", &[]),
-    ("doctor-vault-bad", &["detail"]),
-    ("doctor-vault-unread", &["detail"]),
-    ("doctor-store-ok", &["engine", "bytes"]),
-    ("doctor-store-damaged", &["detail"]),
-    ("doctor-store-unreadable", &["detail"]),
-    ("doctor-disk-ok", &["free"]),
-    ("doctor-disk-short", &["free", "kept"]),
-    ("doctor-disk-unknown", &[]),
-    ("doctor-logs-ok", &["entries"]),
-    ("doctor-logs-gaps", &["entries", "gaps"]),
-    ("doctor-logs-locked", &[]),
-    ("doctor-logs-failed", &["detail"]),
-    ("doctor-clock-ok", &[]),
-    ("doctor-clock-early", &[]),
-    ("doctor-clock-back", &["seconds"]),
-    ("concern-clock-ahead", &["peer", "count"]),
-    ("concern-clock-behind", &["peer", "count"]),
-    ("concern-false-claim", &["peer"]),
-    ("concern-old-keys", &["peer", "count"]),
-    ("concern-older", &["peer"]),
-    ("concern-newer", &["peer"]),
-    ("concern-over-quota", &["peer"]),
-    ("doctor-listen-ok", &["addresses"]),
-    ("doctor-listen-here", &[]),
-    ("doctor-listen-local", &["port"]),
-    ("doctor-listen-none", &["port"]),
-    ("doctor-peers-ok", &["peers", "online"]),
-    ("doctor-peers-refused", &["peers"]),
-    ("doctor-peers-waiting", &["peers"]),
-    ("doctor-peers-older", &["peers"]),
-    ("doctor-peers-frozen", &["peers"]),
-    ("doctor-peers-restored", &["peers", "peer"]),
-    ("doctor-peers-locked", &[]),
-    ("doctor-memory-ok", &[]),
-    ("doctor-memory-swappable", &[]),
-    ("doctor-not-running", &[]),
-];
-
 /// Looks at everything.
 pub async fn examine(node: &Node) -> Vec<Check> {
     let peers = match node.door().ask(Command::Peers).await {
@@ -108,7 +62,7 @@ pub async fn examine(node: &Node) -> Vec<Check> {
     };
     let checks = vec![
         home(node.home()),
-        vault(node),
+        vault(node.vault_file()),
         store(node).await,
         disk(Space::under(node.home())),
         logs(node).await,
@@ -146,7 +100,7 @@ fn with_concerns(check: Check, peers: &[PeerView]) -> Vec<Check> {
 pub fn examine_offline(dir: &Path) -> Vec<Check> {
     vec![
         home(dir),
-        vault_at(&vault_file::VaultFile::of(dir)),
+        vault(&vault_file::VaultFile::of(dir)),
         disk(Space::under(dir)),
         clock(dir),
         Check::bad("node", "doctor-not-running"),
@@ -171,7 +125,7 @@ fn home(home: &Path) -> Check {
     closed(home).unwrap_or_else(|| Check::ok(NAME, "doctor-home-ok"))
 }
 
-/// A disk that went read-only, or has no place for one more file, lets no node start.
+/// No node can start on a disk that is read-only or has no inode left.
 fn closed(home: &Path) -> Option<Check> {
     let refused = tempfile::tempfile_in(home).err()?;
     Some(Check::bad("home", "doctor-home-closed").text("detail", refused.to_string()))
@@ -181,11 +135,7 @@ fn open_to_others(name: &'static str, path: &Path, mode: u32) -> Check {
     Check::bad(name, "doctor-home-open").text("path", path.display().to_string()).text("mode", format!("{mode:o}"))
 }
 
-fn vault(node: &Node) -> Check {
-    vault_at(node.vault_file())
-}
-
-fn vault_at(file: &vault_file::VaultFile) -> Check {
+fn vault(file: &vault_file::VaultFile) -> Check {
     const NAME: &str = "vault";
     match file.read() {
         Ok(vault) if vault.protection() == allod_crypto::ProtectionKind::None => {
@@ -281,43 +231,25 @@ fn listening(addresses: &[String], kind: KindWord) -> Check {
 fn reached(peers: Option<&[PeerView]>) -> Check {
     const NAME: &str = "peers";
     let Some(peers) = peers else { return Check::bad(NAME, "doctor-peers-locked") };
-    let named = |wanted: &dyn Fn(&PeerView) -> bool| {
-        peers.iter().filter(|peer| wanted(peer)).map(|peer| peer.peer.as_str()).collect::<Vec<_>>().join(", ")
+    let first_and_all = |id, wanted: &dyn Fn(&PeerView) -> bool| {
+        let names: Vec<_> = peers.iter().filter(|peer| wanted(peer)).map(|peer| peer.peer.as_str()).collect();
+        Some((*names.first()?, Check::bad(NAME, id).text("peers", names.join(", "))))
     };
-    if let Some(check) = doubted(peers, |id| !id.ends_with("paused")) {
-        return check;
-    }
-    let older = named(&|peer| peer.state == PeerState::Frozen && peer.knows_newer);
-    if !older.is_empty() {
-        return Check::bad(NAME, "doctor-peers-older").text("peers", older);
-    }
-    let frozen = named(&|peer| peer.state == PeerState::Frozen);
-    if !frozen.is_empty() {
-        return Check::bad(NAME, "doctor-peers-frozen").text("peers", frozen);
-    }
-    let restored = named(&|peer| peer.state == PeerState::Restored);
-    if let Some(first) = peers.iter().find(|peer| peer.state == PeerState::Restored) {
-        return Check::bad(NAME, "doctor-peers-restored").text("peers", restored).text("peer", &first.peer);
-    }
-    let suspended = named(&|peer| peer.suspended);
-    if !suspended.is_empty() {
-        return Check::bad(NAME, "doctor-peers-suspended").text("peers", suspended);
-    }
-    if let Some(check) = doubted(peers, |_| true) {
-        return check;
-    }
-    let away = |peer: &PeerView| peer.state == PeerState::Paired && !peer.online;
-    let refused = named(&|peer| away(peer) && peer.last_problem.is_some_and(|(id, _)| id == "peer-refused"));
-    if !refused.is_empty() {
-        return Check::bad(NAME, "doctor-peers-refused").text("peers", refused);
-    }
-    let waiting = named(&|peer| away(peer) && peer.last_problem.is_some());
-    if !waiting.is_empty() {
-        return Check::bad(NAME, "doctor-peers-waiting").text("peers", waiting);
-    }
-    let online = peers.iter().filter(|peer| peer.online).count();
-    let paired = peers.iter().filter(|peer| peer.state == PeerState::Paired).count();
-    Check::ok(NAME, "doctor-peers-ok").number("peers", paired as u64).number("online", online as u64)
+    let all = |id, wanted: &dyn Fn(&PeerView) -> bool| Some(first_and_all(id, wanted)?.1);
+    let restored = first_and_all("doctor-peers-restored", &|peer| peer.state == PeerState::Restored);
+    let problem = |peer: &PeerView| peer.last_problem.filter(|_| peer.state == PeerState::Paired && !peer.online);
+    let online = peers.iter().filter(|peer| peer.online).count() as u64;
+    let paired = peers.iter().filter(|peer| peer.state == PeerState::Paired).count() as u64;
+    // The most serious finding comes first.
+    doubted(peers, |id| !id.ends_with("paused"))
+        .or_else(|| all("doctor-peers-older", &|peer| peer.state == PeerState::Frozen && peer.knows_newer))
+        .or_else(|| all("doctor-peers-frozen", &|peer| peer.state == PeerState::Frozen))
+        .or_else(|| restored.map(|(first, check)| check.text("peer", first)))
+        .or_else(|| all("doctor-peers-suspended", &|peer| peer.suspended))
+        .or_else(|| doubted(peers, |_| true))
+        .or_else(|| all("doctor-peers-refused", &|peer| matches!(problem(peer), Some(("peer-refused", _)))))
+        .or_else(|| all("doctor-peers-waiting", &|peer| problem(peer).is_some()))
+        .unwrap_or_else(|| Check::ok(NAME, "doctor-peers-ok").number("peers", paired).number("online", online))
 }
 
 /// The first of these doubts about who somebody is.

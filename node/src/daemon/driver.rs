@@ -18,14 +18,12 @@ mod trace;
 
 use std::{
     collections::HashMap,
-    fs::File,
     panic::{AssertUnwindSafe, catch_unwind},
     sync::Arc,
     thread::{self, JoinHandle},
     time::Duration,
 };
 
-use allod_crypto::Vault;
 use allod_protocol::{
     command::{Answer, Command, Ticket},
     effect::{Effect, Message},
@@ -34,23 +32,20 @@ use allod_protocol::{
     refusal::Refusal,
     store::{Batch, Counted, Overlay, Store, StoreFault, View},
     table::Table,
-    time::Now,
 };
 use rand_core::CryptoRng;
 use tokio::{
     runtime::Handle,
-    sync::{
-        mpsc::{self, error::TrySendError},
-        oneshot,
-    },
+    sync::{mpsc, oneshot},
 };
 use zeroize::Zeroizing;
 
 use super::{
-    backup::Made,
     bridge::Bridge,
     clock::Clock,
+    engine::{Machine, Opener},
     gate::Gate,
+    handle::{Door, Order, Reply, StoreState},
     hygiene,
     limits::{BATCH_EVENTS_MAX, BATCH_MAX_BYTES, ORDERS_MAX, ROOM_LOOKED_AT, TICKETS_MAX},
     ring::Ring,
@@ -58,9 +53,8 @@ use super::{
     vault_file::{self, VaultFile},
 };
 use crate::{
-    config::Settings,
     failure::{Failure, NodeRefusal},
-    network::NetworkEvent,
+    network::{NetworkCommand, NetworkEvent},
 };
 
 /// The longest sleep: a wall clock that was set, or a machine that slept, is noticed after this at the latest.
@@ -68,86 +62,6 @@ const SLEEP_MAX: Duration = Duration::from_secs(30);
 /// After so long without an input the node is at rest, and what an import or a crowd took of the memory goes back; and once more when the
 /// network has forgotten what it heard, which it does after a minute.
 const RESTS_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(75)];
-
-/// What the thread runs: the engine, or in tests something that plays its part.
-pub trait Machine: Send {
-    /// One event, and what follows from it.
-    ///
-    /// # Errors
-    /// [`StoreFault`]: the process says so and stops.
-    fn handle(&mut self, event: Event, now: Now, rng: &mut dyn CryptoRng, view: &dyn View) -> Result<Step, StoreFault>;
-
-    /// The bytes of a message as they leave, after all that it depends on is durable; `None` if there is nothing left to say.
-    ///
-    /// # Errors
-    /// [`StoreFault`]: the process says so and stops.
-    fn message_bytes(
-        &mut self,
-        message: Message,
-        now: Now,
-        rng: &mut dyn CryptoRng,
-        view: &dyn View,
-    ) -> Result<Option<Vec<u8>>, StoreFault>;
-
-    /// How long it can sleep if nothing comes in.
-    fn wake_in(&self, now: Now) -> Option<Duration>;
-
-    /// Its keys, to be written to the vault's file and to change how that opens.
-    fn vault(&mut self) -> &mut Vault;
-}
-
-/// Makes a machine over the store, with keys that it brings along.
-pub type Opener =
-    Box<dyn FnOnce(&dyn View, Now, &mut dyn CryptoRng) -> Result<(Box<dyn Machine>, Step), StoreFault> + Send>;
-
-/// What a caller is told of its command.
-pub type Told = Result<Answer, Failure>;
-
-/// What the thread is asked to do.
-pub enum Order {
-    Command {
-        command: Command,
-        told: oneshot::Sender<Told>,
-    },
-    /// Drops the engine with its keys and closes all links.
-    Lock {
-        done: oneshot::Sender<Result<(), Failure>>,
-    },
-    /// Starts an engine, unless one runs.
-    Unlock {
-        open: Opener,
-        done: oneshot::Sender<Result<(), Failure>>,
-    },
-    /// Changes the passphrase, durably.
-    Protect {
-        passphrase: Option<Zeroizing<String>>,
-        done: oneshot::Sender<Result<(), Failure>>,
-    },
-    Store {
-        told: oneshot::Sender<StoreState>,
-    },
-    CheckStore {
-        told: oneshot::Sender<Result<(), StoreFault>>,
-    },
-    /// Writes a backup into this file, which is empty.
-    Backup {
-        file: File,
-        settings: Settings,
-        told: oneshot::Sender<Result<Made, Failure>>,
-    },
-    /// Finishes what it has begun and ends; `done` is told when the store is closed.
-    Stop {
-        done: oneshot::Sender<()>,
-    },
-}
-
-/// The store as `status` shows it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct StoreState {
-    pub engine: &'static str,
-    pub size_bytes: u64,
-    pub locked: bool,
-}
 
 /// Why the thread ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -184,85 +98,6 @@ impl From<StoreFault> for Ended {
     }
 }
 
-/// The way to the engine's thread. Never waits for room: a thread that is far behind is busy, and says so.
-#[derive(Clone)]
-pub struct Door(mpsc::Sender<Order>);
-
-impl Door {
-    /// What comes of a command.
-    ///
-    /// # Errors
-    /// Why it was not done.
-    pub async fn ask(&self, command: Command) -> Result<Answer, Failure> {
-        let (told, answer) = oneshot::channel();
-        self.0.try_send(Order::Command { command, told }).map_err(|error| match error {
-            TrySendError::Full(_) => Failure::from(Refusal::Busy {}),
-            TrySendError::Closed(_) => NodeRefusal::Stopping {}.into(),
-        })?;
-        answer.await.unwrap_or_else(|_| Err(NodeRefusal::Stopping {}.into()))
-    }
-
-    /// Locks; returns when the keys are gone.
-    ///
-    /// # Errors
-    /// Why the thread ended over it, or that it is gone.
-    pub async fn lock(&self) -> Result<(), Failure> {
-        self.try_tell(|done| Order::Lock { done }).await
-    }
-
-    /// Unlocks; returns when the engine runs.
-    ///
-    /// # Errors
-    /// As [`Door::lock`].
-    pub async fn unlock(&self, open: Opener) -> Result<(), Failure> {
-        self.try_tell(|done| Order::Unlock { open, done }).await
-    }
-
-    /// Changes the passphrase.
-    ///
-    /// # Errors
-    /// As [`Door::lock`]; or the engine is locked.
-    pub async fn protect(&self, passphrase: Option<Zeroizing<String>>) -> Result<(), Failure> {
-        self.try_tell(|done| Order::Protect { passphrase, done }).await
-    }
-
-    /// The store's state. `None` if the thread is gone.
-    pub async fn store(&self) -> Option<StoreState> {
-        self.tell(|told| Order::Store { told }).await
-    }
-
-    /// Reads the whole store once. `None` if the thread is gone.
-    pub async fn check_store(&self) -> Option<Result<(), StoreFault>> {
-        self.tell(|told| Order::CheckStore { told }).await
-    }
-
-    /// Writes a backup into an empty file, between two steps.
-    ///
-    /// # Errors
-    /// As [`Door::protect`]; or the file takes it not.
-    pub async fn backup(&self, file: File, settings: Settings) -> Result<Made, Failure> {
-        self.try_tell(|told| Order::Backup { file, settings, told }).await
-    }
-
-    /// Ends the thread; returns when its store is closed.
-    pub async fn stop(&self) {
-        let _ = self.tell(|done| Order::Stop { done }).await;
-    }
-
-    async fn try_tell<T>(
-        &self,
-        order: impl FnOnce(oneshot::Sender<Result<T, Failure>>) -> Order,
-    ) -> Result<T, Failure> {
-        self.tell(order).await.unwrap_or_else(|| Err(NodeRefusal::Stopping {}.into()))
-    }
-
-    async fn tell<T>(&self, order: impl FnOnce(oneshot::Sender<T>) -> Order) -> Option<T> {
-        let (told, answer) = oneshot::channel();
-        self.0.send(order(told)).await.ok()?;
-        answer.await.ok()
-    }
-}
-
 /// What the thread is given.
 pub struct Driver {
     pub store: Box<dyn Store>,
@@ -296,8 +131,11 @@ impl Driver {
                 rests: 0,
             };
             // A panic has been reported by the hook, without what it says: here it only ends the process in order.
-            let (ended, done) = catch_unwind(AssertUnwindSafe(|| running.run()))
-                .unwrap_or_else(|_| (Ended::Engine("a step panicked".to_owned()), None));
+            let (ended, done) = match catch_unwind(AssertUnwindSafe(|| running.run())) {
+                Ok(Ok(done)) => (Ended::Stopped, Some(done)),
+                Ok(Err(ended)) => (ended, None),
+                Err(_) => (Ended::Engine("a step panicked".to_owned()), None),
+            };
             running.refuse_everyone(&ended);
             drop(running);
             let _ = end_told.send(ended);
@@ -315,7 +153,7 @@ struct Running {
     driver: Driver,
     orders: mpsc::Receiver<Order>,
     runtime: Handle,
-    tickets: HashMap<Ticket, oneshot::Sender<Told>>,
+    tickets: HashMap<Ticket, Reply<Answer>>,
     next_ticket: u64,
     /// Whose turn it is when both have something: neither starves the other.
     orders_first: bool,
@@ -364,20 +202,13 @@ impl Together {
 }
 
 impl Running {
-    fn run(&mut self) -> (Ended, Option<oneshot::Sender<()>>) {
+    /// Runs until it is ordered to stop, and returns the channel on which that caller waits.
+    fn run(&mut self) -> Result<oneshot::Sender<()>, Ended> {
         loop {
-            match self.turn() {
-                Ok(None) => {}
-                Ok(Some(Order::Stop { done })) => match self.close() {
-                    Ok(()) => return (Ended::Stopped, Some(done)),
-                    Err(ended) => return (ended, None),
-                },
-                Ok(Some(order)) => {
-                    if let Err(ended) = self.control(order) {
-                        return (ended, None);
-                    }
-                }
-                Err(ended) => return (ended, None),
+            match self.turn()? {
+                None => {}
+                Some(Order::Stop { done }) => return self.close().map(|()| done),
+                Some(order) => self.control(order)?,
             }
         }
     }
@@ -426,7 +257,7 @@ impl Running {
         Ok(())
     }
 
-    fn ticketed(&mut self, command: Command, told: oneshot::Sender<Told>) -> Option<Event> {
+    fn ticketed(&mut self, command: Command, told: Reply<Answer>) -> Option<Event> {
         // Whoever hung up meanwhile (a long poll that ended) is forgotten before anybody is refused.
         if self.tickets.len() >= TICKETS_MAX {
             self.tickets.retain(|_, told| !told.is_closed());
@@ -453,6 +284,13 @@ impl Running {
         let step = machine.handle(event, clock.now(), &mut **rng, &Overlay::new(store, &together.writes))?;
         together.add(step);
         Ok(())
+    }
+
+    /// Handles one event in a batch of its own.
+    fn step_alone(&mut self, event: Event) -> Result<(), Ended> {
+        let mut together = Together::default();
+        self.step(event, &mut together)?;
+        self.finish(together)
     }
 
     fn finish(&mut self, together: Together) -> Result<(), Ended> {
@@ -496,24 +334,22 @@ impl Running {
             Effect::Happened(happening) => self.driver.ring.push([happening]),
             Effect::Send { errand, link, channel, message } => {
                 if let Some(bytes) = self.bytes_of(message)? {
-                    self.driver.bridge.request(errand, link, channel, bytes);
+                    self.driver.bridge.send(NetworkCommand::Request { errand, link, channel, bytes });
                 }
             }
             Effect::Answer { exchange, message } => match self.bytes_of(message)? {
-                Some(bytes) => self.driver.bridge.answer(exchange, bytes),
-                None => self.driver.bridge.refuse(exchange),
+                Some(bytes) => self.driver.bridge.send(NetworkCommand::Answer { exchange, bytes }),
+                None => self.driver.bridge.send(NetworkCommand::Refuse { exchange }),
             },
-            Effect::Refuse { exchange } => self.driver.bridge.refuse(exchange),
-            Effect::Dial { errand, addresses } => self.driver.bridge.dial(errand, addresses),
-            Effect::Close { link } => self.driver.bridge.close(link),
-            Effect::Protect { link } => self.driver.bridge.protect(link),
-            Effect::Publish { topic, bytes } => self.driver.bridge.publish(topic, bytes),
-            Effect::Subscribe { topics } => self.driver.bridge.subscribe(topics),
+            Effect::Refuse { exchange } => self.driver.bridge.send(NetworkCommand::Refuse { exchange }),
+            Effect::Dial { errand, addresses } => self.driver.bridge.send(NetworkCommand::Dial { errand, addresses }),
+            Effect::Close { link } => self.driver.bridge.send(NetworkCommand::Close { link }),
+            Effect::Protect { link } => self.driver.bridge.send(NetworkCommand::Protect { link }),
+            Effect::Publish { topic, bytes } => self.driver.bridge.send(NetworkCommand::Publish { topic, bytes }),
+            Effect::Subscribe { topics } => self.driver.bridge.send(NetworkCommand::Subscribe { topics }),
             Effect::ReplaceVault => {
                 self.replace_vault()?;
-                let mut together = Together::default();
-                self.step(Event::VaultReplaced, &mut together)?;
-                self.finish(together)?;
+                self.step_alone(Event::VaultReplaced)?;
             }
         }
         Ok(())
@@ -577,9 +413,7 @@ impl Running {
 
     /// Drops the engine, and with it all keys, after it wrote what it holds in memory only.
     fn close(&mut self) -> Result<(), Ended> {
-        let mut together = Together::default();
-        self.step(Event::Closing, &mut together)?;
-        self.finish(together)?;
+        self.step_alone(Event::Closing)?;
         self.machine = None;
         hygiene::give_back_memory();
         Ok(())
@@ -595,10 +429,7 @@ impl Running {
         let mut together = Together::default();
         together.add(first);
         self.finish(together)?;
-        let mut together = Together::default();
-        let addresses = self.driver.bridge.listening();
-        self.step(Event::Listening { addresses }, &mut together)?;
-        self.finish(together)
+        self.step_alone(Event::Listening { addresses: self.driver.bridge.listening() })
     }
 
     /// The next input that is there already.
@@ -680,7 +511,7 @@ fn sleep_for(wake_in: Option<Duration>, rest_in: Duration, look_in: Duration) ->
 }
 
 /// Says what came of an order; why the thread ends over it, if it does.
-fn tell<T>(told: oneshot::Sender<Result<T, Failure>>, outcome: Result<Result<T, Failure>, Ended>) -> Result<(), Ended> {
+fn tell<T>(told: Reply<T>, outcome: Result<Result<T, Failure>, Ended>) -> Result<(), Ended> {
     let (outcome, ended) = match outcome {
         Ok(outcome) => (outcome, Ok(())),
         Err(ended) => (Err(ended.last_word()), Err(ended)),

@@ -13,8 +13,41 @@ use allod_protocol::{
 };
 use rand_core::CryptoRng;
 
-use super::{MakeOpener, driver::Machine};
 use crate::config::Settings;
+
+/// What the thread runs: the engine, or in tests something that plays its part.
+pub trait Machine: Send {
+    /// One event, and what follows from it.
+    ///
+    /// # Errors
+    /// [`StoreFault`]: the process says so and stops.
+    fn handle(&mut self, event: Event, now: Now, rng: &mut dyn CryptoRng, view: &dyn View) -> Result<Step, StoreFault>;
+
+    /// The bytes of a message as they leave, after all that it depends on is durable; `None` if there is nothing left to say.
+    ///
+    /// # Errors
+    /// [`StoreFault`]: the process says so and stops.
+    fn message_bytes(
+        &mut self,
+        message: Message,
+        now: Now,
+        rng: &mut dyn CryptoRng,
+        view: &dyn View,
+    ) -> Result<Option<Vec<u8>>, StoreFault>;
+
+    /// How long it can sleep if nothing comes in.
+    fn wake_in(&self, now: Now) -> Option<Duration>;
+
+    /// Its keys, to be written to the vault's file and to change how that opens.
+    fn vault(&mut self) -> &mut Vault;
+}
+
+/// Makes a machine over the store, with keys that it brings along.
+pub type Opener =
+    Box<dyn FnOnce(&dyn View, Now, &mut dyn CryptoRng) -> Result<(Box<dyn Machine>, Step), StoreFault> + Send>;
+
+/// Makes an engine's opener of an open vault.
+pub type MakeOpener = Arc<dyn Fn(Vault) -> Opener + Send + Sync>;
 
 impl Machine for Host {
     fn handle(&mut self, event: Event, now: Now, rng: &mut dyn CryptoRng, view: &dyn View) -> Result<Step, StoreFault> {

@@ -15,7 +15,7 @@ use allod_protocol::{command::NodeKind, limits::PETNAME_MAX_BYTES, petname::is_o
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
-use super::{SOCKET, home_failure, passphrase, rng, vault_file};
+use super::{SOCKET, passphrase, rng, vault_file};
 use crate::{
     config::{self, Settings},
     failure::{Failure, NodeRefusal},
@@ -70,7 +70,7 @@ pub(crate) fn begin(options: InitOptions) -> Result<(Unfinished, Initialised), F
     let name = node_name(&name)?;
     let passphrase = passphrase.map(passphrase::checked).transpose()?;
     let unfinished = Unfinished::begin(&dir)?;
-    let made = make(&dir, name, kind, passphrase.as_ref(), &mut rng()).map_err(|error| io_failure(&dir, &error))?;
+    let made = make(&dir, name, kind, passphrase.as_ref(), &mut rng()).map_err(|error| Failure::io(&dir, &error))?;
     Ok((unfinished, made))
 }
 
@@ -90,10 +90,10 @@ impl Unfinished {
         confirm_free(dir)?;
         // Nobody could speak with its node, and the words would have been written down for nothing.
         confirm_socket_path(&dir.join(SOCKET))?;
-        let io = |error: io::Error| io_failure(dir, &error);
+        let io = |error: io::Error| Failure::io(dir, &error);
         let found = dir.exists();
         create_directory(dir).map_err(io)?;
-        home::confirm_own(dir).map_err(|error| home_failure(&error))?;
+        home::confirm_own(dir)?;
         if entries(dir).map_err(io)?.is_empty() {
             // An empty directory that someone made for us beforehand.
             fs::set_permissions(dir, fs::Permissions::from_mode(0o700)).map_err(io)?;
@@ -103,8 +103,8 @@ impl Unfinished {
 
     /// Takes a directory that was free a moment ago.
     fn take(dir: &Path, found: bool) -> Result<Self, Failure> {
-        let io = |error: io::Error| io_failure(dir, &error);
-        let home = Home::open(dir).map_err(|error| home_failure(&error))?;
+        let io = |error: io::Error| Failure::io(dir, &error);
+        let home = Home::open(dir)?;
         // Somebody may have been faster, and be done.
         confirm_free(dir)?;
         clear(dir).map_err(io)?;
@@ -129,7 +129,7 @@ impl Unfinished {
     pub(crate) fn finish(self) -> Result<(), Failure> {
         let dir = self.home.dir();
         let finished = fs::remove_file(dir.join(MARK)).and_then(|()| sync_directory(dir));
-        finished.map_err(|error| io_failure(dir, &error))
+        finished.map_err(|error| Failure::io(dir, &error))
     }
 
     /// Leaves nothing behind, as far as the system lets it.
@@ -139,10 +139,6 @@ impl Unfinished {
             let _ = fs::remove_dir(dir);
         }
     }
-}
-
-pub(crate) fn io_failure(dir: &Path, error: &io::Error) -> Failure {
-    NodeRefusal::HomeIo { path: shown(dir), detail: error.to_string() }.into()
 }
 
 fn make(
@@ -158,14 +154,8 @@ fn make(
     let protection = normalized.as_ref().map_or(Protection::None, |text| Protection::Passphrase(text.as_bytes()));
     let (vault, phrase) = Vault::create(protection, rng);
     replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng))?;
-    let mut words = Zeroizing::new(String::with_capacity(24 * 9));
-    for word in phrase.words() {
-        if !words.is_empty() {
-            words.push(' ');
-        }
-        words.push_str(word);
-    }
-    Ok(Initialised { node: settings.node, name: settings.name, phrase: words })
+    // `join` allocates once, so it leaves no copy of the words behind.
+    Ok(Initialised { node: settings.node, name: settings.name, phrase: Zeroizing::new(phrase.words().join(" ")) })
 }
 
 /// Whether a home can be made there: the directory is not there, or empty, or holds a home that was only half made.
@@ -185,7 +175,7 @@ pub fn confirm_free(dir: &Path) -> Result<(), Failure> {
         Ok(entries) if entries.iter().all(|name| left.contains(&dir.join(name))) => Ok(()),
         Ok(_) => Err(NodeRefusal::HomeNotEmpty { home: shown(dir) }.into()),
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
-        Err(error) => Err(NodeRefusal::HomeIo { path: shown(dir), detail: error.to_string() }.into()),
+        Err(error) => Err(Failure::io(dir, &error)),
     }
 }
 

@@ -15,14 +15,15 @@ use zeroize::Zeroizing;
 
 use super::{
     LISTENING_WITHIN,
-    backup::{Made, nameless_file},
+    backup::{Made, no_file},
     bridge::Listening,
     clock::Clock,
-    driver::{Door, Opener},
+    engine::MakeOpener,
     gate::{Gate, fingerprint},
+    handle::Door,
     passphrase,
     ring::Ring,
-    rng, start_failure,
+    rng,
     vault_file::{self, Key, VaultFile},
 };
 use crate::{
@@ -30,9 +31,6 @@ use crate::{
     failure::{Failure, NodeRefusal},
     network::{NetworkCommand, only_here, ports},
 };
-
-/// Makes an engine's opener of an open vault.
-pub type MakeOpener = Arc<dyn Fn(Vault) -> Opener + Send + Sync>;
 
 /// A running node.
 pub struct Node {
@@ -54,6 +52,7 @@ pub struct Node {
 }
 
 /// How far the node's end has come.
+#[derive(Default)]
 pub(crate) struct Stages {
     /// Somebody wants it to stop.
     pub asked: watch::Sender<bool>,
@@ -61,13 +60,6 @@ pub(crate) struct Stages {
     pub engine_stopped: watch::Sender<Option<Result<(), Failure>>>,
     /// The control socket takes no more callers.
     pub closing: watch::Sender<bool>,
-}
-
-impl Stages {
-    pub(crate) fn new() -> Self {
-        let stage = || watch::Sender::new(false);
-        Self { asked: stage(), engine_stopped: watch::Sender::new(None), closing: stage() }
-    }
 }
 
 /// Waits until a stage has come; one whose sender is gone has.
@@ -218,7 +210,7 @@ impl Node {
             let (done, listens) = oneshot::channel();
             let command = NetworkCommand::Listen { addresses: Settings::load(&self.home)?.listens(), done };
             self.network.send(command).await.map_err(|_| NodeRefusal::Stopping {})?;
-            listens.await.map_err(|_| NodeRefusal::Stopping {})?.map_err(start_failure)?;
+            listens.await.map_err(|_| NodeRefusal::Stopping {})??;
             // An invitation names one address of each kind.
             let reaches = |addresses: &[String], kind: &str| {
                 addresses.iter().any(|address| address.contains(kind) && !only_here(std::slice::from_ref(address)))
@@ -241,7 +233,7 @@ impl Node {
     /// The failure to show: the node is locked or stopping, or there is no room.
     pub async fn backup(&self) -> Result<Made, Failure> {
         let home = self.home.clone();
-        let file = blocking(move || nameless_file(&home)).await?;
+        let file = blocking(move || tempfile::tempfile_in(&home).map_err(|error| no_file(&home, &error))).await?;
         // Its owner may have changed them since the start.
         let settings = Settings::load(&self.home).unwrap_or_else(|_| self.settings.clone());
         self.door.backup(file, settings).await

@@ -53,12 +53,9 @@ impl Ways {
         if protection == ProtectionKind::None {
             return Ok(Key::None);
         }
-        if let Some(file) = self.file {
+        let credential = || Some(Path::new(&credentials?).join(CREDENTIAL)).filter(|path| path.exists());
+        if let Some(file) = self.file.or_else(credential) {
             return read_file(&file).map(Key::Passphrase);
-        }
-        let credential = credentials.map(|directory| Path::new(&directory).join(CREDENTIAL));
-        if let Some(credential) = credential.filter(|path| path.exists()) {
-            return read_file(&credential).map(Key::Passphrase);
         }
         let prompt = self.prompt.ok_or(NodeRefusal::NoPassphrase {})?;
         prompt().map(Key::Passphrase).map_err(|_| NodeRefusal::NoPassphrase {}.into())
@@ -81,7 +78,7 @@ pub fn set_by_phrase(
     let vault_file = VaultFile::of(home);
     // Whether there is a vault at all is said before anything else; only its taker may change it.
     vault_file.read()?;
-    let _taken = crate::store::home::Home::open(home).map_err(|error| super::home_failure(&error))?;
+    let _taken = crate::store::home::Home::open(home)?;
     let mut vault = vault_file.open(&Key::Phrase(phrase))?;
     protect(&mut vault, passphrase, rng);
     vault_file.replace(&vault, rng)
@@ -212,7 +209,7 @@ mod tests {
             let text = Zeroizing::new(text.to_owned());
             set_by_phrase(&home, phrase.clone(), Some(&text), &mut crate::daemon::rng())
         };
-        let open = || crate::store::home::Home::open(&home).map_err(|error| super::super::home_failure(&error));
+        let open = || crate::store::home::Home::open(&home).map_err(Failure::from);
         let running = past_the_lock(open).unwrap();
         assert_eq!(set("open sesame").unwrap_err().id, "node-already-running");
         drop(running);

@@ -11,19 +11,17 @@ use std::{
 
 use allod_crypto::{Phrase, UnlockError, Vault, VaultError};
 use allod_protocol::{
-    command::NodeKind,
     restore as incarnation,
     store::{Batch, Store, StoreFault, View},
-    time::Timestamp,
 };
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
 use super::{
     clock::{self, Clock},
-    init::{STORE, Unfinished, io_failure},
+    init::{STORE, Unfinished},
     limits::{BATCH_MAX_BYTES, RESTORE_WRITES_MAX},
-    passphrase, rng, store_failure,
+    passphrase, rng,
     vault_file::{self, protect},
 };
 use crate::{
@@ -46,17 +44,6 @@ pub struct RestoreOptions {
     pub passphrase: Option<Zeroizing<String>>,
 }
 
-/// What is back.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Restored {
-    pub node: String,
-    pub name: String,
-    /// The moment that the backup shows.
-    pub at: Timestamp,
-    pub records: u64,
-    pub peers: u64,
-}
-
 /// Reads what a backup begins with.
 ///
 /// # Errors
@@ -69,7 +56,7 @@ pub fn read_backup<R: Read>(input: R, path: &str) -> Result<ClosedBackup<R>, Fai
 ///
 /// # Errors
 /// The failure to show; nothing is left then.
-pub fn restore(backup: ClosedBackup<impl Read>, options: RestoreOptions) -> Result<Restored, Failure> {
+pub fn restore(backup: ClosedBackup<impl Read>, options: RestoreOptions) -> Result<About, Failure> {
     clock::confirm()?;
     let RestoreOptions { home: dir, engine, path, phrase, passphrase } = options;
     let passphrase = passphrase.map(passphrase::checked).transpose()?;
@@ -89,15 +76,14 @@ pub fn restore(backup: ClosedBackup<impl Read>, options: RestoreOptions) -> Resu
     let made = fill(&dir, engine, &about, &mut rows, &vault, &unread, rng).and_then(|()| {
         protect(&mut vault, passphrase.as_ref(), rng);
         vault.set_store_created();
-        replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng)).map_err(|error| io_failure(&dir, &error))
+        replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng)).map_err(|error| Failure::io(&dir, &error))
     });
     if let Err(failure) = made {
         unfinished.give_up();
         return Err(failure);
     }
     unfinished.finish()?;
-    let About { at, node, name, records, peers, .. } = about;
-    Ok(Restored { node, name, at, records, peers })
+    Ok(about)
 }
 
 /// Makes all of the home but its vault.
@@ -110,18 +96,20 @@ fn fill(
     unread: &impl Fn(ReadError) -> Failure,
     rng: &mut dyn CryptoRng,
 ) -> Result<(), Failure> {
-    Unfinished::furnish(dir, &settings_of(about, engine)).map_err(|error| io_failure(dir, &error))?;
-    let mut store = store::open(engine, &dir.join(STORE), false).map_err(|fault| store_failure(&fault))?;
+    Unfinished::furnish(dir, &settings_of(about, engine)).map_err(|error| Failure::io(dir, &error))?;
+    let mut store = store::open(engine, &dir.join(STORE), false)?;
     let mut batch = Batch::new();
     while let Some((key, value)) = rows.next_row().map_err(unread)? {
         let size_bytes = batch.size_bytes() + key.len() + value.len();
         if !batch.is_empty() && (size_bytes > BATCH_MAX_BYTES || batch.len() == RESTORE_WRITES_MAX) {
-            store.commit(&std::mem::take(&mut batch)).map_err(|fault| store_failure(&fault))?;
+            store.commit(&std::mem::take(&mut batch))?;
         }
         batch.put(key, value);
     }
-    store.commit(&batch).and_then(|()| store.check()).map_err(|fault| store_failure(&fault))?;
-    begin_incarnation(&mut *store, vault, about.kind.into_kind(), rng)
+    store.commit(&batch).and_then(|()| store.check())?;
+    // With all rows stored and checked, a new log begins with each peer and the grants are suspended.
+    let (kind, now) = (about.kind.into_kind(), Clock::start().now());
+    Ok(step_by_step(&mut *store, |view, after| incarnation::begin(view, vault, kind, now, rng, after))?)
 }
 
 /// As they were, but for what belongs to the machine.
@@ -133,18 +121,6 @@ fn settings_of(about: &About, engine: EngineName) -> Settings {
     }
     settings.store = StoreSettings { engine };
     settings
-}
-
-/// Begins a new log with each peer, and suspends what is lent: called when all rows are in the store and were looked through.
-fn begin_incarnation(
-    store: &mut dyn Store,
-    vault: &Vault,
-    kind: NodeKind,
-    rng: &mut dyn CryptoRng,
-) -> Result<(), Failure> {
-    let now = Clock::start().now();
-    let begun = step_by_step(store, |view, after| incarnation::begin(view, vault, kind, now, rng, after));
-    begun.map_err(|fault| store_failure(&fault))
 }
 
 /// Commits step after step; each says where the next begins, until one says that there is none.

@@ -32,7 +32,7 @@ use tokio::net::UnixStream;
 
 use super::{
     InitOptions, MakeOpener,
-    driver::{Machine, Opener},
+    engine::{Machine, Opener},
     init::init,
     passphrase::Ways,
     rng,

@@ -179,12 +179,9 @@ impl Watcher {
                 }
             }
             tokio::select! {
-                changed = self.newest.changed() => changed.ok()?,
-                stopped = self.stopping.wait_for(|stopping| *stopping) => {
-                    let _ = stopped;
-                    return None;
-                }
-            }
+                            changed = self.newest.changed() => changed.ok()?,
+            _ = self.stopping.wait_for(|stopping| *stopping) => return None,
+                        }
         }
     }
 }

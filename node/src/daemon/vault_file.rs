@@ -177,19 +177,17 @@ impl VaultFile {
     }
 
     fn io(&self, error: &io::Error) -> Failure {
-        NodeRefusal::HomeIo { path: self.path.display().to_string(), detail: error.to_string() }.into()
+        Failure::io(&self.path, error)
     }
 }
 
 /// Sets the vault's passphrase, or none. Takes a quarter of a second.
 pub fn protect(vault: &mut Vault, passphrase: Option<&Zeroizing<String>>, rng: &mut dyn CryptoRng) {
-    match passphrase {
-        None => vault.set_passphrase(Protection::None, rng),
-        Some(passphrase) => {
-            let passphrase = normalized(passphrase);
-            vault.set_passphrase(Protection::Passphrase(passphrase.as_bytes()), rng);
-        }
-    }
+    let normalized = passphrase.map(normalized);
+    vault.set_passphrase(
+        normalized.as_ref().map_or(Protection::None, |text| Protection::Passphrase(text.as_bytes())),
+        rng,
+    );
 }
 
 /// The same text from every keyboard: Unicode's composed form.

@@ -10,10 +10,9 @@ use std::net::{IpAddr, Ipv6Addr};
 use std::time::Instant;
 
 use libp2p::Multiaddr;
-use libp2p::multiaddr::Protocol;
 
 use super::bucket::Bucket;
-use super::limits;
+use super::{limits, reach};
 
 /// What counts as one address: all of an IPv4 one, and the half of an IPv6 one that names a network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -22,15 +21,10 @@ pub(super) struct Place(IpAddr);
 impl Place {
     /// None for what does not begin with an IP address.
     pub(super) fn of(address: &Multiaddr) -> Option<Self> {
-        let address = match address.iter().next()? {
-            Protocol::Ip4(address) => address.into(),
-            Protocol::Ip6(address) => match address.to_ipv4_mapped() {
-                Some(mapped) => mapped.into(),
-                None => Ipv6Addr::from_bits(address.to_bits() & !u128::from(u64::MAX)).into(),
-            },
-            _ => return None,
-        };
-        Some(Self(address))
+        Some(Self(match reach::ip(address)?.to_canonical() {
+            IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() & !u128::from(u64::MAX)).into(),
+            address => address,
+        }))
     }
 }
 

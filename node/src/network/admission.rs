@@ -9,7 +9,6 @@
 
 use std::collections::{HashMap, HashSet};
 use std::convert::Infallible;
-use std::fmt;
 use std::task::{Context, Poll};
 use std::time::Instant;
 
@@ -26,7 +25,8 @@ use super::limits;
 use super::streams::Doors;
 
 /// Which count was full.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("the connection limit {self:?} is reached")]
 pub(super) enum Full {
     PendingIn,
     PendingOut,
@@ -37,23 +37,6 @@ pub(super) enum Full {
     PerPeer,
     PerAddress,
 }
-
-impl fmt::Display for Full {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::PendingIn => "too many handshakes under way",
-            Self::PendingOut => "too many dials under way",
-            Self::StrangersIn => "too many strangers connected to us",
-            Self::StrangersOut => "connected to too many strangers",
-            Self::StrangersAll => "too many strangers",
-            Self::All => "too many connections",
-            Self::PerPeer => "too many connections to one peer",
-            Self::PerAddress => "too many strangers from one address",
-        })
-    }
-}
-
-impl std::error::Error for Full {}
 
 /// The counts, overridable so that a test needs no hundred sockets to see that each is a count of its own.
 #[derive(Clone, Copy, Debug)]
@@ -151,14 +134,12 @@ impl Admission {
         Self { seats, doors, pending_in: none(), pending_out: none(), peers: HashMap::new() }
     }
 
-    /// Takes a connected peer out of the strangers' count, or puts it back. Ends with its last connection.
-    pub(super) fn protect(&mut self, peer: &PeerId, protected: bool) {
+    /// Stops counting a connected peer as a stranger, until its last connection ends.
+    pub(super) fn protect(&mut self, peer: &PeerId) {
         if let Some(known) = self.peers.get_mut(peer) {
-            known.protected = protected;
-            self.doors.set_proven(*peer, protected);
-            if protected {
-                known.put_back(&self.doors);
-            }
+            known.protected = true;
+            self.doors.set_proven(*peer, true);
+            known.put_back(&self.doors);
         }
     }
 
@@ -308,7 +289,7 @@ mod tests {
             let connections = HashMap::from([(ConnectionId::new_unchecked(number), connection)]);
             admission.peers.insert(peer, Peer { connections, protected: false });
             if peer == friend {
-                admission.protect(&friend, true);
+                admission.protect(&friend);
             }
         }
         assert_eq!(admission.seat(&friend, Opener::They, None), Ok(()));

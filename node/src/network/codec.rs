@@ -128,8 +128,8 @@ impl Standing {
         })
     }
 
-    pub(super) fn set_proven(&self, proven: bool) {
-        self.proven.store(proven, Ordering::Relaxed);
+    pub(super) fn set_proven(&self) {
+        self.proven.store(true, Ordering::Relaxed);
     }
 }
 
@@ -307,7 +307,7 @@ mod tests {
     #[tokio::test]
     async fn a_frame_at_the_cap_is_read_and_one_byte_more_is_refused_unread() {
         let codec = codec(&FrameCodec::new(BOUNDS), &Standing::stranger(10));
-        codec.standing.as_ref().unwrap().set_proven(true);
+        codec.standing.as_ref().unwrap().set_proven();
         assert!(
             matches!(read(&codec, &announced(100, 100)).await, Ok(Frame::Whole { bytes, .. }) if bytes == [7; 100])
         );
@@ -340,7 +340,7 @@ mod tests {
     async fn strangers_starve_neither_a_stranger_that_says_hello_nor_a_proven_peer() {
         let root = FrameCodec::new(BOUNDS);
         let (greedy, polite, proven) = (Standing::stranger(10), Standing::stranger(10), Standing::stranger(10));
-        proven.set_proven(true);
+        proven.set_proven();
         let (a, b, c) = (codec(&root, &greedy), codec(&root, &polite), codec(&root, &proven));
         let held = read(&a, &announced(50, 50)).await.unwrap();
         let own = read(&a, &announced(10, 10)).await.unwrap();
@@ -375,7 +375,7 @@ mod tests {
         assert!(futures::poll!(&mut next).is_pending(), "whoever gives up makes room for the next that waits");
         drop(held);
         assert!(matches!(next.await, Ok(Frame::Whole { .. })), "and what waited is read in the end");
-        standing.set_proven(true);
+        standing.set_proven();
         let held = read(&codec, &announced(100, 100)).await.unwrap();
         let more = read(&codec, &announced(100, 100)).await.unwrap();
         let long = announced(11, 11);
@@ -392,10 +392,10 @@ mod tests {
         let standings = [(); 3].map(|()| Standing::stranger(10));
         let mut held = Vec::new();
         for standing in &standings[..2] {
-            standing.set_proven(true);
+            standing.set_proven();
             held.push(read(&codec(&root, standing), &announced(100, 100)).await.unwrap());
         }
-        standings[2].set_proven(true);
+        standings[2].set_proven();
         let third = codec(&root, &standings[2]);
         let soon = std::time::Duration::from_millis(20);
         assert!(tokio::time::timeout(soon, read(&third, &announced(11, 11))).await.is_err());

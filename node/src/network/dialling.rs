@@ -5,7 +5,6 @@
 //! one beside it when the first has not answered within a moment or has failed, and the first to connect wins.
 
 use std::collections::{HashMap, HashSet, VecDeque};
-use std::net::IpAddr;
 use std::time::Instant;
 
 use libp2p::Multiaddr;
@@ -19,7 +18,6 @@ struct Attempt {
     waiting: VecDeque<Multiaddr>,
     under_way: HashSet<ConnectionId>,
     next_at: Instant,
-    failure: DialFailure,
     won: bool,
 }
 
@@ -68,8 +66,7 @@ impl Dialling {
         if self.attempts.len() >= limits::PENDING_OUT || self.attempts.contains_key(&errand) {
             return Err(DialFailure::Busy);
         }
-        let failure = DialFailure::Unreachable;
-        let attempt = Attempt { waiting, under_way: HashSet::new(), next_at: now, failure, won: false };
+        let attempt = Attempt { waiting, under_way: HashSet::new(), next_at: now, won: false };
         self.attempts.insert(errand, attempt);
         Ok(())
     }
@@ -120,9 +117,8 @@ impl Dialling {
         let attempt = self.attempts.get_mut(&errand)?;
         attempt.under_way.remove(&connection);
         attempt.next_at = now;
-        attempt.failure = failure;
         let over = attempt.under_way.is_empty() && (attempt.won || attempt.waiting.is_empty());
-        let (won, failure) = (attempt.won, attempt.failure);
+        let won = attempt.won;
         if over {
             self.attempts.remove(&errand);
         }
@@ -165,12 +161,7 @@ fn ranked(addresses: &[String], we_are_local: bool) -> VecDeque<Multiaddr> {
 /// `/ip4|ip6/../udp/../quic-v1` or `/ip4|ip6/../tcp/..`, with or without a key behind it, where a peer may send us.
 fn dialable(address: &Multiaddr, we_are_local: bool) -> Option<(u8, Multiaddr)> {
     let mut parts = address.iter();
-    let host = parts.next()?;
-    let ip = match host {
-        Protocol::Ip4(ip) => IpAddr::V4(ip),
-        Protocol::Ip6(ip) => IpAddr::V6(ip),
-        _ => return None,
-    };
+    let (host, ip) = (parts.next()?, reach::ip(address)?);
     let transport = parts.next()?;
     let bare = Multiaddr::empty().with(host).with(transport.clone());
     let (rank, port, bare) = match transport {

@@ -29,7 +29,7 @@ use super::ports;
 use super::reach::{self, Ways};
 use super::{
     Channel, DialFailure, Errand, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, Pacing, RequestFailure,
-    StartError, limits,
+    StartError, frame_max_bytes, limits,
 };
 
 mod inbound;
@@ -57,7 +57,8 @@ pub(super) struct Driver {
     hints: Bucket,
     /// We were told to dial this machine whatever we listen on.
     dials_itself: bool,
-    listens: Listens,
+    /// We listen nowhere, or only where this machine alone reaches us.
+    listens_locally: bool,
     /// What a person typed last, and may lead to this machine.
     expected: Vec<String>,
     ways: Ways,
@@ -72,20 +73,6 @@ pub(super) struct Driver {
     sweep_at: Option<Instant>,
     /// Links that are closed as soon as their last answer has had time to arrive.
     closing: HashMap<Link, Instant>,
-}
-
-/// How far the addresses reach that we were told to listen on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Listens {
-    /// Nowhere, or where only this machine reaches us.
-    Here,
-    Outside,
-}
-
-impl Listens {
-    fn at(addresses: &[Multiaddr]) -> Self {
-        if addresses.iter().all(reach::is_local) { Self::Here } else { Self::Outside }
-    }
 }
 
 /// Binds, then runs on the current runtime.
@@ -109,7 +96,7 @@ impl Driver {
         let hints = Bucket::full(seats.hints.burst, seats.hints.per_second, Instant::now());
         let mut swarm =
             behaviour::swarm(&config, seats, subscribed.clone()).map_err(|reason| StartError::Setup { reason })?;
-        let listens = listen(&mut swarm, &config.listen, config.shares_ports)?;
+        let listens_locally = listen(&mut swarm, &config.listen, config.shares_ports)?;
         let mut driver = Self {
             swarm,
             outbox: Outbox::new(events),
@@ -120,7 +107,7 @@ impl Driver {
             subscribed,
             hints,
             dials_itself: config.dials_itself,
-            listens,
+            listens_locally,
             expected: Vec::new(),
             ways: Ways::now(),
             listening: Vec::new(),
@@ -218,13 +205,13 @@ impl Driver {
                 let _ = self.swarm.behaviour_mut().gossip.publish(gossip::topic(topic).hash(), bytes);
             }
             NetworkCommand::Subscribe { topics } => self.subscribe(&topics),
-            NetworkCommand::Protect { link, protected } => {
+            NetworkCommand::Protect { link } => {
                 if let Some((peer, state)) = self.links.of_link(link) {
-                    state.protected = protected;
+                    state.protected = true;
                     state.used = Instant::now();
                     let behaviour = self.swarm.behaviour_mut();
-                    behaviour.admission.protect(&peer, protected);
-                    behaviour.session.set_proven(&peer, protected);
+                    behaviour.admission.protect(&peer);
+                    behaviour.session.set_proven(&peer);
                 }
             }
             NetworkCommand::Expect { addresses } => self.expected = addresses,
@@ -236,17 +223,16 @@ impl Driver {
 
     /// Whether this machine is all that we are in, or are to know of.
     fn is_local(&self) -> bool {
-        self.dials_itself || self.listens == Listens::Here
+        self.dials_itself || self.listens_locally
     }
 
     fn listen_instead(&mut self, addresses: &[String]) -> Result<(), StartError> {
-        if self.listens != Listens::Here {
+        if !self.listens_locally {
             // Others reach us as soon as this machine has a network.
             return Ok(());
         }
         let former: HashSet<ListenerId> = self.listening.iter().map(|(listener, _)| *listener).collect();
-        let listens = listen(&mut self.swarm, addresses, false)?;
-        self.listens = listens;
+        self.listens_locally = listen(&mut self.swarm, addresses, false)?;
         for listener in former {
             self.swarm.remove_listener(listener);
         }
@@ -278,7 +264,7 @@ impl Driver {
 
     fn request(&mut self, errand: Errand, link: Link, channel: Channel, bytes: Vec<u8>) -> Result<(), RequestFailure> {
         let (peer, state) = self.links.of_link(link).ok_or(RequestFailure::Gone)?;
-        if bytes.len() > channel.frame_max_bytes() {
+        if bytes.len() > frame_max_bytes(channel) {
             return Err(RequestFailure::TooLarge);
         }
         if state.requests >= limits::WINDOW_REQUESTS {
@@ -293,7 +279,7 @@ impl Driver {
 
     fn answer(&mut self, exchange: Exchange, bytes: Vec<u8>) {
         let Some(open) = self.close_exchange(exchange) else { return };
-        if bytes.len() > open.channel.frame_max_bytes() {
+        if bytes.len() > frame_max_bytes(open.channel) {
             debug!(bytes = bytes.len(), "an answer over the cap, not sent");
             return;
         }
@@ -375,8 +361,8 @@ impl Driver {
     }
 }
 
-/// Listens at all of these addresses, or at none of them.
-fn listen(swarm: &mut Swarm<Behaviour>, addresses: &[String], shares_ports: bool) -> Result<Listens, StartError> {
+/// Listens at all of these addresses, or at none of them. Returns whether they are all local to this machine.
+fn listen(swarm: &mut Swarm<Behaviour>, addresses: &[String], shares_ports: bool) -> Result<bool, StartError> {
     let bad = |address: &String| StartError::BadAddress { address: address.clone() };
     let parsed = addresses.iter().map(|address| address.parse::<Multiaddr>().map_err(|_| bad(address)));
     let parsed = parsed.collect::<Result<Vec<_>, _>>()?;
@@ -403,7 +389,7 @@ fn listen(swarm: &mut Swarm<Behaviour>, addresses: &[String], shares_ports: bool
             }
         }
     }
-    Ok(Listens::at(&parsed))
+    Ok(parsed.iter().all(reach::is_local))
 }
 
 async fn sleep_until(at: Option<Instant>) {

@@ -57,10 +57,10 @@ impl Exchanges {
         self.inner.send_response(reply, Frame::ours(bytes)).is_ok()
     }
 
-    /// Moves a peer between the strangers' room and that of proven peers.
-    pub(super) fn set_proven(&mut self, peer: &PeerId, proven: bool) {
+    /// Moves a peer from the strangers' memory budget to that of proven peers.
+    pub(super) fn set_proven(&mut self, peer: &PeerId) {
         if let Some(peer) = self.peers.get(peer) {
-            peer.standing.set_proven(proven);
+            peer.standing.set_proven();
         }
     }
 

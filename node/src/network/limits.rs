@@ -1,7 +1,6 @@
-//! Every bound of the driver, in one table: name, value, unit, why, and the test that hits it.
+//! Every limit of the network, with the reason for its value. libp2p's own defaults are mostly unlimited, so all bounds are set here.
 //!
-//! libp2p's own defaults are mostly "none", so what is not set here is not bounded. The constants are what the code
-//! uses; [`TABLE`] lists them for readers, for `docs/PROTOCOL.md` and for the test that no row goes untested.
+//! The table in this file's tests says what happens beyond each limit, and which test shows it.
 
 use std::time::Duration;
 
@@ -138,100 +137,6 @@ pub const SHUTDOWN_LINGER: Duration = Duration::from_millis(300);
 /// Time to flush answers and say goodbye, the lingering included.
 pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(2);
 
-/// One row of the table.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Limit {
-    /// The constant's name.
-    pub name: &'static str,
-    pub value: u64,
-    pub unit: &'static str,
-    pub over_it: &'static str,
-    /// The test that goes up to the limit and past it.
-    pub test: &'static str,
-}
-
-macro_rules! table {
-    ($($name:ident [$unit:tt] $over_it:literal: $test:literal;)*) => {
-        &[$(Limit {
-            name: stringify!($name),
-            value: table!(value $name $unit),
-            unit: $unit,
-            over_it: $over_it,
-            test: $test,
-        }),*]
-    };
-    (value $name:ident "ms") => { $name.as_millis() as u64 };
-    (value $name:ident $unit:tt) => { $name as u64 };
-}
-
-/// All of them, in the order a peer meets them.
-#[rustfmt::skip]
-pub const TABLE: &[Limit] = table! {
-    DIAL_ADDRESSES ["addresses"] "not dialled": "more_addresses_than_the_limit_are_not_dialled";
-    DIAL_STAGGER ["ms"] "the next address is tried beside it": "a_dead_address_before_a_live_one_is_no_obstacle";
-    PENDING_OUT ["dials"] "DialFailed(Busy)": "a_dial_more_than_the_limit_fails_at_once";
-    PENDING_IN ["handshakes"] "cut": "a_handshake_more_than_the_limit_is_cut_and_those_before_it_stay";
-    CONNECT_TIMEOUT ["ms"] "DialFailed(Unreachable)": "a_peer_that_accepts_and_never_speaks_is_unreachable_after_the_deadline";
-    MEMORY_MAX_BYTES ["bytes"] "no connection is taken or made": "a_process_over_its_memory_neither_takes_a_connection_nor_makes_one";
-    STRANGERS_IN ["connections"] "established, then closed": "a_node_full_of_strangers_closes_the_next_and_takes_a_new_one_when_one_is_proven";
-    ADDRESS_CONNECTIONS_BURST ["connections"] "cut": "an_address_has_a_burst_of_connections_and_then_so_many_a_second";
-    ADDRESS_CONNECTIONS_PER_SECOND ["connections/s"] "cut": "an_address_has_a_burst_of_connections_and_then_so_many_a_second";
-    ADDRESS_FINE ["connections"] "cut": "an_address_that_was_fined_waits_and_others_do_not";
-    ADDRESSES_KNOWN ["addresses"] "the one nearest to a new one is forgotten": "the_number_of_addresses_kept_in_mind_ends_and_the_fined_stay";
-    NEWCOMERS_BURST ["connections"] "cut": "strangers_from_everywhere_have_a_pace_together";
-    NEWCOMERS_PER_SECOND ["connections/s"] "cut": "strangers_from_everywhere_have_a_pace_together";
-    STRANGERS_PER_ADDRESS ["connections"] "established, then closed": "strangers_of_one_address_do_not_take_all_seats";
-    STRANGER_STREAMS_BURST ["streams"] "the connection ends, a fine": "a_stranger_with_too_many_streams_is_cut_and_its_address_waits";
-    STRANGER_STREAMS_PER_SECOND ["streams/s"] "the connection ends, a fine": "a_stranger_with_too_many_streams_is_cut_and_its_address_waits";
-    STRANGERS_OUT ["connections"] "DialFailed(Busy)": "we_open_no_more_links_to_strangers_than_the_limit_and_no_more_in_all";
-    STRANGERS_ALL ["connections"] "established, then closed": "we_open_no_more_links_to_strangers_than_the_limit_and_no_more_in_all";
-    CONNECTIONS_ALL ["connections"] "established, then closed": "proven_peers_too_have_an_end";
-    CONNECTIONS_PER_PEER ["connections"] "established, then closed": "one_peer_has_three_connections_and_they_are_one_link";
-    STRANGER_IDLE ["ms"] "closed": "an_idle_stranger_is_closed_and_a_proven_peer_is_not";
-    PING_INTERVAL ["ms"] "a probe": "a_link_that_answers_no_ping_ends";
-    PING_TIMEOUT ["ms"] "the second in a row closes": "a_link_that_answers_no_ping_ends";
-    CLOSE_GRACE ["ms"] "it is dropped": "a_connection_that_was_given_up_ends_also_where_its_line_takes_nothing";
-    YAMUX_STREAMS ["streams"] "the connection ends": "a_connection_with_too_many_streams_ends_and_no_other_does";
-    QUIC_STREAMS ["streams"] "the sender waits": "a_peer_leaves_no_more_than_a_window_unread_over_quic";
-    QUIC_STREAM_WINDOW_BYTES ["bytes"] "the sender waits": "a_peer_leaves_no_more_than_a_window_unread_over_quic";
-    QUIC_CONNECTION_WINDOW_BYTES ["bytes"] "the sender waits": "a_peer_leaves_no_more_than_a_window_unread_over_quic";
-    NEGOTIATING_STREAMS ["streams"] "there are no more": "streams_that_never_agree_on_a_protocol_hide_no_other";
-    SESSION_STREAMS ["streams"] "dropped": "a_stream_over_the_limit_is_dropped_and_one_at_the_limit_is_served";
-    PAIR_STREAMS ["streams"] "dropped": "a_stream_over_the_limit_is_dropped_and_one_at_the_limit_is_served";
-    SESSION_FRAME_MAX_BYTES ["bytes"] "refused unread, TooLarge": "a_frame_at_the_cap_passes_and_one_over_it_names_its_link_and_leaves_the_link_up";
-    PAIR_FRAME_MAX_BYTES ["bytes"] "refused unread, TooLarge": "a_frame_at_the_cap_passes_and_one_over_it_names_its_link_and_leaves_the_link_up";
-    SESSION_OWN_BYTES ["bytes"] "the frame waits": "large_frames_of_strangers_wait_for_room_and_a_hello_passes_them_by";
-    PEER_LONG_FRAMES ["frames"] "the next waits": "a_proven_peer_that_announces_much_and_sends_nothing_holds_up_no_other";
-    STRANGER_BUDGET_BYTES ["bytes"] "the frame waits": "large_frames_of_strangers_wait_for_room_and_a_hello_passes_them_by";
-    STRANGER_FRAMES_WAITING ["frames"] "refused unread": "a_strangers_third_frame_that_would_wait_for_room_is_refused";
-    PAIR_OWN_BYTES ["bytes"] "the frame waits": "pairing_frames_have_a_small_room_for_each_peer";
-    SESSION_BUDGET_BYTES ["bytes"] "the frame waits": "frames_of_all_proven_peers_share_one_room";
-    WINDOW_REQUESTS ["requests"] "Failed(Busy)": "the_seventeenth_request_of_ours_is_busy_until_one_is_answered";
-    WINDOW_EXCHANGES ["requests"] "refused": "the_seventeenth_request_of_a_peer_is_refused_until_we_answered_one";
-    STRANGER_REQUESTS_BURST ["requests"] "refused": "a_stranger_that_asks_too_often_is_refused_and_a_proven_peer_is_not";
-    STRANGER_REQUESTS_PER_SECOND ["requests/s"] "refused": "a_stranger_that_asks_too_often_is_refused_and_a_proven_peer_is_not";
-    REQUEST_TIMEOUT ["ms"] "Failed(Timeout)": "a_request_without_an_answer_times_out_on_both_sides";
-    MAIL_TOPICS ["topics"] "not subscribed to": "every_topic_has_its_number_and_no_other_name_has_one";
-    HINT_BYTES ["bytes"] "rejected, and the score falls": "three_junk_hints_and_a_neighbour_is_not_heard_any_more";
-    HINT_ENCODED_MAX_BYTES ["bytes"] "rejected, and the score falls": "three_junk_hints_and_a_neighbour_is_not_heard_any_more";
-    GOSSIP_RPC_MAX_BYTES ["bytes"] "the stream is dropped": "a_message_over_the_rpc_cap_harms_nobody_else";
-    GOSSIP_QUEUE_MESSAGES ["messages"] "not sent to that neighbour": "a_neighbour_that_reads_nothing_delays_no_other";
-    HINTS_BURST ["hints"] "ignored": "hints_over_a_neighbours_rate_are_ignored_and_others_are_heard";
-    HINTS_PER_SECOND ["hints/s"] "ignored": "hints_over_a_neighbours_rate_are_ignored_and_others_are_heard";
-    HINTS_OVERDRAWN_MAX ["hints"] "a stranger is cut, a proven peer silenced": "a_stranger_that_floods_is_cut_and_a_proven_peer_is_silenced";
-    HINTS_ALL_BURST ["hints"] "strangers with many are silenced": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
-    HINTS_ALL_PER_SECOND ["hints/s"] "strangers with many are silenced": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
-    HINTS_HEAVY ["hints"] "silenced while too many come": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
-    FLOOD_SILENCE ["ms"] "heard again": "a_silenced_peer_is_heard_again_when_its_time_is_over";
-    COMMANDS_WAITING ["commands"] "the engine waits": "commands_wait_in_a_channel_that_ends";
-    EVENTS_KEPT ["events"] "no stranger is let in": "the_number_of_kept_events_is_told";
-    SHUTDOWN_LINGER ["ms"] "the connection closes": "a_shutdown_flushes_the_last_answer_and_declines_the_rest";
-    SHUTDOWN_GRACE ["ms"] "connections are cut": "a_shutdown_does_not_wait_for_a_peer_that_reads_nothing";
-};
-
-/// Limits without a test of their own, and why.
-pub const UNTESTED: &[(&str, &str)] = &[("CONNECTION_IDLE", "gossip's streams keep it from ever being reached")];
-
 // The limits fit each other.
 const _: () = {
     // Both windows fit into the streams, and the streams stay below the cap over which yamux ends a connection.
@@ -266,6 +171,96 @@ mod tests {
     use super::*;
     use crate::network::Pacing;
 
+    /// One row of the table.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    struct Limit {
+        /// The constant's name.
+        name: &'static str,
+        value: u64,
+        /// The test that goes up to the limit and past it.
+        test: &'static str,
+    }
+
+    macro_rules! table {
+        ($($name:ident [$unit:tt] $over_it:literal: $test:literal;)*) => {
+            &[$(Limit {
+                name: stringify!($name),
+                value: table!(value $name $unit),
+                test: $test,
+            }),*]
+        };
+        (value $name:ident "ms") => { $name.as_millis() as u64 };
+        (value $name:ident $unit:tt) => { $name as u64 };
+    }
+
+    /// Each limit with its unit, what happens beyond it, and its test, in the order in which a peer meets them.
+    #[rustfmt::skip]
+    const TABLE: &[Limit] = table! {
+        DIAL_ADDRESSES ["addresses"] "not dialled": "more_addresses_than_the_limit_are_not_dialled";
+        DIAL_STAGGER ["ms"] "the next address is tried beside it": "a_dead_address_before_a_live_one_is_no_obstacle";
+        PENDING_OUT ["dials"] "DialFailed(Busy)": "a_dial_more_than_the_limit_fails_at_once";
+        PENDING_IN ["handshakes"] "cut": "a_handshake_more_than_the_limit_is_cut_and_those_before_it_stay";
+        CONNECT_TIMEOUT ["ms"] "DialFailed(Unreachable)": "a_peer_that_accepts_and_never_speaks_is_unreachable_after_the_deadline";
+        MEMORY_MAX_BYTES ["bytes"] "no connection is taken or made": "a_process_over_its_memory_neither_takes_a_connection_nor_makes_one";
+        STRANGERS_IN ["connections"] "established, then closed": "a_node_full_of_strangers_closes_the_next_and_takes_a_new_one_when_one_is_proven";
+        ADDRESS_CONNECTIONS_BURST ["connections"] "cut": "an_address_has_a_burst_of_connections_and_then_so_many_a_second";
+        ADDRESS_CONNECTIONS_PER_SECOND ["connections/s"] "cut": "an_address_has_a_burst_of_connections_and_then_so_many_a_second";
+        ADDRESS_FINE ["connections"] "cut": "an_address_that_was_fined_waits_and_others_do_not";
+        ADDRESSES_KNOWN ["addresses"] "the one nearest to a new one is forgotten": "the_number_of_addresses_kept_in_mind_ends_and_the_fined_stay";
+        NEWCOMERS_BURST ["connections"] "cut": "strangers_from_everywhere_have_a_pace_together";
+        NEWCOMERS_PER_SECOND ["connections/s"] "cut": "strangers_from_everywhere_have_a_pace_together";
+        STRANGERS_PER_ADDRESS ["connections"] "established, then closed": "strangers_of_one_address_do_not_take_all_seats";
+        STRANGER_STREAMS_BURST ["streams"] "the connection ends, a fine": "a_stranger_with_too_many_streams_is_cut_and_its_address_waits";
+        STRANGER_STREAMS_PER_SECOND ["streams/s"] "the connection ends, a fine": "a_stranger_with_too_many_streams_is_cut_and_its_address_waits";
+        STRANGERS_OUT ["connections"] "DialFailed(Busy)": "we_open_no_more_links_to_strangers_than_the_limit_and_no_more_in_all";
+        STRANGERS_ALL ["connections"] "established, then closed": "we_open_no_more_links_to_strangers_than_the_limit_and_no_more_in_all";
+        CONNECTIONS_ALL ["connections"] "established, then closed": "proven_peers_too_have_an_end";
+        CONNECTIONS_PER_PEER ["connections"] "established, then closed": "one_peer_has_three_connections_and_they_are_one_link";
+        STRANGER_IDLE ["ms"] "closed": "an_idle_stranger_is_closed_and_a_proven_peer_is_not";
+        PING_INTERVAL ["ms"] "a probe": "a_link_that_answers_no_ping_ends";
+        PING_TIMEOUT ["ms"] "the second in a row closes": "a_link_that_answers_no_ping_ends";
+        CLOSE_GRACE ["ms"] "it is dropped": "a_connection_that_was_given_up_ends_also_where_its_line_takes_nothing";
+        YAMUX_STREAMS ["streams"] "the connection ends": "a_connection_with_too_many_streams_ends_and_no_other_does";
+        QUIC_STREAMS ["streams"] "the sender waits": "a_peer_leaves_no_more_than_a_window_unread_over_quic";
+        QUIC_STREAM_WINDOW_BYTES ["bytes"] "the sender waits": "a_peer_leaves_no_more_than_a_window_unread_over_quic";
+        QUIC_CONNECTION_WINDOW_BYTES ["bytes"] "the sender waits": "a_peer_leaves_no_more_than_a_window_unread_over_quic";
+        NEGOTIATING_STREAMS ["streams"] "there are no more": "streams_that_never_agree_on_a_protocol_hide_no_other";
+        SESSION_STREAMS ["streams"] "dropped": "a_stream_over_the_limit_is_dropped_and_one_at_the_limit_is_served";
+        PAIR_STREAMS ["streams"] "dropped": "a_stream_over_the_limit_is_dropped_and_one_at_the_limit_is_served";
+        SESSION_FRAME_MAX_BYTES ["bytes"] "refused unread, TooLarge": "a_frame_at_the_cap_passes_and_one_over_it_names_its_link_and_leaves_the_link_up";
+        PAIR_FRAME_MAX_BYTES ["bytes"] "refused unread, TooLarge": "a_frame_at_the_cap_passes_and_one_over_it_names_its_link_and_leaves_the_link_up";
+        SESSION_OWN_BYTES ["bytes"] "the frame waits": "large_frames_of_strangers_wait_for_room_and_a_hello_passes_them_by";
+        PEER_LONG_FRAMES ["frames"] "the next waits": "a_proven_peer_that_announces_much_and_sends_nothing_holds_up_no_other";
+        STRANGER_BUDGET_BYTES ["bytes"] "the frame waits": "large_frames_of_strangers_wait_for_room_and_a_hello_passes_them_by";
+        STRANGER_FRAMES_WAITING ["frames"] "refused unread": "a_strangers_third_frame_that_would_wait_for_room_is_refused";
+        PAIR_OWN_BYTES ["bytes"] "the frame waits": "pairing_frames_have_a_small_room_for_each_peer";
+        SESSION_BUDGET_BYTES ["bytes"] "the frame waits": "frames_of_all_proven_peers_share_one_room";
+        WINDOW_REQUESTS ["requests"] "Failed(Busy)": "the_seventeenth_request_of_ours_is_busy_until_one_is_answered";
+        WINDOW_EXCHANGES ["requests"] "refused": "the_seventeenth_request_of_a_peer_is_refused_until_we_answered_one";
+        STRANGER_REQUESTS_BURST ["requests"] "refused": "a_stranger_that_asks_too_often_is_refused_and_a_proven_peer_is_not";
+        STRANGER_REQUESTS_PER_SECOND ["requests/s"] "refused": "a_stranger_that_asks_too_often_is_refused_and_a_proven_peer_is_not";
+        REQUEST_TIMEOUT ["ms"] "Failed(Timeout)": "a_request_without_an_answer_times_out_on_both_sides";
+        MAIL_TOPICS ["topics"] "not subscribed to": "every_topic_has_its_number_and_no_other_name_has_one";
+        HINT_BYTES ["bytes"] "rejected, and the score falls": "three_junk_hints_and_a_neighbour_is_not_heard_any_more";
+        HINT_ENCODED_MAX_BYTES ["bytes"] "rejected, and the score falls": "three_junk_hints_and_a_neighbour_is_not_heard_any_more";
+        GOSSIP_RPC_MAX_BYTES ["bytes"] "the stream is dropped": "a_message_over_the_rpc_cap_harms_nobody_else";
+        GOSSIP_QUEUE_MESSAGES ["messages"] "not sent to that neighbour": "a_neighbour_that_reads_nothing_delays_no_other";
+        HINTS_BURST ["hints"] "ignored": "hints_over_a_neighbours_rate_are_ignored_and_others_are_heard";
+        HINTS_PER_SECOND ["hints/s"] "ignored": "hints_over_a_neighbours_rate_are_ignored_and_others_are_heard";
+        HINTS_OVERDRAWN_MAX ["hints"] "a stranger is cut, a proven peer silenced": "a_stranger_that_floods_is_cut_and_a_proven_peer_is_silenced";
+        HINTS_ALL_BURST ["hints"] "strangers with many are silenced": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
+        HINTS_ALL_PER_SECOND ["hints/s"] "strangers with many are silenced": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
+        HINTS_HEAVY ["hints"] "silenced while too many come": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
+        FLOOD_SILENCE ["ms"] "heard again": "a_silenced_peer_is_heard_again_when_its_time_is_over";
+        COMMANDS_WAITING ["commands"] "the engine waits": "commands_wait_in_a_channel_that_ends";
+        EVENTS_KEPT ["events"] "no stranger is let in": "the_number_of_kept_events_is_told";
+        SHUTDOWN_LINGER ["ms"] "the connection closes": "a_shutdown_flushes_the_last_answer_and_declines_the_rest";
+        SHUTDOWN_GRACE ["ms"] "connections are cut": "a_shutdown_does_not_wait_for_a_peer_that_reads_nothing";
+    };
+
+    /// Limits without a test of their own, and why.
+    const UNTESTED: &[(&str, &str)] = &[("CONNECTION_IDLE", "gossip's streams keep it from ever being reached")];
+
     const SOURCES: &[&str] = &[
         include_str!("addresses.rs"),
         include_str!("behaviour.rs"),
@@ -286,12 +281,12 @@ mod tests {
     fn every_limit_is_in_the_table_once_and_its_test_exists() {
         let defined = include_str!("limits.rs").lines().filter_map(|line| line.strip_prefix("pub const "));
         for name in defined.filter_map(|line| line.split_once(": ")).map(|(name, _)| name) {
-            if name == "TABLE" || name == "UNTESTED" || UNTESTED.iter().any(|(untested, _)| *untested == name) {
+            if UNTESTED.iter().any(|(untested, _)| *untested == name) {
                 continue;
             }
             assert_eq!(TABLE.iter().filter(|row| row.name == name).count(), 1, "{name}");
         }
-        for Limit { name, value, test, .. } in TABLE {
+        for Limit { name, value, test } in TABLE {
             let definition = format!("fn {test}()");
             assert!(SOURCES.iter().any(|source| source.contains(&definition)), "{name}: no test {test}");
             assert!(*value > 0, "{name}");

@@ -17,13 +17,8 @@ const OWN_PORTS: std::ops::Range<u16> = 10_000..32_000;
 
 /// Where an address listens, and how.
 fn bound(address: &Multiaddr) -> Option<(SocketAddr, Type)> {
-    let mut parts = address.iter();
-    let ip: IpAddr = match parts.next()? {
-        Protocol::Ip4(ip) => ip.into(),
-        Protocol::Ip6(ip) => ip.into(),
-        _ => return None,
-    };
-    match parts.next()? {
+    let ip = super::reach::ip(address)?;
+    match address.iter().nth(1)? {
         Protocol::Tcp(port) => Some((SocketAddr::new(ip, port), Type::STREAM)),
         Protocol::Udp(port) => Some((SocketAddr::new(ip, port), Type::DGRAM)),
         _ => None,

@@ -50,7 +50,7 @@ impl Reach {
 }
 
 /// The IP address at the beginning of a multiaddr.
-fn ip(address: &Multiaddr) -> Option<IpAddr> {
+pub(super) fn ip(address: &Multiaddr) -> Option<IpAddr> {
     match address.iter().next()? {
         Protocol::Ip4(address) => Some(address.into()),
         Protocol::Ip6(address) => Some(address.into()),

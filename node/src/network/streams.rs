@@ -5,7 +5,6 @@
 //! many as they like; the other bounds are theirs.
 
 use std::collections::HashSet;
-use std::fmt;
 use std::pin::Pin;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::task::{Context, Poll};
@@ -79,22 +78,13 @@ pub(super) struct Counted<M> {
 }
 
 /// Why it ended.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub(super) enum Ended<E> {
+    #[error("a stranger opened too many streams")]
     TooManyStreams,
+    #[error("{0}")]
     Itself(E),
 }
-
-impl<E: fmt::Display> fmt::Display for Ended<E> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::TooManyStreams => f.write_str("a stranger opened too many streams"),
-            Self::Itself(error) => error.fmt(f),
-        }
-    }
-}
-
-impl<E: fmt::Debug + fmt::Display> std::error::Error for Ended<E> {}
 
 impl<M: StreamMuxer + Unpin> StreamMuxer for Counted<M> {
     type Substream = M::Substream;

@@ -135,7 +135,7 @@ impl Node {
     }
 
     async fn protect(&self, link: Link) {
-        self.send(NetworkCommand::Protect { link, protected: true }).await;
+        self.send(NetworkCommand::Protect { link }).await;
     }
 
     /// Waits until the driver has done what was sent before.

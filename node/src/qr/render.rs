@@ -1,9 +1,8 @@
 //! Draws a QR code with the quiet zone of 4 that the standard asks for, or of 2 where a terminal has no room for more.
 //!
-//! For a terminal two rows of modules share a line of half blocks. With colour both colours are set, since a code whose
-//! colours follow the terminal is a negative on a dark one, and many phones do not read negatives. Without colour only
-//! the caller can say what the ground is; our own reader takes either. A code is never wrapped or cut: ask
-//! [`Code::fits`] first, and offer a picture when it does not.
+//! In a terminal, two rows of modules share one line of half blocks. Where colour is allowed, both colours are set: a code in the
+//! colours of a dark terminal is a negative, which many phones can't read. A code must never be wrapped or cut, so callers ask
+//! [`Code::fits`] first and offer a picture otherwise.
 
 use std::fmt;
 use std::io::Cursor;
@@ -27,8 +26,8 @@ pub struct Code(QrCode);
 pub enum Paint {
     /// With ANSI sequences, right on any ground.
     BlackOnWhite,
-    /// Characters alone, for a terminal whose ground is known or guessed.
-    Plain(Ground),
+    /// Without colour, for a dark background. On a light one it is a negative, which our own reader accepts.
+    Plain,
 }
 
 /// How much light lies around a code in a terminal.
@@ -48,30 +47,6 @@ impl Margin {
             Self::Narrow => 2,
         }
     }
-}
-
-/// The terminal's own background.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ground {
-    Dark,
-    Light,
-}
-
-/// What a code takes up in a terminal.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct TerminalSize {
-    pub columns: usize,
-    pub rows: usize,
-}
-
-/// Whether a terminal shows a whole code. The variants that do not fit carry what would be needed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fit {
-    Whole,
-    /// Lines would wrap: do not draw it.
-    TooNarrow(TerminalSize),
-    /// Its top would scroll away: no camera sees it whole.
-    TooLow(TerminalSize),
 }
 
 /// The text is longer than the largest QR code holds.
@@ -95,34 +70,18 @@ impl Code {
         Ok(Self(stronger.unwrap_or(smallest)))
     }
 
-    /// Columns and rows in a terminal, quiet zone included.
-    pub fn terminal_size(&self, margin: Margin) -> TerminalSize {
+    /// Whether a terminal of this size shows the whole code at once, with its quiet zone.
+    pub fn fits(&self, margin: Margin, columns: usize, rows: usize) -> bool {
         let side = self.side_modules(margin);
-        TerminalSize { columns: side, rows: side.div_ceil(2) }
-    }
-
-    /// Whether a terminal of this size shows the whole code at once.
-    pub fn fits(&self, margin: Margin, columns: usize, rows: usize) -> Fit {
-        let needed = self.terminal_size(margin);
-        if needed.columns > columns {
-            Fit::TooNarrow(needed)
-        } else if needed.rows > rows {
-            Fit::TooLow(needed)
-        } else {
-            Fit::Whole
-        }
+        side <= columns && side.div_ceil(2) <= rows
     }
 
     /// Lines of half blocks, each ended by a line feed.
     pub fn terminal(&self, margin: Margin, paint: Paint) -> String {
-        let (before, after) = match paint {
-            Paint::BlackOnWhite => (BLACK_ON_WHITE, RESET),
-            Paint::Plain(_) => ("", ""),
-        };
-        // What is drawn is the ink; on a dark ground the ink is what shines.
-        let inked = match paint {
-            Paint::BlackOnWhite | Paint::Plain(Ground::Light) => Color::Dark,
-            Paint::Plain(Ground::Dark) => Color::Light,
+        // On a dark background, the characters are the light modules.
+        let (before, after, inked) = match paint {
+            Paint::BlackOnWhite => (BLACK_ON_WHITE, RESET, Color::Dark),
+            Paint::Plain => ("", "", Color::Light),
         };
         let side = self.side_modules(margin);
         let mut drawn = String::new();
@@ -222,6 +181,13 @@ mod tests {
         Font { width: 10, height: 21, line_gap: 2 },
     ];
 
+    /// The terminal's own background.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    enum Ground {
+        Dark,
+        Light,
+    }
+
     /// Draws what a terminal of 90 columns would show, as a PNG file. Knows half blocks, the 256 colours used here, and
     /// no other sequence.
     fn screenshot(text: &str, ground: Ground, font: Font) -> Vec<u8> {
@@ -291,23 +257,19 @@ mod tests {
 
     #[test]
     fn the_plain_code_is_read_from_the_terminal_it_was_drawn_for() {
-        read_from_the_terminal(Paint::Plain(Ground::Dark), Ground::Dark);
-        read_from_the_terminal(Paint::Plain(Ground::Light), Ground::Light);
+        read_from_the_terminal(Paint::Plain, Ground::Dark);
     }
 
     #[test]
     fn a_plain_code_drawn_for_the_wrong_ground_is_read_as_a_negative() {
-        read_from_the_terminal(Paint::Plain(Ground::Dark), Ground::Light);
-        read_from_the_terminal(Paint::Plain(Ground::Light), Ground::Dark);
+        read_from_the_terminal(Paint::Plain, Ground::Light);
     }
 
     #[test]
     fn the_plain_code_holds_no_sequence() {
         let code = Code::of("ALLOD:A").unwrap();
-        for ground in [Ground::Dark, Ground::Light] {
-            let drawn = code.terminal(Margin::Standard, Paint::Plain(ground));
-            assert!(drawn.chars().all(|shown| "█▀▄ \n".contains(shown)));
-        }
+        let drawn = code.terminal(Margin::Standard, Paint::Plain);
+        assert!(drawn.chars().all(|shown| "█▀▄ \n".contains(shown)));
     }
 
     #[test]
@@ -323,9 +285,9 @@ mod tests {
         for text in invitations() {
             let code = Code::of(&text).unwrap();
             for margin in [Margin::Standard, Margin::Narrow] {
-                let drawn = code.terminal(margin, Paint::Plain(Ground::Light));
-                let TerminalSize { columns, rows } = code.terminal_size(margin);
-                assert_eq!(drawn.lines().count(), rows);
+                let drawn = code.terminal(margin, Paint::Plain);
+                let (columns, rows) = (code.side_modules(margin), drawn.lines().count());
+                assert!(code.fits(margin, columns, rows) && !code.fits(margin, columns, rows - 1));
                 assert!(drawn.lines().all(|line| line.chars().count() == columns));
             }
         }
@@ -355,23 +317,16 @@ mod tests {
     fn an_invitation_with_one_or_two_addresses_fits_a_window_of_80_columns_and_24_rows_above_its_cursor() {
         let sizes = [1, 2].map(|addresses| {
             let code = Code::of(&invitation(addresses)).unwrap();
-            assert_eq!(code.fits(Margin::Narrow, 80, 23), Fit::Whole);
-            [Margin::Standard, Margin::Narrow].map(|margin| code.terminal_size(margin).rows)
+            assert!(code.fits(Margin::Narrow, 80, 23));
+            [Margin::Standard, Margin::Narrow].map(|margin| code.terminal(margin, Paint::Plain).lines().count())
         });
         assert_eq!(sizes, [[23, 21], [25, 23]]);
     }
 
     #[test]
-    fn a_window_that_is_too_small_is_told_what_the_code_needs() {
+    fn a_code_does_not_fit_a_window_that_is_too_small() {
         let code = Code::of(&invitations()[1]).unwrap();
-        let needed = code.terminal_size(Margin::Standard);
-        assert_eq!((needed.columns, needed.rows), (57, 29));
-        for (columns, rows, fit) in [
-            (56, 60, Fit::TooNarrow(needed)),
-            (40, 10, Fit::TooNarrow(needed)),
-            (57, 28, Fit::TooLow(needed)),
-            (57, 29, Fit::Whole),
-        ] {
+        for (columns, rows, fit) in [(56, 60, false), (40, 10, false), (57, 28, false), (57, 29, true)] {
             assert_eq!(code.fits(Margin::Standard, columns, rows), fit, "{columns} columns, {rows} rows");
         }
     }

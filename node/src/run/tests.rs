@@ -272,7 +272,10 @@ fn the_catalogues_cover_what_the_node_and_its_doctor_say() {
     use crate::messages::{Lang, Messages};
     for lang in Lang::ALL {
         let messages = Messages::of(lang);
-        let ids = NodeRefusal::CASES.iter().map(|case| case.0).chain(doctor::DETAILS.iter().map(|detail| detail.0));
+        let checks = include_str!("../daemon/doctor.rs").split('"').filter(|text| text.starts_with("doctor-"));
+        let concerns = ["clock-ahead", "clock-behind", "false-claim", "old-keys", "older", "newer", "over-quota"];
+        let concerns = concerns.map(|concern| format!("concern-{concern}"));
+        let ids = NodeRefusal::CASES.iter().map(|case| case.0).chain(checks).map(str::to_owned).chain(concerns);
         let missing: Vec<_> = ids.filter(|id| !messages.has(id)).collect();
         assert!(missing.is_empty(), "{lang:?}: {missing:?}");
     }

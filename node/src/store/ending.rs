@@ -22,11 +22,7 @@ pub(super) fn leave(place: &Place, number: u64) -> io::Result<()> {
 
 /// The number of the last end, if that was clean.
 pub(super) fn read(dir: &Path) -> io::Result<Option<u64>> {
-    let text = match fs::read(dir.join(FILE)) {
-        Ok(text) => String::from_utf8(text).unwrap_or_default(),
-        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
-        Err(error) => return Err(error),
-    };
+    let text = String::from_utf8(home::if_found(fs::read(dir.join(FILE)))?.unwrap_or_default()).unwrap_or_default();
     let mut numbers = text.split_whitespace().map(|word| word.parse().ok());
     match (numbers.next(), numbers.next(), numbers.next()) {
         (Some(Some(first)), Some(Some(second)), None) if first == second => Ok(Some(first)),
@@ -36,10 +32,8 @@ pub(super) fn read(dir: &Path) -> io::Result<Option<u64>> {
 
 /// Takes the note away, durably: what is written from here on may end otherwise.
 pub(super) fn remove(dir: &Path) -> io::Result<()> {
-    match fs::remove_file(dir.join(FILE)) {
-        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
-        _ => home::sync_directory(dir),
-    }
+    home::if_found(fs::remove_file(dir.join(FILE)))?;
+    home::sync_directory(dir)
 }
 
 #[cfg(test)]

@@ -100,15 +100,6 @@ pub struct Home {
 }
 
 impl Home {
-    /// Makes the directory if there is none, and takes it.
-    ///
-    /// # Errors
-    /// As [`Home::open`], except that it need not exist.
-    pub fn create(dir: &Path) -> Result<Self, HomeError> {
-        create_directory(dir).map_err(|error| io_error(dir, &error))?;
-        Self::open(dir)
-    }
-
     /// Takes a directory that exists.
     ///
     /// # Errors
@@ -166,13 +157,8 @@ pub fn confirm_private(dir: &Path) -> Result<(), HomeError> {
 /// # Errors
 /// [`HomeError`] with what is wrong.
 pub fn confirm_own(dir: &Path) -> Result<fs::Metadata, HomeError> {
-    let metadata = match fs::metadata(dir) {
-        Ok(metadata) => metadata,
-        Err(error) if error.kind() == io::ErrorKind::NotFound => {
-            return Err(HomeError::Missing { dir: dir.to_owned() });
-        }
-        Err(error) => return Err(io_error(dir, &error)),
-    };
+    let metadata = if_found(fs::metadata(dir)).map_err(|error| io_error(dir, &error))?;
+    let metadata = metadata.ok_or_else(|| HomeError::Missing { dir: dir.to_owned() })?;
     if !metadata.is_dir() {
         return Err(HomeError::NotADirectory { dir: dir.to_owned() });
     }
@@ -204,10 +190,14 @@ pub fn create_directory(dir: &Path) -> io::Result<()> {
 /// # Errors
 /// What the operating system says.
 pub fn remove(path: &Path) -> io::Result<()> {
-    let removed = if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) };
-    match removed {
-        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
-        _ => Ok(()),
+    if_found(if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) }).map(drop)
+}
+
+/// Turns the error "not found" into `None`.
+pub fn if_found<T>(result: io::Result<T>) -> io::Result<Option<T>> {
+    match result {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+        result => result.map(Some),
     }
 }
 
@@ -251,10 +241,7 @@ pub fn replace_file(path: &Path, content: &[u8]) -> io::Result<()> {
     let dir = if dir.as_os_str().is_empty() { Path::new(".") } else { dir };
     let new = unfinished(path);
     // One that a crash left may have another mode.
-    match fs::remove_file(&new) {
-        Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
-        _ => {}
-    }
+    if_found(fs::remove_file(&new))?;
     let written = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&new).and_then(|mut file| {
         file.write_all(content)?;
         file.sync_all()
@@ -292,11 +279,16 @@ mod tests {
         fs::metadata(path).unwrap().permissions().mode() & 0o777
     }
 
+    fn create(dir: &Path) -> Result<Home, HomeError> {
+        create_directory(dir).unwrap();
+        Home::open(dir)
+    }
+
     #[test]
     fn a_home_is_made_for_its_owner_alone() {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("deep/allod");
-        let home = Home::create(&dir).unwrap();
+        let home = create(&dir).unwrap();
         assert_eq!(home.dir(), dir);
         assert_eq!(mode(&dir), 0o700);
         assert_eq!(mode(&dir.join(LOCK_FILE)), 0o600);
@@ -306,10 +298,10 @@ mod tests {
     fn a_home_that_others_may_enter_is_refused() {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("allod");
-        drop(Home::create(&dir).unwrap());
+        drop(create(&dir).unwrap());
         fs::set_permissions(&dir, fs::Permissions::from_mode(0o710)).unwrap();
         assert_eq!(Home::open(&dir).unwrap_err(), HomeError::OpenToOthers { path: dir.clone(), mode: 0o710 });
-        assert_eq!(Home::create(&dir).unwrap_err(), HomeError::OpenToOthers { path: dir, mode: 0o710 });
+        assert_eq!(create(&dir).unwrap_err(), HomeError::OpenToOthers { path: dir, mode: 0o710 });
     }
 
     #[test]
@@ -339,7 +331,7 @@ mod tests {
     fn a_second_owner_is_told_the_first_ones_number() {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("allod");
-        let first = Home::create(&dir).unwrap();
+        let first = create(&dir).unwrap();
         assert_eq!(Home::open(&dir).unwrap_err(), HomeError::InUse { process: Some(std::process::id()) });
         fs::write(dir.join(LOCK_FILE), "no number").unwrap();
         assert_eq!(Home::open(&dir).unwrap_err(), HomeError::InUse { process: None });
@@ -356,7 +348,7 @@ mod tests {
     fn a_home_that_was_moved_or_replaced_or_removed_is_not_in_its_place() {
         let outside = tempfile::tempdir().unwrap();
         let (dir, away) = (outside.path().join("allod"), outside.path().join("away"));
-        let home = Home::create(&dir).unwrap();
+        let home = create(&dir).unwrap();
         assert!(home.place().is_kept());
         fs::rename(&dir, &away).unwrap();
         assert!(!home.place().is_kept());

@@ -26,7 +26,7 @@ use super::former::Former;
 use super::home::Place;
 use super::slices::{self, Head};
 use super::tally::Tally;
-use super::{RESERVED_TABLE, ending, fault_of, home, past_the_lock};
+use super::{RESERVED_TABLE, damaged, ending, fault_of, home, past_the_lock};
 
 /// Where sled keeps its log, in its directory.
 pub(super) const DATA_FILE: &str = "db";
@@ -324,11 +324,7 @@ fn read(db: &::sled::Db, key: &[u8]) -> Result<Option<::sled::IVec>, StoreFault>
 /// ending than the one that it gives these files, and finds a checksum wrong; and it writes a snapshot at every open. The one before
 /// is still there. Nothing is touched while somebody else has the store open.
 fn remove_unfinished_snapshots(dir: &Path) -> io::Result<()> {
-    let data = match File::open(dir.join(DATA_FILE)) {
-        Ok(data) => data,
-        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(()),
-        Err(error) => return Err(error),
-    };
+    let Some(data) = home::if_found(File::open(dir.join(DATA_FILE)))? else { return Ok(()) };
     if data.try_lock().is_err() {
         return Ok(());
     }
@@ -356,8 +352,4 @@ fn fault_in(error: &::sled::Error) -> StoreFault {
             damaged("sled finds its files inconsistent")
         }
     }
-}
-
-fn damaged(detail: &str) -> StoreFault {
-    StoreFault::Damaged { detail: detail.to_owned() }
 }

@@ -8,7 +8,7 @@
 use allod_protocol::store::{Row, StoreFault};
 use sha2::{Digest, Sha256};
 
-use super::RESERVED_TABLE;
+use super::{RESERVED_TABLE, damaged};
 
 /// The longest value that sled gets to see, marker included. Bytes.
 pub(super) const STORED_MAX_BYTES: usize = 4 * 1024;
@@ -107,10 +107,6 @@ pub(super) fn slice_of(stored_key: &[u8]) -> Option<(&[u8], usize)> {
 
 fn digest_of(value: &[u8]) -> [u8; DIGEST_BYTES] {
     *Sha256::digest(value).first_chunk().expect("a digest has 32 bytes")
-}
-
-fn damaged(detail: &str) -> StoreFault {
-    StoreFault::Damaged { detail: detail.to_owned() }
 }
 
 #[cfg(test)]

@@ -58,10 +58,7 @@ pub(super) fn counts_nothing(dir: &Path) -> io::Result<bool> {
 }
 
 fn stored(dir: &Path) -> io::Result<Vec<u8>> {
-    match fs::read(dir.join(FILE)) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(Vec::new()),
-        stored => stored,
-    }
+    Ok(super::home::if_found(fs::read(dir.join(FILE)))?.unwrap_or_default())
 }
 
 fn slot(commits: u64) -> [u8; SLOT_BYTES] {

@@ -91,7 +91,7 @@ fn put(key: &[u8], value: &[u8]) -> Batch {
 /// Where this test is the child of itself: its directory and engine.
 fn as_child() -> Option<(std::path::PathBuf, EngineName)> {
     let dir = std::env::var_os(CHILD_DIR)?;
-    Some((dir.into(), std::env::var(CHILD_ENGINE).unwrap().parse().unwrap()))
+    Some((dir.into(), serde_json::from_value(std::env::var(CHILD_ENGINE).unwrap().into()).unwrap()))
 }
 
 /// The command that runs `test` of this module as a child, after `before` (a tracer and its arguments).
@@ -128,12 +128,13 @@ fn tracing_is_possible() -> Result<(), String> {
 
 #[test]
 fn an_engine_is_named_as_in_the_settings() {
+    let named = |name: &str| serde_json::from_value::<EngineName>(name.into()).ok();
     for engine in ON_DISK {
-        assert_eq!(engine.to_string().parse(), Ok(engine));
+        assert_eq!(named(engine.as_str()), Some(engine));
         assert_eq!(serde_json::to_string(&engine).unwrap(), format!("\"{engine}\""));
     }
     assert_eq!(EngineName::default(), EngineName::Sled);
-    assert!("rocks".parse::<EngineName>().is_err());
+    assert_eq!(named("rocks"), None);
 }
 
 #[test]

@@ -77,7 +77,8 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
     let [engine, home, vault] = arguments else { return Err("three arguments".to_owned()) };
     let bytes = std::fs::read(vault).map_err(|error| error.to_string())?;
     let vault = Vault::read(&bytes).expect("it was written").unlock_open().expect("it has no passphrase");
-    let engine: EngineName = engine.parse().map_err(|_| "no such engine".to_owned())?;
+    let engine: EngineName =
+        serde_json::from_value(serde_json::json!(engine)).map_err(|_| "no such engine".to_owned())?;
     let store = store::open(engine, Path::new(home), true).expect("the store opens");
     let settings = Settings { name: "shop".to_owned(), kind: NodeKind::Vendor, carrier: false };
     let mut node = Node::start(vault, store, settings, Duration::ZERO);

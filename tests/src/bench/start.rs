@@ -153,7 +153,7 @@ fn start(engine: EngineName, dir: &Dir, then: &str) -> (Duration, Child, Says) {
 /// Arguments that only the benchmark knows are wrong.
 pub fn child(arguments: &[String]) -> Result<(), String> {
     let [engine, home, vault, then] = arguments else { return Err("four arguments".to_owned()) };
-    let engine = engine.parse().map_err(|_| "no such engine".to_owned())?;
+    let engine = serde_json::from_value(serde_json::json!(engine)).map_err(|_| "no such engine".to_owned())?;
     if then == COUNT {
         return count(engine, home.as_ref());
     }

@@ -8,7 +8,7 @@ use allod_protocol::{
 };
 use tokio::sync::oneshot;
 
-use super::{Driver, Ended, Running, Together};
+use super::{Driver, Ended, Running};
 use crate::{
     backup::About,
     config::Settings,
@@ -21,9 +21,7 @@ impl Running {
     pub(super) fn backup(&mut self, file: File, settings: &Settings) -> Result<Result<Made, Failure>, Ended> {
         let (told, mut answer) = oneshot::channel();
         if let Some(event) = self.ticketed(Command::Status, told) {
-            let mut together = Together::default();
-            self.step(event, &mut together)?;
-            self.finish(together)?;
+            self.step_alone(event)?;
         }
         let counts = match answer.try_recv() {
             Ok(Ok(Answer::Status(counts))) => counts,

@@ -19,11 +19,11 @@ use super::*;
 use crate::{
     daemon::{
         bridge::Listening,
-        rig::{self, LATEST, Script, opener, row_key},
+        rig::{LATEST, Script, opener, row_key},
         rng,
         room::Space,
     },
-    network::{self, Errand, Exchange, Link, NetworkCommand},
+    network::{Errand, Exchange, Link, NetworkCommand},
     store::MemoryStore,
 };
 
@@ -162,7 +162,7 @@ impl Rig {
             NetworkCommand::Refuse { exchange } => format!("refuse {}", exchange.0),
             NetworkCommand::Close { link } => format!("close {}", link.0),
             NetworkCommand::Subscribe { topics } => format!("subscribe {topics:?}"),
-            NetworkCommand::Protect { link, protected } => format!("protect {} {protected}", link.0),
+            NetworkCommand::Protect { link } => format!("protect {}", link.0),
             NetworkCommand::Publish { topic, .. } => format!("publish in {topic}"),
             _ => "another".to_owned(),
         }
@@ -183,7 +183,7 @@ fn request(link: u64, exchange: u64, bytes: &[u8]) -> NetworkEvent {
     NetworkEvent::Request {
         link: Link(link),
         exchange: Exchange(exchange),
-        channel: network::Channel::Session,
+        channel: Channel::Session,
         bytes: bytes.to_vec().into(),
     }
 }
@@ -337,7 +337,7 @@ async fn the_network_does_what_the_engine_wants_of_it() {
         Ok((machine, first))
     });
     rig.door.unlock(open).await.unwrap();
-    for told in ["protect 1 true", "close 2", "refuse 3", "refuse 4", "publish in 5", "subscribe [6]"] {
+    for told in ["protect 1", "close 2", "refuse 3", "refuse 4", "publish in 5", "subscribe [6]"] {
         assert_eq!(rig.command().await, told);
     }
 }
@@ -672,10 +672,4 @@ fn an_idle_node_looks_at_its_clocks_twice_a_minute() {
     for (wake_in, sleep) in [(None, 30 * second), (Some(hour), 30 * second), (Some(second), second)] {
         assert_eq!(sleep_for(wake_in, hour, hour), sleep, "{wake_in:?}");
     }
-}
-
-#[test]
-fn both_channels_have_the_same_names_on_both_sides() {
-    assert_eq!(format!("{:?}", Channel::Pair), format!("{:?}", network::Channel::Pair));
-    assert_eq!(rig::row_key(1).len(), 9);
 }

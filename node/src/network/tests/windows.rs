@@ -50,7 +50,7 @@ async fn a_frame_at_the_cap_passes_and_one_over_it_names_its_link_and_leaves_the
     for transport in [TCP, QUIC] {
         let (mut node, link, mut raw) = node_and_raw(transport).await;
         for channel in [Channel::Pair, Channel::Session] {
-            let cap = channel.frame_max_bytes();
+            let cap = frame_max_bytes(channel);
             let request = raw.request(channel, vec![5; cap]).await;
             let (_, exchange, _, bytes) = node.asked().await;
             assert_eq!(bytes.len(), cap);
@@ -69,13 +69,13 @@ async fn a_frame_at_the_cap_passes_and_one_over_it_names_its_link_and_leaves_the
 async fn our_own_message_over_the_cap_never_leaves() {
     let (mut alice, out, mut shop, back) = linked(QUIC).await;
     for channel in [Channel::Pair, Channel::Session] {
-        let errand = alice.request(out, channel, vec![0; channel.frame_max_bytes() + 1]).await;
+        let errand = alice.request(out, channel, vec![0; frame_max_bytes(channel) + 1]).await;
         assert_eq!(alice.result(errand).await, Err(RequestFailure::TooLarge));
     }
     let errand = alice.request(out, Channel::Session, vec![1]).await;
     let (link, exchange, _, bytes) = shop.asked().await;
     assert_eq!((link, bytes), (back, vec![1]), "it is the first that comes");
-    shop.answer(exchange, vec![0; Channel::Session.frame_max_bytes() + 1]).await;
+    shop.answer(exchange, vec![0; frame_max_bytes(Channel::Session) + 1]).await;
     assert_eq!(alice.result(errand).await, Err(RequestFailure::Refused));
 }
 

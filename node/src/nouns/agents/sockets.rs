@@ -18,7 +18,7 @@ use crate::{
         Api,
         server::{Pace, Socket, serve},
     },
-    daemon::{init::io_failure, node::reached},
+    daemon::node::reached,
     failure::Failure,
     store::home::own_user,
 };
@@ -72,7 +72,7 @@ pub fn update(api: &Api) -> Result<(), Failure> {
     }
     for id in Vec::from_iter(agents.into_iter().filter(|id| !served.contains_key(id))) {
         let folder = home.join(id.to_string());
-        DirBuilder::new().recursive(true).mode(0o700).create(&folder).map_err(|error| io_failure(&folder, &error))?;
+        DirBuilder::new().recursive(true).mode(0o700).create(&folder).map_err(|error| Failure::io(&folder, &error))?;
         let (socket, tools) = (Socket::bind(&path(home, id))?, super::tools::router(api.clone(), id));
         let pace = Pace { connections_max: CONNECTIONS_MAX, file_max_bytes: 0, ..Pace::default() };
         served.insert(id, tokio::spawn(serve(socket, own_user(), tools, pace, api.stopping())).abort_handle());

@@ -151,10 +151,10 @@ fn show_invitation(session: &Session, args: &InviteArgs, answer: &InvitedJson, f
     };
     let (columns, rows) = (usize::from(columns.0.max(1)), usize::from(rows.0));
     // With both colours set the code reads on any ground; without, it is a guess.
-    let paint = if screen.has_colour() { qr::Paint::BlackOnWhite } else { qr::Paint::Plain(qr::Ground::Dark) };
+    let paint = if screen.has_colour() { qr::Paint::BlackOnWhite } else { qr::Paint::Plain };
     // The cursor stands below all of it, and what stands below the code must leave it room.
     let below = 1 + said.lines().map(|line| UnicodeWidthStr::width(line).div_ceil(columns).max(1)).sum::<usize>();
-    let is_whole = |margin, below| code.fits(margin, columns, rows.saturating_sub(below)) == qr::Fit::Whole;
+    let is_whole = |margin, below| code.fits(margin, columns, rows.saturating_sub(below));
     let margins = [qr::Margin::Standard, qr::Margin::Narrow];
     if let Some(margin) = margins.into_iter().find(|margin| is_whole(*margin, below)) {
         screen.write(format!("{}{said}", code.terminal(margin, paint)).as_bytes())

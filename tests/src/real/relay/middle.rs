@@ -239,14 +239,14 @@ impl Between {
         match event {
             NetworkEvent::LinkUp { link, dialled: None } => {
                 self.seen.links.fetch_add(1, Relaxed);
-                self.command(NetworkCommand::Protect { link, protected: true }).await;
+                self.command(NetworkCommand::Protect { link }).await;
                 self.held.insert(link, Vec::new());
                 let errand = self.errand();
                 self.waiting.insert(errand, link);
                 self.command(NetworkCommand::Dial { errand, addresses: vec![self.dial.clone()] }).await;
             }
             NetworkEvent::LinkUp { link, dialled: Some(errand) } => {
-                self.command(NetworkCommand::Protect { link, protected: true }).await;
+                self.command(NetworkCommand::Protect { link }).await;
                 if let Some(first) = self.waiting.remove(&errand) {
                     // One link to the node serves all who came: what it asks goes to the last.
                     self.other.insert(link, first);
