@@ -4,9 +4,9 @@
 //! header = "ALLODBAK" ‖ version:u16 ‖ id:16 ‖ sealed nothing:75 ‖ SHA256(all before):32
 //! part   = length:u32 ‖ sealed
 //! ```
-//! All is sealed under the owner's backup key. The header seals nothing but the id, so that the words of another home are told from a
-//! file that was changed. Each part is bound to the id, to its place and to whether it is the last: parts that were cut off, exchanged,
-//! repeated, or taken from another backup do not open. What the parts hold is their caller's business; nothing here touches a file.
+//! Everything is sealed under the owner's backup key. The header authenticates only the id, which distinguishes a wrong phrase from a
+//! modified file. Each part is bound to the id, its index, and whether it is the last. So parts can't be dropped, reordered, repeated or
+//! taken from another backup. The caller defines their content and does all I/O.
 
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
@@ -55,7 +55,7 @@ pub struct BackupSealer {
 }
 
 impl BackupSealer {
-    /// Begins one; the bytes are its header.
+    /// Starts a backup, and returns its header.
     pub fn begin(key: SecretKey, rng: &mut dyn CryptoRng) -> (BackupSealer, Vec<u8>) {
         let mut id = [0; 16];
         rng.fill_bytes(&mut id);
@@ -89,10 +89,7 @@ pub struct BackupHeader {
 }
 
 impl BackupHeader {
-    /// Reads what a file begins with: [`BACKUP_HEADER_BYTES`], or fewer if it has no more.
-    ///
-    /// # Errors
-    /// [`BackupError`] if it is no backup, or one that this program cannot read.
+    /// Parses the first [`BACKUP_HEADER_BYTES`] of a file, or all of a shorter one.
     pub fn read(bytes: &[u8]) -> Result<BackupHeader, BackupError> {
         if !bytes.starts_with(MAGIC) {
             return Err(BackupError::NoBackup);

@@ -1,4 +1,4 @@
-//! The keys of a log's entries: one value that moves forward, and cannot be moved back.
+//! The one-way ratchet that yields the keys of a log's entries.
 //!
 //! Each step yields the next value and two keys, for the entry's body and for its payload. The step consumes the value, and
 //! the caller stores the next one in the commit that uses the keys: a thief of today's state learns no key of yesterday.
@@ -7,11 +7,11 @@ use zeroize::Zeroizing;
 
 use crate::key::{SecretKey, hkdf};
 
-/// Where one log's keys stand: what the next entry's keys come from.
+/// The state of one log's ratchet, from which the next entry's keys are derived.
 pub struct ChainValue(SecretKey);
 
 impl ChainValue {
-    /// Read back from where it was sealed.
+    /// Restores a stored value.
     pub fn from_bytes(bytes: [u8; 32]) -> ChainValue {
         ChainValue(SecretKey::from_bytes(bytes))
     }

@@ -1,8 +1,8 @@
-//! The two keys that we have towards one relationship: one signs, one agrees.
+//! Our two keys in one relationship: one for signing and one for key agreement.
 //!
-//! Both are random and serve one relationship only, so that two vendors who compare notes find nothing of ours in common;
-//! and neither is ever converted into the other kind. Signatures name their domain, and are checked strictly: a key of small
-//! order, a signature in a second encoding or a point off the curve is refused.
+//! Both are random and serve only this relationship, so two vendors cannot link us by them. Neither is ever converted into the other.
+//! Signatures include their domain and are verified strictly: small-order keys, non-canonical signatures and points off the curve are
+//! refused.
 
 use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
 use rand_core::CryptoRng;

@@ -1,8 +1,7 @@
 //! Secret keys, and the hash functions that make them.
 //!
-//! A [`SecretKey`] is wiped when dropped, shows nothing in `Debug`, is not `Clone`, and is not compared: two keys are the same
-//! when one opens what the other sealed. Whoever needs it twice says so with [`SecretKey::duplicate`]. Its bytes have a place of their own
-//! that does not move with it: what is moved leaves a copy behind, which nobody wipes.
+//! A [`SecretKey`] is wiped on drop, hidden in `Debug`, and neither `Clone` nor comparable. A copy needs an explicit
+//! [`SecretKey::duplicate`]. The bytes are on the heap, since moving them would leave copies that nobody wipes.
 
 use hkdf::{Hkdf, HkdfExtract};
 use hmac::{Hmac, KeyInit, Mac};
@@ -49,12 +48,12 @@ impl SecretKey {
         self.derive_parts(&[info])
     }
 
-    /// The same, with an `info` that is the parts one after the other.
+    /// Like [`SecretKey::derive`], with the concatenated parts as `info`.
     pub fn derive_parts(&self, info: &[&[u8]]) -> SecretKey {
         SecretKey::extract(&NO_SALT, &[self.0.as_slice()], info)
     }
 
-    /// This key with the first half of every derivation done, for whoever derives many keys from it.
+    /// Precomputes HKDF-Extract, for callers that derive many keys from this one.
     pub fn extracted(&self) -> ExtractedKey {
         let mut extract = HkdfExtract::<Sha256>::new(Some(&NO_SALT));
         extract.input_ikm(self.0.as_slice());
@@ -84,7 +83,7 @@ impl SecretKey {
     }
 }
 
-/// A key that others are derived from, in half the time: what it yields is what the key itself yields.
+/// A key after HKDF-Extract. It derives the same keys as the original in half the time.
 pub struct ExtractedKey(SecretKey);
 
 impl ExtractedKey {
@@ -105,7 +104,7 @@ impl Drop for SecretKey {
 
 opaque_debug!(ExtractedKey, SecretKey);
 
-/// HKDF-SHA256 (RFC 5869) over parts that are taken one after the other.
+/// HKDF-SHA256 (RFC 5869) over concatenated parts.
 ///
 /// # Panics
 /// If more than 255 × 32 bytes are asked for; every caller asks for at most 96.
@@ -119,7 +118,7 @@ pub fn hkdf(salt: &[u8], ikm: &[&[u8]], info: &[&[u8]], out: &mut [u8]) {
     prk.as_mut_slice().zeroize();
 }
 
-/// HMAC-SHA256 over parts that are taken one after the other.
+/// HMAC-SHA256 over concatenated parts.
 pub fn hmac32(key: &SecretKey, parts: &[&[u8]]) -> [u8; 32] {
     let mut mac = Hmac::<Sha256>::new_from_slice(key.expose()).expect("HMAC takes a key of any length");
     for part in parts {
@@ -136,7 +135,7 @@ pub fn hmac16(key: &SecretKey, parts: &[&[u8]]) -> [u8; 16] {
     half
 }
 
-/// SHA-256 over parts that are taken one after the other: whoever hashes parts of open length puts the lengths in.
+/// SHA-256 over concatenated parts. The caller must add the lengths of variable parts.
 pub fn sha256(parts: &[&[u8]]) -> [u8; 32] {
     let mut hash = Sha256::new();
     for part in parts {
@@ -145,7 +144,7 @@ pub fn sha256(parts: &[&[u8]]) -> [u8; 32] {
     hash.finalize().into()
 }
 
-/// Compares without telling by the time it takes where two byte strings differ. Their lengths are not secret.
+/// Compares two byte strings in constant time. Their lengths are not secret.
 pub fn ct_eq(a: &[u8], b: &[u8]) -> bool {
     a.ct_eq(b).into()
 }

@@ -1,12 +1,11 @@
 //! Every piece of cryptography that Allod does, as functions from bytes to bytes.
 //!
-//! Nothing here touches a file, a clock or a socket, and whoever calls hands in the random source. Two things to read first: [`seal()`]
-//! and [`open()`], through which everything at rest and in transit passes, and [`SecretKey`], the only way a key is held.
-//! The rest, in the order in which a node meets it: the [`Vault`] and its [`Phrase`], which opens backups too; an [`Invitation`]
-//! and the pairing handshake, which yields a [`RelationshipSecret`] and so a [`KeySchedule`]; a session; the [`ChainValue`] of
-//! each log.
+//! Nothing here touches a file, a clock or a socket, and the caller supplies the random source. Start with [`seal()`] and [`open()`], which
+//! encrypt everything at rest and in transit, and with [`SecretKey`]. The [`Vault`] and its [`Phrase`] protect a home and its backups. An
+//! [`Invitation`] starts the pairing handshake, which yields a [`RelationshipSecret`]. Its [`KeySchedule`] has the keys for sessions, and
+//! the [`ChainValue`] of each log.
 //!
-//! Exact layouts, for whoever writes another implementation, stand in `docs/PROTOCOL.md`; `vectors/*.json` holds them to it.
+//! `docs/PROTOCOL.md` specifies the exact layouts, and `vectors/*.json` tests them.
 
 /// Implements a `Debug` that prints only the type's name, so that no key can reach a log.
 macro_rules! opaque_debug {
@@ -49,6 +48,6 @@ pub use session::{MessageKind, ReplayWindow, SessionInitiator, SessionKeys};
 pub use vault::{Bucket, LockedVault, Protection, ProtectionKind, UnlockError, Vault, VaultError};
 pub use xwing::{BadXWing, XWingSecret};
 
-/// What every function here draws its randomness from; `&mut dyn CryptoRng` keeps the caller's choice out of our types.
+/// The random source. Passing it as `&mut dyn CryptoRng` keeps our types free of generics.
 pub use rand_core::CryptoRng;
 pub use zeroize::Zeroizing;

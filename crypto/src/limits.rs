@@ -1,6 +1,6 @@
 //! Every cap of this crate: name, value, unit, and why. A test hits each one.
 
-/// Padded plaintexts up to this size are sealed in one piece, larger ones in chunks of it: what a reader must hold at once.
+/// Padded plaintexts up to this size are sealed in one piece, and larger ones in chunks of this size.
 pub const SEAL_CHUNK_BYTES: usize = 64 * 1024;
 
 /// The smallest padded plaintext: short values of a record (a first name, a postcode, a date) all look alike.
@@ -10,10 +10,10 @@ pub const PADDED_MIN_BYTES: usize = 256;
 /// that the network takes from any peer without delay.
 pub const MESSAGE_SIZES_BYTES: [usize; 4] = [4 * 1024, 16 * 1024, 56 * 1024, 256 * 1024];
 
-/// One part of a backup before it is sealed: what its reader holds at once, and small beside what a file costs to open.
+/// The plaintext of one part of a backup, which its reader holds in memory at once.
 pub const BACKUP_PART_MAX_BYTES: usize = 4 * SEAL_CHUNK_BYTES;
 
-/// What a passphrase costs to try, in KiB of memory: about 130 ms on one core of a small server.
+/// Argon2's memory cost. One try takes about 130 ms on one core of a small server.
 pub const PASSPHRASE_MEMORY_KIB: u32 = 64 * 1024;
 pub const PASSPHRASE_PASSES: u32 = 3;
 pub const PASSPHRASE_LANES: u32 = 1;
@@ -26,7 +26,7 @@ pub const PASSPHRASE_LANES_MAX: u32 = 4;
 /// Longest text that is read as a recovery phrase: 24 words of at most 8 letters, with room for odd spacing.
 pub const PHRASE_TEXT_MAX_BYTES: usize = 1024;
 
-/// How many counters behind the newest one a session still tells apart: more than requests ever run at once.
+/// The size of the replay window. It exceeds the number of requests that can be in flight.
 pub const REPLAY_WINDOW_MESSAGES: u64 = 1024;
 
 /// Longest payload in the answer to a session's first message: Noise ends at 65,535 bytes, and the answer needs 48 of them.

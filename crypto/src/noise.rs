@@ -1,8 +1,7 @@
-//! How this crate uses `snow`: with our random source, our X25519, and no default that could be forgotten.
+//! A wrapper around `snow` that supplies our random source and our X25519.
 //!
-//! `snow` draws ephemeral keys from a generator of its own choosing; here that is a stream from 32 bytes of the caller's random source,
-//! mixed with our static key, so that a weak generator alone does not give the ephemeral keys away. X25519 refuses a shared
-//! secret that everybody knows. Hash and cipher come from `ring`.
+//! Ephemeral keys come from a stream whose seed mixes 32 random bytes with our static key, so a weak generator alone does not reveal them.
+//! X25519 refuses an all-zero shared secret. Hash and cipher come from `ring`.
 
 use rand_core::CryptoRng;
 use snow::params::{CipherChoice, DHChoice, HashChoice, NoiseParams};
@@ -17,12 +16,12 @@ use crate::key::{SecretKey, hmac32};
 pub(crate) const DH_BYTES: usize = 32;
 pub(crate) const TAG_BYTES: usize = 16;
 
-/// The other side did not prove that it holds the keys that this handshake is about. Which one, is not said.
+/// The other side did not prove that it holds the expected keys. The cause is deliberately left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the handshake failed")]
 pub struct HandshakeError;
 
-/// Who speaks first in a Noise handshake.
+/// Whether we are the initiator or the responder of a Noise handshake.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Turn {
     First,
@@ -47,7 +46,7 @@ impl Handshake {
         Handshake::build(pattern, turn, &private, seed, theirs, psk, prologue)
     }
 
-    /// A handshake that can take a first message and answer nothing: for checking whether one is genuine.
+    /// A responder that only checks whether a first message is genuine. It must never answer.
     pub(crate) fn only_to_read(
         pattern: &'static str,
         psk: &SecretKey,
@@ -111,7 +110,7 @@ impl Handshake {
     }
 }
 
-/// What a finished handshake leaves: a key for each direction, and the hash of all that was said.
+/// The result of a handshake: a key for each direction, and the transcript hash.
 pub(crate) struct Split {
     pub(crate) from_first: SecretKey,
     pub(crate) from_second: SecretKey,

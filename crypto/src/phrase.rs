@@ -42,10 +42,7 @@ impl Phrase {
         &self.0
     }
 
-    /// Reads words divided by any white space, in either case.
-    ///
-    /// # Errors
-    /// [`PhraseError`] says which word is unknown, or that the words don't belong together.
+    /// Parses words that are separated by white space, ignoring case.
     pub fn parse(text: &str) -> Result<Phrase, PhraseError> {
         if text.len() > PHRASE_TEXT_MAX_BYTES {
             return Err(PhraseError::TooLong);

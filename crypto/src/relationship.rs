@@ -9,7 +9,7 @@
 use crate::chain::ChainValue;
 use crate::key::{SecretKey, sha256};
 
-/// Who we were when we paired. It never changes: only the inviter starts a rekey, for instance.
+/// Our role in the pairing. It never changes, and decides for example who starts a rekey.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
     Inviter,
@@ -33,7 +33,7 @@ impl Role {
     }
 }
 
-/// RS of one generation, between its making and the moment when its keys are taken out.
+/// The secret (RS) of one generation. It exists only until its keys are derived.
 pub struct RelationshipSecret(SecretKey);
 
 /// The keys of one generation.
@@ -41,7 +41,7 @@ pub struct RelationshipSecret(SecretKey);
 pub struct KeySchedule {
     /// The psk of this generation's sessions.
     pub session_psk: SecretKey,
-    /// What the next generation's secret is salted with.
+    /// The salt of the next generation's secret.
     pub rekey_key: SecretKey,
     /// First chain value of the inviter's log, and of the scanner's, in this generation.
     pub chain_inviter: ChainValue,
@@ -50,7 +50,7 @@ pub struct KeySchedule {
     pub hint_key: SecretKey,
     /// The psk of a session after a restore. Only that of generation 0 is ever used: it is in every backup.
     pub restore_psk: SecretKey,
-    /// What each side calls itself, sealed beside the last messages of a pairing.
+    /// Seals the names that both sides send with the last messages of a pairing.
     pub profile_key: SecretKey,
     /// Reserved for requests and answers after the end of the relationship.
     pub rights_key: SecretKey,
@@ -81,8 +81,8 @@ impl RelationshipSecret {
         ))
     }
 
-    /// The secret from which a relationship goes on after one side was put back from a backup: of the psk that both have kept since they
-    /// paired, and of the first chain values that each drew for its new log. `context` names the two logs, the inviter's first.
+    /// The secret with which a relationship resumes after a restore. It is derived from the restore psk of the pairing and the first chain
+    /// values of both new logs. `context` names the two logs, the inviter's first.
     pub fn resumed(
         restore_psk: &SecretKey,
         inviter: &ChainValue,

@@ -31,10 +31,10 @@ const LENGTH_BYTES: usize = 4;
 /// By how much a sealed thing of one piece is longer than its (padded) plaintext.
 pub const SEAL_OVERHEAD_BYTES: usize = HEADER_BYTES + TAG_BYTES;
 
-/// What a key may seal: one key serves one domain, so that nothing made in one place opens in another.
+/// The purpose of a seal. A ciphertext from one domain never opens in another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Domain {
-    /// The vault key, under what the passphrase or the phrase yields.
+    /// The vault key, under the key that is derived from the passphrase or the phrase.
     VaultSlot,
     /// All that the vault holds, under the vault key.
     VaultContent,
@@ -71,7 +71,7 @@ impl Domain {
         Domain::Backup,
     ];
 
-    /// The bytes that stand for this domain in every derivation. They never change: what was sealed opens by them.
+    /// The domain's label in key derivation. Changing one would make existing ciphertexts unreadable.
     pub const fn as_str(self) -> &'static str {
         match self {
             Domain::VaultSlot => "allod/vault-slot/1",
@@ -96,11 +96,11 @@ pub enum Padding {
     /// To one of a few sizes, and as Padmé above them: for messages, whose size shows on the network. Any number of zeros opens, so that a later
     /// version may choose other sizes.
     Steps,
-    /// As it is: for keys, and for what holds nothing but padded things.
+    /// No padding, for keys and for content that is already padded.
     None,
 }
 
-/// It does not open. Why is not said, since the cause would help a forger.
+/// Decryption failed. The cause is left out, since it would help a forger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("this does not open with this key in this place")]
 pub struct OpenError;
@@ -192,7 +192,7 @@ pub fn seal(
     seal_behind(&[], key, domain, aad, plaintext, padding, rng)
 }
 
-/// The same, behind bytes that are not sealed: they only save their caller a copy.
+/// Like [`seal`], but the result begins with the unsealed `front`, which saves the caller a copy.
 ///
 /// # Panics
 /// As [`seal`].
@@ -211,7 +211,7 @@ pub fn seal_behind(
     let suite = Suite::for_body(body_bytes);
     let (cipher, commitment) = committed_cipher(key, domain, suite, &nonce, &aad_hash);
 
-    // Filled to exactly this size: a buffer that grew would leave plaintext behind in the one it outgrew.
+    // The buffer never grows, since reallocating would leave plaintext behind.
     let mut sealed = Vec::with_capacity(front.len() + HEADER_BYTES + body_bytes + suite.chunks(body_bytes) * TAG_BYTES);
     sealed.extend_from_slice(front);
     sealed.push(VERSION);
@@ -255,9 +255,9 @@ pub fn open(
     SealedKey::of(key, domain, aad, sealed)?.open(sealed, padding)
 }
 
-/// All that [`open`] derives to open one sealed thing, for whoever opens it again and again: half of the work, and nothing of what it holds.
+/// The derived key of one ciphertext. Caching it halves the cost of opening that ciphertext again, and keeps no plaintext.
 pub struct SealedKey {
-    /// The thing's own header: nonce and commitment, so that it opens this thing and no other.
+    /// The ciphertext's header, with nonce and commitment, so that this key opens no other.
     header: [u8; HEADER_BYTES],
     suite: Suite,
     aad_hash: [u8; 32],
@@ -265,10 +265,7 @@ pub struct SealedKey {
 }
 
 impl SealedKey {
-    /// The key of what was sealed with this key, domain and AAD.
-    ///
-    /// # Errors
-    /// [`OpenError`] if it was sealed with others.
+    /// Derives the key and checks the commitment, which fails if key, domain or AAD differ from the sealer's.
     pub fn of(key: &SecretKey, domain: Domain, aad: &[u8], sealed: &[u8]) -> Result<SealedKey, OpenError> {
         let header = *sealed.first_chunk::<HEADER_BYTES>().ok_or(OpenError)?;
         let (version_and_suite, rest) = header.split_at(3);
@@ -285,10 +282,7 @@ impl SealedKey {
         Ok(SealedKey { header, suite, aad_hash, cipher })
     }
 
-    /// Opens the thing that this is the key of.
-    ///
-    /// # Errors
-    /// [`OpenError`] if it is another, or any byte was changed, added or taken away.
+    /// Opens the ciphertext for which this key was derived. Fails for any other bytes.
     pub fn open(&self, sealed: &[u8], padding: Padding) -> Result<Zeroizing<Vec<u8>>, OpenError> {
         let ciphertext = sealed.strip_prefix(&self.header).ok_or(OpenError)?;
         let body = match self.suite {
@@ -353,7 +347,7 @@ impl Suite {
     }
 }
 
-/// Where one chunk stands in its body.
+/// The position of a chunk in its body.
 struct ChunkPlace {
     index: u32,
     is_last: bool,
@@ -464,7 +458,7 @@ fn open_chunks(
         body.extend_from_slice(encrypted);
         decrypt(cipher, &place.nonce(), &place.aad(aad_hash), &mut body[start..], tag)?;
     }
-    // One body has one sealed form: what fits in one piece is never cut.
+    // The encoding is canonical: a body that fits one chunk is never split.
     if body.len() <= SEAL_CHUNK_BYTES {
         return Err(OpenError);
     }

@@ -19,7 +19,7 @@ const PATTERN: &str = "Noise_KKpsk0_25519_ChaChaPoly_SHA256";
 /// Length of the first message: an ephemeral key and the tag of an empty payload.
 pub const FIRST_MESSAGE_BYTES: usize = DH_BYTES + TAG_BYTES;
 
-/// What a message of a session is.
+/// The kind of a session message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum MessageKind {
     /// Carries a counter of the sender's own.
@@ -56,7 +56,7 @@ impl SessionInitiator {
         Ok((SessionInitiator(handshake), first))
     }
 
-    /// Takes the answer: the session's keys, and what the other side said with it.
+    /// Reads the answer, and returns the session's keys and the peer's payload.
     ///
     /// # Errors
     /// [`HandshakeError`] unless the answerer holds its static key and the psk, and saw the same prologue.
@@ -113,16 +113,13 @@ impl SessionKeys {
         &self.hash
     }
 
-    /// Seals what goes out. A request takes a counter that we never used; an answer takes its request's.
+    /// Seals an outgoing message. A request needs an unused counter, and an answer uses its request's.
     pub fn seal_message(&self, counter: u64, kind: MessageKind, bytes: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
         let aad = self.aad(counter, kind);
         seal(&self.send, Domain::SessionMessage, &aad, bytes, Padding::Steps, rng)
     }
 
-    /// Opens what came in as this kind, with this counter.
-    ///
-    /// # Errors
-    /// [`OpenError`] if it was not sealed by the other side of this session as just that.
+    /// Opens an incoming message. Fails unless the peer sealed it in this session with this kind and counter.
     pub fn open_message(
         &self,
         counter: u64,

@@ -1,14 +1,13 @@
-//! The vault: the small file that everything else at rest hangs from.
+//! The vault: the small file with the keys to everything that is stored.
 //!
 //! ```text
 //! passphrase ─Argon2id─┐
 //!                      ├─ slot ─> vault key ─> root, index key, 256 bucket keys ─> data keys (in the store) ─> rows
 //! phrase (root) ─HKDF──┘
 //! ```
-//! [`Vault::read`] yields a [`LockedVault`], which one of three ways opens: the passphrase, the phrase, or nothing at all if
-//! the owner chose no passphrase (then the vault key stands in the file in clear, and the file says so). An open vault keeps
-//! what the passphrase yielded, so that a new vault key can be drawn without asking again; changing the passphrase draws one
-//! too, since the old passphrase would otherwise open today's vault through an old file.
+//! [`Vault::read`] yields a [`LockedVault`], which the passphrase or the phrase opens. Without a passphrase, the vault key is in the file
+//! in the clear. An open vault keeps the passphrase's derived key, so it can change the vault key without asking again. Changing the
+//! passphrase also changes the vault key, or the old passphrase and an old file would open the current vault.
 //!
 //! A removal rotates its bucket: [`Vault::begin_rotation`] draws the new bucket key and keeps the old one beside it while data
 //! keys are rewrapped; [`Vault::finish_rotation`] drops it and draws a new vault key, so that no old file helps. Between the
@@ -31,7 +30,7 @@ use passphrase::{Cost, PassphraseKey};
 
 pub const BUCKETS: usize = 256;
 
-/// Signing identities that are kept set up.
+/// The number of cached signing keys.
 const SIGNERS_MAX: usize = 16;
 
 /// How the owner wants the vault to open.
@@ -119,7 +118,8 @@ pub struct Vault {
     index_key: SecretKey,
     store_created: bool,
     buckets: Vec<Bucket>,
-    /// Those that signed last, the newest first: setting one up costs as much as a signature. Their places move, their bytes do not.
+    /// Recently used signing keys, newest first. Expanding one costs as much as a signature. They are boxed so that reordering copies no
+    /// key.
     signers: RefCell<VecDeque<Box<SigningIdentity>>>,
 }
 
@@ -127,7 +127,7 @@ impl Vault {
     /// A vault for a new home, and the phrase that its owner must write down.
     ///
     /// # Panics
-    /// If the 64 MiB that the passphrase takes are not there.
+    /// If the 64 MiB for Argon2 can't be allocated.
     pub fn create(protection: Protection<'_>, rng: &mut dyn CryptoRng) -> (Vault, Phrase) {
         let phrase = Phrase::random(rng);
         (Vault::create_at_cost(protection, &phrase, Cost::DEFAULT, rng), phrase)
@@ -145,10 +145,7 @@ impl Vault {
         }
     }
 
-    /// Reads a vault file, as far as it reads without a key.
-    ///
-    /// # Errors
-    /// [`VaultError`] if the file is damaged or of a later version.
+    /// Parses a vault file without unlocking it.
     pub fn read(bytes: &[u8]) -> Result<LockedVault, VaultError> {
         VaultFile::decode(bytes).map(LockedVault)
     }
@@ -156,7 +153,7 @@ impl Vault {
     /// Changes how the vault opens. The phrase stays as it is.
     ///
     /// # Panics
-    /// If the 64 MiB that the passphrase takes are not there.
+    /// If the 64 MiB for Argon2 can't be allocated.
     pub fn set_passphrase(&mut self, protection: Protection<'_>, rng: &mut dyn CryptoRng) {
         self.passphrase = new_passphrase(protection, Cost::DEFAULT, rng);
         self.vault_key = SecretKey::random(rng);
@@ -178,8 +175,8 @@ impl Vault {
         Ok(())
     }
 
-    /// Drops the bucket's old key and draws a new vault key, so that neither an old vault file nor an old row opens by what
-    /// the next vault file holds. Doing it twice is harmless.
+    /// Drops the bucket's old key and changes the vault key, so the next vault file opens neither old vault files nor old rows. It is
+    /// idempotent.
     pub fn finish_rotation(&mut self, bucket: u8, rng: &mut dyn CryptoRng) {
         self.buckets[usize::from(bucket)].previous = None;
         self.vault_key = SecretKey::random(rng);
@@ -230,7 +227,7 @@ impl Vault {
         self.root.backup_key()
     }
 
-    /// The file to write in place of the old one: new, sync, rename, sync directory.
+    /// The bytes of the vault file. The caller must replace the old file atomically and durably.
     pub fn to_bytes(&self, rng: &mut dyn CryptoRng) -> Zeroizing<Vec<u8>> {
         let vault_key = self.vault_key.expose();
         let open_slot = match &self.passphrase {
@@ -265,8 +262,7 @@ impl LockedVault {
         self.0.protection()
     }
 
-    /// # Errors
-    /// [`UnlockError`]; [`UnlockError::Wrong`] too if the vault has no passphrase.
+    /// Opens the vault with its passphrase. If it has none, every passphrase is wrong.
     pub fn unlock_passphrase(&self, passphrase: &[u8]) -> Result<Vault, UnlockError> {
         let OpenSlot::Passphrase { cost, salt, sealed } = &self.0.open_slot else { return Err(UnlockError::Wrong) };
         let key = cost.stretch(passphrase, salt).ok_or(UnlockError::TooLittleMemory { kib: cost.memory_kib })?;
@@ -274,9 +270,6 @@ impl LockedVault {
     }
 
     /// Opens a vault that has no passphrase.
-    ///
-    /// # Errors
-    /// [`UnlockError::Wrong`] if it has one.
     pub fn unlock_open(&self) -> Result<Vault, UnlockError> {
         match &self.0.open_slot {
             OpenSlot::Clear(vault_key) => self.unlock_content(vault_key.duplicate()),
@@ -284,8 +277,7 @@ impl LockedVault {
         }
     }
 
-    /// # Errors
-    /// [`UnlockError`]; [`UnlockError::Wrong`] if the phrase is another home's.
+    /// Opens the vault with its recovery phrase.
     pub fn unlock_phrase(&self, phrase: &Phrase) -> Result<Vault, UnlockError> {
         self.unlock_slot(&phrase.slot_key(), &file::root_slot_aad(), &self.0.root_slot)
     }

@@ -1,8 +1,7 @@
 //! X-Wing, the key encapsulation that holds if either ML-KEM-768 or X25519 does.
 //!
-//! A key pair is random, serves one exchange and is gone with it: [`XWingSecret::decapsulate`] consumes it. At rest only the
-//! seed is kept, never the expanded key, which does not bind its ciphertexts. Decapsulation of a foreign or changed
-//! ciphertext does not fail, it yields another secret: whoever uses one learns of it where a seal or a MAC refuses.
+//! A key pair serves one exchange: [`XWingSecret::decapsulate`] consumes it. Only the seed is stored, since the expanded key does not bind
+//! its ciphertexts. A foreign or modified ciphertext is rejected implicitly: it yields another secret, and a later seal or MAC fails.
 
 use rand_core::CryptoRng;
 use x_wing::{
@@ -17,10 +16,10 @@ use crate::key::SecretKey;
 pub const PUBLIC_BYTES: usize = x_wing::ENCAPSULATION_KEY_SIZE;
 pub const CIPHERTEXT_BYTES: usize = x_wing::CIPHERTEXT_SIZE;
 
-/// Where the X25519 half begins in a public key; in a ciphertext too, counted from its end.
+/// The length of the X25519 half, which ends both a public key and a ciphertext.
 const AGREEMENT_BYTES: usize = 32;
 
-/// A public key that is not one, or a ciphertext or key whose X25519 half contributes nothing.
+/// An invalid public key, or a key or ciphertext whose X25519 half has small order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not an X-Wing key or ciphertext that can be used")]
 pub struct BadXWing;

@@ -1,13 +1,12 @@
-//! What a backup holds, written and read in one pass: the file may be larger than memory.
+//! The content of a backup. It is written and read as a stream, since it may be larger than memory.
 //!
 //! ```text
 //! content = version:u32 ‖ at:u64 ‖ node ‖ name ‖ kind:u8 ‖ carry:u8 ‖ records:u64 ‖ peers:u64 ‖ listen ‖ length:u32 ‖ vault
 //!           ‖ row × n ‖ 0:u8 ‖ n:u64
 //! row     = 1:u8 ‖ length:u8 ‖ key ‖ length:u32 ‖ value
 //! ```
-//! The content is cut into sealed parts as [`allod_crypto::backup`] says; `docs/PROTOCOL.md` has every byte. Rows stand in the order of
-//! their keys, as the store gives them, sealed under the keys of the vault beside them: both are of the same moment. Which engine keeps the
-//! store is the machine's, and no part of it.
+//! [`allod_crypto::backup`] cuts the content into sealed parts, and `docs/PROTOCOL.md` specifies every byte. Rows are in key order and stay
+//! sealed under the keys of the included vault, which is from the same moment. A backup does not depend on the store engine.
 
 use std::io::{self, Read, Write};
 
@@ -29,18 +28,18 @@ use crate::{
     store::RESERVED_TABLE,
 };
 
-/// One value in a backup: as long as the store keeps any (64 Ki slices of 4 KiB). Bytes.
+/// The longest value in a backup, which is the store's own limit (64 Ki slices of 4 KiB). Bytes.
 const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;
-/// Before a row, and before the count that ends them.
+/// The tags of a row and of the final count.
 const ROW: u8 = 1;
 const END: u8 = 0;
-/// The newest content that this program knows. The first said nothing of where the node listens.
+/// The newest content version. Version 1 has no listen addresses.
 const VERSION: u32 = 2;
 
-/// What stands in front of the rows.
+/// The metadata that precedes the rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct About {
-    /// The moment that the backup shows.
+    /// When the backup was made.
     pub at: Timestamp,
     /// The node's own id.
     pub node: String,
@@ -49,7 +48,7 @@ pub struct About {
     pub kind: KindWord,
     /// Whether hints of others are carried, if the owner said so.
     pub carry: Option<bool>,
-    /// Where it listens; not said by older backups.
+    /// The listen addresses, which version 1 lacks.
     pub listen: Option<Vec<String>>,
     pub records: u64,
     /// Paired peers.
@@ -66,14 +65,11 @@ pub struct BackupWriter<W> {
 }
 
 impl<W: Write> BackupWriter<W> {
-    /// Begins it with all but the rows.
-    ///
-    /// # Errors
-    /// What the writer reports.
+    /// Writes the header, the metadata and the vault.
     pub fn begin(mut out: W, key: SecretKey, about: &About, vault: &[u8], rng: &mut dyn CryptoRng) -> io::Result<Self> {
         let (sealer, header) = BackupSealer::begin(key, rng);
         out.write_all(&header)?;
-        // Filled to exactly this size: a buffer that grew would leave what it held behind.
+        // The buffer never grows, since reallocating would leave plaintext behind.
         let part = Zeroizing::new(Vec::with_capacity(BACKUP_PART_MAX_BYTES));
         let mut writer = Self { out, sealer, part, rows: 0, size_bytes: header.len() as u64 };
         let kind = u8::from(about.kind == KindWord::Vendor);
@@ -93,9 +89,6 @@ impl<W: Write> BackupWriter<W> {
 
     /// Adds a row.
     ///
-    /// # Errors
-    /// What the writer reports.
-    ///
     /// # Panics
     /// If the key is longer than one may be.
     pub fn row(&mut self, key: &[u8], value: &[u8], rng: &mut dyn CryptoRng) -> io::Result<()> {
@@ -106,10 +99,7 @@ impl<W: Write> BackupWriter<W> {
         self.push_long(value, BACKUP_VALUE_MAX_BYTES, rng)
     }
 
-    /// Ends it, and says how long it became.
-    ///
-    /// # Errors
-    /// What the writer reports.
+    /// Writes the last part, and returns the writer and the total size.
     pub fn end(mut self, rng: &mut dyn CryptoRng) -> io::Result<(W, u64)> {
         self.push(&[END], rng)?;
         self.push(&self.rows.to_le_bytes(), rng)?;
@@ -128,7 +118,7 @@ impl<W: Write> BackupWriter<W> {
 
     fn push(&mut self, mut bytes: &[u8], rng: &mut dyn CryptoRng) -> io::Result<()> {
         while !bytes.is_empty() {
-            // Only once there is more: the last part is never empty.
+            // A full part is sealed only when more bytes follow, so the last part is never empty.
             if self.part.len() == BACKUP_PART_MAX_BYTES {
                 self.seal(PartPlace::Inner, rng)?;
             }
@@ -147,7 +137,7 @@ impl<W: Write> BackupWriter<W> {
     }
 }
 
-/// Why a backup is not read on.
+/// Why a backup cannot be read.
 #[derive(Debug, thiserror::Error)]
 pub enum ReadError {
     #[error("{0}")]
@@ -156,7 +146,7 @@ pub enum ReadError {
     NoBackup,
     #[error("the backup, or the home in it, has version {version}, which is newer than this program")]
     Newer { version: u64 },
-    /// Cut short, changed, or put together of several.
+    /// It was truncated, modified, or spliced from several backups.
     #[error("the backup is damaged")]
     Damaged,
     #[error("these words do not open the backup")]
@@ -170,10 +160,7 @@ pub struct ClosedBackup<R> {
 }
 
 impl<R: Read> ClosedBackup<R> {
-    /// Reads the header: whether it is a backup at all is known before anybody types 24 words.
-    ///
-    /// # Errors
-    /// [`ReadError`], but for the words.
+    /// Reads the header, so that a wrong file is refused before the user types 24 words.
     pub fn read(mut input: R) -> Result<Self, ReadError> {
         let header =
             BackupHeader::read(&read_up_to(&mut input, BACKUP_HEADER_BYTES)?).map_err(|error| match error {
@@ -184,7 +171,7 @@ impl<R: Read> ClosedBackup<R> {
         Ok(Self { input, header })
     }
 
-    /// Opens it, and reads what stands in front of the rows.
+    /// Opens the backup and reads its metadata and vault.
     pub fn open(self, phrase: &Phrase) -> Result<OpenBackup<R>, ReadError> {
         let opener = self.header.open(phrase).map_err(|OpenError| ReadError::WrongPhrase)?;
         let mut rows = Rows {
@@ -237,7 +224,7 @@ pub struct OpenBackup<R> {
     pub rows: Rows<R>,
 }
 
-/// What is left of a backup to read.
+/// The unread rest of a backup.
 pub struct Rows<R> {
     input: R,
     opener: BackupOpener,
@@ -245,17 +232,14 @@ pub struct Rows<R> {
     /// How much of the part was taken.
     at: usize,
     place: PartPlace,
-    /// What was read beyond the part, to know whether it is the last.
+    /// The next part's length, which was read ahead to find out whether this part is the last.
     next_length: Option<Vec<u8>>,
     last_key: Vec<u8>,
     rows: u64,
 }
 
 impl<R: Read> Rows<R> {
-    /// The next row; none once all of them were read and nothing is missing.
-    ///
-    /// # Errors
-    /// [`ReadError::File`] or [`ReadError::Damaged`].
+    /// The next row, or `None` once the backup has been read and found complete.
     pub fn next_row(&mut self) -> Result<Option<Row>, ReadError> {
         match self.array()? {
             [END] => {
@@ -317,7 +301,7 @@ impl<R: Read> Rows<R> {
         }
         let length = self.next_length.take().map_or_else(|| read_up_to(&mut self.input, 4), Ok)?;
         let length = u32::from_le_bytes(length.try_into().map_err(|_| ReadError::Damaged)?) as usize;
-        // A part that holds nothing would let a file go on for ever.
+        // Empty parts would allow an endless file.
         if !(SEAL_OVERHEAD_BYTES + 1..=BACKUP_SEALED_MAX_BYTES).contains(&length) {
             return Err(ReadError::Damaged);
         }

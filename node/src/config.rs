@@ -1,6 +1,6 @@
 //! The settings of a home: `config.toml`, written once by `init` and then the owner's to edit, and `ports.toml`, which the node keeps.
 //!
-//! A setting that nobody knows is refused, not passed over. A home of a newer program is refused before anything in it is touched.
+//! An unknown setting is an error. A home that a newer version wrote is refused before anything in it changes.
 
 use std::{
     collections::BTreeMap,
@@ -33,7 +33,7 @@ pub const VAULT_MAX_BYTES: u64 = 1024 * 1024;
 const PORTS_FILE: &str = "ports.toml";
 /// The newest form of a home that this program knows.
 pub const FORMAT: u32 = 1;
-/// Where a person's new node listens: only this machine reaches it, on ports that the system chooses once.
+/// A person's new node listens on loopback only, at ports that the system chooses once.
 const LISTEN_HERE: [&str; 2] = ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"];
 
 /// The settings.
@@ -51,7 +51,7 @@ pub struct Settings {
     /// Multiaddrs to listen on.
     #[serde(default = "listen_default")]
     pub listen: Vec<String>,
-    /// Whether hints of others are carried; a vendor's node does unless told not to, a person's does if told to.
+    /// Whether the node forwards other nodes' hints. By default a vendor's node does, and a person's does not.
     pub carry: Option<bool>,
     #[serde(default)]
     pub store: StoreSettings,
@@ -93,7 +93,7 @@ impl From<NodeKind> for KindWord {
     }
 }
 
-/// What is read of any version's settings.
+/// The part of the settings that every version has.
 #[derive(Deserialize)]
 struct AnyFormat {
     format: u32,
@@ -109,15 +109,14 @@ fn listen_default() -> Vec<String> {
     listen_everywhere(0)
 }
 
-/// These addresses without "every IPv6 address" where the system has none. If nothing else is among them they stay, and the start says what is
-/// wrong.
+/// Drops the IPv6 wildcard addresses on a system without IPv6. If no others remain, they are kept, so that the start reports the error.
 fn on_this_system(listen: &[String], has_ipv6: bool) -> Vec<String> {
     let there = listen.iter().filter(|address| has_ipv6 || !address.starts_with("/ip6/::/"));
     let there: Vec<String> = there.cloned().collect();
     if there.is_empty() { listen.to_vec() } else { there }
 }
 
-/// This text as a node's name for itself, if it can be one. It goes into signed entries, and peers refuse a log with any other.
+/// Normalises and validates a node's own name. It goes into signed entries, and peers refuse a log with an invalid one.
 #[must_use]
 pub fn own_name(text: &str) -> Option<String> {
     let name: String = text.trim().nfc().collect();
@@ -133,8 +132,7 @@ fn read_name<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
 }
 
 impl Settings {
-    /// The settings of a new home. A person's listens for this machine alone, until the person says that others may reach it; a company's for
-    /// everybody, at this port.
+    /// The settings of a new home. A person's node listens on loopback, and a company's on all interfaces at `port`.
     #[must_use]
     pub fn new(node: String, name: String, kind: KindWord, port: u16) -> Self {
         let listen = match kind {
@@ -151,12 +149,9 @@ impl Settings {
         self.listen.iter().all(here)
     }
 
-    /// From now on others may reach the node, at this port. What else its owner wrote into the file stays as it is.
-    ///
-    /// # Errors
-    /// The failure to show.
+    /// Sets `listen` to all interfaces at this port. The rest of the file stays as its owner wrote it.
     pub fn let_others_reach(home: &Path, port: u16) -> Result<Vec<String>, Failure> {
-        /// Where the addresses stand in the file.
+        /// The position of the addresses in the file.
         #[derive(Deserialize)]
         struct Spans {
             listen: Option<toml::Spanned<Vec<String>>>,
@@ -168,7 +163,7 @@ impl Settings {
         let spans: Spans = toml::from_str(&text).map_err(|error| failed(io::Error::other(error.message())))?;
         match spans.listen {
             Some(former) => text.replace_range(former.span(), &list(&listen)),
-            // Before all else: below a heading it would belong to that.
+            // It goes at the top, since below a heading it would belong to that table.
             None => text.insert_str(0, &format!("listen = {}\n", list(&listen))),
         }
         replace_file(&path, text.as_bytes()).map_err(failed)?;
@@ -189,9 +184,6 @@ impl Settings {
     }
 
     /// Reads the settings of a home.
-    ///
-    /// # Errors
-    /// The failure to show: there are none, they do not read, or a newer program wrote them.
     pub fn load(home: &Path) -> Result<Self, Failure> {
         let path = home.join(FILE);
         let shown = path.display().to_string();
@@ -250,9 +242,6 @@ impl Settings {
     }
 
     /// Writes the file of a new home.
-    ///
-    /// # Errors
-    /// What the operating system says.
     pub fn write(&self, home: &Path) -> io::Result<()> {
         replace_file(&home.join(FILE), self.to_text().as_bytes())
     }
@@ -278,21 +267,20 @@ fn read_small(path: &Path) -> io::Result<String> {
     Ok(text)
 }
 
-/// The ports that the system chose, by the address with port 0 that asked for one: a peer finds the node there again.
+/// The port that the system chose for each address with port 0. It is reused, so that peers find the node again.
 #[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Ports(BTreeMap<String, u16>);
 
 impl Ports {
-    /// The remembered ports. A file that does not read is as good as none: new ones are chosen.
+    /// Loads the remembered ports. An unreadable file counts as empty, so new ports are chosen.
     #[must_use]
     pub fn load(home: &Path) -> Self {
         let text = read_small(&home.join(PORTS_FILE)).unwrap_or_default();
         toml::from_str(&text).unwrap_or_default()
     }
 
-    /// This address with a port that is free: the remembered one if it is, else one that the system chooses. Other addresses stay
-    /// as they are.
+    /// Replaces port 0 by the remembered port if that is free, or else by a new one. Other addresses are returned unchanged.
     pub fn choose(&mut self, address: &str) -> String {
         let remembered = self.0.get(address).and_then(|port| try_port(address, *port));
         let Some((port, chosen)) = remembered.or_else(|| try_port(address, 0)) else { return address.to_owned() };
@@ -306,9 +294,6 @@ impl Ports {
     }
 
     /// Keeps them for the next start.
-    ///
-    /// # Errors
-    /// What the operating system says.
     pub fn save(&self, home: &Path) -> io::Result<()> {
         let text = toml::to_string(&self.0).map_err(io::Error::other)?;
         replace_file(&home.join(PORTS_FILE), text.as_bytes())

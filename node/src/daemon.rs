@@ -48,15 +48,15 @@ pub use self::{
 /// The control socket's name in the home.
 pub const SOCKET: &str = "control.sock";
 
-/// How long a start waits for the network to say where it listens, before it is ready without that.
+/// How long the start waits for the listen addresses before it reports readiness without them.
 pub(crate) const LISTENING_WITHIN: Duration = Duration::from_secs(2);
 
-/// What ended a node that ended as it should.
+/// The cause of a clean shutdown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Farewell {
     /// `stop`.
     Asked,
-    /// The system.
+    /// SIGTERM or SIGHUP.
     Terminated,
     /// Ctrl-C: the program exits with [`signals::INTERRUPTED`].
     Interrupted,
@@ -65,7 +65,7 @@ pub enum Farewell {
 /// The machine's random source.
 #[must_use]
 pub fn rng() -> impl CryptoRng + Send {
-    // A machine without randomness cannot keep a secret: it stops.
+    // This panics if the system has no randomness, since no key could be trusted then.
     UnwrapErr(getrandom::SysRng)
 }
 

@@ -1,7 +1,7 @@
-//! The main job, shown on two nodes of its own: real daemons, real files, the public commands and nothing else.
+//! A demonstration with two real daemons, which uses only the public commands.
 //!
-//! Each step says what it does, does it with this very program, and checks that it did. A step that did not do what it says ends the demo
-//! with the reason. Both homes lie in a temporary directory that goes at the end, unless the nodes are to be kept.
+//! Each step is announced, run with this binary, and checked. A failed check ends the demo with its reason. Both homes are in a temporary
+//! directory, which is removed unless the nodes are kept.
 
 use std::{
     fs::File,
@@ -16,20 +16,20 @@ use serde_json::Value;
 
 use crate::messages::{Facts, Messages};
 
-/// The contact that is imported: nobody in this project wrote it.
+/// The imported contact, a real export from Outlook.
 const CONTACT: &[u8] = include_bytes!("../../tests/samples/vcard/v21-outlook-2003.vcf");
 const CONTACT_NAME: &str = "v21-outlook-2003.vcf";
-/// How long a step waits for what it says.
+/// How long a step waits for its result.
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// Whether both nodes go on afterwards.
+/// Whether both nodes keep running afterwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Afterwards {
     Stop,
     Keep,
 }
 
-/// The step that did not do what it says.
+/// A step that failed.
 #[derive(Debug)]
 pub struct DemoFailed {
     /// The step's own line.
@@ -38,10 +38,7 @@ pub struct DemoFailed {
     pub why: String,
 }
 
-/// Shows pairing, lending, reading and taking back.
-///
-/// # Errors
-/// The step that failed.
+/// Shows pairing, lending, reading and revoking.
 pub fn run(afterwards: Afterwards, messages: &Messages, out: &mut dyn Write) -> Result<(), DemoFailed> {
     let mut show = Show { messages, out, step: String::new(), number: 0 };
     on_two_nodes(&mut show, afterwards).map_err(|why| DemoFailed { step: show.step, why: why.to_string() })
@@ -66,7 +63,7 @@ fn on_two_nodes(show: &mut Show<'_>, afterwards: Afterwards) -> Result<(), Why> 
             show.plain("demo-kept-node", Facts::none().text("name", node.name).text("home", home));
             node.keep();
         }
-        // Whoever keeps the nodes keeps their place.
+        // The running nodes need their homes.
         let _ = place.keep();
     }
     Ok(())
@@ -179,7 +176,7 @@ fn value_of(read: &Value) -> Option<String> {
     read["items"][0]["value"].as_str().map(str::to_owned)
 }
 
-/// What the person sees.
+/// The demo's output.
 struct Show<'a> {
     messages: &'a Messages,
     out: &'a mut dyn Write,
@@ -209,7 +206,7 @@ impl Show<'_> {
     }
 
     fn raw(&mut self, text: &str) {
-        // Nobody may be reading any more; the demo goes on and its exit code says how it went.
+        // If the output is closed, the demo continues, and its exit code reports the result.
         let _ = self.out.write_all(text.as_bytes()).and_then(|()| self.out.flush());
     }
 
@@ -246,7 +243,7 @@ impl Node {
     fn command(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(&self.program);
         command.arg("--home").arg(&self.home).args(arguments).stdin(Stdio::null());
-        // What the person set for their own node is not for these.
+        // The user's own home must not be used.
         command.env_remove("ALLOD_HOME").env("NO_COLOR", "1");
         command
     }
@@ -272,7 +269,7 @@ impl Node {
     fn json(&self, arguments: &[&str]) -> Result<Value, Why> {
         let output = self.command(arguments).arg("--json").output()?;
         check(output.status.success(), String::from_utf8_lossy(&output.stderr).trim())?;
-        // Commands that print a stream end with what counts.
+        // A command that prints a stream ends with its result.
         let text = String::from_utf8_lossy(&output.stdout);
         let last = text.trim();
         serde_json::from_str(last)
@@ -292,7 +289,7 @@ impl Node {
         }
     }
 
-    /// Lets the daemon go on after this process.
+    /// Lets the daemon outlive this process.
     fn keep(&mut self) {
         self.daemon = None;
         self.output = None;

@@ -1,4 +1,4 @@
-//! What Allod asks of the person's desktop.
+//! Desktop integration: browser, autostart, keyring and notifications.
 
 pub mod autostart;
 pub mod keyring;
@@ -38,7 +38,7 @@ pub fn browse(link: &str) -> bool {
     is_there() && open::that_detached(&link).is_ok()
 }
 
-/// A one-time link as it may stand on a browser's command line, which other users can read. It leads to the same page by a redirect.
+/// Removes the page's secret name from a one-time link, since other users can read a browser's command line. A redirect restores it.
 fn without_name(link: &str) -> String {
     link.split_once('.').map_or_else(|| link.to_owned(), |(_, rest)| format!("http://{rest}"))
 }

@@ -37,7 +37,7 @@ pub fn field_to_json(value: &Value, version: u64, at: &str, source: &str) -> Jso
     })
 }
 
-/// What an export is written as. Only JSON holds everything.
+/// The format of an export. Only JSON holds everything.
 #[derive(clap::ValueEnum, serde::Deserialize, Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[serde(rename_all = "lowercase")]
 pub enum ExportFormat {
@@ -81,7 +81,7 @@ pub struct Document<W> {
 }
 
 impl<W: Write> Document<W> {
-    /// Begins it; `exported` is the time, RFC 3339.
+    /// Writes the beginning. `exported` is the time in RFC 3339.
     pub fn begin(mut out: W, format: ExportFormat, exported: &str) -> io::Result<Self> {
         match format {
             ExportFormat::Json => {
@@ -108,7 +108,7 @@ impl<W: Write> Document<W> {
         Ok(true)
     }
 
-    /// Ends it, and says how many records are in it.
+    /// Writes the end, and returns the writer and the number of records.
     pub fn end(mut self) -> io::Result<(W, u64)> {
         match self.format {
             ExportFormat::Json => self.out.write_all(b"\n]}\n")?,

@@ -1,11 +1,11 @@
-//! Files of the real world, read into records.
+//! Reads files from banks, phones, meters and other programs into records.
 //!
-//! [`read`] is a function of the file alone: the same bytes give the same records under the same ids, so that a second import finds
-//! everything there already. An id comes from what a person would call the thing (the name of a contact), or from the day and a digest
-//! of what tells the row from others; a UID, an account number or the like is never readable in it. Two equal rows are two records.
+//! [`read`] depends only on the file. The same bytes give the same records under the same ids, so a second import adds nothing. An id comes
+//! from the record's name (a contact's, for example), or from its date and a digest of its identifying fields. It never reveals a UID or an
+//! account number. Two equal rows are two records.
 //!
-//! Nothing is dropped in silence. What the schema does not name is kept under a name made from its own; what cannot be kept is listed
-//! with its line and the reason, and a file that gives no record at all is an error.
+//! Nothing is dropped silently. A value that the schema does not know is kept under a name derived from its own. Anything that cannot be
+//! kept is listed with its line and the reason, and a file without any record is an error.
 
 mod amazon;
 mod archive;
@@ -52,35 +52,35 @@ pub use self::csv::map::{TableMap, TableMaps};
 pub use self::formats::{EXPORTS, Format};
 pub use self::reasons::{JsonFault, LooksLike, Place, Reason, Skipped, said};
 
-/// What a file holds.
+/// The result of reading a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Imported {
     pub format: Format,
     pub records: Vec<ImportItem>,
     pub skipped: Vec<Skipped>,
     pub notes: Notes,
-    /// What tells tables of this shape from others, if it is one with a header.
+    /// The digest of the column titles, if the file is a table with a header.
     pub shape: Option<String>,
 }
 
-/// What is known of a file beside its bytes.
+/// Information about a file besides its bytes.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Hints<'h> {
-    /// The file's name, which helps to tell formats.
+    /// The file's name, which helps to detect the format.
     pub name: &'h str,
     pub format: Option<Format>,
-    /// What the records are, where the format does not say.
+    /// The kind of the records, for formats that don't imply one.
     pub kind: Option<&'h Kind>,
-    /// What a person says about the columns of this table.
+    /// The column map that the user gave for this table.
     pub map: Option<&'h TableMap>,
-    /// What was said about others.
+    /// The remembered maps of earlier tables.
     pub maps: Option<&'h TableMaps>,
     /// The column that says whom each record is about.
     pub about: Option<&'h str>,
 }
 
 impl<'h> Hints<'h> {
-    /// The usual ones.
+    /// Hints without column maps.
     #[must_use]
     pub fn of(name: &'h str, format: Option<Format>, kind: Option<&'h Kind>) -> Self {
         Self { name, format, kind, ..Self::default() }
@@ -92,13 +92,13 @@ impl<'h> Hints<'h> {
 pub struct Notes {
     /// The character encoding.
     pub encoding: &'static str,
-    /// What stands between the cells of a table.
+    /// The cell separator of a table.
     pub separator: Option<char>,
     /// Each column of a table and the field that it became.
     pub columns: Vec<(String, FieldName)>,
 }
 
-/// Why a file gives no records. What is said about each stands in the message catalogues.
+/// Why a file gives no records. The texts are in the message catalogues.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ImportError {
     /// Too big to be read.
@@ -115,15 +115,15 @@ pub enum ImportError {
     NeedsKind { format: Format },
     /// A table whose first line holds values instead of names.
     NoHeader { line: u64, cell: String },
-    /// A day that may be in either of two months.
+    /// A date whose day and month could be swapped.
     WhichDay { column: String, cell: String },
-    /// A number that may be a thousand times as much.
+    /// A number whose mark could be a decimal point or a thousands separator.
     WhichPoint { column: String, cell: String },
     /// A table of payments in which no column, or more than one, could be this field.
     WhichColumn { field: &'static str },
     /// A column that a person named and the table does not have.
     NoColumn { column: String },
-    /// JSON that is broken; nothing of it is taken.
+    /// Invalid JSON. Nothing of the file is imported.
     Broken { line: usize, column: usize, fault: JsonFault },
     /// An export that a later version wrote.
     NewerExport { version: String },
@@ -163,7 +163,7 @@ impl From<ImportError> for Failure {
     }
 }
 
-/// Says what was left out first, if anything was, with its own facts beside those of the refusal.
+/// The failure for a file without records. It includes the first skip, if there is one.
 fn nothing_found(looks_like: LooksLike, first: Option<&Skipped>) -> Failure {
     let skip = first.map(Skipped::id).unwrap_or_default().to_owned();
     let mut failure = Failure::from(NodeRefusal::ImportNothing { looks_like: looks_like.as_str().to_owned(), skip });
@@ -171,13 +171,13 @@ fn nothing_found(looks_like: LooksLike, first: Option<&Skipped>) -> Failure {
     failure
 }
 
-/// A field's name made of a person's words for it.
+/// Derives a field name from free text.
 #[must_use]
 pub fn field_name(words: &str) -> String {
     names::plain_name(words, "").unwrap_or_else(|| "note".to_owned())
 }
 
-/// A record's id made of a person's words for it.
+/// Derives a record id from free text.
 #[must_use]
 pub fn record_name(words: &str) -> String {
     names::slug(words).unwrap_or_else(|| "new".to_owned())
@@ -233,7 +233,7 @@ impl Collected {
         }
     }
 
-    /// Takes a record, unless it has no field or too many; `place` is where it stands.
+    /// Adds a record, or skips it if it has no fields or too many.
     fn take(&mut self, record: ImportItem, place: Place) -> Result<(), ImportError> {
         if self.records.len() >= RECORDS_MAX {
             return Err(ImportError::TooManyRecords);
@@ -246,7 +246,7 @@ impl Collected {
         Ok(())
     }
 
-    /// The value, if it is within the limits; else it is skipped.
+    /// Returns the value if it is within the limits, and records a skip otherwise.
     fn checked(&mut self, value: Value, place: &Place, what: &str) -> Option<Value> {
         value.checked().inspect_err(|_| self.skip(place.clone(), too_large(what))).ok()
     }

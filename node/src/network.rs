@@ -1,4 +1,4 @@
-//! The driver: the only code that knows libp2p.
+//! The network. No other module knows libp2p.
 //!
 //! [`start`] binds the listen addresses and puts the swarm on the current tokio runtime. From then on the engine's
 //! thread and the swarm speak through two bounded channels, [`NetworkCommand`] in and [`NetworkEvent`] out, and neither
@@ -48,18 +48,18 @@ const fn frame_max_bytes(channel: Channel) -> usize {
     }
 }
 
-/// Why a dial came to nothing.
+/// Why a dial failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DialFailure {
     /// No address was given.
     NoAddress,
-    /// None of the addresses is one that can be dialled, `/ip4` or `/ip6` with `/tcp` or `/udp/../quic-v1`, and somebody else's.
+    /// No address is permitted and has a supported form: `/ip4` or `/ip6`, with `/tcp` or `/udp/../quic-v1`.
     BadAddress,
     /// The address is our own.
     Ourselves,
     /// Our own limits: too many dials, too many connections, or too much memory in use.
     Busy,
-    /// Nobody answered, or not as a node does.
+    /// Nobody answered, or the handshake failed.
     Unreachable,
 }
 
@@ -84,16 +84,16 @@ pub enum RequestFailure {
     Broken,
 }
 
-/// What the network tells the engine.
+/// An event from the network for the engine.
 #[derive(PartialEq, Eq)]
 pub enum NetworkEvent {
-    /// The full list of addresses we listen on, without our key, those first that most others reach.
+    /// All our listen addresses, without the peer id. The most widely reachable come first.
     Listening { addresses: Vec<String> },
-    /// A peer is connected. Comes a second time for the same link when a dial of ours reaches a peer that already is.
+    /// A peer is connected. `dialled` is set if a dial of ours made the link.
     LinkUp { link: Link, dialled: Option<Errand> },
     /// The peer is gone. Failures of its requests may still follow.
     LinkDown { link: Link },
-    /// The dial came to nothing, at whatever stage.
+    /// The dial failed at all its addresses.
     DialFailed { errand: Errand, reason: DialFailure },
     /// A peer asks. Answer or refuse it by its number; after [`limits::REQUEST_TIMEOUT`] that does nothing.
     Request { link: Link, exchange: Exchange, channel: Channel, bytes: Received },
@@ -103,11 +103,11 @@ pub enum NetworkEvent {
     Answered { errand: Errand, bytes: Received },
     /// There is no answer to a request of ours.
     Failed { errand: Errand, reason: RequestFailure },
-    /// A hint of the right length in a topic of ours. Who made it is unknown, and who passed it on means nothing.
+    /// A well-formed hint in a subscribed topic. Its author is unknown.
     Hint { topic: u8, bytes: Vec<u8> },
 }
 
-/// What the engine asks of the network.
+/// A command from the engine to the network.
 pub enum NetworkCommand {
     /// One attempt over all addresses: [`NetworkEvent::LinkUp`] with the errand, or [`NetworkEvent::DialFailed`].
     Dial { errand: Errand, addresses: Vec<String> },
@@ -127,9 +127,9 @@ pub enum NetworkCommand {
     Protect { link: Link },
     /// A person typed these addresses: the next dials of them may lead to this machine too.
     Expect { addresses: Vec<String> },
-    /// Listen at these addresses in place of those of this machine alone, which stay if these can't be had.
+    /// Replaces the loopback listeners by these addresses. If binding fails, the old listeners stay.
     Listen { addresses: Vec<String>, done: oneshot::Sender<Result<(), StartError>> },
-    /// Flush answers, say goodbye, stop. `done` is told when the connections are closed.
+    /// Flushes answers and closes all connections, then signals `done`.
     Shutdown { done: oneshot::Sender<()> },
 }
 
@@ -178,13 +178,13 @@ impl Default for Pacing {
     }
 }
 
-/// How the node stands in the network.
+/// The configuration of the network.
 #[derive(Clone, Debug)]
 pub struct NetworkConfig {
     /// Multiaddrs to listen on; none for a node that only dials. Port 0 lets the system choose: store what
     /// [`NetworkEvent::Listening`] says and ask for it again.
     pub listen: Vec<String>,
-    /// Dial addresses of this machine alone also where others reach us. Else a peer could send us to programs that trust their neighbours.
+    /// Dial loopback addresses even while listening publicly. By default we don't, or a peer could send us to local services.
     pub dials_itself: bool,
     /// Listen even where another program has the port. Only a relay that stands in front of a node wants that.
     pub shares_ports: bool,
@@ -226,7 +226,7 @@ pub enum StartError {
 
 /// Binds the addresses and starts the driver on the tokio runtime that is entered. Dropping the returned sender stops it.
 ///
-/// Give the events a channel of a few hundred places: it is what the engine may be behind.
+/// The events' channel should hold a few hundred, since it bounds how far the engine may fall behind.
 ///
 /// # Errors
 /// [`StartError`], and then nothing is left running.

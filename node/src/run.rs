@@ -1,9 +1,8 @@
 //! Starting and ending a node: one home, one engine, one network, one control socket.
 //!
-//! [`run`] goes through these steps, and each may refuse: harden the process, read the settings, take the home, open the vault, open the
-//! store, start the network, start the engine's thread, bind the socket. Then the node is ready and says so, on stdout and to systemd.
-//! It ends in the opposite order: the engine finishes what it has begun, the store is closed, the network says goodbye, callers get
-//! their last answers, the socket goes, and with the process the lock.
+//! [`run`] hardens the process, reads the settings, locks the home, opens the vault and the store, starts the network and the engine's
+//! thread, and binds the socket. It then reports readiness on stdout and to systemd. On shutdown the engine finishes its batch, the store
+//! and the connections are closed, callers get their last answers, and the socket is removed.
 
 use std::{
     io::{self, IsTerminal, Write},
@@ -63,18 +62,18 @@ use crate::{
     },
 };
 
-/// A first visit that nobody ends is over after this.
+/// How long an unfinished first visit stays open.
 const FIRST_VISIT_MAX: Duration = Duration::from_secs(6 * 3_600);
 
 /// How the daemon is started.
 pub struct RunOptions {
     pub home: PathBuf,
-    /// In place of the settings' own, if there are any.
+    /// Listen addresses that override the settings, unless the list is empty.
     pub listen: Vec<String>,
     pub passphrase_file: Option<PathBuf>,
-    /// Asks a person, where there is one.
+    /// Asks for the passphrase, if there is a terminal.
     pub prompt: Option<Prompt>,
-    /// It waits for `unlock`.
+    /// Whether the node starts locked and waits for `unlock`.
     pub locked: bool,
     /// Tells the person at the terminal which peers know a newer copy of this home.
     pub warn: Option<Warn>,
@@ -84,7 +83,7 @@ pub struct RunOptions {
     pub first_visit: bool,
 }
 
-/// Is told the names of peers.
+/// A callback that receives the names of peers.
 pub type Warn = Box<dyn FnOnce(&[String]) + Send>;
 
 /// A node that runs.
@@ -95,14 +94,14 @@ pub struct Daemon {
     network: mpsc::Sender<NetworkCommand>,
     serving: JoinHandle<()>,
     background: Background,
-    /// Held to the end.
+    /// Keeps the home locked.
     premises: Premises,
 }
 
-/// What a daemon is made from.
+/// The inputs of [`Daemon::start`].
 pub struct Parts {
     pub home: PathBuf,
-    /// In place of the settings' own, if there are any.
+    /// Listen addresses that override the settings, unless the list is empty.
     pub listen: Vec<String>,
     pub passphrase: Ways,
     /// Whether it starts without its keys.
@@ -129,10 +128,7 @@ impl From<RunOptions> for Parts {
 }
 
 impl Daemon {
-    /// Starts a node, and returns when callers can be answered.
-    ///
-    /// # Errors
-    /// The failure to show; then nothing is left running.
+    /// Starts a node, and returns when it can answer callers. After a failure nothing is left running.
     pub async fn start(parts: Parts) -> Result<Self, Failure> {
         let Parts { home: dir, listen, passphrase, locked, page, memory_max_bytes, make_opener } = parts;
         if init::is_half_made(&dir) {
@@ -144,7 +140,7 @@ impl Daemon {
         let home = take(&dir).await?;
         let vault_file = Arc::new(VaultFile::of(&dir));
         let protection = vault_file.read()?.protection();
-        // What opens by itself is not locked.
+        // A vault without a passphrase is always opened.
         let locked = locked && protection != ProtectionKind::None;
         let from_file = protection == ProtectionKind::Passphrase && passphrase.has_file();
         let key = if locked { None } else { Some(passphrase.key(protection)?) };
@@ -241,10 +237,7 @@ impl Daemon {
         &self.premises.socket
     }
 
-    /// Runs until it is asked to stop, by `stop` or by what is handed in, or until its store or engine fails; then ends in order.
-    ///
-    /// # Errors
-    /// The failure to show, if it ended by itself, or could not write what it held when it was asked to end.
+    /// Runs until `stop` is called, `told` resolves, or the store or engine fails. Then it shuts down in order.
     pub async fn until(mut self, told: impl Future<Output = Farewell>) -> Result<Farewell, Failure> {
         let ended = tokio::select! {
             farewell = told => Ok(farewell),
@@ -252,7 +245,7 @@ impl Daemon {
             ended = &mut self.end => Err(end_failure(ended.unwrap_or_else(|_| thread_gone()))),
             failure = self.premises.lost() => Err(failure),
         };
-        // In the log too, in plain words and before anything else can go wrong.
+        // The failure is logged at once, in case the shutdown fails too.
         let logged = |failure: &Failure| tracing::error!(id = failure.id, "the node cannot go on and stops");
         let ended = ended.inspect_err(logged);
         notify(&[sd_notify::NotifyState::Stopping]);
@@ -275,9 +268,6 @@ impl Daemon {
 }
 
 /// Runs a node until it is told to stop.
-///
-/// # Errors
-/// The failure to show: why it did not start, or had to stop.
 pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     logging::start();
     hygiene::harden()?;
@@ -290,13 +280,13 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     if is_first {
         first_visit(&mut parts).await?;
     }
-    // Until it is ready a signal ends it where it stands, like a loss of power: nobody was answered yet.
+    // Until the node is ready, a signal kills it at once. That is safe, since nothing has been acknowledged.
     let daemon = Daemon::start(parts).await?;
     let signals = Signals::listen()
         .map_err(|error| NodeRefusal::Internal { what: format!("no signals can be listened to: {error}") })?;
-    // The store's files were read through, and a passphrase may have been checked.
+    // Reading the store's files and checking the passphrase used memory that is free again.
     hygiene::give_back_memory();
-    // Whoever reads it may be gone: no reason not to run.
+    // A closed stdout is no reason to stop.
     let _ = say_ready(&daemon, json, lang, &mut io::stdout().lock());
     let in_window = io::stdout().is_terminal() && !json;
     let telling = in_window.then(|| tokio::spawn(notice::tell(daemon.node().ring(), Messages::of(lang), locked)));
@@ -312,10 +302,10 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     ended
 }
 
-/// Says it as soon as a peer is known to know more of this home than the home itself: now, or when it is met.
+/// Warns once, as soon as a peer is known to have seen a newer state of this home.
 async fn warn_of_an_older_copy(node: Arc<Node>, warn: Warn) {
     loop {
-        // Before the question, so that nothing is missed between the two.
+        // The position is taken before the query, so that no event is missed in between.
         let after = node.ring().newest();
         if let Ok(Answer::Status(status)) = node.door().ask(Command::Status).await
             && !status.older_than.is_empty()
@@ -330,14 +320,14 @@ async fn warn_of_an_older_copy(node: Arc<Node>, warn: Warn) {
     }
 }
 
-/// Lets a person make a home on the page, and goes on with the passphrase that was chosen there.
+/// Lets the user create a home on the page, and continues with the passphrase chosen there.
 async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
     init::confirm_free(&parts.home)?;
     let (visit, made) = FirstVisit::begin();
     let page = Page::of(&parts.home, visit, screens::routes);
     let url = page.link().await?;
     let links = FirstVisit::hand_out_links(page.clone());
-    // Whoever started this sends the browser there.
+    // The parent process opens this link in the browser.
     let _ = writeln!(io::stdout(), "{}", json!({ "page": url }));
     let passphrase = timeout(FIRST_VISIT_MAX, made).await.ok().and_then(Result::ok).ok_or(NodeRefusal::Stopping {})?;
     links.abort();
@@ -366,7 +356,7 @@ fn notify(states: &[sd_notify::NotifyState<'_>]) {
     let _ = sd_notify::notify(states);
 }
 
-/// Takes the home for this process. One that is being given up by a node that stops is waited for.
+/// Locks the home. If a node that is shutting down still holds it, this waits.
 async fn take(dir: &Path) -> Result<Home, Failure> {
     let began = Instant::now();
     loop {
@@ -374,7 +364,7 @@ async fn take(dir: &Path) -> Result<Home, Failure> {
             Ok(home) => return Ok(home),
             Err(error) => error,
         };
-        // A node that answers is no node that stops.
+        // A node whose socket still accepts connections is not shutting down.
         let leaving = matches!(error, HomeError::InUse { .. })
             && std::os::unix::net::UnixStream::connect(dir.join(SOCKET)).is_err()
             && began.elapsed() < PREDECESSOR;
@@ -392,7 +382,7 @@ struct Opened {
     store_is_new: bool,
 }
 
-/// Opens vault and store. That a store exists is noted in the vault as soon as it does: one that is missing later is lost, not new.
+/// Opens the vault and the store. The vault records that a store exists, so a missing store is later reported instead of recreated.
 fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Path) -> Result<Opened, Failure> {
     let (engine, store_dir) = (settings.store.engine, dir.join(init::STORE));
     if let Some(found) = store::kept_by_other(engine, &store_dir) {
@@ -429,7 +419,7 @@ fn end_failure(ended: Ended) -> Failure {
     }
 }
 
-/// How a node with these settings stands in the network.
+/// The network configuration for these settings.
 fn network_config(settings: &Settings, listen: Vec<String>, memory_max_bytes: usize) -> NetworkConfig {
     NetworkConfig { listen, carry_for_others: settings.carries(), memory_max_bytes, ..NetworkConfig::default() }
 }
@@ -453,7 +443,7 @@ fn start_network(
                 ports.save(dir).map_err(|error| Failure::io(dir, &error))?;
                 return Ok(network);
             }
-            // Between choosing a port and listening there somebody else took it.
+            // Another process took the port between choosing and binding it.
             Err(StartError::Listen { address, .. } | StartError::PortTaken { address, .. })
                 if left > 0 && chose && !wanted.listen.contains(&address) =>
             {

@@ -1,9 +1,8 @@
-//! The store's engines: what the protocol asks of a disk, kept by sled, by redb, or in memory.
+//! The store engines: sled, redb, and one in memory.
 //!
-//! `open` hands out one of them behind the protocol's trait, and nothing above can tell which. An engine trusts its files only
-//! after it has looked: one that is missing, empty or torn where a store is known to exist is damage, never a new store. Whoever
-//! calls knows whether one exists, since the vault beside it says so. Every call into an engine is `caught`: a panic over a
-//! damaged file becomes a fault, and after any fault the engine answers nothing but that fault again.
+//! [`open`] returns one of them behind the protocol's trait. The caller knows from the vault whether a store must exist. If it must, a
+//! missing, empty or torn file is reported as damage and never replaced by a new store. Panics in an engine are caught and become faults.
+//! After a fault, every call returns that same fault.
 
 mod caught;
 mod content;
@@ -30,7 +29,7 @@ use serde::{Deserialize, Serialize};
 
 pub use self::memory::MemoryStore;
 
-/// The first byte of no caller's key: engines keep their own rows there.
+/// Keys that begin with this byte are reserved for the engines' own rows.
 pub const RESERVED_TABLE: u8 = 0xFE;
 
 /// Which engine keeps the store; `store.engine` in the settings.
@@ -54,7 +53,7 @@ impl EngineName {
         }
     }
 
-    /// The file without which there is no store of this engine.
+    /// The engine's main data file.
     fn data_file(self) -> &'static str {
         match self {
             Self::Sled => sled::DATA_FILE,
@@ -78,11 +77,7 @@ impl fmt::Display for EngineName {
     }
 }
 
-/// Opens the store in `dir`, or makes one there unless one `must_exist`.
-///
-/// # Errors
-/// [`StoreFault::Damaged`] if it does not hold together, or if one must exist and none does; [`StoreFault::Full`] and
-/// [`StoreFault::Io`] if the disk has no room or refuses.
+/// Opens the store in `dir`. A missing store is created, or reported as damaged if it `must_exist`.
 pub fn open(engine: EngineName, dir: &Path, must_exist: bool) -> Result<Box<dyn Store>, StoreFault> {
     if must_exist {
         confirm_exists(engine, dir)?;
@@ -92,7 +87,7 @@ pub fn open(engine: EngineName, dir: &Path, must_exist: bool) -> Result<Box<dyn 
     home::create_directory(dir).map_err(io)?;
     let held_nothing = tally::counts_nothing(dir).map_err(io)? && !ended_cleanly(dir);
     match open_engine(engine, dir, must_exist) {
-        // A first start that was cut off leaves files that no engine reads any more.
+        // An interrupted first start leaves files that the engine cannot open.
         Err(StoreFault::Damaged { .. }) if held_nothing => {
             clear(dir).map_err(io)?;
             open_engine(engine, dir, must_exist)
@@ -120,10 +115,7 @@ pub fn kept_by_other(engine: EngineName, dir: &Path) -> Option<EngineName> {
     (is_absent(engine, dir) && !is_absent(engine.other(), dir)).then(|| engine.other())
 }
 
-/// The file that holds the rows of an open store: where it no longer is, nobody finds what is written.
-///
-/// # Errors
-/// What the operating system says.
+/// Opens the store's data file, so that the caller can notice if it is moved.
 pub fn place(engine: EngineName, dir: &Path) -> io::Result<home::Place> {
     home::Place::of(&dir.join(engine.data_file()))
 }
@@ -135,8 +127,8 @@ fn clear(dir: &Path) -> io::Result<()> {
     home::sync_directory(dir)
 }
 
-/// Opens an engine whose lock may be held for an instant by a child of this process, which has all our open files until it has become another
-/// program. Nobody else has the store: the home has a lock of its own.
+/// Retries while the engine's file is locked. A forked child holds our locks until it calls exec. No other node can have the store, because
+/// the home has its own lock.
 fn past_the_lock<T, E>(mut open: impl FnMut() -> Result<T, E>, is_locked: impl Fn(&E) -> bool) -> Result<T, E> {
     for _ in 0..40 {
         match open() {
@@ -147,14 +139,13 @@ fn past_the_lock<T, E>(mut open: impl FnMut() -> Result<T, E>, is_locked: impl F
     open()
 }
 
-/// Whether the store in `dir` was closed when its process last ended; to be asked before it is opened. After any other end, and
-/// after a first start, whoever counts what is stored counts it again.
+/// Whether the store in `dir` was closed cleanly. Ask before opening it, since that removes the note.
 #[must_use]
 pub fn ended_cleanly(dir: &Path) -> bool {
     matches!(ending::read(dir), Ok(Some(_)))
 }
 
-/// An engine takes a missing or empty file for a new store, which would be silent loss of everything.
+/// The engines treat a missing or empty file as a new store, which would silently lose everything.
 fn confirm_exists(engine: EngineName, dir: &Path) -> Result<(), StoreFault> {
     match home::if_found(fs::metadata(dir.join(engine.data_file()))).map_err(|error| fault_of(&error))? {
         Some(file) if file.len() == 0 => Err(damaged(&format!("the file of the {engine} store is empty"))),
@@ -167,7 +158,7 @@ fn damaged(detail: &str) -> StoreFault {
     StoreFault::Damaged { detail: detail.to_owned() }
 }
 
-/// What an error of the operating system means for the store.
+/// Classifies an I/O error.
 fn fault_of(error: &io::Error) -> StoreFault {
     match error.kind() {
         io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => StoreFault::Full,
@@ -189,7 +180,7 @@ fn size_of_files_bytes(dir: &Path) -> u64 {
         .sum()
 }
 
-/// Where the rows after `after` that begin with `prefix` start: a key not below the first of them, nor above.
+/// The inclusive lower bound for a scan of `prefix` that resumes after `after`.
 fn scan_start(prefix: &[u8], after: Option<&[u8]>) -> Vec<u8> {
     match after {
         Some(after) if after >= prefix => [after, &[0]].concat(),
@@ -197,7 +188,7 @@ fn scan_start(prefix: &[u8], after: Option<&[u8]>) -> Vec<u8> {
     }
 }
 
-/// Of rows in their order those that begin with `prefix`. One that does not read is among them: a listing without it would look whole.
+/// Takes rows while their keys begin with `prefix`. Errors are passed on, or the listing would look complete.
 fn beginning_with<R>(
     prefix: &[u8],
     rows: impl Iterator<Item = Result<R, StoreFault>>,
@@ -206,7 +197,7 @@ fn beginning_with<R>(
     rows.take_while(move |row| row.as_ref().map_or(true, |row| key(row).starts_with(prefix)))
 }
 
-/// A key in the reserved table is a mistake in this program, and would be read back as something else.
+/// Panics on a key in the reserved table. That is a bug, and the row would be misread later.
 fn refuse_reserved(batch: &allod_protocol::store::Batch) {
     assert!(
         batch.writes().all(|(key, _)| key.first() != Some(&RESERVED_TABLE)),

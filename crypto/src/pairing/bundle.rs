@@ -1,7 +1,7 @@
 //! A bundle: the keys and ids that one side draws for one relationship, and shows to the other side of it.
 //!
-//! All of it is fresh for each invitation and each scan, so that no two relationships have a key or an id in common. A bundle
-//! is read strictly: whatever it holds can be used, or it is refused.
+//! A bundle is fresh for each invitation and each scan, so no two relationships share a key or an id. Parsing refuses any bundle with an
+//! unusable key.
 
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
@@ -11,13 +11,13 @@ use crate::key::sha256;
 use crate::reader::Reader;
 use crate::xwing::{self, PUBLIC_BYTES, XWingSecret};
 
-/// What one side shows of itself towards one relationship.
+/// One side's public keys and ids in one relationship.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Bundle {
     pub verify_key: VerifyKey,
     pub agreement: [u8; 32],
     pub xwing_public: [u8; PUBLIC_BYTES],
-    /// By which sessions name the relationship to this side.
+    /// The id by which the peer names this relationship when it opens a session.
     pub route_id: [u8; 16],
     /// The log that this side writes.
     pub log_id: [u8; 16],
@@ -46,7 +46,7 @@ impl Bundle {
     }
 
     /// # Errors
-    /// [`BundleError`] if the length or version is another, or a key in it could not be used.
+    /// [`BundleError`] if the length or version is wrong, or a key is unusable.
     pub fn from_bytes(bytes: &[u8]) -> Result<Bundle, BundleError> {
         let mut parts = Reader { rest: bytes, error: BundleError };
         if parts.array::<1>()? != [Bundle::VERSION] {
@@ -70,7 +70,7 @@ impl Bundle {
         sha256(&[&self.to_bytes()])
     }
 
-    /// Whether anything in it is also in the other: then one of the two is an echo, not a second node.
+    /// Whether the bundles share a key or an id, which means that one is a reflection of the other.
     pub(super) fn shares_with(&self, other: &Bundle) -> bool {
         self.verify_key == other.verify_key
             || self.agreement == other.agreement
@@ -80,7 +80,7 @@ impl Bundle {
     }
 }
 
-/// All that we draw afresh for one relationship, before it exists.
+/// The secret keys and the ids behind a [`Bundle`].
 pub struct BundleSecrets {
     pub(super) signing: SigningIdentity,
     pub(super) agreement: AgreementIdentity,
@@ -123,8 +123,7 @@ impl BundleSecrets {
         bytes
     }
 
-    /// # Errors
-    /// [`BundleError`] if the length is another.
+    /// Parses the output of [`BundleSecrets::to_bytes`].
     pub fn from_bytes(bytes: &[u8]) -> Result<BundleSecrets, BundleError> {
         let mut parts = Reader { rest: bytes, error: BundleError };
         let mut key = || parts.array().map(Zeroizing::new);

@@ -7,14 +7,14 @@
 //! 4 I→S               X-Wing ciphertext to S, signature, MAC
 //! 5 S→I               signature, MAC
 //! ```
-//! 1 to 3 are Noise XXpsk0, whose psk comes from the invitation's secret and whose prologue is the invitation's hash and the
-//! roles; the Noise static key is the bundle's agreement key, checked by both. 4 and 5 are sealed under keys of the finished
-//! handshake. What each part is for: the QR's hash binds the inviter's bundle; the commitment in 1 keeps a man in the middle
-//! from trying shares until two screens agree; X-Wing both ways keeps the secret if X25519 falls and the QR was photographed;
-//! signature and MAC cover everything that was said, and the role, so that neither side can believe to have paired with
-//! somebody else, or with itself.
+//! Messages 1 to 3 are Noise XXpsk0. The psk comes from the invitation's secret, and the prologue is the invitation's hash and the
+//! roles. Both sides check that the Noise static key is the bundle's agreement key. 4 and 5 are sealed under the handshake's keys.
+//! - The hash in the QR code binds the inviter's bundle.
+//! - The commitment in 1 keeps a man in the middle from trying shares until both screens agree.
+//! - X-Wing in both directions protects the secret even if X25519 is broken and the QR code was photographed.
+//! - Signature and MAC cover the transcript and the role, which prevents misbinding and reflection.
 //!
-//! A message that does not fit ends the attempt: each step consumes the state, and returns none when it refuses.
+//! An invalid message ends the attempt, since each step consumes the state.
 
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
@@ -92,7 +92,7 @@ pub struct RelationshipKeys {
     pub log_id: [u8; 16],
 }
 
-/// Two nodes share a secret. Nothing is granted, and nothing is until both persons have compared [`Paired::sas`].
+/// A finished pairing. Nothing may be granted until both people have compared [`Paired::sas`].
 #[derive(Debug)]
 pub struct Paired {
     /// RS of generation 0.
@@ -102,7 +102,7 @@ pub struct Paired {
     pub my_bundle: Bundle,
     pub their_bundle: Bundle,
     pub sas: Sas,
-    /// The hash of all that was said, the same on both sides.
+    /// The transcript hash, which is the same on both sides.
     pub transcript: [u8; 32],
 }
 
@@ -147,9 +147,6 @@ impl Inviter {
     }
 
     /// Takes message 1, and answers with message 2. Send it only once the commit that used the invitation up is durable.
-    ///
-    /// # Errors
-    /// [`PairingRefused`] says what did not fit.
     pub fn on_first(mut self, first: &[u8]) -> Result<(InviterAwaitsThird, Vec<u8>), PairingRefused> {
         let payload = self.handshake.read(first)?;
         let commitment = payload.as_slice().try_into().map_err(|_| PairingRefused::Malformed)?;
@@ -167,9 +164,6 @@ pub struct InviterAwaitsThird {
 
 impl InviterAwaitsThird {
     /// Takes message 3, and answers with message 4.
-    ///
-    /// # Errors
-    /// [`PairingRefused`] says what did not fit.
     pub fn on_third(
         self,
         third: &[u8],
@@ -214,9 +208,6 @@ pub struct InviterAwaitsFifth {
 
 impl InviterAwaitsFifth {
     /// Takes message 5: the scanner arrived at the same secret, and signed for it.
-    ///
-    /// # Errors
-    /// [`PairingRefused`] says what did not fit.
     pub fn on_fifth(self, fifth: &[u8]) -> Result<Paired, PairingRefused> {
         let proof = self.said.open(Role::Scanner, fifth)?;
         check_proof(&proof, Role::Scanner, &self.paired.rs, &self.paired.transcript, &self.paired.their_bundle)?;
@@ -258,15 +249,12 @@ pub struct ScannerAwaitsSecond {
     my_bundle: Bundle,
     nonce: [u8; NONCE_BYTES],
     invitation_hash: [u8; 32],
-    /// What the QR says of the inviter's bundle.
+    /// The hash of the inviter's bundle, from the invitation.
     bundle_hash: [u8; 32],
 }
 
 impl ScannerAwaitsSecond {
     /// Takes message 2, and answers with message 3.
-    ///
-    /// # Errors
-    /// [`PairingRefused`] says what did not fit.
     pub fn on_second(
         mut self,
         second: &[u8],
@@ -320,9 +308,6 @@ pub struct ScannerAwaitsFourth {
 
 impl ScannerAwaitsFourth {
     /// Takes message 4, in which the inviter proves itself, and answers with message 5.
-    ///
-    /// # Errors
-    /// [`PairingRefused`] says what did not fit.
     pub fn on_fourth(mut self, fourth: &[u8], rng: &mut dyn CryptoRng) -> Result<(Paired, Vec<u8>), PairingRefused> {
         let payload = self.said.open(Role::Inviter, fourth)?;
         let mut parts = Reader { rest: &payload, error: PairingRefused::Malformed };
@@ -340,9 +325,9 @@ impl ScannerAwaitsFourth {
     }
 }
 
-/// Everything that was said, by which side is in its place: what the secret and the signatures are bound to.
+/// The transcript, to which the secret and the signatures are bound.
 struct Said {
-    /// Of the Noise handshake; the scanner spoke first.
+    /// The result of the Noise handshake, in which the scanner is the initiator.
     split: Split,
     invitation_hash: [u8; 32],
     inviter: [u8; Bundle::BYTES],
@@ -408,7 +393,7 @@ impl Said {
 
 opaque_debug!(Said);
 
-/// What all that was said amounts to.
+/// The values that are derived from the transcript.
 struct Outcome {
     rs: RelationshipSecret,
     transcript: [u8; 32],
@@ -481,7 +466,7 @@ fn commitment(nonce: &[u8; NONCE_BYTES], bundle: &[u8; Bundle::BYTES]) -> [u8; 3
     sha256(&[b"allod/sas/1", nonce, bundle])
 }
 
-/// The roles, in the order in which their bundles stand in everything hashed.
+/// The roles, in the order in which their bundles are hashed.
 fn roles() -> [u8; 2] {
     [Role::Inviter.byte(), Role::Scanner.byte()]
 }

@@ -6,11 +6,10 @@
 //! address = host ‖ transport:u8 (1 TCP, 2 QUIC) ‖ port:u16
 //! host    = 4 ‖ IPv4:4  |  6 ‖ IPv6:16  |  1 ‖ length:u8 ‖ name
 //! ```
-//! Base32 stays in the QR's alphanumeric mode and survives a shell and a messenger; either case is read, and white space that
-//! a messenger put in is passed over. There is no URL scheme, so that no ordinary camera opens it. The four bytes at the end
-//! are no defence: they tell a text that was cut or mistyped, so that the person can be told what to do.
+//! Base32 fits the alphanumeric mode of QR codes and survives shells and messengers. Parsing ignores case and white space. There is no URL
+//! scheme, so camera apps don't open it. The checksum is not a defence. It only detects a truncated or mistyped text.
 //!
-//! The secret serves one attempt. Whoever holds an invitation can try to pair, and so be seen; it opens nothing by itself.
+//! The secret serves one attempt. Its holder can try to pair, which the inviter sees, but cannot decrypt anything with it.
 
 use std::net::{Ipv4Addr, Ipv6Addr};
 
@@ -25,13 +24,13 @@ use crate::reader::Reader;
 const PREFIX: &str = "ALLOD:";
 const VERSION: u8 = 1;
 const CHECKSUM_BYTES: usize = 4;
-/// How much of a text that is no invitation is shown back to whoever pasted it.
+/// How much of an invalid text is quoted in the error.
 const BEGINS_CHARACTERS: usize = 12;
 
 /// Why a text is not an invitation that can be used.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvitationError {
-    /// `begins` is what stands at its front, for the person to recognise.
+    /// `begins` is the start of the text, so that the user can recognise it.
     #[error("this is not an invitation: it begins with \"{begins}\"")]
     NotAnInvitation { begins: String },
     #[error("the end of this invitation is missing")]
@@ -44,7 +43,7 @@ pub enum InvitationError {
     TooLong,
 }
 
-/// An address that can't stand in an invitation.
+/// Why an address is not allowed in an invitation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AddressError {
     #[error("an invitation holds at most {INVITATION_ADDRESSES_MAX} addresses")]
@@ -77,7 +76,7 @@ pub enum Transport {
     Quic,
 }
 
-/// One open door, for one attempt, for two minutes.
+/// An invitation, which is valid for one attempt within two minutes.
 pub struct Invitation {
     secret: SecretKey,
     bundle_hash: [u8; 32],
@@ -101,10 +100,7 @@ impl Invitation {
         Ok(Invitation { secret: SecretKey::random(rng), bundle_hash, addresses, expires_unix_s })
     }
 
-    /// Reads the text of an invitation. Whether it expired is for the caller, who has a clock.
-    ///
-    /// # Errors
-    /// [`InvitationError`] says whether it is something else, was cut, is damaged, or is of a later version.
+    /// Parses the text of an invitation. The caller checks whether it has expired.
     pub fn parse(text: &str) -> Result<Invitation, InvitationError> {
         let text = text.trim();
         if text.len() > INVITATION_TEXT_MAX_BYTES {
@@ -116,14 +112,11 @@ impl Invitation {
         }
         let (raw, tail) = decode_base32(&text[PREFIX.len()..])?;
         let invitation = Invitation::from_bytes(&raw)?;
-        // Whole, and yet characters are left over: one text an invitation, so that its hash can't be had in two ways.
+        // Leftover bits are refused, so that each invitation has only one encoding.
         if tail == Tail::LeftOver { Err(InvitationError::Damaged) } else { Ok(invitation) }
     }
 
-    /// Reads the raw bytes, as they are kept until the invitation was used.
-    ///
-    /// # Errors
-    /// As [`Invitation::parse`].
+    /// Parses the raw bytes, in which an open invitation is stored.
     pub fn from_bytes(raw: &[u8]) -> Result<Invitation, InvitationError> {
         match raw.first() {
             None => return Err(InvitationError::CutShort),
@@ -183,7 +176,7 @@ impl Invitation {
         sha256(&[&self.to_bytes()])
     }
 
-    /// SHA-256 of the inviter's bundle: who may answer.
+    /// SHA-256 of the inviter's bundle. Only that bundle's owner can answer.
     pub fn bundle_hash(&self) -> &[u8; 32] {
         &self.bundle_hash
     }
@@ -206,8 +199,7 @@ impl Invitation {
 opaque_debug!(Invitation);
 
 impl DialAddress {
-    /// # Errors
-    /// [`AddressError`] if it can't stand in an invitation.
+    /// Checks that the address is allowed in an invitation.
     pub fn check(&self) -> Result<(), AddressError> {
         if self.port == 0 {
             return Err(AddressError::NoPort);
@@ -269,7 +261,7 @@ fn not_an_invitation(text: &str) -> InvitationError {
     InvitationError::NotAnInvitation { begins }
 }
 
-/// What stands after the last whole byte of a Base32 text.
+/// The bits after the last whole byte of a Base32 text.
 #[derive(PartialEq, Eq)]
 enum Tail {
     /// Nothing but the zero bits that fill its last character.
@@ -278,7 +270,7 @@ enum Tail {
     LeftOver,
 }
 
-/// Decodes as many whole bytes as there are. A strict decoder would call each cut text damaged.
+/// Decodes all whole bytes. A strict decoder could not tell a truncated text from a damaged one.
 fn decode_base32(text: &str) -> Result<(Zeroizing<Vec<u8>>, Tail), InvitationError> {
     let mut raw = Zeroizing::new(Vec::with_capacity(INVITATION_TEXT_MAX_BYTES));
     let (mut pending, mut pending_bits) = (0_u16, 0_u32);

@@ -12,7 +12,7 @@ const WORD_COUNT: usize = 6;
 const EMOJI_BITS: u32 = 6;
 const WORD_BITS: u32 = 7;
 const SAS_BITS: u32 = 42;
-/// What the handshake derives: the 42 bits are the first of these 48.
+/// The handshake derives 48 bits, of which the first 42 are used.
 pub(super) const SAS_BYTES: usize = 6;
 
 /// A picture and its names.
@@ -23,7 +23,7 @@ pub struct Emoji {
     pub french: &'static str,
 }
 
-/// What both persons must see alike.
+/// The code that both people compare.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Sas {
     emoji: [u8; EMOJI_COUNT],

@@ -6,8 +6,8 @@
 //! content = seal(root:32 ‖ index key:32 ‖ store created:u8 ‖ passphrase key present:u8 ‖ passphrase key:32 ‖ 256 × bucket)
 //! bucket  = generation:u32 ‖ key:32 ‖ previous present:u8 ‖ previous generation:u32 ‖ previous key:32
 //! ```
-//! Numbers are little-endian; what is not present is zeros. The hash at the end tells a damaged file from a wrong passphrase;
-//! it is no defence against a forger, who gains nothing but a vault that does not open.
+//! Numbers are little-endian, and absent fields are zeros. The final hash distinguishes a damaged file from a wrong passphrase. It does not
+//! stop a forger, who can only produce a vault that does not open.
 
 use zeroize::Zeroizing;
 
@@ -33,13 +33,13 @@ pub(super) struct VaultFile {
     pub(super) content: Vec<u8>,
 }
 
-/// The slot that opens the vault each day.
+/// The slot for normal unlocking, as opposed to recovery.
 pub(super) enum OpenSlot {
     Clear(SecretKey),
     Passphrase { cost: Cost, salt: [u8; 32], sealed: Vec<u8> },
 }
 
-/// What the vault held, just read.
+/// The decoded content of a vault.
 pub(super) struct ReadContent {
     pub(super) root: Phrase,
     pub(super) index_key: SecretKey,
@@ -133,7 +133,7 @@ pub(super) fn encode_content(vault: &Vault) -> Zeroizing<Vec<u8>> {
     bytes
 }
 
-/// Presence, then what stands before the key, then the key or zeros.
+/// Writes a presence flag, then `before`, then the key or zeros.
 fn push_optional_key(bytes: &mut Vec<u8>, key: Option<&SecretKey>, before: &[u8]) {
     bytes.push(u8::from(key.is_some()));
     bytes.extend_from_slice(before);

@@ -1,4 +1,4 @@
-//! From a passphrase to a key: Argon2id, at a cost that stands in the vault file.
+//! Derives a key from a passphrase with Argon2id. The cost is stored in the vault file.
 
 use argon2::{Algorithm, Argon2, Block, Params, Version};
 use zeroize::Zeroizing;
@@ -9,7 +9,7 @@ use crate::limits::{
     PASSPHRASE_PASSES_MAX,
 };
 
-/// What one try of a passphrase costs.
+/// Argon2's cost parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Cost {
     pub(super) memory_kib: u32,
@@ -45,7 +45,7 @@ impl Cost {
     }
 }
 
-/// What a passphrase yielded, kept while the vault is open.
+/// The key that was derived from the passphrase. It is kept while the vault is open.
 pub(super) struct PassphraseKey {
     pub(super) cost: Cost,
     pub(super) salt: [u8; 32],

@@ -1,5 +1,4 @@
-//! Threads for work that strangers can make as much of as they like. Where there is not time for all, what the
-//! owner asked for comes first: the system gives these threads what the others leave, and a share.
+//! Low-priority threads for work that strangers can cause. Under load, the owner's commands come first.
 
 use std::io;
 
@@ -7,7 +6,7 @@ use tokio::runtime::{Builder, Handle, Runtime};
 
 use super::hygiene;
 
-/// A long piece of work of one connection keeps no other from its turn.
+/// With two threads, one connection's long task does not block the others.
 const THREADS: usize = 2;
 
 /// The threads. They end when this is dropped.
@@ -15,10 +14,7 @@ const THREADS: usize = 2;
 pub struct Background(Option<Runtime>);
 
 impl Background {
-    /// Starts them.
-    ///
-    /// # Errors
-    /// The system gives no threads.
+    /// Starts the threads.
     pub fn start() -> io::Result<Self> {
         let runtime = Builder::new_multi_thread()
             .worker_threads(THREADS)
@@ -29,7 +25,7 @@ impl Background {
         Ok(Self(Some(runtime)))
     }
 
-    /// Where to spawn what may wait.
+    /// The runtime for low-priority tasks.
     #[must_use]
     pub fn handle(&self) -> &Handle {
         self.0.as_ref().expect("it is there until this is dropped").handle()
@@ -38,7 +34,7 @@ impl Background {
 
 impl Drop for Background {
     fn drop(&mut self) {
-        // Whoever drops this may be a task, which must not wait for others.
+        // This may be dropped inside an async task, which must not block.
         if let Some(runtime) = self.0.take() {
             runtime.shutdown_background();
         }

@@ -1,8 +1,7 @@
-//! Making a backup: rows and vault of one moment, sealed into a file that has no name.
+//! Makes a backup: a snapshot of the rows and the vault, sealed into an anonymous file.
 //!
-//! The engine's thread does it between two steps, at the speed of the disk, and handles nothing else meanwhile. Whoever fetches the file
-//! afterwards may take their time: it lies in the home, where there is room for a store, and goes with the last who has it open, a killed
-//! process included.
+//! The engine's thread writes it between two steps and handles nothing else meanwhile. The caller can then download it at any speed. The
+//! file is on the home's disk, and disappears when it is closed or the process dies.
 
 use std::{
     fs::File,
@@ -23,7 +22,7 @@ use crate::{
 /// A backup that nobody has fetched yet.
 #[derive(Debug)]
 pub struct Made {
-    /// At its beginning.
+    /// The file, positioned at its start.
     pub file: File,
     pub size_bytes: u64,
     pub about: About,
@@ -38,7 +37,7 @@ pub(super) enum MakeError {
     File(#[from] io::Error),
 }
 
-/// What it says to a person that the file could not be made or written.
+/// The failure for a backup file that could not be created or written.
 pub(super) fn no_file(home: &Path, error: &io::Error) -> Failure {
     match error.kind() {
         io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded | io::ErrorKind::FileTooLarge => {

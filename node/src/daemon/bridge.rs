@@ -1,7 +1,7 @@
-//! Between the engine's words and the network's: the same things, numbered differently.
+//! Translates between the engine and the network.
 //!
-//! An errand's number carries the number of the engine that chose it, so that what comes back after a `lock` is not taken for an
-//! errand of the next engine. While no engine runs, every link is closed as it comes and every request is refused.
+//! Each errand is tagged with the number of the engine that started it, so a reply that arrives after `lock` never reaches the next engine.
+//! While no engine runs, new links are closed and requests are refused.
 
 use std::{collections::HashSet, time::Duration};
 
@@ -15,7 +15,7 @@ use crate::network::{Errand, Link, NetworkCommand, NetworkEvent};
 const ERRAND_BITS: u32 = 48;
 const ERRAND_MASK: u64 = (1 << ERRAND_BITS) - 1;
 
-/// The addresses we listen on, for all who show them.
+/// The shared list of our listen addresses.
 #[derive(Clone, Debug, Default)]
 pub struct Listening(watch::Sender<Vec<String>>);
 
@@ -26,7 +26,7 @@ impl Listening {
         self.0.borrow().clone()
     }
 
-    /// Waits until there are those that are wanted, but no longer than this.
+    /// Waits until the addresses satisfy `wanted`, or the time is up.
     pub async fn until(&self, wanted: impl Fn(&[String]) -> bool, at_most: Duration) {
         let mut changes = self.0.subscribe();
         let _ = tokio::time::timeout(at_most, changes.wait_for(|addresses| wanted(addresses))).await;
@@ -38,14 +38,14 @@ pub struct Bridge {
     network: mpsc::Sender<NetworkCommand>,
     listening: Listening,
     links: HashSet<Link>,
-    /// Which engine this is, since the start of the process.
+    /// The number of the current engine within this process.
     engine: u64,
     /// Messages over the cap.
     too_large: Seldom,
 }
 
 impl Bridge {
-    /// A bridge to this network, which is told to no engine yet.
+    /// A bridge with no engine behind it yet.
     #[must_use]
     pub fn new(network: mpsc::Sender<NetworkCommand>, listening: Listening) -> Self {
         Self { network, listening, links: HashSet::new(), engine: 0, too_large: Seldom::default() }
@@ -62,7 +62,7 @@ impl Bridge {
         self.listening.get()
     }
 
-    /// The engine's word for what the network tells, if it is for the engine that runs.
+    /// Translates a network event. Returns `None` if it does not concern the running engine.
     pub fn event(&mut self, event: NetworkEvent, engine_runs: bool) -> Option<Event> {
         let event = match event {
             NetworkEvent::Listening { addresses } => {
@@ -115,7 +115,7 @@ impl Bridge {
         engine_runs.then_some(event)
     }
 
-    /// Ends every link, and listens for no hints: the engine is gone.
+    /// Closes all links and unsubscribes from hints, after the engine was dropped.
     pub fn close_all(&mut self) {
         for link in std::mem::take(&mut self.links) {
             self.send(NetworkCommand::Close { link });

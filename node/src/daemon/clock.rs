@@ -7,9 +7,6 @@ use allod_protocol::time::{Now, Timestamp};
 use crate::failure::{Failure, NodeRefusal};
 
 /// Refuses a wall clock before 1970: TLS, libp2p and sled panic then.
-///
-/// # Errors
-/// The failure to show.
 pub(crate) fn confirm() -> Result<(), Failure> {
     if SystemTime::now() < UNIX_EPOCH { Err(NodeRefusal::ClockBefore1970 {}.into()) } else { Ok(()) }
 }

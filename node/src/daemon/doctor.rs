@@ -1,4 +1,4 @@
-//! What `doctor` looks at: one check each for what most often is wrong, each with what to do about it.
+//! The checks of `doctor`. Each covers a common problem and says how to fix it.
 
 use std::{
     os::unix::fs::PermissionsExt,
@@ -19,12 +19,12 @@ use crate::{
     store::home::{HomeError, confirm_private},
 };
 
-/// A clock that is earlier than the files of the home by more than this was set back, or stands.
+/// A clock that is this far behind the home's files was set back or has stopped.
 const CLOCK_BACK_MAX: Duration = Duration::from_secs(120);
-/// No clock that goes right shows an earlier time than that of this program: 2026-11-01.
+/// 2026-11-01. No correct clock is earlier than this program.
 const BORN: Duration = Duration::from_secs(1_793_491_200);
 
-/// One thing that was looked at.
+/// The result of one check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Check {
     pub name: &'static str,
@@ -54,7 +54,7 @@ impl Check {
     }
 }
 
-/// Looks at everything.
+/// Runs all checks.
 pub async fn examine(node: &Node) -> Vec<Check> {
     let peers = match node.door().ask(Command::Peers).await {
         Ok(Answer::Peers(peers)) => Some(peers),
@@ -74,7 +74,7 @@ pub async fn examine(node: &Node) -> Vec<Check> {
     checks.into_iter().flat_map(|check| with_concerns(check, peers.as_deref().unwrap_or_default())).collect()
 }
 
-/// Adds to a check what is wrong with single peers. A check that found nothing itself gives way to that.
+/// Adds the concerns about single peers to a check. They replace a check that passed.
 fn with_concerns(check: Check, peers: &[PeerView]) -> Vec<Check> {
     /// A company whose own clock is wrong would otherwise list all its customers.
     const NAMED_MAX: usize = 10;
@@ -95,7 +95,7 @@ fn with_concerns(check: Check, peers: &[PeerView]) -> Vec<Check> {
     found
 }
 
-/// Looks at what can be seen of a home in which no node runs.
+/// Runs the checks that need no running node.
 #[must_use]
 pub fn examine_offline(dir: &Path) -> Vec<Check> {
     vec![
@@ -139,14 +139,14 @@ fn vault(file: &vault_file::VaultFile) -> Check {
     const NAME: &str = "vault";
     match file.read() {
         Ok(vault) if vault.protection() == allod_crypto::ProtectionKind::None => {
-            // The owner chose it: worth saying, and nothing that is wrong.
+            // The owner chose this, so it is reported but passes.
             Check::ok(NAME, "doctor-vault-unprotected")
         }
         Ok(_) => Check::ok(NAME, "doctor-vault-ok"),
         Err(failure) if failure.code == Code::Damaged => {
             Check::bad(NAME, "doctor-vault-bad").text("detail", failure.id)
         }
-        // Of a newer program, or kept from us by the system: no reason to put a backup in its place.
+        // The vault is newer or unreadable but not damaged, so restoring a backup would be bad advice.
         Err(failure) => Check::bad(NAME, "doctor-vault-unread").text("detail", failure.id),
     }
 }
@@ -202,7 +202,7 @@ fn clock(home: &Path) -> Check {
     clock_problem(SystemTime::now(), newest).unwrap_or_else(|| Check::ok(NAME, "doctor-clock-ok"))
 }
 
-/// What is wrong with a clock that shows `now`, in a home whose newest file is from `newest`.
+/// Compares the clock with the program's age and the home's `newest` file.
 fn clock_problem(now: SystemTime, newest: SystemTime) -> Option<Check> {
     const NAME: &str = "clock";
     if now < SystemTime::UNIX_EPOCH + BORN {
@@ -220,7 +220,7 @@ fn listening(addresses: &[String], kind: KindWord) -> Check {
     }
     if only_here(addresses) {
         return match kind {
-            // It calls companies itself: so it is made, and nothing is wrong with it.
+            // This is the default: a person's node dials companies itself.
             KindWord::Person => Check::ok(NAME, "doctor-listen-here"),
             KindWord::Vendor => Check::bad(NAME, "doctor-listen-local").number("port", free()),
         };
@@ -252,7 +252,7 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
         .unwrap_or_else(|| Check::ok(NAME, "doctor-peers-ok").number("peers", paired).number("online", online))
 }
 
-/// The first of these doubts about who somebody is.
+/// The first wanted doubt about a peer's identity.
 fn doubted(peers: &[PeerView], wanted: impl Fn(&str) -> bool) -> Option<Check> {
     peers.iter().find_map(|peer| {
         let doubt = peer.doubts.iter().find(|doubt| wanted(doubt.id))?;
@@ -263,7 +263,7 @@ fn doubted(peers: &[PeerView], wanted: impl Fn(&str) -> bool) -> Option<Check> {
 }
 
 fn memory() -> Check {
-    // A limit of the system, and a small risk: said, and not called wrong.
+    // Swapping is a small risk that depends on a system limit, so it is reported but passes.
     let id = if hygiene::memory_is_locked() { "doctor-memory-ok" } else { "doctor-memory-swappable" };
     Check::ok("memory", id)
 }

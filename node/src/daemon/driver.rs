@@ -6,12 +6,12 @@
 //! network ───────┘
 //! ```
 //!
-//! Whatever waits is handled together, up to [`BATCH_EVENTS_MAX`] events, and shares one commit: many writers, one sync. No effect of
-//! a batch is performed before its commit is durable, and a message is read from the log only then. If a commit fails, its effects are
-//! dropped, every caller is told so, and the thread ends: the engine is ahead of the disk, and nothing that it says could be relied on.
+//! Up to [`BATCH_EVENTS_MAX`] waiting events form a batch and share one commit. Effects are performed, and messages are read from the log,
+//! only after that commit is durable. If it fails, the effects are dropped, every caller gets an error, and the thread ends, because the
+//! engine's memory is then ahead of the disk.
 //!
-//! The engine can be gone while the thread goes on: `lock` drops it with all its keys, closes every link and refuses commands until
-//! `unlock` hands in another one. Errands of an engine that is gone are told apart from those of the present one by its number.
+//! The thread outlives the engine. `lock` drops the engine with its keys and closes every link. Commands are then refused until `unlock`
+//! supplies a new engine.
 
 mod snapshot;
 mod trace;
@@ -57,29 +57,29 @@ use crate::{
     network::{NetworkCommand, NetworkEvent},
 };
 
-/// The longest sleep: a wall clock that was set, or a machine that slept, is noticed after this at the latest.
+/// The longest sleep. It bounds how late a clock change or a resume from suspend is noticed.
 const SLEEP_MAX: Duration = Duration::from_secs(30);
-/// After so long without an input the node is at rest, and what an import or a crowd took of the memory goes back; and once more when the
-/// network has forgotten what it heard, which it does after a minute.
+/// After these idle times, freed memory is returned to the system. The second comes after the network's caches expire, which takes a
+/// minute.
 const RESTS_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(75)];
 
 /// Why the thread ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ended {
-    /// It was asked to.
+    /// It was ordered to stop.
     Stopped,
     /// A commit, or reading, failed.
     Store(StoreFault),
     /// The vault's file could not be replaced.
     Vault(Failure),
-    /// A step panicked: the engine found what cannot be.
+    /// A step panicked, because an invariant was broken.
     Engine(String),
     /// The network is gone.
     Network,
 }
 
 impl Ended {
-    /// What those who wait are told.
+    /// The failure that waiting callers get.
     fn last_word(&self) -> Failure {
         match self {
             Self::Store(StoreFault::Full) => Refusal::DiskFull {}.into(),
@@ -98,7 +98,7 @@ impl From<StoreFault> for Ended {
     }
 }
 
-/// What the thread is given.
+/// The resources that the thread owns.
 pub struct Driver {
     pub store: Box<dyn Store>,
     pub bridge: Bridge,
@@ -112,7 +112,7 @@ pub struct Driver {
 }
 
 impl Driver {
-    /// Starts the thread, locked. Its end comes through the second channel, and the thread can be joined then.
+    /// Starts the thread without an engine. The returned receiver reports why it ended.
     #[must_use]
     pub fn start(self, runtime: Handle) -> (Door, oneshot::Receiver<Ended>, JoinHandle<()>) {
         let (orders_in, orders) = mpsc::channel(ORDERS_MAX);
@@ -130,7 +130,7 @@ impl Driver {
                 stirred: Duration::ZERO,
                 rests: 0,
             };
-            // A panic has been reported by the hook, without what it says: here it only ends the process in order.
+            // The panic hook has logged the location. Here a panic only leads to an orderly shutdown.
             let (ended, done) = match catch_unwind(AssertUnwindSafe(|| running.run())) {
                 Ok(Ok(done)) => (Ended::Stopped, Some(done)),
                 Ok(Err(ended)) => (ended, None),
@@ -155,13 +155,13 @@ struct Running {
     runtime: Handle,
     tickets: HashMap<Ticket, Reply<Answer>>,
     next_ticket: u64,
-    /// Whose turn it is when both have something: neither starves the other.
+    /// Alternates between orders and network events, so that neither starves the other.
     orders_first: bool,
-    /// Whether the store still looks itself through, after an unclean end.
+    /// Whether the store is still verifying itself after an unclean shutdown.
     counted: Counted,
     /// When the last input came, on the monotonic clock.
     stirred: Duration,
-    /// How often the memory that inputs took was given back since.
+    /// How often freed memory was returned since then.
     rests: usize,
 }
 
@@ -181,7 +181,7 @@ struct Together {
     /// A step that found no room in `writes`: it gets a commit of its own, right after, and ends the batch.
     overflow: Option<Batch>,
     effects: Vec<Effect>,
-    /// A step wants the vault's file replaced: no row may be sealed under a key that is not in it yet, hence the batch ends.
+    /// A step asked to rewrite the vault file. That ends the batch, since no row may be sealed under a key that is not on disk yet.
     replaces_vault: bool,
 }
 
@@ -213,7 +213,8 @@ impl Running {
         }
     }
 
-    /// One batch: waits for an input, takes what else is there, commits, performs. Returns an order that is not the engine's.
+    /// Runs one batch: waits for input, handles all that is queued, commits, and performs the effects. Returns any order that is not a
+    /// command.
     fn turn(&mut self) -> Result<Option<Order>, Ended> {
         if self.counted == Counted::SoFar {
             self.counted = self.driver.store.count_on()?;
@@ -258,7 +259,7 @@ impl Running {
     }
 
     fn ticketed(&mut self, command: Command, told: Reply<Answer>) -> Option<Event> {
-        // Whoever hung up meanwhile (a long poll that ended) is forgotten before anybody is refused.
+        // Callers that disconnected, such as expired long polls, are dropped before a new one is refused.
         if self.tickets.len() >= TICKETS_MAX {
             self.tickets.retain(|_, told| !told.is_closed());
         }
@@ -310,7 +311,7 @@ impl Running {
         let mut effects = effects.into_iter().peekable();
         while let Some(effect) = effects.next() {
             self.perform(effect)?;
-            // An import makes an event of each field. Those that stand together wake the watchers once.
+            // An import causes an event for each field. Consecutive events wake the watchers only once.
             let mut events = Vec::new();
             while let Some(Effect::Happened(event)) = effects.next_if(|next| matches!(next, Effect::Happened(_))) {
                 events.push(event);
@@ -371,7 +372,7 @@ impl Running {
         match order {
             Order::Lock { done } => {
                 let locked = self.lock();
-                // From here it reaches what stood in the frames of the lock itself.
+                // It is called from here, so that it also overwrites the stack frames of `lock`.
                 hygiene::clear_stack();
                 return tell(done, locked.map(Ok));
             }
@@ -399,7 +400,7 @@ impl Running {
             let _ = told.send(Err(Refusal::Locked {}.into()));
         }
         self.driver.bridge.close_all();
-        // It names fields and peers.
+        // The recent events name fields and peers.
         self.driver.ring.clear();
         Ok(())
     }
@@ -407,11 +408,11 @@ impl Running {
     fn protect(&mut self, passphrase: Option<&Zeroizing<String>>) -> Result<Result<(), Failure>, Ended> {
         let Some(machine) = &mut self.machine else { return Ok(Err(Refusal::Locked {}.into())) };
         vault_file::protect(machine.vault(), passphrase, &mut *self.driver.rng);
-        // The vault in memory is ahead of a file that could not be replaced, as an engine is of its store.
+        // A failure ends the thread, since the vault in memory would be ahead of its file.
         self.replace_vault().map(Ok)
     }
 
-    /// Drops the engine, and with it all keys, after it wrote what it holds in memory only.
+    /// Lets the engine write its unsaved state, then drops it with all its keys.
     fn close(&mut self) -> Result<(), Ended> {
         self.step_alone(Event::Closing)?;
         self.machine = None;
@@ -432,7 +433,7 @@ impl Running {
         self.step_alone(Event::Listening { addresses: self.driver.bridge.listening() })
     }
 
-    /// The next input that is there already.
+    /// The next queued input, without blocking.
     fn waiting(&mut self) -> Option<Input> {
         self.orders_first = !self.orders_first;
         let order = |running: &mut Self| running.orders.try_recv().ok().map(Input::Order);
@@ -442,7 +443,7 @@ impl Running {
 
     fn wait(&mut self) -> Input {
         loop {
-            // First of all, so that work which is due goes on, a step a batch, however much comes in.
+            // This comes first, so that due work advances by one step in each batch under any load.
             let wake_in = self.machine.as_ref().and_then(|machine| machine.wake_in(self.driver.clock.now()));
             if wake_in == Some(Duration::ZERO) {
                 return Input::Tick;
@@ -479,7 +480,7 @@ impl Running {
         self.rests = 0;
     }
 
-    /// How long until it is at rest; a node that is gives back what it does not need.
+    /// Returns freed memory to the system if the node has been idle long enough, and says when to check again.
     fn rest_in(&mut self) -> Duration {
         let Some(after) = RESTS_AFTER.get(self.rests) else { return SLEEP_MAX };
         let quiet = self.driver.clock.now().running.saturating_sub(self.stirred);
@@ -491,7 +492,7 @@ impl Running {
         self.rest_in()
     }
 
-    /// The last words to all who wait.
+    /// Fails all waiting commands.
     fn refuse_everyone(&mut self, ended: &Ended) {
         for (_, told) in self.tickets.drain() {
             let _ = told.send(Err(ended.last_word()));
@@ -505,12 +506,12 @@ impl Running {
     }
 }
 
-/// Until the first of these, and never long: a clock that was set calls nobody.
+/// The time until the earliest deadline. It is capped, because a change of the clock does not wake the thread.
 fn sleep_for(wake_in: Option<Duration>, rest_in: Duration, look_in: Duration) -> Duration {
     wake_in.unwrap_or(SLEEP_MAX).min(rest_in).min(look_in).min(SLEEP_MAX)
 }
 
-/// Says what came of an order; why the thread ends over it, if it does.
+/// Sends the outcome of an order to its caller, and passes on any error that ends the thread.
 fn tell<T>(told: Reply<T>, outcome: Result<Result<T, Failure>, Ended>) -> Result<(), Ended> {
     let (outcome, ended) = match outcome {
         Ok(outcome) => (outcome, Ok(())),

@@ -15,18 +15,12 @@ use rand_core::CryptoRng;
 
 use crate::config::Settings;
 
-/// What the thread runs: the engine, or in tests something that plays its part.
+/// The state machine that the thread runs: the engine, or a fake in tests.
 pub trait Machine: Send {
-    /// One event, and what follows from it.
-    ///
-    /// # Errors
-    /// [`StoreFault`]: the process says so and stops.
+    /// Handles one event. An error stops the process.
     fn handle(&mut self, event: Event, now: Now, rng: &mut dyn CryptoRng, view: &dyn View) -> Result<Step, StoreFault>;
 
-    /// The bytes of a message as they leave, after all that it depends on is durable; `None` if there is nothing left to say.
-    ///
-    /// # Errors
-    /// [`StoreFault`]: the process says so and stops.
+    /// Encodes a message once everything it depends on is durable. Returns `None` if nothing is left to send.
     fn message_bytes(
         &mut self,
         message: Message,
@@ -38,15 +32,15 @@ pub trait Machine: Send {
     /// How long it can sleep if nothing comes in.
     fn wake_in(&self, now: Now) -> Option<Duration>;
 
-    /// Its keys, to be written to the vault's file and to change how that opens.
+    /// The open vault, which the thread needs to rewrite its file and to change the passphrase.
     fn vault(&mut self) -> &mut Vault;
 }
 
-/// Makes a machine over the store, with keys that it brings along.
+/// Opens a machine over the store. The closure owns the keys.
 pub type Opener =
     Box<dyn FnOnce(&dyn View, Now, &mut dyn CryptoRng) -> Result<(Box<dyn Machine>, Step), StoreFault> + Send>;
 
-/// Makes an engine's opener of an open vault.
+/// Turns an open vault into an [`Opener`].
 pub type MakeOpener = Arc<dyn Fn(Vault) -> Opener + Send + Sync>;
 
 impl Machine for Host {

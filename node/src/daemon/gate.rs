@@ -11,7 +11,7 @@ use allod_protocol::{
 };
 use tokio::sync::{Mutex, watch};
 
-/// What the control API and the page look at before they answer.
+/// The state that the control API and the page check before they answer.
 #[derive(Default)]
 pub struct Gate {
     pub(crate) agents: watch::Sender<Vec<AgentId>>,
@@ -35,7 +35,7 @@ impl Gate {
         !self.agents.borrow().is_empty()
     }
 
-    /// Returns as soon as one is.
+    /// Returns as soon as an assistant is connected.
     pub async fn closed(&self) {
         let _ = self.agents.subscribe().wait_for(|agents| !agents.is_empty()).await;
     }

@@ -22,7 +22,7 @@ use crate::{
 /// The channel on which a caller waits for the outcome of its order.
 pub type Reply<T> = oneshot::Sender<Result<T, Failure>>;
 
-/// What the thread is asked to do.
+/// A request to the engine's thread.
 pub enum Order {
     /// Hands a command to the engine.
     Command { command: Command, told: Reply<Answer> },
@@ -38,7 +38,7 @@ pub enum Order {
     CheckStore { told: oneshot::Sender<Result<(), StoreFault>> },
     /// Writes a backup into this file, which is empty.
     Backup { file: File, settings: Settings, told: Reply<Made> },
-    /// Finishes what it has begun and ends; `done` is told when the store is closed.
+    /// Finishes the current batch and ends the thread. `done` fires when the store is closed.
     Stop { done: oneshot::Sender<()> },
 }
 
@@ -50,15 +50,12 @@ pub struct StoreState {
     pub locked: bool,
 }
 
-/// The way to the engine's thread. Never waits for room: a thread that is far behind is busy, and says so.
+/// The sending end of the engine's queue.
 #[derive(Clone)]
 pub struct Door(pub(super) mpsc::Sender<Order>);
 
 impl Door {
-    /// What comes of a command.
-    ///
-    /// # Errors
-    /// Why it was not done.
+    /// Runs a command. If the queue is full, it is refused as busy instead of waiting.
     pub async fn ask(&self, command: Command) -> Result<Answer, Failure> {
         let (told, answer) = oneshot::channel();
         self.0.try_send(Order::Command { command, told }).map_err(|error| match error {
@@ -68,26 +65,17 @@ impl Door {
         answer.await.unwrap_or_else(|_| Err(NodeRefusal::Stopping {}.into()))
     }
 
-    /// Locks; returns when the keys are gone.
-    ///
-    /// # Errors
-    /// Why the thread ended over it, or that it is gone.
+    /// Locks the node, and returns when the keys are wiped.
     pub async fn lock(&self) -> Result<(), Failure> {
         self.try_tell(|done| Order::Lock { done }).await
     }
 
-    /// Unlocks; returns when the engine runs.
-    ///
-    /// # Errors
-    /// As [`Door::lock`].
+    /// Unlocks the node, and returns when the engine runs.
     pub async fn unlock(&self, open: Opener) -> Result<(), Failure> {
         self.try_tell(|done| Order::Unlock { open, done }).await
     }
 
-    /// Changes the passphrase.
-    ///
-    /// # Errors
-    /// As [`Door::lock`]; or the engine is locked.
+    /// Changes the passphrase. Fails while the node is locked.
     pub async fn protect(&self, passphrase: Option<Zeroizing<String>>) -> Result<(), Failure> {
         self.try_tell(|done| Order::Protect { passphrase, done }).await
     }
@@ -102,10 +90,7 @@ impl Door {
         self.tell(|told| Order::CheckStore { told }).await
     }
 
-    /// Writes a backup into an empty file, between two steps.
-    ///
-    /// # Errors
-    /// As [`Door::protect`]; or the file takes it not.
+    /// Writes a backup into an empty file, between two steps. Fails while the node is locked.
     pub async fn backup(&self, file: File, settings: Settings) -> Result<Made, Failure> {
         self.try_tell(|told| Order::Backup { file, settings, told }).await
     }

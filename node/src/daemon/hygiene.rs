@@ -1,6 +1,5 @@
-//! What the process does before it touches a secret: it writes no core, lets no other process read its memory, keeps its pages out of
-//! the swap where the system allows it, makes files for its owner alone, has as many open as it needs, and panics without a word of what it
-//! held. And the signals that the standard library has no words for.
+//! Hardens the process before it touches a secret. It disables core dumps and tracing, locks memory if it may, sets a private umask, raises
+//! the limit of open files, and hides panic messages. The signal and terminal calls that std lacks are here too.
 
 #![allow(unsafe_code, reason = "calls of the C library that have no safe form in the standard library")]
 
@@ -22,13 +21,10 @@ use super::{
 };
 use crate::failure::{Failure, NodeRefusal};
 
-/// libraries that see this variable write the secrets of every connection to the file that it names.
+/// TLS libraries write the secrets of every connection to the file that this variable names.
 const KEY_LOG: &str = "SSLKEYLOGFILE";
 
-/// Hardens the process. To be called first of all.
-///
-/// # Errors
-/// The failure to show, if secrets of connections would be written to a file or the process can't be hardened.
+/// Hardens the process, and must be called first. Fails if TLS key logging is on.
 pub fn harden() -> Result<(), Failure> {
     refuse_key_log(env::var_os(KEY_LOG).is_some())?;
     keep_out_others().map_err(|what| NodeRefusal::Internal { what: what.to_owned() })?;
@@ -37,11 +33,11 @@ pub fn harden() -> Result<(), Failure> {
     allow_files()?;
     panic::set_hook(Box::new(|panic| {
         if let Err(failure) = clock::confirm() {
-            // TLS and others panic then, sooner than the daemon looks at its clock; what was acknowledged is on the disk.
+            // TLS and other libraries panic before the daemon notices such a clock. Acknowledged writes are already durable.
             tracing::error!(id = failure.id, "the clock shows a time before 1970, and the node ends at once");
             process::exit(1);
         }
-        // Where, and not what: the message may hold a value.
+        // Only the location is logged, since the message may contain a value.
         let place = panic.location().map(|place| format!("{}:{}", place.file(), place.line()));
         tracing::error!(place = place.as_deref().unwrap_or("?"), "a step of this program failed");
     }));
@@ -52,10 +48,7 @@ fn refuse_key_log(is_set: bool) -> Result<(), Failure> {
     if is_set { Err(NodeRefusal::SecretsWouldBeLogged {}.into()) } else { Ok(()) }
 }
 
-/// Lets no other process read this one's memory, writes no core, and makes files for their owner alone.
-///
-/// # Errors
-/// The system refuses.
+/// Disables tracing and core dumps, and makes new files private to their owner.
 pub fn keep_out_others() -> Result<(), &'static str> {
     let nothing = libc::rlimit { rlim_cur: 0, rlim_max: 0 };
     // SAFETY: both calls read their arguments and change nothing but this process's own settings.
@@ -81,7 +74,7 @@ fn map_large_buffers() {
     }
 }
 
-/// Keeps all pages in memory, if there is no limit to how many that may be: with one, memory would run out at the limit.
+/// Locks all pages in memory, but only if locking is unlimited. Otherwise allocations would fail at the limit.
 fn lock_memory() {
     let mut limit = libc::rlimit { rlim_cur: 0, rlim_max: 0 };
     // SAFETY: writes to `limit`, which outlives the call.
@@ -92,8 +85,7 @@ fn lock_memory() {
     }
 }
 
-/// What the calling thread does comes after what others of this process do, where there is not time for all: it has a third of their
-/// share of a processor, and they interrupt it.
+/// Lowers the calling thread's priority, so that under load it gets a third of a normal thread's share.
 pub fn give_way() {
     const NICER_BY: libc::c_int = 5;
     // SAFETY: changes how the kernel schedules the calling thread (on Linux `0` is that, not the process), and nothing that
@@ -101,14 +93,13 @@ pub fn give_way() {
     let _ = unsafe { libc::setpriority(libc::PRIO_PROCESS, 0, niceness() + NICER_BY) };
 }
 
-/// How much the calling thread gives way.
+/// The calling thread's nice value.
 pub fn niceness() -> i32 {
     // SAFETY: reads a number of the calling thread's.
     unsafe { libc::getpriority(libc::PRIO_PROCESS, 0) }
 }
 
-/// Asks for as many open files as the node may want, and refuses to start where even the fewest are not allowed: a node that runs out of
-/// them is there and can't be called.
+/// Raises the limit of open files. Fails if the hard limit is too low, since a node without file descriptors is unreachable.
 fn allow_files() -> Result<(), Failure> {
     let mut limit = libc::rlimit { rlim_cur: 0, rlim_max: 0 };
     // SAFETY: writes to `limit`, which outlives the call.
@@ -126,18 +117,18 @@ fn allow_files() -> Result<(), Failure> {
     Ok(())
 }
 
-/// Lets a write beyond the largest file that is allowed fail like one to a full disk, with words, instead of ending the process without.
+/// Makes a write beyond the file size limit return an error instead of killing the process.
 pub fn survive_file_limits() {
     // SAFETY: no handler of ours is replaced, and an ignored signal runs none.
     unsafe { libc::signal(libc::SIGXFSZ, libc::SIG_IGN) };
 }
 
-/// A terminal, and how it was before something was asked there that must not be seen.
+/// The terminal, and its settings from before a hidden prompt.
 static TERMINAL: OnceLock<(File, libc::termios)> = OnceLock::new();
-/// Something is being asked there.
+/// Whether a hidden prompt is open.
 static IS_ASKED: AtomicBool = AtomicBool::new(false);
 
-/// Puts the terminal back, if something is being asked there that must not be seen. For whatever ends the process meanwhile.
+/// Restores the terminal if a hidden prompt is open. Call it before ending the process.
 pub fn put_terminal_back() {
     if let Some((terminal, former)) = TERMINAL.get().filter(|_| IS_ASKED.load(Ordering::SeqCst)) {
         // SAFETY: reads `former`; a handler of a signal may call it (POSIX.1-2017, 2.4.3).
@@ -145,16 +136,16 @@ pub fn put_terminal_back() {
     }
 }
 
-/// Puts the terminal back, then does what the signal does to a process without a handler.
+/// Restores the terminal, then lets the signal take its default action.
 extern "C" fn end_with_the_terminal_as_it_was(signal: libc::c_int) {
     put_terminal_back();
     // SAFETY: touches no memory; the handler was taken out as it was called.
     unsafe { libc::raise(signal) };
 }
 
-/// Asks at a terminal for what must not be seen; [`put_terminal_back`] knows of it meanwhile.
+/// Runs a prompt that turns off the echo, and saves the settings for [`put_terminal_back`].
 pub fn unseen<T>(ask: impl FnOnce() -> T) -> T {
-    // Where there is none nothing needs to be put back.
+    // Without a terminal there is nothing to restore.
     if let Ok(terminal) = File::open("/dev/tty") {
         // SAFETY: all-zero is a valid value; the call writes to it, and it outlives the call.
         let mut former: libc::termios = unsafe { std::mem::zeroed() };
@@ -169,7 +160,7 @@ pub fn unseen<T>(ask: impl FnOnce() -> T) -> T {
     answer
 }
 
-/// Lets SIGTERM end the process with the terminal as it was, unless something else is done about it.
+/// Makes SIGTERM restore the terminal before it ends the process, unless the signal is already handled or ignored.
 fn end_in_order() {
     // SAFETY: all-zero is a valid value; each call writes to or reads what it is given, which outlives it; the handler calls nothing that a
     // handler may not.
@@ -184,11 +175,7 @@ fn end_in_order() {
     }
 }
 
-/// As [`unseen`], in a process that listens to no signals yet. Ctrl-C reaches the terminal as a key: it ends the process only once the
-/// terminal is as it was. So does SIGTERM.
-///
-/// # Errors
-/// Those of `ask`.
+/// Like [`unseen`], for a process without signal handlers. Ctrl-C and SIGTERM end it only after the terminal is restored.
 pub fn interrupted_after<T>(ask: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
     end_in_order();
     // SAFETY: no handler of ours is replaced, an ignored signal runs none, and the former disposition comes back.
@@ -204,7 +191,7 @@ pub fn interrupted_after<T>(ask: impl FnOnce() -> io::Result<T>) -> io::Result<T
     answer
 }
 
-/// Whether whoever started this process wants it to outlive its terminal (`nohup`).
+/// Whether SIGHUP is ignored, as under `nohup`.
 #[must_use]
 pub fn outlives_its_terminal() -> bool {
     // SAFETY: an all-zero `sigaction` is a valid one; the call writes to it, sets nothing, and it outlives the call.
@@ -214,14 +201,14 @@ pub fn outlives_its_terminal() -> bool {
     }
 }
 
-/// What this process takes of the machine's memory; 0 where the system does not say.
+/// The resident memory of this process, or 0 if it is unknown.
 #[must_use]
 pub fn resident_bytes() -> u64 {
     status_kib("VmRSS:") * 1024
 }
 
-/// Gives memory that was freed back to the system. The network counts what the process takes, and makes no connection while that is
-/// much: a large import must not leave a node that nobody can reach.
+/// Returns freed memory to the system. The network refuses connections while resident memory is high, so a large import would otherwise
+/// leave the node unreachable.
 pub fn give_back_memory() {
     #[cfg(all(target_os = "linux", target_env = "gnu"))]
     // SAFETY: the allocator takes its own lock, and touches nothing that is in use.
@@ -230,7 +217,7 @@ pub fn give_back_memory() {
     }
 }
 
-/// Overwrites what calls that returned left on this thread's stack: keys were handed through them, and a move leaves a copy.
+/// Overwrites the unused part of this thread's stack, where earlier calls may have left copies of keys.
 #[inline(never)]
 pub fn clear_stack() {
     // Steps reach about 50 KiB down; a thread has 2 MiB.
@@ -238,7 +225,7 @@ pub fn clear_stack() {
     std::hint::black_box(&mut left_over);
 }
 
-/// Whether what it takes is kept out of the swap.
+/// Whether the process's memory is locked against swapping.
 #[must_use]
 pub fn memory_is_locked() -> bool {
     status_kib("VmLck:") > 0

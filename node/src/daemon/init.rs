@@ -1,8 +1,8 @@
 //! Making a home.
 //!
-//! A mark stands in the directory from the first write to the last, so that a home which was only half made is known as such: `run`
-//! refuses it, and the next `init` or `restore` clears it away and begins again. Nothing is lost by that, since no node has run there. The
-//! vault comes last, and the mark goes when the phrase has been shown: a home whose phrase nobody saw could never be recovered.
+//! A marker file exists from the first write to the last. `run` refuses a home that has it, and the next `init` or `restore` deletes that
+//! home and starts over. This loses nothing, since no node has run there. The marker is removed only after the recovery phrase has been
+//! shown, because a home with an unseen phrase could never be recovered.
 
 use std::{
     fs, io,
@@ -23,13 +23,13 @@ use crate::{
     store::home::{self, Home, create_directory, replace_file, sync_directory},
 };
 
-/// Stands in a home that is not finished.
+/// The marker file of an unfinished home.
 const MARK: &str = "unfinished";
-/// The files that are made besides.
+/// The other files of a new home.
 const FILES: [&str; 2] = [vault_file::FILE, config::FILE];
-/// The directories that are.
+/// The directories of a new home.
 const DIRECTORIES: [&str; 2] = [STORE, LOG];
-/// The lock of the home, which whoever makes it holds.
+/// The lock file, which is held while the home is made.
 const LOCK: &str = "lock";
 /// The directory of the store.
 pub const STORE: &str = "store";
@@ -46,7 +46,7 @@ pub struct InitOptions {
     pub passphrase: Option<Zeroizing<String>>,
 }
 
-/// What a new home shows once.
+/// The facts about a new home that are shown once.
 pub struct Initialised {
     pub node: String,
     pub name: String,
@@ -54,17 +54,14 @@ pub struct Initialised {
     pub phrase: Zeroizing<String>,
 }
 
-/// Makes a home, and hands what is shown once to `show`.
-///
-/// # Errors
-/// The failure to show, or that of `show`; nothing was changed then, or an unfinished home is left that the next `init` clears away.
+/// Makes a home and passes its recovery phrase to `show`. A failure may leave an unfinished home, which the next `init` deletes.
 pub fn init<E: From<Failure>>(options: InitOptions, show: impl FnOnce(&Initialised) -> Result<(), E>) -> Result<(), E> {
     let (unfinished, made) = begin(options)?;
     show(&made)?;
     Ok(unfinished.finish()?)
 }
 
-/// Makes all of it but leaves the mark.
+/// Makes a home, but leaves it marked as unfinished.
 pub(crate) fn begin(options: InitOptions) -> Result<(Unfinished, Initialised), Failure> {
     let InitOptions { home: dir, name, kind, passphrase } = options;
     let name = node_name(&name)?;
@@ -74,7 +71,7 @@ pub(crate) fn begin(options: InitOptions) -> Result<(Unfinished, Initialised), F
     Ok((unfinished, made))
 }
 
-/// A home that is being made: its mark stands, and nobody else has it.
+/// A home that is locked and marked as unfinished.
 pub(crate) struct Unfinished {
     home: Home,
     /// Whether there was a directory before.
@@ -82,13 +79,10 @@ pub(crate) struct Unfinished {
 }
 
 impl Unfinished {
-    /// Takes a directory that is free, clears away what was left there half made, and sets the mark.
-    ///
-    /// # Errors
-    /// The failure to show.
+    /// Locks a free directory, deletes any unfinished home in it, and writes the marker.
     pub(super) fn begin(dir: &Path) -> Result<Self, Failure> {
         confirm_free(dir)?;
-        // Nobody could speak with its node, and the words would have been written down for nothing.
+        // This is checked now, before the user writes down the phrase of a home that could never run.
         confirm_socket_path(&dir.join(SOCKET))?;
         let io = |error: io::Error| Failure::io(dir, &error);
         let found = dir.exists();
@@ -105,7 +99,7 @@ impl Unfinished {
     fn take(dir: &Path, found: bool) -> Result<Self, Failure> {
         let io = |error: io::Error| Failure::io(dir, &error);
         let home = Home::open(dir)?;
-        // Somebody may have been faster, and be done.
+        // Another process may have finished a home here in the meantime.
         confirm_free(dir)?;
         clear(dir).map_err(io)?;
         replace_file(&dir.join(MARK), b"").map_err(io)?;
@@ -113,26 +107,20 @@ impl Unfinished {
     }
 
     /// Writes the settings and makes the directories.
-    ///
-    /// # Errors
-    /// What the operating system says.
     pub(super) fn furnish(dir: &Path, settings: &Settings) -> io::Result<()> {
         settings.write(dir)?;
         create_directory(&dir.join(STORE))?;
         create_directory(&dir.join(LOG))
     }
 
-    /// All of it is there: the mark goes.
-    ///
-    /// # Errors
-    /// The failure to show.
+    /// Removes the marker.
     pub(crate) fn finish(self) -> Result<(), Failure> {
         let dir = self.home.dir();
         let finished = fs::remove_file(dir.join(MARK)).and_then(|()| sync_directory(dir));
         finished.map_err(|error| Failure::io(dir, &error))
     }
 
-    /// Leaves nothing behind, as far as the system lets it.
+    /// Deletes everything that was created, and ignores errors.
     pub(super) fn give_up(self) {
         let dir = self.home.dir();
         if clear(dir).is_ok() && fs::remove_file(dir.join(LOCK)).is_ok() && !self.found {
@@ -158,10 +146,7 @@ fn make(
     Ok(Initialised { node: settings.node, name: settings.name, phrase: Zeroizing::new(phrase.words().join(" ")) })
 }
 
-/// Whether a home can be made there: the directory is not there, or empty, or holds a home that was only half made.
-///
-/// # Errors
-/// The failure to show: there is one, or something else.
+/// Checks that the directory is missing, is empty, or holds an unfinished home.
 pub fn confirm_free(dir: &Path) -> Result<(), Failure> {
     if is_half_made(dir) {
         return Ok(());
@@ -169,7 +154,7 @@ pub fn confirm_free(dir: &Path) -> Result<(), Failure> {
     if dir.join(vault_file::FILE).exists() || dir.join(config::FILE).exists() {
         return Err(NodeRefusal::HomeExists { home: shown(dir) }.into());
     }
-    // Whoever was ended before the mark stood may have left these two.
+    // A process that was killed before it wrote the marker may have left these two.
     let left = [dir.join(LOCK), home::unfinished(&dir.join(MARK))];
     match entries(dir) {
         Ok(entries) if entries.iter().all(|name| left.contains(&dir.join(name))) => Ok(()),
@@ -195,8 +180,7 @@ fn clear(dir: &Path) -> io::Result<()> {
     sync_directory(dir)
 }
 
-/// All that making a home leaves in it, in the order in which it is cleared away. The mark goes last: what is left without it would be
-/// taken for a home.
+/// The paths of a new home, in the order of deletion. The marker is last, since the rest would look like a finished home without it.
 fn made_in(dir: &Path) -> Vec<PathBuf> {
     let files = FILES.iter().chain([&MARK]).map(|file| dir.join(file));
     let files = files.flat_map(|file| [home::unfinished(&file), file]);
@@ -204,7 +188,7 @@ fn made_in(dir: &Path) -> Vec<PathBuf> {
 }
 
 fn node_name(name: &str) -> Result<String, Failure> {
-    // Whoever meets this node calls it so: a name that cannot be one there would become another.
+    // Peers use this name as our petname, and would have to change an invalid one.
     let name = config::own_name(name).filter(|name| is_own_name(name));
     Ok(name.ok_or(NodeRefusal::BadName { most: PETNAME_MAX_BYTES as u64 })?)
 }
@@ -223,10 +207,7 @@ fn shown(path: &Path) -> String {
 /// The longest path of a socket, by the size of `sun_path` in the kernel, without its closing zero.
 pub(crate) const SOCKET_PATH_MAX_BYTES: usize = 107;
 
-/// Whether a socket can be there at all: the system keeps its path in little room.
-///
-/// # Errors
-/// The failure to show.
+/// Checks that the path is short enough for a Unix socket.
 pub fn confirm_socket_path(path: &Path) -> Result<(), Failure> {
     if path.as_os_str().len() <= SOCKET_PATH_MAX_BYTES {
         return Ok(());

@@ -16,9 +16,9 @@ pub const BODY_MAX_BYTES: usize = 1024 * 1024;
 pub const IMPORT_MAX_BYTES: usize = 256 * 1024 * 1024;
 /// How long a caller may take for its headers, and then for its body.
 pub const CALLER_DEADLINE: Duration = Duration::from_secs(10);
-/// How long a caller that waits for a pairing's next stage is kept: below every proxy's and client's patience.
+/// How long a caller may wait for a pairing's next stage. It is below the usual timeouts of proxies and clients.
 pub const LONG_POLL: Duration = Duration::from_secs(25);
-/// Happenings kept for a watcher that comes back. Count.
+/// Events that are kept for a watcher that reconnects. Count.
 pub const RING_MAX: usize = 1_024;
 /// A watcher hears something at least this often, so that both sides notice a dead connection.
 pub const WATCH_KEEP_ALIVE: Duration = Duration::from_secs(15);
@@ -33,11 +33,11 @@ pub const IMPORT_WRITES_MAX: usize = 1_000;
 /// Bytes of an import in one command, unless one record alone has more. Bytes.
 pub const IMPORT_CHUNK_MAX_BYTES: usize = 200 * 1024;
 
-/// Orders that wait for the engine's thread: more callers than may be connected cannot wait. Count.
+/// Orders queued for the engine's thread: one for each possible connection. Count.
 pub const ORDERS_MAX: usize = 256;
 /// Network events that wait for the engine's thread: beyond it peers are told that we are busy. Count.
 pub const NETWORK_EVENTS_MAX: usize = 512;
-/// Commands of callers whose answer is still out. Count.
+/// Commands that are not answered yet. Count.
 pub const TICKETS_MAX: usize = 1_024;
 /// Events that share one commit: their callers wait for each other. Count.
 pub const BATCH_EVENTS_MAX: usize = 256;
@@ -53,20 +53,19 @@ pub const RESTORE_WRITES_MAX: usize = 1_000;
 pub const BACKUPS_MAX: usize = 1;
 /// Files that the process must be allowed to have open: about twenty of its own, some callers and some peers. Count.
 pub const FILES_MIN: u64 = 64;
-/// Files that it asks for where it may have more: all callers, links and strangers at their caps, several times over. Count.
+/// The limit of open files that the process asks for: several times all callers, links and strangers at their caps. Count.
 pub const FILES_WANTED: u64 = 4_096;
-/// How long the engine waits for a file that it needs, while others have all open that the process may have: strangers that say nothing
-/// have to go sooner.
+/// How long the engine waits for a free file descriptor. Silent strangers are disconnected sooner than that.
 pub const FILES_AWAITED: Duration = Duration::from_secs(15);
-/// Of the disk, this part is kept for what the owner does: entries of others are not taken while less is free. Count.
+/// One part in this many of the disk is reserved for the owner. While less is free, each peer has a small quota. Count.
 pub const ROOM_KEPT_SHARE: u64 = 20;
-/// At least this much is kept: what is under way when it is noticed, several times over. Bytes.
+/// The smallest reserve: several times the writes that can be in flight when the shortage is noticed. Bytes.
 pub const ROOM_KEPT_MIN_BYTES: u64 = 16 * 1024 * 1024;
-/// At most this much is kept: some hundred thousand entries, or the backup of a usual home. Bytes.
+/// The largest reserve: some hundred thousand entries, or the backup of a usual home. Bytes.
 pub const ROOM_KEPT_MAX_BYTES: u64 = 256 * 1024 * 1024;
-/// How soon it is noticed that there is room again, if nothing comes in.
+/// How often an idle node with a nearly full disk checks for free space.
 pub const ROOM_LOOKED_AT: Duration = Duration::from_secs(2);
-/// How often the node looks whether its home is where it was: until then callers who look for it there find another, or none.
+/// How often the node checks that its home has not been moved or removed.
 pub const HOME_LOOKED_AT: Duration = Duration::from_secs(2);
 /// How long a stopping node gives the network to say goodbye, and callers to read their answers.
 pub const GOODBYE: Duration = Duration::from_secs(3);

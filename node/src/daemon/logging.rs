@@ -1,8 +1,8 @@
 //! The daemon's log: lines on stderr, of this project's own code alone.
 //!
-//! What libraries log names addresses and peers, hence none of it is let through at any level. Our own lines hold no value, path,
-//! address or name; `ALLOD_LOG` chooses how much they say: `error`, `warn`, `info` (unless told otherwise), `debug` or `trace`.
-//! What others can cause is said [`Seldom`] at the usual level.
+//! Libraries log addresses and peers, so their lines are filtered out at every level. Our own lines contain no value, path, address or
+//! name. `ALLOD_LOG` sets the level: `error`, `warn`, `info` (the default), `debug` or `trace`. Warnings that other nodes can cause are
+//! rate-limited with [`Seldom`].
 
 use std::{
     env,
@@ -23,10 +23,10 @@ const LEVEL: &str = "ALLOD_LOG";
 /// The crates whose lines are let through.
 const OURS: [&str; 4] = ["allod", "allod_node", "allod_protocol", "allod_crypto"];
 
-/// How often at most such a line is said: nobody fills a disk with that.
+/// The interval of a rate-limited line, so that it cannot fill the disk.
 const SAID_AGAIN: Duration = Duration::from_secs(60);
 
-/// Counts what others can cause as often as they like, for a line of the log that says it once a minute.
+/// Limits a log line to once a minute, and counts the occurrences in between.
 #[derive(Debug, Default)]
 pub struct Seldom {
     said_at: Option<Instant>,
@@ -34,7 +34,7 @@ pub struct Seldom {
 }
 
 impl Seldom {
-    /// It happened. Returns how often it did since it was last said, if it is to be said now.
+    /// Counts one occurrence. If the line is due, returns the count since it was last logged.
     pub fn count(&mut self) -> Option<u64> {
         self.count_at(Instant::now())
     }
@@ -49,7 +49,7 @@ impl Seldom {
     }
 }
 
-/// Starts to log. A process that logs already goes on as it does.
+/// Starts logging, unless it has been started already.
 pub fn start() {
     let colours = io::stderr().is_terminal() && env::var_os("NO_COLOR").is_none_or(|value| value.is_empty());
     let layer = layer(io::stderr, level(env::var(LEVEL).ok().as_deref()), colours);

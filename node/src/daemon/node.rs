@@ -1,4 +1,4 @@
-//! The running node, as its callers see it: the way to the engine, and what stands around it.
+//! The running node as its callers see it: the engine's handle, the vault file, the network and the settings.
 
 use std::{
     path::{Path, PathBuf},
@@ -45,24 +45,24 @@ pub struct Node {
     pub(crate) vault_file: Arc<VaultFile>,
     pub(crate) make_opener: MakeOpener,
     pub(crate) stages: Stages,
-    /// Whether the store was made at this start, before anybody knew whether there had been one.
+    /// Whether the store was created during a locked start, before the vault could say whether one had existed.
     pub(crate) store_is_new: AtomicBool,
-    /// Locking, unlocking and changing the passphrase, one at a time.
+    /// Serialises locking, unlocking and passphrase changes.
     pub(crate) turn: Mutex<()>,
 }
 
-/// How far the node's end has come.
+/// The progress of a shutdown.
 #[derive(Default)]
 pub(crate) struct Stages {
-    /// Somebody wants it to stop.
+    /// A caller has asked the node to stop.
     pub asked: watch::Sender<bool>,
-    /// The store is closed and the links are too, or what went wrong.
+    /// The outcome, once the store and the links are closed.
     pub engine_stopped: watch::Sender<Option<Result<(), Failure>>>,
     /// The control socket takes no more callers.
     pub closing: watch::Sender<bool>,
 }
 
-/// Waits until a stage has come; one whose sender is gone has.
+/// Waits until a stage is reached or its sender is dropped.
 pub(crate) async fn reached(mut stage: watch::Receiver<bool>) {
     let _ = stage.wait_for(|reached| *reached).await;
 }
@@ -122,10 +122,7 @@ impl Node {
         self.stages.closing.subscribe()
     }
 
-    /// Asks the node to stop, and returns when its store is closed.
-    ///
-    /// # Errors
-    /// What the engine held could not be written, or it ended before it was asked.
+    /// Asks the node to stop, and returns when its store is closed. Fails if the shutdown was not clean.
     pub async fn stop(&self) -> Result<(), Failure> {
         self.stages.asked.send_replace(true);
         let mut stopped = self.stages.engine_stopped.subscribe();
@@ -134,18 +131,12 @@ impl Node {
     }
 
     /// Wipes all keys from memory.
-    ///
-    /// # Errors
-    /// If the node is stopping.
     pub async fn lock(&self) -> Result<(), Failure> {
         let _turn = self.turn.lock().await;
         self.door.lock().await
     }
 
     /// Opens the vault and starts the engine, unless it runs. A wrong key is refused even then.
-    ///
-    /// # Errors
-    /// The failure to show.
     pub async fn unlock(&self, key: Key) -> Result<(), Failure> {
         let _turn = self.turn.lock().await;
         let mut vault = self.open(key).await?;
@@ -167,9 +158,6 @@ impl Node {
     }
 
     /// Changes how the vault opens; `None` leaves it open to whoever reads its file.
-    ///
-    /// # Errors
-    /// The failure to show.
     pub async fn change_passphrase(&self, old: Key, new: Option<Zeroizing<String>>) -> Result<(), Failure> {
         let _turn = self.turn.lock().await;
         let new = new.map(passphrase::checked).transpose()?;
@@ -179,7 +167,7 @@ impl Node {
         }
         let locked = self.door.store().await.ok_or(NodeRefusal::Stopping {})?.locked;
         if !locked {
-            // The engine's own vault is what will be written again.
+            // The running engine must make the change, or its next write of the vault would undo it.
             return self.door.protect(new).await;
         }
         let file = Arc::clone(&self.vault_file);
@@ -197,10 +185,7 @@ impl Node {
         !only_here(&self.listening.get())
     }
 
-    /// Lets others reach this node, at once and from now on. Returns where it listens then.
-    ///
-    /// # Errors
-    /// The failure to show; the node listens as before then, or will from its next start.
+    /// Listens on all interfaces, now and after restarts, and returns the addresses. After a failure the setting may already be saved.
     pub async fn let_others_reach(&self) -> Result<Vec<String>, Failure> {
         let _turn = self.turn.lock().await;
         if !self.is_reachable() {
@@ -221,28 +206,22 @@ impl Node {
         Ok(self.listening.get())
     }
 
-    /// A person typed these addresses, and they may lead to this machine.
+    /// Allows dialling these addresses even if they are on this machine, because the user typed them.
     pub async fn expect(&self, addresses: Vec<String>) {
         // Err: the node is stopping, and nobody is dialled.
         let _ = self.network.send(NetworkCommand::Expect { addresses }).await;
     }
 
-    /// A backup as of this moment, in a file that nobody else has.
-    ///
-    /// # Errors
-    /// The failure to show: the node is locked or stopping, or there is no room.
+    /// Makes a backup in an anonymous file.
     pub async fn backup(&self) -> Result<Made, Failure> {
         let home = self.home.clone();
         let file = blocking(move || tempfile::tempfile_in(&home).map_err(|error| no_file(&home, &error))).await?;
-        // Its owner may have changed them since the start.
+        // The owner may have edited the settings since the start.
         let settings = Settings::load(&self.home).unwrap_or_else(|_| self.settings.clone());
         self.door.backup(file, settings).await
     }
 
-    /// Does it to its end, also if its caller hangs up in the middle: what is half done would go on beside whatever comes next.
-    ///
-    /// # Errors
-    /// What the work says.
+    /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise race with the next request.
     pub async fn to_its_end<T, F>(self: &Arc<Self>, work: impl FnOnce(Arc<Self>) -> F) -> Result<T, Failure>
     where
         T: Send + 'static,
@@ -274,7 +253,7 @@ impl Node {
     }
 }
 
-/// Runs what takes its time on a thread that nobody waits for but the caller.
+/// Runs slow work on the blocking thread pool.
 pub(crate) async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
 ) -> Result<T, Failure> {

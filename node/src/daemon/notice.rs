@@ -1,4 +1,4 @@
-//! Tells the person in the window in which the node runs that somebody asks for something. Never a value, nor what is asked for.
+//! Prints a line in the node's terminal when a peer asks for something. It never names a field or a value.
 
 use std::{
     io::{self, Write},
@@ -8,7 +8,7 @@ use std::{
 use super::ring::Ring;
 use crate::messages::{Facts, Messages, plain};
 
-/// Tells how the node that just started is to be kept and opened, and then of each ask.
+/// Prints how to unlock the node and keep it running, and then announces each ask.
 pub async fn tell(ring: Arc<Ring>, messages: &'static Messages, locked: bool) {
     let mut after = ring.newest();
     let show = |line: String| tokio::task::spawn_blocking(move || writeln!(io::stdout().lock(), "{line}"));

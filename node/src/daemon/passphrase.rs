@@ -1,6 +1,6 @@
-//! Where a passphrase comes from: a file, systemd's credentials, a prompt. Never an argument, never a variable's value.
+//! Reads a passphrase from a file, systemd's credentials or a prompt. It never comes from an argument or an environment variable.
 //!
-//! Where none of them is there the answer is a refusal at once, and never a wait for a terminal that nobody sits at.
+//! If no source is available, the start fails at once instead of waiting for input.
 
 use std::{
     env,
@@ -19,10 +19,10 @@ use super::{
 };
 use crate::failure::{Failure, NodeRefusal};
 
-/// Asks a person at a terminal; handed in by the command line, which knows whether there is one.
+/// Asks for the passphrase. The command line supplies it if there is a terminal.
 pub type Prompt = Box<dyn FnOnce() -> io::Result<Zeroizing<String>> + Send>;
 
-/// The ways to a passphrase that this start of the node has.
+/// The sources of the passphrase for this start.
 pub struct Ways {
     pub file: Option<PathBuf>,
     pub prompt: Option<Prompt>,
@@ -30,14 +30,11 @@ pub struct Ways {
 
 /// systemd sets this for a service that is given credentials.
 const CREDENTIALS: &str = "CREDENTIALS_DIRECTORY";
-/// The name of ours among them.
+/// The name of our credential.
 pub const CREDENTIAL: &str = "passphrase";
 
 impl Ways {
-    /// What opens a vault of this kind, from the first way that there is: the file, the credential, the prompt.
-    ///
-    /// # Errors
-    /// The failure to show: there is no way, or it holds no passphrase.
+    /// Gets the key from the first available source: the file, the credential, or the prompt.
     pub fn key(self, protection: ProtectionKind) -> Result<Key, Failure> {
         self.key_from(protection, env::var_os(CREDENTIALS))
     }
@@ -62,10 +59,7 @@ impl Ways {
     }
 }
 
-/// Gives the vault of a home in which no node runs a new passphrase, or none. The recovery phrase opens it.
-///
-/// # Errors
-/// The failure to show: a node runs there, there is no vault, or the phrase does not open it.
+/// Sets or removes the passphrase of a stopped node, using its recovery phrase.
 pub fn set_by_phrase(
     home: &Path,
     phrase: Zeroizing<String>,
@@ -76,7 +70,7 @@ pub fn set_by_phrase(
         checked(passphrase.clone())?;
     }
     let vault_file = VaultFile::of(home);
-    // Whether there is a vault at all is said before anything else; only its taker may change it.
+    // A missing vault is reported first. Changing the vault then needs the home's lock.
     vault_file.read()?;
     let _taken = crate::store::home::Home::open(home)?;
     let mut vault = vault_file.open(&Key::Phrase(phrase))?;
@@ -84,10 +78,7 @@ pub fn set_by_phrase(
     vault_file.replace(&vault, rng)
 }
 
-/// The passphrase in a file, without the end of its line. One of several lines opens what it was set for, and is never set again.
-///
-/// # Errors
-/// The failure to show: it does not read, or holds no passphrase.
+/// Reads a passphrase file and strips the last line end. A multi-line passphrase can open a vault, but can't be set as a new one.
 pub fn read_file(path: &Path) -> Result<Zeroizing<String>, Failure> {
     let refused = |detail: String| NodeRefusal::PassphraseFile { path: path.display().to_string(), detail };
     let bytes = read_bytes(path).map_err(|error| refused(error.to_string()))?;
@@ -97,18 +88,15 @@ pub fn read_file(path: &Path) -> Result<Zeroizing<String>, Failure> {
     if is_long_enough(line) { Ok(Zeroizing::new(line.to_owned())) } else { Err(bad(line)) }
 }
 
-/// The beginning of a file, as far as a passphrase and the end of its line can go.
+/// Reads at most the longest passphrase and a line end.
 fn read_bytes(path: &Path) -> io::Result<Zeroizing<Vec<u8>>> {
-    // Room for all of it: growing would leave pieces of it behind in memory.
+    // The buffer never grows, since reallocating would leave a copy behind.
     let mut bytes = Zeroizing::new(Vec::with_capacity(PASSPHRASE_MAX_BYTES + 3));
     File::open(path)?.take(PASSPHRASE_MAX_BYTES as u64 + 2).read_to_end(&mut bytes)?;
     Ok(bytes)
 }
 
-/// This passphrase, if it can be a new one.
-///
-/// # Errors
-/// If it is empty, too long, or none that a person can type, since Enter ends it.
+/// Validates a new passphrase. It must not be empty or too long, nor contain a line break, which nobody could type.
 pub fn checked(passphrase: Zeroizing<String>) -> Result<Zeroizing<String>, Failure> {
     if is_long_enough(&passphrase) && !passphrase.contains(['\n', '\r']) {
         Ok(passphrase)

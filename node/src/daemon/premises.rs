@@ -1,6 +1,7 @@
-//! What must be where it was for as long as a node runs: its home, its store, its vault's file and its socket.
+//! Watches that the home, the store, the vault file and the socket stay in place while the node runs.
 //!
-//! What a node acknowledges has to be where its owner will look for it. What can be put back is put back; for the rest the node stops.
+//! Acknowledged writes must be where the owner expects them. A missing vault file or socket is recreated, and a missing home or store stops
+//! the node.
 
 use std::{path::PathBuf, sync::Arc};
 
@@ -12,7 +13,7 @@ use crate::{
     store::home::{Home, Place},
 };
 
-/// The places of a running node. Its home is taken for as long as this lives.
+/// The files of a running node. The home stays locked as long as this value lives.
 pub(crate) struct Premises {
     pub home: Home,
     /// The file that holds its rows.
@@ -20,12 +21,12 @@ pub(crate) struct Premises {
     pub vault_file: Arc<VaultFile>,
     /// The control socket.
     pub socket: PathBuf,
-    /// Told when that is gone.
+    /// Notified when the socket has been removed.
     pub socket_gone: Arc<Notify>,
 }
 
 impl Premises {
-    /// Returns once home or store are gone from their places, or once there is no time.
+    /// Returns when the home or the store has been moved, or the clock is before 1970.
     pub(crate) async fn lost(&self) -> Failure {
         loop {
             if let Some(gone) = [self.home.place(), &self.store].into_iter().find(|place| !place.is_kept()) {

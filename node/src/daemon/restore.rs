@@ -1,8 +1,8 @@
-//! Making a home of a backup.
+//! Restores a home from a backup.
 //!
-//! It goes as in `init`: a mark stands from the first write to the last, and what was left half made is begun again. Rows are stored
-//! while they are read, since nobody takes the home for one as long as the mark is there; at the first part that does not open all is
-//! cleared away. The vault keeps its keys and opens by the new passphrase under a new vault key. A home that is there is never touched.
+//! As in `init`, the home is marked as unfinished until the last write. So rows can be stored while they are read, and everything is
+//! deleted if a part fails to open. The vault keeps its content, and gets a new vault key and the new passphrase. An existing home is never
+//! touched.
 
 use std::{
     io::Read,
@@ -32,30 +32,24 @@ use crate::{
     store::{self, EngineName, home::replace_file},
 };
 
-/// How a home is made of a backup.
+/// The options of a restore.
 pub struct RestoreOptions {
     pub home: PathBuf,
     pub engine: EngineName,
-    /// Where the backup comes from, as it is shown.
+    /// The backup's path, for error messages.
     pub path: String,
     /// The 24 words, as they were typed.
     pub phrase: Zeroizing<String>,
-    /// The new one; `None` leaves the vault open to whoever reads its file.
+    /// The new passphrase. With `None`, anybody who can read the vault file can open it.
     pub passphrase: Option<Zeroizing<String>>,
 }
 
-/// Reads what a backup begins with.
-///
-/// # Errors
-/// The failure to show: it is none, it is damaged, or a newer program made it.
+/// Reads a backup's header.
 pub fn read_backup<R: Read>(input: R, path: &str) -> Result<ClosedBackup<R>, Failure> {
     ClosedBackup::read(input).map_err(|error| read_failure(path, error))
 }
 
-/// Makes a home of a backup. Takes its time.
-///
-/// # Errors
-/// The failure to show; nothing is left then.
+/// Restores a home, and returns the backup's metadata. It blocks, and leaves nothing behind if it fails.
 pub fn restore(backup: ClosedBackup<impl Read>, options: RestoreOptions) -> Result<About, Failure> {
     clock::confirm()?;
     let RestoreOptions { home: dir, engine, path, phrase, passphrase } = options;
@@ -112,7 +106,7 @@ fn fill(
     Ok(step_by_step(&mut *store, |view, after| incarnation::begin(view, vault, kind, now, rng, after))?)
 }
 
-/// As they were, but for what belongs to the machine.
+/// The settings from the backup, with this machine's store engine.
 fn settings_of(about: &About, engine: EngineName) -> Settings {
     let mut settings = Settings::new(about.node.clone(), about.name.clone(), about.kind, ports::free(&mut rng()));
     settings.carry = about.carry;
@@ -123,7 +117,7 @@ fn settings_of(about: &About, engine: EngineName) -> Settings {
     settings
 }
 
-/// Commits step after step; each says where the next begins, until one says that there is none.
+/// Commits one step after another, until a step returns no cursor.
 fn step_by_step<At>(
     store: &mut dyn Store,
     mut step: impl FnMut(&dyn View, Option<At>) -> Result<(Batch, Option<At>), StoreFault>,

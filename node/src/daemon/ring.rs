@@ -1,8 +1,7 @@
 //! Recent events, and the watchers that follow them.
 //!
-//! The last [`RING_MAX`] are kept, so that a watcher that was cut off hears what it missed: it names the last id that it saw. An id from
-//! before the start of this process, or one that has left the ring, is answered by an event `missed` and then by all that is kept.
-//! Nothing here holds a value.
+//! The last [`RING_MAX`] events are kept, so a watcher can resume after the last id that it saw. If that id is from an earlier process or
+//! has left the ring, the watcher gets the event `missed` and then all kept events. Events never contain values.
 
 use std::{
     collections::VecDeque,
@@ -17,7 +16,7 @@ use tokio::sync::{OwnedSemaphorePermit, watch};
 use super::limits::RING_MAX;
 use crate::time_text::known_time;
 
-/// What happened of late.
+/// A ring buffer of recent events.
 pub struct Ring {
     /// Tells ids of this process from those of an earlier one.
     run: String,
@@ -61,7 +60,7 @@ impl Ring {
         }
     }
 
-    /// Tells all watchers, and wakes them once.
+    /// Appends events, and wakes the watchers once.
     pub fn push(&self, happenings: impl IntoIterator<Item = Happening>) {
         let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
         for happening in happenings {
@@ -76,7 +75,7 @@ impl Ring {
         self.newest.send_replace(newest);
     }
 
-    /// Forgets all that is kept. Whoever comes back hears that something is missing.
+    /// Drops all events. A watcher that had not seen them gets `missed`.
     pub fn clear(&self) {
         let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
         kept.first += kept.happenings.len() as u64;
@@ -89,7 +88,7 @@ impl Ring {
         *self.newest.borrow()
     }
 
-    /// Waits for the next event of this name after that number; with its own number.
+    /// Waits for the next event with this name after that number, and returns it with its number.
     pub async fn next_of(&self, event: &str, mut after: u64) -> (u64, serde_json::Value) {
         let mut newest = self.newest.subscribe();
         loop {
@@ -100,17 +99,17 @@ impl Ring {
                 }
                 Ok(Some((number, _))) => after = number,
                 Err(gone) => after = gone.resume_after,
-                // The ring holds the other end itself.
+                // This can't fail, since the ring owns the sender.
                 Ok(None) => drop(newest.changed().await),
             }
         }
     }
 
-    /// The number after which a watcher wants to hear, from the id that it saw last.
+    /// The number after which a watcher resumes, given the last id that it saw.
     fn after(&self, last_id: Option<&str>) -> u64 {
         match last_id {
             None => self.newest(),
-            // Of an earlier process: all that is kept, after a word about what is not.
+            // An id from an earlier process leads to `missed`, and then to all kept events.
             Some(id) => id
                 .split_once('.')
                 .filter(|(run, _)| *run == self.run)
@@ -119,7 +118,7 @@ impl Ring {
         }
     }
 
-    /// The next one after this number, with its own number; `Err` with how many are gone if some are.
+    /// The event after this number, with its own number. Fails if that event is no longer kept.
     fn next(&self, after: u64) -> Result<Option<(u64, Arc<Happening>)>, Gone> {
         let kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
         let newest = kept.first + kept.happenings.len() as u64 - 1;
@@ -134,7 +133,7 @@ impl Ring {
     }
 }
 
-/// Some that a watcher has not heard are no longer kept.
+/// A watcher has missed events that are no longer kept.
 #[derive(Debug, PartialEq, Eq)]
 struct Gone {
     resume_after: u64,

@@ -1,5 +1,5 @@
-//! Room on the disk. The last of it is kept for what the owner does: whoever is paired could fill the disk otherwise, and a node whose
-//! disk is full ends, and takes nothing back any more.
+//! Free disk space. The last part is reserved for the owner. Otherwise a peer could fill the disk, and the node could no longer revoke
+//! anything.
 
 use std::path::Path;
 
@@ -8,7 +8,7 @@ use super::limits::{ROOM_KEPT_MAX_BYTES, ROOM_KEPT_MIN_BYTES, ROOM_KEPT_SHARE};
 /// The disk under a home.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Space {
-    /// What this process may still write.
+    /// The space that is available to this process.
     pub free_bytes: u64,
     pub whole_bytes: u64,
 }
@@ -26,46 +26,46 @@ impl Space {
         Self { free_bytes: bytes(told.f_bavail), whole_bytes: bytes(told.f_blocks) }
     }
 
-    /// What is kept for the owner. Nothing, where the file system tells no size.
+    /// The owner's reserve, or 0 if the file system reports no size.
     #[must_use]
     pub fn kept_bytes(self) -> u64 {
         let share = self.whole_bytes / ROOM_KEPT_SHARE;
         if share == 0 { 0 } else { share.clamp(ROOM_KEPT_MIN_BYTES, ROOM_KEPT_MAX_BYTES) }
     }
 
-    /// Nothing of others is taken.
+    /// Whether less than the reserve is free.
     #[must_use]
     pub fn is_short(self) -> bool {
         self.free_bytes < self.kept_bytes()
     }
 }
 
-/// What the engine knows of the room on its disk.
+/// Tracks whether the engine knows that the disk is nearly full.
 pub struct Room {
     look: Box<dyn Fn() -> Option<Space> + Send>,
-    /// What the engine was told.
+    /// The state that was last reported to the engine.
     is_short: bool,
 }
 
 impl Room {
-    /// The room that `look` sees. A system that tells nothing has room.
+    /// Measures the disk with `look`. Unknown space counts as enough.
     #[must_use]
     pub fn new(look: impl Fn() -> Option<Space> + Send + 'static) -> Self {
         Self { look: Box::new(look), is_short: false }
     }
 
-    /// Another engine begins, which believes that there is room.
+    /// Resets the state for a new engine, which assumes that there is enough space.
     pub fn begin(&mut self) {
         self.is_short = false;
     }
 
-    /// The engine knows that there is none: it has to be looked at also while nothing comes in.
+    /// Whether a shortage was reported. The disk must then be polled even while the node is idle.
     #[must_use]
     pub fn is_short(&self) -> bool {
         self.is_short
     }
 
-    /// What the engine is to be told, if that changed.
+    /// Measures the disk, and returns whether space is short if that has changed.
     pub fn news(&mut self) -> Option<bool> {
         let space = (self.look)();
         let is_short = space.is_some_and(Space::is_short);

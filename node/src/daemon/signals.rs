@@ -10,7 +10,7 @@ use super::{Farewell, hygiene};
 /// The exit code of a program that Ctrl-C ended.
 pub const INTERRUPTED: i32 = 130;
 
-/// Which of them it was.
+/// The signal that was received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Told {
     Terminate,
@@ -18,7 +18,7 @@ pub enum Told {
     Interrupt,
 }
 
-/// The signals, listened to from now on.
+/// The installed signal handlers.
 pub struct Signals {
     terminate: Signal,
     hang_up: Option<Signal>,
@@ -26,10 +26,7 @@ pub struct Signals {
 }
 
 impl Signals {
-    /// Listens. From here on a signal no longer ends the process by itself.
-    ///
-    /// # Errors
-    /// The system would not have it.
+    /// Installs the handlers. From here on, these signals no longer end the process by themselves.
     pub fn listen() -> io::Result<Self> {
         Ok(Self {
             terminate: signal(SignalKind::terminate())?,
@@ -38,7 +35,7 @@ impl Signals {
         })
     }
 
-    /// The next of them.
+    /// Waits for the next signal.
     pub async fn next(&mut self) -> Told {
         let hung_up = async {
             match &mut self.hang_up {
@@ -53,7 +50,7 @@ impl Signals {
         }
     }
 
-    /// What a node does at the first. After that a SIGINT ends the process where it stands: what was acknowledged is durable.
+    /// Waits for the signal that stops the node. A further SIGINT exits at once, which is safe because acknowledged writes are durable.
     pub async fn farewell(mut self) -> Farewell {
         let told = self.next().await;
         tokio::spawn(async move {

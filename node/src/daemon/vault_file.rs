@@ -1,7 +1,7 @@
-//! The vault's file: read, opened with what the owner gives, replaced whole.
+//! Reads, opens and replaces the vault file.
 //!
-//! The open vault lives in the engine, and nowhere else while the engine runs; here are only its bytes. Every replacement is the whole
-//! file, durable before it is reported, so that a key that was rotated away can't come back.
+//! While the engine runs, it holds the only open vault. The file is always replaced atomically and durably, so that a rotated key can't
+//! come back.
 //!
 //! Without its vault a home is lost. So a running node holds the file open, and writes it again if it is removed.
 
@@ -28,12 +28,12 @@ use crate::{
 /// The file's name in the home.
 pub const FILE: &str = crate::config::VAULT;
 
-/// What opens a vault.
+/// The secret that opens a vault.
 pub enum Key {
     Passphrase(Zeroizing<String>),
     /// The 24 words, as they were typed.
     Phrase(Zeroizing<String>),
-    /// Nothing: enough where the owner chose so.
+    /// No secret, for a vault without a passphrase.
     None,
 }
 
@@ -41,9 +41,9 @@ pub enum Key {
 #[derive(Debug)]
 pub struct VaultFile {
     path: PathBuf,
-    /// The home as it was found; none if it could not be opened.
+    /// The home directory as it was at the start, if it could be opened.
     place: Option<Place>,
-    /// The newest file, once it was looked after or written. Replacing it holds this too.
+    /// The current file, held open. The mutex also serialises replacements.
     newest: Mutex<Option<Place>>,
 }
 
@@ -66,10 +66,7 @@ impl VaultFile {
         self.path.parent().unwrap_or(&self.path)
     }
 
-    /// Reads the file, as far as it reads without a key.
-    ///
-    /// # Errors
-    /// The failure to show: there is none, or it does not read.
+    /// Reads the file without unlocking it.
     pub fn read(&self) -> Result<LockedVault, Failure> {
         let mut bytes = Zeroizing::new(Vec::new());
         let read = open_file(&self.path).and_then(|file| file.take(VAULT_MAX_BYTES + 1).read_to_end(&mut bytes));
@@ -90,10 +87,7 @@ impl VaultFile {
         })
     }
 
-    /// Opens the vault. Takes a quarter of a second for a passphrase: not for a thread that others wait for.
-    ///
-    /// # Errors
-    /// The failure to show: this does not open it, or it does not hold together.
+    /// Unlocks the vault. A passphrase blocks the thread for a quarter of a second.
     pub fn open(&self, key: &Key) -> Result<Vault, Failure> {
         let locked = self.read()?;
         let (opened, wrong) = match key {
@@ -120,20 +114,14 @@ impl VaultFile {
         })
     }
 
-    /// Replaces the file, durably.
-    ///
-    /// # Errors
-    /// The failure to show; the old file is then still there.
+    /// Replaces the file atomically and durably.
     pub fn replace(&self, vault: &Vault, rng: &mut dyn CryptoRng) -> Result<(), Failure> {
         let mut newest = self.newest();
         *newest = self.write(&vault.to_bytes(rng), newest.take())?;
         Ok(())
     }
 
-    /// Sees to it that there is a file, for as long as a node runs: one that was removed is written again. Says whether it had to be.
-    ///
-    /// # Errors
-    /// The failure to show; it may go better the next time.
+    /// Rewrites the file if it was removed, and returns whether it did. After a failure it can be called again.
     pub fn look_after(&self) -> Result<bool, Failure> {
         let mut newest = self.newest();
         if newest.as_ref().is_some_and(Place::is_kept) {
@@ -156,7 +144,7 @@ impl VaultFile {
         self.newest.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns the new file; an open one that may be `spared` makes room for it where the process may open no more.
+    /// Writes the file and returns it open. If file descriptors run out, it closes `spared` and retries.
     fn write(&self, bytes: &[u8], mut spared: Option<Place>) -> Result<Option<Place>, Failure> {
         if self.place.as_ref().is_some_and(|place| !place.is_kept()) {
             let home = self.home().display().to_string();
@@ -168,7 +156,7 @@ impl VaultFile {
             if !too_many_files || began.elapsed() > FILES_AWAITED {
                 return Err(self.io(&error));
             }
-            // Strangers can hold as many connections.
+            // Connections of strangers can use up all descriptors for a while.
             if spared.take().is_none() {
                 thread::sleep(Duration::from_millis(25));
             }
@@ -190,10 +178,10 @@ pub fn protect(vault: &mut Vault, passphrase: Option<&Zeroizing<String>>, rng: &
     );
 }
 
-/// The same text from every keyboard: Unicode's composed form.
+/// Normalises a passphrase to NFC, so that every keyboard gives the same bytes.
 #[must_use]
 pub fn normalized(passphrase: &Zeroizing<String>) -> Zeroizing<String> {
-    // Composing makes at most three bytes of one: one allocation, so that no piece is left behind.
+    // NFC at most triples the length. One allocation is therefore enough, and leaves no copy behind.
     let mut normalized = Zeroizing::new(String::with_capacity(passphrase.len() * 3));
     normalized.extend(passphrase.nfc());
     normalized

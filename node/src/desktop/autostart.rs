@@ -14,7 +14,7 @@ use etcetera::BaseStrategy;
 /// The package's unit. Every other unit is made from it, so that all have the same hardening.
 const UNIT: &str = include_str!("../../package/allod.service");
 
-/// What starts programs at login.
+/// The service manager that starts programs at login.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Manager {
     Systemd,
@@ -56,10 +56,7 @@ impl Autostart {
         (is_usual(home) && super::is_there()).then(|| Self::of(home, ""))?.filter(|entry| !entry.file.exists())
     }
 
-    /// Makes the node start from the next login on.
-    ///
-    /// # Errors
-    /// What the system says; no entry is left then.
+    /// Makes the node start at each login.
     pub fn install(&self, passphrase_file: Option<&Path>) -> io::Result<()> {
         let words = self.command(passphrase_file)?;
         fs::create_dir_all(self.file.parent().unwrap_or(&self.file))?;
@@ -75,9 +72,6 @@ impl Autostart {
     }
 
     /// Starts the node now, as a login would.
-    ///
-    /// # Errors
-    /// What the system says.
     pub fn start(&self, passphrase_file: Option<&Path>) -> io::Result<()> {
         match self.manager {
             Manager::Systemd => systemctl(&["start", &self.name]),
@@ -91,10 +85,7 @@ impl Autostart {
         }
     }
 
-    /// Removes the entry, also if its manager no longer knows it.
-    ///
-    /// # Errors
-    /// The file can't be removed.
+    /// Removes the entry, even if its manager no longer knows it.
     pub fn remove(&self) -> io::Result<()> {
         let _ = match self.manager {
             Manager::Systemd => systemctl(&["disable", &self.name, "--now"]),
@@ -165,7 +156,7 @@ fn systemctl(order: &[&str]) -> io::Result<()> {
     run(Command::new("systemctl").arg("--user").args(order))
 }
 
-/// Runs a command; its first line of complaint is the error.
+/// Runs a command. If it fails, the first line of its stderr is the error.
 fn run(command: &mut Command) -> io::Result<()> {
     let output = command.stdin(Stdio::null()).output()?;
     let said = String::from_utf8_lossy(&output.stderr);

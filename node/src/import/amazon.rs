@@ -1,4 +1,4 @@
-//! Amazon's history of orders: one record an item. Orders are no transactions, or the bank's file would count them a second time.
+//! Amazon's order history, with one record for each item. Orders are not transactions, since the bank's file already counts them.
 
 use allod_protocol::value::Date;
 

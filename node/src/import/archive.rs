@@ -11,7 +11,7 @@ use super::{
     mail::Survey,
 };
 
-/// Parts by which an office document is told from an archive.
+/// Members that mark a ZIP file as an office document.
 const OFFICE: [&str; 3] = [WORKBOOK, "[Content_Types].xml", "mimetype"];
 
 /// An archive that is being read.
@@ -21,14 +21,14 @@ pub struct Archive<R> {
     room: Room,
 }
 
-/// What may still be unpacked of an archive. Mail passes through without being kept, so only the ratio limits it. Bytes.
+/// How many more bytes may be unpacked from an archive. Mail is streamed and not kept, so only the compression ratio limits it.
 pub struct Room {
     kept: u64,
     all: u64,
 }
 
 impl Room {
-    /// For an archive of this size.
+    /// The budget for an archive of this size.
     #[must_use]
     pub const fn of(size_bytes: u64) -> Self {
         Self { kept: ARCHIVE_MAX_BYTES, all: size_bytes.saturating_mul(RATIO_MAX) }
@@ -40,7 +40,7 @@ impl Room {
         size_bytes <= self.all
     }
 
-    /// Reads a file that claims to have this size, as far as it is worth reading.
+    /// Reads a member, unless its format is unsupported or it exceeds the budget. The `claimed` size is not trusted.
     pub fn unpack(&mut self, file: &mut dyn Read, name: String, claimed: u64) -> Member {
         let most = self.all.min(self.kept).min(FILE_MAX_BYTES as u64);
         let (mut file, mut bytes, mut mail) = (file.take(self.all.saturating_add(1)), Vec::new(), None);
@@ -70,12 +70,12 @@ impl Room {
 pub struct Member {
     pub name: String,
     pub content: Result<Vec<u8>, LooksLike>,
-    /// What its headers show, if it is mail.
+    /// The summary of its headers, if it is mail.
     pub mail: Option<Survey>,
 }
 
 impl Member {
-    /// One that is not read.
+    /// A member that is skipped.
     #[must_use]
     pub const fn left_out(name: String, why: LooksLike) -> Self {
         Self { name, content: Err(why), mail: None }

@@ -25,7 +25,7 @@ pub(super) fn recognises(text: &str) -> bool {
 
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
     let mut entries = Entries::of("event", &["title", "from"]);
-    // The event that is being read, and how deep inside its alarms the line stands.
+    // The current event, and the nesting depth inside it (alarms are nested).
     let mut open: Option<(u64, Entry, usize)> = None;
     for (line, text) in unfolded(bytes) {
         let Some(property) = Property::parse(&text) else {
@@ -67,7 +67,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError>
     entries.finish(Format::Calendar)
 }
 
-/// Lines with their numbers. Folds are undone before letters are read, since one may stand inside a letter.
+/// The numbered lines. They are unfolded before decoding, since a fold may split a multi-byte character.
 fn unfolded(bytes: &[u8]) -> Vec<(u64, String)> {
     let (text, encoding) = decode(bytes);
     let bytes = if encoding.is_ascii_compatible() { bytes } else { text.as_bytes() };

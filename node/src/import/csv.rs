@@ -1,10 +1,10 @@
 //! Tables: CSV as banks, meters and offices hand it out.
 //!
-//! No bank has a reader of its own. What tables call things stands in `protocol/schemas` and in `words.toml`; the rest is found in the file:
-//! the encoding, the separator, the line that names the columns, how days and numbers are written, which way money went. What the file
-//! does not tell is asked, see [`map::TableMap`]. Each line that is left out is named with the reason.
+//! No bank has a reader of its own. Known column titles are listed in `protocol/schemas` and `words.toml`. The rest is detected from the
+//! file: encoding, separator, header line, date and number formats, and sign convention. The user is asked about anything ambiguous (see
+//! [`map::TableMap`]). Each skipped line is reported with its reason.
 //!
-//! Reading goes twice over the text: once for what the columns hold, once for the rows.
+//! The text is read twice: first to classify the columns, then to convert the rows.
 
 mod aside;
 mod balance;
@@ -34,7 +34,7 @@ use super::{
     text::decode,
 };
 
-/// Stands for a letter that could not be read.
+/// The replacement for a character that could not be decoded.
 const BROKEN: char = '\u{fffd}';
 
 /// Whether this looks like a table: its lines have the same number of cells, or one of them names known columns.
@@ -46,7 +46,7 @@ pub(super) fn recognises(text: &str) -> bool {
     is_even || header::kind(text, &SEPARATORS).is_some()
 }
 
-/// The rows that hold something, with their lines, for a reader that knows its table. Those with an open quotation mark are named.
+/// The non-empty rows and their line numbers, for readers of a fixed layout. Rows with an unclosed quote are reported and skipped.
 pub(super) fn sound_rows(bytes: &[u8], separator: char, entries: &mut Entries) -> Vec<(u64, StringRecord)> {
     let mut rows = Vec::new();
     for row in Rows::new(&with_plain_line_ends(&decode(bytes).0), separator).filter(|row| filled(&row.cells) > 0) {

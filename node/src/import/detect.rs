@@ -1,4 +1,4 @@
-//! Telling what a file is, by its content first and its name second.
+//! Detects a file's format, by its content first and its name second.
 
 use std::{io::Cursor, path::Path};
 
@@ -11,7 +11,7 @@ pub(super) const WORKBOOK: &str = "xl/workbook.xml";
 
 /// The format of a file, or what it looks like if it is none of ours.
 pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
-    // A mail may hold a card, or bytes that are no text.
+    // This comes first, since a mail may contain a vCard or binary data.
     if super::mail::recognises(&bytes[..bytes.len().min(SNIFF_MAX_BYTES)]) {
         return Err(LooksLike::Mail);
     }
@@ -37,7 +37,7 @@ pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
     }
 }
 
-/// What a file of this format looks like in which no record is.
+/// Describes a file of this format that contains no records.
 pub(super) fn empty_handed(bytes: &[u8], format: Format) -> LooksLike {
     if let Some(known) = signature(bytes).or_else(|| prefix(sample(bytes).trim_start())) {
         return known;

@@ -1,10 +1,10 @@
-//! Digests of what a record holds, from which ids are made and equal records are told.
+//! Digests of a record's content. They are used to derive ids and to find duplicates.
 
 use sha2::{Digest as _, Sha256};
 
 use crate::json::Members;
 
-/// A digest under way. Every part is preceded by its length, so that two cells never read as one.
+/// A digest in progress. Each part is prefixed with its length, so that the boundaries between cells count.
 #[derive(Default)]
 pub(super) struct Content(Sha256);
 
@@ -42,7 +42,7 @@ impl Content {
     }
 }
 
-/// What stands for a record's content.
+/// The digest of a record's content.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Digest([u8; 32]);
 

@@ -1,7 +1,7 @@
 //! Records of a file that have no id yet.
 //!
-//! Ids are given once all of a file is read, in the order of what identifies its records: of two people called Jan Novak, the place in the
-//! file does not decide who becomes `jan-novak` and who `jan-novak-2`.
+//! Ids are assigned after the whole file is read, in the order of the records' identities. So the order in the file does not decide which
+//! Jan Novak becomes `jan-novak` and which `jan-novak-2`.
 
 use std::collections::{HashMap, HashSet};
 
@@ -21,25 +21,25 @@ use super::{
     text_of,
 };
 
-/// What tells people of one name apart, the best first.
+/// The fields that distinguish people with the same name, best first.
 const TELLING: [&str; 6] = ["email", "phone", "birthday", "birthday_text", "street", "organisation"];
 /// Digits at the end of a phone number that stay the same with and without the code of the country.
 pub(super) const PHONE_DIGITS: usize = 7;
-/// What a program says about its own writing, and changes without a change.
+/// Metadata of the exporting program, which changes even if the record does not.
 const WRITERS_OWN: [&str; 3] = ["vcard_version", "prodid", "revised"];
 
-/// A record, and where it stands.
+/// A record and its position in the file.
 pub(super) struct Draft {
     pub(super) fields: Vec<(FieldName, Value)>,
     /// An identifier that its writer gave it, as in [`Identity::given`].
     pub(super) given: Option<String>,
-    /// What else it has of an identifier, too short to stand alone.
+    /// An identifier that is too short to be unique without the name.
     pub(super) number: Option<String>,
     pub(super) content: Digest,
     pub(super) place: Place,
 }
 
-/// Those of one file.
+/// The drafts of one file.
 pub(super) struct Drafts<'k> {
     kind: &'k Kind,
     schema: Option<&'static Schema>,
@@ -59,7 +59,7 @@ impl<'k> Drafts<'k> {
         Ok(())
     }
 
-    /// Gives them their ids. `repeated` is said of one that is the same as another.
+    /// Assigns the ids. Duplicates are skipped with the reason `repeated`.
     pub(super) fn settle(self, repeated: &Reason, collected: &mut Collected) -> Result<(), ImportError> {
         let shared = shared_identifiers(&self.all);
         let mut counts: HashMap<Digest, usize> = HashMap::new();
@@ -98,12 +98,12 @@ impl<'k> Drafts<'k> {
         Ok(())
     }
 
-    /// What a record of a kind without a schema is called.
+    /// The slug of a record's name or title, for kinds without a schema.
     fn plain_title(&self, fields: &[(FieldName, Value)]) -> Option<String> {
         slug(&self.schema.is_none().then(|| text_of(fields, "name").or_else(|| text_of(fields, "title")))??)
     }
 
-    /// What identifies a record in life: never a name alone.
+    /// The identities by which a record can be recognised without an identifier. A name alone is never enough.
     fn likely(&self, draft: &Draft, count: usize) -> Vec<String> {
         let name = name_of(&draft.fields);
         let mut likely: Vec<String> = draft.number.iter().map(|number| format!("{number}:{name}")).collect();
@@ -117,7 +117,7 @@ impl<'k> Drafts<'k> {
     }
 }
 
-/// Identifiers that stand at people of different names, or at different things without one: some programs give the same to all.
+/// Finds identifiers that several different records carry. Some programs give all records the same one.
 fn shared_identifiers(drafts: &[Draft]) -> HashSet<String> {
     let mut bearers: HashMap<&str, String> = HashMap::new();
     let mut shared = HashSet::new();
@@ -132,11 +132,11 @@ fn shared_identifiers(drafts: &[Draft]) -> HashSet<String> {
     shared
 }
 
-/// A name with each e-mail address, each number and so on that stands beside it.
+/// One identity for each combination of the name with an email address, a phone number or another distinguishing field.
 fn people(fields: &[(FieldName, Value)], name: &str) -> Vec<String> {
     let mut people = Vec::new();
     for telling in TELLING {
-        // A day or an employer is looked at only where there is nothing better.
+        // A birthday, street or employer is used only if there is nothing better.
         if !people.is_empty() && !matches!(telling, "email" | "phone") {
             break;
         }
@@ -193,7 +193,7 @@ pub(super) fn content_of(fields: &[(FieldName, Value)]) -> Digest {
     Digest::of(parts.iter().flat_map(|(name, value)| [name.as_bytes(), value]))
 }
 
-/// An identifier from the member or property that is called so: `urn:uuid:` in front of it, and capitals in a UUID, say nothing.
+/// Normalises a UID. The prefix `urn:uuid:` and the case of a UUID are ignored.
 pub(super) fn uid(text: &str) -> String {
     let text = text.trim();
     let bare = text.get(..9).filter(|urn| urn.eq_ignore_ascii_case("urn:uuid:")).map_or(text, |urn| &text[urn.len()..]);

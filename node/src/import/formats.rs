@@ -10,7 +10,7 @@ use super::{
 /// `Name = its word, whether a text begins like it, its reader, the export that it comes from`.
 macro_rules! formats {
     ($( $(#[$doc:meta])* $name:ident = $word:literal, $recognises:expr, $read:expr, $export:expr; )*) => {
-        /// What a file is.
+        /// A file format.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Format { $( $(#[$doc])* $name, )* }
 
@@ -64,13 +64,13 @@ formats! {
     GoogleContacts = "google-contacts", google_contacts::recognises, google_contacts::read, Some("contacts");
     /// Amazon's history of orders.
     Amazon = "amazon", amazon::recognises, amazon::read, Some("orders");
-    /// A workbook, each sheet of which is read as a table. It is no text, and is told by its parts.
+    /// A workbook, whose sheets are read as tables. It is detected by its ZIP members.
     Xlsx = "xlsx", never, xlsx::read, Some("bank");
     /// Any other table.
     Csv = "csv", csv::recognises, csv::read, Some("bank");
 }
 
-/// The exports whose steps stand in the catalogues, as `import-how-NAME`.
+/// The exports for which the catalogues have instructions, under `import-how-NAME`.
 pub const EXPORTS: [&str; 6] = ["bank", "contacts", "energy", "calendar", "orders", "mail"];
 
 const fn never(_: &str) -> bool {

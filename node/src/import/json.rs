@@ -1,12 +1,11 @@
 //! JSON: an object, an array of objects, one object a line, an object that holds the list, or our own export.
 //!
-//! The file is taken apart without reading it whole: only one record at a time is in memory as JSON, and how large the file is does not
-//! matter. Objects within objects become dotted names (`venue.location.city`), arrays of single values become lists, anything deeper
-//! stays JSON as text. Numbers keep their digits: what neither an integer nor a decimal holds exactly (`1e400`) stays text. `null` is no
-//! value. A name that stands twice in an object gets a number, as two columns of one name do.
+//! Only one record at a time is parsed into a JSON tree. Nested objects become dotted names (`venue.location.city`), arrays of scalars
+//! become lists, and anything deeper stays JSON text. A number that neither an integer nor a decimal holds exactly (`1e400`) stays text.
+//! `null` is omitted. A duplicate member name gets a number, like a duplicate column title.
 //!
-//! `{"version":3,"items":[…]}` is no record but what the records came in; so is `{"data":{"items":[…]}}`. An object that is something by
-//! itself (it has an id, a name, or fields of the kind's schema) is a record with a list in it.
+//! `{"version":3,"items":[…]}` and `{"data":{"items":[…]}}` are wrappers, and their items are the records. An object with an id, a name or
+//! fields of the schema is itself a record that contains a list.
 
 use std::{collections::HashMap, fmt};
 
@@ -36,15 +35,15 @@ use crate::{
     json::{Members, from_json, untyped_scalar},
 };
 
-/// How deep objects are taken apart: as deep as they go, unless that makes too many fields.
+/// The depths to which objects are flattened. The next is tried if one gives too many fields.
 const DEPTHS: [usize; 3] = [usize::MAX, 2, 1];
 /// Levels of arrays and objects within each other.
 const LEVELS_MAX: usize = 128;
 /// Levels of objects around a list.
 const WRAPPINGS_MAX: usize = 6;
-/// What things call their identifier, the surest first. A number that went through floating point has its digits in `id_str`.
+/// Common names of identifiers, most reliable first. `id_str` keeps the digits that floating point would lose.
 const IDENTIFIERS: [&str; 6] = ["uid", "uuid", "guid", "id_str", "id", "_id"];
-/// From this length on an identifier is no other service's as well.
+/// An identifier of this length is unlikely to collide with another service's.
 const IDENTIFIER_MIN_BYTES: usize = 8;
 
 pub(super) fn recognises(text: &str) -> bool {
@@ -91,7 +90,7 @@ struct Reader<'t, 'k> {
 
 /// A list of objects within an object.
 struct List<'t> {
-    /// Where it stands: `data.items`.
+    /// Its path, such as `data.items`.
     name: String,
     items: Vec<&'t RawValue>,
     /// How many fields of the schema its first item has.
@@ -114,7 +113,7 @@ impl<'t> Reader<'t, '_> {
         }
     }
 
-    /// Each of these, or the list that it is only the wrapping of.
+    /// Imports each item, or the list inside it if the item is only a wrapper.
     fn items(&mut self, items: Vec<&'t RawValue>, is_whole_file: bool) -> Result<(), ImportError> {
         for item in items {
             let mut lists = Vec::new();
@@ -143,8 +142,8 @@ impl<'t> Reader<'t, '_> {
         Ok(())
     }
 
-    /// Finds the lists of objects in an object and in those within it. True if nothing beside them says that it is a thing of its own;
-    /// where that is so, the lists are `all` looked for nevertheless.
+    /// Collects the lists of objects inside an object, and returns whether the object is only a wrapper. Unless `all` is set, the search
+    /// stops as soon as the object turns out to be a record.
     fn lists(
         &self,
         json: &'t RawValue,
@@ -176,7 +175,7 @@ impl<'t> Reader<'t, '_> {
         Ok(is_wrapping)
     }
 
-    /// Whether a file of one object was written for this list in it, though the object has an id or a name too.
+    /// Whether this list is the real content of the file, although the enclosing object looks like a record.
     fn is_meant(&self, object: &'t RawValue, list: &List<'t>) -> Result<bool, ImportError> {
         let word = last_word(&list.name).to_lowercase();
         let is_of_kind = self.kind.is_some_and(|kind| word.trim_end_matches('s') == kind.as_str());
@@ -197,7 +196,7 @@ impl<'t> Reader<'t, '_> {
         Ok(plain.filter(|name| self.naming.knows(name)).count())
     }
 
-    /// Whether a member of this name says that the object is a thing of its own.
+    /// Whether a member with this name marks its object as a record.
     fn is_telling(&self, plain: &str) -> bool {
         IDENTIFIERS.contains(&plain) || matches!(plain, "name" | "title") || self.naming.knows(plain)
     }
@@ -226,7 +225,7 @@ impl<'t> Reader<'t, '_> {
         ImportError::Broken { line, column, fault }
     }
 
-    /// A part of the file that has the form of JSON and cannot be read all the same.
+    /// The error for a part that passed the syntax check but cannot be parsed.
     fn unreadable(&self, part: &RawValue, error: &serde_json::Error) -> ImportError {
         if error.to_string().starts_with(TOO_MANY) {
             return ImportError::TooManyRecords;
@@ -323,7 +322,7 @@ impl<'t> Reader<'t, '_> {
     }
 }
 
-/// What an item is told by: an identifier that stands alone, or one that needs the name beside it.
+/// An item's identifier. It is returned first if it is unique by itself, and second if it needs the name too.
 fn identifier(members: &Members) -> (Option<String>, Option<String>) {
     let member = |wanted: &str| members.iter().find(|(name, _)| name.eq_ignore_ascii_case(wanted));
     let written = |json: &Json| match json {
@@ -399,7 +398,7 @@ fn exported_field(name: &str, member: &Json) -> Result<(FieldName, Value), Reaso
     Ok((field, value))
 }
 
-/// A word for what this is.
+/// The name of a JSON value's type.
 fn noun(json: &Json) -> &'static str {
     match json {
         Json::Null => "null",
@@ -469,7 +468,7 @@ fn value(field: Option<&Field>, json: &Json) -> Value {
     }
 }
 
-/// What is said of an array or object of more than an import has records.
+/// The error message for an array or object with more than [`RECORDS_MAX`] items.
 const TOO_MANY: &str = "too many";
 
 /// The members of an object in their order, unparsed. Duplicate names are kept.

@@ -4,20 +4,19 @@
 pub const FILE_MAX_BYTES: usize = 256 * 1024 * 1024;
 /// Records of one file: ten years of a busy shop's sales. Count.
 pub const RECORDS_MAX: usize = 1_000_000;
-/// Reasons kept for what was left out; more are counted. Count.
+/// Skips that are listed. Further ones are only counted. Count.
 pub const SKIPS_MAX: usize = 10_000;
-/// A field name made from somebody else's: leaves room for a number and for what is said about the field. Bytes.
+/// A field name derived from a file. It leaves room for a number and a suffix such as `.label`. Bytes.
 pub const FOREIGN_NAME_MAX_BYTES: usize = 48;
 /// A record id made from a name: still a word and not a paragraph. Bytes.
 pub const SLUG_MAX_BYTES: usize = 64;
-/// What is looked at to tell a format. Bytes.
+/// The sample from which the format is detected. Bytes.
 pub const SNIFF_MAX_BYTES: usize = 64 * 1024;
-/// What is looked at to tell an old encoding: the guess does not improve with more. Bytes.
+/// The sample from which a legacy encoding is guessed. More does not improve the guess. Bytes.
 pub const ENCODING_SAMPLE_MAX_BYTES: usize = 4 * 1024 * 1024;
-/// Lines from which the separator and the header of a table are told. Count.
+/// Lines that are searched for a table's separator and header. Count.
 pub const HEADER_SEARCH_LINES: usize = 50;
-/// Times that a line is skipped for its quotation mark and reading starts again behind it; each may cost a look at the rest of the
-/// file. Count.
+/// Restarts after an unclosed quotation mark. Each may scan the rest of the file. Count.
 pub const UNCLOSED_QUOTES_MAX: usize = 20;
 /// Columns of a table: a year of quarter hours of a day, side by side. Count.
 pub const COLUMNS_MAX: usize = 4_096;
@@ -35,7 +34,7 @@ pub const RATIO_MAX: u64 = 200;
 pub const ARCHIVE_MAX_BYTES: u64 = 4 * 1024 * 1024 * 1024;
 /// The headers of one mail. Those of large providers reach 20 KiB. Bytes.
 pub const MAIL_HEAD_MAX_BYTES: usize = 64 * 1024;
-/// What is read of an mbox at once: it stays in the processor's cache. Bytes.
+/// The block in which an mbox is read. It fits the processor's cache. Bytes.
 pub const MAIL_BLOCK_BYTES: usize = 512 * 1024;
-/// Companies of one reading of mail, and people. Twenty years of mail have a few thousand. Count.
+/// Companies in one survey of mail, and likewise people. Twenty years of mail have a few thousand. Count.
 pub const SENDERS_MAX: usize = 20_000;

@@ -1,7 +1,7 @@
 //! Mail archives: who wrote, how often and when. Only headers are read, and neither a subject nor a text is kept.
 //!
-//! An mbox has gigabytes, so it is not sent to the node like other files. Whoever has it open streams it through [`Survey::read`] and sends
-//! the node one [`Sender`] for each company.
+//! An mbox can have gigabytes, so it is not sent to the node like other files. The client streams it through [`Survey::read`] and sends one
+//! [`Sender`] for each company.
 
 mod headers;
 #[cfg(test)]
@@ -20,7 +20,7 @@ use self::headers::Author;
 pub use self::headers::{is_filler, key, label};
 use super::limits::{MAIL_BLOCK_BYTES, MAIL_HEAD_MAX_BYTES, SENDERS_MAX};
 
-/// What the mail of one company shows.
+/// A summary of one company's mail.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct Sender {
@@ -44,7 +44,7 @@ pub struct Sender {
 }
 
 impl Sender {
-    /// Adds what another reading found. Where the periods overlap, both may have seen the same mails, so the larger count stands.
+    /// Merges the result of another survey. If the periods overlap, both may have seen the same mails, so the larger count is kept.
     pub fn merge(&mut self, other: Self) {
         let before = |one: &Self, next: &Self| !one.last.is_empty() && one.last < next.first;
         let are_apart = before(self, &other) || before(&other, self);
@@ -80,7 +80,7 @@ impl Sender {
     }
 }
 
-/// What some mail shows.
+/// A summary of a set of mails.
 #[derive(Clone, Debug, Default)]
 pub struct Survey {
     pub mails: u64,
@@ -95,7 +95,7 @@ pub fn recognises(beginning: &[u8]) -> bool {
     headers::is_mail(after_postmark(beginning).unwrap_or(beginning))
 }
 
-/// What follows the line `From …` with which an mbox begins each mail.
+/// The bytes after the `From …` line that begins each mail in an mbox.
 fn after_postmark(bytes: &[u8]) -> Option<&[u8]> {
     let line = bytes.strip_prefix(b"From ")?;
     Some(&line[memchr::memchr(b'\n', line)? + 1..])
@@ -103,9 +103,6 @@ fn after_postmark(bytes: &[u8]) -> Option<&[u8]> {
 
 impl Survey {
     /// Reads an mbox or a single mail, in memory that does not grow with the file.
-    ///
-    /// # Errors
-    /// The file's own.
     pub fn read(file: &mut dyn Read) -> io::Result<Self> {
         const SEPARATOR: &[u8] = b"\nFrom ";
         let (mut survey, separator) = (Self::default(), Finder::new(SEPARATOR));

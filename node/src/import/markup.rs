@@ -7,22 +7,22 @@ use super::{ImportError, limits::ELEMENTS_MAX};
 /// An element, without its prefix.
 pub(super) struct Element {
     pub(super) name: String,
-    /// What stands between its start tag and the next tag.
+    /// The text between its start tag and the next tag.
     pub(super) text: String,
     pub(super) line: u64,
     attributes: Vec<(String, String)>,
-    /// How many of the elements behind it are inside it; none if it is never closed.
+    /// The number of its descendants, or `None` if it is never closed.
     inside: Option<usize>,
 }
 
 /// All elements of a text, in the order in which they begin.
 pub(super) struct Document {
     elements: Vec<Element>,
-    /// The line from which on it cannot be read, or at which it ends too early.
+    /// The line at which the text is malformed or truncated.
     pub(super) broken_at: Option<u64>,
 }
 
-/// An element followed by all that it holds, or nothing.
+/// An element followed by its descendants. It may be empty.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Tree<'d>(&'d [Element]);
 

@@ -30,7 +30,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError>
                 entry.text("note", &lines[1..].join(" "));
                 let texts = std::iter::from_fn(|| tags.next_if(|(_, tag, _)| *tag == "86"));
                 describe(&texts.flat_map(|(_, _, lines)| lines).collect::<Vec<_>>(), &mut entry);
-                // The last payment of a file that was cut off may lack a part of its text, by which it is known again.
+                // In a truncated file, the last payment may lack part of the text that identifies it.
                 if tags.peek().is_some() { entries.push(entry)? } else { entries.skip(line, Reason::CutOff {}) }
             }
             "62" if sum.is_some() && sum != balance(lines[0]) => entries.skip(line, Reason::BalancesUnrelated {}),

@@ -1,4 +1,4 @@
-//! Names and ids made from what a file calls things.
+//! Derives field names and record ids from the names in a file.
 
 use std::collections::{HashMap, HashSet};
 
@@ -15,14 +15,14 @@ use super::{
     text_of,
 };
 
-/// What the built-in field name `id` becomes when a file uses it: it is a value of theirs, and not our record's id.
+/// The field that holds a file's own `id`, since that name is reserved for the record's id.
 pub(super) const SOURCE_ID: &str = "source_id";
 
-/// A field name from a foreign one: `Číslo účtu` gives `cislo_uctu`, `createdAt` gives `created_at`. Characters of `keep` stay as they
-/// are. Nothing if no letter or digit is left. What is too long is cut, and gets a few digits of its digest.
+/// Normalises a foreign name: `Číslo účtu` gives `cislo_uctu`, and `createdAt` gives `created_at`. Characters in `keep` are preserved. A
+/// long name is truncated and gets a digest. Returns `None` if no letter or digit remains.
 pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
     let mut plain = String::new();
-    // A capital begins a word behind a small letter: `createdAt`, but neither `kWh` nor `eMail`, where one letter stands before it.
+    // A capital after a small letter begins a word (`createdAt`), unless only one letter precedes it (`kWh`, `eMail`).
     let (mut after_small, mut word) = (false, 0);
     for letter in foreign.nfkd().filter(|letter| !is_combining_mark(*letter)) {
         if letter.is_ascii_uppercase() && after_small && word > 1 {
@@ -50,7 +50,7 @@ pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
     Some(fitting(plain, foreign))
 }
 
-/// `plain`, or its beginning and a few digits of the digest of what it was made from.
+/// Truncates `plain` if it is too long, and then appends a digest of the original name.
 pub(super) fn fitting(plain: String, made_from: &str) -> String {
     if plain.len() <= FOREIGN_NAME_MAX_BYTES {
         return plain;
@@ -64,7 +64,7 @@ pub(super) fn digits_of(name: &str) -> String {
     Digest::of([name]).short()
 }
 
-/// A word for people from a name: `Dr. Max Möhrke` gives `dr-max-möhrke`.
+/// A readable id for a name: `Dr. Max Möhrke` gives `dr-max-möhrke`.
 pub(super) fn slug(name: &str) -> Option<String> {
     let mut slug = String::new();
     for letter in name.chars().flat_map(char::to_lowercase).nfc() {
@@ -100,8 +100,7 @@ impl<'s> Naming<'s> {
         self.by_name.contains_key(plain) || self.by_other.contains_key(plain)
     }
 
-    /// A field for each of these plain names, no field twice: a field's own name comes before another name for it, and the first of two
-    /// equal ones before the second, which gets a number.
+    /// Assigns a distinct field to each name. A field's own name wins over an alias, and the second of two equal names gets a number.
     pub(super) fn assign(&self, plain: &[String]) -> Vec<(FieldName, Option<&'s Field>)> {
         let mut taken: HashSet<String> = HashSet::new();
         let mut assigned: Vec<Option<(String, Option<&'s Field>)>> = vec![None; plain.len()];
@@ -135,7 +134,7 @@ impl<'s> Naming<'s> {
     }
 }
 
-/// The id of one's own card, which no file takes: somebody in it may just be called "Me".
+/// The id of the owner's card. No imported record gets it, even if a contact is called "Me".
 const OWN_CARD: &str = "me";
 
 /// `base` for the first, `base_2` for the second.
@@ -143,7 +142,7 @@ pub(super) fn numbered(base: &str, number: usize) -> String {
     if number == 1 { base.to_owned() } else { format!("{base}_{number}") }
 }
 
-/// Gives out the ids of one file, none twice. The order of the file decides who gets a number, so that the same file gives the same ids.
+/// Assigns unique ids within one file. Collisions are numbered in the order of the calls.
 #[derive(Default)]
 pub(super) struct Ids {
     given: HashSet<String>,
@@ -152,7 +151,7 @@ pub(super) struct Ids {
 }
 
 impl Ids {
-    /// The id of a record; nothing if an equal record of the same name came before. `day` stands in front of a digest, for people.
+    /// The id of a record, or `None` for a duplicate of a named record. An unnamed record gets its `day` and a digest.
     pub(super) fn give(
         &mut self,
         schema: Option<&Schema>,
@@ -195,12 +194,12 @@ fn named_by(schema: &Schema, fields: &[(FieldName, Value)]) -> Option<String> {
     })
 }
 
-/// The first day that a record tells.
+/// The first date among a record's fields.
 pub(super) fn first_day(fields: &[(FieldName, Value)]) -> Option<String> {
     fields.iter().find_map(|(_, value)| day_of(value))
 }
 
-/// The day that a value tells, if it is a date, a moment, or text that begins with one.
+/// The date of a value that is a date or a moment, typed or as text.
 fn day_of(value: &Value) -> Option<String> {
     match value {
         Value::Scalar(Scalar::Date(date)) => Some(date.to_string()),

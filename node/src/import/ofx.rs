@@ -37,8 +37,8 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError>
         *counts.entry(mark).or_default() += 1;
     }
     for mut entry in payments {
-        // Some banks renew every FITID at each download. Each is therefore a sort of its own: an equal one finds the payment, and another
-        // one does not rule it out. Equal payments of one day are counted instead.
+        // Some banks renew every FITID at each download. So each FITID is an identifier type of its own: an equal one matches the payment,
+        // and a different one does not rule it out. Equal payments of one day are numbered instead.
         let id = entry.get("fitid");
         let stands_alone = id.len() >= IDENTIFIER_MIN && marks(&entry).iter().all(|mark| counts[mark] == 1);
         entry.given = stands_alone.then(|| (format!("fitid {}", id.replace(':', " ")), id));

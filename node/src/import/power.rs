@@ -1,4 +1,4 @@
-//! What the readers of French electricity share: local times without an offset, and mean power in the place of energy.
+//! Shared code for French electricity files, which give local times without an offset, and mean power instead of energy.
 
 use std::collections::HashSet;
 

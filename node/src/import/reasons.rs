@@ -1,25 +1,25 @@
-//! Why something of a file was left out, where it stood, and what a file looks like that gives nothing.
+//! The reasons and positions of skipped input, and descriptions of files that give no records.
 //!
-//! Each is a word or an id with its facts, and no sentence: the sentences stand in the message catalogues, in each language.
+//! These are ids with facts. The sentences are in the message catalogues.
 
 use allod_protocol::refusal::Fact;
 
 use crate::messages::{Facts, Lang, Messages};
 
-/// The message that says a [`Place`].
+/// The id of the message that describes a position.
 const WHERE: &str = "import-where";
 
-/// Where something stands in a file.
+/// A position in a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Place {
     Line(u64),
-    /// Of a format without lines.
+    /// An item of a format without lines.
     Item(u64),
-    /// Of an object that holds several.
+    /// One of several lists in an object.
     List(String),
-    /// Of a workbook.
+    /// A sheet of a workbook.
     Sheet(String),
-    /// Of our own export.
+    /// A record of our own export.
     Record(u64),
     /// A field of a record of our own export.
     RecordField {
@@ -30,7 +30,7 @@ pub enum Place {
     About {
         name: String,
     },
-    /// Behind all that is listed.
+    /// The rest of the file, after the last listed skip.
     FurtherOn,
 }
 
@@ -63,13 +63,13 @@ allod_protocol::refusals! {
     HeaderAgain { } = "import-skip-header-again";
     /// Another table in the same file.
     OtherTable { last_line: Number } = "import-skip-other-table";
-    /// What the numbers below are counted in.
+    /// A row of units below the header.
     Units { } = "import-skip-units";
     /// A sum of the rows.
     Total { } = "import-skip-total";
-    /// What was on the account, and no payment.
+    /// An opening or closing balance.
     Balance { } = "import-skip-balance";
-    /// A payment of nothing.
+    /// A payment without an amount.
     NoAmount { } = "import-skip-no-amount";
     /// A payment that never took place.
     Undone { } = "import-skip-undone";
@@ -77,19 +77,19 @@ allod_protocol::refusals! {
     NoDay { } = "import-skip-no-day";
     /// A line that begins with `#`.
     Remark { } = "import-skip-remark";
-    /// Fewer cells than the header has; the row came in all the same.
+    /// A row with fewer cells than the header. It is still imported.
     ShortRow { cells: Number, columns: Number } = "import-skip-short-row";
-    /// A day or number that cannot be read as one; it came in as text.
+    /// A date or number that cannot be parsed. It is imported as text.
     StaysText { column: Text } = "import-skip-stays-text";
-    /// A byte that is no letter in the file's encoding; the rest of the line came in.
+    /// A byte that is invalid in the file's encoding. The rest of the line is imported.
     BrokenLetter { } = "import-skip-broken-letter";
     /// A payment before this one is missing, or its balance is wrong.
     BalanceGap { } = "import-skip-balance-gap";
-    /// Balances that tell nothing about the payments.
+    /// Balances that don't match the payments.
     BalancesUnrelated { } = "import-skip-balances-unrelated";
     /// A quotation mark that never closes.
     OpenQuote { } = "import-skip-open-quote";
-    /// The same, and more lines went with it.
+    /// An unclosed quotation mark that swallowed further lines.
     OpenQuotes { last_line: Number } = "import-skip-open-quotes";
     /// More cells than the header has.
     OtherWidth { cells: Number, columns: Number } = "import-skip-other-width";
@@ -103,9 +103,9 @@ allod_protocol::refusals! {
     SameItem { } = "import-skip-same-item";
     /// The same card again.
     SameCard { } = "import-skip-same-card";
-    /// A value beyond what one can be; `what` holds it.
+    /// The value of `what` exceeds the size limit.
     ValueTooLarge { what: Text } = "import-skip-value-too-large";
-    /// JSON that is no object; `noun` is a word for what it is.
+    /// A JSON item that is not an object. `noun` names its type.
     NoObject { noun: Text } = "import-skip-no-object";
     /// A list beside the one whose items were taken.
     OtherList { count: Number, taken: Text } = "import-skip-other-list";
@@ -113,37 +113,37 @@ allod_protocol::refusals! {
     NoRecord { } = "import-skip-no-record";
     /// A record of a kind that was not asked for.
     OtherKind { kind: Text, wanted: Text } = "import-skip-other-kind";
-    /// A text that no field can be called.
+    /// An invalid field name.
     NoName { text: Text } = "import-skip-no-name";
     /// The field `id`.
     OwnId { } = "import-skip-own-id";
-    /// A type that there is not.
+    /// An unknown type.
     NoType { word: Text } = "import-skip-no-type";
     /// A value that is not of its type.
     NotOfType { text: Text, expected: Text } = "import-skip-not-of-type";
-    /// A list or map that is not one.
+    /// A malformed list or map.
     BadShape { most: Number } = "import-skip-bad-shape";
     /// A card without its end.
     CardCutOff { } = "import-skip-card-cut-off";
-    /// A card of more properties than are read.
+    /// A card with too many properties.
     CardTooLong { most: Number } = "import-skip-card-too-long";
     /// A card that holds nothing.
     EmptyCard { } = "import-skip-empty-card";
     /// Lines that belong to no card.
     OutsideCards { lines: Number } = "import-skip-outside-cards";
-    /// A property beyond what is read.
+    /// A property that exceeds the size limit.
     PropertyTooLarge { bytes: Number, most: Number } = "import-skip-property-too-large";
     /// A line that is no property.
     NoColon { } = "import-skip-no-colon";
-    /// A property whose value does not read.
+    /// A property whose value cannot be decoded.
     Unreadable { property: Text } = "import-skip-unreadable";
     /// A property for which its record has no room.
     RecordFull { property: Text, most: Number } = "import-skip-record-full";
     /// Records about somebody who is no peer.
     NoPeer { records: Number } = "import-skip-no-peer";
-    /// Rules, terms, companies or requests in a file that nobody called their own.
+    /// Rules, terms, companies or requests in a file that the user did not declare as their own.
     Reserved { kind: Text } = "import-skip-reserved";
-    /// A payment that is not booked yet, and could not be known again once it is.
+    /// A payment that is not booked yet, and could not be matched once it is.
     Pending { } = "import-skip-pending";
     /// The file ends or breaks in the middle of something.
     CutOff { } = "import-skip-cut-off";
@@ -153,7 +153,7 @@ allod_protocol::refusals! {
     NoZone { } = "import-skip-no-zone";
     /// A sheet from which no record could be read.
     NoTable { } = "import-skip-no-table";
-    /// What is not listed.
+    /// The number of further skips, which are not listed.
     More { count: Number } = "import-skip-more";
 }
 
@@ -213,7 +213,7 @@ macro_rules! words {
 }
 
 words! {
-    /// What a file looks like that cannot be imported, or in which no record is.
+    /// The apparent type of a file that cannot be imported or has no records.
     LooksLike {
         Pdf = "pdf",
         Zip = "zip",
@@ -226,7 +226,7 @@ words! {
         Mail = "mail",
         /// An archive or a workbook that is damaged, or locked by a password.
         Damaged = "damaged",
-        /// One that unpacks to more than is read.
+        /// An archive that unpacks to more than the limit.
         TooLarge = "too-large",
         Invitation = "invitation",
         Markup = "markup",
@@ -242,7 +242,7 @@ words! {
 }
 
 words! {
-    /// How JSON breaks.
+    /// The kind of a JSON syntax error.
     JsonFault {
         Cut = "cut",
         Value = "value",
@@ -259,7 +259,7 @@ words! {
 }
 
 impl JsonFault {
-    /// What the parser's sentence says.
+    /// Classifies an error message of serde_json.
     pub(super) fn of(sentence: &str) -> Self {
         const BEGINNINGS: [(&str, JsonFault); 14] = [
             ("expected value", JsonFault::Value),

@@ -1,7 +1,7 @@
 //! From bytes to text: which character encoding a file has.
 //!
-//! A byte order mark decides; else UTF-8, though a byte be broken; else what the letters look like (banks and phones still write Latin-1, Windows-125x
-//! and Shift JIS). The encoding taken is told, so that a person who sees wrong letters knows why.
+//! A byte order mark decides. Otherwise the file is UTF-8 if it is mostly valid as that, or else the encoding is guessed: banks and phones
+//! still write Latin-1, Windows-125x and Shift JIS. The encoding is reported, to explain any wrong letters.
 
 use std::borrow::Cow;
 
@@ -10,7 +10,7 @@ use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 
 use super::limits::ENCODING_SAMPLE_MAX_BYTES;
 
-/// `€ ‘ ’ “ ” – —`, a fixed blank, `£ § °` in Windows-1252: no language, from which an encoding is guessed, has them alone.
+/// `€ ‘ ’ “ ” – —`, the no-break space and `£ § °` in Windows-1252. The detector goes by language, so it can't judge these alone.
 const SIGNS: [u8; 11] = [0x80, 0x91, 0x92, 0x93, 0x94, 0x96, 0x97, 0xA0, 0xA3, 0xA7, 0xB0];
 
 /// The encoding of `bytes`, and how many bytes of mark come before the text.
@@ -26,7 +26,7 @@ pub(super) fn encoding(bytes: &[u8]) -> (&'static Encoding, usize) {
     if is_utf_8(bytes) { (UTF_8, 0) } else { (guess(bytes), 0) }
 }
 
-/// Whether this is UTF-8, but for a broken byte here and there: texts of other encodings hardly ever have a letter of it by chance.
+/// Whether this is UTF-8, apart from a few invalid bytes. Other encodings rarely contain a valid sequence by chance.
 fn is_utf_8(bytes: &[u8]) -> bool {
     let (mut letters, mut broken) = (0_usize, 0_usize);
     for chunk in bytes.utf8_chunks() {

@@ -16,9 +16,9 @@
 //! | VERSION | `vcard_version` |
 //! | any other | its own name in small letters; behind `vcard-` if the schema means something else by it |
 //!
-//! The second of a kind is `email_2`. What people call it stands in `email_2.label`: its types and the label of its group (`work, fax`,
-//! `Boat`). Other parameters are kept in `email_2.property` (`EMAIL;LANGUAGE=fr`), a media type in `photo.media_type`; the value itself is
-//! kept once, so that removing a field leaves nothing of it behind.
+//! A second email address is `email_2`. Its types and its group's label go into `email_2.label` (`work, fax`, `Boat`), other parameters
+//! into `email_2.property` (`EMAIL;LANGUAGE=fr`), and a media type into `photo.media_type`. The value itself is stored only once, so
+//! removing a field leaves no copy.
 
 mod cards;
 mod property;
@@ -46,9 +46,9 @@ use super::{
     written::Days,
 };
 
-/// What the parts of N become, in their order.
+/// The fields for the parts of N, in order.
 const NAME_PARTS: [&str; 5] = ["family_name", "given_name", "additional_names", "name_prefix", "name_suffix"];
-/// What the parts of ADR become, in their order.
+/// The fields for the parts of ADR, in order.
 const ADDRESS_PARTS: [&str; 7] =
     ["post_office_box", "address_extra", "street", "city", "region", "postcode", "country"];
 
@@ -67,7 +67,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
         decoded = encoding.decode_without_bom_handling(&bytes[mark..]).0;
         decoded.as_bytes()
     };
-    // The line feeds of an old Macintosh.
+    // Classic Mac OS ends lines with a carriage return alone.
     let with_feeds;
     let body = if body.contains(&b'\n') || !body.contains(&b'\r') {
         body
@@ -91,7 +91,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
     Ok(collected.finish(Format::VCard, Notes { encoding: encoding.name(), ..Notes::default() }))
 }
 
-/// What a card says; nothing if that is nothing.
+/// Converts a card. Returns `None` if it is empty.
 fn record(
     card: &Card<'_>,
     schema: Option<&'static Schema>,
@@ -142,7 +142,7 @@ fn record(
     Some(Draft { given, number: None, content: content_of(&fields), place: Place::Line(card.line), fields })
 }
 
-/// Takes the labels of groups out: what `item1.X-ABLabel` says is a word about `item1.TEL`.
+/// Extracts the group labels: `item1.X-ABLabel` labels `item1.TEL`.
 fn labels(properties: &mut Vec<(Place, Property)>) -> HashMap<String, String> {
     let is_label = |property: &Property| property.name == "X-ABLABEL";
     let labelled = properties.iter().filter(|(_, property)| !is_label(property));
@@ -171,7 +171,7 @@ struct Reading {
     /// How many properties there were of each base name.
     numbers: HashMap<String, usize>,
     taken: HashSet<String>,
-    /// What groups are called.
+    /// The label of each group.
     labels: HashMap<String, String>,
 }
 
@@ -190,7 +190,7 @@ impl Reading {
         if is_bytes && fields.len() == 1 && !label.is_empty() {
             fields.push((format!("{base}.media_type"), Value::text(media_type(&property.name, &label.remove(0)))));
         }
-        // One that there is no second of is no preferred one.
+        // `pref` means nothing for a property that occurs only once.
         if !matches!(&*property.name, "ADR" | "EMAIL" | "IMPP" | "ORG" | "TEL" | "URL" | "LANG") {
             label.retain(|word| word != "pref");
         }
@@ -236,7 +236,7 @@ impl Reading {
     }
 }
 
-/// `1604-02-29` of a property that says that 1604 stands for no year is `--02-29`, as others write it.
+/// Rewrites a date with a placeholder year (`1604-02-29`) in the standard form (`--02-29`).
 fn without_omitted_year(property: &Property, held: Held) -> Held {
     match (property.parameter(OMITTED_YEAR), held) {
         (Some(year), Held::Text(text)) => match text.trim().strip_prefix(year).filter(|_| !year.is_empty()) {

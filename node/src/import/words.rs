@@ -9,7 +9,7 @@ use serde::Deserialize;
 
 use super::names::plain_name;
 
-/// The longest words for which way money goes, for what is unknown, and for a balance, with room. Longer cells are not looked up. Bytes.
+/// The longest cells that are looked up as a direction, as a placeholder and as a balance. Bytes.
 const WORD_MAX_BYTES: usize = 16;
 const NOTHING_MAX_BYTES: usize = 8;
 const BALANCE_MAX_BYTES: usize = 32;
@@ -164,7 +164,7 @@ pub(super) fn month(word: &str) -> Option<u8> {
     found.next().is_none().then_some(month)
 }
 
-/// Whether this may stand between the parts of a day.
+/// Whether this word may appear between the parts of a date.
 pub(super) fn is_filler(word: &str) -> bool {
     WORDS.dates.fillers.contains(&word.to_lowercase())
 }

@@ -1,26 +1,26 @@
-//! Numbers and days as tables write them, read only where the writing leaves no doubt.
+//! Parses the numbers and dates in tables, but only if they are unambiguous.
 //!
-//! `1.234` is one thousand or one and a bit, `03/04/2026` is in March or April. Other cells of the column, or else of the file, tell
-//! which: `12,50` and `13/04/2026` can be read in one way only. Where nothing tells, the cell is not read. Nothing is kept beside a number
-//! that was read: its digits are exact, and the text would outlive the field's removal.
+//! `1.234` may be about one or about a thousand, and `03/04/2026` may be in March or April. Unambiguous cells of the same column or file,
+//! such as `12,50` and `13/04/2026`, decide. Without any, the cell is not parsed. The text of a parsed number is not kept: its digits are
+//! exact, and a copy would outlive the field's removal.
 
 use allod_protocol::value::{Date, Decimal, Moment};
 
 use super::words::{Way, is_filler, measure, month};
 
-/// Longer than any number or day with what stands beside it. Bytes.
+/// The longest number or date, with its prefix and suffix. Bytes.
 const WRITTEN_MAX_BYTES: usize = 48;
-/// What stands beside the digits of a number: a sign, a currency, a word for in or out. Bytes.
+/// The longest prefix and suffix of a number together: sign, currency and direction. Bytes.
 const BESIDE_MAX_BYTES: usize = 20;
 
-/// What the cells seen so far say about the point in numbers.
+/// The decimal separators that the cells have shown so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Numbers {
     dot: bool,
     comma: bool,
 }
 
-/// A number as it was read, with what stood beside it.
+/// A parsed number with its sign, direction and unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Amount {
     /// Without its sign.
@@ -40,14 +40,14 @@ impl Amount {
     }
 }
 
-/// A number before it is known what its point is.
+/// A number whose decimal separator is not decided yet.
 struct Shape<'t> {
     body: &'t str,
     says: Says,
     beside: Beside,
 }
 
-/// What stands before and behind the digits.
+/// The prefix and suffix of a number.
 #[derive(Default)]
 struct Beside {
     signs: usize,
@@ -68,13 +68,13 @@ enum Says {
     Either(char),
 }
 
-/// Stands between thousands, whatever the point is.
+/// Whether this character can only be a thousands separator.
 fn is_blank_or_apostrophe(letter: char) -> bool {
     matches!(letter, ' ' | '\u{a0}' | '\u{202f}' | '\'' | '’')
 }
 
 impl Beside {
-    /// Takes in signs, parentheses, a currency and a direction. Anything else makes a text of the cell.
+    /// Parses signs, parentheses, a currency and a direction. Anything else means that the cell is text.
     fn read(&mut self, text: &str) -> Option<()> {
         let mut rest = text.trim_start();
         while let Some(letter) = rest.chars().next() {
@@ -135,7 +135,7 @@ fn shape(text: &str) -> Option<Shape<'_>> {
     if beside.way.is_some() {
         return None;
     }
-    // The Swiss write no cents as a dash.
+    // The Swiss write zero cents as a dash.
     let behind = &text[end..];
     beside.read([".-", ".–", ".—"].iter().find_map(|dash| behind.strip_prefix(dash)).unwrap_or(behind))?;
     if beside.signs > 1 || beside.opened != beside.closed {
@@ -164,7 +164,7 @@ fn one_mark(body: &str, mark: char) -> Says {
     if thousands { Says::Either(mark) } else { Says::Point(mark) }
 }
 
-/// The digits of a number with this point; nothing if they stand in groups that are none.
+/// Parses digits with this decimal separator. Returns `None` if they are wrongly grouped.
 fn size(body: &str, point: char) -> Option<Decimal> {
     let (whole, fraction) = body.rsplit_once(point).unwrap_or((body, ""));
     let groups: Vec<&str> = whole.split(|letter| letter == other(point) || is_blank_or_apostrophe(letter)).collect();
@@ -183,7 +183,7 @@ fn other(point: char) -> char {
 }
 
 impl Numbers {
-    /// What a person said about the point.
+    /// The format with a known decimal separator.
     pub(super) const fn with_point(point: char) -> Self {
         Self { dot: point == '.', comma: point == ',' }
     }
@@ -202,17 +202,17 @@ impl Numbers {
         reads
     }
 
-    /// What this column says; what the file says if the column says nothing.
+    /// This column's format, or the file's if the column has no evidence.
     pub(super) fn or(self, file: Self) -> Self {
         if self == Self::default() { file } else { self }
     }
 
-    /// What both say.
+    /// Combines the evidence of both.
     pub(super) fn and(self, other: Self) -> Self {
         Self { dot: self.dot || other.dot, comma: self.comma || other.comma }
     }
 
-    /// Whether this is a number that the others do not tell how to read.
+    /// Whether this number is still ambiguous.
     pub(super) fn is_unclear(self, text: &str) -> bool {
         self.dot == self.comma && shape(text).is_some_and(|shape| matches!(shape.says, Says::Either(_)))
     }
@@ -232,7 +232,7 @@ impl Numbers {
     }
 }
 
-/// What the cells seen so far say about the order of day and month.
+/// The orders of day and month that the cells have shown so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Days {
     day_first: bool,
@@ -289,7 +289,7 @@ fn is_over_12(number: &str) -> bool {
 }
 
 impl Days {
-    /// What a person said about the order.
+    /// The format with a known order.
     pub(super) const fn in_order(day_first: bool) -> Self {
         Self { day_first, month_first: !day_first }
     }
@@ -304,22 +304,22 @@ impl Days {
         self.month_first |= is_over_12(second);
     }
 
-    /// What this column says; what the file says if the column says nothing.
+    /// This column's format, or the file's if the column has no evidence.
     pub(super) fn or(self, file: Self) -> Self {
         if self == Self::default() { file } else { self }
     }
 
-    /// What both say.
+    /// Combines the evidence of both.
     pub(super) fn and(self, other: Self) -> Self {
         Self { day_first: self.day_first || other.day_first, month_first: self.month_first || other.month_first }
     }
 
-    /// What the cells prove, or else what a person said: that may have been about another file.
+    /// Uses the user's answer only if the cells prove nothing, since the answer may have been about another file.
     pub(super) fn or_said(self, said: Option<Self>) -> Self {
         said.filter(|_| self.day_first == self.month_first).unwrap_or(self)
     }
 
-    /// Whether this is a day that the others do not tell how to read.
+    /// Whether this date is still ambiguous.
     pub(super) fn is_unclear(self, text: &str) -> bool {
         self.date(text, Some(20)).is_none() && Self::in_order(true).date(text, Some(20)).is_some()
     }
@@ -363,7 +363,7 @@ pub(super) fn is_day(text: &str) -> bool {
     [true, false].iter().any(|day_first| Days::in_order(*day_first).date(text, Some(20)).is_some())
 }
 
-/// The day of a text that tells the hour too, as `2024-03-05 12:30`; and whether there is an hour.
+/// Strips the time from a text such as `2024-03-05 12:30`, and returns whether it had one.
 pub(super) fn without_hour(text: &str) -> (&str, bool) {
     let text = text.trim();
     let Some(colon) = text.find(':') else { return (text, false) };

@@ -103,7 +103,7 @@ fn written(cell: &DataRef<'_>) -> String {
         DataRef::Int(number) => number.to_string(),
         DataRef::Error(error) => error.to_string(),
         DataRef::Float(number) => {
-            // A spreadsheet shows 15 digits; what lies behind them is the noise of binary fractions.
+            // A spreadsheet shows 15 digits. Further ones are floating-point noise.
             let text = format!("{number:.14e}").parse().unwrap_or(*number).to_string();
             // 1.234 could be thousands, and 1.2340 cannot.
             if text.split_once('.').is_some_and(|(_, fraction)| fraction.len() == 3) { text + "0" } else { text }

@@ -1,9 +1,8 @@
-//! How often strangers may connect to us: from one address, and all together.
+//! Rate limits for incoming connections, for each address and in total.
 //!
-//! A handshake costs us as much as it costs them, and what is refused to a stranger after it was read has been read. Each address, and
-//! all addresses together, have a bucket of connections; one that turns out to be a peer's is put back, so that a crowd behind one
-//! address is not slowed down by its number. An address whose stranger broke the rules pays a fine, and its strangers wait. Who is connected
-//! already stays, and whom we dial is not asked.
+//! A handshake costs us as much as it costs a stranger, so connections are limited before it. Each address has a token bucket, and all
+//! share another. The token is refunded if the caller proves to be a paired peer, so many peers behind one address are not slowed down. A
+//! stranger that breaks a rule costs its address extra tokens. Established and outgoing connections are not affected.
 
 use std::collections::HashMap;
 use std::net::{IpAddr, Ipv6Addr};
@@ -14,12 +13,12 @@ use libp2p::Multiaddr;
 use super::bucket::Bucket;
 use super::{limits, reach};
 
-/// What counts as one address: all of an IPv4 one, and the half of an IPv6 one that names a network.
+/// The unit of rate limiting: one IPv4 address, or one /64 of IPv6.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Place(IpAddr);
 
 impl Place {
-    /// None for what does not begin with an IP address.
+    /// Returns `None` unless the multiaddr begins with an IP address.
     pub(super) fn of(address: &Multiaddr) -> Option<Self> {
         Some(Self(match reach::ip(address)?.to_canonical() {
             IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() & !u128::from(u64::MAX)).into(),
@@ -28,7 +27,7 @@ impl Place {
     }
 }
 
-/// How often, overridable so that a test needs no hundred connections.
+/// The size and refill rate of a token bucket.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Pace {
     pub(super) burst: u32,
@@ -54,7 +53,7 @@ impl Addresses {
         self.known.entry(place).or_insert_with(|| Bucket::full(self.each.burst, self.each.per_second, now))
     }
 
-    /// Forgets all whose bucket is full again, as a new one's is; if there is none, the fullest.
+    /// Evicts all full buckets, which equal new ones. If none is full, it evicts the fullest.
     fn make_room(&mut self, now: Instant) {
         self.known.retain(|_, bucket| !bucket.is_full(now));
         if self.known.len() >= limits::ADDRESSES_KNOWN {
@@ -65,7 +64,7 @@ impl Addresses {
         }
     }
 
-    /// Whether somebody from there may begin a handshake.
+    /// Whether a caller from this address may begin a handshake.
     pub(super) fn admit(&mut self, place: Place, now: Instant) -> bool {
         if !self.bucket(place, now).take(now) {
             return false;
@@ -77,7 +76,7 @@ impl Addresses {
         admitted
     }
 
-    /// What was admitted was no stranger.
+    /// Refunds the tokens of a caller that proved to be a paired peer.
     pub(super) fn put_back(&mut self, place: Place) {
         if let Some(bucket) = self.known.get_mut(&place) {
             bucket.put_back();
@@ -85,7 +84,7 @@ impl Addresses {
         self.together.put_back();
     }
 
-    /// A stranger from there broke the rules.
+    /// Penalises an address whose stranger broke a rule.
     pub(super) fn fine(&mut self, place: Place, now: Instant) {
         self.bucket(place, now).fine(limits::ADDRESS_FINE, now);
     }

@@ -1,9 +1,8 @@
-//! Who may connect: the counts of pending and established connections. How often is asked before, at the [`Gate`](super::gate).
+//! Limits the number of pending and established connections. Their rate is limited earlier, in [`super::gate`].
 //!
-//! In place of libp2p's own `connection_limits`, for two reasons. It keeps an entry for every peer id it ever saw, and
-//! ours are thrown away at each start, so strangers could fill the memory one key at a time. And a peer that it lets
-//! bypass still counts: here a protected peer's connections leave the strangers' count at once, so that paired peers
-//! never crowd out the stranger who wants to pair, nor strangers the paired.
+//! This replaces libp2p's `connection_limits` for two reasons. That keeps an entry for every peer id that it ever saw, so strangers could
+//! fill the memory with fresh keys. It also counts the peers that bypass it. Here a protected peer leaves the strangers' count at once, so
+//! paired peers and strangers never crowd each other out.
 //!
 //! As with libp2p's, a refusal reaches the dialer as a connection that is established and then closed.
 
@@ -24,7 +23,7 @@ use super::addresses::{Addresses, Pace, Place};
 use super::limits;
 use super::streams::Doors;
 
-/// Which count was full.
+/// The limit that was reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the connection limit {self:?} is reached")]
 pub(super) enum Full {
@@ -38,7 +37,7 @@ pub(super) enum Full {
     PerAddress,
 }
 
-/// The counts, overridable so that a test needs no hundred sockets to see that each is a count of its own.
+/// The connection limits. Tests lower them, so that they need few sockets.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Seats {
     pub(super) pending_in: usize,
@@ -82,7 +81,7 @@ impl Default for Seats {
 }
 
 impl Seats {
-    /// What connections and their admission share.
+    /// Creates the state that admission shares with the transports.
     pub(super) fn doors(&self, now: Instant) -> Doors {
         Doors::new(self.streams, Addresses::new(self.address, self.newcomers, now))
     }
@@ -97,7 +96,7 @@ enum Opener {
 struct Connection {
     opener: Opener,
     place: Option<Place>,
-    /// It was taken off its address's connections and not put back.
+    /// Whether it took a token from its address that has not been refunded.
     drawn: bool,
 }
 
@@ -108,7 +107,7 @@ struct Peer {
 }
 
 impl Peer {
-    /// A peer's connections are no stranger's.
+    /// Refunds the tokens of this peer's connections.
     fn put_back(&mut self, doors: &Doors) {
         for connection in self.connections.values_mut().filter(|connection| connection.drawn) {
             connection.drawn = false;
@@ -143,7 +142,7 @@ impl Admission {
         }
     }
 
-    /// A connected stranger broke the rules: where it came from pays.
+    /// Penalises the address of a connected stranger that broke a rule.
     pub(super) fn fine(&self, peer: &PeerId) {
         let connections = self.peers.get(peer).into_iter().flat_map(|peer| peer.connections.values());
         if let Some(place) = connections.filter_map(|connection| connection.place).next() {

@@ -1,4 +1,4 @@
-//! What the swarm is made of, and the swarm itself.
+//! Builds the swarm and its behaviours.
 //!
 //! Admission and memory come first in the struct: libp2p asks the fields in order, and a connection that is refused
 //! must be refused before the others allocate for it.
@@ -29,7 +29,7 @@ pub(super) struct Behaviour {
     pub(super) gossip: Gossip,
 }
 
-// No frame is over its peer's own room, and pairing proves nobody: the shared rooms are not for it.
+// Every pairing frame fits its peer's own budget, so pairing needs no shared one.
 const PAIR_BOUNDS: FrameBounds = FrameBounds {
     frame_max_bytes: limits::PAIR_FRAME_MAX_BYTES,
     own_bytes: limits::PAIR_OWN_BYTES,

@@ -1,4 +1,4 @@
-//! A token bucket: so many at once, so many a second after that.
+//! A token bucket with a burst size and a refill rate.
 
 use std::time::Instant;
 
@@ -27,7 +27,7 @@ impl Bucket {
         }
     }
 
-    /// Takes a token, or counts one that was not there.
+    /// Takes a token. If there is none, it counts the refusal.
     pub(super) fn take(&mut self, now: Instant) -> bool {
         self.refill(now);
         if self.tokens < 1.0 {
@@ -38,17 +38,17 @@ impl Bucket {
         true
     }
 
-    /// Tokens asked for in vain since the bucket was last full.
+    /// The number of refusals since the bucket was last full.
     pub(super) const fn overdrawn(&self) -> u32 {
         self.overdrawn
     }
 
-    /// Puts back a token that was taken.
+    /// Refunds a token.
     pub(super) fn put_back(&mut self) {
         self.tokens = (self.tokens + 1.0).min(f64::from(self.burst));
     }
 
-    /// Takes more than there may be: what is missing has to come in again first. Fines do not add up below nothing.
+    /// Takes tokens even if that leaves a debt. The debt never exceeds one fine.
     pub(super) fn fine(&mut self, tokens: u32, now: Instant) {
         self.refill(now);
         let tokens = f64::from(tokens);
@@ -61,17 +61,17 @@ impl Bucket {
         f64::from(self.burst) - self.tokens
     }
 
-    /// Whether it is as a new one.
+    /// Whether it has refilled completely.
     pub(super) fn is_full(&mut self, now: Instant) -> bool {
         self.lacks(now) <= 0.0
     }
 
-    /// What was in it when it was last asked.
+    /// The tokens at the last refill.
     pub(super) const fn tokens(&self) -> f64 {
         self.tokens
     }
 
-    /// Forgets what was asked in vain.
+    /// Resets the count of refusals.
     pub(super) fn forgive(&mut self) {
         self.overdrawn = 0;
     }

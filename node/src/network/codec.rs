@@ -1,13 +1,12 @@
 //! Frames on a request-response stream: four bytes of length, big-endian, then that many bytes.
 //!
-//! The length is judged before anything is allocated, and a frame is read only when its bytes have room:
-//! - each peer has a small room of its own, so that no other can keep it from saying hello, nor from a short sync;
-//! - its longer frames share one with those of all strangers, or, once it proved who it is, of all proven peers. There only few of a
-//!   peer's are under way at a time, since a length is quickly said and its bytes may never come.
+//! The length is checked before anything is allocated, and a frame is read only once memory is reserved for it:
+//! - Each peer has a small budget of its own, so others can never block its hello or a short sync.
+//! - Longer frames use the budget of all strangers, or that of all proven peers. A proven peer may have only a few in flight,
+//!   since it could announce a length and never send the bytes.
 //!
-//! What waits for room lies in the muxer's memory meanwhile, so that few frames of an unproven peer may wait: the next are refused.
-//! The room is given back when whoever handled the frame drops [`Room`]. A refusal is a value and not an error, since
-//! libp2p tells nobody when a codec fails on the listener's side.
+//! A waiting frame occupies the muxer's memory, so only a few frames of a stranger may wait. Dropping the [`Room`] releases the memory. A
+//! refusal is a value and not an error, since libp2p does not report codec errors on the listener's side.
 
 use std::fmt;
 use std::io;
@@ -22,7 +21,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use super::limits::{PEER_LONG_FRAMES, STRANGER_FRAMES_WAITING};
 
-/// The memory a frame occupies, given back on drop.
+/// The memory that is reserved for a frame until this is dropped.
 #[derive(Debug)]
 pub struct Room {
     _bytes: OwnedSemaphorePermit,
@@ -30,7 +29,7 @@ pub struct Room {
     _long: Option<OwnedSemaphorePermit>,
 }
 
-/// What came over a stream, or is to go over it.
+/// An incoming or outgoing frame.
 pub(super) enum Frame {
     Whole {
         bytes: Vec<u8>,
@@ -51,7 +50,7 @@ impl Frame {
     }
 }
 
-/// Bytes of a peer on their way to the engine. They occupy their room until somebody takes them, whatever becomes of the peer.
+/// A peer's bytes on their way to the engine. Their memory stays reserved until they are taken, even if the peer disconnects.
 pub struct Received {
     bytes: Vec<u8>,
     room: Option<Arc<Room>>,
@@ -62,7 +61,7 @@ impl Received {
         Self { bytes, room }
     }
 
-    /// The bytes, which the room is not set aside for any more.
+    /// Takes the bytes and releases the reservation.
     #[must_use]
     pub fn into_bytes(self) -> Vec<u8> {
         drop(self.room);
@@ -98,18 +97,18 @@ impl fmt::Debug for Frame {
     }
 }
 
-/// What one peer may occupy; shared by its connections, and raised when it proves itself.
+/// One peer's memory budget. Its connections share it, and it grows when the peer proves itself.
 #[derive(Debug)]
 pub(super) struct Standing {
     proven: AtomicBool,
     own: Arc<Semaphore>,
-    /// Places for what it has in the room of proven peers.
+    /// Permits for its frames in the budget of proven peers.
     long: Arc<Semaphore>,
     /// Frames that wait for room.
     waiting: AtomicUsize,
 }
 
-/// The place of a frame that waits.
+/// Counts a frame as waiting until this is dropped.
 struct Waits<'a>(&'a AtomicUsize);
 
 impl Drop for Waits<'_> {
@@ -137,18 +136,18 @@ impl Standing {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct FrameBounds {
     pub(super) frame_max_bytes: usize,
-    /// Room each peer has to itself.
+    /// Each peer's own budget.
     pub(super) own_bytes: usize,
-    /// Room all strangers share for frames over `own_bytes`.
+    /// The budget that all strangers share for frames over `own_bytes`.
     pub(super) strangers_bytes: usize,
-    /// Room all proven peers share.
+    /// The budget that all proven peers share.
     pub(super) proven_bytes: usize,
 }
 
 /// The codec of one protocol, of one connection, or of one stream.
 ///
-/// libp2p clones the behaviour's codec for each connection, and that clone for each of its streams. The behaviour's
-/// codec has no standing itself: it lays the one that was put into `hand` into the clone.
+/// libp2p clones the behaviour's codec for each connection, and that clone for each stream. The behaviour's codec has no standing of its
+/// own, so its clone takes the one in `hand`.
 #[derive(Debug)]
 pub(super) struct FrameCodec {
     bounds: FrameBounds,
@@ -188,7 +187,7 @@ impl FrameCodec {
             let before = standing.waiting.fetch_add(1, Ordering::Relaxed);
             (before, Waits(&standing.waiting))
         });
-        // The place is given back when this ends, whoever gives up waiting included.
+        // The guard also decrements the count if this future is cancelled.
         if waits.as_ref().is_some_and(|(before, _)| *before >= STRANGER_FRAMES_WAITING) {
             let bytes = Arc::clone(budget).try_acquire_many_owned(permits).ok();
             return Ok(bytes.map(|bytes| Room { _bytes: bytes, _long: None }));

@@ -22,21 +22,21 @@ struct Attempt {
 }
 
 impl Attempt {
-    /// Whether its next address may be tried where so many dials are under way. One of its own among them, it may up to `beside`.
+    /// Whether its next address may be dialled. If it already has a dial in flight, the lower limit `beside` applies.
     fn may_go_on(&self, under_way: usize, beside: usize) -> bool {
         let places = if self.under_way.is_empty() { limits::PENDING_OUT } else { beside };
         !self.won && !self.waiting.is_empty() && under_way < places
     }
 }
 
-/// What an established connection means for its attempt.
+/// The meaning of a new connection for its attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Established {
-    /// The attempt is answered by it.
+    /// It is the attempt's first connection.
     Won(Errand),
     /// A slower address of an attempt that is already answered.
     TooLate,
-    /// Not from an attempt.
+    /// It belongs to no attempt.
     Foreign,
 }
 
@@ -76,7 +76,7 @@ impl Dialling {
         let (under_way, beside) = (self.by_connection.len(), self.places_beside());
         let is_ready = |attempt: &Attempt| attempt.may_go_on(under_way, beside) && attempt.next_at <= now;
         let ready = self.attempts.iter_mut().filter(|(_, attempt)| is_ready(attempt));
-        // Those first that have no dial under way.
+        // Attempts without a dial in flight come first.
         let (errand, attempt) = ready.min_by_key(|(_, attempt)| !attempt.under_way.is_empty())?;
         attempt.next_at = now + limits::DIAL_STAGGER;
         attempt.waiting.pop_front().map(|address| (*errand, address))
@@ -89,9 +89,9 @@ impl Dialling {
         self.attempts.values().filter(waits).map(|attempt| attempt.next_at).min()
     }
 
-    /// Up to how many dials in all an attempt may have more than one of its own. Half of the places are for the first dials of others, so that
-    /// a few dead peers with many addresses hold up nobody; an attempt that has begun needs none of these any more. So each of 16 has two:
-    /// where nobody answers QUIC, TCP does not wait until that is certain. The engine calls 15 peers at once, and a pairing finds a place.
+    /// The total of dials up to which an attempt may dial several addresses in parallel. Half of the slots are reserved for first dials, so
+    /// a few dead peers with many addresses block nobody. Each started attempt frees one reserved slot. So 16 attempts (the engine's 15 and
+    /// a pairing) get two each, and TCP need not wait for QUIC to time out.
     fn places_beside(&self) -> usize {
         let begun = self.attempts.values().filter(|attempt| !attempt.won).count();
         (limits::PENDING_OUT / 2 + begun).min(limits::PENDING_OUT)
@@ -158,7 +158,7 @@ fn ranked(addresses: &[String], we_are_local: bool) -> VecDeque<Multiaddr> {
     ranked.into_iter().map(|(_, address)| address).take(limits::DIAL_ADDRESSES).collect()
 }
 
-/// `/ip4|ip6/../udp/../quic-v1` or `/ip4|ip6/../tcp/..`, with or without a key behind it, where a peer may send us.
+/// Ranks a permitted QUIC or TCP address, and strips its peer id. Returns `None` for any other address.
 fn dialable(address: &Multiaddr, we_are_local: bool) -> Option<(u8, Multiaddr)> {
     let mut parts = address.iter();
     let (host, ip) = (parts.next()?, reach::ip(address)?);

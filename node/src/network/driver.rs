@@ -1,7 +1,7 @@
 //! The loop that owns the swarm.
 //!
-//! It waits for four things and for nothing else: the swarm, a command, a place for an event it kept, and the clock.
-//! No branch awaits, so pings and keep-alives go on whatever the engine does.
+//! It waits only for the swarm, a command, space in the event channel, and the clock. No branch blocks, so pings continue whatever the
+//! engine does.
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
@@ -40,7 +40,7 @@ struct Open {
     channel: Channel,
     request: InboundRequestId,
     reply: ResponseChannel<Frame>,
-    /// Held until the answer: what the engine works on counts as memory in use.
+    /// It is held until the answer, since the engine still has the request in memory.
     _room: Option<Arc<Room>>,
 }
 
@@ -59,7 +59,7 @@ pub(super) struct Driver {
     dials_itself: bool,
     /// We listen nowhere, or only where this machine alone reaches us.
     listens_locally: bool,
-    /// What a person typed last, and may lead to this machine.
+    /// The addresses that the user typed last. They may be on this machine.
     expected: Vec<String>,
     ways: Ways,
     listening: Vec<(ListenerId, Multiaddr)>,
@@ -140,7 +140,7 @@ impl Driver {
         }
     }
 
-    /// The moment at which time alone makes something to do.
+    /// The earliest timer.
     fn wake_at(&mut self) -> Option<Instant> {
         if self.sweep_at.is_none() && self.links.need_a_sweep() {
             self.sweep_at = Some(Instant::now() + (self.pacing.stranger_idle / 4).min(Duration::from_secs(5)));
@@ -201,7 +201,7 @@ impl Driver {
                     debug!(topic, bytes = bytes.len(), "not a hint, not published");
                     return;
                 }
-                // Nobody listening, full queues and a repeat are all the ordinary life of a hint.
+                // No subscribers, full queues and duplicates are all normal for a hint.
                 let _ = self.swarm.behaviour_mut().gossip.publish(gossip::topic(topic).hash(), bytes);
             }
             NetworkCommand::Subscribe { topics } => self.subscribe(&topics),
@@ -215,13 +215,13 @@ impl Driver {
                 }
             }
             NetworkCommand::Expect { addresses } => self.expected = addresses,
-            // Err: whoever asked is gone.
+            // The caller may have stopped waiting.
             NetworkCommand::Listen { addresses, done } => drop(done.send(self.listen_instead(&addresses))),
             NetworkCommand::Shutdown { .. } => unreachable!("the loop takes it first"),
         }
     }
 
-    /// Whether this machine is all that we are in, or are to know of.
+    /// Whether loopback addresses may be dialled.
     fn is_local(&self) -> bool {
         self.dials_itself || self.listens_locally
     }
@@ -295,7 +295,7 @@ impl Driver {
         }
     }
 
-    /// Takes an exchange off the books. Dropping what it returns refuses the peer.
+    /// Removes an open exchange. Dropping the result refuses the request.
     fn close_exchange(&mut self, exchange: Exchange) -> Option<Open> {
         let open = self.open.remove(&exchange)?;
         self.by_request.remove(&(open.channel, open.request));
@@ -331,14 +331,14 @@ impl Driver {
                 let event = self.swarm.select_next_some().await;
                 self.note_flushed(&event);
             }
-            // libp2p calls an answer sent when its own buffers have it, and closing a connection empties those.
+            // libp2p reports an answer as sent once it is buffered, and closing the connection would discard the buffer.
             while lingers_until.is_some_and(|until| Instant::now() < until) {
                 tokio::select! {
                     _ = self.swarm.select_next_some() => {}
                     () = sleep_until(lingers_until) => {}
                 }
             }
-            // Not before: QUIC's connections end with its listener.
+            // Listeners are removed only now, since QUIC connections end with theirs.
             let listeners: HashSet<ListenerId> = self.listening.iter().map(|(listener, _)| *listener).collect();
             for listener in listeners {
                 self.swarm.remove_listener(listener);
@@ -366,7 +366,7 @@ fn listen(swarm: &mut Swarm<Behaviour>, addresses: &[String], shares_ports: bool
     let bad = |address: &String| StartError::BadAddress { address: address.clone() };
     let parsed = addresses.iter().map(|address| address.parse::<Multiaddr>().map_err(|_| bad(address)));
     let parsed = parsed.collect::<Result<Vec<_>, _>>()?;
-    // All before the first: each would be in the way of its own kind.
+    // All ports are checked before any is bound, or our own listeners would look like conflicts.
     for (address, parsed) in addresses.iter().zip(&parsed) {
         if !shares_ports && let Some(port) = ports::taken(parsed) {
             return Err(StartError::PortTaken { address: address.clone(), port });

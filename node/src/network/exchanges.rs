@@ -1,4 +1,4 @@
-//! One request-response protocol whose codec knows with whom it speaks.
+//! A request-response protocol whose codec knows its peer.
 //!
 //! A thin shell around libp2p's behaviour. libp2p gives a codec no way to learn the peer; here each connection's codec
 //! is handed the [`Standing`] of its peer at the moment it is cloned, and the driver raises it when a peer has proved
@@ -21,7 +21,7 @@ use super::codec::{Frame, FrameBounds, FrameCodec, Standing};
 
 type Inner = rr::Behaviour<FrameCodec>;
 
-/// What happens on it.
+/// The protocol's events.
 pub(super) type ExchangesEvent = rr::Event<Frame, Frame>;
 
 struct Peer {

@@ -1,7 +1,7 @@
-//! A transport that closes strangers' connections which come too often, before anybody else hears of them.
+//! A transport that closes incoming connections over the rate limit before the swarm sees them.
 //!
-//! libp2p asks every behaviour about each connection that comes in, and tells each of the refusal. Ten thousand a second would be a
-//! processor's work; here one costs its two calls to the system.
+//! libp2p consults every behaviour about each incoming connection, so ten thousand a second would occupy a processor. Here a refusal costs
+//! two system calls.
 
 use std::pin::Pin;
 use std::task::{Context, Poll};

@@ -1,11 +1,10 @@
-//! Hints: fixed-size messages in 64 mailbox topics, from nobody in particular.
+//! Hints: anonymous messages of a fixed size in 64 mailbox topics.
 //!
-//! What any node can judge is judged before gossipsub stores the message or its id: the length, and that the topic is
-//! one we ever subscribed to. Without that, messages to other topics would fill its caches and never reach us. The
-//! driver then applies the neighbour's rate, and answers every message with a verdict.
+//! Length and topic are checked before gossipsub stores a message or its id. Otherwise messages to topics that we never subscribed to would
+//! fill its caches unseen. The driver then applies the neighbour's rate limit and validates each message.
 //!
-//! Scoring keeps only what holds on a quiet network: invalid messages cost, nothing earns. With gossipsub's default
-//! weights honest silence is punished and 240 rejected messages moved nothing.
+//! Invalid messages lower a peer's score, and nothing raises it. gossipsub's default weights punish honest peers on a quiet network, and
+//! hardly react to rejected messages.
 
 use std::collections::{HashMap, HashSet};
 use std::io;
@@ -54,7 +53,7 @@ impl EverSubscribed {
     }
 }
 
-/// Lets through what has the length of a hint and a topic of ours.
+/// Accepts only messages with the length of a hint and a subscribed topic.
 #[derive(Debug)]
 pub(super) struct HintsOnly(EverSubscribed);
 
@@ -72,7 +71,7 @@ impl DataTransform for HintsOnly {
     }
 }
 
-/// Topic and content: the default, author and sequence number, is empty for anonymous messages and so always the same.
+/// Hashes topic and content. The default id, author and sequence number, is the same for all anonymous messages.
 fn content_id(message: &Message) -> MessageId {
     let topic = message.topic.as_str();
     let mut hash = Sha256::new();

@@ -8,7 +8,7 @@ use std::time::Duration;
 pub const MAIL_TOPICS: u8 = 64;
 /// Every hint has this length, so that its size says nothing and any node can judge it.
 pub const HINT_BYTES: usize = 512;
-/// What gossipsub compares with the topic cap is the encoded message; this is the room its framing needs.
+/// gossipsub applies the topic's cap to the encoded message, so this includes the framing.
 pub const HINT_ENCODED_MAX_BYTES: usize = 1024 + 64;
 /// One gossip RPC. Never lower: it is compared with all bytes read so far, and a smaller cap cuts honest bursts off.
 pub const GOSSIP_RPC_MAX_BYTES: usize = 64 * 1024;
@@ -20,13 +20,13 @@ pub const HINTS_BURST: u32 = 512;
 pub const HINTS_PER_SECOND: u32 = 64;
 /// Hints over the rate before the neighbour counts as a flood: ids of ignored hints still cost memory for a minute.
 pub const HINTS_OVERDRAWN_MAX: u32 = 1024;
-/// Hints of all neighbours together that are heard at once: ids of each cost some 600 bytes for two minutes.
+/// The burst of hints from all neighbours together. Each id costs about 600 bytes for two minutes.
 pub const HINTS_ALL_BURST: u32 = 8192;
 /// Hints per second of all neighbours together after the burst.
 pub const HINTS_ALL_PER_SECOND: u32 = 256;
-/// While there are more, a stranger that said more than these lately stays unheard for a while; who says little is heard.
+/// While the total rate is exceeded, a stranger that recently sent this many hints is muted.
 pub const HINTS_HEAVY: u32 = 64;
-/// How long a paired neighbour that floods stays unheard; a stranger is cut off instead.
+/// How long a flooding neighbour is muted. A stranger that exceeds its own rate is disconnected instead.
 pub const FLOOD_SILENCE: Duration = Duration::from_secs(60);
 
 /// One message on `/allod/session/1`: 1 MiB of protocol message and what sealing it adds.
@@ -35,50 +35,49 @@ pub const SESSION_FRAME_MAX_BYTES: usize = (1 << 20) + 4096;
 pub const PAIR_FRAME_MAX_BYTES: usize = 16 * 1024;
 /// Session frames of proven peers in memory at once, all links together.
 pub const SESSION_BUDGET_BYTES: usize = 32 << 20;
-/// Room of each peer for itself on `/allod/session/1`: a hello and a short sync always fit, whatever others do.
+/// Each peer's own budget on `/allod/session/1`. A hello and a short sync always fit, whatever others do.
 pub const SESSION_OWN_BYTES: usize = 64 * 1024;
-/// Longer frames of one proven peer under way at once: its request and its answer to ours. One that announces them and sends nothing
-/// takes no more of the common room.
+/// Long frames in flight for one proven peer: its request and its answer to ours. This bounds what it can reserve without sending.
 pub const PEER_LONG_FRAMES: usize = 2;
-/// Room for larger frames of all unproven peers together: all that strangers can use up.
+/// The budget that all strangers share for long frames.
 pub const STRANGER_BUDGET_BYTES: usize = 4 << 20;
-/// Frames of an unproven peer that wait for room, a protocol: the muxer keeps up to 256 KiB of each meanwhile, whatever it announced.
+/// Frames of a stranger that may wait for memory, for each protocol. The muxer buffers up to 256 KiB of each.
 pub const STRANGER_FRAMES_WAITING: usize = 2;
-/// Room of each peer on `/allod/pair/1`, proven or not, and of nobody else: pairing can starve only itself.
+/// Each peer's budget on `/allod/pair/1`. It is not shared, so a pairing can starve only itself.
 pub const PAIR_OWN_BYTES: usize = 32 * 1024;
 
-/// Our own requests without an answer, a link. Half of the streams, so that the other half is the peer's.
+/// Our unanswered requests on one link. They get half of the streams, and the peer's get the rest.
 pub const WINDOW_REQUESTS: usize = 16;
-/// The peer's requests without our answer, a link.
+/// The peer's unanswered requests on one link.
 pub const WINDOW_EXCHANGES: usize = 16;
-/// Request-response streams a connection, in and out. Over it libp2p drops ours with an error and theirs silently.
+/// Request-response streams on one connection, in and out. Beyond it, libp2p fails ours and silently drops the peer's.
 pub const SESSION_STREAMS: usize = 32;
 /// Pairing is one conversation: a few streams suffice.
 pub const PAIR_STREAMS: usize = 4;
-/// Requests a stranger may send at once, and per second after that: a pairing and a hello need five.
+/// The burst of requests from a stranger. A pairing and a hello need five.
 pub const STRANGER_REQUESTS_BURST: u32 = 32;
 /// Requests per second a stranger may send after the burst.
 pub const STRANGER_REQUESTS_PER_SECOND: u32 = 8;
 /// One exchange, with the other side's work in it. 1 MiB on a line of 300 kbit/s.
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Dials and handshakes under way, in each direction.
+/// Incoming handshakes in progress.
 pub const PENDING_IN: usize = 32;
 /// Dials under way.
 pub const PENDING_OUT: usize = 32;
 /// Connections of strangers that they opened. Protected peers do not count.
 pub const STRANGERS_IN: usize = 128;
-/// Of those, connections from one address: whoever has one address does not fill all seats.
+/// Incoming connections of strangers from one address, so that one address cannot take them all.
 pub const STRANGERS_PER_ADDRESS: usize = 32;
-/// Connections that strangers of one address (IPv4, or the /64 of IPv6) may open at once. One that is proven is put back.
+/// The burst of connections from one address (IPv4, or a /64 of IPv6). Those of proven peers are refunded.
 pub const ADDRESS_CONNECTIONS_BURST: u32 = 32;
 /// Connections per second and address after the burst.
 pub const ADDRESS_CONNECTIONS_PER_SECOND: u32 = 4;
 /// Connections that a broken rule costs the address: from a full bucket 8 s, from an empty one 16 s.
 pub const ADDRESS_FINE: u32 = 64;
-/// Addresses whose buckets are kept in mind.
+/// Addresses whose buckets are remembered.
 pub const ADDRESSES_KNOWN: usize = 4096;
-/// Connections that strangers of all addresses together may open at once. One that is proven is put back.
+/// The burst of connections from all addresses together. Those of proven peers are refunded.
 pub const NEWCOMERS_BURST: u32 = 64;
 /// Connections per second of all strangers after the burst: a handshake and a burst of streams each, some hundredths of a processor.
 pub const NEWCOMERS_PER_SECOND: u32 = 8;
@@ -105,12 +104,12 @@ pub const CONNECTION_IDLE: Duration = Duration::from_secs(3600);
 pub const YAMUX_STREAMS: usize = 128;
 /// QUIC streams a connection.
 pub const QUIC_STREAMS: u32 = 128;
-/// What a peer may have sent on a QUIC stream before somebody reads it: as much as Yamux lets it.
+/// Unread bytes on one QUIC stream. Yamux allows the same.
 pub const QUIC_STREAM_WINDOW_BYTES: u32 = 256 * 1024;
-/// The same of all streams of a connection: those that wait for room, and as many that are read meanwhile.
+/// Unread bytes on one QUIC connection: enough for the waiting streams, and as many that are being read.
 pub const QUIC_CONNECTION_WINDOW_BYTES: u32 = 1 << 20;
-/// Streams that are still agreeing on their protocol, a connection. All that there can be: libp2p looks at no further ones, and a peer could
-/// fill them uncounted.
+/// Streams on one connection that are still negotiating their protocol. With a lower limit libp2p would stop accepting streams, and a peer
+/// could open more without being counted.
 pub const NEGOTIATING_STREAMS: usize = YAMUX_STREAMS;
 
 /// Handshake included. libp2p's own figure.
@@ -120,7 +119,7 @@ pub const PING_INTERVAL: Duration = Duration::from_secs(30);
 /// Silence after a probe that ends a link.
 pub const PING_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// How long a connection that was given up has to say so. On a line that takes nothing the system would try for a quarter of an hour.
+/// How long closing a connection may take. On a dead line the system would retry for a quarter of an hour.
 pub const CLOSE_GRACE: Duration = Duration::from_secs(2);
 
 /// Addresses tried in one dial; a pairing code holds two and a profile a handful.
@@ -132,7 +131,7 @@ pub const DIAL_STAGGER: Duration = Duration::from_millis(300);
 pub const COMMANDS_WAITING: usize = 256;
 /// Events the driver keeps when the engine does not take them; past it no stranger is let in.
 pub const EVENTS_KEPT: usize = 4096;
-/// How long a connection stays after its last answer when we shut down or a pairing ends: what it takes to cross a slow line's buffers.
+/// How long a connection stays open after its last answer, at shutdown or after a pairing, so that a slow line can deliver it.
 pub const SHUTDOWN_LINGER: Duration = Duration::from_millis(300);
 /// Time to flush answers and say goodbye, the lingering included.
 pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(2);
@@ -148,7 +147,7 @@ const _: () = {
             && STRANGERS_PER_ADDRESS < STRANGERS_IN
     );
     assert!(ADDRESS_FINE >= ADDRESS_CONNECTIONS_BURST && STRANGERS_PER_ADDRESS <= ADDRESS_CONNECTIONS_BURST as usize);
-    // Peers that come while the engine has all its sessions are let in, and take the places of others: they are strangers until they are heard.
+    // Peers can still connect while all sessions are in use. They count as strangers until they authenticate and replace another session.
     assert!(allod_protocol::limits::SESSIONS_MAX + NEWCOMERS_BURST as usize <= CONNECTIONS_ALL);
     // A frame at its cap finds room, so that none waits for ever.
     assert!(SESSION_FRAME_MAX_BYTES <= STRANGER_BUDGET_BYTES && PAIR_FRAME_MAX_BYTES <= PAIR_OWN_BYTES);
@@ -158,11 +157,11 @@ const _: () = {
     assert!(SESSION_BUDGET_BYTES + STRANGER_BUDGET_BYTES + CONNECTIONS_ALL * each <= MEMORY_MAX_BYTES / 5 * 3);
 };
 
-// What a person would notice.
+// Bounds that a user would notice.
 const _: () = {
     // A small machine has room for other programs.
     assert!(MEMORY_MAX_BYTES <= 1 << 30);
-    // A line that died without a word is known within two minutes: it takes two probes without an answer.
+    // A dead connection is detected within two minutes, by two unanswered pings.
     assert!(2 * (PING_INTERVAL.as_secs() + PING_TIMEOUT.as_secs()) <= 120);
 };
 

@@ -14,7 +14,7 @@ use super::{Link, limits};
 /// One connected peer.
 pub(super) struct LinkState {
     pub(super) link: Link,
-    /// The engine knows of it. Strangers that come while it is far behind are closed unannounced.
+    /// Whether the engine was told of this link. While the engine is far behind, strangers are closed unannounced.
     pub(super) announced: bool,
     pub(super) protected: bool,
     /// Our requests without an answer.
@@ -26,7 +26,7 @@ pub(super) struct LinkState {
     pub(super) lingers_until: Option<Instant>,
     pub(super) hints: Bucket,
     pub(super) asks: Bucket,
-    /// A protected peer that floods is not heard until then.
+    /// A flooding peer is muted until then.
     pub(super) silent_until: Option<Instant>,
 }
 
@@ -37,7 +37,7 @@ impl LinkState {
     }
 }
 
-/// All of them, by peer and by number.
+/// All links, by peer and by number.
 #[derive(Default)]
 pub(super) struct Links {
     by_peer: HashMap<PeerId, LinkState>,
@@ -83,12 +83,12 @@ impl Links {
         self.by_peer.get_mut(&peer).map(|state| (peer, state))
     }
 
-    /// Whether time alone can change anything.
+    /// Whether any link has a timer running.
     pub(super) fn need_a_sweep(&self) -> bool {
         self.by_peer.values().any(|state| !state.protected || state.silent_until.is_some())
     }
 
-    /// Strangers that have been idle for so long, and peers whose silence is over.
+    /// Unmutes the peers whose time is over. Returns the idle strangers and the unmuted peers.
     pub(super) fn sweep(&mut self, now: Instant, idle: Duration) -> (Vec<PeerId>, Vec<PeerId>) {
         let strangers = self.by_peer.iter().filter(|(_, state)| state.is_idle_stranger(now, idle));
         let strangers = strangers.map(|(peer, _)| *peer).collect();

@@ -1,9 +1,8 @@
 //! Events on their way to the engine, without ever waiting for it.
 //!
-//! What the engine must learn (links, answers, failures) is kept here while its channel is full; what a peer can
-//! repeat (requests, hints) is refused or dropped instead. Everything kept has a bound of its own: answers by the
-//! windows, failures and dials by the commands, and past [`limits::EVENTS_KEPT`] no stranger is let in. Commands are taken
-//! however many there are: an engine that waits to be heard takes no events.
+//! While the engine's channel is full, essential events (links, answers, failures) are queued here, and events that a peer can resend
+//! (requests, hints) are dropped. The request windows and the commands bound the queue, and beyond [`limits::EVENTS_KEPT`] no stranger is
+//! admitted. Commands are always accepted, since an engine that is blocked on sending would take no events.
 
 use std::collections::VecDeque;
 
@@ -28,12 +27,12 @@ impl Outbox {
         self.push();
     }
 
-    /// An event that may be lost: gone if there is no place, which the result says.
+    /// Sends an event that may be dropped, and returns whether it was sent.
     pub(super) fn may(&mut self, event: NetworkEvent) -> bool {
         self.kept.is_empty() && self.events.try_send(event).is_ok()
     }
 
-    /// A hint, which is lost where hints would take more than half of the channel; whether it went in.
+    /// Sends a hint unless the channel is half full, and returns whether it was sent.
     pub(super) fn hint(&mut self, topic: u8, bytes: Vec<u8>) -> bool {
         self.events.capacity() * 2 > self.events.max_capacity() && self.may(NetworkEvent::Hint { topic, bytes })
     }
@@ -48,11 +47,11 @@ impl Outbox {
         if self.kept.is_empty() {
             return std::future::pending().await;
         }
-        // The place is given back at once and taken by `push`: this task is the only sender.
+        // The permit is released at once. `push` will get it, since this task is the only sender.
         drop(self.events.reserve().await);
     }
 
-    /// Sends what there is place for.
+    /// Sends as many queued events as fit.
     pub(super) fn push(&mut self) {
         while let Some(event) = self.kept.pop_front() {
             match self.events.try_send(event) {

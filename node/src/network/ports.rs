@@ -1,7 +1,7 @@
-//! Which ports are ours to listen at.
+//! Finds free ports, and detects taken ones.
 //!
-//! libp2p lets its TCP listeners share a port with whoever also shares, since dials leave from it too. Two nodes at one port would take each
-//! other's callers by chance, so that a port is bound once without sharing before it is listened at.
+//! libp2p binds its TCP listeners with port reuse, so two nodes could share a port and get each other's callers. Each port is therefore
+//! bound once exclusively before we listen on it.
 
 use std::{
     io,
@@ -31,7 +31,7 @@ fn bind_alone(at: SocketAddr, kind: Type) -> io::Result<()> {
         socket.set_only_v6(true)?;
     }
     if kind == Type::STREAM {
-        // As the listener does: what is left of earlier connections is in nobody's way.
+        // Like the listener, this ignores connections in TIME_WAIT.
         socket.set_reuse_address(true)?;
     }
     socket.bind(&at.into())

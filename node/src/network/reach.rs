@@ -1,24 +1,23 @@
-//! How far addresses reach: which of ours others are told first, and where a peer may send us.
+//! The scope of IP addresses. It decides which of ours are advertised first, and which of a peer's may be dialled.
 //!
-//! A machine has more addresses than others can use. Bridges of containers and tunnels of a VPN look like any private network, and an
-//! invitation has place for one address of each transport. What tells them apart is the way out: the address that the machine itself
-//! takes to the rest of the world is the one that its neighbours know.
+//! Container bridges and VPN tunnels look like any private network, and an invitation holds only one address for each transport. So the
+//! source address of the default route is preferred, since that is the one which the neighbours can reach.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket};
 
 use libp2p::Multiaddr;
 use libp2p::multiaddr::Protocol;
 
-/// Who can be reached at an address, and from where.
+/// The scope of an address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Reach {
-    /// Nobody, or everybody at once.
+    /// Unspecified, multicast or reserved.
     Nobody,
     /// This machine.
     Machine,
-    /// Whoever is on the same line.
+    /// Link-local.
     Line,
-    /// Whoever is in the same private network.
+    /// A private network.
     Network,
     World,
 }
@@ -36,8 +35,7 @@ impl Reach {
             IpAddr::V4(address) => match address.octets() {
                 [0 | 240.., ..] => Self::Nobody,
                 [169, 254, ..] => Self::Line,
-                // What a provider puts between its customers and the world, what VPNs use since no network has it, and what stands for
-                // IPv4 where there is only IPv6.
+                // Carrier-grade NAT, the benchmarking range that VPNs use, and the IPv4 stand-in of IPv6-only networks.
                 [100, 64..=127, ..] | [198, 18..=19, ..] | [192, 0, 0, _] => Self::Network,
                 _ if address.is_private() => Self::Network,
                 _ => Self::World,
@@ -67,12 +65,12 @@ pub(super) fn is_local(address: &Multiaddr) -> bool {
 #[must_use]
 pub fn only_here(addresses: &[String]) -> bool {
     let reach = |address: &String| address.parse().ok().and_then(|address| ip(&address)).map(Reach::of);
-    // An address of one line says nothing without the name of an interface.
+    // A link-local address is useless without the name of an interface.
     addresses.iter().all(|address| matches!(reach(address), None | Some(Reach::Nobody | Reach::Machine | Reach::Line)))
 }
 
-/// Whether a peer may send us there. Its word is all that we have, so it must be somebody's address, and none of this machine's own
-/// programs, unless this machine is all that we are in.
+/// Whether we may dial an address that a peer gave us. It must be unicast. Loopback is allowed only if `we_are_local`, so that a peer can't
+/// send us to local services.
 pub(super) fn may_be_dialled(address: IpAddr, port: u16, we_are_local: bool) -> bool {
     match Reach::of(address) {
         Reach::Nobody => false,
@@ -81,19 +79,19 @@ pub(super) fn may_be_dialled(address: IpAddr, port: u16, we_are_local: bool) -> 
     }
 }
 
-/// What the machine says about its own addresses.
+/// This machine's routing information.
 #[derive(Default, PartialEq)]
 pub(super) struct Ways {
-    /// Those it takes to the rest of the world.
+    /// The source addresses of the default routes.
     out: Vec<IpAddr>,
-    /// Those at the end of a tunnel.
+    /// The addresses of point-to-point interfaces.
     tunnels: Vec<IpAddr>,
 }
 
 impl Ways {
-    /// As they are at this moment.
+    /// Asks the system for the current state.
     pub(super) fn now() -> Self {
-        // Addresses of documents, which are nobody's: choosing the way sends nothing.
+        // These are documentation addresses. Connecting a UDP socket selects a route and sends nothing.
         let out =
             [("0.0.0.0:0", "198.51.100.1:9"), ("[::]:0", "[2001:db8::1]:9")].into_iter().filter_map(|(own, there)| {
                 let socket = UdpSocket::bind(own).ok()?;
@@ -103,12 +101,12 @@ impl Ways {
         Self { out: out.collect(), tunnels: tunnels() }
     }
 
-    /// Whether the machine knows no way to others.
+    /// Whether there is no default route.
     pub(super) fn lead_nowhere(&self) -> bool {
         self.out.is_empty()
     }
 
-    /// Our own addresses, those first that most others reach.
+    /// Sorts our addresses, the most widely reachable first.
     pub(super) fn best_first(&self, addresses: impl IntoIterator<Item = Multiaddr>) -> Vec<String> {
         let mut ranked: Vec<(u8, String)> =
             addresses.into_iter().map(|address| (self.rank(ip(&address)), address.to_string())).collect();
@@ -119,7 +117,7 @@ impl Ways {
     fn rank(&self, address: Option<IpAddr>) -> u8 {
         let Some(address) = address else { return u8::MAX };
         let is_tunnel = self.tunnels.contains(&address);
-        // The first address of a network is its gateway's: this machine is one for its own containers.
+        // A network's first address is usually its gateway, so this is probably a container bridge.
         let is_gateway = match address {
             IpAddr::V4(address) => address.octets()[3] == 1,
             IpAddr::V6(address) => address.segments()[7] == 1,

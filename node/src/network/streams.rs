@@ -1,8 +1,7 @@
-//! A connection on which a stranger may open so many streams, and not more.
+//! Limits the rate at which a stranger opens streams.
 //!
-//! libp2p agrees on a protocol for each stream before anybody can refuse it, and forgets those over its own limits without a word. This
-//! counts below that: one too many ends a stranger's connection, and its address pays the fine. Peers that proved who they are open as
-//! many as they like; the other bounds are theirs.
+//! libp2p negotiates a protocol for each stream before we can refuse it, and silently drops those over its own limits. So streams are
+//! counted in the muxer. One too many closes a stranger's connection and penalises its address. Proven peers are exempt.
 
 use std::collections::HashSet;
 use std::pin::Pin;
@@ -20,7 +19,7 @@ use super::addresses::{Addresses, Pace, Place};
 use super::bucket::Bucket;
 use super::limits;
 
-/// What the connections have in common with whoever admits them.
+/// The rate limits that the transports, the connections and admission share.
 #[derive(Clone)]
 pub(super) struct Doors {
     streams: Pace,
@@ -37,12 +36,12 @@ impl Doors {
         Self { streams, shared: Arc::new(Mutex::new(Shared { addresses, proven: HashSet::new() })) }
     }
 
-    /// What is known of addresses, for a moment.
+    /// Runs `look` while the address buckets are locked.
     pub(super) fn addresses<T>(&self, look: impl FnOnce(&mut Addresses) -> T) -> T {
         look(&mut self.shared.lock().unwrap_or_else(PoisonError::into_inner).addresses)
     }
 
-    /// Takes a peer out of the strangers, or puts it back.
+    /// Sets whether a peer is exempt from the stream limit.
     pub(super) fn set_proven(&self, peer: PeerId, proven: bool) {
         let known = &mut self.shared.lock().unwrap_or_else(PoisonError::into_inner).proven;
         let _ = if proven { known.insert(peer) } else { known.remove(&peer) };
@@ -55,7 +54,7 @@ impl Doors {
         Counted { inner, peer, place, streams, doors: self.clone(), closing: None }
     }
 
-    /// Whether one stream more is too many for this peer; its address is then fined.
+    /// Whether a peer over the stream rate must be disconnected. If so, its address is penalised.
     fn is_too_many(&self, peer: &PeerId, place: Option<Place>, now: Instant) -> bool {
         let mut shared = self.shared.lock().unwrap_or_else(PoisonError::into_inner);
         let is_stranger = !shared.proven.contains(peer);
@@ -73,11 +72,11 @@ pub(super) struct Counted<M> {
     place: Option<Place>,
     streams: Bucket,
     doors: Doors,
-    /// Runs while it closes.
+    /// The deadline for closing.
     closing: Option<Pin<Box<Sleep>>>,
 }
 
-/// Why it ended.
+/// Why a connection failed.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum Ended<E> {
     #[error("a stranger opened too many streams")]
@@ -112,7 +111,7 @@ impl<M: StreamMuxer + Unpin> StreamMuxer for Counted<M> {
         if let Poll::Ready(closed) = Pin::new(&mut this.inner).poll_close(cx) {
             return Poll::Ready(closed.map_err(Ended::Itself));
         }
-        // Until it is closed libp2p goes on choosing it for requests to this peer, which nobody sends and nobody gives up.
+        // Closing needs a deadline, since libp2p keeps choosing this connection for requests, which would then hang.
         let closing = this.closing.get_or_insert_with(|| Box::pin(sleep(limits::CLOSE_GRACE)));
         closing.as_mut().poll(cx).map(Ok)
     }

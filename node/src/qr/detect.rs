@@ -1,8 +1,7 @@
-//! One look at one grey picture, with bounded work.
+//! Searches one greyscale picture for a code, with bounded work.
 //!
-//! rxing's own entry point compares all finder patterns of a picture by threes: a picture tiled with them, which is a
-//! small file, holds it for minutes. So its steps are taken here one by one, what each may cost is counted, and one that
-//! panics has found nothing.
+//! rxing's own entry point tries every triple of finder patterns, so a small file that is tiled with them takes minutes. This module calls
+//! its steps one by one and limits each. A panic counts as no result.
 
 use std::cell::Cell;
 use std::panic::{self, AssertUnwindSafe};
@@ -19,19 +18,19 @@ use zeroize::Zeroizing;
 /// Rows in which finder patterns are sought at once; the time this takes grows with the square of what is found.
 const BAND_ROWS: u32 = 768;
 
-/// Rows that two bands share: a larger finder pattern on their border is left to a look at a smaller picture.
+/// The overlap of two bands. A larger finder pattern on their border is found at a smaller scale.
 const BANDS_SHARE_ROWS: u32 = 256;
 
-/// A picture with more has no code among them. Grainy photos have some dozens.
+/// A picture with more finder patterns is given up. Grainy photos have some dozens.
 const PATTERNS_MAX: usize = 1_000;
 
-/// Threes of finder patterns that are tried in all looks at a picture; each costs some 50 microseconds.
+/// Triples of finder patterns that are tried for one file. Each costs about 50 microseconds.
 const CANDIDATES_MAX: usize = 20_000;
 
 /// Side of a finder pattern, by the standard.
 const FINDER_PATTERN_MODULES: f32 = 7.0;
 
-/// What one look gave.
+/// The result of one search.
 pub(super) enum Look {
     Text(Zeroizing<String>),
     /// Three finder patterns lie like those of a code; modules have about this size.
@@ -41,7 +40,7 @@ pub(super) enum Look {
     Nothing,
 }
 
-/// What may still be spent on one picture file.
+/// The remaining budget for one picture file.
 pub(super) struct Effort {
     pixels_left: u64,
     candidates_left: usize,
@@ -52,7 +51,7 @@ impl Effort {
         Self { pixels_left, candidates_left: CANDIDATES_MAX }
     }
 
-    /// Looks for a code, dark on light. A picture beyond what is left of the effort gives nothing.
+    /// Searches for a dark code on a light background. A picture that exceeds the budget is not searched.
     pub(super) fn look(&mut self, grey: &GrayImage) -> Look {
         let pixels = u64::from(grey.width()) * u64::from(grey.height());
         let Some(pixels_left) = self.pixels_left.checked_sub(pixels) else {

@@ -1,10 +1,8 @@
 //! Reads the text of a QR code from the bytes of a PNG or JPEG file.
 //!
-//! The picture comes from a chat or a camera and the file from anyone: its size is judged before a pixel is decoded, and
-//! a decoder that panics has found no code. The decoder sees dark codes on a light ground in its own range of sizes and
-//! sharpness, so each picture is shown to it several times: as it is and as a negative (a screenshot of a dark terminal
-//! is one), then at other sizes, softened and sharpened. How often is bounded by the pixels it may look at, not by time,
-//! so that a slow machine reads what a fast one reads.
+//! The file is untrusted: its size is checked before decoding, and a panic in a decoder counts as no code. The detector finds only dark
+//! codes on a light background, within a range of size and sharpness. So each picture is also tried inverted (for screenshots of dark
+//! terminals), scaled, blurred and sharpened. The budget counts pixels, not time, so every machine gets the same result.
 
 use std::io::Cursor;
 
@@ -14,7 +12,7 @@ use zeroize::Zeroizing;
 
 use super::detect::{Effort, Look, unless_it_panics};
 
-/// Largest file that is looked at: twice what a phone's largest JPEG takes.
+/// The largest accepted file: twice a phone's largest JPEG.
 pub const PICTURE_SIZE_MAX_BYTES: usize = 32 << 20;
 
 /// Largest picture that is decoded, in pixels: a phone's 48 megapixels fit. A progressive JPEG of
@@ -24,14 +22,13 @@ pub const PICTURE_PIXELS_MAX: u64 = 50_000_000;
 /// Memory for decoding: the largest picture with four bytes a pixel.
 const DECODING_MEMORY_MAX_BYTES: u64 = 4 * PICTURE_PIXELS_MAX;
 
-/// Pixels the decoder may look at before the picture counts as one without a code. The largest picture is then shown
-/// twice, as it is and as a negative; one of 12 megapixels in every way there is.
+/// The pixel budget of the search. It covers two tries of the largest picture, or all tries of one with 12 megapixels.
 const PIXELS_SEARCHED_MAX: u64 = 2 * PICTURE_PIXELS_MAX;
 
 /// A picture is not enlarged beyond this: twice the sides of a screen of 1920 x 1080. Enlarging takes 16 bytes a pixel.
 const ENLARGED_PIXELS_MAX: u64 = 8_500_000;
 
-/// Grain of about this width is smoothed away and modules of 3 pixels stay.
+/// This blur removes grain and keeps modules of 3 pixels.
 const SOFTENED_BY_PIXELS: f32 = 1.2;
 
 /// Size of a module while a picture is sharpened; the most of 400 distorted pictures were read at 6.
@@ -60,10 +57,7 @@ pub enum ReadError {
     NoCode { width: u32, height: u32 },
 }
 
-/// The text of the QR code in a picture file, whatever that text is.
-///
-/// # Errors
-/// [`ReadError`] says at which step it ended; its numbers are for the person who took the picture.
+/// Returns the text of the QR code in a picture file.
 pub fn read(file: &[u8]) -> Result<Zeroizing<String>, ReadError> {
     if file.len() > PICTURE_SIZE_MAX_BYTES {
         return Err(ReadError::TooManyBytes { size_bytes: file.len() });
@@ -75,7 +69,7 @@ pub fn read(file: &[u8]) -> Result<Zeroizing<String>, ReadError> {
     greys.iter().find_map(|grey| Search::new(grey, &mut effort).everywhere()).ok_or(ReadError::NoCode { width, height })
 }
 
-/// Decodes the file after its header was judged.
+/// Checks the dimensions in the header, then decodes the file.
 fn decode(file: &[u8]) -> Result<DynamicImage, ReadError> {
     let mut limits = Limits::default();
     limits.max_alloc = Some(DECODING_MEMORY_MAX_BYTES);
@@ -131,7 +125,7 @@ impl<'a> Search<'a> {
         Self { grey, effort, unread: None }
     }
 
-    /// Shows the picture in every way, the likeliest first.
+    /// Tries every variant of the picture, the likeliest first.
     fn everywhere(mut self) -> Option<Zeroizing<String>> {
         if self.grey.width().min(self.grey.height()) < SIDE_MIN_PIXELS {
             return None;
@@ -152,13 +146,13 @@ impl<'a> Search<'a> {
         self.both_ways(&self.scaled(scale, FilterType::Triangle)?, scale)
     }
 
-    /// As it is, then as a negative.
+    /// Tries the picture and then its negative.
     fn both_ways(&mut self, grey: &GrayImage, scale: f32) -> Option<Zeroizing<String>> {
         self.once(grey, scale, Polarity::Picture).or_else(|| self.once(&negative(grey), scale, Polarity::Negative))
     }
 
-    /// Out of focus, a code is found by its three large squares and its modules run into each other. The squares say
-    /// how large a module is, and so how wide the smear that is taken back.
+    /// In a blurred photo the finder patterns are still found, but the modules merge. The patterns give the module size, and so the radius
+    /// for an unsharp mask.
     fn sharpened(&mut self) -> Option<Zeroizing<String>> {
         let Unread { module_pixels, polarity } = self.unread?;
         let scale = SHARPENED_MODULE_PIXELS / module_pixels;

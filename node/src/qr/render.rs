@@ -18,24 +18,24 @@ const PNG_MODULE_PIXELS: u32 = 8;
 const BLACK_ON_WHITE: &str = "\x1b[38;5;16;48;5;231m";
 const RESET: &str = "\x1b[0m";
 
-/// A drawn text. It shows what it holds to anyone who sees it, so `Debug` prints the size alone.
+/// A QR code. It may encode a secret, so `Debug` prints only its size.
 pub struct Code(QrCode);
 
 /// How a terminal is painted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Paint {
-    /// With ANSI sequences, right on any ground.
+    /// With ANSI colours, which work on any background.
     BlackOnWhite,
     /// Without colour, for a dark background. On a light one it is a negative, which our own reader accepts.
     Plain,
 }
 
-/// How much light lies around a code in a terminal.
+/// The width of the quiet zone in a terminal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Margin {
-    /// What the standard asks for.
+    /// The four modules that the standard asks for.
     Standard,
-    /// Half of it: phones and our own reader find the code all the same.
+    /// Two modules, which are still enough for phones and for our own reader.
     Narrow,
 }
 

@@ -1,9 +1,8 @@
-//! A call into an engine that may panic over a damaged file, and the end of an engine that has failed.
+//! Catches panics of the store engines, and keeps a failed engine from being used again.
 //!
-//! Engines assert what a sound file guarantees, so that damage shows as a panic, on our thread or on one of theirs. [`Health`]
-//! turns it into a [`StoreFault`] and keeps the first one: whatever is asked later gets the same answer, since what an engine
-//! holds in memory after a failure is not what the disk holds. The words of such a panic stay out of the log, for they may quote
-//! keys and rows; the fault names the place in the engine's source instead.
+//! The engines assert on their files, so damage shows as a panic on our thread or one of theirs. [`Health`] turns it into a [`StoreFault`]
+//! and returns the first fault for all later calls, since the engine's memory may no longer match the disk. Panic messages may quote rows,
+//! so the fault names only the source location.
 
 use std::cell::{Cell, OnceCell, RefCell};
 use std::panic::{self, AssertUnwindSafe};
@@ -17,10 +16,10 @@ thread_local! {
     static PLACE: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// Threads that sled starts are named so.
+/// The prefix of sled's thread names.
 const SLED_THREADS: &str = "sled-";
 
-/// Whether the engine still deserves belief, and the only way to call it.
+/// An engine's first fault, if any. All calls into the engine go through this.
 #[derive(Debug, Default)]
 pub(super) struct Health {
     fault: OnceCell<StoreFault>,
@@ -43,7 +42,7 @@ impl Health {
     }
 }
 
-/// Runs `call`; a panic in it is damage, and silent.
+/// Runs `call`, and reports a panic as damage without printing it.
 pub(super) fn caught<T>(call: impl FnOnce() -> Result<T, StoreFault>) -> Result<T, StoreFault> {
     silence_engines();
     let outside = INSIDE.replace(true);
@@ -56,7 +55,7 @@ pub(super) fn caught<T>(call: impl FnOnce() -> Result<T, StoreFault>) -> Result<
     })
 }
 
-/// Puts a hook before the present one, once: it swallows what engines say, and passes on the rest.
+/// Installs a panic hook, once, that silences the engines and passes other panics on.
 fn silence_engines() {
     static INSTALLED: Once = Once::new();
     INSTALLED.call_once(|| {

@@ -1,8 +1,7 @@
-//! What a store holds, in two numbers that each commit keeps and that reading everything finds again.
+//! A checksum of the whole store, which each commit updates and a full scan can verify.
 //!
-//! The number of rows does not tell an older row from the one that replaced it, and an engine that leaves out a part of its log shows
-//! older ones. So there is also a sum of digests over all rows, in any order: a commit changes it by what it takes away and what it
-//! adds. Any row that is missing, too many or not the latest changes it.
+//! An engine that skips part of its log shows stale rows, which a row count would not reveal. So the checksum also has the sum of all rows'
+//! digests. Any missing, extra or stale row changes it.
 
 use sha2::{Digest, Sha256};
 
@@ -14,13 +13,13 @@ pub(super) struct Content {
 }
 
 impl Content {
-    /// A row more.
+    /// Adds a row.
     pub(super) fn add(&mut self, key: &[u8], stored: &[u8]) {
         self.rows = self.rows.wrapping_add(1);
         self.sum = self.sum.wrapping_add(digest(key, stored));
     }
 
-    /// A row less. Of a row that was not there this makes nonsense, which a count then shows.
+    /// Removes a row. If that row was never added, the next full scan fails.
     pub(super) fn take(&mut self, key: &[u8], stored: &[u8]) {
         self.rows = self.rows.wrapping_sub(1);
         self.sum = self.sum.wrapping_sub(digest(key, stored));

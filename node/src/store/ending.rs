@@ -1,8 +1,7 @@
-//! A note that an engine leaves at a clean end, and takes away when it is opened again.
+//! A note that is written at a clean shutdown and removed at the next open.
 //!
-//! Inside its own files an engine can't tell a log that ends from one that lost its end. The note lies beside them and holds one
-//! number that the engine finds again, or else is damaged. After an unclean end there is none. It is written twice in one line:
-//! a note that contradicts itself is no note.
+//! An engine can't tell a complete log from a truncated one. The note holds a number that the engine must find again, or the store is
+//! damaged. The number is written twice, and a note whose copies differ is ignored.
 
 use std::fs;
 use std::io;
@@ -12,7 +11,7 @@ use super::home::{self, Place};
 
 const FILE: &str = "ended";
 
-/// Notes a clean end at `number`, unless the path leads to another directory by now: there the note would be a lie.
+/// Writes the note, unless the directory has been replaced by another, for which it would be wrong.
 pub(super) fn leave(place: &Place, number: u64) -> io::Result<()> {
     if !place.is_kept() {
         return Ok(());
@@ -20,7 +19,7 @@ pub(super) fn leave(place: &Place, number: u64) -> io::Result<()> {
     home::replace_file(&place.path().join(FILE), format!("{number} {number}\n").as_bytes())
 }
 
-/// The number of the last end, if that was clean.
+/// The noted number, if the last shutdown was clean.
 pub(super) fn read(dir: &Path) -> io::Result<Option<u64>> {
     let text = String::from_utf8(home::if_found(fs::read(dir.join(FILE)))?.unwrap_or_default()).unwrap_or_default();
     let mut numbers = text.split_whitespace().map(|word| word.parse().ok());
@@ -30,7 +29,7 @@ pub(super) fn read(dir: &Path) -> io::Result<Option<u64>> {
     }
 }
 
-/// Takes the note away, durably: what is written from here on may end otherwise.
+/// Removes the note durably, since this run may end in a crash.
 pub(super) fn remove(dir: &Path) -> io::Result<()> {
     home::if_found(fs::remove_file(dir.join(FILE)))?;
     home::sync_directory(dir)

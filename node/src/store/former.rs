@@ -1,9 +1,8 @@
-//! An engine's files as they were before it opened them, so that an open that went wrong changed nothing.
+//! A copy of an engine's files, so that a failed open can be rolled back.
 //!
-//! sled takes a part of its log that it can't read, be it for a moment only, for one that was never written, and overwrites it and all
-//! that follows. Every byte is therefore read before sled sees it: a disk that refuses is known while nothing is lost. Files of a
-//! moderate size are kept until the store is open, and put back if it does not open: what is damaged can be looked at again, and what
-//! was refused once can be read the next time.
+//! If sled can't read part of its log, even briefly, it overwrites that part and all that follows. So every byte is read before sled
+//! starts, which reveals a failing disk while nothing is lost. Stores of moderate size are also kept in memory, and restored if the open
+//! fails.
 
 use std::fs::{self, File, OpenOptions};
 use std::io;
@@ -12,9 +11,9 @@ use std::path::{Path, PathBuf};
 
 use super::home;
 
-/// What is kept in memory at most; larger stores are read through only. Bytes.
+/// The largest store that is kept in memory. Larger ones are only read. Bytes.
 const KEPT_MAX_BYTES: u64 = 64 * 1024 * 1024;
-/// What is read, compared and written at once. Bytes.
+/// The chunk in which files are read, compared and written. Bytes.
 const PIECE_BYTES: usize = 1024 * 1024;
 
 /// Files and their content, unless they were too large to be kept.
@@ -24,10 +23,7 @@ pub(super) struct Former {
 }
 
 impl Former {
-    /// Reads all of `dir` through.
-    ///
-    /// # Errors
-    /// What the operating system says: then nothing in `dir` may be touched.
+    /// Reads all files in `dir`. If this fails, the engine must not be opened.
     pub(super) fn read(dir: &Path) -> io::Result<Self> {
         let mut paths = Vec::new();
         for entry in fs::read_dir(dir)? {
@@ -51,7 +47,7 @@ impl Former {
         Ok(Self { dir: dir.to_owned(), files: keep.then_some(files) })
     }
 
-    /// Makes `dir` again what it was, as far as the disk allows: this is for after a failure, and reports none of its own.
+    /// Restores the files as far as the disk allows. It follows another failure, so it ignores its own errors.
     pub(super) fn put_back(self) {
         let Some(files) = self.files else { return };
         for entry in fs::read_dir(&self.dir).into_iter().flatten().flatten() {
@@ -67,7 +63,7 @@ impl Former {
     }
 }
 
-/// Writes what differs, and nothing else: the blocks that a full disk has given out already are enough.
+/// Rewrites only the chunks that differ, in place, so that it works on a full disk.
 fn write_back(path: &Path, content: &[u8]) -> io::Result<()> {
     let file = OpenOptions::new().read(true).write(true).create(true).truncate(false).mode(0o600).open(path)?;
     file.set_len(content.len() as u64)?;
@@ -85,7 +81,7 @@ fn write_back(path: &Path, content: &[u8]) -> io::Result<()> {
     file.sync_all()
 }
 
-/// Hands over a file, piece after piece.
+/// Passes each chunk of a file, with its offset, to `take`.
 fn pieces(file: &File, mut take: impl FnMut(&[u8], u64) -> io::Result<()>) -> io::Result<()> {
     let mut piece = vec![0; PIECE_BYTES];
     let mut at = 0;

@@ -1,9 +1,8 @@
 //! The home directory: who may read it, which process owns it, and how a small file in it is replaced.
 //!
-//! Made with mode 0700 and refused while others may enter it. One process at a time holds it, by a lock that the operating system
-//! drops with the process, so that a crash leaves nothing to clear away; the number written in the lock's file is there for
-//! people. The directory itself is locked too: whoever takes the lock's file for a stale one and removes it lets no second process
-//! in. A file is replaced whole or not at all, whenever the power goes.
+//! The home has mode 0700, and is refused if others have access. One process at a time locks it. The system releases the lock with the
+//! process, so a crash needs no clean-up. The directory is locked as well as the lock file, so deleting that file lets no second process
+//! in. Files are replaced atomically, even across a power cut.
 
 use std::{
     fs::{self, DirBuilder, File, OpenOptions, TryLockError},
@@ -16,7 +15,7 @@ use zeroize::Zeroizing;
 
 /// The file whose lock says that a process owns the home.
 const LOCK_FILE: &str = "lock";
-/// What a file is called until it is whole.
+/// The suffix of a file while it is being written.
 const NEW_SUFFIX: &str = ".new";
 /// Permission bits of anyone but the owner.
 const OTHERS: u32 = 0o077;
@@ -24,19 +23,19 @@ const OTHERS: u32 = 0o077;
 /// Why a home can't be used.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum HomeError {
-    /// Nothing has been made there.
+    /// The directory does not exist.
     #[error("there is no directory {}", dir.display())]
     Missing { dir: PathBuf },
     /// A file is in its place.
     #[error("{} is not a directory", dir.display())]
     NotADirectory { dir: PathBuf },
-    /// It is not this user's: files that root leaves there are root's, and its owner's node would not start any more.
+    /// Another user owns it. If root used it, root's new files would keep the owner's node from starting.
     #[error("{} belongs to user {owner}", dir.display())]
     OfAnother { dir: PathBuf, owner: u32 },
     /// Someone other than its owner may read or enter it.
     #[error("others may read {}: its mode is {mode:o}", path.display())]
     OpenToOthers { path: PathBuf, mode: u32 },
-    /// A process holds it; which one, as far as its lock tells.
+    /// Another process holds the lock. Its id comes from the lock file.
     #[error("another process holds this home{}", process.map(|id| format!(": {id}")).unwrap_or_default())]
     InUse { process: Option<u32> },
     /// The operating system refuses.
@@ -44,7 +43,7 @@ pub enum HomeError {
     Io { path: PathBuf, detail: String },
 }
 
-/// A directory or a file as it was found: what is at its path later may be another one.
+/// An open file or directory with the path at which it was found. That path may later lead to another one.
 #[derive(Debug)]
 pub struct Place {
     path: PathBuf,
@@ -52,12 +51,9 @@ pub struct Place {
 }
 
 impl Place {
-    /// What is there at present.
-    ///
-    /// # Errors
-    /// What the operating system says.
+    /// Opens the file or directory that is at this path now.
     pub fn of(path: &Path) -> io::Result<Self> {
-        // A pipe in its place would be waited for.
+        // Opening a FIFO would block otherwise.
         let found = OpenOptions::new().read(true).custom_flags(libc::O_NONBLOCK).open(path)?;
         Ok(Self { path: path.to_owned(), found })
     }
@@ -68,10 +64,7 @@ impl Place {
         &self.path
     }
 
-    /// What is in the file, wherever it is by now, and if it was removed too.
-    ///
-    /// # Errors
-    /// What the operating system says.
+    /// Reads the file, even if it has been moved or removed.
     pub fn content(&self) -> io::Result<Zeroizing<Vec<u8>>> {
         let length = usize::try_from(self.found.metadata()?.len()).map_err(io::Error::other)?;
         let mut content = Zeroizing::new(vec![0; length]);
@@ -93,17 +86,14 @@ impl Place {
 /// A home that this process owns until it drops this.
 #[derive(Debug)]
 pub struct Home {
-    /// Locked too, where the file system can.
+    /// The directory, which is locked too if the file system supports that.
     place: Place,
     /// Held for its lock.
     _lock: File,
 }
 
 impl Home {
-    /// Takes a directory that exists.
-    ///
-    /// # Errors
-    /// [`HomeError`]: it is missing, open to others, or in use.
+    /// Checks an existing home and locks it.
     pub fn open(dir: &Path) -> Result<Self, HomeError> {
         confirm_private(dir)?;
         let path = dir.join(LOCK_FILE);
@@ -119,7 +109,7 @@ impl Home {
         if let Err(TryLockError::WouldBlock) = place.found.try_lock() {
             return Err(HomeError::InUse { process: None });
         }
-        // Only people read it, hence no sync.
+        // The process id is only informative, so it needs no sync.
         lock.set_len(0)
             .and_then(|()| lock.rewind())
             .and_then(|()| writeln!(lock, "{}", std::process::id()))
@@ -133,7 +123,7 @@ impl Home {
         self.place.path()
     }
 
-    /// Where it was found.
+    /// The open directory.
     #[must_use]
     pub fn place(&self) -> &Place {
         &self.place
@@ -141,9 +131,6 @@ impl Home {
 }
 
 /// Checks that `dir` is a directory of this user's that nobody else can enter.
-///
-/// # Errors
-/// [`HomeError`] with what is wrong.
 pub fn confirm_private(dir: &Path) -> Result<(), HomeError> {
     let mode = confirm_own(dir)?.permissions().mode() & 0o777;
     if mode & OTHERS != 0 {
@@ -153,9 +140,6 @@ pub fn confirm_private(dir: &Path) -> Result<(), HomeError> {
 }
 
 /// Checks that `dir` is a directory of this user's.
-///
-/// # Errors
-/// [`HomeError`] with what is wrong.
 pub fn confirm_own(dir: &Path) -> Result<fs::Metadata, HomeError> {
     let metadata = if_found(fs::metadata(dir)).map_err(|error| io_error(dir, &error))?;
     let metadata = metadata.ok_or_else(|| HomeError::Missing { dir: dir.to_owned() })?;
@@ -168,10 +152,7 @@ pub fn confirm_own(dir: &Path) -> Result<fs::Metadata, HomeError> {
     Ok(metadata)
 }
 
-/// Makes `dir`, its parents too, for its owner alone, and durably. One that exists stays as it is.
-///
-/// # Errors
-/// What the operating system says.
+/// Creates `dir` and its parents, privately and durably. An existing directory is left unchanged.
 pub fn create_directory(dir: &Path) -> io::Result<()> {
     if dir.is_dir() {
         return Ok(());
@@ -185,10 +166,7 @@ pub fn create_directory(dir: &Path) -> io::Result<()> {
     sync_directory(parent)
 }
 
-/// Removes a file, or a directory with all that is in it. One that is not there is no error.
-///
-/// # Errors
-/// What the operating system says.
+/// Removes a file or a directory tree, if it exists.
 pub fn remove(path: &Path) -> io::Result<()> {
     if_found(if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) }).map(drop)
 }
@@ -202,17 +180,11 @@ pub fn if_found<T>(result: io::Result<T>) -> io::Result<Option<T>> {
 }
 
 /// Makes the names in `dir` durable.
-///
-/// # Errors
-/// What the operating system says.
 pub fn sync_directory(dir: &Path) -> io::Result<()> {
     File::open(dir)?.sync_all()
 }
 
 /// Opens a file of the home to be read. A pipe or a device in its place is refused, since reading it may never end.
-///
-/// # Errors
-/// What the operating system says.
 pub fn open_file(path: &Path) -> io::Result<File> {
     let file = OpenOptions::new().read(true).custom_flags(libc::O_NONBLOCK).open(path)?;
     match file.metadata()?.file_type() {
@@ -222,7 +194,7 @@ pub fn open_file(path: &Path) -> io::Result<File> {
     }
 }
 
-/// What the file at `path` is called until it is whole: a process that is killed over it leaves it behind.
+/// The temporary path that [`replace_file`] uses. A killed process may leave that file behind.
 #[must_use]
 pub fn unfinished(path: &Path) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
@@ -230,17 +202,14 @@ pub fn unfinished(path: &Path) -> PathBuf {
     name.into()
 }
 
-/// Replaces the file at `path`, or makes it, with mode 0600: afterwards it is the new one, whole and durable, or the old one.
-///
-/// # Errors
-/// What the operating system says; the old file is then untouched.
+/// Creates or replaces a file with mode 0600, atomically and durably.
 pub fn replace_file(path: &Path, content: &[u8]) -> io::Result<()> {
     let (Some(dir), Some(_)) = (path.parent(), path.file_name()) else {
         return Err(io::Error::new(io::ErrorKind::InvalidInput, "not the path of a file"));
     };
     let dir = if dir.as_os_str().is_empty() { Path::new(".") } else { dir };
     let new = unfinished(path);
-    // One that a crash left may have another mode.
+    // A temporary file that a crash left behind may have another mode.
     if_found(fs::remove_file(&new))?;
     let written = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&new).and_then(|mut file| {
         file.write_all(content)?;

@@ -1,4 +1,4 @@
-//! A store that forgets: for tests and simulations.
+//! An in-memory store for tests and simulations.
 //!
 //! A clone is a snapshot, so that a simulated crash is a clone taken before it.
 

@@ -1,10 +1,9 @@
 //! redb 4.6: one file, copy on write, a checksum on every page.
 //!
-//! Each commit is one transaction, durable when redb says so. Opened after an unclean end, redb walks the whole file, compares
-//! every checksum and falls back to the commit before, where the last one is torn: 0.4 s for a million rows. A last commit that was
-//! acknowledged and damaged later looks the same, so that a [`Tally`] counts commits beside the file. Quick repair stays off, as it
-//! would skip that look and cost a second sync in each commit. After a clean end redb trusts the file, unless it is small enough
-//! to be checked at every open; [`Store::check`] does it on demand for any size.
+//! Each commit is one durable transaction. After an unclean shutdown redb verifies every checksum (0.4 s for a million rows), and falls
+//! back to the previous commit if the last one is torn. An acknowledged commit that was damaged later looks the same, so a [`Tally`] counts
+//! commits outside the file. Quick repair is off, since it skips that check and costs a second sync in each commit. After a clean shutdown
+//! only small files are verified. [`Store::check`] verifies any size.
 
 use std::cell::RefCell;
 use std::fs;
@@ -33,9 +32,9 @@ const COMMITS: TableDefinition<'_, (), u64> = TableDefinition::new("allod commit
 
 /// The store in a file of redb's.
 pub(super) struct RedbStore {
-    /// Taken by `drop` alone. In a cell because a check wants it whole.
+    /// Only `drop` takes it. It is in a cell because the integrity check needs exclusive access.
     db: RefCell<Option<Database>>,
-    /// The rows as of the last commit, once one of them was read: a read transaction of its own cost more than what it read.
+    /// The cached read transaction of the last commit. Opening one for each read costs more than the read.
     rows: RefCell<Option<ReadOnlyTable<&'static [u8], &'static [u8]>>>,
     path: PathBuf,
     place: Place,
@@ -136,7 +135,7 @@ impl Store for RedbStore {
             return Ok(());
         }
         let commits = self.commits + 1;
-        // Pages that a reader may still see are not used again.
+        // An open read transaction would keep redb from reusing pages.
         self.rows.take();
         self.call(|db| {
             let transaction = db.begin_write().map_err(fault_in)?;
@@ -190,7 +189,7 @@ impl Drop for RedbStore {
     }
 }
 
-/// The count in the file; none in one that counted nothing yet.
+/// The commit count in the file, or 0 if it has none yet.
 fn commits_in(db: &Database) -> Result<u64, StoreFault> {
     let commits = match db.begin_read().map_err(fault_in)?.open_table(COMMITS) {
         Ok(commits) => commits,
@@ -200,7 +199,7 @@ fn commits_in(db: &Database) -> Result<u64, StoreFault> {
     Ok(commits.get(()).map_err(fault_in)?.map_or(0, |count| count.value()))
 }
 
-/// What an error of redb's means.
+/// Classifies an error of redb.
 fn fault_in(error: impl Into<::redb::Error>) -> StoreFault {
     match error.into() {
         ::redb::Error::Io(error) => fault_of(&error),

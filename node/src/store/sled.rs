@@ -1,16 +1,14 @@
 //! sled 0.34.7, made durable.
 //!
-//! sled's own `flush` starts the write of its log and does not wait for the device: power cuts then lose what was acknowledged.
-//! So each commit is one batch in one tree, `flush`, and a sync of the data file; after an open, which may have made files, their
-//! directory is synced too. sled's timer is off, for it would write behind our back. That the data file is all there is to sync
-//! rests on [`slices`]: no row is long enough for a file of its own.
+//! sled's `flush` does not wait for the device, so a power cut would lose acknowledged writes. Each commit is therefore one batch, a
+//! `flush`, and a sync of the data file. The directory is synced after each open, and sled's background flush is off. Syncing the data file
+//! is enough because [`slices`] keeps rows too short for blob files.
 //!
-//! sled panics over damage, or leaves out what it can't read and overwrites it. [`Health`] catches the first. Against the second each
-//! batch also writes a [`Mark`]: how many commits there were, which a clean end notes beside the log and a [`Tally`] counts for all
-//! other ends, so that a log without its end is known; and the [`Content`] of all rows, which shows a log that lost a part of its
-//! middle. That is counted again at the open of a small store, and after an unclean end piece by piece while a large one is in use. Before
-//! sled opens its files they are read through, and if it opens them with less than was acknowledged, or not at all, [`Former`]
-//! puts them back. What it left of a snapshot that a kill cut off is taken away first ([`remove_unfinished_snapshots`]).
+//! On damage sled either panics, which [`Health`] catches, or skips and overwrites the unreadable part. To detect that, each batch also
+//! writes a [`Mark`]. Its commit count is compared with the shutdown note and the [`Tally`], which reveals a truncated log. Its [`Content`]
+//! checksum reveals a gap in the middle. A small store is verified at each open, and a large one in the background after an unclean
+//! shutdown. If an open fails or loses commits, [`Former`] restores the files. Half-written snapshots are deleted first
+//! ([`remove_unfinished_snapshots`]).
 
 use std::cell::Cell;
 use std::fs::{self, File};
@@ -31,7 +29,7 @@ use super::{RESERVED_TABLE, damaged, ending, fault_of, home, past_the_lock};
 /// Where sled keeps its log, in its directory.
 pub(super) const DATA_FILE: &str = "db";
 
-/// How the names of its snapshots begin, and how those end that are being written.
+/// The prefix of sled's snapshot files, and the suffix of unfinished ones.
 const SNAPSHOT: &str = "snap.";
 const UNFINISHED: &str = ".generating";
 
@@ -39,7 +37,7 @@ const UNFINISHED: &str = ".generating";
 const CACHE_BYTES: u64 = 16 * 1024 * 1024;
 /// Files up to this size are counted whenever they are opened, as redb's are checked. Bytes.
 const COUNTED_AT_OPEN_MAX_BYTES: u64 = 16 * 1024 * 1024;
-/// What a piece of the count reads, and up to one value more: whoever waits for it waits for no more than a full commit holds. Bytes.
+/// One step of the verification reads about this much, so it delays callers no more than a full commit does. Bytes.
 const PIECE_BYTES: usize = 256 * 1024;
 /// The row that says that this is a store of ours.
 const MARK_KEY: &[u8] = &[RESERVED_TABLE];
@@ -54,19 +52,19 @@ pub(super) struct SledStore {
     place: Place,
     mark: Mark,
     tally: Tally,
-    /// How far the count after an unclean end is, until it has come to the end.
+    /// The progress of the verification after an unclean shutdown, while it runs.
     count: Option<Count>,
     health: Health,
 }
 
-/// What the store says of itself.
+/// The store's commit count and checksum.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Mark {
     commits: u64,
     content: Content,
 }
 
-/// What was found up to a key.
+/// The checksum of the rows up to a key.
 #[derive(Debug, Default)]
 struct Count {
     last: Option<Vec<u8>>,
@@ -79,7 +77,7 @@ impl SledStore {
         let former = Former::read(dir).map_err(|error| fault_of(&error))?;
         let elsewhere = Cell::new(false);
         Self::try_open(dir, must_exist, &elsewhere).inspect_err(|_| {
-            // Somebody else's store was not touched, and what was read of it may be the past by now.
+            // If another process has the store open, we changed nothing, and our copy may be stale.
             if !elsewhere.get() {
                 former.put_back();
             }
@@ -107,7 +105,7 @@ impl SledStore {
             let data = File::open(dir.join(DATA_FILE)).map_err(|error| fault_of(&error))?;
             let mark = match read(&db, MARK_KEY)? {
                 Some(mark) => Mark::from_bytes(&mark)?,
-                // sled calls a log that it can't read any part of a new one.
+                // sled treats a completely unreadable log as a new store.
                 None if must_exist || !db.is_empty() => return Err(damaged("the store's mark is gone")),
                 None => {
                     db.insert(MARK_KEY, Mark::default().to_bytes()).map_err(|error| fault_in(&error))?;
@@ -123,7 +121,7 @@ impl SledStore {
         let health = Health::default();
         let mut store = Self { db: Some(db), data, place, mark, tally, count: None, health };
         store.health.run(|| store.data.sync_all().map_err(|error| fault_of(&error)))?;
-        // After a clean end too: a read that the disk refused once may have left out a part of the middle.
+        // This also runs after a clean shutdown, since one failed read can make sled skip part of its log.
         if store.size_bytes() <= COUNTED_AT_OPEN_MAX_BYTES {
             store.check()?;
         } else if ended.is_none() {
@@ -168,7 +166,7 @@ impl Count {
         self.last.as_deref().is_some_and(|last| key <= last)
     }
 
-    /// Reads on, by one piece.
+    /// Verifies the next chunk of rows.
     fn go_on(&mut self, db: &::sled::Db, mark: Mark) -> Result<Counted, StoreFault> {
         let from = self.last.take().map_or(Bound::Unbounded, Bound::Excluded);
         let mut bytes = 0;
@@ -235,7 +233,8 @@ impl Store for SledStore {
             let mut writes = ::sled::Batch::default();
             for (key, value) in batch.writes() {
                 let new = value.map(|value| slices::rows_of(key, value)).unwrap_or_default();
-                // The look pays: sled counts a page into its cache when it is read. A million blind writes grew to 4 GB.
+                // This read also bounds memory: sled counts a page against its cache only when it is read. A million blind writes took 4
+                // GB.
                 let old = read(db, key)?;
                 for content in [Some(&mut mark.content), passed(&mut count, key)].into_iter().flatten() {
                     old.iter().for_each(|old| content.take(key, old));
@@ -301,7 +300,7 @@ impl Drop for SledStore {
             // Without a note the next open takes the end for a crash, which loses nothing but time.
             let _ = caught(|| {
                 drop(db);
-                // Nor is there one before all was counted that the last end left open.
+                // No note is written while the verification after the last crash is unfinished.
                 if self.count.is_some() {
                     return Ok(());
                 }
@@ -320,9 +319,8 @@ fn read(db: &::sled::Db, key: &[u8]) -> Result<Option<::sled::IVec>, StoreFault>
     db.get(key).map_err(|error| fault_in(&error))
 }
 
-/// A kill can leave a snapshot of sled's log that was not written to its end. sled takes it for its newest one, since it looks for another
-/// ending than the one that it gives these files, and finds a checksum wrong; and it writes a snapshot at every open. The one before
-/// is still there. Nothing is touched while somebody else has the store open.
+/// Deletes snapshots that a kill left half written. sled filters them by the wrong suffix, so it would load one and fail on its checksum.
+/// The previous snapshot still exists. Nothing is deleted while another process has the store open.
 fn remove_unfinished_snapshots(dir: &Path) -> io::Result<()> {
     let Some(data) = home::if_found(File::open(dir.join(DATA_FILE)))? else { return Ok(()) };
     if data.try_lock().is_err() {
@@ -342,7 +340,7 @@ fn is_locked(error: &::sled::Error) -> bool {
     matches!(error, ::sled::Error::Io(error) if error.to_string().starts_with("could not acquire lock"))
 }
 
-/// What an error of sled's means. Its words stay out, as they may quote rows.
+/// Classifies an error of sled. Its message is dropped, since it may quote rows.
 fn fault_in(error: &::sled::Error) -> StoreFault {
     match error {
         ::sled::Error::Io(error) => fault_of(error),

@@ -1,9 +1,8 @@
-//! Long values in rows that sled keeps in its one data file.
+//! Splits long values, so that sled keeps all rows in its one data file.
 //!
-//! A page of sled that outgrows a quarter of a segment goes to a file of its own, which no sync of ours covers. A page holds up to
-//! 17 rows, so a row of 4 KiB leaves it at half of that. A longer value becomes a head, under the value's key, and slices in the
-//! reserved table, under that key and a number; they are written and removed in the batch of their head. A head begins with one
-//! byte: `WHOLE` and the value follows, `SLICED` and its length and a digest of it follow, so that a slice of an older value is known.
+//! sled moves a page that exceeds a quarter of a segment to a blob file, which we do not sync. A page has up to 17 rows, so rows of 4 KiB
+//! keep it at half that size. A longer value becomes a head under its own key and numbered slices in the reserved table, all in one batch.
+//! A head is `WHOLE` and the value, or `SLICED`, the length and a digest that reveals stale slices.
 
 use allod_protocol::store::{Row, StoreFault};
 use sha2::{Digest, Sha256};
@@ -19,10 +18,10 @@ const VALUE_MAX_BYTES: usize = STORED_MAX_BYTES * SLICES_MAX;
 
 const WHOLE: u8 = 0;
 const SLICED: u8 = 1;
-/// Of the digest of a long value. Bytes.
+/// The length of a long value's digest. Bytes.
 const DIGEST_BYTES: usize = 16;
 
-/// What is stored under a key, as far as its own row tells.
+/// The row under a value's own key.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Head<'a> {
     Whole(&'a [u8]),
@@ -92,7 +91,7 @@ pub(super) fn rows_of(key: &[u8], value: &[u8]) -> Vec<Row> {
     rows
 }
 
-/// Where slice `number` of the value under `key` lies. No two pairs share one: the number has a fixed width and comes last.
+/// The key of a value's slice. It is unique, because the number has a fixed width and comes last.
 pub(super) fn slice_key(key: &[u8], number: usize) -> Vec<u8> {
     let number = u16::try_from(number).expect("a value has at most as many slices as 16 bits can number");
     [&[RESERVED_TABLE], key, number.to_be_bytes().as_slice()].concat()

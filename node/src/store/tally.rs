@@ -1,11 +1,10 @@
-//! A count of commits beside an engine's files, which says how many there were at least.
+//! A lower bound on the number of commits, kept outside the engine's files.
 //!
-//! After an unclean end an engine takes the first thing that it can't read for the end of its log, and what came after it for never
-//! written: damage then looks like a shorter past, in which a revocation did not happen yet. So each commit, once it is durable, is also
-//! counted here, in place and without a sync. Killed processes leave the count behind; a power cut may leave an older one, and
-//! never one that is ahead of the engine. An engine that opens with fewer commits than were counted is damaged.
+//! After an unclean shutdown an engine takes the first unreadable record for the end of its log. Damage then looks like an earlier state,
+//! which may lack a revocation. So each durable commit is also counted here, in place and without a sync. After a power cut the count may
+//! be behind the engine, but never ahead. An engine that opens with fewer commits is damaged.
 //!
-//! Two slots take turns, so that a write that was torn leaves the other; a slot that contradicts itself counts nothing.
+//! Writes alternate between two slots, so a torn write leaves one intact. An inconsistent slot is ignored.
 
 use std::fs::{self, File, OpenOptions};
 use std::io;
@@ -13,7 +12,7 @@ use std::os::unix::fs::{FileExt, OpenOptionsExt};
 use std::path::Path;
 
 const FILE: &str = "commits";
-/// The count, and the same with every bit turned. Bytes.
+/// A slot holds the count and its bitwise complement. Bytes.
 const SLOT_BYTES: usize = 16;
 
 /// The open count.
@@ -31,7 +30,7 @@ impl Tally {
         let at_least = stored.chunks(SLOT_BYTES).take(2).filter_map(read_slot).max().unwrap_or(0);
         let file = OpenOptions::new().write(true).create(true).truncate(false).mode(0o600).open(&path)?;
         if stored.len() != 2 * SLOT_BYTES {
-            // Room now, so that a full disk does not refuse it later.
+            // The space is allocated now, since the disk may be full later.
             file.set_len(0)?;
             file.write_all_at(&[slot(at_least), slot(at_least)].concat(), 0)?;
             file.sync_all()?;
@@ -50,9 +49,9 @@ impl Tally {
     }
 }
 
-/// Whether no commit was ever counted in `dir`. A count that contradicts itself says nothing of the kind.
+/// Whether it is certain that no commit was ever counted in `dir`. A damaged count does not prove that.
 pub(super) fn counts_nothing(dir: &Path) -> io::Result<bool> {
-    // As far as it was written: the system may have given it its length only.
+    // After a crash the file may be short, or have its length but only zeros.
     let is_unwritten = |piece: &[u8]| slot(0).starts_with(piece) || piece.iter().all(|byte| *byte == 0);
     Ok(stored(dir)?.chunks(SLOT_BYTES).all(is_unwritten))
 }

@@ -17,7 +17,7 @@ use crate::{
 };
 
 impl Running {
-    /// Writes it. What went wrong with the file is for whoever wanted it; a store that does not read ends the thread.
+    /// Writes the backup. A file error goes to the caller, and a store error ends the thread.
     pub(super) fn backup(&mut self, file: File, settings: &Settings) -> Result<Result<Made, Failure>, Ended> {
         let (told, mut answer) = oneshot::channel();
         if let Some(event) = self.ticketed(Command::Status, told) {

@@ -1,4 +1,4 @@
-//! Events and effects for the log at its finest: what kind they are, and their numbers. Nothing else of them may stand there.
+//! Formats events and effects for the trace log. Only their kinds and numbers may appear there.
 
 use std::fmt;
 
@@ -53,7 +53,7 @@ impl fmt::Display for Effect<'_> {
     }
 }
 
-/// The word for a command: the first of its debug form, and nothing that follows it.
+/// The name of a command's variant, without its fields.
 fn name(command: &Command) -> String {
     let shown = format!("{command:?}");
     shown.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default().to_owned()

@@ -1,4 +1,4 @@
-//! Lines between the rows of a table that are no records: sums, units, headers again, remarks.
+//! Detects lines in a table that are not records: totals, units, repeated headers and comments.
 
 use allod_protocol::value::Type;
 use csv::StringRecord;
@@ -11,7 +11,7 @@ use super::{
 };
 
 impl Table<'_> {
-    /// Why this is no record of the table, if it is none; `is_first` is the row right below the header.
+    /// The reason to skip this row, if any. `is_first` marks the row right below the header.
     pub(super) fn aside(&self, cells: &StringRecord, is_first: bool) -> Option<Reason> {
         let columns = &self.columns.0;
         let mut said = cells.iter().filter(|cell| !cell.trim().is_empty());
@@ -64,7 +64,7 @@ impl Table<'_> {
         titles().next().is_some() && cells.iter().map(str::trim).filter(|cell| !cell.is_empty()).eq(titles())
     }
 
-    /// What a payment is told by, the best first.
+    /// The texts that identify a payment, best first.
     fn texts_that_tell<'r>(&'r self, cells: &'r StringRecord) -> impl Iterator<Item = &'r str> {
         self.told_by.iter().filter_map(|column| cells.get(*column)).filter(|cell| !cell.trim().is_empty())
     }

@@ -1,10 +1,10 @@
-//! The balance behind each payment, as a check of the import: each line must follow from the one before.
+//! Checks an import against the running balance: each line's balance must follow from the previous one.
 
 use std::collections::HashMap;
 
 use allod_protocol::value::Decimal;
 
-/// What a line adds, and what was there afterwards.
+/// A line's amount and the balance after it.
 pub(super) struct Line<'t> {
     pub(super) line: u64,
     pub(super) account: &'t str,
@@ -12,18 +12,18 @@ pub(super) struct Line<'t> {
     pub(super) balance: Option<Decimal>,
 }
 
-/// What the balances say about the lines.
+/// The result of the check.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Verdict {
-    /// All follows, or there is nothing to follow.
+    /// All balances are consistent, or there are none.
     Follows,
     /// These lines do not follow from the one before.
     Gaps(Vec<u64>),
-    /// Most do not: the file holds a selection, or another order.
+    /// Most lines are inconsistent, so the file is filtered or sorted differently.
     Unrelated,
 }
 
-/// One balance and the next that is told, with what was paid between them if the older stands first, and if the newer does.
+/// Two consecutive balances and the sum paid between them: `downwards` if the file is oldest first, `upwards` if it is newest first.
 struct Link {
     line: u64,
     first: Decimal,
@@ -34,7 +34,7 @@ struct Link {
 
 pub(super) fn check(lines: &[Line<'_>]) -> Verdict {
     let links = links(lines);
-    // What is there today, beside each payment.
+    // Some banks repeat today's balance on every line.
     if links.iter().all(|link| link.first == link.second) {
         return Verdict::Follows;
     }

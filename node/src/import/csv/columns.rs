@@ -1,7 +1,7 @@
 //! The columns of a table: what their cells look like, and which field each becomes.
 //!
-//! A name counts only where the cells bear it out: `Valuta` is a day in one country and a currency in the next. Where several columns could
-//! be a field, the order in which the schema lists their names decides, never their place, which the next export may change.
+//! A title counts only if the cells match its type: `Valuta` is a date in one country and a currency in another. If several columns match a
+//! field, the order of the schema's aliases decides. Their position never does, since the next export may change it.
 
 use std::{
     collections::HashSet,
@@ -26,10 +26,10 @@ use super::{
     map::{self, TableMap, plain_title},
 };
 
-/// What a column without a title is called.
+/// The field name for a column without a title.
 const UNNAMED: &str = "unnamed";
 
-/// The fields by which a record has its day, the best first.
+/// The fields that can date a record, best first.
 pub(super) const DAYS: [&str; 4] = ["date", "from", "at", "value_date"];
 
 /// A column: where its cells go, and how they are written.
@@ -42,12 +42,12 @@ pub(super) struct Column {
     pub(super) century: Option<u8>,
     pub(super) numbers: Numbers,
     pub(super) days: Days,
-    /// Without its numbers the rows say nothing.
+    /// Whether the column holds the amount, which must not be ambiguous.
     pub(super) is_amount: bool,
     pub(super) seen: Seen,
 }
 
-/// What the cells of a column look like. Those that hold nothing do not count.
+/// Statistics about a column's cells.
 #[derive(Default)]
 pub(super) struct Seen {
     pub(super) filled: usize,
@@ -61,7 +61,7 @@ pub(super) struct Seen {
     letters: usize,
     unclear_day: Option<String>,
     unclear_number: Option<String>,
-    /// Only where the title says that each cell should be another.
+    /// Hashes of the cells. They are kept only if the title suggests a unique identifier.
     distinct: Option<HashSet<u64>>,
 }
 
@@ -90,7 +90,7 @@ impl Seen {
         self.are_all(self.numbers)
     }
 
-    /// Whether each cell tells a direction, whichever of them are filled.
+    /// Whether every filled cell names a direction.
     pub(super) const fn are_ways(&self) -> bool {
         self.filled > 0 && self.ways == self.filled
     }
@@ -178,7 +178,7 @@ impl Columns {
         self.0.iter_mut().zip(cells).for_each(|(column, cell)| column.observe(cell));
     }
 
-    /// Those at the end that have neither title nor cell are none.
+    /// Drops trailing columns that have neither a title nor content.
     pub(super) fn drop_empty(&mut self) {
         let used = |column: &Column| !column.plain.is_empty() || column.seen.filled > 0;
         self.0.truncate(self.0.iter().rposition(used).map_or(0, |last| last + 1));
@@ -195,10 +195,7 @@ impl Columns {
         self.0.iter().position(|column| column.plain == plain)
     }
 
-    /// The column that a map names.
-    ///
-    /// # Errors
-    /// There is none.
+    /// Finds the column that a map names.
     pub(super) fn mapped(&self, column: &map::Column) -> Result<usize, ImportError> {
         let (found, told) = match column {
             map::Column::Title(title) => (self.titled(title), title.clone()),
@@ -209,7 +206,7 @@ impl Columns {
         found.ok_or(ImportError::NoColumn { column: told })
     }
 
-    /// Free columns by one of these names, the best first.
+    /// The unassigned column that matches the earliest of these names.
     pub(super) fn named(&self, names: &[String]) -> Option<usize> {
         let free = |name: &String| self.0.iter().position(|column| column.is_free() && column.is_called(name));
         names.iter().find_map(free)
@@ -229,7 +226,7 @@ impl Columns {
         Ok(())
     }
 
-    /// Gives columns the schema's fields by what they are called and hold. Of two that are called the same, the first is the field.
+    /// Assigns the schema's fields to columns by title and content. Of two equal titles, the first wins.
     pub(super) fn name_known(&mut self, schema: &Schema) {
         for holds_something in [true, false] {
             for field in &schema.fields {
@@ -255,7 +252,7 @@ impl Columns {
         DAYS.iter().any(|field| self.of(field).is_some())
     }
 
-    /// Makes the one free column that qualifies this field; says whether there is one.
+    /// Assigns the field if exactly one unassigned column qualifies. Returns whether it did.
     pub(super) fn infer(&mut self, schema: &Schema, field: &str, qualifies: impl Fn(&Seen) -> bool) -> bool {
         let Some(field) = line(schema, field) else { return false };
         let free = |column: &&mut Column| column.is_free() && qualifies(&column.seen);
@@ -265,7 +262,7 @@ impl Columns {
         true
     }
 
-    /// Where no column has a title, the text that says the most describes the row.
+    /// In a table without titles, takes the column with the most text as the description.
     pub(super) fn infer_text(&mut self, schema: &Schema) {
         let has_titles = self.0.iter().any(|column| !column.plain.is_empty());
         let text = self.longest_text().filter(|text| !has_titles && self.0[*text].is_free());
@@ -274,7 +271,7 @@ impl Columns {
         }
     }
 
-    /// Makes a column this field by its title alone: a month without a payment has its header and a total.
+    /// Assigns the field by title alone. A statement without payments has no cells that could confirm the title.
     fn trust_title(&mut self, schema: &Schema, field: &str) -> bool {
         let Some(field) = line(schema, field) else { return false };
         let found = self.named(&names(field).map(str::to_owned).collect::<Vec<_>>());
@@ -284,10 +281,7 @@ impl Columns {
         found.is_some()
     }
 
-    /// Day, amount and currency of a payment by what the cells hold, where no title tells.
-    ///
-    /// # Errors
-    /// Several columns could be the field, or none.
+    /// Infers a payment's date, amount and currency from the cells if no title names them. Fails unless date and amount are unambiguous.
     pub(super) fn infer_money(&mut self, schema: &Schema, are_apart: bool) -> Result<(), ImportError> {
         if !self.have_days() && !self.infer(schema, "date", Seen::are_days) && !self.trust_title(schema, "date") {
             return Err(ImportError::WhichColumn { field: "date" });
@@ -308,12 +302,12 @@ impl Columns {
         Ok(())
     }
 
-    /// Names what no schema does after its title. A second column for a field has the field's type.
+    /// Names the remaining columns after their titles. A second column for a field gets that field's type.
     pub(super) fn name_rest(&mut self, schema: Option<&Schema>) {
         let mut taken: HashSet<String> =
             self.0.iter().filter_map(|column| Some(column.name.as_ref()?.as_str().to_owned())).collect();
         if schema.is_some_and(is_money) {
-            // It may come from two columns.
+            // The name is reserved, because the amount may be computed from two columns.
             taken.insert("amount".to_owned());
         }
         for column in self.0.iter_mut().filter(|column| column.is_free()) {
@@ -335,10 +329,7 @@ impl Columns {
         }
     }
 
-    /// Settles how days and numbers are written: as a person said, as the column says, or else as the others say.
-    ///
-    /// # Errors
-    /// Nothing tells.
+    /// Decides each column's date and number format from the user's map, its own cells and the other columns. Fails if one stays ambiguous.
     pub(super) fn agree(&mut self, map: Option<&TableMap>) -> Result<(), ImportError> {
         let (days, point) = (map.and_then(TableMap::day_order), map.and_then(TableMap::point));
         let of_type = |wanted: Type| self.0.iter().filter(move |column| column.value_type == Some(wanted));
@@ -361,7 +352,7 @@ impl Columns {
         Ok(())
     }
 
-    /// The column in which the writer identifies each row: no two cells are the same.
+    /// The column of unique row identifiers, if there is one.
     pub(super) fn identifier(&self) -> Option<usize> {
         let is_one = |name: &String| {
             self.0.iter().position(|column| {
@@ -372,7 +363,7 @@ impl Columns {
         WORDS.columns.identifier.iter().find_map(is_one)
     }
 
-    /// The column that says the most, of those that are neither days nor numbers.
+    /// The text column with the most content.
     pub(super) fn longest_text(&self) -> Option<usize> {
         let texts =
             self.0.iter().enumerate().filter(|(_, column)| !column.seen.are_days() && !column.seen.are_numbers());

@@ -1,6 +1,6 @@
-//! Rows of formats that say themselves what each value is.
+//! Rows of self-describing formats.
 //!
-//! They get their ids and identities by the same rules as the rows of a table, so overlapping exports bring nothing twice.
+//! They get ids and identities by the same rules as table rows, so overlapping exports create no duplicates.
 
 use allod_protocol::{
     path::{FieldName, ID_FIELD, Kind},
@@ -19,12 +19,12 @@ use crate::import::{
     text_of,
 };
 
-/// One row. What is empty or missing becomes no field, and a second value of one name gets a number.
+/// One row. Empty values are omitted, and a repeated field name gets a number.
 #[derive(Default)]
 pub(in crate::import) struct Entry {
     line: u64,
     fields: Vec<(FieldName, Value)>,
-    /// The sort of identifier that its writer gave it, and the identifier.
+    /// The type and value of the identifier that the source gave this row.
     pub(in crate::import) given: Option<(String, String)>,
 }
 
@@ -50,7 +50,7 @@ impl Entry {
     }
 
     pub(in crate::import) fn add(&mut self, name: &str, value: Option<Value>) -> &mut Self {
-        // Far below this bound the record is refused, and named, for its number of fields.
+        // This only bounds memory: a record with far fewer fields is already skipped and reported.
         let Some(value) = value.filter(|_| self.fields.len() < PROPERTIES_PER_CARD_MAX) else { return self };
         let name = self.free_name(if name == ID_FIELD { SOURCE_ID } else { name });
         self.fields.push((FieldName::parse(&name).expect("plain names are field names"), value));
@@ -99,7 +99,7 @@ impl Entries {
         self.collected.skip(Place::Line(line), reason);
     }
 
-    /// Takes a row. A payment or a reading without a day or an amount is named and left out.
+    /// Adds a row. A payment or reading that lacks its date or amount is reported and skipped.
     pub(in crate::import) fn push(&mut self, entry: Entry) -> Result<(), ImportError> {
         if self.drafts.len() >= RECORDS_MAX {
             return Err(ImportError::TooManyRecords);

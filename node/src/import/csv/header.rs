@@ -1,4 +1,4 @@
-//! Finding the line that names the columns: below any number of others, and by what it says rather than where it stands.
+//! Finds the header line by its content, since other lines may precede it.
 
 use std::collections::HashMap;
 
@@ -19,9 +19,9 @@ use super::{
 /// How a table is laid out.
 pub(super) struct Head {
     pub(super) separator: char,
-    /// Which row names the columns. None does where the first one holds values.
+    /// The index of the header row, or `None` if the table starts with values.
     pub(super) at: Option<usize>,
-    /// What a person said about tables of this shape.
+    /// The user's map for tables of this shape.
     pub(super) map: Option<TableMap>,
 }
 
@@ -32,7 +32,7 @@ struct Candidate {
     plain: Vec<String>,
 }
 
-/// What the names of columns stand for.
+/// The meaning of each known column title.
 pub(super) struct Known(HashMap<&'static str, Stands>);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -83,7 +83,7 @@ pub(super) fn is_money(schema: &Schema) -> bool {
     schema.kind.as_str() == "transaction"
 }
 
-/// What the rows are, if the titles of the columns say so: payments and readings have a day and an amount, people a name and an address.
+/// Infers the kind from the column titles. Payments and readings have a date and an amount, and contacts have a name and an address.
 pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
     let candidates: Vec<_> = separators.iter().flat_map(|separator| candidates(text, *separator)).collect();
     let score = |word: &str| {
@@ -162,7 +162,7 @@ fn candidates(text: &str, separator: char) -> impl Iterator<Item = Candidate> {
         .map(move |(at, row)| Candidate { separator, at, plain: row.cells.iter().map(plain_title).collect() })
 }
 
-/// The first of the rows that name the most.
+/// The first of the rows with the most known titles.
 fn by_names<'c>(candidates: &'c [Candidate], known: &Known) -> Option<&'c Candidate> {
     let scored = candidates.iter().rev().map(|candidate| (known.score(&candidate.plain), candidate));
     scored.max_by_key(|(score, _)| *score).filter(|((_, names), _)| *names > 1).map(|(_, found)| found)
@@ -184,7 +184,7 @@ fn widths(text: &str, separator: char) -> Vec<usize> {
     Rows::new(text, separator).take(HEADER_SEARCH_LINES).map(|row| width(&row.cells)).collect()
 }
 
-/// A line that begins with `#` and is no row.
+/// Whether the line is a comment that begins with `#`.
 pub(super) fn is_remark(cells: &StringRecord) -> bool {
     filled(cells) == 1 && cells[0].trim_start().starts_with('#')
 }
@@ -201,13 +201,13 @@ pub(super) fn separator(text: &str, separators: &[char]) -> char {
     scored.rev().max_by_key(|(score, _)| *score).map_or(SEPARATORS[0], |(_, best)| best)
 }
 
-/// The width that most rows have; of equals the largest.
+/// The most frequent width. The larger one wins a tie.
 pub(super) fn most_common(widths: &[usize]) -> usize {
     let count = |width: usize| widths.iter().filter(|other| **other == width).count();
     widths.iter().copied().filter(|width| *width > 0).max_by_key(|width| (count(*width), *width)).unwrap_or_default()
 }
 
-/// The first row that is as wide as most are, blank cells at the end of it aside.
+/// The first row that has the most common width, or one cell more.
 fn by_width(text: &str, separator: char) -> Option<usize> {
     let widths = widths(text, separator);
     let width = most_common(&widths);

@@ -1,4 +1,4 @@
-//! Which row is which, whatever else the next export says about it, in whichever order.
+//! Identifies rows, so that a later export matches them even if their order or other details changed.
 
 use allod_protocol::{
     command::Identity,
@@ -16,7 +16,7 @@ use crate::import::{
     text_of,
 };
 
-/// What tells people of one name apart.
+/// The fields that distinguish people with the same name.
 const TELLING: [&str; 2] = ["email", "phone"];
 
 /// The letters and digits of a text, without accents: another encoding, more blanks or capitals change nothing.
@@ -28,9 +28,9 @@ pub(super) fn letters(text: &str) -> String {
     plain.flat_map(char::to_lowercase).collect()
 }
 
-/// An id and an identity for each row; no id for one of a named kind that repeats another.
+/// Gives each row an id and an identity. A duplicate row of a named kind gets no id.
 ///
-/// Equal rows are counted, and which of them is the first does not depend on where they stand.
+/// Equal rows are numbered, independently of their position in the file.
 pub(super) fn settle(schema: Option<&Schema>, drafts: &[Draft]) -> (Vec<Option<RecordId>>, Vec<Identity>) {
     let keys: Vec<Digest> = drafts.iter().map(key).collect();
     let mut order: Vec<usize> = (0..drafts.len()).collect();
@@ -66,14 +66,14 @@ pub(super) fn settle(schema: Option<&Schema>, drafts: &[Draft]) -> (Vec<Option<R
     (found, identities)
 }
 
-/// What tells a row from others that are not equal to it.
+/// The digest of a row's identifying fields.
 fn key(draft: &Draft) -> Digest {
     let Some(told_by) = &draft.told_by else { return draft.content };
     let amount = draft.amount.map(|amount| amount.to_string()).unwrap_or_default();
     Digest::of([draft.day.as_deref().unwrap_or_default(), &draft.account, &amount, told_by])
 }
 
-/// A name with each address or number that stands beside it.
+/// One identity for the name with the email address, and one for the name with the phone number.
 fn people(fields: &[(FieldName, Value)]) -> Vec<String> {
     let name = name_of(fields);
     let telling = TELLING.into_iter().filter_map(|telling| Some((telling, text_of(fields, telling)?)));
@@ -87,7 +87,7 @@ fn people(fields: &[(FieldName, Value)]) -> Vec<String> {
         .collect()
 }
 
-/// A record before all rows are read: what its amount's sign is, and which of several equal ones it is, the others tell.
+/// A row that is not a record yet. Its sign and its number among equal rows depend on the other rows.
 pub struct Draft {
     pub(super) line: u64,
     pub(super) fields: Vec<(FieldName, Value)>,
@@ -96,9 +96,9 @@ pub struct Draft {
     pub(super) amount: Option<Decimal>,
     pub(super) day: Option<String>,
     pub(super) account: String,
-    /// What it is told by, beside day, account and amount.
+    /// The text that identifies the row together with its date, account and amount.
     pub(super) told_by: Option<String>,
-    /// The identifier that its writer gave it, and the title of its column.
+    /// The title of the identifier column, and this row's value in it.
     pub(super) given: Option<(String, String)>,
     pub(super) about: Option<String>,
     pub(super) content: Digest,

@@ -1,4 +1,4 @@
-//! What a person says about the columns of an odd table, once for all files of that shape.
+//! Column maps. The user describes an unusual table once, and the map applies to all files with the same titles.
 
 use std::{collections::BTreeMap, io, path::Path};
 
@@ -12,20 +12,20 @@ use super::super::{
 };
 use crate::store::home::replace_file;
 
-/// Where a home keeps the maps that it was given.
+/// The file in which a home remembers its maps.
 const FILE: &str = "tables.toml";
 
-/// A map, as its file says it.
+/// The content of a map file.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TableMap {
-    /// What the rows are.
+    /// The kind of the rows.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kind: Option<Kind>,
     /// Whether `03/04/2026` is in April or in March.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub days: Option<DayOrder>,
-    /// What stands before the cents.
+    /// The decimal separator.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub decimal: Option<Point>,
     /// The columns of fields; `debit` and `credit` are money out and in, `id` is what identifies a row.
@@ -41,7 +41,7 @@ pub enum DayOrder {
     MonthFirst,
 }
 
-/// The point of a number.
+/// A decimal separator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Point {
     #[serde(rename = ".")]
@@ -50,7 +50,7 @@ pub enum Point {
     Comma,
 }
 
-/// A column by its title, or by its place from 1 where the table names none.
+/// A column, given by its title or by its position counted from 1.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(untagged)]
 pub enum Column {
@@ -59,10 +59,7 @@ pub enum Column {
 }
 
 impl TableMap {
-    /// Reads a map's file.
-    ///
-    /// # Errors
-    /// What is wrong with it, in English.
+    /// Parses a map file. The error message is in English.
     pub fn parse(text: &str) -> Result<Self, String> {
         toml::from_str(text).map_err(|error| error.message().to_owned())
     }
@@ -84,7 +81,7 @@ impl TableMap {
     }
 }
 
-/// A column's title in its plain form; of one without a Latin letter a digest, since its place may change. Blank for none.
+/// Normalises a column title. A title without Latin letters becomes a digest, since the column's position may change.
 pub(super) fn plain_title(title: &str) -> String {
     plain_name(title, "").unwrap_or_else(|| {
         if title.trim().is_empty() {
@@ -94,7 +91,7 @@ pub(super) fn plain_title(title: &str) -> String {
     })
 }
 
-/// What tells tables of one shape: their titles, in whichever order.
+/// The digest of a table's titles, regardless of their order.
 pub(super) fn shape(plain_titles: &[String]) -> String {
     let mut sorted: Vec<_> = plain_titles.iter().filter(|title| !title.is_empty()).collect();
     sorted.sort();
@@ -107,7 +104,7 @@ pub(super) fn shape(plain_titles: &[String]) -> String {
 pub struct TableMaps(BTreeMap<String, TableMap>);
 
 impl TableMaps {
-    /// Those of a home. A file that does not read is as good as none: what is odd is asked again.
+    /// Loads a home's maps. An unreadable file counts as empty, so the user is asked again.
     #[must_use]
     pub fn load(home: &Path) -> Self {
         let text = std::fs::read_to_string(home.join(FILE)).unwrap_or_default();
@@ -127,9 +124,6 @@ impl TableMaps {
     }
 
     /// Keeps a map for the next table of this shape.
-    ///
-    /// # Errors
-    /// What the operating system says.
     pub fn remember(&mut self, home: &Path, shape: String, map: TableMap) -> io::Result<()> {
         if self.0.get(&shape) == Some(&map) {
             return Ok(());

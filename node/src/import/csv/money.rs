@@ -1,4 +1,4 @@
-//! What a payment amounts to: out is negative, however its table says that it went out.
+//! The signed amount of a payment. Outgoing money is negative, however the table marks it.
 
 use allod_protocol::value::{Decimal, Type};
 use csv::StringRecord;
@@ -41,10 +41,7 @@ impl Paid {
 }
 
 impl Money {
-    /// Columns for money out and in, where none holds both.
-    ///
-    /// # Errors
-    /// A map names a column that there is not.
+    /// Finds separate debit and credit columns. Unless the map names them, a single amount column wins.
     pub(super) fn apart(columns: &Columns, map: Option<&TableMap>) -> Result<Option<Self>, ImportError> {
         let mapped = |word: &str| {
             let mut named = map.into_iter().flat_map(|map| &map.columns).filter(|(name, _)| name.as_str() == word);
@@ -62,7 +59,7 @@ impl Money {
         Ok(any.then_some(Self::Apart { debit, credit }))
     }
 
-    /// One column for both, and the one that tells which way, if there is one.
+    /// Finds the single amount column, and the direction column if there is one.
     pub(super) fn together(columns: &Columns) -> Option<Self> {
         let amount = columns.of("amount")?;
         let way = columns.0.iter().position(|column| column.seen.are_ways());
@@ -77,7 +74,7 @@ impl Money {
         }
     }
 
-    /// What its columns hold are numbers, and read as such.
+    /// Marks the amount columns as decimals.
     pub(super) fn are_decimals(&self, columns: &mut Columns) {
         let own = columns.0.iter_mut().enumerate().filter(|(index, _)| self.takes(*index));
         for (_, column) in own {
@@ -91,7 +88,7 @@ impl Money {
         own.find_map(|(_, column)| column.measure()).filter(|measure| is_currency(measure))
     }
 
-    /// What the cells of an amount say.
+    /// The non-empty amount cells of a row.
     pub(super) fn cells<'r>(&self, cells: &'r StringRecord) -> impl Iterator<Item = &'r str> {
         let of = |column: usize| cells.get(column);
         let both = match *self {
@@ -111,7 +108,7 @@ impl Money {
                 Some(Paid::AsWritten(read))
             }
             Self::Apart { debit, credit } => {
-                // Some write what went out with a minus, others without.
+                // Some banks write debits with a minus, and others without.
                 let (out, into) = (debit.and_then(read), credit.and_then(read));
                 let currency = out.and_then(|out| out.measure).or_else(|| into?.measure);
                 let sum = match (out.map(|out| out.size.negated()), into.map(Amount::signed)) {
@@ -134,7 +131,7 @@ pub(super) enum Signs {
 }
 
 impl Signs {
-    /// What all amounts together say. A minus counts unless the words contradict it: some cards count what was spent as more.
+    /// Infers the convention from all amounts. A minus counts unless the words contradict it, since some cards show spending as positive.
     pub(super) fn of<'p>(paid: impl Iterator<Item = &'p Paid>) -> Self {
         let (mut out, mut into, mut agree, mut any_minus) = (0_usize, 0_usize, 0_usize, false);
         for paid in paid {

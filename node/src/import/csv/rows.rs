@@ -1,4 +1,4 @@
-//! The rows of a table, with their lines, and quotation marks that have no partner.
+//! Splits a table into rows with line numbers, and recovers from unclosed quotation marks.
 
 use std::borrow::Cow;
 
@@ -6,7 +6,7 @@ use csv::{ReaderBuilder, StringRecord};
 
 use super::super::{Place, Reason, limits::UNCLOSED_QUOTES_MAX};
 
-/// In order of trust: a comma may as well be the point of a number.
+/// The most reliable come first: a comma may also be a decimal separator.
 pub(super) const SEPARATORS: [char; 4] = [';', '\t', '|', ','];
 
 /// The text with `\n` at the end of each line, so that a file has the same lines and values whatever wrote it.

@@ -25,14 +25,14 @@ use crate::import::{
     written::{instant, without_hour},
 };
 
-/// What a payment is told by, the best first, beside its day and amount.
+/// The texts that identify a payment together with its date and amount, best first.
 pub(super) const PAYMENT_TEXTS: [&str; 5] = ["description", "counterparty", "booking_text", "reference", "note"];
-/// What a reading is told by: its value may be corrected later.
+/// The fields that identify a reading. Its value is not among them, since it may be corrected later.
 pub(super) const READING_TOLD_BY: [&str; 6] = ["from", "to", "date", "meter", "commodity", "direction"];
-/// What stands behind a field's name for a cell that tells more than the day that the field holds.
+/// The suffix of the extra field that keeps a date cell's full text when it includes a time.
 const AS_WRITTEN: &str = "_text";
 
-/// What the lines above a table say about all its rows.
+/// Facts from the lines above the header, which apply to all rows.
 #[derive(Default)]
 pub(super) struct Above {
     account: Option<String>,
@@ -45,7 +45,7 @@ pub(super) struct Table<'k> {
     schema: Option<&'static Schema>,
     pub(super) columns: Columns,
     pub(super) money: Option<Money>,
-    /// The column by which each row has its day.
+    /// The column that dates each row.
     pub(super) when: Option<usize>,
     /// The column that says whether a payment took place.
     pub(super) state: Option<usize>,
@@ -75,10 +75,7 @@ impl Above {
 }
 
 impl<'k> Table<'k> {
-    /// Decides what each column is. The cells were observed.
-    ///
-    /// # Errors
-    /// What only a person can say: see [`ImportError`].
+    /// Assigns a field to each column, whose cells must have been observed. Fails if the user has to decide.
     pub(super) fn new(
         mut columns: Columns,
         kind: &'k Kind,
@@ -100,7 +97,7 @@ impl<'k> Table<'k> {
         if let Some(schema) = schema.filter(|schema| is_money(schema)) {
             let apart = Money::apart(&columns, map)?;
             if let Some(amount) = columns.of("amount").filter(|_| apart.is_some()) {
-                // A person said that the amounts stand elsewhere.
+                // The user's map names other columns for the amounts.
                 columns.0[amount].name = None;
             }
             columns.infer_money(schema, apart.is_some())?;
@@ -113,7 +110,7 @@ impl<'k> Table<'k> {
         }
         columns.agree(map)?;
         let when = match schema {
-            // What has a name needs no day.
+            // Named records need no date.
             Some(schema) if !schema.key.is_empty() => None,
             Some(_) => DAYS.iter().find_map(|field| columns.of(field)),
             None => columns.0.iter().position(|column| column.seen.are_days()),
@@ -206,7 +203,7 @@ impl<'k> Table<'k> {
         // The amount is added later. Unused room in 100,000 rows is tens of megabytes.
         fields.shrink_to(fields.len() + usize::from(paid.is_some()));
         if fields.len() + usize::from(paid.is_some()) > FIELDS_PER_RECORD_MAX {
-            // Said here, before an id is drawn for it.
+            // The row is skipped here, before it uses up an id.
             collected.skip(place, too_many_fields(fields.len()));
             return None;
         }
@@ -228,7 +225,7 @@ impl<'k> Table<'k> {
         })
     }
 
-    /// A payment is told by the best text that it has, a reading by where and when it was taken.
+    /// A payment is identified by its best text, and a reading by its meter and time.
     fn told_by(&self, cells: &StringRecord) -> Option<String> {
         let mut texts = self.told_by.iter().filter_map(|column| cells.get(*column)).map(letters);
         match &self.money {
@@ -238,7 +235,7 @@ impl<'k> Table<'k> {
         }
     }
 
-    /// Adds what the cells of a row leave to a column's title or to the lines above the table: day, currency, unit, account.
+    /// Fills in a missing date, currency, unit or account, also from the column titles and the lines above the table.
     fn complete(&self, fields: &mut Vec<(FieldName, Value)>, paid: Option<&Paid>, cells: &StringRecord) {
         let lacks = |fields: &[(FieldName, Value)], name: &str| fields.iter().all(|(field, _)| field.as_str() != name);
         let mut add = |name: &str, value: Option<Value>| {
@@ -263,7 +260,7 @@ impl<'k> Table<'k> {
         }
     }
 
-    /// What a row holds, whatever the order of its columns.
+    /// The digest of a row, regardless of the order of its columns.
     fn content(&self, cells: &StringRecord) -> Digest {
         let titled = self.columns.0.iter().map(|column| column.plain.as_str()).zip(cells);
         let mut parts: Vec<_> = titled.filter(|(_, cell)| !cell.trim().is_empty()).collect();

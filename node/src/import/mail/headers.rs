@@ -11,7 +11,7 @@ use crate::{messages::plain, time_text::known_time};
 
 type Words = LazyLock<HashSet<&'static str>>;
 
-/// Where anybody can have a mailbox, under any ending.
+/// Mail providers at which anybody can have a mailbox, under any top-level domain.
 static PROVIDERS: Words = LazyLock::new(|| {
     words(
         "gmail googlemail outlook hotmail live msn yahoo ymail rocketmail aol icloud me mac proton protonmail pm tuta tutanota \
@@ -20,13 +20,13 @@ static PROVIDERS: Words = LazyLock::new(|| {
          seznam wp onet btinternet sky virginmedia comcast verizon att sbcglobal qq 163 naver riseup disroot",
     )
 });
-/// Mailboxes that no person has and that somebody reads.
+/// Role mailboxes that somebody reads.
 static DESKS: Words = LazyLock::new(|| {
     words(
         "contact info support service serviceclient serviceclients customerservice hello bonjour help accueil privacy dpo",
     )
 });
-/// Mailboxes that no person has and that only send.
+/// Role mailboxes that only send.
 static ROBOTS: Words = LazyLock::new(|| {
     words(
         "news newsletter notification notifications facture factures facturation billing invoice invoices order orders \
@@ -62,7 +62,7 @@ pub(super) enum Author {
     Ignored,
 }
 
-/// What is compared of a name: its letters and digits, without case and accents.
+/// The comparison key of a name: its letters and digits, without case and accents.
 #[must_use]
 pub fn key(name: &str) -> String {
     name.nfd().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
@@ -135,7 +135,7 @@ pub(super) fn is_mail(bytes: &[u8]) -> bool {
     Head::of(bytes).get("from").is_some()
 }
 
-/// Who wrote this mail; nothing if it is none.
+/// The author of a mail, or `None` if the bytes are not a mail.
 pub(super) fn author(mail: &[u8]) -> Option<Author> {
     let head = Head::of(mail);
     head.get("from").map(|_| judge(&head).unwrap_or(Author::Ignored))

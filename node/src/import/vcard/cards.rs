@@ -1,7 +1,7 @@
 //! A vCard file cut into cards, and cards into properties with their lines.
 //!
-//! A property goes on over lines that begin with a blank, over soft breaks of quoted-printable, and over bare lines of Base64. A card
-//! whose END is missing is reported and not handed on: half a card reads like a whole one, and would lose what it does not say.
+//! A property continues over indented lines, soft breaks of quoted-printable, and bare lines of Base64. A card without its END is reported
+//! and skipped, since importing half a card would lose the missing fields.
 
 use super::property::Carrier;
 use crate::import::{Reason, limits::PROPERTIES_PER_CARD_MAX};
@@ -19,7 +19,7 @@ pub(super) struct Line<'b> {
     pub(super) raw: &'b [u8],
 }
 
-/// What the file consists of.
+/// A card, or a stretch of the file that is skipped.
 pub(super) enum Piece<'b> {
     Card(Card<'b>),
     Broken { line: u64, why: Reason },

@@ -1,7 +1,7 @@
 //! One property: its name and parameters as written, and its value.
 //!
-//! Lines are joined as bytes, since a fold may stand within a letter; quoted-printable and Base64 are undone here, and calcard reads
-//! what is plain: escapes, structure, `data:` addresses.
+//! Lines are unfolded as bytes, since a fold may split a character. Quoted-printable and Base64 are decoded here. calcard parses plain
+//! values, with their escapes, structure and `data:` URLs.
 
 use std::panic::catch_unwind;
 
@@ -13,10 +13,10 @@ use encoding_rs::{Encoding, UTF_8, WINDOWS_1252};
 pub(super) struct Property {
     /// In capitals, without its group.
     pub(super) name: String,
-    /// What joins it to its label: `item1` of `item1.TEL`.
+    /// The group that links it to its label, such as `item1` in `item1.TEL`.
     pub(super) group: Option<String>,
     parameters: Vec<Parameter>,
-    /// Unfolded, as it was carried. An AGENT keeps its lines.
+    /// The unfolded value, still in its transfer encoding. An AGENT keeps its lines.
     value: Vec<u8>,
     charset: Charset,
     carrier: Carrier,
@@ -29,7 +29,7 @@ struct Parameter {
     value: String,
 }
 
-/// How a value of several lines or of bytes is carried in a property; `;quoted-printable` and `;ENCODING=B` both occur.
+/// A value's transfer encoding. Both `;quoted-printable` and `;ENCODING=B` occur.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Carrier {
     Plain,
@@ -38,7 +38,7 @@ pub(super) enum Carrier {
 }
 
 impl Carrier {
-    /// What the parameters before the colon say.
+    /// Reads the encoding from the parameters before the colon.
     pub(super) fn of(head: &[u8]) -> Self {
         let head = String::from_utf8_lossy(head);
         let mut parameters = head.split(';').skip(1).map(|parameter| parameter.trim().to_ascii_uppercase());
@@ -61,18 +61,17 @@ impl Carrier {
     }
 }
 
-/// What the bytes of a property are read as.
+/// The character sets in which a property may be written.
 #[derive(Clone, Copy)]
 struct Charset {
-    /// What the property says, unless that is UTF-8, which comes first anyway.
+    /// The declared charset, unless it is UTF-8, which is tried first anyway.
     named: Option<&'static Encoding>,
-    /// What the file seems to be in.
+    /// The detected encoding of the file.
     of_file: &'static Encoding,
 }
 
 impl Charset {
-    /// Files of version 2.1 name the charset property by property, and some lie: UTF-8 comes first. Where only a byte or two of it are
-    /// broken, the other letters stay as they are.
+    /// Version 2.1 declares a charset for each property, sometimes wrongly. So text that is mostly valid UTF-8 is read as that.
     fn decode(self, bytes: &[u8]) -> String {
         if let Some(wide) = self.wide() {
             return wide.decode_without_bom_handling(bytes).0.into_owned();
@@ -87,13 +86,13 @@ impl Charset {
         self.named.unwrap_or(of_file).decode_without_bom_handling(bytes).0.into_owned()
     }
 
-    /// One with letters of several bytes, any of which may look like a letter or an escape of its own.
+    /// The declared charset if it is multi-byte. Its bytes may look like ASCII letters or escapes.
     fn wide(self) -> Option<&'static Encoding> {
         self.named.filter(|charset| !charset.is_single_byte())
     }
 }
 
-/// What a property holds.
+/// A property's decoded value.
 pub(super) enum Content {
     Text(String),
     /// The parts of N, ADR, ORG; the members of CATEGORIES, NICKNAME.
@@ -105,8 +104,8 @@ pub(super) enum Content {
 }
 
 impl Property {
-    /// Takes a property apart; nothing if it has no colon. `of_file` is the encoding of the file; `indents` says that a blank follows each
-    /// of its soft breaks.
+    /// Parses a property, or returns `None` if it has no colon. `of_file` is the file's encoding. `indents` says that a space follows each
+    /// soft break.
     pub(super) fn read(raw: &[u8], of_file: &'static Encoding, indents: bool) -> Option<Self> {
         let carrier = Carrier::of(&raw[..colon(raw)?]);
         let unfolded = unfold(raw, carrier == Carrier::QuotedPrintable, indents);
@@ -127,7 +126,7 @@ impl Property {
         Some(Self { name, group, parameters, value, charset, carrier })
     }
 
-    /// What people call this number or address: its types, and `pref` for the one to use first.
+    /// The property's types, with `pref` if it is the preferred one.
     pub(super) fn types(&self) -> Vec<String> {
         let mut types: Vec<String> = Vec::new();
         for parameter in &self.parameters {
@@ -137,7 +136,7 @@ impl Property {
                 _ => continue,
             };
             for word in words.split(',').map(|word| word.trim().to_lowercase()) {
-                // Each address is one of the Internet, and each number one for the voice unless it says more.
+                // These are the defaults, and add nothing.
                 if !matches!(&*word, "" | "internet" | "voice") && !types.contains(&word) {
                     types.push(word);
                 }
@@ -151,7 +150,7 @@ impl Property {
         self.parameters.iter().find(|parameter| parameter.name == wanted).map(|parameter| &*parameter.value)
     }
 
-    /// The name and those parameters that neither [`Property::types`] nor the value tell.
+    /// The name with the parameters that no other field keeps.
     pub(super) fn rest(&self) -> String {
         let mut rest = self.name.clone();
         for Parameter { name, value } in &self.parameters {
@@ -185,7 +184,7 @@ impl Property {
         let value_type = self.parameter("VALUE").map(|word| format!(";VALUE={word}")).unwrap_or_default();
         let line = format!("{}{value_type}:{}", self.name, self.charset.decode(&self.value));
         let card = format!("BEGIN:VCARD\r\nVERSION:{version}\r\n{line}\r\nEND:VCARD\r\n");
-        // A fault in the parser must cost one property of a file from anywhere, and not the node.
+        // Files are untrusted, so a panic in the parser must lose only this property.
         let entry = catch_unwind(|| Parser::new(&card).entry()).ok()?;
         let Entry::VCard(card) = entry else { return None };
         let values = card.entries.into_iter().nth(1)?.values;
@@ -249,7 +248,7 @@ impl Property {
         }
     }
 
-    /// What stands between the parts of a value that has some.
+    /// The separator of a structured value.
     fn separator(&self) -> Option<u8> {
         match &*self.name {
             "N" | "ADR" | "ORG" => Some(b';'),
@@ -259,10 +258,10 @@ impl Property {
     }
 }
 
-/// The year that stands for none in a birthday of an Apple: `BDAY;X-APPLE-OMIT-YEAR=1604:1604-02-29`.
+/// Apple's parameter for a birthday without a year: `BDAY;X-APPLE-OMIT-YEAR=1604:1604-02-29`.
 pub(super) const OMITTED_YEAR: &str = "X-APPLE-OMIT-YEAR";
 
-/// Group, name and parameters of what stands before the colon.
+/// Parses the group, name and parameters before the colon.
 fn head(head: &[u8], charset: Charset) -> (Option<String>, String, Vec<Parameter>) {
     let head = charset.decode(head);
     let mut quoted = false;
@@ -299,7 +298,7 @@ fn colon(property: &[u8]) -> Option<usize> {
     outside.or_else(|| property.iter().position(|byte| *byte == b':'))
 }
 
-/// Without line ends, the blank behind each, and the `=` of soft breaks.
+/// Removes line ends, the space after each, and the `=` of soft breaks.
 fn unfold(raw: &[u8], is_quoted_printable: bool, indents: bool) -> Vec<u8> {
     let mut lines = raw.split(|byte| *byte == b'\n').map(|line| line.strip_suffix(b"\r").unwrap_or(line));
     let mut unfolded = lines.next().unwrap_or_default().to_vec();

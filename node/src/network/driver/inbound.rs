@@ -1,4 +1,4 @@
-//! What comes from the swarm.
+//! Handles the swarm's events.
 
 use std::time::Instant;
 
@@ -27,7 +27,7 @@ impl Driver {
             SwarmEvent::Behaviour(BehaviourEvent::Session(event)) => self.on_exchange(Channel::Session, event),
             SwarmEvent::Behaviour(BehaviourEvent::Gossip(event)) => self.on_gossip(event),
             SwarmEvent::Behaviour(BehaviourEvent::Ping(ping)) if ping.result.is_err() => {
-                // libp2p only tells; a link that is silent must end for the engine to dial again.
+                // libp2p only reports a failed ping. The link must be closed so that the engine redials.
                 self.swarm.close_connection(ping.connection);
             }
             SwarmEvent::ConnectionEstablished { peer_id, connection_id, .. } => {
@@ -58,7 +58,7 @@ impl Driver {
         }
     }
 
-    /// Strikes an answer that is on the wire, or never will be, off the list that a shutdown waits for.
+    /// Stops waiting, at shutdown, for an answer that was sent or has failed.
     pub(super) fn note_flushed(&mut self, event: &Event) {
         let (channel, event) = match event {
             SwarmEvent::Behaviour(BehaviourEvent::Pair(event)) => (Channel::Pair, event),
@@ -76,7 +76,7 @@ impl Driver {
         self.outbox.must(NetworkEvent::Listening { addresses });
     }
 
-    /// Nobody says when the way out changes: it comes after the addresses, which are all that we hear of.
+    /// Polls the default routes. We are notified only of new addresses, and the routes change after those.
     pub(super) fn look_for_ways(&mut self) {
         let former = std::mem::replace(&mut self.ways, Ways::now());
         if former != self.ways && !self.listening.is_empty() {
@@ -154,7 +154,7 @@ impl Driver {
         }
     }
 
-    /// Takes a request of ours off the books and frees its place in the window.
+    /// Removes a finished request of ours and frees its slot in the window.
     fn settle(&mut self, channel: Channel, request: OutboundRequestId) -> Option<super::Errand> {
         let (errand, link) = self.requests.remove(&(channel, request))?;
         if let Some((_, state)) = self.links.of_link(link) {
