@@ -62,7 +62,7 @@ impl Api {
     }
 
     pub(crate) async fn ask(&self, command: Command) -> Result<Answer, Failure> {
-        self.0.node.door().ask(command).await
+        self.0.node.engine().ask(command).await
     }
 
     /// Runs a task in the engine. Returns its output, and who has received what it wrote.

@@ -9,7 +9,7 @@ const BROWSERS: [&str; 5] = ["Firefox", "Google Chrome", "Microsoft Edge", "Brav
 
 /// Whether this process can show windows.
 #[must_use]
-pub fn is_there() -> bool {
+pub fn has_display() -> bool {
     let is_set = |name| std::env::var_os(name).is_some_and(|value| !value.is_empty());
     cfg!(target_os = "macos") || is_set("DISPLAY") || is_set("WAYLAND_DISPLAY")
 }
@@ -35,7 +35,7 @@ pub fn browse(link: &str) -> bool {
             return true;
         }
     }
-    is_there() && open::that_detached(&link).is_ok()
+    has_display() && open::that_detached(&link).is_ok()
 }
 
 /// Removes the page's secret name from a one-time link, since other users can read a browser's command line. A redirect restores it.

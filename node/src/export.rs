@@ -25,7 +25,7 @@ pub const VERSION: u64 = 1;
 /// The member that holds the records.
 pub const RECORDS: &str = "records";
 
-/// A field as it stands in an export.
+/// The JSON of a field in an export.
 #[must_use]
 pub fn field_to_json(value: &Value, version: u64, at: &str, source: &str) -> Json {
     json!({

@@ -47,10 +47,10 @@ use crate::failure::{Failure, NodeRefusal};
 
 pub use allod_protocol::command::{Identity, ImportItem};
 
-pub use self::archive::{Archive, Member, Room, unreadable};
+pub use self::archive::{Archive, Member, UnpackBudget, unreadable};
 pub use self::csv::map::{TableMap, TableMaps};
 pub use self::formats::{EXPORTS, Format};
-pub use self::reasons::{JsonFault, LooksLike, Place, Reason, Skipped, said};
+pub use self::reasons::{JsonFault, LooksLike, Position, Reason, Skipped, said};
 
 /// The result of reading a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -225,7 +225,7 @@ struct Collected {
 }
 
 impl Collected {
-    fn skip(&mut self, place: Place, reason: Reason) {
+    fn skip(&mut self, place: Position, reason: Reason) {
         if self.skipped.len() < SKIPS_MAX {
             self.skipped.push(Skipped { place, reason });
         } else {
@@ -234,7 +234,7 @@ impl Collected {
     }
 
     /// Adds a record, or skips it if it has no fields or too many.
-    fn take(&mut self, record: ImportItem, place: Place) -> Result<(), ImportError> {
+    fn take(&mut self, record: ImportItem, place: Position) -> Result<(), ImportError> {
         if self.records.len() >= RECORDS_MAX {
             return Err(ImportError::TooManyRecords);
         }
@@ -247,14 +247,14 @@ impl Collected {
     }
 
     /// Returns the value if it is within the limits, and records a skip otherwise.
-    fn checked(&mut self, value: Value, place: &Place, what: &str) -> Option<Value> {
+    fn checked(&mut self, value: Value, place: &Position, what: &str) -> Option<Value> {
         value.checked().inspect_err(|_| self.skip(place.clone(), too_large(what))).ok()
     }
 
     fn finish(mut self, format: Format, notes: Notes) -> Imported {
         if self.skipped_more > 0 {
             let reason = Reason::More { count: self.skipped_more };
-            self.skipped.push(Skipped { place: Place::FurtherOn, reason });
+            self.skipped.push(Skipped { place: Position::FurtherOn, reason });
         }
         Imported { format, records: self.records, skipped: self.skipped, notes, shape: None }
     }

@@ -24,7 +24,6 @@ mod dialling;
 mod driver;
 mod exchanges;
 mod fresh_keys;
-mod gate;
 mod gossip;
 pub mod limits;
 mod links;
@@ -34,6 +33,7 @@ mod reach;
 mod streams;
 #[cfg(test)]
 mod tests;
+mod throttle;
 
 pub use allod_protocol::effect::Channel;
 pub use allod_protocol::id::{Errand, Exchange, Link};

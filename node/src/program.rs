@@ -19,7 +19,7 @@ use crate::{
     client::Client,
     daemon::{
         self, Farewell,
-        signals::{Signals, Told},
+        signals::{Signals, StopSignal},
     },
     demo,
     messages::{Facts, Lang, Messages},
@@ -74,7 +74,7 @@ pub fn main() -> ExitCode {
     daemon::hygiene::survive_file_limits();
     let mut typed = usage::with_help_as_option(std::env::args_os().collect());
     // Whoever clicks on it wants the page.
-    if typed.len() == 1 && crate::desktop::is_there() {
+    if typed.len() == 1 && crate::desktop::has_display() {
         typed.push("open".into());
     }
     let form = if usage::names_json(&typed) { Form::Json } else { Form::Text };
@@ -184,7 +184,7 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
             });
             // A thread that waits for a line from the terminal is not waited for.
             runtime.shutdown_background();
-            daemon::hygiene::put_terminal_back();
+            daemon::hygiene::restore_terminal();
             outcome
         }
     }
@@ -194,9 +194,9 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
 async fn told_to_end() -> Ending {
     let Ok(mut signals) = Signals::listen() else { return std::future::pending().await };
     match signals.next().await {
-        Told::Interrupt => Ending::Interrupted,
-        Told::Terminate => Ending::Terminated(143),
-        Told::HangUp => Ending::Terminated(129),
+        StopSignal::Interrupt => Ending::Interrupted,
+        StopSignal::Terminate => Ending::Terminated(143),
+        StopSignal::HangUp => Ending::Terminated(129),
     }
 }
 

@@ -35,7 +35,7 @@ use crate::{
         background::Background,
         bridge::{Bridge, Listening},
         clock::{self, Clock},
-        driver::{Driver, Ended},
+        driver::{Driver, ThreadExit},
         engine,
         gate::{Gate, fingerprint},
         hygiene, init,
@@ -47,7 +47,7 @@ use crate::{
         premises::Premises,
         ring::Ring,
         rng,
-        room::{Room, Space},
+        room::{DiskWatch, Space},
         signals::Signals,
         vault_file::{Key, VaultFile},
     },
@@ -90,7 +90,7 @@ pub type Warn = Box<dyn FnOnce(&[String]) + Send>;
 pub struct Daemon {
     node: Arc<Node>,
     pub(crate) page: Page,
-    end: oneshot::Receiver<Ended>,
+    end: oneshot::Receiver<ThreadExit>,
     network: mpsc::Sender<NetworkCommand>,
     serving: JoinHandle<()>,
     background: Background,
@@ -173,11 +173,11 @@ impl Daemon {
             clock,
             rng: Box::new(rng()),
             vault_file: Arc::clone(&vault_file),
-            room: Room::new(move || Space::under(&under)),
+            room: DiskWatch::new(move || Space::under(&under)),
         };
-        let (door, mut end, _) = driver.start(Handle::current());
+        let (engine, mut end, _) = driver.start(Handle::current());
         let opened = match vault {
-            Some(vault) => door.unlock(make_opener(vault)).await,
+            Some(vault) => engine.unlock(make_opener(vault)).await,
             None => Ok(()),
         };
         let socket_path = dir.join(SOCKET);
@@ -189,7 +189,7 @@ impl Daemon {
             clock,
             listening,
             network: network.clone(),
-            door,
+            engine,
             gate,
             ring,
             vault_file,
@@ -199,12 +199,12 @@ impl Daemon {
         });
         let socket = match opened {
             Ok(()) => Socket::bind(&socket_path),
-            Err(_) => Err(end_failure((&mut end).await.unwrap_or(Ended::Engine("it did not start".to_owned())))),
+            Err(_) => Err(end_failure((&mut end).await.unwrap_or(ThreadExit::Engine("it did not start".to_owned())))),
         };
         let socket = match socket {
             Ok(socket) => socket,
             Err(failure) => {
-                node.door.stop().await;
+                node.engine.stop().await;
                 shut_down(&network).await;
                 return Err(failure);
             }
@@ -250,10 +250,10 @@ impl Daemon {
         let ended = ended.inspect_err(logged);
         notify(&[sd_notify::NotifyState::Stopping]);
         self.page.close().await;
-        self.node.door.stop().await;
+        self.node.engine.stop().await;
         let ended = match ended {
             Ok(farewell) => match self.end.await.unwrap_or_else(|_| thread_gone()) {
-                Ended::Stopped => Ok(farewell),
+                ThreadExit::Stopped => Ok(farewell),
                 ended => Err(end_failure(ended)).inspect_err(logged),
             },
             failed => failed,
@@ -307,7 +307,7 @@ async fn warn_of_an_older_copy(node: Arc<Node>, warn: Warn) {
     loop {
         // The position is taken before the query, so that no event is missed in between.
         let after = node.ring().newest();
-        if let Ok(Answer::Status(status)) = node.door().ask(Command::Status).await
+        if let Ok(Answer::Status(status)) = node.engine().ask(Command::Status).await
             && !status.older_than.is_empty()
         {
             tracing::warn!(
@@ -392,7 +392,7 @@ fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Pa
     let open = |must_exist| store::open(engine, &store_dir, must_exist);
     let Some(key) = key else {
         let store_is_new = store::is_absent(engine, &store_dir);
-        file.look_after()?;
+        file.recreate_if_removed()?;
         return Ok(Opened { vault: None, store: open(!store_is_new)?, store_is_new });
     };
     let mut vault = file.open(key)?;
@@ -401,21 +401,21 @@ fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Pa
         vault.set_store_created();
         file.replace(&vault, &mut rng())?;
     }
-    file.look_after()?;
+    file.recreate_if_removed()?;
     Ok(Opened { vault: Some(vault), store, store_is_new: false })
 }
 
-fn thread_gone() -> Ended {
-    Ended::Engine("its thread is gone".to_owned())
+fn thread_gone() -> ThreadExit {
+    ThreadExit::Engine("its thread is gone".to_owned())
 }
 
-fn end_failure(ended: Ended) -> Failure {
+fn end_failure(ended: ThreadExit) -> Failure {
     match ended {
-        Ended::Stopped => NodeRefusal::Stopping {}.into(),
-        Ended::Store(fault) => fault.into(),
-        Ended::Vault(failure) => failure,
-        Ended::Engine(detail) => NodeRefusal::EngineFault { detail }.into(),
-        Ended::Network => NodeRefusal::NetworkFailed { why: "it ended".to_owned() }.into(),
+        ThreadExit::Stopped => NodeRefusal::Stopping {}.into(),
+        ThreadExit::Store(fault) => fault.into(),
+        ThreadExit::Vault(failure) => failure,
+        ThreadExit::Engine(detail) => NodeRefusal::EngineFault { detail }.into(),
+        ThreadExit::Network => NodeRefusal::NetworkFailed { why: "it ended".to_owned() }.into(),
     }
 }
 

@@ -116,8 +116,8 @@ pub fn kept_by_other(engine: EngineName, dir: &Path) -> Option<EngineName> {
 }
 
 /// Opens the store's data file, so that the caller can notice if it is moved.
-pub fn place(engine: EngineName, dir: &Path) -> io::Result<home::Place> {
-    home::Place::of(&dir.join(engine.data_file()))
+pub fn place(engine: EngineName, dir: &Path) -> io::Result<home::Pinned> {
+    home::Pinned::of(&dir.join(engine.data_file()))
 }
 
 fn clear(dir: &Path) -> io::Result<()> {

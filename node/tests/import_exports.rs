@@ -6,7 +6,7 @@ use std::{
     path::Path,
 };
 
-use allod_node::import::{self, Archive, Format, Hints, ImportError, Imported, LooksLike, Place, Reason};
+use allod_node::import::{self, Archive, Format, Hints, ImportError, Imported, LooksLike, Position, Reason};
 use zip::{ZipWriter, write::SimpleFileOptions};
 
 fn bytes_of(sample: &str) -> Vec<u8> {
@@ -123,7 +123,7 @@ fn the_doubled_hour_of_october_is_two_hours_in_each_french_file() {
     assert_eq!((workbook.format, rows(&workbook, "from amount")), (Format::Xlsx, expected.to_vec()));
     assert_eq!(rows(&workbook, "meter direction unit")[0], "01234567890123|drawn|kWh");
     assert_eq!(reasons(&workbook), [Reason::NoAmount {}, Reason::NoTable {}], "NA is not 0");
-    assert_eq!(workbook.skipped[0].place, Place::Line(21));
+    assert_eq!(workbook.skipped[0].place, Position::Line(21));
 
     let old = read(
         "Identifiant PRM;Type de donnees\n01234567890123;Courbe de charge\nHorodate;Valeur\n2026-10-25T02:30:00+02:00;1000\n\

@@ -183,7 +183,7 @@ impl InviterAwaitsThird {
 
         let secret_for_inviter = secrets.xwing.decapsulate(&for_inviter)?;
         let (for_scanner, secret_for_scanner) = xwing::encapsulate(&their_bundle.xwing_public, rng)?;
-        let said = Said {
+        let said = Transcript {
             split: handshake.finish()?,
             invitation_hash,
             inviter: my_bundle.to_bytes(),
@@ -203,7 +203,7 @@ impl InviterAwaitsThird {
 #[derive(Debug)]
 pub struct InviterAwaitsFifth {
     paired: Paired,
-    said: Said,
+    said: Transcript,
 }
 
 impl InviterAwaitsFifth {
@@ -273,7 +273,7 @@ impl ScannerAwaitsSecond {
         let (for_inviter, secret_for_inviter) = xwing::encapsulate(&their_bundle.xwing_public, rng)?;
         let my_bundle_bytes = self.my_bundle.to_bytes();
         let third = self.handshake.write(&[self.nonce.as_slice(), &my_bundle_bytes, &for_inviter].concat())?;
-        let said = Said {
+        let said = Transcript {
             split: self.handshake.finish()?,
             invitation_hash: self.invitation_hash,
             inviter: their_bundle_bytes,
@@ -297,7 +297,7 @@ impl ScannerAwaitsSecond {
 /// The scanner, after it showed its bundle.
 #[derive(Debug)]
 pub struct ScannerAwaitsFourth {
-    said: Said,
+    said: Transcript,
     secrets: BundleSecrets,
     my_bundle: Bundle,
     their_bundle: Bundle,
@@ -326,7 +326,7 @@ impl ScannerAwaitsFourth {
 }
 
 /// The transcript, to which the secret and the signatures are bound.
-struct Said {
+struct Transcript {
     /// The result of the Noise handshake, in which the scanner is the initiator.
     split: Split,
     invitation_hash: [u8; 32],
@@ -336,7 +336,7 @@ struct Said {
     for_scanner: [u8; CIPHERTEXT_BYTES],
 }
 
-impl Said {
+impl Transcript {
     fn outcome(
         &self,
         secret_for_inviter: &SecretKey,
@@ -391,7 +391,7 @@ impl Said {
     }
 }
 
-opaque_debug!(Said);
+opaque_debug!(Transcript);
 
 /// The values that are derived from the transcript.
 struct Outcome {

@@ -89,7 +89,7 @@ async fn check(State(node): State<Arc<Node>>, mut request: Request, next: Next) 
 async fn refusal(node: &Node) -> Failure {
     // The command line prompts when it sees an assistant's folder. If somebody deleted that, this has it made again.
     node.gate.agents.send_modify(|_| ());
-    match node.door().store().await {
+    match node.engine().store().await {
         Some(store) if store.locked => Refusal::Locked {}.into(),
         _ => NodeRefusal::AgentGate {}.into(),
     }

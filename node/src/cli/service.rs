@@ -52,7 +52,7 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
         Ending::failed(Code::Failed, "cli-no-autostart", Facts::none().text("why", error.to_string()))
     };
     // An autostart entry is only read by a desktop.
-    if unit.manager == Manager::Xdg && !crate::desktop::is_there() && !session.screen.is_json() {
+    if unit.manager == Manager::Xdg && !crate::desktop::has_display() && !session.screen.is_json() {
         session.screen.say("service-needs-desktop", &Facts::none())?;
     }
     unit.install(file.as_deref()).map_err(refused)?;

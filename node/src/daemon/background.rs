@@ -19,7 +19,7 @@ impl Background {
         let runtime = Builder::new_multi_thread()
             .worker_threads(THREADS)
             .thread_name("background")
-            .on_thread_start(hygiene::give_way)
+            .on_thread_start(hygiene::lower_priority)
             .enable_all()
             .build()?;
         Ok(Self(Some(runtime)))

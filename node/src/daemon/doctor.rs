@@ -56,7 +56,7 @@ impl Check {
 
 /// Runs all checks.
 pub async fn examine(node: &Node) -> Vec<Check> {
-    let peers = match node.door().ask(Command::Peers).await {
+    let peers = match node.engine().ask(Command::Peers).await {
         Ok(Answer::Peers(peers)) => Some(peers),
         _ => None,
     };
@@ -153,8 +153,8 @@ fn vault(file: &vault_file::VaultFile) -> Check {
 
 async fn store(node: &Node) -> Check {
     const NAME: &str = "store";
-    let state = node.door().store().await;
-    match (node.door().check_store().await, state) {
+    let state = node.engine().store().await;
+    match (node.engine().check_store().await, state) {
         (Some(Ok(())), Some(state)) => {
             Check::ok(NAME, "doctor-store-ok").text("engine", state.engine).number("bytes", state.size_bytes)
         }
@@ -179,7 +179,7 @@ fn disk(space: Option<Space>) -> Check {
 
 async fn logs(node: &Node) -> Check {
     const NAME: &str = "logs";
-    match node.door().ask(Command::Verify { peer: None }).await {
+    match node.engine().ask(Command::Verify { peer: None }).await {
         Ok(Answer::Verified(verified)) if verified.ok => {
             Check::ok(NAME, "doctor-logs-ok").number("entries", verified.entries)
         }

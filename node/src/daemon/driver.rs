@@ -45,11 +45,11 @@ use super::{
     clock::Clock,
     engine::{Machine, Opener},
     gate::Gate,
-    handle::{Door, Order, Reply, StoreState},
+    handle::{EngineHandle, Order, Reply, StoreState},
     hygiene,
     limits::{BATCH_EVENTS_MAX, BATCH_MAX_BYTES, ORDERS_MAX, ROOM_LOOKED_AT, TICKETS_MAX},
     ring::Ring,
-    room::Room,
+    room::DiskWatch,
     vault_file::{self, VaultFile},
 };
 use crate::{
@@ -65,7 +65,7 @@ const RESTS_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(
 
 /// Why the thread ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Ended {
+pub enum ThreadExit {
     /// It was ordered to stop.
     Stopped,
     /// A commit, or reading, failed.
@@ -78,7 +78,7 @@ pub enum Ended {
     Network,
 }
 
-impl Ended {
+impl ThreadExit {
     /// The failure that waiting callers get.
     fn last_word(&self) -> Failure {
         match self {
@@ -92,7 +92,7 @@ impl Ended {
     }
 }
 
-impl From<StoreFault> for Ended {
+impl From<StoreFault> for ThreadExit {
     fn from(fault: StoreFault) -> Self {
         Self::Store(fault)
     }
@@ -107,14 +107,14 @@ pub struct Driver {
     pub clock: Clock,
     pub rng: Box<dyn CryptoRng + Send>,
     pub vault_file: Arc<VaultFile>,
-    pub room: Room,
+    pub room: DiskWatch,
     pub gate: Arc<Gate>,
 }
 
 impl Driver {
     /// Starts the thread without an engine. The returned receiver reports why it ended.
     #[must_use]
-    pub fn start(self, runtime: Handle) -> (Door, oneshot::Receiver<Ended>, JoinHandle<()>) {
+    pub fn start(self, runtime: Handle) -> (EngineHandle, oneshot::Receiver<ThreadExit>, JoinHandle<()>) {
         let (orders_in, orders) = mpsc::channel(ORDERS_MAX);
         let (end_told, end) = oneshot::channel();
         let work = move || {
@@ -132,9 +132,9 @@ impl Driver {
             };
             // The panic hook has logged the location. Here a panic only leads to an orderly shutdown.
             let (ended, done) = match catch_unwind(AssertUnwindSafe(|| running.run())) {
-                Ok(Ok(done)) => (Ended::Stopped, Some(done)),
+                Ok(Ok(done)) => (ThreadExit::Stopped, Some(done)),
                 Ok(Err(ended)) => (ended, None),
-                Err(_) => (Ended::Engine("a step panicked".to_owned()), None),
+                Err(_) => (ThreadExit::Engine("a step panicked".to_owned()), None),
             };
             running.refuse_everyone(&ended);
             drop(running);
@@ -144,7 +144,7 @@ impl Driver {
             }
         };
         let thread = thread::Builder::new().name("engine".to_owned()).spawn(work);
-        (Door(orders_in), end, thread.expect("the system can start one more thread at start"))
+        (EngineHandle(orders_in), end, thread.expect("the system can start one more thread at start"))
     }
 }
 
@@ -203,7 +203,7 @@ impl Together {
 
 impl Running {
     /// Runs until it is ordered to stop, and returns the channel on which that caller waits.
-    fn run(&mut self) -> Result<oneshot::Sender<()>, Ended> {
+    fn run(&mut self) -> Result<oneshot::Sender<()>, ThreadExit> {
         loop {
             match self.turn()? {
                 None => {}
@@ -215,7 +215,7 @@ impl Running {
 
     /// Runs one batch: waits for input, handles all that is queued, commits, and performs the effects. Returns any order that is not a
     /// command.
-    fn turn(&mut self) -> Result<Option<Order>, Ended> {
+    fn turn(&mut self) -> Result<Option<Order>, ThreadExit> {
         if self.counted == Counted::SoFar {
             self.counted = self.driver.store.count_on()?;
         }
@@ -234,8 +234,8 @@ impl Running {
                 Input::Network(event) => self.driver.bridge.event(event, self.machine.is_some()),
                 Input::Tick => Some(Event::Tick),
                 Input::Idle => None,
-                Input::NobodyLeft => return Err(Ended::Stopped),
-                Input::NetworkGone => return Err(Ended::Network),
+                Input::NobodyLeft => return Err(ThreadExit::Stopped),
+                Input::NetworkGone => return Err(ThreadExit::Network),
             };
             if let Some(event) = event {
                 self.step(event, &mut together)?;
@@ -249,7 +249,7 @@ impl Running {
     }
 
     /// The engine is told when the disk is nearly full, and when it is not any more.
-    fn look_at_room(&mut self, together: &mut Together) -> Result<(), Ended> {
+    fn look_at_room(&mut self, together: &mut Together) -> Result<(), ThreadExit> {
         if self.machine.is_some()
             && let Some(is_short) = self.driver.room.news()
         {
@@ -277,7 +277,7 @@ impl Running {
         None
     }
 
-    fn step(&mut self, event: Event, together: &mut Together) -> Result<(), Ended> {
+    fn step(&mut self, event: Event, together: &mut Together) -> Result<(), ThreadExit> {
         let Some(machine) = &mut self.machine else { return Ok(()) };
         let Driver { store, clock, rng, .. } = &mut self.driver;
         let store: &dyn View = &**store;
@@ -288,16 +288,16 @@ impl Running {
     }
 
     /// Handles one event in a batch of its own.
-    fn step_alone(&mut self, event: Event) -> Result<(), Ended> {
+    fn step_alone(&mut self, event: Event) -> Result<(), ThreadExit> {
         let mut together = Together::default();
         self.step(event, &mut together)?;
         self.finish(together)
     }
 
-    fn finish(&mut self, together: Together) -> Result<(), Ended> {
+    fn finish(&mut self, together: Together) -> Result<(), ThreadExit> {
         for writes in std::iter::once(together.writes).chain(together.overflow) {
             if !writes.is_empty() {
-                self.driver.store.commit(&writes).map_err(Ended::Store)?;
+                self.driver.store.commit(&writes).map_err(ThreadExit::Store)?;
                 self.driver.ring.changes.note(&writes);
                 if writes.writes().any(|(key, _)| Table::of(key) == Some(Table::Agents)) {
                     self.driver.gate.follow(&*self.driver.store)?;
@@ -307,7 +307,7 @@ impl Running {
         self.perform_all(together.effects)
     }
 
-    fn perform_all(&mut self, effects: Vec<Effect>) -> Result<(), Ended> {
+    fn perform_all(&mut self, effects: Vec<Effect>) -> Result<(), ThreadExit> {
         let mut effects = effects.into_iter().peekable();
         while let Some(effect) = effects.next() {
             self.perform(effect)?;
@@ -323,7 +323,7 @@ impl Running {
         Ok(())
     }
 
-    fn perform(&mut self, effect: Effect) -> Result<(), Ended> {
+    fn perform(&mut self, effect: Effect) -> Result<(), ThreadExit> {
         tracing::trace!(effect = %trace::Effect(&effect));
         match effect {
             Effect::Reply { ticket, outcome } => {
@@ -356,19 +356,19 @@ impl Running {
         Ok(())
     }
 
-    fn replace_vault(&mut self) -> Result<(), Ended> {
+    fn replace_vault(&mut self) -> Result<(), ThreadExit> {
         let Some(machine) = &mut self.machine else { return Ok(()) };
-        self.driver.vault_file.replace(machine.vault(), &mut *self.driver.rng).map_err(Ended::Vault)
+        self.driver.vault_file.replace(machine.vault(), &mut *self.driver.rng).map_err(ThreadExit::Vault)
     }
 
-    fn bytes_of(&mut self, message: Message) -> Result<Option<Vec<u8>>, Ended> {
+    fn bytes_of(&mut self, message: Message) -> Result<Option<Vec<u8>>, ThreadExit> {
         let Some(machine) = &mut self.machine else { return Ok(None) };
         let Driver { store, clock, rng, .. } = &mut self.driver;
         let store: &dyn View = &**store;
         Ok(machine.message_bytes(message, clock.now(), &mut **rng, store)?)
     }
 
-    fn control(&mut self, order: Order) -> Result<(), Ended> {
+    fn control(&mut self, order: Order) -> Result<(), ThreadExit> {
         match order {
             Order::Lock { done } => {
                 let locked = self.lock();
@@ -394,7 +394,7 @@ impl Running {
         Ok(())
     }
 
-    fn lock(&mut self) -> Result<(), Ended> {
+    fn lock(&mut self) -> Result<(), ThreadExit> {
         self.close()?;
         for (_, told) in self.tickets.drain() {
             let _ = told.send(Err(Refusal::Locked {}.into()));
@@ -405,7 +405,7 @@ impl Running {
         Ok(())
     }
 
-    fn protect(&mut self, passphrase: Option<&Zeroizing<String>>) -> Result<Result<(), Failure>, Ended> {
+    fn protect(&mut self, passphrase: Option<&Zeroizing<String>>) -> Result<Result<(), Failure>, ThreadExit> {
         let Some(machine) = &mut self.machine else { return Ok(Err(Refusal::Locked {}.into())) };
         vault_file::protect(machine.vault(), passphrase, &mut *self.driver.rng);
         // A failure ends the thread, since the vault in memory would be ahead of its file.
@@ -413,14 +413,14 @@ impl Running {
     }
 
     /// Lets the engine write its unsaved state, then drops it with all its keys.
-    fn close(&mut self) -> Result<(), Ended> {
+    fn close(&mut self) -> Result<(), ThreadExit> {
         self.step_alone(Event::Closing)?;
         self.machine = None;
         hygiene::give_back_memory();
         Ok(())
     }
 
-    fn open(&mut self, open: Opener) -> Result<(), Ended> {
+    fn open(&mut self, open: Opener) -> Result<(), ThreadExit> {
         let Driver { store, clock, rng, bridge, room, .. } = &mut self.driver;
         let store: &dyn View = &**store;
         let (machine, first) = open(store, clock.now(), &mut **rng)?;
@@ -493,7 +493,7 @@ impl Running {
     }
 
     /// Fails all waiting commands.
-    fn refuse_everyone(&mut self, ended: &Ended) {
+    fn refuse_everyone(&mut self, ended: &ThreadExit) {
         for (_, told) in self.tickets.drain() {
             let _ = told.send(Err(ended.last_word()));
         }
@@ -512,7 +512,7 @@ fn sleep_for(wake_in: Option<Duration>, rest_in: Duration, look_in: Duration) ->
 }
 
 /// Sends the outcome of an order to its caller, and passes on any error that ends the thread.
-fn tell<T>(told: Reply<T>, outcome: Result<Result<T, Failure>, Ended>) -> Result<(), Ended> {
+fn tell<T>(told: Reply<T>, outcome: Result<Result<T, Failure>, ThreadExit>) -> Result<(), ThreadExit> {
     let (outcome, ended) = match outcome {
         Ok(outcome) => (outcome, Ok(())),
         Err(ended) => (Err(ended.last_word()), Err(ended)),

@@ -52,9 +52,9 @@ pub struct StoreState {
 
 /// The sending end of the engine's queue.
 #[derive(Clone)]
-pub struct Door(pub(super) mpsc::Sender<Order>);
+pub struct EngineHandle(pub(super) mpsc::Sender<Order>);
 
-impl Door {
+impl EngineHandle {
     /// Runs a command. If the queue is full, it is refused as busy instead of waiting.
     pub async fn ask(&self, command: Command) -> Result<Answer, Failure> {
         let (told, answer) = oneshot::channel();

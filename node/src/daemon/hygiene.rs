@@ -86,7 +86,7 @@ fn lock_memory() {
 }
 
 /// Lowers the calling thread's priority, so that under load it gets a third of a normal thread's share.
-pub fn give_way() {
+pub fn lower_priority() {
     const NICER_BY: libc::c_int = 5;
     // SAFETY: changes how the kernel schedules the calling thread (on Linux `0` is that, not the process), and nothing that
     // Rust sees.
@@ -129,7 +129,7 @@ static TERMINAL: OnceLock<(File, libc::termios)> = OnceLock::new();
 static IS_ASKED: AtomicBool = AtomicBool::new(false);
 
 /// Restores the terminal if a hidden prompt is open. Call it before ending the process.
-pub fn put_terminal_back() {
+pub fn restore_terminal() {
     if let Some((terminal, former)) = TERMINAL.get().filter(|_| IS_ASKED.load(Ordering::SeqCst)) {
         // SAFETY: reads `former`; a handler of a signal may call it (POSIX.1-2017, 2.4.3).
         unsafe { libc::tcsetattr(terminal.as_raw_fd(), libc::TCSANOW, former) };
@@ -137,13 +137,13 @@ pub fn put_terminal_back() {
 }
 
 /// Restores the terminal, then lets the signal take its default action.
-extern "C" fn end_with_the_terminal_as_it_was(signal: libc::c_int) {
-    put_terminal_back();
+extern "C" fn restore_terminal_and_die(signal: libc::c_int) {
+    restore_terminal();
     // SAFETY: touches no memory; the handler was taken out as it was called.
     unsafe { libc::raise(signal) };
 }
 
-/// Runs a prompt that turns off the echo, and saves the settings for [`put_terminal_back`].
+/// Runs a prompt that turns off the echo, and saves the settings for [`restore_terminal`].
 pub fn unseen<T>(ask: impl FnOnce() -> T) -> T {
     // Without a terminal there is nothing to restore.
     if let Ok(terminal) = File::open("/dev/tty") {
@@ -161,14 +161,14 @@ pub fn unseen<T>(ask: impl FnOnce() -> T) -> T {
 }
 
 /// Makes SIGTERM restore the terminal before it ends the process, unless the signal is already handled or ignored.
-fn end_in_order() {
+fn restore_terminal_on_sigterm() {
     // SAFETY: all-zero is a valid value; each call writes to or reads what it is given, which outlives it; the handler calls nothing that a
     // handler may not.
     unsafe {
         let mut action: libc::sigaction = std::mem::zeroed();
         let known = libc::sigaction(libc::SIGTERM, std::ptr::null(), &raw mut action) == 0;
         if known && action.sa_sigaction == libc::SIG_DFL {
-            action.sa_sigaction = end_with_the_terminal_as_it_was as *const () as libc::sighandler_t;
+            action.sa_sigaction = restore_terminal_and_die as *const () as libc::sighandler_t;
             action.sa_flags = libc::SA_RESETHAND | libc::SA_NODEFER;
             libc::sigaction(libc::SIGTERM, &raw const action, std::ptr::null_mut());
         }
@@ -177,7 +177,7 @@ fn end_in_order() {
 
 /// Like [`unseen`], for a process without signal handlers. Ctrl-C and SIGTERM end it only after the terminal is restored.
 pub fn interrupted_after<T>(ask: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
-    end_in_order();
+    restore_terminal_on_sigterm();
     // SAFETY: no handler of ours is replaced, an ignored signal runs none, and the former disposition comes back.
     let former = unsafe { libc::signal(libc::SIGINT, libc::SIG_IGN) };
     let answer = unseen(ask);

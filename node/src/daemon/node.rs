@@ -20,7 +20,7 @@ use super::{
     clock::Clock,
     engine::MakeOpener,
     gate::{Gate, fingerprint},
-    handle::Door,
+    handle::EngineHandle,
     passphrase,
     ring::Ring,
     rng,
@@ -39,7 +39,7 @@ pub struct Node {
     pub(crate) clock: Clock,
     pub(crate) listening: Listening,
     pub(crate) network: mpsc::Sender<NetworkCommand>,
-    pub(crate) door: Door,
+    pub(crate) engine: EngineHandle,
     pub(crate) gate: Arc<Gate>,
     pub(crate) ring: Arc<Ring>,
     pub(crate) vault_file: Arc<VaultFile>,
@@ -94,8 +94,8 @@ impl Node {
 
     /// The way to the engine.
     #[must_use]
-    pub fn door(&self) -> &Door {
-        &self.door
+    pub fn engine(&self) -> &EngineHandle {
+        &self.engine
     }
 
     /// Whether callers must give the passphrase.
@@ -133,7 +133,7 @@ impl Node {
     /// Wipes all keys from memory.
     pub async fn lock(&self) -> Result<(), Failure> {
         let _turn = self.turn.lock().await;
-        self.door.lock().await
+        self.engine.lock().await
     }
 
     /// Opens the vault and starts the engine, unless it runs. A wrong key is refused even then.
@@ -144,7 +144,7 @@ impl Node {
             vault = self.confirm_store(vault).await?;
         }
         let opened = fingerprint(&vault);
-        self.door.unlock((self.make_opener)(vault)).await?;
+        self.engine.unlock((self.make_opener)(vault)).await?;
         self.gate.vault.get_or_init(|| opened);
         Ok(())
     }
@@ -165,10 +165,10 @@ impl Node {
         if new.is_none() && self.gate.is_closed() {
             return Err(NodeRefusal::AgentKeepsPassphrase {}.into());
         }
-        let locked = self.door.store().await.ok_or(NodeRefusal::Stopping {})?.locked;
+        let locked = self.engine.store().await.ok_or(NodeRefusal::Stopping {})?.locked;
         if !locked {
             // The running engine must make the change, or its next write of the vault would undo it.
-            return self.door.protect(new).await;
+            return self.engine.protect(new).await;
         }
         let file = Arc::clone(&self.vault_file);
         blocking(move || {
@@ -218,7 +218,7 @@ impl Node {
         let file = blocking(move || tempfile::tempfile_in(&home).map_err(|error| no_file(&home, &error))).await?;
         // The owner may have edited the settings since the start.
         let settings = Settings::load(&self.home).unwrap_or_else(|_| self.settings.clone());
-        self.door.backup(file, settings).await
+        self.engine.backup(file, settings).await
     }
 
     /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise race with the next request.

@@ -85,7 +85,7 @@ pub fn read_file(path: &Path) -> Result<Zeroizing<String>, Failure> {
     let text = std::str::from_utf8(&bytes).map_err(|_| refused("it is not UTF-8".to_owned()))?;
     let line = text.strip_suffix('\n').unwrap_or(text);
     let line = line.strip_suffix('\r').unwrap_or(line);
-    if is_long_enough(line) { Ok(Zeroizing::new(line.to_owned())) } else { Err(bad(line)) }
+    if has_valid_length(line) { Ok(Zeroizing::new(line.to_owned())) } else { Err(bad(line)) }
 }
 
 /// Reads at most the longest passphrase and a line end.
@@ -98,14 +98,14 @@ fn read_bytes(path: &Path) -> io::Result<Zeroizing<Vec<u8>>> {
 
 /// Validates a new passphrase. It must not be empty or too long, nor contain a line break, which nobody could type.
 pub fn checked(passphrase: Zeroizing<String>) -> Result<Zeroizing<String>, Failure> {
-    if is_long_enough(&passphrase) && !passphrase.contains(['\n', '\r']) {
+    if has_valid_length(&passphrase) && !passphrase.contains(['\n', '\r']) {
         Ok(passphrase)
     } else {
         Err(bad(&passphrase))
     }
 }
 
-fn is_long_enough(passphrase: &str) -> bool {
+fn has_valid_length(passphrase: &str) -> bool {
     (1..=PASSPHRASE_MAX_BYTES).contains(&passphrase.len())
 }
 

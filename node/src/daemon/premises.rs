@@ -10,14 +10,14 @@ use tokio::{sync::Notify, time::sleep};
 use super::{clock, limits::HOME_LOOKED_AT, node::blocking, vault_file::VaultFile};
 use crate::{
     failure::{Failure, NodeRefusal},
-    store::home::{Home, Place},
+    store::home::{Home, Pinned},
 };
 
 /// The files of a running node. The home stays locked as long as this value lives.
 pub(crate) struct Premises {
     pub home: Home,
     /// The file that holds its rows.
-    pub store: Place,
+    pub store: Pinned,
     pub vault_file: Arc<VaultFile>,
     /// The control socket.
     pub socket: PathBuf,
@@ -39,7 +39,7 @@ impl Premises {
                 self.socket_gone.notify_one();
             }
             let vault_file = Arc::clone(&self.vault_file);
-            match blocking(move || vault_file.look_after()).await {
+            match blocking(move || vault_file.recreate_if_removed()).await {
                 Ok(false) => {}
                 Ok(true) => tracing::warn!("the vault's file was gone, and was written again"),
                 Err(failure) => {

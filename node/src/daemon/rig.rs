@@ -1,4 +1,4 @@
-//! What tests of the daemon stand on: a machine in the engine's place that does as it is told, homes that go away, and a caller.
+//! Fixtures for the daemon's tests: a scripted engine, temporary homes, and a client.
 
 use std::{
     os::unix::net::UnixStream as Plain,
@@ -220,7 +220,7 @@ impl Machine for Puppet {
     }
 }
 
-/// A peer that is there.
+/// A connected peer.
 pub fn peer(name: &str, state: PeerState) -> PeerView {
     PeerView {
         id: RelationshipId::from_bytes([7; 16]),

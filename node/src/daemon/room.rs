@@ -41,13 +41,13 @@ impl Space {
 }
 
 /// Tracks whether the engine knows that the disk is nearly full.
-pub struct Room {
+pub struct DiskWatch {
     look: Box<dyn Fn() -> Option<Space> + Send>,
     /// The state that was last reported to the engine.
     is_short: bool,
 }
 
-impl Room {
+impl DiskWatch {
     /// Measures the disk with `look`. Unknown space counts as enough.
     #[must_use]
     pub fn new(look: impl Fn() -> Option<Space> + Send + 'static) -> Self {
@@ -108,7 +108,7 @@ mod tests {
         let free = Arc::new(AtomicU64::new(1 << 39));
         let seen = Arc::clone(&free);
         let look = move || Some(Space { free_bytes: seen.load(Relaxed), whole_bytes: 1 << 40 });
-        let mut room = Room::new(look);
+        let mut room = DiskWatch::new(look);
         assert_eq!(room.news(), None);
         free.store(1, Relaxed);
         assert_eq!((room.news(), room.news()), (Some(true), None));

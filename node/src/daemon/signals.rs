@@ -12,7 +12,7 @@ pub const INTERRUPTED: i32 = 130;
 
 /// The signal that was received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Told {
+pub enum StopSignal {
     Terminate,
     HangUp,
     Interrupt,
@@ -36,7 +36,7 @@ impl Signals {
     }
 
     /// Waits for the next signal.
-    pub async fn next(&mut self) -> Told {
+    pub async fn next(&mut self) -> StopSignal {
         let hung_up = async {
             match &mut self.hang_up {
                 Some(signal) => signal.recv().await,
@@ -44,9 +44,9 @@ impl Signals {
             }
         };
         tokio::select! {
-            _ = self.terminate.recv() => Told::Terminate,
-            _ = hung_up => Told::HangUp,
-            _ = self.interrupt.recv() => Told::Interrupt,
+            _ = self.terminate.recv() => StopSignal::Terminate,
+            _ = hung_up => StopSignal::HangUp,
+            _ = self.interrupt.recv() => StopSignal::Interrupt,
         }
     }
 
@@ -58,8 +58,8 @@ impl Signals {
             std::process::exit(INTERRUPTED);
         });
         match told {
-            Told::Terminate | Told::HangUp => Farewell::Terminated,
-            Told::Interrupt => Farewell::Interrupted,
+            StopSignal::Terminate | StopSignal::HangUp => Farewell::Terminated,
+            StopSignal::Interrupt => Farewell::Interrupted,
         }
     }
 }

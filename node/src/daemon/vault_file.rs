@@ -22,7 +22,7 @@ use super::limits::FILES_AWAITED;
 use crate::{
     config::VAULT_MAX_BYTES,
     failure::{Failure, NodeRefusal},
-    store::home::{Place, open_file, replace_file},
+    store::home::{Pinned, open_file, replace_file},
 };
 
 /// The file's name in the home.
@@ -42,16 +42,16 @@ pub enum Key {
 pub struct VaultFile {
     path: PathBuf,
     /// The home directory as it was at the start, if it could be opened.
-    place: Option<Place>,
+    place: Option<Pinned>,
     /// The current file, held open. The mutex also serialises replacements.
-    newest: Mutex<Option<Place>>,
+    newest: Mutex<Option<Pinned>>,
 }
 
 impl VaultFile {
     /// The vault of this home.
     #[must_use]
     pub fn of(home: &Path) -> Self {
-        Self { path: home.join(FILE), place: Place::of(home).ok(), newest: Mutex::default() }
+        Self { path: home.join(FILE), place: Pinned::of(home).ok(), newest: Mutex::default() }
     }
 
     /// Its path.
@@ -122,12 +122,12 @@ impl VaultFile {
     }
 
     /// Rewrites the file if it was removed, and returns whether it did. After a failure it can be called again.
-    pub fn look_after(&self) -> Result<bool, Failure> {
+    pub fn recreate_if_removed(&self) -> Result<bool, Failure> {
         let mut newest = self.newest();
-        if newest.as_ref().is_some_and(Place::is_kept) {
+        if newest.as_ref().is_some_and(Pinned::is_kept) {
             return Ok(false);
         }
-        match (Place::of(&self.path), &*newest) {
+        match (Pinned::of(&self.path), &*newest) {
             (Err(error), Some(removed)) if error.kind() == io::ErrorKind::NotFound => {
                 let bytes = removed.content().map_err(|error| self.io(&error))?;
                 *newest = self.write(&bytes, None)?;
@@ -140,12 +140,12 @@ impl VaultFile {
         }
     }
 
-    fn newest(&self) -> MutexGuard<'_, Option<Place>> {
+    fn newest(&self) -> MutexGuard<'_, Option<Pinned>> {
         self.newest.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Writes the file and returns it open. If file descriptors run out, it closes `spared` and retries.
-    fn write(&self, bytes: &[u8], mut spared: Option<Place>) -> Result<Option<Place>, Failure> {
+    fn write(&self, bytes: &[u8], mut spared: Option<Pinned>) -> Result<Option<Pinned>, Failure> {
         if self.place.as_ref().is_some_and(|place| !place.is_kept()) {
             let home = self.home().display().to_string();
             return Err(NodeRefusal::HomeMoved { home }.into());
@@ -161,7 +161,7 @@ impl VaultFile {
                 thread::sleep(Duration::from_millis(25));
             }
         }
-        Ok(Place::of(&self.path).ok())
+        Ok(Pinned::of(&self.path).ok())
     }
 
     fn io(&self, error: &io::Error) -> Failure {
@@ -202,14 +202,14 @@ mod tests {
         let (old, new) = (TestHome::new(None), TestHome::new(None));
         let file = VaultFile::of(&old.dir());
         let vault = file.open(&Key::None).unwrap();
-        file.look_after().unwrap();
+        file.recreate_if_removed().unwrap();
         fs::rename(old.dir(), old.dir().with_file_name("away")).unwrap();
         fs::rename(new.dir(), old.dir()).unwrap();
         let theirs = fs::read(file.path()).unwrap();
         assert_eq!(file.replace(&vault, &mut rng()).unwrap_err().id, "node-home-moved");
         assert_eq!(fs::read(file.path()).unwrap(), theirs);
         fs::remove_file(file.path()).unwrap();
-        assert!(file.look_after().is_err());
+        assert!(file.recreate_if_removed().is_err());
         assert!(!file.path().exists());
     }
 
@@ -218,23 +218,23 @@ mod tests {
         let home = TestHome::new(None);
         let file = VaultFile::of(&home.dir());
         let mut vault = file.open(&Key::None).unwrap();
-        assert!(!file.look_after().unwrap());
+        assert!(!file.recreate_if_removed().unwrap());
         let oldest = fs::read(file.path()).unwrap();
         vault.set_store_created();
         file.replace(&vault, &mut rng()).unwrap();
         let newest = fs::read(file.path()).unwrap();
-        assert!(!file.look_after().unwrap() && newest != oldest);
+        assert!(!file.recreate_if_removed().unwrap() && newest != oldest);
         for _ in 0..2 {
             fs::remove_file(file.path()).unwrap();
-            assert!(file.look_after().unwrap());
+            assert!(file.recreate_if_removed().unwrap());
             assert_eq!(fs::read(file.path()).unwrap(), newest);
         }
         // One that its owner put there is the newest.
         fs::rename(file.path(), home.dir().join("moved")).unwrap();
         fs::write(file.path(), &oldest).unwrap();
-        assert!(!file.look_after().unwrap());
+        assert!(!file.recreate_if_removed().unwrap());
         fs::remove_file(file.path()).unwrap();
-        assert!(file.look_after().unwrap());
+        assert!(file.recreate_if_removed().unwrap());
         assert_eq!(fs::read(file.path()).unwrap(), oldest);
     }
 
@@ -248,7 +248,7 @@ mod tests {
         let home = TestHome::new(None);
         let file = VaultFile::of(&home.dir());
         let mut vault = file.open(&Key::None).unwrap();
-        file.look_after().unwrap();
+        file.recreate_if_removed().unwrap();
         let mut others = Vec::new();
         let full = loop {
             match File::open("/dev/null") {

@@ -53,7 +53,7 @@ impl Autostart {
     /// The entry that the page makes by itself: only for the usual home, on a desktop, and if there is none yet.
     #[must_use]
     pub fn on_desktop(home: &Path) -> Option<Self> {
-        (is_usual(home) && super::is_there()).then(|| Self::of(home, ""))?.filter(|entry| !entry.file.exists())
+        (is_usual(home) && super::has_display()).then(|| Self::of(home, ""))?.filter(|entry| !entry.file.exists())
     }
 
     /// Makes the node start at each login.
@@ -114,7 +114,7 @@ fn is_usual(home: &Path) -> bool {
     etcetera::choose_base_strategy().is_ok_and(|folders| home == folders.data_dir().join("allod"))
 }
 
-/// A command line in which every path stands in quotes, with a backslash before each of `signs`.
+/// A command line in which every path is quoted, with a backslash before each of `signs`.
 fn quoted(words: &[String], signs: &[char]) -> String {
     let escaped =
         |word: &String| signs.iter().fold(word.clone(), |word, sign| word.replace(*sign, &format!("\\{sign}")));

@@ -149,7 +149,7 @@ impl Component {
         self.numbers(&[field]).iter().map(|number| self.take(&format!("{field}{number}"))).collect()
     }
 
-    /// The endings under which any of these fields is there, in order: none, `_2`, `_3`.
+    /// The suffixes with which these fields occur, in order: none, `_2`, `_3`.
     fn numbers(&self, fields: &[&str]) -> Vec<String> {
         let endings = self.left.keys().flat_map(|name| fields.iter().filter_map(|field| name.strip_prefix(field)));
         let number = |ending: &str| if ending.is_empty() { Some(1) } else { ending.strip_prefix('_')?.parse().ok() };

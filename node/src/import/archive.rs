@@ -18,16 +18,16 @@ const OFFICE: [&str; 3] = [WORKBOOK, "[Content_Types].xml", "mimetype"];
 pub struct Archive<R> {
     zip: ZipArchive<R>,
     next: usize,
-    room: Room,
+    room: UnpackBudget,
 }
 
 /// How many more bytes may be unpacked from an archive. Mail is streamed and not kept, so only the compression ratio limits it.
-pub struct Room {
+pub struct UnpackBudget {
     kept: u64,
     all: u64,
 }
 
-impl Room {
+impl UnpackBudget {
     /// The budget for an archive of this size.
     #[must_use]
     pub const fn of(size_bytes: u64) -> Self {
@@ -88,7 +88,7 @@ impl<R: Read + Seek> Archive<R> {
         let mut magic = [0; 4];
         file.read_exact(&mut magic).ok().filter(|()| &magic == b"PK\x03\x04")?;
         let zip = ZipArchive::new(file).ok()?;
-        let room = Room::of(size_bytes);
+        let room = UnpackBudget::of(size_bytes);
         OFFICE.iter().all(|part| zip.index_for_name(part).is_none()).then_some(Self { zip, next: 0, room })
     }
 }

@@ -29,7 +29,7 @@ use self::{
     table::{Above, Table},
 };
 use super::{
-    Collected, Format, Hints, ImportError, Imported, Notes, Place, Reason,
+    Collected, Format, Hints, ImportError, Imported, Notes, Position, Reason,
     limits::{COLUMNS_MAX, HEADER_SEARCH_LINES, RECORDS_MAX},
     text::decode,
 };
@@ -150,10 +150,10 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
     }
     table.take(drafts, &mut collected)?;
     for (line, _) in (first_line..).zip(text.lines()).filter(|(_, line)| line.contains(BROKEN)) {
-        collected.skip(Place::Line(line), Reason::BrokenLetter {});
+        collected.skip(Position::Line(line), Reason::BrokenLetter {});
     }
     collected.skipped.sort_by_key(|skipped| match skipped.place {
-        Place::Line(line) => line,
+        Position::Line(line) => line,
         _ => u64::MAX,
     });
     let shape = at.map(|_| shape(&titles.iter().map(plain_title).collect::<Vec<_>>()));

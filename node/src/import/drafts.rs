@@ -14,7 +14,7 @@ use allod_protocol::{
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 use super::{
-    Collected, Identity, ImportError, ImportItem, Place, Reason,
+    Collected, Identity, ImportError, ImportItem, Position, Reason,
     digest::Digest,
     limits::RECORDS_MAX,
     names::{Ids, first_day, slug},
@@ -36,7 +36,7 @@ pub(super) struct Draft {
     /// An identifier that is too short to be unique without the name.
     pub(super) number: Option<String>,
     pub(super) content: Digest,
-    pub(super) place: Place,
+    pub(super) place: Position,
 }
 
 /// The drafts of one file.

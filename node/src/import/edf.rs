@@ -7,7 +7,7 @@ use jiff::{SignedDuration, civil::Time};
 use super::{
     Format, Hints, ImportError, Imported, Reason,
     csv::{self, entries::Entries},
-    power::{FrenchClock, Order, local_time},
+    power::{FrenchClock, SortOrder, local_time},
     written::plain_number,
 };
 
@@ -34,7 +34,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError>
         // Midnight at the top of a day is that day's end.
         is_first &= time == Time::midnight();
         let day = if is_first { day.tomorrow().unwrap_or(day) } else { day };
-        let end = clock.next(day.to_datetime(time), Order::NewestFirst);
+        let end = clock.next(day.to_datetime(time), SortOrder::NewestFirst);
         let Some(start) = end.and_then(|end| end.checked_sub(SignedDuration::from_mins(MINUTES)).ok()) else {
             entries.skip(line, Reason::SameRow {});
             continue;

@@ -6,7 +6,7 @@ use jiff::{SignedDuration, Timestamp};
 use super::{
     Format, Hints, ImportError, Imported, Reason,
     csv::{self, entries::Entries},
-    power::{FrenchClock, Order, electricity, local_time},
+    power::{FrenchClock, SortOrder, electricity, local_time},
     written::plain_number,
 };
 
@@ -49,7 +49,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
         } else if let Some((start, end)) = local_time(cell(0)).zip(local_time(cell(1))) {
             // An interval has an hour at most: whole hours beyond that are the clock's change.
             let minutes = (end.duration_since(start).as_mins() - 1).rem_euclid(60) + 1;
-            let Some(start) = clock.next(start, Order::OldestFirst) else {
+            let Some(start) = clock.next(start, SortOrder::OldestFirst) else {
                 entries.skip(*line, Reason::SameRow {});
                 continue;
             };

@@ -22,7 +22,7 @@ use serde::{
 use serde_json::{Value as Json, error::Category, value::RawValue};
 
 use super::{
-    Collected, Format, Hints, ImportError, ImportItem, Imported, JsonFault, Notes, Place, Reason,
+    Collected, Format, Hints, ImportError, ImportItem, Imported, JsonFault, Notes, Position, Reason,
     digest::Content,
     drafts::{Draft, Drafts, uid},
     limits::{JSON_ITEM_MAX_BYTES, RECORDS_MAX},
@@ -135,7 +135,7 @@ impl<'t> Reader<'t, '_> {
                     self.items(list.items, false)?;
                 } else {
                     let reason = Reason::OtherList { count: list.items.len() as u64, taken: taken.clone() };
-                    self.collected.skip(Place::List(list.name), reason);
+                    self.collected.skip(Position::List(list.name), reason);
                 }
             }
         }
@@ -247,7 +247,7 @@ impl<'t> Reader<'t, '_> {
         if raw.get().len() > JSON_ITEM_MAX_BYTES {
             return Err(ImportError::ItemTooLarge { item: self.items });
         }
-        let place = Place::Item(self.items);
+        let place = Position::Item(self.items);
         let json = whole(raw, LEVELS_MAX).map_err(|fault| self.fault_at(raw, fault))?;
         let Json::Object(members) = &json else {
             self.collected.skip(place, Reason::NoObject { noun: noun(&json).to_owned() });
@@ -299,7 +299,7 @@ impl<'t> Reader<'t, '_> {
     fn exported(&mut self, json: &Json) -> Result<(), ImportError> {
         self.items += 1;
         let item = self.items;
-        let place = Place::Record(item);
+        let place = Position::Record(item);
         let path = json["record"].as_str().and_then(|text| text.parse::<RecordPath>().ok());
         let (Some(record), Some(members)) = (path, json["fields"].as_object()) else {
             self.collected.skip(place, Reason::NoRecord {});
@@ -314,7 +314,7 @@ impl<'t> Reader<'t, '_> {
         for (name, member) in members {
             match exported_field(name, member) {
                 Ok(field) => fields.push(field),
-                Err(why) => self.collected.skip(Place::RecordField { item, field: name.clone() }, why),
+                Err(why) => self.collected.skip(Position::RecordField { item, field: name.clone() }, why),
             }
         }
         let about = json["about"].as_str().map(str::to_owned);

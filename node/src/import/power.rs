@@ -15,7 +15,7 @@ pub(super) struct FrenchClock {
 
 /// In which order a file lists its readings.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Order {
+pub(super) enum SortOrder {
     OldestFirst,
     NewestFirst,
 }
@@ -26,10 +26,10 @@ impl FrenchClock {
     }
 
     /// The moment of a local time, or nothing if the file had it before. At the end of October one hour comes twice.
-    pub(super) fn next(&mut self, time: DateTime, order: Order) -> Option<Timestamp> {
+    pub(super) fn next(&mut self, time: DateTime, order: SortOrder) -> Option<Timestamp> {
         let moments = self.zone.to_ambiguous_timestamp(time);
         let mut both = [moments.compatible().ok()?, moments.later().ok()?];
-        if order == Order::NewestFirst {
+        if order == SortOrder::NewestFirst {
             both.reverse();
         }
         both.into_iter().find(|moment| self.seen.insert(*moment))

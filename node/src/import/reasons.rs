@@ -11,7 +11,7 @@ const WHERE: &str = "import-where";
 
 /// A position in a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum Position {
     Line(u64),
     /// An item of a format without lines.
     Item(u64),
@@ -34,7 +34,7 @@ pub enum Place {
     FurtherOn,
 }
 
-impl Place {
+impl Position {
     fn facts(&self) -> Vec<(&'static str, Fact)> {
         let (word, number, field) = match self {
             Self::Line(line) => ("line", Some(("line", *line)), None),
@@ -160,7 +160,7 @@ allod_protocol::refusals! {
 /// Something that was left out.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Skipped {
-    pub place: Place,
+    pub place: Position,
     pub reason: Reason,
 }
 

@@ -38,7 +38,7 @@ use self::{
     property::{Content as Held, OMITTED_YEAR, Property, soft_breaks},
 };
 use super::{
-    Collected, Format, Hints, ImportError, Imported, Notes, Place, Reason,
+    Collected, Format, Hints, ImportError, Imported, Notes, Position, Reason,
     drafts::{Draft, Drafts, content_of, joined_name, uid},
     limits::PROPERTY_MAX_BYTES,
     names::{fitting, numbered, plain_name},
@@ -80,10 +80,10 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
     let mut drafts = Drafts::of(&kind);
     for piece in Cards::new(body) {
         match piece {
-            Piece::Broken { line, why } => collected.skip(Place::Line(line), why),
+            Piece::Broken { line, why } => collected.skip(Position::Line(line), why),
             Piece::Card(card) => match record(&card, Schema::of(&kind), encoding, &mut collected) {
                 Some(draft) => drafts.push(draft)?,
-                None => collected.skip(Place::Line(card.line), Reason::EmptyCard {}),
+                None => collected.skip(Position::Line(card.line), Reason::EmptyCard {}),
             },
         }
     }
@@ -102,7 +102,7 @@ fn record(
     let (all, indented) = breaks.fold((0, 0), |sum, more| (sum.0 + more.0, sum.1 + more.1));
     let mut properties = Vec::with_capacity(card.lines.len());
     for line in &card.lines {
-        let place = Place::Line(line.number);
+        let place = Position::Line(line.number);
         if line.raw.len() > PROPERTY_MAX_BYTES {
             let (bytes, most) = (line.raw.len() as u64, PROPERTY_MAX_BYTES as u64);
             collected.skip(place, Reason::PropertyTooLarge { bytes, most });
@@ -139,11 +139,11 @@ fn record(
         return None;
     }
     let given = text_of(&fields, "uid").map(|text| uid(&text));
-    Some(Draft { given, number: None, content: content_of(&fields), place: Place::Line(card.line), fields })
+    Some(Draft { given, number: None, content: content_of(&fields), place: Position::Line(card.line), fields })
 }
 
 /// Extracts the group labels: `item1.X-ABLabel` labels `item1.TEL`.
-fn labels(properties: &mut Vec<(Place, Property)>) -> HashMap<String, String> {
+fn labels(properties: &mut Vec<(Position, Property)>) -> HashMap<String, String> {
     let is_label = |property: &Property| property.name == "X-ABLABEL";
     let labelled = properties.iter().filter(|(_, property)| !is_label(property));
     let groups: HashSet<String> = labelled.filter_map(|(_, property)| property.group.clone()).collect();

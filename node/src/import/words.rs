@@ -136,7 +136,7 @@ fn has_digit(text: &str) -> bool {
     text.bytes().any(|byte| byte.is_ascii_digit())
 }
 
-/// The currency or unit that stands beside a number: `€` is `EUR`.
+/// The currency or unit beside a number: `€` is `EUR`.
 pub(super) fn measure(written: &str) -> Option<&'static str> {
     MEASURES.get(written).copied()
 }

@@ -64,7 +64,7 @@ enum Says {
     Whole,
     /// The point is this character.
     Point(char),
-    /// This character is a point or stands between thousands.
+    /// This character is a decimal or a thousands separator.
     Either(char),
 }
 

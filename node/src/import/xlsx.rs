@@ -6,7 +6,7 @@ use calamine::{DataRef, Reader, Xlsx};
 use zip::ZipArchive;
 
 use super::{
-    Format, Hints, ImportError, Imported, LooksLike, Place, Reason, Skipped, detect,
+    Format, Hints, ImportError, Imported, LooksLike, Position, Reason, Skipped, detect,
     limits::{COLUMNS_MAX, FILE_MAX_BYTES, RECORDS_MAX},
 };
 
@@ -43,7 +43,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
         return Err(ImportError::TooManyRecords);
     }
     all.skipped.extend(
-        left_out.into_iter().map(|(_, name, _)| Skipped { place: Place::Sheet(name), reason: Reason::NoTable {} }),
+        left_out.into_iter().map(|(_, name, _)| Skipped { place: Position::Sheet(name), reason: Reason::NoTable {} }),
     );
     Ok(all)
 }

@@ -15,9 +15,9 @@ use super::{limits, reach};
 
 /// The unit of rate limiting: one IPv4 address, or one /64 of IPv6.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Place(IpAddr);
+pub(super) struct Subnet(IpAddr);
 
-impl Place {
+impl Subnet {
     /// Returns `None` unless the multiaddr begins with an IP address.
     pub(super) fn of(address: &Multiaddr) -> Option<Self> {
         Some(Self(match reach::ip(address)?.to_canonical() {
@@ -37,7 +37,7 @@ pub(super) struct Pace {
 /// The buckets of the addresses that strangers came from lately.
 pub(super) struct Addresses {
     each: Pace,
-    known: HashMap<Place, Bucket>,
+    known: HashMap<Subnet, Bucket>,
     together: Bucket,
 }
 
@@ -46,11 +46,11 @@ impl Addresses {
         Self { each, known: HashMap::new(), together: Bucket::full(together.burst, together.per_second, now) }
     }
 
-    fn bucket(&mut self, place: Place, now: Instant) -> &mut Bucket {
-        if self.known.len() >= limits::ADDRESSES_KNOWN && !self.known.contains_key(&place) {
+    fn bucket(&mut self, subnet: Subnet, now: Instant) -> &mut Bucket {
+        if self.known.len() >= limits::ADDRESSES_KNOWN && !self.known.contains_key(&subnet) {
             self.make_room(now);
         }
-        self.known.entry(place).or_insert_with(|| Bucket::full(self.each.burst, self.each.per_second, now))
+        self.known.entry(subnet).or_insert_with(|| Bucket::full(self.each.burst, self.each.per_second, now))
     }
 
     /// Evicts all full buckets, which equal new ones. If none is full, it evicts the fullest.
@@ -58,35 +58,35 @@ impl Addresses {
         self.known.retain(|_, bucket| !bucket.is_full(now));
         if self.known.len() >= limits::ADDRESSES_KNOWN {
             let fullest = self.known.iter().max_by(|(_, one), (_, other)| one.tokens().total_cmp(&other.tokens()));
-            if let Some(place) = fullest.map(|(place, _)| *place) {
-                self.known.remove(&place);
+            if let Some(subnet) = fullest.map(|(subnet, _)| *subnet) {
+                self.known.remove(&subnet);
             }
         }
     }
 
     /// Whether a caller from this address may begin a handshake.
-    pub(super) fn admit(&mut self, place: Place, now: Instant) -> bool {
-        if !self.bucket(place, now).take(now) {
+    pub(super) fn admit(&mut self, subnet: Subnet, now: Instant) -> bool {
+        if !self.bucket(subnet, now).take(now) {
             return false;
         }
         let admitted = self.together.take(now);
         if !admitted {
-            self.bucket(place, now).put_back();
+            self.bucket(subnet, now).refund();
         }
         admitted
     }
 
     /// Refunds the tokens of a caller that proved to be a paired peer.
-    pub(super) fn put_back(&mut self, place: Place) {
-        if let Some(bucket) = self.known.get_mut(&place) {
-            bucket.put_back();
+    pub(super) fn refund(&mut self, subnet: Subnet) {
+        if let Some(bucket) = self.known.get_mut(&subnet) {
+            bucket.refund();
         }
-        self.together.put_back();
+        self.together.refund();
     }
 
     /// Penalises an address whose stranger broke a rule.
-    pub(super) fn fine(&mut self, place: Place, now: Instant) {
-        self.bucket(place, now).fine(limits::ADDRESS_FINE, now);
+    pub(super) fn fine(&mut self, subnet: Subnet, now: Instant) {
+        self.bucket(subnet, now).fine(limits::ADDRESS_FINE, now);
     }
 }
 
@@ -96,12 +96,12 @@ mod tests {
 
     use super::*;
 
-    fn place(address: &str) -> Option<Place> {
-        Place::of(&address.parse().unwrap())
+    fn subnet(address: &str) -> Option<Subnet> {
+        Subnet::of(&address.parse().unwrap())
     }
 
-    fn numbered(number: usize) -> Place {
-        Place(Ipv6Addr::from_bits((number as u128) << 64).into())
+    fn numbered(number: usize) -> Subnet {
+        Subnet(Ipv6Addr::from_bits((number as u128) << 64).into())
     }
 
     fn addresses() -> Addresses {
@@ -113,12 +113,12 @@ mod tests {
 
     #[test]
     fn an_ipv6_network_is_one_place_and_a_mapped_ipv4_address_is_itself() {
-        assert_eq!(place("/ip4/192.0.2.1/tcp/1"), place("/ip4/192.0.2.1/udp/9/quic-v1"));
-        assert_ne!(place("/ip4/192.0.2.1/tcp/1"), place("/ip4/192.0.2.2/tcp/1"));
-        assert_eq!(place("/ip6/::ffff:192.0.2.1/tcp/1"), place("/ip4/192.0.2.1/tcp/1"));
-        assert_eq!(place("/ip6/2001:db8::1/tcp/1"), place("/ip6/2001:db8::ffff:2/tcp/1"));
-        assert_ne!(place("/ip6/2001:db8::1/tcp/1"), place("/ip6/2001:db8:0:1::1/tcp/1"));
-        assert_eq!(place("/memory/7"), None);
+        assert_eq!(subnet("/ip4/192.0.2.1/tcp/1"), subnet("/ip4/192.0.2.1/udp/9/quic-v1"));
+        assert_ne!(subnet("/ip4/192.0.2.1/tcp/1"), subnet("/ip4/192.0.2.2/tcp/1"));
+        assert_eq!(subnet("/ip6/::ffff:192.0.2.1/tcp/1"), subnet("/ip4/192.0.2.1/tcp/1"));
+        assert_eq!(subnet("/ip6/2001:db8::1/tcp/1"), subnet("/ip6/2001:db8::ffff:2/tcp/1"));
+        assert_ne!(subnet("/ip6/2001:db8::1/tcp/1"), subnet("/ip6/2001:db8:0:1::1/tcp/1"));
+        assert_eq!(subnet("/memory/7"), None);
     }
 
     #[test]
@@ -130,7 +130,7 @@ mod tests {
         }
         assert!(!addresses.admit(busy, now));
         assert!(addresses.admit(other, now), "another is not slowed down by it");
-        addresses.put_back(busy);
+        addresses.refund(busy);
         assert!(addresses.admit(busy, now), "a peer's connection does not count");
         let later = now + Duration::from_secs(1);
         let admitted = (0..limits::ADDRESS_CONNECTIONS_BURST).filter(|_| addresses.admit(busy, later)).count();
@@ -164,7 +164,7 @@ mod tests {
         let later = now + Duration::from_secs(1);
         let admitted = (0..1_000).filter(|number| addresses.admit(numbered(200_000 + number), later)).count();
         assert_eq!(admitted, limits::NEWCOMERS_PER_SECOND as usize);
-        // Whoever was turned away for the others' sake has lost nothing of its own.
+        // An address that the shared limit refused keeps its own token.
         assert!(addresses.bucket(next, now).is_full(now));
     }
 
@@ -173,7 +173,7 @@ mod tests {
         let (mut addresses, now) = (addresses(), Instant::now());
         addresses.fine(numbered(0), now);
         for number in 1..limits::ADDRESSES_KNOWN * 2 {
-            addresses.together.put_back();
+            addresses.together.refund();
             assert!(addresses.admit(numbered(number), now));
             assert!(addresses.known.len() <= limits::ADDRESSES_KNOWN);
         }

@@ -1,4 +1,4 @@
-//! Limits the number of pending and established connections. Their rate is limited earlier, in [`super::gate`].
+//! Limits the number of pending and established connections. Their rate is limited earlier, in [`super::throttle`].
 //!
 //! This replaces libp2p's `connection_limits` for two reasons. That keeps an entry for every peer id that it ever saw, so strangers could
 //! fill the memory with fresh keys. It also counts the peers that bypass it. Here a protected peer leaves the strangers' count at once, so
@@ -19,9 +19,9 @@ use libp2p::swarm::{
 };
 use libp2p::{Multiaddr, PeerId};
 
-use super::addresses::{Addresses, Pace, Place};
+use super::addresses::{Addresses, Pace, Subnet};
 use super::limits;
-use super::streams::Doors;
+use super::streams::RateLimits;
 
 /// The limit that was reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -82,8 +82,8 @@ impl Default for Seats {
 
 impl Seats {
     /// Creates the state that admission shares with the transports.
-    pub(super) fn doors(&self, now: Instant) -> Doors {
-        Doors::new(self.streams, Addresses::new(self.address, self.newcomers, now))
+    pub(super) fn rates(&self, now: Instant) -> RateLimits {
+        RateLimits::new(self.streams, Addresses::new(self.address, self.newcomers, now))
     }
 }
 
@@ -95,24 +95,24 @@ enum Opener {
 
 struct Connection {
     opener: Opener,
-    place: Option<Place>,
+    subnet: Option<Subnet>,
     /// Whether it took a token from its address that has not been refunded.
     drawn: bool,
 }
 
 #[derive(Default)]
-struct Peer {
+struct PeerConnections {
     connections: HashMap<ConnectionId, Connection>,
     protected: bool,
 }
 
-impl Peer {
+impl PeerConnections {
     /// Refunds the tokens of this peer's connections.
-    fn put_back(&mut self, doors: &Doors) {
+    fn refund(&mut self, rates: &RateLimits) {
         for connection in self.connections.values_mut().filter(|connection| connection.drawn) {
             connection.drawn = false;
-            if let Some(place) = connection.place {
-                doors.addresses(|addresses| addresses.put_back(place));
+            if let Some(subnet) = connection.subnet {
+                rates.addresses(|addresses| addresses.refund(subnet));
             }
         }
     }
@@ -121,41 +121,41 @@ impl Peer {
 /// Counts connections and refuses those over a limit.
 pub(super) struct Admission {
     seats: Seats,
-    doors: Doors,
+    rates: RateLimits,
     pending_in: HashSet<ConnectionId>,
     pending_out: HashSet<ConnectionId>,
-    peers: HashMap<PeerId, Peer>,
+    peers: HashMap<PeerId, PeerConnections>,
 }
 
 impl Admission {
-    pub(super) fn new(seats: Seats, doors: Doors) -> Self {
+    pub(super) fn new(seats: Seats, rates: RateLimits) -> Self {
         let none = HashSet::new;
-        Self { seats, doors, pending_in: none(), pending_out: none(), peers: HashMap::new() }
+        Self { seats, rates, pending_in: none(), pending_out: none(), peers: HashMap::new() }
     }
 
     /// Stops counting a connected peer as a stranger, until its last connection ends.
     pub(super) fn protect(&mut self, peer: &PeerId) {
         if let Some(known) = self.peers.get_mut(peer) {
             known.protected = true;
-            self.doors.set_proven(*peer, true);
-            known.put_back(&self.doors);
+            self.rates.set_proven(*peer, true);
+            known.refund(&self.rates);
         }
     }
 
     /// Penalises the address of a connected stranger that broke a rule.
     pub(super) fn fine(&self, peer: &PeerId) {
         let connections = self.peers.get(peer).into_iter().flat_map(|peer| peer.connections.values());
-        if let Some(place) = connections.filter_map(|connection| connection.place).next() {
-            self.doors.addresses(|addresses| addresses.fine(place, Instant::now()));
+        if let Some(subnet) = connections.filter_map(|connection| connection.subnet).next() {
+            self.rates.addresses(|addresses| addresses.fine(subnet, Instant::now()));
         }
     }
 
     fn strangers(&self, fits: impl Fn(&Connection) -> bool) -> usize {
-        let of = |peer: &Peer| peer.connections.values().filter(|one| fits(one)).count();
+        let of = |peer: &PeerConnections| peer.connections.values().filter(|one| fits(one)).count();
         self.peers.values().filter(|peer| !peer.protected).map(of).sum()
     }
 
-    fn seat(&self, peer: &PeerId, opener: Opener, place: Option<Place>) -> Result<(), Full> {
+    fn seat(&self, peer: &PeerId, opener: Opener, subnet: Option<Subnet>) -> Result<(), Full> {
         let known = self.peers.get(peer);
         let free = |taken: usize, seats: usize, full: Full| if taken < seats { Ok(()) } else { Err(full) };
         free(known.map_or(0, |peer| peer.connections.len()), self.seats.per_peer, Full::PerPeer)?;
@@ -168,7 +168,8 @@ impl Admission {
         match opener {
             Opener::They => {
                 free(theirs, self.seats.strangers_in, Full::StrangersIn)?;
-                let there = self.strangers(|one| one.opener == Opener::They && place.is_some() && one.place == place);
+                let there =
+                    self.strangers(|one| one.opener == Opener::They && subnet.is_some() && one.subnet == subnet);
                 free(there, self.seats.per_address, Full::PerAddress)?;
             }
             Opener::We => free(ours, self.seats.strangers_out, Full::StrangersOut)?,
@@ -202,7 +203,7 @@ impl NetworkBehaviour for Admission {
         remote: &Multiaddr,
     ) -> Result<THandler<Self>, ConnectionDenied> {
         self.pending_in.remove(&id);
-        self.seat(&peer, Opener::They, Place::of(remote)).map_err(ConnectionDenied::new)?;
+        self.seat(&peer, Opener::They, Subnet::of(remote)).map_err(ConnectionDenied::new)?;
         Ok(dummy::ConnectionHandler)
     }
 
@@ -238,18 +239,18 @@ impl NetworkBehaviour for Admission {
             FromSwarm::ConnectionEstablished(established) => {
                 let drawn = established.endpoint.is_listener();
                 let opener = if drawn { Opener::They } else { Opener::We };
-                let place = Place::of(established.endpoint.get_remote_address());
+                let subnet = Subnet::of(established.endpoint.get_remote_address());
                 let peer = self.peers.entry(established.peer_id).or_default();
-                peer.connections.insert(established.connection_id, Connection { opener, place, drawn });
+                peer.connections.insert(established.connection_id, Connection { opener, subnet, drawn });
                 if peer.protected {
-                    peer.put_back(&self.doors);
+                    peer.refund(&self.rates);
                 }
             }
             FromSwarm::ConnectionClosed(closed) => {
                 if let Some(peer) = self.peers.get_mut(&closed.peer_id) {
                     peer.connections.remove(&closed.connection_id);
                     if peer.connections.is_empty() {
-                        self.doors.set_proven(closed.peer_id, false);
+                        self.rates.set_proven(closed.peer_id, false);
                         self.peers.remove(&closed.peer_id);
                     }
                 }
@@ -280,13 +281,13 @@ mod tests {
     #[test]
     fn a_peer_that_moves_needs_no_strangers_seat_beside_its_dying_connection() {
         let seats = Seats { strangers_in: 1, ..Seats::default() };
-        let mut admission = Admission::new(seats, seats.doors(Instant::now()));
+        let mut admission = Admission::new(seats, seats.rates(Instant::now()));
         let [friend, stranger] = [(); 2].map(|()| PeerId::random());
         for (number, peer) in [friend, stranger].into_iter().enumerate() {
             assert_eq!(admission.seat(&peer, Opener::They, None), Ok(()));
-            let connection = Connection { opener: Opener::They, place: None, drawn: false };
+            let connection = Connection { opener: Opener::They, subnet: None, drawn: false };
             let connections = HashMap::from([(ConnectionId::new_unchecked(number), connection)]);
-            admission.peers.insert(peer, Peer { connections, protected: false });
+            admission.peers.insert(peer, PeerConnections { connections, protected: false });
             if peer == friend {
                 admission.protect(&friend);
             }

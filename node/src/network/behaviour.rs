@@ -14,8 +14,8 @@ use super::admission::{Admission, Seats};
 use super::codec::FrameBounds;
 use super::exchanges::Exchanges;
 use super::fresh_keys::FreshKeys;
-use super::gate::Gate;
 use super::gossip::{self, EverSubscribed, Gossip};
+use super::throttle::Throttle;
 use super::{NetworkConfig, limits};
 
 /// The node's behaviours. Identify is left out: it would tell every peer the key with which we listen.
@@ -67,31 +67,31 @@ pub(super) fn swarm(
     subscribed: EverSubscribed,
 ) -> Result<Swarm<Behaviour>, String> {
     let text = |error: &dyn std::fmt::Display| error.to_string();
-    let doors = seats.doors(Instant::now());
-    let (tcp_doors, quic_doors) = (doors.clone(), doors.clone());
+    let rates = seats.rates(Instant::now());
+    let (tcp_rates, quic_rates) = (rates.clone(), rates.clone());
     let swarm = SwarmBuilder::with_new_identity()
         .with_tokio()
         .with_other_transport(|key| {
-            let doors = tcp_doors.clone();
+            let rates = tcp_rates.clone();
             let tcp = FreshKeys::new(key, move |key| {
                 let mut yamux = yamux::Config::default();
                 yamux.set_max_num_streams(limits::YAMUX_STREAMS);
-                Gate::new(tcp::tokio::Transport::new(tcp::Config::default()), doors.clone())
+                Throttle::new(tcp::tokio::Transport::new(tcp::Config::default()), rates.clone())
                     .upgrade(Version::V1Lazy)
                     .authenticate(noise::Config::new(key).expect("signing with an Ed25519 key can't fail"))
                     .multiplex(yamux)
             });
-            tcp.map(move |(peer, muxer), point| (peer, tcp_doors.counted(muxer, peer, &point)))
+            tcp.map(move |(peer, muxer), point| (peer, tcp_rates.counted(muxer, peer, &point)))
         })
         .map_err(|error| text(&error))?
         .with_other_transport(|key| {
             let quic = FreshKeys::new(key, |key| quic::tokio::Transport::new(bounded_quic(quic::Config::new(key))));
-            Gate::new(quic, quic_doors.clone())
-                .map(move |(peer, muxer), point| (peer, quic_doors.counted(muxer, peer, &point)))
+            Throttle::new(quic, quic_rates.clone())
+                .map(move |(peer, muxer), point| (peer, quic_rates.counted(muxer, peer, &point)))
         })
         .map_err(|error| text(&error))?
         .with_behaviour(|_| {
-            Behaviour::new(config, Admission::new(seats, doors), subscribed)
+            Behaviour::new(config, Admission::new(seats, rates), subscribed)
                 .map_err(Box::<dyn std::error::Error + Send + Sync>::from)
         })
         .map_err(|error| text(&error))?

@@ -44,7 +44,7 @@ impl Bucket {
     }
 
     /// Refunds a token.
-    pub(super) fn put_back(&mut self) {
+    pub(super) fn refund(&mut self) {
         self.tokens = (self.tokens + 1.0).min(f64::from(self.burst));
     }
 

@@ -5,7 +5,7 @@
 //! - Longer frames use the budget of all strangers, or that of all proven peers. A proven peer may have only a few in flight,
 //!   since it could announce a length and never send the bytes.
 //!
-//! A waiting frame occupies the muxer's memory, so only a few frames of a stranger may wait. Dropping the [`Room`] releases the memory. A
+//! A waiting frame occupies the muxer's memory, so only a few frames of a stranger may wait. Dropping the [`Reservation`] releases the memory. A
 //! refusal is a value and not an error, since libp2p does not report codec errors on the listener's side.
 
 use std::fmt;
@@ -23,7 +23,7 @@ use super::limits::{PEER_LONG_FRAMES, STRANGER_FRAMES_WAITING};
 
 /// The memory that is reserved for a frame until this is dropped.
 #[derive(Debug)]
-pub struct Room {
+pub struct Reservation {
     _bytes: OwnedSemaphorePermit,
     /// Its place among the long frames of its peer.
     _long: Option<OwnedSemaphorePermit>,
@@ -33,7 +33,7 @@ pub struct Room {
 pub(super) enum Frame {
     Whole {
         bytes: Vec<u8>,
-        room: Option<Arc<Room>>,
+        room: Option<Arc<Reservation>>,
     },
     /// Announced more than the cap; nothing of it was read.
     TooLarge {
@@ -53,11 +53,11 @@ impl Frame {
 /// A peer's bytes on their way to the engine. Their memory stays reserved until they are taken, even if the peer disconnects.
 pub struct Received {
     bytes: Vec<u8>,
-    room: Option<Arc<Room>>,
+    room: Option<Arc<Reservation>>,
 }
 
 impl Received {
-    pub(super) fn new(bytes: Vec<u8>, room: Option<Arc<Room>>) -> Self {
+    pub(super) fn new(bytes: Vec<u8>, room: Option<Arc<Reservation>>) -> Self {
         Self { bytes, room }
     }
 
@@ -174,7 +174,7 @@ impl FrameCodec {
     }
 
     /// Waits until `length` bytes may be held. None if too many frames of a stranger wait already.
-    async fn room(&self, length: usize) -> io::Result<Option<Room>> {
+    async fn room(&self, length: usize) -> io::Result<Option<Reservation>> {
         let standing = self.standing.as_deref();
         let is_proven = standing.is_some_and(|standing| standing.proven.load(Ordering::Relaxed));
         let (budget, long) = match standing {
@@ -190,14 +190,14 @@ impl FrameCodec {
         // The guard also decrements the count if this future is cancelled.
         if waits.as_ref().is_some_and(|(before, _)| *before >= STRANGER_FRAMES_WAITING) {
             let bytes = Arc::clone(budget).try_acquire_many_owned(permits).ok();
-            return Ok(bytes.map(|bytes| Room { _bytes: bytes, _long: None }));
+            return Ok(bytes.map(|bytes| Reservation { _bytes: bytes, _long: None }));
         }
         let long = match long {
             Some(long) => Some(Arc::clone(long).acquire_owned().await.map_err(io::Error::other)?),
             None => None,
         };
         let bytes = Arc::clone(budget).acquire_many_owned(permits).await.map_err(io::Error::other)?;
-        Ok(Some(Room { _bytes: bytes, _long: long }))
+        Ok(Some(Reservation { _bytes: bytes, _long: long }))
     }
 
     async fn read<T: AsyncRead + Unpin + Send>(&self, io: &mut T) -> io::Result<Frame> {

@@ -23,7 +23,7 @@ struct Attempt {
 
 impl Attempt {
     /// Whether its next address may be dialled. If it already has a dial in flight, the lower limit `beside` applies.
-    fn may_go_on(&self, under_way: usize, beside: usize) -> bool {
+    fn may_dial(&self, under_way: usize, beside: usize) -> bool {
         let places = if self.under_way.is_empty() { limits::PENDING_OUT } else { beside };
         !self.won && !self.waiting.is_empty() && under_way < places
     }
@@ -74,7 +74,7 @@ impl Dialling {
     /// The next address whose time has come.
     pub(super) fn due(&mut self, now: Instant) -> Option<(Errand, Multiaddr)> {
         let (under_way, beside) = (self.by_connection.len(), self.places_beside());
-        let is_ready = |attempt: &Attempt| attempt.may_go_on(under_way, beside) && attempt.next_at <= now;
+        let is_ready = |attempt: &Attempt| attempt.may_dial(under_way, beside) && attempt.next_at <= now;
         let ready = self.attempts.iter_mut().filter(|(_, attempt)| is_ready(attempt));
         // Attempts without a dial in flight come first.
         let (errand, attempt) = ready.min_by_key(|(_, attempt)| !attempt.under_way.is_empty())?;
@@ -85,7 +85,7 @@ impl Dialling {
     /// When [`Self::due`] is worth asking again, unless a dial ends before.
     pub(super) fn next_at(&self) -> Option<Instant> {
         let (under_way, beside) = (self.by_connection.len(), self.places_beside());
-        let waits = |attempt: &&Attempt| attempt.may_go_on(under_way, beside);
+        let waits = |attempt: &&Attempt| attempt.may_dial(under_way, beside);
         self.attempts.values().filter(waits).map(|attempt| attempt.next_at).min()
     }
 

@@ -20,13 +20,13 @@ use tracing::{debug, info};
 use super::admission::Seats;
 use super::behaviour::{self, Behaviour};
 use super::bucket::Bucket;
-use super::codec::{Frame, Room};
+use super::codec::{Frame, Reservation};
 use super::dialling::Dialling;
 use super::gossip::{self, EverSubscribed};
 use super::links::Links;
 use super::outbox::Outbox;
 use super::ports;
-use super::reach::{self, Ways};
+use super::reach::{self, Routes};
 use super::{
     Channel, DialFailure, Errand, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, Pacing, RequestFailure,
     StartError, frame_max_bytes, limits,
@@ -41,11 +41,11 @@ struct Open {
     request: InboundRequestId,
     reply: ResponseChannel<Frame>,
     /// It is held until the answer, since the engine still has the request in memory.
-    _room: Option<Arc<Room>>,
+    _room: Option<Arc<Reservation>>,
 }
 
 /// The swarm and all that belongs to it.
-pub(super) struct Driver {
+pub(super) struct SwarmLoop {
     swarm: Swarm<Behaviour>,
     outbox: Outbox,
     links: Links,
@@ -61,7 +61,7 @@ pub(super) struct Driver {
     listens_locally: bool,
     /// The addresses that the user typed last. They may be on this machine.
     expected: Vec<String>,
-    ways: Ways,
+    routes: Routes,
     listening: Vec<(ListenerId, Multiaddr)>,
     requests: HashMap<(Channel, OutboundRequestId), (Errand, Link)>,
     open: HashMap<Exchange, Open>,
@@ -81,13 +81,13 @@ pub(super) fn start(
     seats: Seats,
     events: mpsc::Sender<NetworkEvent>,
 ) -> Result<mpsc::Sender<NetworkCommand>, StartError> {
-    let driver = Driver::new(config, seats, events)?;
+    let driver = SwarmLoop::new(config, seats, events)?;
     let (sender, commands) = mpsc::channel(limits::COMMANDS_WAITING);
     tokio::spawn(driver.run(commands));
     Ok(sender)
 }
 
-impl Driver {
+impl SwarmLoop {
     fn new(config: NetworkConfig, seats: Seats, events: mpsc::Sender<NetworkEvent>) -> Result<Self, StartError> {
         if std::env::var_os("SSLKEYLOGFILE").is_some() {
             return Err(StartError::SecretsWouldBeLogged);
@@ -109,7 +109,7 @@ impl Driver {
             dials_itself: config.dials_itself,
             listens_locally,
             expected: Vec::new(),
-            ways: Ways::now(),
+            routes: Routes::now(),
             listening: Vec::new(),
             requests: HashMap::new(),
             open: HashMap::new(),
@@ -172,10 +172,10 @@ impl Driver {
     fn on_command(&mut self, command: NetworkCommand) {
         match command {
             NetworkCommand::Dial { errand, addresses } => {
-                self.look_for_ways();
+                self.poll_routes();
                 let now = Instant::now();
                 let is_expected = addresses.iter().any(|address| self.expected.contains(address));
-                let we_are_local = is_expected || self.is_local() || self.ways.lead_nowhere();
+                let we_are_local = is_expected || self.is_local() || self.routes.lead_nowhere();
                 match self.dialling.begin(errand, &addresses, we_are_local, now) {
                     Ok(()) => self.dial_due(now),
                     Err(reason) => self.outbox.must(NetworkEvent::DialFailed { errand, reason }),
@@ -424,7 +424,7 @@ mod tests {
         {
             let addresses = listen.iter().map(|address: &&str| (*address).to_owned()).collect();
             let config = NetworkConfig { listen: addresses, ..NetworkConfig::default() };
-            let driver = Driver::new(config, Seats::default(), mpsc::channel(1).0).unwrap();
+            let driver = SwarmLoop::new(config, Seats::default(), mpsc::channel(1).0).unwrap();
             assert_eq!(driver.is_local(), dials_itself, "{listen:?}");
         }
     }

@@ -24,7 +24,7 @@ type Inner = rr::Behaviour<FrameCodec>;
 /// The protocol's events.
 pub(super) type ExchangesEvent = rr::Event<Frame, Frame>;
 
-struct Peer {
+struct PeerBudget {
     standing: Arc<Standing>,
     connections: usize,
 }
@@ -34,7 +34,7 @@ pub(super) struct Exchanges {
     inner: Inner,
     hand: Arc<Mutex<Option<Arc<Standing>>>>,
     own_bytes: usize,
-    peers: HashMap<PeerId, Peer>,
+    peers: HashMap<PeerId, PeerBudget>,
 }
 
 impl Exchanges {
@@ -67,8 +67,10 @@ impl Exchanges {
     /// Puts the peer's standing where the clone that libp2p is about to make takes it.
     fn hand_over(&mut self, peer: PeerId) {
         let own_bytes = self.own_bytes;
-        let entry =
-            self.peers.entry(peer).or_insert_with(|| Peer { standing: Standing::stranger(own_bytes), connections: 0 });
+        let entry = self
+            .peers
+            .entry(peer)
+            .or_insert_with(|| PeerBudget { standing: Standing::stranger(own_bytes), connections: 0 });
         *self.hand.lock().unwrap_or_else(PoisonError::into_inner) = Some(Arc::clone(&entry.standing));
     }
 

@@ -81,14 +81,14 @@ pub(super) fn may_be_dialled(address: IpAddr, port: u16, we_are_local: bool) -> 
 
 /// This machine's routing information.
 #[derive(Default, PartialEq)]
-pub(super) struct Ways {
+pub(super) struct Routes {
     /// The source addresses of the default routes.
     out: Vec<IpAddr>,
     /// The addresses of point-to-point interfaces.
     tunnels: Vec<IpAddr>,
 }
 
-impl Ways {
+impl Routes {
     /// Asks the system for the current state.
     pub(super) fn now() -> Self {
         // These are documentation addresses. Connecting a UDP socket selects a route and sends nothing.
@@ -196,20 +196,20 @@ mod tests {
             ("no network", "", "", "169.254.7.7 127.0.0.1"),
         ];
         for (machine, out, tunnels, want) in cases {
-            let ways = Ways { out: ips(out), tunnels: ips(tunnels) };
+            let routes = Routes { out: ips(out), tunnels: ips(tunnels) };
             let own = |ip: &IpAddr| Multiaddr::from(*ip).with(Protocol::Tcp(4001));
             let mut listening: Vec<Multiaddr> = ips(want).iter().map(own).collect();
             let want: Vec<String> = listening.iter().map(ToString::to_string).collect();
             listening.sort();
-            assert_eq!(ways.best_first(listening.clone()), want, "{machine}");
+            assert_eq!(routes.best_first(listening.clone()), want, "{machine}");
             listening.reverse();
-            assert_eq!(ways.best_first(listening), want, "{machine}");
+            assert_eq!(routes.best_first(listening), want, "{machine}");
         }
     }
 
     #[test]
     fn the_way_out_is_one_of_our_own_addresses() {
-        for address in Ways::now().out {
+        for address in Routes::now().out {
             UdpSocket::bind((address, 0)).expect("it is this machine's");
         }
     }

@@ -15,13 +15,13 @@ use libp2p::core::connection::ConnectedPoint;
 use libp2p::core::muxing::StreamMuxerEvent;
 use tokio::time::{Sleep, sleep};
 
-use super::addresses::{Addresses, Pace, Place};
+use super::addresses::{Addresses, Pace, Subnet};
 use super::bucket::Bucket;
 use super::limits;
 
 /// The rate limits that the transports, the connections and admission share.
 #[derive(Clone)]
-pub(super) struct Doors {
+pub(super) struct RateLimits {
     streams: Pace,
     shared: Arc<Mutex<Shared>>,
 }
@@ -31,7 +31,7 @@ struct Shared {
     proven: HashSet<PeerId>,
 }
 
-impl Doors {
+impl RateLimits {
     pub(super) fn new(streams: Pace, addresses: Addresses) -> Self {
         Self { streams, shared: Arc::new(Mutex::new(Shared { addresses, proven: HashSet::new() })) }
     }
@@ -50,16 +50,16 @@ impl Doors {
     /// The connection with its streams counted.
     pub(super) fn counted<M>(&self, inner: M, peer: PeerId, point: &ConnectedPoint) -> Counted<M> {
         let streams = Bucket::full(self.streams.burst, self.streams.per_second, Instant::now());
-        let place = Place::of(point.get_remote_address());
-        Counted { inner, peer, place, streams, doors: self.clone(), closing: None }
+        let subnet = Subnet::of(point.get_remote_address());
+        Counted { inner, peer, subnet, streams, rates: self.clone(), closing: None }
     }
 
     /// Whether a peer over the stream rate must be disconnected. If so, its address is penalised.
-    fn is_too_many(&self, peer: &PeerId, place: Option<Place>, now: Instant) -> bool {
+    fn is_too_many(&self, peer: &PeerId, subnet: Option<Subnet>, now: Instant) -> bool {
         let mut shared = self.shared.lock().unwrap_or_else(PoisonError::into_inner);
         let is_stranger = !shared.proven.contains(peer);
-        if let Some(place) = place.filter(|_| is_stranger) {
-            shared.addresses.fine(place, now);
+        if let Some(subnet) = subnet.filter(|_| is_stranger) {
+            shared.addresses.fine(subnet, now);
         }
         is_stranger
     }
@@ -69,16 +69,16 @@ impl Doors {
 pub(super) struct Counted<M> {
     inner: M,
     peer: PeerId,
-    place: Option<Place>,
+    subnet: Option<Subnet>,
     streams: Bucket,
-    doors: Doors,
+    rates: RateLimits,
     /// The deadline for closing.
     closing: Option<Pin<Box<Sleep>>>,
 }
 
 /// Why a connection failed.
 #[derive(Debug, thiserror::Error)]
-pub(super) enum Ended<E> {
+pub(super) enum MuxerError<E> {
     #[error("a stranger opened too many streams")]
     TooManyStreams,
     #[error("{0}")]
@@ -87,29 +87,29 @@ pub(super) enum Ended<E> {
 
 impl<M: StreamMuxer + Unpin> StreamMuxer for Counted<M> {
     type Substream = M::Substream;
-    type Error = Ended<M::Error>;
+    type Error = MuxerError<M::Error>;
 
     fn poll_inbound(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Result<Self::Substream, Self::Error>> {
         let this = self.get_mut();
         let stream = match Pin::new(&mut this.inner).poll_inbound(cx) {
             Poll::Ready(Ok(stream)) => stream,
-            other => return other.map_err(Ended::Itself),
+            other => return other.map_err(MuxerError::Itself),
         };
         let now = Instant::now();
-        if !this.streams.take(now) && this.doors.is_too_many(&this.peer, this.place, now) {
-            return Poll::Ready(Err(Ended::TooManyStreams));
+        if !this.streams.take(now) && this.rates.is_too_many(&this.peer, this.subnet, now) {
+            return Poll::Ready(Err(MuxerError::TooManyStreams));
         }
         Poll::Ready(Ok(stream))
     }
 
     fn poll_outbound(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Result<Self::Substream, Self::Error>> {
-        Pin::new(&mut self.get_mut().inner).poll_outbound(cx).map_err(Ended::Itself)
+        Pin::new(&mut self.get_mut().inner).poll_outbound(cx).map_err(MuxerError::Itself)
     }
 
     fn poll_close(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Result<(), Self::Error>> {
         let this = self.get_mut();
         if let Poll::Ready(closed) = Pin::new(&mut this.inner).poll_close(cx) {
-            return Poll::Ready(closed.map_err(Ended::Itself));
+            return Poll::Ready(closed.map_err(MuxerError::Itself));
         }
         // Closing needs a deadline, since libp2p keeps choosing this connection for requests, which would then hang.
         let closing = this.closing.get_or_insert_with(|| Box::pin(sleep(limits::CLOSE_GRACE)));
@@ -117,7 +117,7 @@ impl<M: StreamMuxer + Unpin> StreamMuxer for Counted<M> {
     }
 
     fn poll(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Result<StreamMuxerEvent, Self::Error>> {
-        Pin::new(&mut self.get_mut().inner).poll(cx).map_err(Ended::Itself)
+        Pin::new(&mut self.get_mut().inner).poll(cx).map_err(MuxerError::Itself)
     }
 }
 
@@ -159,7 +159,7 @@ mod tests {
     #[tokio::test]
     async fn a_connection_that_was_given_up_ends_also_where_its_line_takes_nothing() {
         let point = ConnectedPoint::Listener { local_addr: Multiaddr::empty(), send_back_addr: Multiaddr::empty() };
-        let stuck = Seats::default().doors(Instant::now()).counted(Stuck, PeerId::random(), &point);
+        let stuck = Seats::default().rates(Instant::now()).counted(Stuck, PeerId::random(), &point);
         let closed = tokio::time::timeout(Duration::from_secs(30), stuck.close()).await;
         assert!(closed.is_ok(), "what is said to its peer afterwards waits for the line");
     }

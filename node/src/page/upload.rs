@@ -11,7 +11,7 @@ use futures::{StreamExt, stream};
 use tokio::runtime::Handle;
 
 use crate::import::{
-    Archive, LooksLike, Member, Room,
+    Archive, LooksLike, Member, UnpackBudget,
     mail::{self, Survey},
 };
 
@@ -119,7 +119,7 @@ impl Upload {
                 DEFLATE => Box::new(Inflating(DeflateDecoder::new(&mut *zip))),
                 _ => Box::new(zip.take(stored_bytes)),
             });
-            let member = Room::of(u64::MAX).unpack(&mut entry, name, 0);
+            let member = UnpackBudget::of(u64::MAX).unpack(&mut entry, name, 0);
             io::copy(&mut entry, &mut io::sink())?;
             let sum = entry.crc().sum();
             drop(entry);
@@ -158,7 +158,7 @@ struct Inflating<R>(DeflateDecoder<R>);
 
 impl<R: BufRead> Read for Inflating<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        if !Room::of(self.0.total_in() + BEGINNING_BYTES as u64).allows(self.0.total_out()) {
+        if !UnpackBudget::of(self.0.total_in() + BEGINNING_BYTES as u64).allows(self.0.total_out()) {
             return Err(io::ErrorKind::FileTooLarge.into());
         }
         self.0.read(buffer)

@@ -173,7 +173,7 @@ async fn a_node_that_nobody_opens_waits_locked_and_goes_on_when_somebody_does() 
     // Also the very first time, when there is no store yet.
     for _ in 0..2 {
         let daemon = Daemon::start(locked()).await.unwrap();
-        let is_locked = async || daemon.node().door().store().await.unwrap().locked;
+        let is_locked = async || daemon.node().engine().store().await.unwrap().locked;
         assert!(is_locked().await);
         daemon.node().unlock(key()).await.unwrap();
         assert!(!is_locked().await);
@@ -210,7 +210,7 @@ async fn a_first_start_that_could_make_no_store_costs_nothing() {
 async fn whoever_hears_that_a_node_has_stopped_finds_its_store_closed() {
     let home = TestHome::new(None);
     let daemon = home.start(&script(), None).await;
-    daemon.node().door().stop().await;
+    daemon.node().engine().stop().await;
     assert!(store::ended_cleanly(&home.dir().join(init::STORE)));
 }
 
@@ -287,7 +287,7 @@ async fn a_backup_that_finds_no_room_is_refused_and_the_node_goes_on() {
     let daemon = home.start(&script(), None).await;
     let full = fs::File::options().write(true).open("/dev/full").unwrap();
     let settings = daemon.node().settings().clone();
-    let failure = daemon.node().door().backup(full, settings).await.unwrap_err();
+    let failure = daemon.node().engine().backup(full, settings).await.unwrap_err();
     assert_eq!((failure.id, failure.code), ("node-backup-no-room", Code::Failed));
     let made = daemon.node().backup().await.unwrap();
     assert_eq!(made.file.metadata().unwrap().len(), made.size_bytes);
@@ -367,9 +367,9 @@ async fn an_old_passphrase_does_not_come_back_when_a_node_is_unlocked_while_it_i
     changed.unwrap();
     node.unlock(typed("second")).await.unwrap();
     let path = "contact/me/city".parse().map(allod_protocol::path::Path::Field).unwrap();
-    node.door().ask(Command::Remove { path }).await.unwrap();
+    node.engine().ask(Command::Remove { path }).await.unwrap();
     // The vault is replaced by now.
-    node.door().ask(Command::Status).await.unwrap();
+    node.engine().ask(Command::Status).await.unwrap();
     assert_eq!(node.vault_file().open(&typed("first")).err().unwrap().id, "node-wrong-passphrase");
     node.vault_file().open(&typed("second")).unwrap();
     stopped(daemon).await;

@@ -7,12 +7,12 @@ use std::fs;
 use std::io;
 use std::path::Path;
 
-use super::home::{self, Place};
+use super::home::{self, Pinned};
 
 const FILE: &str = "ended";
 
 /// Writes the note, unless the directory has been replaced by another, for which it would be wrong.
-pub(super) fn leave(place: &Place, number: u64) -> io::Result<()> {
+pub(super) fn leave(place: &Pinned, number: u64) -> io::Result<()> {
     if !place.is_kept() {
         return Ok(());
     }
@@ -43,7 +43,7 @@ mod tests {
     fn a_note_is_read_until_it_is_taken_away() {
         let dir = tempfile::tempdir().unwrap();
         assert_eq!(read(dir.path()).unwrap(), None);
-        leave(&Place::of(dir.path()).unwrap(), 12).unwrap();
+        leave(&Pinned::of(dir.path()).unwrap(), 12).unwrap();
         assert_eq!(read(dir.path()).unwrap(), Some(12));
         remove(dir.path()).unwrap();
         assert_eq!(read(dir.path()).unwrap(), None);
@@ -55,7 +55,7 @@ mod tests {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("store");
         fs::create_dir(&dir).unwrap();
-        let place = Place::of(&dir).unwrap();
+        let place = Pinned::of(&dir).unwrap();
         fs::rename(&dir, outside.path().join("away")).unwrap();
         fs::create_dir(&dir).unwrap();
         leave(&place, 12).unwrap();

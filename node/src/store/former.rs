@@ -48,7 +48,7 @@ impl Former {
     }
 
     /// Restores the files as far as the disk allows. It follows another failure, so it ignores its own errors.
-    pub(super) fn put_back(self) {
+    pub(super) fn restore(self) {
         let Some(files) = self.files else { return };
         for entry in fs::read_dir(&self.dir).into_iter().flatten().flatten() {
             let is_new = files.iter().all(|(path, _)| *path != entry.path());
@@ -128,7 +128,7 @@ mod tests {
         fs::remove_file(path("snap.1")).unwrap();
         fs::write(path("snap.2"), "new").unwrap();
         fs::write(path("conf"), "longer").unwrap();
-        former.put_back();
+        former.restore();
         for (name, content) in &content {
             assert!(fs::read(path(name)).unwrap() == *content, "{name}");
         }
@@ -148,7 +148,7 @@ mod tests {
         let former = Former::read(dir.path()).unwrap();
         assert!(read_bytes() - before > KEPT_MAX_BYTES, "what the disk refuses would be known only to sled");
         fs::write(&path, "x").unwrap();
-        former.put_back();
+        former.restore();
         assert_eq!(fs::read(&path).unwrap(), b"x");
     }
 }

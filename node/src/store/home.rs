@@ -45,12 +45,12 @@ pub enum HomeError {
 
 /// An open file or directory with the path at which it was found. That path may later lead to another one.
 #[derive(Debug)]
-pub struct Place {
+pub struct Pinned {
     path: PathBuf,
     found: File,
 }
 
-impl Place {
+impl Pinned {
     /// Opens the file or directory that is at this path now.
     pub fn of(path: &Path) -> io::Result<Self> {
         // Opening a FIFO would block otherwise.
@@ -87,7 +87,7 @@ impl Place {
 #[derive(Debug)]
 pub struct Home {
     /// The directory, which is locked too if the file system supports that.
-    place: Place,
+    place: Pinned,
     /// Held for its lock.
     _lock: File,
 }
@@ -105,7 +105,7 @@ impl Home {
             Err(TryLockError::Error(error)) => return Err(io_error(&path, &error)),
         }
         // Not every file system locks directories (NFS): there the file alone has to do.
-        let place = Place::of(dir).map_err(|error| io_error(dir, &error))?;
+        let place = Pinned::of(dir).map_err(|error| io_error(dir, &error))?;
         if let Err(TryLockError::WouldBlock) = place.found.try_lock() {
             return Err(HomeError::InUse { process: None });
         }
@@ -125,7 +125,7 @@ impl Home {
 
     /// The open directory.
     #[must_use]
-    pub fn place(&self) -> &Place {
+    pub fn place(&self) -> &Pinned {
         &self.place
     }
 }
@@ -346,7 +346,7 @@ mod tests {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("allod");
         std::os::unix::fs::symlink(one, &dir).unwrap();
-        let place = Place::of(&dir).unwrap();
+        let place = Pinned::of(&dir).unwrap();
         assert!(place.is_kept());
         fs::remove_file(&dir).unwrap();
         std::os::unix::fs::symlink(other, &dir).unwrap();

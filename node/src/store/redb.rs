@@ -14,7 +14,7 @@ use ::redb::{Database, DatabaseError, ReadOnlyTable, ReadableDatabase, TableDefi
 use allod_protocol::store::{Batch, Row, Store, StoreFault, View};
 
 use super::caught::{Health, caught};
-use super::home::Place;
+use super::home::Pinned;
 use super::tally::Tally;
 use super::{ending, fault_of, past_the_lock};
 
@@ -37,7 +37,7 @@ pub(super) struct RedbStore {
     /// The cached read transaction of the last commit. Opening one for each read costs more than the read.
     rows: RefCell<Option<ReadOnlyTable<&'static [u8], &'static [u8]>>>,
     path: PathBuf,
-    place: Place,
+    place: Pinned,
     commits: u64,
     tally: Tally,
     health: Health,
@@ -47,7 +47,7 @@ impl RedbStore {
     /// Opens what is in `dir`, or makes it unless it `must_exist`.
     pub(super) fn open(dir: &Path, must_exist: bool) -> Result<Self, StoreFault> {
         let path = dir.join(DATA_FILE);
-        let place = Place::of(dir).map_err(|error| fault_of(&error))?;
+        let place = Pinned::of(dir).map_err(|error| fault_of(&error))?;
         let tally = Tally::open(dir).map_err(|error| fault_of(&error))?;
         let (db, commits) = caught(|| {
             let length_bytes = match fs::metadata(&path) {

@@ -21,7 +21,7 @@ use allod_protocol::store::{Batch, Counted, Row, Store, StoreFault, View};
 use super::caught::{Health, caught};
 use super::content::Content;
 use super::former::Former;
-use super::home::Place;
+use super::home::Pinned;
 use super::slices::{self, Head};
 use super::tally::Tally;
 use super::{RESERVED_TABLE, damaged, ending, fault_of, home, past_the_lock};
@@ -49,7 +49,7 @@ pub(super) struct SledStore {
     /// Taken by `drop` alone.
     db: Option<::sled::Db>,
     data: File,
-    place: Place,
+    place: Pinned,
     mark: Mark,
     tally: Tally,
     /// The progress of the verification after an unclean shutdown, while it runs.
@@ -79,14 +79,14 @@ impl SledStore {
         Self::try_open(dir, must_exist, &elsewhere).inspect_err(|_| {
             // If another process has the store open, we changed nothing, and our copy may be stale.
             if !elsewhere.get() {
-                former.put_back();
+                former.restore();
             }
         })
     }
 
     /// `elsewhere` is set if another process has the store open.
     fn try_open(dir: &Path, must_exist: bool, elsewhere: &Cell<bool>) -> Result<Self, StoreFault> {
-        let place = Place::of(dir).map_err(|error| fault_of(&error))?;
+        let place = Pinned::of(dir).map_err(|error| fault_of(&error))?;
         let ended = ending::read(dir).map_err(|error| fault_of(&error))?;
         let tally = Tally::open(dir).map_err(|error| fault_of(&error))?;
         let config = ::sled::Config::new()
@@ -167,7 +167,7 @@ impl Count {
     }
 
     /// Verifies the next chunk of rows.
-    fn go_on(&mut self, db: &::sled::Db, mark: Mark) -> Result<Counted, StoreFault> {
+    fn advance(&mut self, db: &::sled::Db, mark: Mark) -> Result<Counted, StoreFault> {
         let from = self.last.take().map_or(Bound::Unbounded, Bound::Excluded);
         let mut bytes = 0;
         for row in db.range::<Vec<u8>, _>((from, Bound::Unbounded)) {
@@ -267,14 +267,14 @@ impl Store for SledStore {
     fn check(&self) -> Result<(), StoreFault> {
         let mut count = Count::default();
         self.call(|db| {
-            while count.go_on(db, self.mark)? == Counted::SoFar {}
+            while count.advance(db, self.mark)? == Counted::SoFar {}
             Ok(())
         })
     }
 
     fn count_on(&mut self) -> Result<Counted, StoreFault> {
         let Some(mut count) = self.count.take() else { return Ok(Counted::All) };
-        let counted = self.call(|db| count.go_on(db, self.mark))?;
+        let counted = self.call(|db| count.advance(db, self.mark))?;
         if counted == Counted::SoFar {
             self.count = Some(count);
         }

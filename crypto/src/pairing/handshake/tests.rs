@@ -425,7 +425,7 @@ fn the_code_to_compare_depends_on_both_shares_and_both_bundles() {
     let (_, scanner, _, _) = World::seeded(23).third();
     let mut said = scanner.said;
     let (a, b) = (SecretKey::from_bytes([1; 32]), SecretKey::from_bytes([2; 32]));
-    let sas = |said: &Said, scanner, inviter| said.outcome(&a, &b, &[scanner; 32], &[inviter; 32]).sas;
+    let sas = |said: &Transcript, scanner, inviter| said.outcome(&a, &b, &[scanner; 32], &[inviter; 32]).sas;
     let base = sas(&said, 1, 2);
     assert!(base == sas(&said, 1, 2));
     assert!(base != sas(&said, 9, 2) && base != sas(&said, 1, 9) && base != sas(&said, 2, 1));
@@ -441,7 +441,7 @@ fn the_secret_and_what_is_signed_depend_on_everything_said() {
     let (_, scanner, _, _) = World::seeded(24).third();
     let mut said = scanner.said;
     let secret = |byte| SecretKey::from_bytes([byte; 32]);
-    let outcome = |said: &Said, for_inviter, for_scanner| {
+    let outcome = |said: &Transcript, for_inviter, for_scanner| {
         let outcome = said.outcome(&secret(for_inviter), &secret(for_scanner), &[1; 32], &[2; 32]);
         (*outcome.rs.schedule().session_psk.expose(), outcome.transcript)
     };
@@ -450,7 +450,7 @@ fn the_secret_and_what_is_signed_depend_on_everything_said() {
     for (a, b) in [(9, 2), (1, 9), (2, 1)] {
         assert_ne!(base.0, outcome(&said, a, b).0);
     }
-    type Change = fn(&mut Said);
+    type Change = fn(&mut Transcript);
     let changes: [(&str, Change); 6] = [
         ("hash", |said| said.split.hash[0] ^= 1),
         ("inviter", |said| said.inviter[9] ^= 1),
@@ -467,7 +467,7 @@ fn the_secret_and_what_is_signed_depend_on_everything_said() {
         change(&mut said);
         assert_eq!(base, outcome(&said, 1, 2), "{name}");
     }
-    let splits: [fn(&mut Said) -> &mut SecretKey; 2] =
+    let splits: [fn(&mut Transcript) -> &mut SecretKey; 2] =
         [|said| &mut said.split.from_first, |said| &mut said.split.from_second];
     for split in splits {
         let kept = std::mem::replace(split(&mut said), secret(7));

@@ -8,7 +8,7 @@ use allod_protocol::{
 };
 use tokio::sync::oneshot;
 
-use super::{Driver, Ended, Running};
+use super::{Driver, Running, ThreadExit};
 use crate::{
     backup::About,
     config::Settings,
@@ -18,7 +18,7 @@ use crate::{
 
 impl Running {
     /// Writes the backup. A file error goes to the caller, and a store error ends the thread.
-    pub(super) fn backup(&mut self, file: File, settings: &Settings) -> Result<Result<Made, Failure>, Ended> {
+    pub(super) fn backup(&mut self, file: File, settings: &Settings) -> Result<Result<Made, Failure>, ThreadExit> {
         let (told, mut answer) = oneshot::channel();
         if let Some(event) = self.ticketed(Command::Status, told) {
             self.step_alone(event)?;
@@ -42,7 +42,7 @@ impl Running {
         };
         match backup::make(file, about, &**store, machine.vault(), &mut **rng) {
             Ok(made) => Ok(Ok(made)),
-            Err(MakeError::Store(fault)) => Err(Ended::Store(fault)),
+            Err(MakeError::Store(fault)) => Err(ThreadExit::Store(fault)),
             Err(MakeError::File(error)) => Ok(Err(backup::no_file(self.driver.vault_file.home(), &error))),
         }
     }

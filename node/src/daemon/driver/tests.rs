@@ -95,8 +95,8 @@ impl Store for Watched {
 struct Rig {
     store: Watched,
     script: Arc<Script>,
-    door: Door,
-    end: oneshot::Receiver<Ended>,
+    engine: EngineHandle,
+    end: oneshot::Receiver<ThreadExit>,
     events: mpsc::Sender<NetworkEvent>,
     commands: mpsc::Receiver<NetworkCommand>,
     ring: Arc<Ring>,
@@ -131,13 +131,13 @@ impl Rig {
             clock: Clock::start(),
             rng: Box::new(rng()),
             vault_file: Arc::clone(&vault_file),
-            room: Room::new(look),
+            room: DiskWatch::new(look),
         };
-        let (door, end, _) = driver.start(Handle::current());
+        let (engine, end, _) = driver.start(Handle::current());
         Self {
             store,
             script: Arc::default(),
-            door,
+            engine,
             end,
             events,
             commands,
@@ -150,7 +150,7 @@ impl Rig {
 
     async fn open() -> Self {
         let rig = Self::locked();
-        rig.door.unlock(opener(&rig.script)).await.unwrap();
+        rig.engine.unlock(opener(&rig.script)).await.unwrap();
         assert_eq!(rig.script.seen(), ["Listening { addresses: [] }"]);
         rig
     }
@@ -196,7 +196,7 @@ async fn many_commands_that_wait_share_one_commit() {
     let mut asked: VecDeque<_> = (0..100)
         .map(|_| {
             let (told, answer) = oneshot::channel();
-            rig.door.0.try_send(Order::Command { command: set(), told }).unwrap();
+            rig.engine.0.try_send(Order::Command { command: set(), told }).unwrap();
             answer
         })
         .collect();
@@ -216,12 +216,12 @@ async fn callers_and_peers_that_both_have_much_to_say_take_turns() {
     let held = rig.script.events.lock().unwrap();
     for link in 0..20 {
         let (told, _) = oneshot::channel();
-        rig.door.0.try_send(Order::Command { command: Command::Status, told }).unwrap();
+        rig.engine.0.try_send(Order::Command { command: Command::Status, told }).unwrap();
         rig.events.try_send(NetworkEvent::LinkDown { link: Link(link) }).unwrap();
     }
     drop(held);
     for _ in 0..2 {
-        rig.door.ask(Command::Status).await.unwrap();
+        rig.engine.ask(Command::Status).await.unwrap();
     }
     let seen = rig.script.seen();
     let of_callers = seen[..20].iter().filter(|seen| *seen == "Status").count();
@@ -231,12 +231,12 @@ async fn callers_and_peers_that_both_have_much_to_say_take_turns() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_engine_that_runs_is_not_replaced_by_another_unlocking() {
     let rig = Rig::open().await;
-    rig.door.ask(set()).await.unwrap();
+    rig.engine.ask(set()).await.unwrap();
     rig.script.seen();
-    rig.door.unlock(opener(&rig.script)).await.unwrap();
+    rig.engine.unlock(opener(&rig.script)).await.unwrap();
     // A second engine would have been told where the node listens, and would number its writes anew.
     assert!(rig.script.seen().is_empty());
-    let Ok(Answer::Written { written, .. }) = rig.door.ask(set()).await else { panic!("it goes on") };
+    let Ok(Answer::Written { written, .. }) = rig.engine.ask(set()).await else { panic!("it goes on") };
     assert_eq!(written[0].version, 2);
 }
 
@@ -248,7 +248,7 @@ async fn a_commit_is_never_larger_than_a_step_may_be() {
     let asked: Vec<_> = (0..20)
         .map(|_| {
             let (told, answer) = oneshot::channel();
-            rig.door.0.try_send(Order::Command { command: set(), told }).unwrap();
+            rig.engine.0.try_send(Order::Command { command: set(), told }).unwrap();
             answer
         })
         .collect();
@@ -269,7 +269,7 @@ async fn of_steps_that_take_two_commits_the_later_word_stays() {
     let asked: Vec<_> = (0..3)
         .map(|_| {
             let (told, answer) = oneshot::channel();
-            rig.door.0.try_send(Order::Command { command: set(), told }).unwrap();
+            rig.engine.0.try_send(Order::Command { command: set(), told }).unwrap();
             answer
         })
         .collect();
@@ -286,11 +286,11 @@ async fn each_of_several_orders_is_carried_out() {
     let rig = Rig::open().await;
     let held = rig.script.events.lock().unwrap();
     let (told, first) = oneshot::channel();
-    rig.door.0.try_send(Order::Command { command: Command::Status, told }).unwrap();
+    rig.engine.0.try_send(Order::Command { command: Command::Status, told }).unwrap();
     let (done, locked) = oneshot::channel();
-    rig.door.0.try_send(Order::Lock { done }).unwrap();
+    rig.engine.0.try_send(Order::Lock { done }).unwrap();
     let (told, state) = oneshot::channel();
-    rig.door.0.try_send(Order::Store { told }).unwrap();
+    rig.engine.0.try_send(Order::Store { told }).unwrap();
     drop(held);
     first.await.unwrap().unwrap();
     locked.await.expect("it is not passed over").unwrap();
@@ -336,7 +336,7 @@ async fn the_network_does_what_the_engine_wants_of_it() {
         first.effects = wanted;
         Ok((machine, first))
     });
-    rig.door.unlock(open).await.unwrap();
+    rig.engine.unlock(open).await.unwrap();
     for told in ["protect 1", "close 2", "refuse 3", "refuse 4", "publish in 5", "subscribe [6]"] {
         assert_eq!(rig.command().await, told);
     }
@@ -347,21 +347,21 @@ async fn a_node_whose_network_is_gone_ends() {
     let rig = Rig::open().await;
     drop(rig.events);
     let ended = tokio::time::timeout(HUNG, rig.end).await.expect("it does not go on where nobody can reach it");
-    assert_eq!(ended.unwrap(), Ended::Network);
+    assert_eq!(ended.unwrap(), ThreadExit::Network);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_engine_hears_of_addresses_that_came_while_the_node_was_locked() {
     let rig = Rig::open().await;
-    rig.door.lock().await.unwrap();
+    rig.engine.lock().await.unwrap();
     let addresses = vec!["/ip4/192.0.2.1/tcp/1".to_owned()];
     rig.events.send(NetworkEvent::Listening { addresses: addresses.clone() }).await.unwrap();
     // Callers and the network take turns.
     for _ in 0..2 {
-        rig.door.store().await.unwrap();
+        rig.engine.store().await.unwrap();
     }
     rig.script.seen();
-    rig.door.unlock(opener(&rig.script)).await.unwrap();
+    rig.engine.unlock(opener(&rig.script)).await.unwrap();
     assert_eq!(rig.script.seen(), [format!("Listening {{ addresses: {addresses:?} }}")]);
 }
 
@@ -370,13 +370,13 @@ async fn a_failed_commit_drops_its_effects_tells_all_who_wait_and_ends_the_threa
     let mut rig = Rig::open().await;
     let (told, waiting) = oneshot::channel();
     let long = Command::AwaitPairing { id: InvitationId::from_bytes([0; 16]), seen: PairingStage::Open };
-    rig.door.0.try_send(Order::Command { command: long, told }).unwrap();
+    rig.engine.0.try_send(Order::Command { command: long, told }).unwrap();
     *rig.store.fault.lock().unwrap() = Some(StoreFault::Full);
     rig.events.send(request(1, 9, b"ask")).await.unwrap();
-    assert_eq!((&mut rig.end).await.unwrap(), Ended::Store(StoreFault::Full));
+    assert_eq!((&mut rig.end).await.unwrap(), ThreadExit::Store(StoreFault::Full));
     assert_eq!(waiting.await.unwrap().unwrap_err().id, "disk-full");
     assert!(rig.commands.recv().await.is_none(), "an effect left without its commit");
-    assert_eq!(rig.door.ask(Command::Status).await.unwrap_err().id, "node-stopping");
+    assert_eq!(rig.engine.ask(Command::Status).await.unwrap_err().id, "node-stopping");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -388,7 +388,7 @@ async fn a_failed_commit_of_a_command_is_what_its_caller_is_told() {
     ] {
         let rig = Rig::open().await;
         *rig.store.fault.lock().unwrap() = Some(fault);
-        assert_eq!(rig.door.ask(set()).await.unwrap_err().id, id);
+        assert_eq!(rig.engine.ask(set()).await.unwrap_err().id, id);
         assert_eq!(rig.ring.newest(), 0, "a watcher heard of what was not kept");
         assert!(rig.store.get(&row_key(1)).unwrap().is_none());
     }
@@ -405,16 +405,16 @@ async fn a_message_is_put_together_from_what_is_committed() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_step_that_panics_ends_the_thread_and_nobody_waits_for_ever() {
     let rig = Rig::open().await;
-    assert_eq!(rig.door.ask(Command::CancelInvitations).await.unwrap_err().id, "node-engine-fault");
-    assert!(matches!(rig.end.await.unwrap(), Ended::Engine(_)));
+    assert_eq!(rig.engine.ask(Command::CancelInvitations).await.unwrap_err().id, "node-engine-fault");
+    assert!(matches!(rig.end.await.unwrap(), ThreadExit::Engine(_)));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_store_is_counted_to_its_end_while_the_engine_works_and_while_nobody_asks() {
     let endless = 1_000_000;
     let rig = Rig::counting(std::iter::repeat_n(Ok(Counted::SoFar), endless));
-    rig.door.unlock(opener(&rig.script)).await.unwrap();
-    assert!(rig.door.ask(set()).await.is_ok());
+    rig.engine.unlock(opener(&rig.script)).await.unwrap();
+    assert!(rig.engine.ask(set()).await.is_ok());
     let left = || rig.store.pieces.lock().unwrap().len();
     assert!((1..endless).contains(&left()), "{} pieces are left when the first command is answered", left());
     rig.store.pieces.lock().unwrap().truncate(1_000);
@@ -424,7 +424,7 @@ async fn a_store_is_counted_to_its_end_while_the_engine_works_and_while_nobody_a
         }
     };
     tokio::time::timeout(HUNG, counted).await.expect("the count goes on");
-    assert!(rig.door.ask(set()).await.is_ok());
+    assert!(rig.engine.ask(set()).await.is_ok());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -432,7 +432,7 @@ async fn a_count_that_finds_damage_ends_the_thread() {
     let fault = StoreFault::Damaged { detail: "rows are missing".to_owned() };
     let rig = Rig::counting([Ok(Counted::SoFar), Err(fault.clone())]);
     let ended = tokio::time::timeout(HUNG, rig.end).await.expect("the count goes on");
-    assert_eq!(ended.unwrap(), Ended::Store(fault));
+    assert_eq!(ended.unwrap(), ThreadExit::Store(fault));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -442,21 +442,21 @@ async fn while_locked_commands_and_requests_are_refused_and_links_are_closed() {
     rig.events.send(request(3, 1, b"x")).await.unwrap();
     assert_eq!(rig.command().await, "answer 1 with 1 bytes");
 
-    rig.door.lock().await.unwrap();
+    rig.engine.lock().await.unwrap();
     assert_eq!(rig.command().await, "close 3");
     assert_eq!(rig.command().await, "subscribe []");
-    assert_eq!(rig.door.ask(Command::Status).await.unwrap_err().code.as_str(), "locked");
+    assert_eq!(rig.engine.ask(Command::Status).await.unwrap_err().code.as_str(), "locked");
     rig.events.send(NetworkEvent::LinkUp { link: Link(4), dialled: None }).await.unwrap();
     rig.events.send(request(4, 2, b"x")).await.unwrap();
     assert_eq!(rig.command().await, "close 4");
     assert_eq!(rig.command().await, "refuse 2");
-    assert!(rig.door.store().await.unwrap().locked);
+    assert!(rig.engine.store().await.unwrap().locked);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn locking_overwrites_what_steps_left_on_the_stack() {
     let rig = Rig::open().await;
-    rig.door.check_store().await.unwrap().unwrap();
+    rig.engine.check_store().await.unwrap().unwrap();
     let left = || {
         let mut stack = vec![0; LEFT_BYTES];
         let at = rig.store.left_at.load(Ordering::SeqCst) as u64;
@@ -464,7 +464,7 @@ async fn locking_overwrites_what_steps_left_on_the_stack() {
         stack.chunks(16).filter(|piece| piece.iter().all(|byte| *byte == LEFT)).count()
     };
     assert!(left() > 1_000, "it is there as long as the node is open: else this shows nothing");
-    rig.door.lock().await.unwrap();
+    rig.engine.lock().await.unwrap();
     assert_eq!(left(), 0);
 }
 
@@ -473,19 +473,19 @@ async fn locking_tells_those_who_wait() {
     let rig = Rig::open().await;
     let (told, waiting) = oneshot::channel();
     let long = Command::AwaitPairing { id: InvitationId::from_bytes([0; 16]), seen: PairingStage::Open };
-    rig.door.0.try_send(Order::Command { command: long, told }).unwrap();
-    rig.door.lock().await.unwrap();
+    rig.engine.0.try_send(Order::Command { command: long, told }).unwrap();
+    rig.engine.lock().await.unwrap();
     assert_eq!(waiting.await.unwrap().unwrap_err().id, "locked");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn what_an_errand_of_a_former_engine_brings_is_dropped() {
     let mut rig = Rig::open().await;
-    rig.door.ask(Command::Sync { peer: None }).await.unwrap();
+    rig.engine.ask(Command::Sync { peer: None }).await.unwrap();
     let NetworkCommand::Dial { errand: former, .. } = rig.commands.recv().await.unwrap() else { panic!("a dial") };
-    rig.door.lock().await.unwrap();
-    rig.door.unlock(opener(&rig.script)).await.unwrap();
-    rig.door.ask(Command::Sync { peer: None }).await.unwrap();
+    rig.engine.lock().await.unwrap();
+    rig.engine.unlock(opener(&rig.script)).await.unwrap();
+    rig.engine.ask(Command::Sync { peer: None }).await.unwrap();
     assert_eq!(rig.command().await, "subscribe []");
     let NetworkCommand::Dial { errand, .. } = rig.commands.recv().await.unwrap() else { panic!("a dial") };
     assert_ne!(errand, former);
@@ -493,8 +493,8 @@ async fn what_an_errand_of_a_former_engine_brings_is_dropped() {
     for errand in [former, errand, Errand(5)] {
         rig.events.send(NetworkEvent::Answered { errand, bytes: vec![0; 8].into() }).await.unwrap();
     }
-    rig.door.ask(Command::Status).await.unwrap();
-    rig.door.ask(Command::Status).await.unwrap();
+    rig.engine.ask(Command::Status).await.unwrap();
+    rig.engine.ask(Command::Status).await.unwrap();
     let answered: Vec<_> = rig.script.seen().into_iter().filter(|seen| seen.starts_with("Answered")).collect();
     assert_eq!(answered.len(), 1);
     assert!(answered[0].starts_with("Answered { errand: Errand(5),"));
@@ -505,13 +505,13 @@ async fn the_engine_knows_before_anything_else_that_the_disk_is_nearly_full_and_
     let rig = Rig::open().await;
     rig.free_bytes.store(1, Ordering::SeqCst);
     rig.events.send(request(1, 4, b"hello")).await.unwrap();
-    rig.door.ask(Command::Status).await.unwrap();
+    rig.engine.ask(Command::Status).await.unwrap();
     // The two come over channels of their own, in any order.
     assert_eq!(rig.script.seen()[0], "Room { is_short: true }");
 
-    rig.door.lock().await.unwrap();
-    rig.door.unlock(opener(&rig.script)).await.unwrap();
-    rig.door.ask(Command::Status).await.unwrap();
+    rig.engine.lock().await.unwrap();
+    rig.engine.unlock(opener(&rig.script)).await.unwrap();
+    rig.engine.ask(Command::Status).await.unwrap();
     assert!(rig.script.seen().contains(&"Room { is_short: true }".to_owned()), "the next engine was not told");
 
     // Nothing comes in any more.
@@ -530,7 +530,7 @@ async fn the_engine_is_woken_when_it_wants_to_be() {
     let soon = Clock::start().now().wall.after(Duration::from_millis(30));
     *rig.script.wake_at.lock().unwrap() = Some(soon);
     // The thread looks at the time again when something happens.
-    rig.door.ask(Command::Status).await.unwrap();
+    rig.engine.ask(Command::Status).await.unwrap();
     let deadline = tokio::time::Instant::now() + Duration::from_secs(10);
     while !rig.script.events.lock().unwrap().iter().any(|seen| seen == "Tick") {
         assert!(tokio::time::Instant::now() < deadline, "it was not woken");
@@ -543,9 +543,9 @@ async fn the_engine_is_woken_when_it_wants_to_be() {
 async fn a_rotation_reaches_the_vault_file_before_the_engine_is_told() {
     let rig = Rig::open().await;
     let path = "contact/me/city".parse().map(allod_protocol::path::Path::Field).unwrap();
-    rig.door.ask(Command::Remove { path }).await.unwrap();
+    rig.engine.ask(Command::Remove { path }).await.unwrap();
     // The reply goes out before the vault is replaced: the next answer comes after it.
-    rig.door.ask(Command::Status).await.unwrap();
+    rig.engine.ask(Command::Status).await.unwrap();
     assert!(rig.script.seen().contains(&"VaultReplaced".to_owned()));
     let vault = rig.vault_file.open(&crate::daemon::vault_file::Key::None).unwrap();
     assert!(vault.bucket(1).previous().is_some());
@@ -557,10 +557,10 @@ async fn a_rotation_that_does_not_reach_the_vault_file_ends_the_thread() {
     // Nothing is put in the place of a directory.
     std::fs::create_dir(rig.vault_file.path()).unwrap();
     let path = "contact/me/city".parse().map(allod_protocol::path::Path::Field).unwrap();
-    assert_eq!(rig.door.ask(Command::Remove { path }).await.unwrap_err().id, "node-home-io");
+    assert_eq!(rig.engine.ask(Command::Remove { path }).await.unwrap_err().id, "node-home-io");
     let seen = rig.script.seen();
     assert!(!seen.contains(&"VaultReplaced".to_owned()), "rows would be sealed under a key that is in no file");
-    assert!(matches!(rig.end.await.unwrap(), Ended::Vault(_)));
+    assert!(matches!(rig.end.await.unwrap(), ThreadExit::Vault(_)));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -569,19 +569,19 @@ async fn callers_that_hung_up_make_room_for_others() {
     let long = || Command::AwaitPairing { id: InvitationId::from_bytes([0; 16]), seen: PairingStage::Open };
     for _ in 0..TICKETS_MAX {
         let (told, _) = oneshot::channel();
-        rig.door.0.send(Order::Command { command: long(), told }).await.unwrap();
+        rig.engine.0.send(Order::Command { command: long(), told }).await.unwrap();
     }
-    // A word that waits for its turn, where a command would be refused while so much stands in front of it.
-    rig.door.store().await.unwrap();
-    rig.door.ask(Command::Status).await.unwrap();
+    // This order waits for space in the queue, where a command would be refused as busy.
+    rig.engine.store().await.unwrap();
+    rig.engine.ask(Command::Status).await.unwrap();
     let mut kept = Vec::new();
     for _ in 0..TICKETS_MAX {
         let (told, answer) = oneshot::channel();
-        rig.door.0.send(Order::Command { command: long(), told }).await.unwrap();
+        rig.engine.0.send(Order::Command { command: long(), told }).await.unwrap();
         kept.push(answer);
     }
-    rig.door.store().await.unwrap();
-    assert_eq!(rig.door.ask(Command::Status).await.unwrap_err().id, "busy");
+    rig.engine.store().await.unwrap();
+    assert_eq!(rig.engine.ask(Command::Status).await.unwrap_err().id, "busy");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -592,25 +592,25 @@ async fn a_thread_that_is_far_behind_says_that_it_is_busy() {
     let mut kept = Vec::new();
     for _ in 0..ORDERS_MAX + BATCH_EVENTS_MAX + 2 {
         let (told, answer) = oneshot::channel();
-        refused += usize::from(rig.door.0.try_send(Order::Command { command: set(), told }).is_err());
+        refused += usize::from(rig.engine.0.try_send(Order::Command { command: set(), told }).is_err());
         kept.push(answer);
     }
     drop(held);
     assert!(refused > 0);
-    rig.door.stop().await;
-    assert_eq!(rig.end.await.unwrap(), Ended::Stopped);
+    rig.engine.stop().await;
+    assert_eq!(rig.end.await.unwrap(), ThreadExit::Stopped);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_engine_writes_what_it_holds_before_it_goes() {
     let rig = Rig::open().await;
-    rig.door.ask(set()).await.unwrap();
+    rig.engine.ask(set()).await.unwrap();
     assert_eq!(rig.ring.newest(), 1);
     rig.script.seen();
-    rig.door.lock().await.unwrap();
+    rig.engine.lock().await.unwrap();
     assert_eq!(rig.script.seen(), ["Closing"]);
-    rig.door.unlock(opener(&rig.script)).await.unwrap();
-    rig.door.stop().await;
+    rig.engine.unlock(opener(&rig.script)).await.unwrap();
+    rig.engine.stop().await;
     assert_eq!(rig.script.seen().last().unwrap(), "Closing");
 }
 
@@ -618,7 +618,7 @@ async fn the_engine_writes_what_it_holds_before_it_goes() {
 async fn what_the_engine_held_is_in_the_store_when_it_is_gone() {
     let rig = Rig::open().await;
     *rig.script.write_bytes.lock().unwrap() = 1;
-    rig.door.lock().await.unwrap();
+    rig.engine.lock().await.unwrap();
     assert!(rig.store.get(&row_key(1)).unwrap().is_some());
 }
 
@@ -632,7 +632,7 @@ async fn no_step_follows_one_that_replaces_the_vault_until_it_is_replaced() {
         .into_iter()
         .map(|command| {
             let (told, answer) = oneshot::channel();
-            rig.door.0.try_send(Order::Command { command, told }).unwrap();
+            rig.engine.0.try_send(Order::Command { command, told }).unwrap();
             answer
         })
         .collect();
@@ -648,9 +648,9 @@ async fn whoever_changes_a_passphrase_is_told_why_its_vault_was_not_written() {
     let rig = Rig::open().await;
     // Nothing is put in the place of a directory.
     std::fs::create_dir(rig.vault_file.path()).unwrap();
-    let failure = rig.door.protect(None).await.unwrap_err();
+    let failure = rig.engine.protect(None).await.unwrap_err();
     assert_eq!(failure.id, "node-home-io");
-    assert_eq!(rig.end.await.unwrap(), Ended::Vault(failure));
+    assert_eq!(rig.end.await.unwrap(), ThreadExit::Vault(failure));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -662,7 +662,7 @@ async fn a_link_that_ended_is_forgotten() {
     }
     rig.events.send(request(9, 1, b"x")).await.unwrap();
     assert_eq!(rig.command().await, "answer 1 with 1 bytes");
-    rig.door.lock().await.unwrap();
+    rig.engine.lock().await.unwrap();
     assert_eq!(rig.command().await, "subscribe []", "it is closed once more");
 }
 

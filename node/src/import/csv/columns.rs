@@ -199,7 +199,7 @@ impl Columns {
     pub(super) fn mapped(&self, column: &map::Column) -> Result<usize, ImportError> {
         let (found, told) = match column {
             map::Column::Title(title) => (self.titled(title), title.clone()),
-            map::Column::Place(place) => {
+            map::Column::Position(place) => {
                 (place.checked_sub(1).filter(|index| *index < self.0.len()), place.to_string())
             }
         };

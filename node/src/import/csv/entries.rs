@@ -8,11 +8,11 @@ use allod_protocol::{
 };
 
 use super::{
-    identity::{Draft, letters},
+    identity::{RowDraft, letters},
     table::{PAYMENT_TEXTS, READING_TOLD_BY, take_settled},
 };
 use crate::import::{
-    Collected, Format, ImportError, Imported, Notes, Place, Reason,
+    Collected, Format, ImportError, Imported, Notes, Position, Reason,
     drafts::content_of,
     limits::{PROPERTIES_PER_CARD_MAX, RECORDS_MAX},
     names::{SOURCE_ID, numbered},
@@ -76,7 +76,7 @@ impl Entry {
 pub(in crate::import) struct Entries {
     kind: Kind,
     told_by: &'static [&'static str],
-    drafts: Vec<Draft>,
+    drafts: Vec<RowDraft>,
     collected: Collected,
 }
 
@@ -96,7 +96,7 @@ impl Entries {
     }
 
     pub(in crate::import) fn skip(&mut self, line: u64, reason: Reason) {
-        self.collected.skip(Place::Line(line), reason);
+        self.collected.skip(Position::Line(line), reason);
     }
 
     /// Adds a row. A payment or reading that lacks its date or amount is reported and skipped.
@@ -113,14 +113,14 @@ impl Entries {
         }
         let texts = self.told_by.iter().map(|field| letters(&entry.get(field))).filter(|text| !text.is_empty());
         let told_by = texts.take(if is_payment { 1 } else { usize::MAX }).collect::<Vec<_>>().join("|");
-        let (account, place) = (letters(&entry.get("account")), Place::Line(entry.line));
+        let (account, place) = (letters(&entry.get("account")), Position::Line(entry.line));
         let checked = |(name, value): (FieldName, Value)| {
             self.collected.checked(value, &place, name.as_str()).map(|value| (name, value))
         };
         let fields: Vec<_> = entry.fields.into_iter().filter_map(checked).collect();
         let (line, given, content) = (entry.line, entry.given, content_of(&fields));
         let (amount, told_by) = (amount.filter(|_| is_payment), Some(told_by));
-        self.drafts.push(Draft {
+        self.drafts.push(RowDraft {
             line,
             fields,
             paid: None,

@@ -31,7 +31,7 @@ pub(super) fn letters(text: &str) -> String {
 /// Gives each row an id and an identity. A duplicate row of a named kind gets no id.
 ///
 /// Equal rows are numbered, independently of their position in the file.
-pub(super) fn settle(schema: Option<&Schema>, drafts: &[Draft]) -> (Vec<Option<RecordId>>, Vec<Identity>) {
+pub(super) fn settle(schema: Option<&Schema>, drafts: &[RowDraft]) -> (Vec<Option<RecordId>>, Vec<Identity>) {
     let keys: Vec<Digest> = drafts.iter().map(key).collect();
     let mut order: Vec<usize> = (0..drafts.len()).collect();
     order.sort_unstable_by_key(|at| (keys[*at], drafts[*at].content, *at));
@@ -67,7 +67,7 @@ pub(super) fn settle(schema: Option<&Schema>, drafts: &[Draft]) -> (Vec<Option<R
 }
 
 /// The digest of a row's identifying fields.
-fn key(draft: &Draft) -> Digest {
+fn key(draft: &RowDraft) -> Digest {
     let Some(told_by) = &draft.told_by else { return draft.content };
     let amount = draft.amount.map(|amount| amount.to_string()).unwrap_or_default();
     Digest::of([draft.day.as_deref().unwrap_or_default(), &draft.account, &amount, told_by])
@@ -88,7 +88,7 @@ fn people(fields: &[(FieldName, Value)]) -> Vec<String> {
 }
 
 /// A row that is not a record yet. Its sign and its number among equal rows depend on the other rows.
-pub struct Draft {
+pub struct RowDraft {
     pub(super) line: u64,
     pub(super) fields: Vec<(FieldName, Value)>,
     pub(super) paid: Option<Paid>,

@@ -55,7 +55,7 @@ pub enum Point {
 #[serde(untagged)]
 pub enum Column {
     Title(String),
-    Place(usize),
+    Position(usize),
 }
 
 impl TableMap {
@@ -76,7 +76,7 @@ impl TableMap {
     pub(super) fn titles(&self) -> impl Iterator<Item = &str> {
         self.columns.values().filter_map(|column| match column {
             Column::Title(title) => Some(title.as_str()),
-            Column::Place(_) => None,
+            Column::Position(_) => None,
         })
     }
 }

@@ -31,7 +31,7 @@ pub(super) enum Paid {
 }
 
 impl Paid {
-    /// The currency or unit that stands in the cell.
+    /// The currency or unit in the cell.
     pub(super) const fn currency(&self) -> Option<&'static str> {
         match self {
             Self::AsWritten(amount) => amount.measure,

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use csv::{ReaderBuilder, StringRecord};
 
-use super::super::{Place, Reason, limits::UNCLOSED_QUOTES_MAX};
+use super::super::{Position, Reason, limits::UNCLOSED_QUOTES_MAX};
 
 /// The most reliable come first: a comma may also be a decimal separator.
 pub(super) const SEPARATORS: [char; 4] = [';', '\t', '|', ','];
@@ -41,8 +41,8 @@ pub(super) struct Row {
 }
 
 impl Row {
-    pub(super) const fn place(&self) -> Place {
-        Place::Line(self.line)
+    pub(super) const fn place(&self) -> Position {
+        Position::Line(self.line)
     }
 }
 

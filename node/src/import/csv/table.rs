@@ -12,13 +12,13 @@ use super::{
     balance::{self, Verdict},
     columns::{Column, Columns, DAYS, Seen},
     header::is_money,
-    identity::{self, Draft, letters},
+    identity::{self, RowDraft, letters},
     map::{TableMap, plain_title},
     money::{Money, Paid, Signs},
     rows::Row,
 };
 use crate::import::{
-    Collected, Hints, ImportError, ImportItem, Place, Reason,
+    Collected, Hints, ImportError, ImportItem, Position, Reason,
     digest::{Content, Digest},
     too_many_fields,
     words::{WORDS, is_currency, measure},
@@ -159,7 +159,7 @@ impl<'k> Table<'k> {
     }
 
     /// Reads one row.
-    pub(super) fn draft(&self, row: &Row, collected: &mut Collected) -> Option<Draft> {
+    pub(super) fn draft(&self, row: &Row, collected: &mut Collected) -> Option<RowDraft> {
         let (place, columns) = (row.place(), &self.columns.0);
         let lacking = columns.get(row.cells.len()..).unwrap_or_default();
         if lacking.iter().any(|column| column.seen.filled > 0 && column.seen.blank == 0) {
@@ -211,7 +211,7 @@ impl<'k> Table<'k> {
         let account = self.columns.of("account").and_then(cell).or(self.above.account.as_deref());
         let identifier =
             self.identifier.and_then(|column| Some((columns[column].plain.clone(), cell(column)?.to_owned())));
-        Some(Draft {
+        Some(RowDraft {
             line: row.line,
             paid,
             amount: None,
@@ -274,7 +274,7 @@ impl<'k> Table<'k> {
     }
 
     /// Makes records of all rows, now that they are read.
-    pub(super) fn take(&self, mut drafts: Vec<Draft>, collected: &mut Collected) -> Result<(), ImportError> {
+    pub(super) fn take(&self, mut drafts: Vec<RowDraft>, collected: &mut Collected) -> Result<(), ImportError> {
         let signs = Signs::of(drafts.iter().filter_map(|draft| draft.paid.as_ref()));
         for draft in &mut drafts {
             draft.amount = draft.paid.map(|paid| signs.amount(paid));
@@ -286,10 +286,10 @@ impl<'k> Table<'k> {
 }
 
 /// Gives rows their ids and identities, and makes records of them.
-pub(super) fn take_settled(kind: &Kind, drafts: Vec<Draft>, collected: &mut Collected) -> Result<(), ImportError> {
+pub(super) fn take_settled(kind: &Kind, drafts: Vec<RowDraft>, collected: &mut Collected) -> Result<(), ImportError> {
     let (ids, identities) = identity::settle(Schema::of(kind), &drafts);
     for ((draft, id), identity) in drafts.into_iter().zip(ids).zip(identities) {
-        let place = Place::Line(draft.line);
+        let place = Position::Line(draft.line);
         let Some(id) = id else {
             collected.skip(place, Reason::SameRow {});
             continue;
@@ -304,8 +304,8 @@ fn field_name(name: &str) -> FieldName {
     FieldName::parse(name).expect("this is a name")
 }
 
-fn check_balances(drafts: &[Draft], collected: &mut Collected) {
-    let held = |draft: &Draft| {
+fn check_balances(drafts: &[RowDraft], collected: &mut Collected) {
+    let held = |draft: &RowDraft| {
         draft.fields.iter().find(|(name, _)| name.as_str() == "balance").and_then(|(_, value)| match value {
             Value::Scalar(Scalar::Decimal(balance)) => Some(*balance),
             _ => None,
@@ -318,9 +318,9 @@ fn check_balances(drafts: &[Draft], collected: &mut Collected) {
     match balance::check(&lines) {
         Verdict::Follows => {}
         Verdict::Gaps(lines) => {
-            lines.into_iter().for_each(|line| collected.skip(Place::Line(line), Reason::BalanceGap {}));
+            lines.into_iter().for_each(|line| collected.skip(Position::Line(line), Reason::BalanceGap {}));
         }
-        Verdict::Unrelated => collected.skip(Place::Line(lines[0].line), Reason::BalancesUnrelated {}),
+        Verdict::Unrelated => collected.skip(Position::Line(lines[0].line), Reason::BalancesUnrelated {}),
     }
 }
 

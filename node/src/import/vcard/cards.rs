@@ -89,7 +89,7 @@ impl<'b> Cards<'b> {
         while let Some((number, start, end)) = self.line() {
             let line = &body[start..end];
             if let Some(open) = &mut open
-                && open.goes_on(body, line)
+                && open.continues(body, line)
                 && (open.in_agent || !is_mark(line, b"END"))
             {
                 open.end = end;
@@ -151,7 +151,7 @@ impl<'b> Iterator for Cards<'b> {
 
 impl Open {
     /// Whether `line` belongs to this property.
-    fn goes_on(&self, body: &[u8], line: &[u8]) -> bool {
+    fn continues(&self, body: &[u8], line: &[u8]) -> bool {
         if self.in_agent || line.starts_with(b" ") || line.starts_with(b"\t") {
             return true;
         }

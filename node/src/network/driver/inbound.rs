@@ -13,13 +13,13 @@ use super::super::codec::{Frame, Received};
 use super::super::dialling::Established;
 use super::super::exchanges::ExchangesEvent;
 use super::super::gossip::{FLOOD_SCORE, topic_number};
-use super::super::reach::Ways;
+use super::super::reach::Routes;
 use super::super::{Channel, Exchange, NetworkEvent, RequestFailure, limits};
-use super::{Driver, Open, dial_failure, without_key};
+use super::{Open, SwarmLoop, dial_failure, without_key};
 
 type Event = SwarmEvent<BehaviourEvent>;
 
-impl Driver {
+impl SwarmLoop {
     pub(super) fn on_swarm(&mut self, event: Event) {
         self.note_flushed(&event);
         match event {
@@ -71,15 +71,15 @@ impl Driver {
     }
 
     fn tell_listening(&mut self) {
-        self.ways = Ways::now();
-        let addresses = self.ways.best_first(self.listening.iter().map(|(_, address)| without_key(address)));
+        self.routes = Routes::now();
+        let addresses = self.routes.best_first(self.listening.iter().map(|(_, address)| without_key(address)));
         self.outbox.must(NetworkEvent::Listening { addresses });
     }
 
     /// Polls the default routes. We are notified only of new addresses, and the routes change after those.
-    pub(super) fn look_for_ways(&mut self) {
-        let former = std::mem::replace(&mut self.ways, Ways::now());
-        if former != self.ways && !self.listening.is_empty() {
+    pub(super) fn poll_routes(&mut self) {
+        let former = std::mem::replace(&mut self.routes, Routes::now());
+        if former != self.routes && !self.listening.is_empty() {
             self.tell_listening();
         }
     }
@@ -261,7 +261,7 @@ mod tests {
     #[tokio::test]
     async fn an_address_that_the_machine_lost_is_told_no_more() {
         let (sender, mut events) = mpsc::channel(8);
-        let mut driver = Driver::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
+        let mut driver = SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
         let listener_id = ListenerId::next();
         let [home, train] = ["/ip4/192.168.1.20/tcp/1", "/ip4/192.168.7.7/tcp/1"].map(|one| one.parse().unwrap());
         let came = |address: &Multiaddr| SwarmEvent::NewListenAddr { listener_id, address: address.clone() };
@@ -275,30 +275,30 @@ mod tests {
 
     #[tokio::test]
     async fn a_new_address_is_told_in_the_order_of_the_ways_that_the_machine_has_with_it() {
-        if Ways::now().lead_nowhere() {
+        if Routes::now().lead_nowhere() {
             println!("skipped: this machine knows no way to others");
             return;
         }
         let (sender, _events) = mpsc::channel(8);
-        let mut driver = Driver::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
+        let mut driver = SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
         // As it was between two networks.
-        driver.ways = Ways::default();
+        driver.routes = Routes::default();
         let address = "/ip4/192.168.7.7/tcp/1".parse().unwrap();
         driver.on_swarm(SwarmEvent::NewListenAddr { listener_id: ListenerId::next(), address });
-        assert!(!driver.ways.lead_nowhere(), "the address that others reach is told behind those of containers");
+        assert!(!driver.routes.lead_nowhere(), "the address that others reach is told behind those of containers");
     }
 
     #[tokio::test]
     async fn a_way_out_that_came_after_the_addresses_is_noticed_before_a_peer_sends_us_anywhere() {
-        if Ways::now().lead_nowhere() {
+        if Routes::now().lead_nowhere() {
             println!("skipped: this machine knows no way to others");
             return;
         }
         let (sender, mut events) = mpsc::channel(8);
         let config = NetworkConfig { listen: vec!["/ip4/0.0.0.0/tcp/0".to_owned()], ..NetworkConfig::default() };
-        let mut driver = Driver::new(config, Seats::default(), sender).unwrap();
+        let mut driver = SwarmLoop::new(config, Seats::default(), sender).unwrap();
         // As it was when the machine had just got its address.
-        driver.ways = Ways::default();
+        driver.routes = Routes::default();
         let errand = Errand(1);
         driver.on_command(NetworkCommand::Dial { errand, addresses: vec!["/ip4/127.0.0.1/tcp/1".to_owned()] });
         let reason = DialFailure::BadAddress;

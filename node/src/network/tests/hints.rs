@@ -291,7 +291,7 @@ async fn when_too_many_hints_come_strangers_with_many_are_silenced_and_those_wit
             node.until("hint", |event| matches!(event, NetworkEvent::Hint { .. }).then_some(())).await;
         }
     }
-    // The next is one too many: whoever said much has said its last for a while.
+    // The next is one too many: the strangers that sent many are muted.
     heavy.publish("/allod/mail/01", hint(5_000));
     assert!(node.all_hints().await.is_empty());
     heavy.publish("/allod/mail/01", hint(5_001));

@@ -37,7 +37,7 @@ use crate::{
         limits::{IMPORT_CHUNK_MAX_BYTES, IMPORT_WRITES_MAX},
     },
     failure::{Failure, NodeRefusal},
-    import::{self, Format, Hints, Imported, Place, Reason, Skipped, TableMap, TableMaps},
+    import::{self, Format, Hints, Imported, Position, Reason, Skipped, TableMap, TableMaps},
     json,
     messages::Lang,
 };
@@ -260,7 +260,7 @@ fn leave_out_reserved(records: &mut Vec<ImportItem>) -> Vec<Skipped> {
         .collect();
     kinds
         .into_iter()
-        .map(|kind| Skipped { place: Place::List(kind.clone()), reason: Reason::Reserved { kind } })
+        .map(|kind| Skipped { place: Position::List(kind.clone()), reason: Reason::Reserved { kind } })
         .collect()
 }
 

@@ -113,7 +113,7 @@ async fn status(State(api): State<Api>) -> Reply<StatusJson> {
         Err(failure) if failure.code == Code::Locked => None,
         Err(failure) => return Err(failure),
     };
-    let store = node.door().store().await.ok_or(NodeRefusal::Stopping {})?;
+    let store = node.engine().store().await.ok_or(NodeRefusal::Stopping {})?;
     let few = counts.as_ref().is_some_and(|counts| (1..=PEERS_LOOKED_AT_MAX).contains(&counts.peers_paired));
     let last_problem = if Space::under(node.home()).is_some_and(Space::is_short) {
         Some(ProblemJson::of("status-disk-short", &Facts::none(), node.clock().now().wall))

@@ -239,7 +239,7 @@ fn what_was_put_back_after_an_open_that_failed_stays_so_after_a_power_cut() {
         fs::write(store.join("db"), "revoked").unwrap();
         let former = Former::read(&store).unwrap();
         fs::write(store.join("db"), "granted").unwrap();
-        former.put_back();
+        former.restore();
         return;
     }
     if let Err(reason) = tracing_is_possible() {

@@ -8,7 +8,7 @@ use allod_protocol::command::{Answer, Command, ImportItem};
 use crate::{
     api::{Api, errors::unexpected},
     failure::Failure,
-    import::{Place, Reason, Skipped},
+    import::{Position, Reason, Skipped},
 };
 
 /// Leaves them out of `records`. Returns one reason for each unknown name.
@@ -31,7 +31,7 @@ pub(super) async fn leave_out(api: &Api, records: &mut Vec<ImportItem>) -> Resul
     records.retain(|record| record.about.as_ref().is_none_or(|name| !unknown.contains(name)));
     let skipped = |name: String| {
         let records = counts[&name];
-        Skipped { place: Place::About { name }, reason: Reason::NoPeer { records } }
+        Skipped { place: Position::About { name }, reason: Reason::NoPeer { records } }
     };
     Ok(unknown.into_iter().map(skipped).collect())
 }

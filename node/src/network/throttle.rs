@@ -10,29 +10,29 @@ use std::time::Instant;
 use libp2p::core::transport::{DialOpts, ListenerId, TransportError, TransportEvent};
 use libp2p::{Multiaddr, Transport};
 
-use super::addresses::Place;
-use super::streams::Doors;
+use super::addresses::Subnet;
+use super::streams::RateLimits;
 
 /// Connections refused in a row before others get a turn.
 const REFUSED_IN_A_ROW: usize = 16;
 
-/// The transport behind the gate.
-pub(super) struct Gate<T> {
+/// A transport with rate-limited incoming connections.
+pub(super) struct Throttle<T> {
     inner: T,
-    doors: Doors,
+    rates: RateLimits,
 }
 
-impl<T> Gate<T> {
-    pub(super) const fn new(inner: T, doors: Doors) -> Self {
-        Self { inner, doors }
+impl<T> Throttle<T> {
+    pub(super) const fn new(inner: T, rates: RateLimits) -> Self {
+        Self { inner, rates }
     }
 
     fn admits(&self, from: &Multiaddr) -> bool {
-        Place::of(from).is_none_or(|place| self.doors.addresses(|addresses| addresses.admit(place, Instant::now())))
+        Subnet::of(from).is_none_or(|subnet| self.rates.addresses(|addresses| addresses.admit(subnet, Instant::now())))
     }
 }
 
-impl<T: Transport + Unpin> Transport for Gate<T> {
+impl<T: Transport + Unpin> Transport for Throttle<T> {
     type Output = T::Output;
     type Error = T::Error;
     type ListenerUpgrade = T::ListenerUpgrade;
@@ -116,16 +116,16 @@ mod tests {
     #[test]
     fn who_comes_after_a_crowd_that_was_refused_waits_for_nothing_else() {
         let nobody = Pace { burst: 0, per_second: 0 };
-        let doors = Seats { address: nobody, ..Seats::default() }.doors(Instant::now());
+        let rates = Seats { address: nobody, ..Seats::default() }.rates(Instant::now());
         let refused: Multiaddr = "/ip4/192.0.2.1/tcp/1".parse().unwrap();
         // What has no IP address is not counted.
         let good: Multiaddr = "/memory/1".parse().unwrap();
         let mut crowd: VecDeque<_> = vec![refused; REFUSED_IN_A_ROW].into();
         crowd.push_back(good.clone());
-        let mut gate = Gate::new(Crowd(crowd), doors);
+        let mut throttle = Throttle::new(Crowd(crowd), rates);
         let woken = Arc::<Woken>::default();
         let waker = Waker::from(Arc::clone(&woken));
-        let mut poll = || Pin::new(&mut gate).poll(&mut Context::from_waker(&waker));
+        let mut poll = || Pin::new(&mut throttle).poll(&mut Context::from_waker(&waker));
         assert!(poll().is_pending(), "others get a turn");
         assert!(woken.0.load(Ordering::Relaxed), "and then it is asked again");
         assert!(
