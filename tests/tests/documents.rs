@@ -1,5 +1,9 @@
 //! What the documents show is what happens: each block of commands in the README is run, in order, as a reader would.
 
+mod documents {
+    mod layers;
+}
+
 use std::process::Command;
 
 use allod_tests::process::{binary, root};

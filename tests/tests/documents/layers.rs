@@ -1,0 +1,96 @@
+//! Imports run one way, as `docs/ARCHITECTURE.md` says: among the top-level modules of each crate, and among the nouns.
+//!
+//! This reads the paths that begin with `crate::` or `super::` in formatted sources. Tests may import anything.
+
+use std::{collections::BTreeMap, path::Path};
+
+use allod_tests::process::root;
+
+/// For each module, the modules that it imports from, with one such import.
+type Imports = BTreeMap<String, BTreeMap<String, String>>;
+
+#[test]
+fn no_modules_import_each_other_in_a_circle() {
+    for name in ["crypto", "protocol", "node"] {
+        let mut imports = Imports::new();
+        read(&root().join(name).join("src"), &[], &mut imports);
+        assert!(imports.len() > 5, "the imports of {name} were not found");
+        let shortest = imports.keys().filter_map(|module| circle(&imports, module)).min_by_key(Vec::len);
+        assert!(shortest.is_none(), "a circle in {name}/src:\n{}", shortest.unwrap_or_default().join("\n"));
+    }
+}
+
+/// Adds the imports of a module and of the modules that it declares.
+fn read(src: &Path, module: &[&str], imports: &mut Imports) {
+    let file = if module.is_empty() { "lib.rs".to_owned() } else { module.join("/") + ".rs" };
+    let text = std::fs::read_to_string(src.join(&file)).expect("a module has a file");
+    let (mut lines, mut code) = (text.lines(), String::new());
+    let mut used = Vec::new();
+    while let Some(line) = lines.next() {
+        if line == "#[cfg(test)]" {
+            lines.find(|line| !line.starts_with(' ') && line.ends_with([';', '}']));
+        } else if let [.., "mod", child, ""] = line.split([' ', ';']).collect::<Vec<_>>()[..] {
+            let child = [module, &[child]].concat();
+            read(src, &child, imports);
+            used.push(child);
+        } else if !line.trim_start().starts_with("//") {
+            code.extend([line, " "]);
+        }
+    }
+    for (start, _) in code.match_indices("crate::").chain(code.match_indices("super::")) {
+        used.extend(paths(module, &code[start..]));
+    }
+    for path in used.iter().filter(|path| layer(path) != layer(module)) {
+        let import = format!("{file} uses {}", path.join("::"));
+        imports.entry(layer(module)).or_default().entry(layer(path)).or_insert(import);
+    }
+}
+
+/// The absolute paths that the path or `use` tree at the start of `code` names.
+fn paths<'a>(module: &[&'a str], code: &'a str) -> Vec<Vec<&'a str>> {
+    let is_sign = |letter: char| !letter.is_alphanumeric() && letter != '_';
+    let (mut path, mut groups, mut found) = (module.to_vec(), Vec::new(), Vec::new());
+    for piece in code.split_inclusive(is_sign) {
+        let (word, sign) = piece.split_at(piece.trim_end_matches(is_sign).len());
+        match word {
+            "" | "self" => {}
+            "crate" => path.clear(),
+            "super" => path.truncate(path.len().saturating_sub(1)),
+            _ => path.push(word),
+        }
+        if !word.is_empty() && sign != ":" {
+            found.push(path.clone());
+        }
+        match (sign, groups.last()) {
+            (":", _) | (" " | "*", Some(_)) => {}
+            ("{", _) => groups.push(path.clone()),
+            (",", Some(group)) => path.clone_from(group),
+            ("}", Some(_)) => groups.truncate(groups.len() - 1),
+            _ => break,
+        }
+    }
+    found
+}
+
+/// The top-level module or the noun that a path leads into.
+fn layer(path: &[&str]) -> String {
+    path[..path.len().min(if path.starts_with(&["nouns"]) { 2 } else { 1 })].join("::")
+}
+
+/// The shortest chain of imports from a module back to itself.
+fn circle<'a>(imports: &'a Imports, start: &'a str) -> Option<Vec<&'a str>> {
+    let (mut reached, mut next) = (vec![(start, Vec::new())], 0);
+    while let Some((from, chain)) = reached.get(next).cloned() {
+        for (to, import) in imports.get(from).into_iter().flatten() {
+            let chain = [&chain[..], &[import.as_str()]].concat();
+            if to == start {
+                return Some(chain);
+            }
+            if reached.iter().all(|(known, _)| known != to) {
+                reached.push((to, chain));
+            }
+        }
+        next += 1;
+    }
+    None
+}
