@@ -1,108 +1,83 @@
-//! Why the node could not do something, whichever part of it says so: one shape for the API, the command line and the log.
+//! Why the node could not do something, in one type for the API, the command line and the log.
 //!
-//! The engine says [`Refusal`]; what it cannot know (files, passphrases, requests that are not well formed) stands here as
-//! [`NodeRefusal`], in the same manner: a code for programs, an id in the message catalogues, and the facts that decide.
+//! The engine refuses with a [`Refusal`]. Errors outside it, such as those of files, passphrases and malformed requests, are a
+//! [`NodeRefusal`]. Each has a code for programs, its facts, and the id of the message that explains it.
 
 use allod_crypto::PhraseError;
 use allod_protocol::refusal::{Code, Fact, Refusal};
 
 allod_protocol::refusals! {
-    /// What only the program around the engine can refuse.
+    /// A refusal by the program around the engine.
     NodeRefusal:
 
-    /// No home has been made there.
+    // The home, and starting a node.
     NoHome { home: Text } = "node-no-home", NotFound;
-    /// A home is there already.
     HomeExists { home: Text } = "node-home-exists", AlreadyExists;
-    /// The directory holds things that are not ours.
     HomeNotEmpty { home: Text } = "node-home-not-empty", Conflict;
-    /// Making this home was interrupted.
+    /// Creating this home was interrupted.
     HomeHalfMade { home: Text } = "node-home-half-made", Conflict;
-    /// Others may enter the home.
     HomeOpenToOthers { path: Text, mode: Text } = "node-home-open-to-others", Failed;
-    /// Another user's; `owner` is the number of that user.
+    /// `owner` is that user's number.
     HomeOfAnother { home: Text, owner: Number } = "node-home-of-another", Failed;
-    /// A newer program made this home; nothing in it was touched.
     HomeNewer { version: Number } = "node-home-newer", Failed;
-    /// The operating system refused something in the home.
     HomeIo { path: Text, detail: Text } = "node-home-io", Failed;
-    /// The home, or its store, is no longer where it was when the node started.
+    /// The home or its store was moved while the node ran.
     HomeMoved { home: Text } = "node-home-moved", Failed;
-    /// Fewer files may be open at once than a node needs.
+    /// The limit on open files is too low.
     TooFewFiles { allowed: Number, least: Number } = "node-too-few-files", Failed;
-    /// Another process runs on this home.
     AlreadyRunning { process: Text } = "node-already-running", Conflict;
-    /// The settings do not read.
     BadSettings { path: Text, why: Text } = "node-bad-settings", Usage;
-    /// The settings are gone, and the vault is there.
+    /// The settings are missing, although the vault exists.
     SettingsGone { path: Text } = "node-settings-gone", Damaged;
-    /// The path of the control socket is longer than a socket's name may be.
     SocketPathTooLong { path: Text, most: Number } = "node-socket-path-too-long", Usage;
-    /// Secrets of connections would be written to a file.
+    /// The secrets of connections would be written to a file.
     SecretsWouldBeLogged { } = "node-secrets-would-be-logged", Failed;
-    /// Not an address that a node can listen at.
     BadListen { address: Text } = "node-bad-listen", Usage;
-    /// Another program has the port; `listen` is the same address with a free one.
+    /// `listen` is the same address with a free port.
     PortTaken { port: Number, listen: Text } = "node-port-taken", Conflict;
-    /// The network could not start.
     NetworkFailed { why: Text } = "node-network-failed", Failed;
-    /// A vault is needed and gone.
+
+    // The vault.
     NoVault { home: Text } = "node-no-vault", Damaged;
-    /// The vault does not hold together.
     VaultDamaged { } = "node-vault-damaged", Damaged;
-    /// A newer program wrote the vault.
     VaultNewer { version: Number } = "node-vault-newer", Failed;
-    /// Not this vault's passphrase.
     WrongPassphrase { } = "node-wrong-passphrase", Locked;
-    /// Not this vault's recovery phrase.
     WrongPhrase { } = "node-wrong-phrase", Locked;
-    /// Not a recovery phrase at all.
+    /// The words are not a recovery phrase of any home.
     BadPhrase { fault: Text, number: Number } = "node-bad-phrase", Invalid;
-    /// A passphrase is needed, and there is no terminal to ask and no file to read.
+    /// There is no terminal to ask at and no file to read.
     NoPassphrase { } = "node-no-passphrase", Locked;
-    /// The passphrase's file does not read.
     PassphraseFile { path: Text, detail: Text } = "node-passphrase-file", Locked;
-    /// The passphrase is `empty`, `long`, or has several `lines`.
+    /// `fault` is `empty`, `long` or `lines`.
     BadPassphrase { fault: Text, most: Number } = "node-bad-passphrase", Usage;
-    /// This home has no passphrase.
     NoPassphraseSet { } = "node-no-passphrase-set", Conflict;
-    /// Checking a passphrase takes memory that is not there.
     TooLittleMemory { kib: Number } = "node-too-little-memory", Failed;
-    /// A node's name is empty, too long, or holds what no name may.
+
+    // The node and its store.
     BadName { most: Number } = "node-bad-name", Usage;
-    /// The wall clock shows a time that can't be counted.
     ClockBefore1970 { } = "node-clock-before-1970", Failed;
     /// The settings name another engine than the one that keeps this home's store.
     OtherStore { path: Text, wanted: Text, found: Text } = "node-other-store", Usage;
-    /// The store is damaged.
     StoreDamaged { detail: Text } = "node-store-damaged", Damaged;
-    /// The store cannot be read or written.
     StoreIo { detail: Text } = "node-store-io", Failed;
-    /// The node is stopping.
     Stopping { } = "node-stopping", Failed;
-    /// The engine found something that cannot be: the node stops.
     EngineFault { detail: Text } = "node-engine-fault", Failed;
-    /// No such route.
+
+    // Requests.
     NoRoute { path: Text } = "node-no-route", NotFound;
-    /// The route is there, and not with this method.
     NoMethod { path: Text } = "node-no-method", Usage;
-    /// The body is not the JSON that is expected there.
     BadBody { why: Text } = "node-bad-body", Usage;
-    /// A parameter is not one, or not one of this route.
     BadParameter { name: Text, why: Text } = "node-bad-parameter", Usage;
-    /// The body is larger than one may be.
     BodyTooLarge { most: Number } = "node-body-too-large", TooLarge;
-    /// The body did not come in time.
     TooSlow { seconds: Number } = "node-too-slow", Failed;
-    /// As many watchers as there may be.
     TooManyWatchers { most: Number } = "node-too-many-watchers", Conflict;
-    /// The request needs the passphrase because of an assistant.
+
+    // Assistants and other callers.
+    /// The request needs the passphrase, because an assistant is connected.
     AgentGate { } = "node-agent-gate", Locked;
-    /// A home without a passphrase can't have an assistant.
+    /// This and the next two: an assistant could open the vault by itself.
     AgentUnprotected { } = "node-agent-unprotected", Conflict;
-    /// Nor can one whose passphrase is in a file.
     AgentFile { } = "node-agent-file", Conflict;
-    /// Nor can one whose passphrase is in the keyring.
     AgentKeyring { } = "node-agent-keyring", Conflict;
     /// The place where a model runs is empty or too long.
     AgentWhere { most: Number } = "node-agent-where", Usage;
@@ -112,85 +87,67 @@ allod_protocol::refusals! {
     VaultSwapped { } = "node-vault-swapped", Damaged;
     /// Someone other than the node's owner called.
     OtherUser { } = "node-other-user", Declined;
-    /// SQLite does not accept a query.
+
+    // Queries.
     BadQuery { why: Text } = "node-bad-query", Usage;
-    /// A query is something else than one `SELECT`.
     QueryOnlyReads { } = "node-query-only-reads", Usage;
     /// A query ran out of time or memory.
     QueryTooLarge { } = "node-query-too-large", TooLarge;
     /// No payment names this payee.
     NeverPaid { name: Text } = "node-never-paid", NotFound;
-    /// Not a time.
     BadTime { text: Text } = "node-bad-time", Usage;
-    /// The file is larger than one may be.
+
+    // Imports.
     ImportTooLarge { bytes: Number, most: Number } = "node-import-too-large", Invalid;
-    /// The file holds more records than one import may have.
     ImportTooManyRecords { most: Number } = "node-import-too-many-records", Invalid;
-    /// One object of the file is larger than a record.
     ImportItemTooLarge { item: Number, most: Number } = "node-import-item-too-large", Invalid;
-    /// The table is too wide.
     ImportTooManyColumns { columns: Number, most: Number } = "node-import-too-many-columns", Invalid;
-    /// The file is none that can be read; `looks_like` is a word for what it is.
+    /// `looks_like` is a word for the type of the file.
     ImportUnknown { looks_like: Text } = "node-import-unknown", Invalid;
-    /// The file does not say what its records are.
     ImportNeedsKind { format: Text } = "node-import-needs-kind", Invalid;
-    /// The first line of a table holds values.
     ImportNoHeader { line: Number, cell: Text } = "node-import-no-header", Invalid;
-    /// A day in a table that may be in either of two months.
+    /// Day and month could be swapped.
     ImportWhichDay { column: Text, cell: Text } = "node-import-which-day", Invalid;
-    /// A number in a table that may be a thousand times as much.
+    /// A separator could mark decimals or thousands.
     ImportWhichPoint { column: Text, cell: Text } = "node-import-which-point", Invalid;
-    /// A table in which no column is plainly this field; `field` is `date` or `amount`.
+    /// `field` is `date` or `amount`.
     ImportWhichColumn { field: Text } = "node-import-which-column", Invalid;
-    /// A column that the table does not have.
     ImportNoColumn { column: Text } = "node-import-no-column", Invalid;
-    /// The file that tells the columns of a table does not read.
     ImportBadMap { why: Text } = "node-import-bad-map", Usage;
-    /// The JSON breaks; `fault` is a word for how.
     ImportBroken { line: Number, column: Number, fault: Text } = "node-import-broken", Invalid;
-    /// A newer program wrote the export.
     ImportNewer { version: Text } = "node-import-newer", Invalid;
-    /// No record is in the file; `skip` is the reason for what was left out first, whose facts stand beside these, or empty.
+    /// `skip` is empty, or the reason why the first item was left out. Its facts are added to these.
     ImportNothing { looks_like: Text, skip: Text } = "node-import-nothing", Invalid;
     /// A company's file names its own records, or holds a reserved kind.
     ImportForeignExport { } = "letter-foreign-export", Invalid;
     /// A company's file holds records that a loan would pass on.
     ImportWouldLeave { } = "letter-would-leave", Invalid;
-    /// None of the cards is known to be the person's own.
     NoOwnCard { cards: Number } = "node-no-own-card", Invalid;
-    /// Several cards could be the person's own.
     SeveralOwnCards { fits: Text } = "node-several-own-cards", Invalid;
-    /// No folder can be opened there.
     NoFolder { folder: Text } = "node-no-folder", NotFound;
-    /// The folder is not among the collected ones.
     NotCollected { folder: Text } = "node-not-collected", NotFound;
-    /// As many folders are collected as may be.
     TooManyFolders { most: Number } = "node-too-many-folders", Conflict;
-    /// Neither the register nor the relationships have this name.
+
+    // The register of companies.
     NoCompany { name: Text } = "node-no-company", NotFound;
     /// `what` is `name`, `thing`, `email`, `address` or `web`.
     BadCompanyDetail { what: Text } = "node-bad-company-detail", Usage;
     /// A company stays in the register while its relationship runs.
     CompanyConnected { name: Text } = "node-company-connected", Conflict;
-    /// The public list did not come; `fault` is a word of [`crate::web::WebError`].
+    /// `fault` is a word of [`crate::web::WebError`].
     ListNotFetched { from: Text, fault: Text } = "node-list-not-fetched", Unreachable;
     /// The file is neither of the two public lists.
     NotAList { from: Text } = "node-not-a-list", Invalid;
-    /// A backup is being made or fetched already.
+
+    // Backups.
     BackupUnderWay { } = "node-backup-under-way", Conflict;
-    /// The disk has no room for a backup beside the home.
     BackupNoRoom { home: Text } = "node-backup-no-room", Failed;
-    /// The file is no backup.
     NoBackup { path: Text } = "node-no-backup", Invalid;
-    /// A newer program made the backup.
     BackupNewer { path: Text, version: Number } = "node-backup-newer", Failed;
-    /// The backup was cut short or changed.
     BackupDamaged { path: Text } = "node-backup-damaged", Damaged;
-    /// The words are those of another home.
     BackupWrongPhrase { path: Text } = "node-backup-wrong-phrase", Locked;
-    /// The operating system refused to read the backup.
     BackupUnread { path: Text, detail: Text } = "node-backup-unread", Failed;
-    /// A fault of this program.
+
     Internal { what: Text } = "node-internal", Failed;
 }
 

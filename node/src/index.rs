@@ -1,8 +1,7 @@
-//! What is in the node's own records, found by its words: an index in memory, never on disk.
+//! The full-text index of the node's own records. It lives in memory, never on disk, and holds nothing that others lend.
 //!
-//! It holds what the person's records hold, in the clear, for as long as the node is unlocked: `lock` drops it with the keys. It is filled
-//! after unlocking, in the background, and whatever the API writes afterwards is looked at again before the next answer. What others lend is
-//! never in it.
+//! Its values are in the clear, so `lock` drops it with the keys. It is filled in the background after unlocking, and records that the API
+//! writes later are indexed again before the next answer.
 
 pub mod query;
 
@@ -25,15 +24,15 @@ use crate::{
     time_text::known_time,
 };
 
-/// What of a text is looked at. Bytes.
+/// Only this much of a text is indexed.
 const TEXT_MAX_BYTES: usize = 4_096;
 
-/// Matches among which the best are chosen. A word may stand in a million fields, and ranking them all takes seconds.
+/// Only this many matches are ranked. A word may occur in a million fields, and ranking them all takes seconds.
 const RANKED_MAX: i64 = 2_000;
 
-/// Beginnings of up to this many letters have an index of their own.
+/// Prefixes of up to this many letters have an index of their own.
 const PREFIX_INDEXED: usize = 3;
-/// Words that are searched for in place of a longer beginning.
+/// A longer prefix is replaced by the words that complete it, if there are at most this many.
 const COMPLETIONS_MAX: usize = 16;
 
 const TABLES: &str = "
@@ -50,7 +49,7 @@ const TABLES: &str = "
 /// Fields by which a person would name a record, best first.
 const NAMES: [&str; 7] = ["name", "label", "title", "counterparty", "description", "given_name", "organisation"];
 
-/// The index of an unlocked node.
+/// The index of an unlocked node. Its methods fail only when memory runs out.
 pub struct Index {
     tables: Connection,
     books: Option<Arc<Books>>,
@@ -70,20 +69,14 @@ pub struct Found {
 }
 
 impl Index {
-    /// An empty one.
-    ///
-    /// # Errors
-    /// There is no memory for it.
+    /// An empty index.
     pub fn new() -> rusqlite::Result<Self> {
         let tables = Connection::open_in_memory()?;
         tables.execute_batch(TABLES)?;
         Ok(Self { tables, books: None })
     }
 
-    /// Puts records in as they are now. One without fields is taken out.
-    ///
-    /// # Errors
-    /// There is no memory for it.
+    /// Adds or replaces records. A record without fields is removed.
     pub fn put(&mut self, records: &[ExportedRecord]) -> rusqlite::Result<()> {
         if records.iter().any(|exported| books::KINDS.contains(&exported.record.kind.as_str())) {
             self.books = None;
@@ -125,18 +118,12 @@ impl Index {
     }
 
     /// The memory that its tables take.
-    ///
-    /// # Errors
-    /// There is no memory for it.
     pub fn bytes(&self) -> rusqlite::Result<u64> {
         let pragma = |name| self.tables.pragma_query_value(None, name, |row| row.get::<_, i64>(0));
         Ok((pragma("page_count")? * pragma("page_size")?).unsigned_abs())
     }
 
     /// The payments and readings, cached until one of them changes.
-    ///
-    /// # Errors
-    /// There is no memory for it.
     pub fn books(&mut self) -> rusqlite::Result<Arc<Books>> {
         let books = match self.books.take() {
             Some(books) => books,
@@ -146,9 +133,6 @@ impl Index {
     }
 
     /// Visits each record of a kind.
-    ///
-    /// # Errors
-    /// There is no memory for it.
     pub fn each(&self, kind: &str, visit: &mut dyn FnMut(&Row)) -> rusqlite::Result<()> {
         // '0' is the character after '/'. `text` may be cut short, so the value is read from its JSON.
         let mut query = self.tables.prepare_cached(
@@ -177,18 +161,12 @@ impl Index {
     }
 
     /// Each kind with how many records it has.
-    ///
-    /// # Errors
-    /// There is no memory for it.
     pub fn kinds(&self) -> rusqlite::Result<Vec<(String, u64)>> {
         let mut query = self.tables.prepare_cached("SELECT kind, count(*) FROM records GROUP BY kind")?;
         query.query_map([], |row| Ok((row.get(0)?, row.get::<_, i64>(1)?.unsigned_abs())))?.collect()
     }
 
     /// Some records of a kind, newest first and then by name, each with `{"value","type"}` by field name.
-    ///
-    /// # Errors
-    /// There is no memory for it.
     pub fn records(&self, kind: &str, skip: u32, limit: u32) -> rusqlite::Result<Vec<(String, Json)>> {
         let mut query = self.tables.prepare_cached(
             "SELECT record, (SELECT json_group_object(field, json_object('value', json(value), 'type', type)) FROM fields
@@ -200,10 +178,7 @@ impl Index {
         query.query_map(params![kind, limit, skip], read)?.collect()
     }
 
-    /// Fields in which all of these words begin a word: those with the whole words first, and then the shortest.
-    ///
-    /// # Errors
-    /// There is no memory for it.
+    /// The fields that match each word as a prefix. Whole-word matches come first, and short texts before long ones.
     pub fn search(&self, text: &str, kind: Option<&str>, limit: usize) -> rusqlite::Result<Vec<Found>> {
         let text: String = text.nfc().collect();
         let words: Vec<&str> =
@@ -213,7 +188,7 @@ impl Index {
         }
         let mut found = self.matching(&format!("\"{}\"", words.join("\" \"")), kind, limit)?;
         if found.len() < limit {
-            let begun = words.iter().map(|word| self.beginning(word)).collect::<Result<Vec<_>, _>>()?;
+            let begun = words.iter().map(|word| self.prefix_query(word)).collect::<Result<Vec<_>, _>>()?;
             let whole: HashSet<String> = found.iter().map(|found| found.path.clone()).collect();
             found.extend(
                 self.matching(&begun.join(" AND "), kind, limit)?
@@ -225,9 +200,9 @@ impl Index {
         Ok(found)
     }
 
-    /// The query for words that begin so. FTS5 collects every match of a prefix before it gives the first, but reads whole words only as
+    /// The query for words with this prefix. FTS5 collects every match of a prefix before it gives the first, but reads whole words only as
     /// far as needed. So a prefix is replaced by its words where they are few.
-    fn beginning(&self, word: &str) -> rusqlite::Result<String> {
+    fn prefix_query(&self, word: &str) -> rusqlite::Result<String> {
         let (start, prefix) = (payee::key(word), format!("\"{word}\"*"));
         // Beyond ASCII, our folding may differ from that of FTS5.
         if start.len() <= PREFIX_INDEXED || !start.is_ascii() {
@@ -284,10 +259,7 @@ fn forget(tables: &Connection, record: &str) -> rusqlite::Result<()> {
 
 fn text_of(value: &Value) -> String {
     let mut text = value.to_string();
-    if text.len() > TEXT_MAX_BYTES {
-        let end = (0..=TEXT_MAX_BYTES).rev().find(|end| text.is_char_boundary(*end)).unwrap_or(0);
-        text.truncate(end);
-    }
+    text.truncate(text.floor_char_boundary(TEXT_MAX_BYTES));
     text
 }
 

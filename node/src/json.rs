@@ -15,21 +15,20 @@ const EXACT_INTEGER_MAX: u128 = 1 << 53;
 /// The JSON of a value.
 #[must_use]
 pub fn to_json(value: &Value) -> Json {
-    match value {
-        Value::Scalar(scalar) => scalar_to_json(scalar),
-        Value::List(items) => items.iter().map(scalar_to_json).collect(),
-        Value::Map(pairs) => pairs.iter().map(|(name, scalar)| (name.clone(), scalar_to_json(scalar))).collect(),
-    }
+    with_members(value, scalar_to_json)
 }
 
 /// The JSON of a value, with the type of each member of a list or map.
 #[must_use]
 pub fn to_typed(value: &Value) -> Json {
-    let typed = |scalar: &Scalar| json!({ "type": scalar.kind_of().as_str(), "value": scalar_to_json(scalar) });
+    with_members(value, |scalar| json!({ "type": scalar.kind_of().as_str(), "value": scalar_to_json(scalar) }))
+}
+
+fn with_members(value: &Value, member: fn(&Scalar) -> Json) -> Json {
     match value {
         Value::Scalar(scalar) => scalar_to_json(scalar),
-        Value::List(items) => items.iter().map(typed).collect(),
-        Value::Map(pairs) => pairs.iter().map(|(name, scalar)| (name.clone(), typed(scalar))).collect(),
+        Value::List(items) => items.iter().map(member).collect(),
+        Value::Map(pairs) => pairs.iter().map(|(name, scalar)| (name.clone(), member(scalar))).collect(),
     }
 }
 
@@ -79,7 +78,7 @@ pub fn parse_input(expected: Type, text: &str) -> Result<Value, ValueError> {
     }
 }
 
-/// What JSON without any type says: text, boolean, integer, or a decimal if the number has a point.
+/// Infers the type from the JSON alone: text, boolean, integer, or a decimal if the number has a point.
 #[must_use]
 pub(crate) fn untyped_scalar(json: &Json) -> Option<Scalar> {
     match json {
@@ -115,7 +114,7 @@ fn scalar_from_json(expected: Type, json: &Json) -> Result<Scalar, ValueError> {
     }
 }
 
-/// Enough of it for a sentence.
+/// The value, shortened for an error message.
 fn shown(json: &Json) -> String {
     let text = json.as_str().map_or_else(|| json.to_string(), str::to_owned);
     if text.chars().count() <= 60 { text } else { text.chars().take(60).chain(['…']).collect() }

@@ -1,6 +1,6 @@
 //! What the program says, in English and in French.
 //!
-//! All sentences stand in two Fluent catalogues, built in. A refusal is two lines: the message is what happened, its attribute `try` is
+//! Each language has a built-in Fluent catalogue. A refusal is two lines: the message is what happened, its attribute `try` is
 //! what can be typed next. Facts that come from elsewhere (names, reasons) are stripped of everything that could move a terminal's
 //! cursor or turn its text around before they reach a sentence. French spaces before `: ; ! ?` and inside « » are put in here, so that
 //! nobody has to type them.
@@ -27,7 +27,7 @@ impl Facts {
         Self(Vec::new())
     }
 
-    /// These and a text.
+    /// Adds a text.
     #[must_use]
     pub fn text(mut self, name: impl Into<Cow<'static, str>>, text: impl Into<String>) -> Self {
         self.0.push((name.into(), Fact::Text(text.into())));
@@ -52,25 +52,25 @@ impl Facts {
         })
     }
 
-    /// These and a text, unless there is a fact of that name.
+    /// Adds a text, unless there is a fact of that name.
     #[must_use]
     pub fn or_text(self, name: &'static str, text: String) -> Self {
         if self.0.iter().any(|(known, _)| known == name) { self } else { self.text(name, text) }
     }
 
-    /// These and a number, which chooses the plural and is written with its thousands apart.
+    /// Adds a number, which selects the plural and is written with thousands separators.
     #[must_use]
     pub fn number(mut self, name: impl Into<Cow<'static, str>>, number: u64) -> Self {
         self.0.push((name.into(), Fact::Number(number)));
         self
     }
 
-    /// These without the facts of that name.
+    /// A copy without the facts of that name.
     fn without(&self, name: &str) -> Self {
         Self(self.0.iter().filter(|(known, _)| known != name).cloned().collect())
     }
 
-    /// These and a time.
+    /// Adds a time.
     #[must_use]
     pub fn time(mut self, name: impl Into<Cow<'static, str>>, time: Timestamp) -> Self {
         self.0.push((name.into(), Fact::Time(time)));
@@ -119,14 +119,10 @@ impl Messages {
     }
 
     fn load(lang: Lang) -> Self {
-        let tag = match lang {
-            Lang::English => "en",
-            Lang::French => "fr",
-        };
         let resource = FluentResource::try_new(source(lang))
             .map_err(|(_, errors)| errors)
             .expect("the catalogue is built in, and a test reads all of it");
-        let mut bundle = FluentBundle::new_concurrent(vec![tag.parse().expect("a language tag")]);
+        let mut bundle = FluentBundle::new_concurrent(vec![lang.as_str().parse().expect("a language tag")]);
         // Marks around each fact would show as boxes in some terminals; `plain` keeps facts from turning the text around.
         bundle.set_use_isolating(false);
         match lang {
@@ -190,29 +186,7 @@ impl Messages {
                 Fact::Text(text) => {
                     // Fluent cannot ask whether a text is empty.
                     arguments.set(format!("has-{name}"), if text.is_empty() { "no" } else { "yes" });
-                    if name == "purpose" && attribute.is_none() && self.has(&format!("purpose-{text}")) {
-                        arguments.set(name.clone(), self.word(&format!("purpose-{text}")));
-                        continue;
-                    }
-                    if name == "purposes" {
-                        // The term stays beside its words, since it is what --purpose takes.
-                        let said = |term: &str| match format!("purpose-{term}") {
-                            id if self.has(&id) => format!("{} ({term})", self.word(&id)),
-                            _ => plain(term),
-                        };
-                        arguments.set(name.clone(), text.split(", ").map(said).collect::<Vec<_>>().join(", "));
-                        continue;
-                    }
-                    if name == SKIP && text.starts_with(SKIPS) && self.has(text) {
-                        arguments.set(name.clone(), self.text(text, &facts.without(SKIP)));
-                        continue;
-                    }
-                    if let Some(said) = REASONS.contains(&name.as_ref()).then(|| system_reason(text)).flatten() {
-                        arguments.set(name.clone(), self.word(said));
-                        continue;
-                    }
-                    let typed = attribute == Some("try") && !COMMANDS.contains(&name.as_ref());
-                    FluentValue::from(if typed { for_shell(&plain(text)) } else { plain(text) })
+                    self.text_fact(name, text, attribute, facts).into()
                 }
                 Fact::Number(number) if PLACES.contains(&name.as_ref()) => FluentValue::from(number.to_string()),
                 Fact::Number(number) => FluentValue::from(*number),
@@ -220,12 +194,28 @@ impl Messages {
             };
             arguments.set(name.clone(), value);
         }
-        let mut problems = Vec::new();
-        Some(self.bundle.format_pattern(pattern, Some(&arguments), &mut problems).into_owned())
+        Some(self.bundle.format_pattern(pattern, Some(&arguments), &mut Vec::new()).into_owned())
+    }
+
+    /// A text as a sentence shows it: translated if it is a known term, and otherwise made safe for a terminal.
+    fn text_fact(&self, name: &str, text: &str, attribute: Option<&str>, facts: &Facts) -> String {
+        let purpose = |term: &str| self.format(&format!("purpose-{term}"), None, &Facts::none());
+        // In a list the term stays beside its words, since --purpose takes the term.
+        let listed = |term: &str| purpose(term).map_or_else(|| plain(term), |words| format!("{words} ({term})"));
+        let translated = match name {
+            "purpose" if attribute.is_none() => purpose(text),
+            "purposes" => Some(text.split(", ").map(listed).collect::<Vec<_>>().join(", ")),
+            // The reason why an import left something out is a message itself, made of the same facts.
+            "skip" if text.starts_with("import-skip-") => self.format(text, None, &facts.without(name)),
+            "why" | "detail" => system_reason(text).map(|id| self.word(id)),
+            _ => None,
+        };
+        let is_typed = attribute == Some("try") && !COMMANDS.contains(&name);
+        translated.unwrap_or_else(|| if is_typed { for_shell(&plain(text)) } else { plain(text) })
     }
 }
 
-/// What the operating system says when it refuses something, and the messages that say the same in the reader's language.
+/// Errors of the operating system, and the messages that translate them.
 const SYSTEM: [(io::ErrorKind, &str); 11] = [
     (io::ErrorKind::NotFound, "system-not-there"),
     (io::ErrorKind::PermissionDenied, "system-not-allowed"),
@@ -239,10 +229,8 @@ const SYSTEM: [(io::ErrorKind, &str); 11] = [
     (io::ErrorKind::ConnectionAborted, "system-hung-up"),
     (io::ErrorKind::UnexpectedEof, "system-cut-short"),
 ];
-/// Facts that may be such a reason.
-const REASONS: [&str; 2] = ["why", "detail"];
 
-/// The message for a reason that an error of the operating system wrote.
+/// The message that translates the text of an operating system error.
 fn system_reason(text: &str) -> Option<&'static str> {
     if text.contains("connection closed before message completed") {
         return Some("system-hung-up");
@@ -253,10 +241,7 @@ fn system_reason(text: &str) -> Option<&'static str> {
     SYSTEM.iter().find(|(known, _)| is_it(*known)).map(|(_, said)| *said)
 }
 
-/// A fact that is itself a sentence of this family, made of the same facts: why something was left out of an import.
-const SKIP: &str = "skip";
-const SKIPS: &str = "import-skip-";
-/// Numbers that tell which one and not how many: written without anything between their thousands.
+/// These numbers identify rather than count, so they get no thousands separators.
 const PLACES: [&str; 7] = ["line", "last_line", "column", "item", "process", "owner", "port"];
 /// Facts that are command lines already. Every other text is quoted for a shell in what to try; elsewhere, `SHELL($fact)` quotes one.
 const COMMANDS: [&str; 3] = ["help", "example", "lent"];
@@ -272,13 +257,13 @@ pub fn for_shell(text: &str) -> String {
     }
 }
 
-/// The two lines in English: what stands in JSON, whatever the reader's language.
+/// The two lines in English, which JSON uses whatever the reader's language.
 #[must_use]
 pub fn english(id: &str, facts: &Facts) -> (String, String) {
     Messages::of(Lang::English).two_lines(id, facts)
 }
 
-/// Text from elsewhere without what could move a cursor, change colours or turn text around; line ends become spaces.
+/// Strips untrusted text of characters that could move a cursor, change colours or reverse text. Line ends become spaces.
 #[must_use]
 pub fn plain(text: &str) -> String {
     text.chars()
@@ -474,8 +459,7 @@ mod tests {
             .iter()
             .any(|family| word.starts_with(family) && word.len() > family.len())
                 && word.bytes().all(|b| b.is_ascii_lowercase() || b == b'-' || b.is_ascii_digit())
-                && !["ask-state", "ask-direction", "grant-state"].contains(word)
-                && *word != SKIPS
+                && !["ask-state", "ask-direction", "grant-state", "import-skip-"].contains(word)
         };
         literals.filter(is_id).map(str::to_owned).collect()
     }

@@ -11,7 +11,7 @@ use jiff::{civil::Date, tz::TimeZone};
 
 use crate::lang::Lang;
 
-/// The longest duration that can be typed: what is meant to last longer has no end.
+/// The longest duration that can be typed. Anything longer should have no end.
 const DURATION_MAX: Duration = Duration::from_secs(1_000 * 365 * 86_400);
 
 /// Which end of a day a date means.
@@ -64,7 +64,7 @@ pub fn parse_time(text: &str, meaning: Meaning, now: Timestamp, zone: &TimeZone)
     from_jiff(text.parse::<jiff::Timestamp>().ok()?)
 }
 
-/// RFC 3339 in UTC with milliseconds where there are any: how times stand in JSON.
+/// RFC 3339 in UTC with milliseconds where there are any.
 #[must_use]
 pub fn rfc3339(time: Timestamp) -> String {
     to_jiff(time).map_or_else(String::new, |time| time.to_string())
@@ -104,7 +104,7 @@ pub fn show_duration(span: Duration, lang: Lang) -> String {
     }
 }
 
-/// The moment at which this is called, by the wall clock.
+/// The time by the wall clock.
 #[must_use]
 pub fn now() -> Timestamp {
     from_jiff(jiff::Timestamp::now()).unwrap_or_default()
@@ -125,7 +125,7 @@ pub fn time(at: Timestamp) -> Option<String> {
     Some(format!("{}.{:03}Z", whole_second.strip_suffix('Z')?, at.as_millis() % 1_000))
 }
 
-/// A time that is always there. One beyond the year 9999 shows as the end of it.
+/// As [`time`], but a time beyond the year 9999 shows as the end of that year.
 pub fn known_time(at: Timestamp) -> String {
     time(at).unwrap_or_else(|| "9999-12-31T23:59:59.999Z".to_owned())
 }

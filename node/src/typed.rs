@@ -1,18 +1,18 @@
 //! Dates, numbers, yes and no as a person types them: in the order and with the signs of the person's language, as screens show them.
 //!
-//! What could be read in two ways is not read: an English `3/4/2026` is a day in March for some and in April for others.
+//! Ambiguous input is refused: an English `3/4/2026` is a day in March for some and in April for others.
 
 use allod_protocol::value::{Type, Value};
 
 use crate::messages::Lang;
 
-/// The value of this type that a text of this language is, if it is one.
+/// Reads a value of this type as it is typed in this language.
 #[must_use]
 pub fn read(expected: Type, text: &str, lang: Lang) -> Option<Value> {
     Value::parse(expected, &written(expected, text, lang)?).ok()
 }
 
-/// The written form of values for such a text. A text that is one already is left to whoever reads those.
+/// Converts typed text to the form that [`Value::parse`] reads. Text that has this form already may give `None`.
 #[must_use]
 pub fn written(expected: Type, text: &str, lang: Lang) -> Option<String> {
     let text = text.trim();
@@ -44,7 +44,7 @@ fn day_first(text: &str) -> Option<String> {
         .then(|| format!("{year}-{month:0>2}-{day:0>2}"))
 }
 
-/// `1 234,50` or `1,234.50`: the thousands apart by threes, or not at all.
+/// `1 234,50` or `1,234.50`: digits are grouped by threes, or not at all.
 fn number(text: &str, lang: Lang) -> Option<String> {
     let (apart, point): (&[char], char) = match lang {
         Lang::English => (&[','], '.'),

@@ -28,9 +28,9 @@ const VALUE_MAX_BYTES: i32 = 1 << 20;
 /// An answer ends, with a cursor, after about this much.
 const ANSWER_MAX_BYTES: usize = 8 << 20;
 const MEMORY_MAX_BYTES: u64 = 1 << 30;
-/// Steps of SQLite's virtual machine between two looks at the time. Few, since one step on a long text can be slow.
+/// Steps of SQLite's virtual machine between two checks of the deadline. Few, since one step on a long text can be slow.
 const STEPS_PER_LOOK: i32 = 20;
-/// A look at the memory reads a file, so it is rarer.
+/// Checking the memory reads a file, so it is done less often.
 const MEMORY_LOOK_EVERY: Duration = Duration::from_millis(10);
 /// A `LIKE` or `GLOB` can't be interrupted, and costs its pattern's length times its text's.
 const PATTERN_MAX_BYTES: i32 = 256;
@@ -43,9 +43,6 @@ pub struct Query {
 
 impl Index {
     /// Copies what a query needs.
-    ///
-    /// # Errors
-    /// There is no memory for it.
     pub fn query(&self, sql: &str) -> rusqlite::Result<Query> {
         let tables = Connection::open_in_memory()?;
         tables.execute_batch("PRAGMA temp_store = MEMORY; BEGIN")?;
@@ -110,7 +107,7 @@ impl Query {
     /// Some rows of the answer, and whether more follow.
     ///
     /// # Errors
-    /// It is no SQL, does more than read, takes too much time or memory, or `must_end` says so.
+    /// The query is not valid SQL, does more than read, takes too much time or memory, or `must_end` says so.
     pub fn run(
         mut self,
         skip: usize,

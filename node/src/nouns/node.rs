@@ -28,5 +28,5 @@ super::verbs! {
 }
 
 async fn started_apart<A>(_: &Session, _: A) -> Done {
-    unreachable!("`cli::start` runs these verbs itself, since they need threads of their own")
+    unreachable!("`program::start` runs these verbs itself, since they need threads of their own")
 }

@@ -1,4 +1,4 @@
-//! `peers`, `sync`, `forget`, `resume`: who is paired with this node, ending that, and going on after a restore.
+//! `peers` and `sync`.
 
 use clap::{Args, Subcommand};
 use serde_json::json;

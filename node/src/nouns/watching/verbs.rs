@@ -1,4 +1,4 @@
-//! `breach` and `breaches`, and what `used` says about an unusual month.
+//! `breach` and `breaches`.
 
 use clap::{Args, Subcommand};
 use hyper::Method;
