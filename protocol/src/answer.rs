@@ -123,5 +123,11 @@ pub struct Happening {
     pub path: Option<String>,
 }
 
+impl Happening {
+    pub(crate) fn new(event: &'static str, at: Timestamp) -> Self {
+        Self { at, event, peer: None, grant: None, id: None, ask: None, selectors: Vec::new(), path: None }
+    }
+}
+
 /// A task's output on its way back. The caller knows its type.
 pub type AnyOutput = Box<dyn Any + Send + Sync>;

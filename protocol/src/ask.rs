@@ -121,11 +121,8 @@ pub fn ask(
     if lending.mode == Mode::Give {
         return Err(Refusal::GiftAsked {}.into());
     }
-    for (what, text) in [("reason", reason), ("benefit", benefit)] {
-        if text.is_some_and(|text| text.len() > TEXT_MAX_BYTES) {
-            return Err(Refusal::TextTooLong { what: what.to_owned(), most: TEXT_MAX_BYTES as u64 }.into());
-        }
-    }
+    Refusal::check_length("reason", reason.unwrap_or_default(), TEXT_MAX_BYTES)?;
+    Refusal::check_length("benefit", benefit.unwrap_or_default(), TEXT_MAX_BYTES)?;
     if count_open(tx, relationship.id, AskDirection::Outgoing)? >= OPEN_ASKS_MAX {
         return Err(Refusal::TooManyAsks { peer: relationship.petname.clone(), most: OPEN_ASKS_MAX as u64 }.into());
     }
@@ -159,14 +156,11 @@ pub fn ask(
 
 fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static str) {
     tx.happened(Happening {
-        at: tx.wall(),
-        id: None,
-        event,
         peer: Some(relationship.petname.clone()),
         grant: ask.grant.map(|grant| grant.to_string()),
         ask: Some(ask.shown.to_string()),
         selectors: ask.selectors().map(ToString::to_string).collect(),
-        path: None,
+        ..Happening::new(event, tx.wall())
     });
 }
 
@@ -205,9 +199,7 @@ pub fn end(
     reason: Option<&str>,
 ) -> Result<u64, Stop> {
     let reason = reason.unwrap_or_default().to_owned();
-    if reason.len() > TEXT_MAX_BYTES {
-        return Err(Refusal::TextTooLong { what: "reason".to_owned(), most: TEXT_MAX_BYTES as u64 }.into());
-    }
+    Refusal::check_length("reason", &reason, TEXT_MAX_BYTES)?;
     ask.state = ended(end);
     reason.clone_into(&mut ask.end_reason);
     ask.save(tx);
@@ -299,10 +291,7 @@ impl Case for Ask {
 impl Said for Asked {
     type Row = ();
     const LINES: Lines = &[("log-asked", &["selectors", "purpose"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Ignored
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
         Ok(Ask::find(tx, peer.id, self.ask)?.is_none().then_some(()))
@@ -350,10 +339,7 @@ impl Said for Asked {
 impl Said for Answered {
     type Row = Ask;
     const LINES: Lines = &[("log-declined", &["ask"]), ("log-withdrawn", &["ask"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Ignored
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Ask>, StoreFault> {
         let ask = Ask::find(tx, peer.id, self.ask)?;

@@ -19,6 +19,7 @@ use crate::{
     task::Task,
     time::Timestamp,
     tx::{Stop, Tx},
+    vocabulary::unless_too_old,
     wire::notice::Notice,
 };
 
@@ -45,20 +46,15 @@ impl Task for Tell {
         if self.selectors.is_empty() || self.text.trim().is_empty() || self.since > Some(tx.wall()) {
             return Err(Refusal::BadBreach {}.into());
         }
-        if self.text.len() > TEXT_MAX_BYTES {
-            return Err(Refusal::TextTooLong { what: "text".to_owned(), most: TEXT_MAX_BYTES as u64 }.into());
-        }
+        Refusal::check_length("text", &self.text, TEXT_MAX_BYTES)?;
         let (page, mut names) = (Relationship::page(tx, self.after, AT_ONCE)?, Vec::new());
         for peer in &page {
             let touched = self.touched(tx, peer.id)?;
             names.extend((!touched.is_empty()).then(|| peer.petname.clone()));
             for some in touched.chunks(SELECTORS_MAX).filter(|_| !self.dry_run) {
                 let notice = Notice::Breach { touched: some.to_vec(), since: self.since, text: self.text.clone() };
-                match log::append(tx, peer, &notice, None) {
-                    // One peer that reads no notices must not keep the others from being told.
-                    Ok(_) | Err(Stop::Refused(Refusal::PeerTooOld { .. })) => {}
-                    Err(stop) => return Err(stop),
-                }
+                // One peer that reads no notices must not keep the others from being told.
+                unless_too_old(log::append(tx, peer, &notice, None))?;
             }
         }
         Ok((names, page.get(AT_ONCE - 1).map(|last| last.id)))

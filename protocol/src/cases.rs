@@ -1,23 +1,24 @@
 //! The table of all types of cases, and what is done for each of them: deadlines, the restore, and the end of a relationship.
 
+use std::{marker::PhantomData, time::Duration};
+
 use crate::{
     case::Case,
     command::PeerState,
     deadline::Deadline,
     id::RelationshipId,
     pairing::erase_unconfirmed,
-    refusal::Refusal,
     relationship::Relationship,
     store::StoreFault,
     table::{Key, Table},
     time::Timestamp,
     tx::{Stop, Tx},
+    vocabulary::unless_too_old,
     wire::{
         body::Resumed,
         statement::{GRANT, Open},
     },
 };
-use std::{marker::PhantomData, time::Duration};
 
 macro_rules! cases {
     ($($case:ty,)*) => {
@@ -125,11 +126,8 @@ impl<C: Case> CaseType for PhantomData<C> {
         for case in C::with(tx, peer.id)? {
             let theirs = said.find(C::TYPE, &case.key().1.into(), !case.is_ours());
             if theirs.is_some() || !case.is_settled() {
-                match case.resume(theirs, peer, tx) {
-                    // The peer was restored on an older program. That must not stop the rest.
-                    Err(Stop::Refused(Refusal::PeerTooOld { .. })) => {}
-                    other => other?,
-                }
+                // The peer may have been restored on an older program. That must not stop the rest.
+                unless_too_old(case.resume(theirs, peer, tx))?;
             }
         }
         Ok(())

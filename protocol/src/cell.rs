@@ -78,7 +78,7 @@ impl<'a> HeldCell<'a> {
     }
 
     pub(crate) fn read(stored: &'a [u8]) -> Result<Self, StoreFault> {
-        let damaged = || StoreFault::Damaged { detail: "a cell cannot be read".to_owned() };
+        let damaged = || StoreFault::damaged("a cell cannot be read");
         let (head, sealed) = stored.split_at_checked(Self::HEAD_BYTES).ok_or_else(damaged)?;
         let number = |from: usize, to: usize| head[from..to].iter().fold(0u64, |n, byte| n << 8 | u64::from(*byte));
         Ok(Self {
@@ -88,14 +88,6 @@ impl<'a> HeldCell<'a> {
             sealed,
         })
     }
-}
-
-/// Whether a stored cell is under a key of an epoch below this one.
-///
-/// # Errors
-/// [`StoreFault`] if it can't be read.
-pub(crate) fn is_older(stored: &[u8], epoch: u32) -> Result<bool, StoreFault> {
-    Ok(HeldCell::read(stored)?.epoch < epoch)
 }
 
 pub(crate) fn open_cell(field_key: &SecretKey, place: &CellPlace<'_>, sealed: &[u8]) -> Option<CellContent> {

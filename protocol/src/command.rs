@@ -25,13 +25,21 @@ pub struct Page {
 }
 
 impl Page {
+    /// One page with every item.
+    pub(crate) const ALL: Self = Self { limit: usize::MAX - 1, after: None };
+
     /// A page of what is in memory already.
     pub fn of<T>(&self, items: Vec<T>, cursor: impl Fn(&T) -> String) -> Listing<T> {
         let start = match &self.after {
             Some(after) => items.iter().position(|item| cursor(item) == *after).map_or(0, |place| place + 1),
             None => 0,
         };
-        let mut rest: Vec<T> = items.into_iter().skip(start).take(self.limit.saturating_add(1)).collect();
+        self.cut(items.into_iter().skip(start), cursor)
+    }
+
+    /// The page that begins with the first of these items.
+    pub(crate) fn cut<T>(&self, items: impl Iterator<Item = T>, cursor: impl Fn(&T) -> String) -> Listing<T> {
+        let mut rest: Vec<T> = items.take(self.limit.saturating_add(1)).collect();
         let more = rest.len() > self.limit;
         rest.truncate(self.limit);
         let next = if more { rest.last().map(&cursor) } else { None };

@@ -37,7 +37,7 @@ use crate::{
     time::Timestamp,
     tx::{Stop, Tx},
     wire::{
-        body::{CellPlace, CellRef, Cells, CellsPayload, Served},
+        body::{CellRef, Cells, CellsPayload, Served},
         kind::EntryKind,
     },
 };
@@ -388,7 +388,7 @@ fn continue_columns(
                 stopped = true;
                 break;
             }
-            let record = RecordPath { kind: row.kind.clone(), id: row.id.clone() };
+            let record = row.path();
             if !gift::is_withheld(tx, grant, &selector, &record)?
                 && let Some(present) = cut.lendable(tx, relationship, (place, &selector), &record, Some(&row))?
             {
@@ -467,16 +467,7 @@ impl Cut {
         let pseudonym = pseudonym(relationship, selector, record);
         let version = grant.next_version();
         self.own_versions.0.push(((place, pseudonym), present.version));
-        let place_of = CellPlace {
-            relationship: &relationship.tag,
-            log: relationship.my_log,
-            grant: grant.id,
-            selector,
-            record: pseudonym,
-            epoch,
-            version,
-            agreement: &grant.agreement,
-        };
+        let place_of = grant.cell_place(relationship, place, pseudonym, (epoch, version));
         let sealed = seal_cell(key, &place_of, present, grant.not_before, tx);
         self.bytes += sealed.len();
         self.payload.cells.push(serde_bytes::ByteBuf::from(sealed));

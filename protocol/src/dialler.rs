@@ -33,7 +33,7 @@ const BRIEF: Duration = Duration::from_secs(10);
 /// person who pairs.
 const DIALS_MAX: usize = 15;
 
-#[derive(Debug)]
+#[derive(Debug, Default)]
 struct Wanted {
     failures: u32,
     /// Hellos that it refused, one after the other.
@@ -83,16 +83,8 @@ impl Dialler {
                 return;
             }
         }
-        self.wanted.entry(peer).or_insert(Wanted {
-            failures: 0,
-            refusals: 0,
-            refused_since: None,
-            problem: None,
-            reached: None,
-            brief: 0,
-            calls: self.rounds.saturating_mul(CALLS_A_TURN),
-            next: Some(running),
-        });
+        let calls = self.rounds.saturating_mul(CALLS_A_TURN);
+        self.wanted.entry(peer).or_insert(Wanted { calls, next: Some(running), ..Wanted::default() });
     }
 
     /// More peers may wait in the store than are kept in mind.

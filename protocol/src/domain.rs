@@ -65,21 +65,15 @@ fn own(tx: &Tx<'_>) -> Result<Option<Own>, StoreFault> {
     tx.get(&Key::meta("domain"))
 }
 
-/// A signature by our domain's key.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Signed {
-    pub domain: String,
-    pub key: [u8; 32],
-    pub signature: [u8; 64],
-}
-
-/// Signs with our domain's key, if we have one.
-pub fn sign(tx: &Tx<'_>, signed_as: &'static str, bytes: &[u8]) -> Result<Option<Signed>, StoreFault> {
-    Ok(own(tx)?.map(|Own { claim: Claim { domain, key }, seed }| Signed {
-        domain,
-        key,
-        signature: tx.sign(seed.bytes(), signed_as, bytes),
-    }))
+/// Signs with our domain's key, if we have one. The statement is made from the domain's name.
+pub(crate) fn sign(
+    tx: &Tx<'_>,
+    signed_as: &'static str,
+    statement: impl FnOnce(&str) -> Vec<u8>,
+) -> Result<Option<(Claim, Vec<u8>)>, StoreFault> {
+    let Some(Own { claim, seed }) = own(tx)? else { return Ok(None) };
+    let signature = tx.sign(seed.bytes(), signed_as, &statement(&claim.domain));
+    Ok(Some((claim, signature.to_vec())))
 }
 
 /// Our proof for one side of a pairing. It has no end, since the company ends it by taking the key out of its file.

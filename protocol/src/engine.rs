@@ -41,12 +41,11 @@ use rand_core::CryptoRng;
 
 use crate::{
     backlog::Backlog,
-    command::{Command, NodeKind, PeerState, Ticket},
+    command::{NodeKind, PeerState},
     dialler::{Dialler, TURNS_MAX},
     effect::{Channel, Effect, Message},
     engine::blame::Blame,
     event::Event,
-    happening,
     hints::Hints,
     id::{Errand, Link, RelationshipId},
     job::{Job, ResealStage},
@@ -89,12 +88,6 @@ pub struct Settings {
 pub struct Engine {
     vault: Vault,
     live: Live,
-}
-
-impl std::fmt::Debug for Engine {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Engine(..)")
-    }
 }
 
 /// What is only in memory.
@@ -477,9 +470,7 @@ impl Live {
         self.follow_ended(tx)?;
         for id in tx.take_touched() {
             if let Some(session) = self.sessions.of(id) {
-                if let Some(session) = self.sessions.get_mut(session) {
-                    session.wanted = true;
-                }
+                self.sessions.want(session);
                 continue;
             }
             let Some(relationship) = Relationship::find(tx, id)? else { continue };
@@ -504,16 +495,5 @@ impl Live {
             tx.effect(Effect::Send { errand, link, channel: Channel::Session, message });
         }
         Ok(())
-    }
-}
-
-fn happened(tx: &mut Tx<'_>, relationship: &Relationship, event: &'static str) {
-    happening::tell(tx, relationship, event, None, tx.wall());
-}
-
-/// A command as the engine's front door takes it.
-impl From<(Ticket, Command)> for Event {
-    fn from((ticket, command): (Ticket, Command)) -> Self {
-        Self::Command { ticket, command }
     }
 }

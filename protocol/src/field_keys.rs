@@ -74,10 +74,7 @@ pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &m
 
 /// Destroys all keys of one selector.
 pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, place: u16) -> Result<(), StoreFault> {
-    for (key, _) in tx.scan_raw(&Key::field_keys_of(grant, place), None, usize::MAX)? {
-        tx.delete(&key);
-    }
-    Ok(())
+    tx.delete_all(&Key::field_keys_of(grant, place))
 }
 
 pub(crate) fn field_key(

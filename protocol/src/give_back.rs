@@ -35,7 +35,7 @@ pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Re
     let at = tx.wall();
     grant.given_back = true;
     holding::drop_all(tx, peer, grant, Ended::Revoked { at }, Announce::Tell)?;
-    happening::tell(tx, peer, "gave_back", Some(grant), at);
+    happening::of_grant(tx, peer, "gave_back", grant, at);
     log::append(tx, peer, &GaveBack { grant: grant.id }, None)
 }
 
@@ -53,10 +53,7 @@ pub(crate) fn repeat(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> Res
 impl Said for GaveBack {
     type Row = Grant;
     const LINES: Lines = &[("log-gave-back", &["selectors"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Counts
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
         Grant::find_as(tx, peer.id, self.grant, Direction::Given)
@@ -68,7 +65,7 @@ impl Said for GaveBack {
             let places = grant.live_selectors();
             grant.given_back = true;
             stop_lending(tx, peer, &mut grant, &places)?;
-            happening::tell(tx, peer, "gave_back", Some(&grant), tx.wall());
+            happening::of_grant(tx, peer, "gave_back", &grant, tx.wall());
         }
         Ok(())
     }

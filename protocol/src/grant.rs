@@ -12,16 +12,20 @@ use crate::{
     case::Case,
     codec::Coded,
     command::{Direction, GrantState, GrantView, Mode, Purge, Unconfirmed},
-    id::{AskId, GrantId, LogId, RelationshipId, Scoped},
+    id::{AskId, GrantId, LogId, Pseudonym, RelationshipId, Scoped},
     limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN, SELECTORS_MAX},
     path::{FieldPath, RecordPath, Selector},
     purpose::Purpose,
     refusal::Refusal,
+    relationship::Relationship,
     store::StoreFault,
     table::Key,
     time::Timestamp,
     tx::Tx,
-    wire::{body::Granted, header::Hash},
+    wire::{
+        body::{CellPlace, Granted},
+        header::Hash,
+    },
 };
 
 /// One grant's row, the same on both sides.
@@ -124,6 +128,40 @@ pub(crate) struct FollowerRow {
 impl Coded for FollowerRow {}
 
 impl Grant {
+    /// The row of a grant under which nothing has happened yet.
+    pub(crate) fn new(relationship: RelationshipId, direction: Direction, body: Granted) -> Self {
+        let lent = |selector| Lent { selector, taken_back: None, purged: false, epoch: 0 };
+        Self {
+            id: body.grant,
+            shown: body.grant,
+            gifts_before: 0,
+            given_back: false,
+            relationship,
+            direction,
+            ask: body.ask,
+            selectors: body.selectors.into_iter().map(lent).collect(),
+            purpose: body.purpose,
+            mode: body.mode,
+            not_before: body.not_before,
+            not_after: body.not_after,
+            lease_ms: body.lease_ms,
+            reads_per_hour: body.reads_per_hour,
+            agreement: body.agreement,
+            ended: None,
+            purge: Purge::None,
+            purged_at: None,
+            backfill: Vec::new(),
+            unacknowledged: Vec::new(),
+            delivered_through: 0,
+            last_delivery: None,
+            last_use: None,
+            uses: 0,
+            reads: ReadCount::default(),
+            revoked_in: None,
+            lost: Vec::new(),
+        }
+    }
+
     /// The id under which its keys and cells are stored.
     #[must_use]
     pub fn scoped(&self) -> Scoped<GrantId> {
@@ -197,6 +235,19 @@ impl Grant {
     #[must_use]
     pub fn lent(&self, selector: u16) -> Option<&Lent> {
         self.selectors.get(usize::from(selector))
+    }
+
+    /// What a cell of the selector at `place` is sealed to.
+    pub(crate) fn cell_place<'a>(
+        &'a self,
+        peer: &'a Relationship,
+        place: u16,
+        record: Option<Pseudonym>,
+        (epoch, version): (u32, u64),
+    ) -> CellPlace<'a> {
+        let log = if self.direction == Direction::Given { peer.my_log } else { peer.their_log };
+        let (selector, agreement) = (&self.selectors[usize::from(place)].selector, &self.agreement);
+        CellPlace { relationship: &peer.tag, log, grant: self.id, selector, record, epoch, version, agreement }
     }
 
     /// The places of all selectors that are not taken back.
@@ -304,9 +355,6 @@ pub fn hex(bytes: &[u8]) -> String {
 }
 
 /// Checks what a person wants to lend or ask for.
-///
-/// # Errors
-/// [`Refusal::BadSelection`], [`Refusal::BadEnd`] or [`Refusal::BadLease`].
 pub fn check_terms(
     selectors: &[Selector],
     until: Option<Timestamp>,

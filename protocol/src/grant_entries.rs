@@ -19,10 +19,7 @@ use crate::{
 impl Said for Granted {
     type Row = ();
     const LINES: Lines = &[("log-granted", &["selectors", "purpose", "mode"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Ignored
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
         Ok(Grant::find(tx, peer.id, self.grant)?.is_none().then_some(()))
@@ -45,10 +42,7 @@ impl Said for Granted {
 impl Said for KeysChanged {
     type Row = Grant;
     const LINES: Lines = &[("log-keys", &["selectors"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Ignored
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
         Grant::find_as(tx, peer.id, self.grant, Direction::Held)
@@ -70,10 +64,7 @@ impl Said for KeysChanged {
 impl Said for Cells {
     type Row = Grant;
     const LINES: Lines = &[("log-cells", &["selectors", "count", "gone"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Ignored
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
         Grant::find_as(tx, peer.id, self.grant, Direction::Held)
@@ -97,10 +88,7 @@ impl Said for Cells {
 impl Said for Revoked {
     type Row = Option<Grant>;
     const LINES: Lines = &[("log-revoked", &["selectors"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Counts
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Option<Grant>>, StoreFault> {
         Ok(match Grant::find(tx, peer.id, self.grant)? {
@@ -135,10 +123,7 @@ impl Said for Revoked {
 impl Said for Purged {
     type Row = Grant;
     const LINES: Lines = &[("log-purged", &["selectors"]), ("log-purged-cells", &["selectors", "count"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Counts
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
         let (Self::Selectors { grant, .. } | Self::Cells { grant, .. }) = self;
@@ -157,7 +142,7 @@ impl Said for Purged {
             grant.purged(tx, selectors);
         }
         if grant.mode != Mode::Give {
-            happening::tell(tx, peer, "purged", Some(&grant), said.at());
+            happening::of_grant(tx, peer, "purged", &grant, said.at());
         }
         Ok(())
     }

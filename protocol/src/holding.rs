@@ -1,6 +1,6 @@
 //! What others lend to us: keys and cells come in here, and are dropped on `Revoked` or when a head confirms the end of their grant.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
 use allod_crypto::SecretKey;
 
@@ -12,8 +12,8 @@ use crate::{
     command::{Direction, Mode, NodeKind, Purge},
     field_keys::{FieldKeyRow, destroy_keys, destroy_older_keys, field_key},
     gift,
-    grant::{Ended, Grant, Lent, ReadCount, forget_end},
-    happening::{tell, tell_of},
+    grant::{Ended, Grant, forget_end},
+    happening,
     id::GrantId,
     incarnation,
     job::{Announce, Job},
@@ -27,7 +27,7 @@ use crate::{
     table::Key,
     time::Timestamp,
     tx::{Misbehaviour, Stop, Tx},
-    wire::body::{CellPlace, Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
+    wire::body::{Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
 };
 
 /// A grant comes in.
@@ -36,57 +36,19 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
     if body.mode == Mode::Give && relationship.their_profile.kind != NodeKind::Vendor {
         return Ok(());
     }
-    let lease = body.lease_ms.map(|lease| {
-        lease.clamp(
-            u64::try_from(LEASE_MIN.as_millis()).expect("a short time"),
-            u64::try_from(LEASE_MAX.as_millis()).expect("a short time"),
-        )
-    });
-    let mut grant = Grant {
-        id: body.grant,
-        shown: body.grant,
-        gifts_before: 0,
-        given_back: false,
-        relationship: relationship.id,
-        direction: Direction::Held,
-        ask: body.ask,
-        selectors: body
-            .selectors
-            .iter()
-            .map(|selector| Lent { selector: selector.clone(), taken_back: None, purged: false, epoch: 0 })
-            .collect(),
-        purpose: body.purpose.clone(),
-        mode: body.mode,
-        not_before: body.not_before,
-        not_after: body.not_after,
-        lease_ms: lease,
-        reads_per_hour: body.reads_per_hour,
-        agreement: body.agreement,
-        ended: None,
-        purge: Purge::None,
-        purged_at: None,
-        backfill: Vec::new(),
-        unacknowledged: Vec::new(),
-        delivered_through: 0,
-        last_delivery: None,
-        last_use: None,
-        uses: 0,
-        reads: ReadCount::default(),
-        revoked_in: None,
-        lost: Vec::new(),
-    };
+    let [least, most] = [LEASE_MIN, LEASE_MAX].map(|lease| lease.as_secs() * 1_000);
+    let lease_ms = body.lease_ms.map(|lease| lease.clamp(least, most));
+    let mut grant = Grant::new(relationship.id, Direction::Held, Granted { lease_ms, ..body.clone() });
     if let Some(payload) = order.payload() {
         let payload = KeysPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
         if payload.keys.len() != grant.selectors.len() {
             return Err(Misbehaviour::Malformed.into());
         }
-        for (place, key) in payload.keys.iter().enumerate() {
-            let place = u16::try_from(place).expect("selectors are capped");
+        for (place, key) in (0..).zip(&payload.keys) {
             tx.put(&Key::field_key(grant.scoped(), place, 0), &FieldKeyRow(StoredKey::from_bytes(key)));
         }
     }
-    for (place, lent) in grant.selectors.iter().enumerate() {
-        let place = u16::try_from(place).expect("selectors are capped");
+    for (place, lent) in (0..).zip(&grant.selectors) {
         let tag = tx.selector_tag(&lent.selector);
         tx.put(&Key::readable(relationship.id, tag, grant.id), &Readable(place));
     }
@@ -94,7 +56,7 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
     if let Some(ask) = grant.ask {
         ask::answered_by(tx, relationship, ask, &grant)?;
     }
-    tell(tx, relationship, "granted", Some(&grant), order.at());
+    happening::of_grant(tx, relationship, "granted", &grant, order.at());
     Ok(())
 }
 
@@ -180,20 +142,11 @@ pub fn cells(
         // Keys of older epochs may be going: a cell that comes under one now would stay behind without it.
         let Some(sealed) = arrived.filter(|_| newer && cell.epoch >= newest_epoch) else { continue };
         let place = (cell.selector, cell.epoch);
-        if let std::collections::btree_map::Entry::Vacant(unknown) = keys.entry(place) {
+        if let Entry::Vacant(unknown) = keys.entry(place) {
             unknown.insert(field_key(tx, grant.scoped(), place.0, place.1)?);
         }
         let Some(Some(field_key)) = keys.get(&place) else { continue };
-        let bound_to = CellPlace {
-            relationship: &relationship.tag,
-            log: relationship.their_log,
-            grant: grant.id,
-            selector: &selector,
-            record: cell.record,
-            epoch: cell.epoch,
-            version: cell.version,
-            agreement: &grant.agreement,
-        };
+        let bound_to = grant.cell_place(relationship, cell.selector, cell.record, age);
         let content = open_cell(field_key, &bound_to, &sealed).ok_or(Misbehaviour::Forged)?;
         if grant.mode == Mode::Give {
             // No cell is stored, so nothing that drops cells can take a gift away.
@@ -219,7 +172,7 @@ pub fn cells(
         log::append(tx, relationship, &Purged::Cells { grant: grant.id, cells: gone }, None)?;
     }
     let changed = order.body().cells.iter().map(|cell| usize::from(cell.selector)).collect();
-    tell_of(tx, relationship, "field_changed", Some(grant), &changed, order.at());
+    happening::of_selectors(tx, relationship, "field_changed", grant, &changed, order.at());
     Ok(())
 }
 
@@ -252,7 +205,7 @@ pub fn revoked(
         forget_end(tx, grant);
     }
     grant.save(tx);
-    tell_of(tx, relationship, "revoked", Some(grant), &indices(&places), at);
+    happening::of_selectors(tx, relationship, "revoked", grant, &indices(&places), at);
     Ok(())
 }
 
@@ -322,7 +275,7 @@ pub(crate) fn resumed(
         grant.save(tx);
     }
     if !gone.is_empty() {
-        tell_of(tx, relationship, "revoked", Some(grant), &indices(&gone), at);
+        happening::of_selectors(tx, relationship, "revoked", grant, &indices(&gone), at);
     }
     if going.is_empty() || grant.mode == Mode::Reference {
         return Ok(());

@@ -93,8 +93,7 @@ impl Host {
             let id = AgentId::of(&agent.name);
             let row: Option<VaultRow> = turn.read(|tx| tx.get(&id.key(Table::AgentVaults)))?;
             let vault = row.and_then(|row| Vault::read(&row.0).ok()?.unlock_open().ok());
-            let vault =
-                vault.ok_or_else(|| StoreFault::Damaged { detail: "an assistant's keys are missing".into() })?;
+            let vault = vault.ok_or_else(|| StoreFault::damaged("an assistant's keys are missing"))?;
             turn.start(&agent.name, vault, agent.space, Some(agent.relationship))?;
         }
         // All are started first, since the person's engine dials all its peers at once.

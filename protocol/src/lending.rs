@@ -9,7 +9,7 @@ use crate::{
     delivery,
     field_keys::{FieldKeyRow, destroy_keys, keys_payload},
     flight, gift,
-    grant::{Ended, Grant, Lent, ReadCount, Terms, check_terms, forget_end, overlap},
+    grant::{Ended, Grant, Terms, check_terms, forget_end, overlap},
     id::{GrantId, RelationshipId},
     job::Job,
     limits::{LEASE_DEFAULT, READS_PER_HOUR},
@@ -53,20 +53,10 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
     };
     let agreement =
         terms.agreement.map_or_else(|| agreement_for(tx, relationship, &terms.purpose, terms.ask, None), Ok)?;
-    let id = GrantId::random(&mut *tx.rng);
-    let mut grant = Grant {
-        id,
-        shown: id,
-        gifts_before: gift::count(tx)?,
-        given_back: false,
-        relationship: relationship.id,
-        direction: Direction::Given,
+    let body = Granted {
+        grant: GrantId::random(&mut *tx.rng),
         ask: terms.ask,
-        selectors: terms
-            .selectors
-            .into_iter()
-            .map(|selector| Lent { selector, taken_back: None, purged: false, epoch: 0 })
-            .collect(),
+        selectors: terms.selectors,
         purpose: terms.purpose,
         mode: terms.mode,
         not_before: tx.wall(),
@@ -74,19 +64,9 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
         lease_ms: lease.map(|lease| u64::try_from(lease.as_millis()).expect("leases are capped")),
         reads_per_hour: if terms.mode == Mode::Reference { READS_PER_HOUR } else { 0 },
         agreement,
-        ended: None,
-        purge: Purge::None,
-        purged_at: None,
-        backfill: Vec::new(),
-        unacknowledged: Vec::new(),
-        delivered_through: 0,
-        last_delivery: None,
-        last_use: None,
-        uses: 0,
-        reads: ReadCount::default(),
-        revoked_in: None,
-        lost: Vec::new(),
     };
+    let mut grant = Grant::new(relationship.id, Direction::Given, body.clone());
+    grant.gifts_before = gift::count(tx)?;
     let places = grant.live_selectors();
     let payload = (grant.mode != Mode::Reference).then(|| {
         let mut keys = Vec::with_capacity(places.len());
@@ -97,7 +77,6 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
         }
         keys_payload(keys)
     });
-    let body = grant.said();
     let sequence = log::append(tx, relationship, &body, payload.as_ref().map(|payload| payload.as_slice()))?;
     if payload.is_some() {
         flight::note_flight(tx, relationship, &mut grant, sequence)?;
@@ -190,9 +169,7 @@ fn withdraw_flights(
 /// What was due under a grant that ended is forgotten.
 fn drop_due(tx: &mut Tx<'_>, grant: GrantId) -> Result<(), StoreFault> {
     tx.delete(&Key::lent_once(grant));
-    for (key, _) in tx.scan_raw(&Key::once_versions_of(grant), None, usize::MAX)? {
-        tx.delete(&key);
-    }
+    tx.delete_all(&Key::once_versions_of(grant))?;
     if !tx.scan_raw(&Key::due_of(grant), None, 1)?.is_empty() {
         Job::DropDue { grant }.start(tx);
     }

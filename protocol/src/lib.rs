@@ -88,3 +88,4 @@ pub mod value;
 pub mod view;
 pub mod vocabulary;
 pub mod wire;
+mod words;

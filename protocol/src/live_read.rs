@@ -10,23 +10,20 @@ use crate::{
     grant::{Grant, ReadCount},
     id::{GrantId, Pseudonym},
     log,
-    path::{RecordPath, Selector},
+    path::Selector,
     reading, record,
     relationship::Relationship,
     said::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
     store::StoreFault,
     tx::{Misbehaviour, Note, Stop, Tx},
     usage,
-    wire::body::{CellPlace, Read, Served, ServedOutcome, ServedPayload},
+    wire::body::{Read, Served, ServedOutcome, ServedPayload},
 };
 
 impl Said for Read {
     type Row = Grant;
     const LINES: Lines = &[("log-read", &["selectors"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Ignored
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
         Grant::find_as(tx, peer.id, self.grant, Direction::Given)
@@ -53,10 +50,7 @@ impl Said for Served {
         ("log-served-refused", &["selectors"]),
         ("log-served-too-many", &["selectors", "count"]),
     ];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Ignored
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
         Grant::find_as(tx, peer.id, self.grant, Direction::Held)
@@ -114,16 +108,7 @@ fn serve(tx: &mut Tx<'_>, relationship: &Relationship, mut grant: Grant, order: 
             Some(present) => {
                 let version = grant.next_version();
                 let key = allod_crypto::SecretKey::random(&mut *tx.rng);
-                let place = CellPlace {
-                    relationship: &relationship.tag,
-                    log: relationship.my_log,
-                    grant: grant.id,
-                    selector: &lent.selector,
-                    record: read.record,
-                    epoch: u32::MAX,
-                    version,
-                    agreement: &grant.agreement,
-                };
+                let place = grant.cell_place(relationship, read.selector, read.record, (u32::MAX, version));
                 let cell = cell::seal_cell(&key, &place, present, grant.not_before, tx);
                 let served = ServedPayload { key: *key.expose(), cell };
                 payload = Some(allod_crypto::Zeroizing::new(served.encode()));
@@ -163,14 +148,14 @@ fn present_of(
             loop {
                 let rows = record::covered(tx, Some(relationship.id), kind, after.as_ref(), 500)?;
                 for row in &rows {
-                    let path = RecordPath { kind: row.kind.clone(), id: row.id.clone() };
+                    let path = row.path();
                     if relationship.pseudonym(&path) == wanted && !gift::is_withheld(tx, grant, selector, &path)? {
                         return Ok(record::present_in(tx, row, field)?);
                     }
                 }
                 match rows.last() {
                     Some(last) if rows.len() == 500 => {
-                        after = Some(RecordPath { kind: last.kind.clone(), id: last.id.clone() });
+                        after = Some(last.path());
                     }
                     _ => return Ok(None),
                 }

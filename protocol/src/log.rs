@@ -183,11 +183,11 @@ pub fn theirs(tx: &Tx<'_>, relationship: &Relationship) -> Result<TheirLog, Stor
 }
 
 fn missing() -> StoreFault {
-    StoreFault::Damaged { detail: "a log is missing".to_owned() }
+    StoreFault::damaged("a log is missing")
 }
 
 fn their_entry_missing() -> StoreFault {
-    StoreFault::Damaged { detail: "an entry is missing".to_owned() }
+    StoreFault::damaged("an entry is missing")
 }
 
 /// Appends an entry to our log: durable with the step, sent after it.
@@ -406,7 +406,7 @@ fn keep_head_proof(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64, second: &
 pub fn kept_header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> Result<Option<Header>, StoreFault> {
     let Some(stored) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else { return Ok(None) };
     let header = stored.first_chunk::<{ Header::BYTES }>().and_then(Header::from_bytes);
-    header.map(Some).ok_or_else(|| StoreFault::Damaged { detail: "an entry's header cannot be read".to_owned() })
+    header.map(Some).ok_or_else(|| StoreFault::damaged("an entry's header cannot be read"))
 }
 
 /// One of our entries as it is sent, or one of theirs as it was received.
@@ -415,7 +415,7 @@ pub fn wire_entry(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> Result<Opti
     let body = tx.get_raw(&Key::entry(log, sequence, EntryPart::Body))?.unwrap_or_default();
     let payload = tx.get_raw(&Key::entry(log, sequence, EntryPart::Payload))?.unwrap_or_default();
     if signed.len() != Header::BYTES + 64 {
-        return Err(StoreFault::Damaged { detail: "an entry's header cannot be read".to_owned() });
+        return Err(StoreFault::damaged("an entry's header cannot be read"));
     }
     let (header, signature) = signed.split_at(Header::BYTES);
     Ok(Some(WireEntry { header: header.to_vec(), signature: signature.to_vec(), body, payload }))
@@ -428,7 +428,7 @@ pub fn kept(
     log: LogId,
     sequence: u64,
 ) -> Result<Option<WireBody>, StoreFault> {
-    let damaged = || StoreFault::Damaged { detail: "an entry's body does not open".to_owned() };
+    let damaged = || StoreFault::damaged("an entry's body does not open");
     let scoped = relationship.id.scope(log);
     let Some(header) = kept_header(tx, scoped, sequence)? else { return Ok(None) };
     let sealed = tx.get_raw(&Key::entry(scoped, sequence, EntryPart::Body))?.ok_or_else(damaged)?;

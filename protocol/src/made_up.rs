@@ -22,17 +22,14 @@ pub enum Greeted {
 impl Said for Greeted {
     type Row = ();
     const LINES: Lines = &[];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Ignored
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
         Ok(Some(()))
     }
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
-        happening::tell(tx, peer, if *said.body() == Self::Waved { "waved" } else { "bowed" }, None, said.at());
+        happening::of_peer(tx, peer, if *said.body() == Self::Waved { "waved" } else { "bowed" });
         Ok(())
     }
 

@@ -27,7 +27,7 @@ use allod_crypto::{
 };
 
 use crate::{
-    command::{EmojiView, PairingStage, PairingView, Ticket},
+    command::{Answer, EmojiView, PairingStage, PairingView, PeerState, Ticket},
     effect::Effect,
     id::{Errand, InvitationId, Link, LogId, RelationshipId, RouteId},
     limits::PENDING_LIFETIME,
@@ -43,7 +43,7 @@ use crate::{
         body::Profile,
         extras::{Account, Extras},
         kind::EntryKind,
-        pair::{Attempt, PairAnswer, PairRequest},
+        pair::{Attempt, PairRequest},
     },
 };
 
@@ -62,9 +62,7 @@ enum Handshake {
         invitation: Box<Invitation>,
     },
     ScannerAwaitsSecond(Box<ScannerAwaitsSecond>),
-    ScannerAwaitsFourth {
-        state: Box<ScannerAwaitsFourth>,
-    },
+    ScannerAwaitsFourth(Box<ScannerAwaitsFourth>),
     ScannerAwaitsDone {
         keys: Box<KeySchedule>,
         rest: Box<PairedRest>,
@@ -93,22 +91,6 @@ struct Pairing {
     watchers: Vec<(Ticket, PairingStage)>,
 }
 
-/// What the engine is to do for a pairing.
-pub enum PairingWork {
-    Nothing,
-    /// Send this over the pairing channel, and report the answer as belonging to this pairing.
-    Send {
-        link: Link,
-        request: PairRequest,
-    },
-    /// Answer the request.
-    Answer(PairAnswer),
-    /// Refuse the request without a word.
-    Refuse,
-    /// The relationship is there: the words can be compared.
-    Compare,
-}
-
 /// All pairings of this run.
 #[derive(Default)]
 pub struct Pairings {
@@ -127,12 +109,6 @@ pub struct Pairings {
 /// How many came in the second that began then.
 #[derive(Default)]
 struct Pace(Duration, u32);
-
-impl std::fmt::Debug for Pairings {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Pairings({})", self.pairings.len())
-    }
-}
 
 fn profile_aad(transcript: &[u8; 32], role: Role) -> Vec<u8> {
     Aad::new(b"pairing-profile").hash(transcript).u8(role.byte()).finish()
@@ -172,11 +148,6 @@ impl Pairings {
     /// A link is gone.
     pub fn link_down(&mut self, link: Link) {
         self.tried.remove(&link);
-    }
-
-    fn failed(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<PairingWork, Stop> {
-        self.end(tx, id, Refusal::PairingFailed {});
-        Ok(PairingWork::Nothing)
     }
 
     /// No answer, or no connection.
@@ -241,12 +212,9 @@ impl Pairings {
         if over && pairing.relationship.is_some() {
             self.compared.extend(pairing.link);
         }
-        let watchers = std::mem::take(&mut pairing.watchers);
-        let (now, later): (Vec<_>, Vec<_>) = watchers.into_iter().partition(|(_, seen)| over || pairing.stage > *seen);
-        pairing.watchers = later;
         let view = pairing.view(id);
-        for (ticket, _) in now {
-            tx.reply(ticket, Ok(crate::command::Answer::Pairing(view.clone())));
+        for (ticket, _) in pairing.watchers.extract_if(.., |(_, seen)| over || view.stage > *seen) {
+            tx.reply(ticket, Ok(Answer::Pairing(view.clone())));
         }
     }
 
@@ -269,7 +237,7 @@ impl Pairings {
         }
         if let Some(relationship) = pairing.relationship
             && let Some(row) = Relationship::find(tx, relationship)?
-            && row.state == crate::command::PeerState::Pending
+            && row.state == PeerState::Pending
         {
             row.erase(tx)?;
         }
@@ -295,7 +263,7 @@ impl Pairings {
         let pairing = self.pairings.get_mut(&id).ok_or(Refusal::NoSuchPairing {})?;
         if pairing.stage > seen || matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired) {
             let view = pairing.view(id);
-            tx.reply(ticket, Ok(crate::command::Answer::Pairing(view)));
+            tx.reply(ticket, Ok(Answer::Pairing(view)));
         } else {
             pairing.watchers.push((ticket, seen));
         }
@@ -518,7 +486,7 @@ fn take_keys(paired: Paired) -> (KeySchedule, PairedRest) {
 
 /// Erases relationships that nobody confirmed in time, also those of an earlier run.
 pub fn erase_unconfirmed(tx: &mut Tx<'_>, row: &Relationship, now: Now) -> Result<bool, StoreFault> {
-    let late = row.state == crate::command::PeerState::Pending && row.pending_until <= now.wall;
+    let late = row.state == PeerState::Pending && row.pending_until <= now.wall;
     if late {
         row.erase(tx)?;
     }
@@ -566,7 +534,7 @@ mod tests {
             id::Exchange,
             rig::{Ours, TestRng},
         };
-        let (mut ours, _) = Ours::with(Side::Inviter, &[], crate::command::PeerState::Paired);
+        let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
         ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
         let Ok(Answer::Invited { id, text, .. }) =
             ours.does(Command::Invite { lifetime: Duration::from_secs(120), account: None })
@@ -589,7 +557,7 @@ mod tests {
     #[test]
     fn the_keys_behind_an_invitation_go_when_it_is_taken_back() {
         use crate::{command::Command, event::Event, rig::Ours};
-        let (mut ours, _) = Ours::with(Side::Inviter, &[], crate::command::PeerState::Paired);
+        let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
         ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
         ours.does(Command::Invite { lifetime: Duration::from_secs(120), account: None }).unwrap();
         let has_keys = |ours: &mut Ours| {

@@ -6,7 +6,7 @@
 
 use std::{fmt, str::FromStr};
 
-use serde::{Deserialize, Serialize, Serializer};
+use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
 
 use crate::limits::{NAME_MAX_BYTES, RECORD_ID_MAX_BYTES};
@@ -34,7 +34,7 @@ pub enum PathError {
 macro_rules! name {
     ($(#[$doc:meta])* $name:ident) => {
         $(#[$doc])*
-        #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize)]
+        #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
         #[serde(try_from = "String")]
         pub struct $name(String);
 
@@ -56,12 +56,6 @@ macro_rules! name {
 
             fn try_from(text: String) -> Result<Self, PathError> {
                 if is_name(&text) { Ok(Self(text)) } else { Err(PathError::Name(text)) }
-            }
-        }
-
-        impl Serialize for $name {
-            fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-                serializer.serialize_str(&self.0)
             }
         }
 
@@ -115,7 +109,7 @@ impl FieldName {
 }
 
 /// Which record of its kind.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String")]
 pub struct RecordId(String);
 
@@ -173,12 +167,6 @@ impl TryFrom<String> for RecordId {
     fn try_from(text: String) -> Result<Self, PathError> {
         let is_nfc = text.is_ascii() || text.nfc().eq(text.chars());
         if is_nfc && is_id(&text) { Ok(Self(text)) } else { Err(PathError::Id(text)) }
-    }
-}
-
-impl Serialize for RecordId {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(&self.0)
     }
 }
 
@@ -262,7 +250,7 @@ impl FieldPath {
 
 impl fmt::Display for FieldPath {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}/{}", self.record, self.field)
+        f.write_str(&self.text())
     }
 }
 
@@ -364,10 +352,7 @@ impl Selector {
 
 impl fmt::Display for Selector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Field(path) => path.fmt(f),
-            Self::Column { kind, field } => write!(f, "{kind}/*/{field}"),
-        }
+        f.write_str(&self.text())
     }
 }
 

@@ -22,10 +22,7 @@ use crate::{
 impl Said for Paired {
     type Row = ();
     const LINES: Lines = &[("log-paired", &["name"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Ignored
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
         Ok(Some(()))
@@ -49,10 +46,7 @@ impl Said for Paired {
 impl Said for Profile {
     type Row = ();
     const LINES: Lines = &[("log-profile", &["name"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Ignored
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
         Ok(Some(()))
@@ -73,10 +67,7 @@ impl Said for Profile {
 impl Said for Closed {
     type Row = ();
     const LINES: Lines = &[("log-closed", &[])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Counts
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
         Ok(Some(()))
@@ -120,7 +111,7 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
     crate::rights::parcel::release(tx, relationship)?;
     tx.note(Note::Closed(relationship.id));
     if !was_closed {
-        happening::tell(tx, relationship, "closed", None, tx.wall());
+        happening::of_peer(tx, relationship, "closed");
     }
     Ok(())
 }

@@ -23,9 +23,6 @@ use crate::{
 
 /// Looks at all that a step would write.
 ///
-/// # Errors
-/// [`StoreFault`] if what stands does not read.
-///
 /// # Panics
 /// If the step would break a promise.
 pub fn hold(tx: &Tx<'_>) -> Result<(), StoreFault> {

@@ -11,7 +11,6 @@ pub use cache::ReadCache;
 use std::collections::BTreeMap;
 
 use allod_crypto::SecretKey;
-use choice::{Candidate, Choice, Question, why_not};
 
 use crate::{
     case::Case,
@@ -34,8 +33,9 @@ use crate::{
     time::Timestamp,
     tx::{Misbehaviour, Stop, Tx},
     value::Value,
-    wire::body::{CellPlace, Served, ServedPayload},
+    wire::body::{Served, ServedPayload},
 };
+use choice::{Candidate, Choice, Question, why_not};
 
 /// What `now` is towards a peer: our wall clock, and never earlier than the peer's newest head and what passed since.
 #[must_use]
@@ -159,34 +159,17 @@ fn open_held(
     cell: &HeldCell<'_>,
     path: String,
 ) -> Result<FieldView, StoreFault> {
-    let damaged = || StoreFault::Damaged { detail: "a cell that was held does not open".to_owned() };
+    let damaged = || StoreFault::damaged("a cell that was held does not open");
     let key = field_key(tx, grant.scoped(), place, cell.epoch)?.ok_or_else(damaged)?;
-    let bound_to = CellPlace {
-        relationship: &relationship.tag,
-        log: relationship.their_log,
-        grant: grant.id,
-        selector: &grant.selectors[usize::from(place)].selector,
-        record,
-        epoch: cell.epoch,
-        version: cell.version,
-        agreement: &grant.agreement,
-    };
+    let bound_to = grant.cell_place(relationship, place, record, cell.age());
     let content = open_cell(&key, &bound_to, cell.sealed).ok_or_else(damaged)?;
     Ok(held_view(&relationship.petname, grant.shown.to_string(), path, content.value, cell.version, content.at_s))
 }
 
 fn held_view(peer: &str, grant: String, path: String, value: Value, version: u64, at_s: u64) -> FieldView {
-    FieldView {
-        path,
-        value,
-        version,
-        at: Timestamp::from_millis(at_s.saturating_mul(1_000)),
-        source: ["peer:", peer].concat(),
-        peer: Some(peer.to_owned()),
-        grant: Some(grant),
-        selector: None,
-        about: None,
-    }
+    let at = Timestamp::from_millis(at_s.saturating_mul(1_000));
+    let view = FieldView::new(path, value, version, at, ["peer:", peer].concat());
+    FieldView { peer: Some(peer.to_owned()), grant: Some(grant), ..view }
 }
 
 /// The answer to a live read, opened. Nothing of it is kept.
@@ -202,17 +185,8 @@ pub fn served(
     let body = order.body();
     let payload = order.payload().ok_or(Misbehaviour::Malformed)?;
     let payload = ServedPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
-    let lent = grant.lent(body.selector).ok_or(Misbehaviour::Malformed)?;
-    let bound_to = CellPlace {
-        relationship: &relationship.tag,
-        log: relationship.their_log,
-        grant: grant.id,
-        selector: &lent.selector,
-        record: body.record,
-        epoch: u32::MAX,
-        version,
-        agreement: &grant.agreement,
-    };
+    grant.lent(body.selector).ok_or(Misbehaviour::Malformed)?;
+    let bound_to = grant.cell_place(relationship, body.selector, body.record, (u32::MAX, version));
     let key = SecretKey::from_bytes(payload.key);
     let content = open_cell(&key, &bound_to, &payload.cell).ok_or(Misbehaviour::Forged)?;
     Ok(held_view(&relationship.petname, grant.shown.to_string(), String::new(), content.value, version, content.at_s))
@@ -282,19 +256,9 @@ pub fn list(
     if let Some(only) = only {
         records.retain(|id, _| *id == only.to_string());
     }
-    let mut items: Vec<RecordView> = records
-        .into_iter()
-        .filter(|(id, _)| page.after.as_ref().is_none_or(|after| id > after))
-        .map(|(_, mut view)| {
-            view.fields.sort();
-            view
-        })
-        .take(page.limit.saturating_add(1))
-        .collect();
-    let more = items.len() > page.limit;
-    items.truncate(page.limit);
-    let next = if more { items.last().map(|item| item.id.clone()) } else { None };
-    Ok(Listing { items, next })
+    records.values_mut().for_each(|view| view.fields.sort());
+    let rest = records.into_values().filter(|view| page.after.as_ref().is_none_or(|after| view.id > *after));
+    Ok(page.cut(rest, |view| view.id.clone()))
 }
 
 /// The records of which we hold a cell of this column: the one that is asked for, or those that the page may show and one more. Columns are long,

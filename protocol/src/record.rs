@@ -43,6 +43,12 @@ pub(crate) struct RecordRow {
 
 impl Coded for RecordRow {}
 
+impl RecordRow {
+    pub(crate) fn path(&self) -> RecordPath {
+        RecordPath { kind: self.kind.clone(), id: self.id.clone() }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FieldRow {
     pub(crate) name: FieldName,
@@ -101,6 +107,10 @@ pub(crate) fn row_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<RecordRo
     tx.get(&key_of(tx, record).0)
 }
 
+fn existing(tx: &Tx<'_>, record: &RecordPath) -> Result<RecordRow, Stop> {
+    Ok(row_of(tx, record)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?)
+}
+
 /// Notes that a record stops being about a peer. Its versions up to here were about that peer, except those just `written`.
 pub(crate) fn changes_hands(tx: &mut Tx<'_>, record: &RecordPath, written: &[Written]) -> Result<(), StoreFault> {
     let Some(row) = row_of(tx, record)? else { return Ok(()) };
@@ -122,7 +132,7 @@ pub(crate) fn load(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> Result<Va
         Kept::Here(value) => Ok(value.clone()),
         Kept::Apart => {
             let key = Key::long_value(tx.record_tag(&path.record), tx.field_tag(&path.field), field.version);
-            tx.get(&key)?.ok_or_else(|| StoreFault::Damaged { detail: "a long value is missing".to_owned() })
+            tx.get(&key)?.ok_or_else(|| StoreFault::damaged("a long value is missing"))
         }
     }
 }
@@ -138,7 +148,7 @@ pub(crate) fn present_in(tx: &Tx<'_>, row: &RecordRow, field: &FieldName) -> Res
         let at = row.fields.iter().map(|field| field.at).min().unwrap_or_default();
         return Ok(Some(Present { value: Value::text(row.id.as_str()), version: ID_VERSION, at }));
     }
-    let path = RecordPath { kind: row.kind.clone(), id: row.id.clone() }.field(field.clone());
+    let path = row.path().field(field.clone());
     match row.fields.iter().find(|candidate| candidate.name == *field) {
         Some(found) => Ok(Some(Present { value: load(tx, &path, found)?, version: found.version, at: found.at })),
         None => Ok(None),
@@ -154,26 +164,13 @@ pub fn at_version(tx: &Tx<'_>, path: &FieldPath, version: u64) -> Result<Option<
     }
 }
 
-fn view(path: String, value: Value, field: &FieldRow) -> FieldView {
-    FieldView {
-        path,
-        value,
-        version: field.version,
-        at: field.at,
-        source: field.source.clone(),
-        peer: None,
-        grant: None,
-        selector: None,
-        about: None,
-    }
+fn view(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> Result<FieldView, StoreFault> {
+    Ok(FieldView::new(path.to_string(), load(tx, path, field)?, field.version, field.at, field.source.clone()))
 }
 
 /// One field of ours.
-///
-/// # Errors
-/// [`Refusal::NoRecord`] or [`Refusal::NoField`].
 pub fn field(tx: &Tx<'_>, path: &FieldPath) -> Result<FieldView, Stop> {
-    let row = row_of(tx, &path.record)?.ok_or_else(|| Refusal::NoRecord { record: path.record.to_string() })?;
+    let row = existing(tx, &path.record)?;
     field_of(tx, &row, path)?.ok_or_else(|| no_field(&row, path).into())
 }
 
@@ -182,20 +179,11 @@ fn field_of(tx: &Tx<'_>, row: &RecordRow, path: &FieldPath) -> Result<Option<Fie
     if path.field.is_id()
         && let Some(present) = present_in(tx, row, &path.field)?
     {
-        return Ok(Some(FieldView {
-            path: path.to_string(),
-            value: present.value,
-            version: present.version,
-            at: present.at,
-            source: SOURCE_TYPED.to_owned(),
-            peer: None,
-            grant: None,
-            selector: None,
-            about,
-        }));
+        let view = FieldView::new(path.to_string(), present.value, present.version, present.at, SOURCE_TYPED.into());
+        return Ok(Some(FieldView { about, ..view }));
     }
     let Some(found) = row.fields.iter().find(|field| field.name == path.field) else { return Ok(None) };
-    Ok(Some(FieldView { about, ..view(path.to_string(), load(tx, path, found)?, found) }))
+    Ok(Some(FieldView { about, ..view(tx, path, found)? }))
 }
 
 fn no_field(row: &RecordRow, path: &FieldPath) -> Refusal {
@@ -206,32 +194,31 @@ fn no_field(row: &RecordRow, path: &FieldPath) -> Refusal {
 
 /// All fields of one record of ours.
 pub fn fields(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<FieldView>, Stop> {
-    let row = row_of(tx, record)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?;
+    let row = existing(tx, record)?;
     let about = about::named(tx, record)?;
     let mut views = Vec::with_capacity(row.fields.len());
     for field in &row.fields {
         let path = record.field(field.name.clone());
-        views.push(FieldView { about: about.clone(), ..view(path.to_string(), load(tx, &path, field)?, field) });
+        views.push(FieldView { about: about.clone(), ..view(tx, &path, field)? });
     }
     Ok(views)
 }
 
 /// A page of our records, of one kind or of all. The cursor is a record's path.
 pub fn list(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<RecordView>, Stop> {
-    let rows = rows(tx, kind, page)?;
-    let next = next_cursor(&rows, page);
-    let items = rows.iter().take(page.limit).map(|row| record_view(tx, row)).collect::<Result<_, _>>()?;
+    let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| row.path().to_string());
+    let items = rows.iter().map(|row| record_view(tx, row)).collect::<Result<_, _>>()?;
     Ok(Listing { items, next })
 }
 
 /// What `list` shows of one record.
 pub fn one(tx: &Tx<'_>, record: &RecordPath) -> Result<RecordView, Stop> {
-    let row = row_of(tx, record)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?;
+    let row = existing(tx, record)?;
     Ok(record_view(tx, &row)?)
 }
 
 fn record_view(tx: &Tx<'_>, row: &RecordRow) -> Result<RecordView, StoreFault> {
-    let record = RecordPath { kind: row.kind.clone(), id: row.id.clone() };
+    let record = row.path();
     Ok(RecordView {
         id: record.to_string(),
         kind: row.kind.clone(),
@@ -271,13 +258,6 @@ fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Vec<RecordRow>,
     Ok(found)
 }
 
-fn next_cursor(rows: &[RecordRow], page: &Page) -> Option<String> {
-    (rows.len() > page.limit).then(|| page.limit.checked_sub(1)).flatten().map(|last| {
-        let row = &rows[last];
-        format!("{}/{}", row.kind, row.id)
-    })
-}
-
 /// Records of a kind, after this one. Which of them a `*` covers for a peer is said by [`covered`].
 pub(crate) fn chunk(
     tx: &Tx<'_>,
@@ -309,14 +289,14 @@ pub fn columns(
             for (name, views) in fields.iter().copied().zip(&mut columns) {
                 let may_have_it = name.is_id() || row.fields.iter().any(|field| field.name == *name);
                 if may_have_it && views.len() < most {
-                    let path = RecordPath { kind: row.kind.clone(), id: row.id.clone() }.field(name.clone());
+                    let path = row.path().field(name.clone());
                     views.extend(field_of(tx, row, &path)?);
                 }
             }
         }
         match rows.last() {
             Some(last) if rows.len() == ROWS_AT_ONCE && columns.iter().any(|views| views.len() < most) => {
-                after = Some(RecordPath { kind: last.kind.clone(), id: last.id.clone() });
+                after = Some(last.path());
             }
             _ => return Ok(columns),
         }
@@ -324,12 +304,9 @@ pub fn columns(
 }
 
 /// All versions of a field, newest first. The cursor is a version number.
-///
-/// # Errors
-/// [`Refusal::NoRecord`] or [`Refusal::NoField`].
 pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> Result<Listing<FieldView>, Stop> {
     let (record_tag, field_tag) = (tx.record_tag(&path.record), tx.field_tag(&path.field));
-    let row = row_of(tx, &path.record)?.ok_or_else(|| Refusal::NoRecord { record: path.record.to_string() })?;
+    let row = existing(tx, &path.record)?;
     let present = row.fields.iter().find(|field| field.name == path.field);
     let mut versions: Vec<FieldRow> = tx
         .scan::<VersionRow>(&Key::versions_of(record_tag, field_tag), None, usize::MAX)?
@@ -348,21 +325,14 @@ pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> Result<Listing<Fie
         })?,
         None => u64::MAX,
     };
-    let mut items = Vec::new();
-    let mut next = None;
-    for field in versions.iter().filter(|field| field.version < before) {
-        if items.len() == page.limit {
-            next = items.last().map(|item: &FieldView| item.version.to_string());
-            break;
-        }
-        items.push(view(path.to_string(), load(tx, path, field)?, field));
-    }
-    Ok(Listing { items, next })
+    let older = versions.iter().filter(|field| field.version < before);
+    let Listing { items, next } = page.cut(older, |field| field.version.to_string());
+    Ok(Listing { items: items.into_iter().map(|field| view(tx, path, field)).collect::<Result<_, _>>()?, next })
 }
 
 /// All that there is of a record, its id too, each with its version.
 pub(crate) fn all_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<Removed>, Stop> {
-    let row = row_of(tx, record)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?;
+    let row = existing(tx, record)?;
     let mut all: Vec<Removed> = row
         .fields
         .into_iter()
@@ -381,15 +351,14 @@ pub fn stored_at(tx: &Tx<'_>, key: &[u8]) -> Result<Option<RecordPath>, StoreFau
 
 /// A page of whole records with their values.
 pub fn export(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<ExportedRecord>, Stop> {
-    let rows = rows(tx, kind, page)?;
-    let next = next_cursor(&rows, page);
+    let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| row.path().to_string());
     let mut items = Vec::new();
-    for row in rows.iter().take(page.limit) {
-        let record = RecordPath { kind: row.kind.clone(), id: row.id.clone() };
+    for row in rows.iter() {
+        let record = row.path();
         let mut fields = Vec::new();
         for field in &row.fields {
             let path = record.field(field.name.clone());
-            fields.push((field.name.clone(), view(path.to_string(), load(tx, &path, field)?, field)));
+            fields.push((field.name.clone(), view(tx, &path, field)?));
         }
         let about = about::named(tx, &record)?;
         items.push(ExportedRecord { record, fields, about });
@@ -432,7 +401,7 @@ pub(crate) fn covered(
         let rows = tx.scan::<AmongRow>(&Key::kind_among(about, kind), start.as_ref(), limit)?;
         tags.extend(rows.iter().map(|(key, _)| key.sixteen(24)));
     }
-    let missing = || StoreFault::Damaged { detail: "a record about somebody is missing".to_owned() };
+    let missing = || StoreFault::damaged("a record about somebody is missing");
     let rows = tags.into_iter().take(limit).map(|tag| tx.get(&Key::record(kind, tag))?.ok_or_else(missing));
     Ok(rows.collect::<Result<_, _>>()?)
 }

@@ -3,84 +3,33 @@
 //! A case has a code (stable, for programs), an id (the key of its two lines in the message catalogues of the node, in each language) and
 //! its facts by name. No case holds a field's value.
 
-use crate::{
-    path::{PathError, Selector},
-    time::Timestamp,
-    value::ValueError,
-};
+use crate::{path::PathError, time::Timestamp, value::ValueError, words::words};
 
-/// The word that programs match on; `CLI.md` fixes them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Code {
-    Usage,
-    NotRunning,
-    NotFound,
-    NoGrant,
-    Revoked,
-    Expired,
-    LeaseOver,
-    Declined,
-    Locked,
-    Damaged,
-    Forked,
-    Unreachable,
-    Invalid,
-    Conflict,
-    TooLarge,
-    AlreadyExists,
-    Failed,
+words! {
+    /// The word that programs match on; `CLI.md` fixes them.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    pub enum Code {
+        Usage = "usage",
+        NotRunning = "not_running",
+        NotFound = "not_found",
+        NoGrant = "no_grant",
+        Revoked = "revoked",
+        Expired = "expired",
+        LeaseOver = "lease_over",
+        Declined = "declined",
+        Locked = "locked",
+        Damaged = "damaged",
+        Forked = "forked",
+        Unreachable = "unreachable",
+        Invalid = "invalid",
+        Conflict = "conflict",
+        TooLarge = "too_large",
+        AlreadyExists = "already_exists",
+        Failed = "failed",
+    }
 }
 
 impl Code {
-    /// The code as it stands in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Usage => "usage",
-            Self::NotRunning => "not_running",
-            Self::NotFound => "not_found",
-            Self::NoGrant => "no_grant",
-            Self::Revoked => "revoked",
-            Self::Expired => "expired",
-            Self::LeaseOver => "lease_over",
-            Self::Declined => "declined",
-            Self::Locked => "locked",
-            Self::Damaged => "damaged",
-            Self::Forked => "forked",
-            Self::Unreachable => "unreachable",
-            Self::Invalid => "invalid",
-            Self::Conflict => "conflict",
-            Self::TooLarge => "too_large",
-            Self::AlreadyExists => "already_exists",
-            Self::Failed => "failed",
-        }
-    }
-
-    /// The code of that word.
-    #[must_use]
-    pub fn parse(word: &str) -> Option<Self> {
-        const ALL: [Code; 17] = [
-            Code::Usage,
-            Code::NotRunning,
-            Code::NotFound,
-            Code::NoGrant,
-            Code::Revoked,
-            Code::Expired,
-            Code::LeaseOver,
-            Code::Declined,
-            Code::Locked,
-            Code::Damaged,
-            Code::Forked,
-            Code::Unreachable,
-            Code::Invalid,
-            Code::Conflict,
-            Code::TooLarge,
-            Code::AlreadyExists,
-            Code::Failed,
-        ];
-        ALL.into_iter().find(|code| code.as_str() == word)
-    }
-
     /// The exit code of a command that ends with it.
     #[must_use]
     pub const fn exit(self) -> u8 {
@@ -436,10 +385,9 @@ impl Refusal {
         }
     }
 
-    /// The refusal for a selector under which nothing is lent to that peer.
-    #[must_use]
-    pub fn nothing_lent(peer: &str, selector: &Selector) -> Self {
-        Self::NothingLent { peer: peer.to_owned(), selector: selector.to_string() }
+    /// Refuses a text of more than `most` bytes.
+    pub(crate) fn check_length(what: &str, text: &str, most: usize) -> Result<(), Self> {
+        if text.len() > most { Err(Self::TextTooLong { what: what.to_owned(), most: most as u64 }) } else { Ok(()) }
     }
 }
 

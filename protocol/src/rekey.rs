@@ -303,10 +303,11 @@ pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> Resul
 impl Said for body::Rekey {
     type Row = ();
     const LINES: Lines = &[("log-rekey", &[])];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn after_end(&self) -> AfterEnd {
         // A change of keys that was begun goes on, or what is taken back later could not be opened. None begins.
-        if matches!(self.step, RekeyStep::Start { .. }) { AfterEnd::Ignored } else { AfterEnd::Counts }
+        if matches!(self.step, RekeyStep::Start { .. }) { AfterEnd::Ignored } else { Self::AFTER_END }
     }
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {

@@ -304,7 +304,7 @@ impl Relationship {
     /// # Errors
     /// [`StoreFault::Damaged`] if it does not.
     pub fn load(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
-        Self::find(tx, id)?.ok_or_else(|| StoreFault::Damaged { detail: "a relationship is missing".to_owned() })
+        Self::find(tx, id)?.ok_or_else(|| StoreFault::damaged("a relationship is missing"))
     }
 
     /// Reads the row of an id, if there is one.
@@ -313,9 +313,6 @@ impl Relationship {
     }
 
     /// The relationship of a petname, or of an id or its beginning, in any state.
-    ///
-    /// # Errors
-    /// [`Refusal::NoPeer`] or [`Refusal::Ambiguous`].
     pub fn named(tx: &Tx<'_>, petname: &str) -> Result<Self, Stop> {
         match tx.get(&Key::petname(tx.petname_tag(petname)))? {
             Some(PeerRef(id)) => Ok(Self::load(tx, id)?),
@@ -347,9 +344,6 @@ impl Relationship {
     }
 
     /// The relationship of a petname, if it is one to lend to or ask from.
-    ///
-    /// # Errors
-    /// [`Refusal::NoPeer`], [`Refusal::PeerPending`], [`Refusal::PeerClosed`], [`Refusal::Forked`] or [`Refusal::PeerRestored`].
     pub fn paired(tx: &Tx<'_>, petname: &str) -> Result<Self, Stop> {
         let relationship = Self::named(tx, petname)?;
         let peer = petname.to_owned();
@@ -372,13 +366,9 @@ impl Relationship {
 
     /// A page of all relationships.
     pub fn page(tx: &Tx<'_>, after: Option<RelationshipId>, limit: usize) -> Result<Vec<Self>, StoreFault> {
-        let after = after.map(Self::key_of);
+        let after = after.map(Key::relationship);
         let rows = tx.scan(&Key::table(Table::Relationships), after.as_ref(), limit)?;
         Ok(rows.into_iter().map(|(_, row)| row).collect())
-    }
-
-    fn key_of(id: RelationshipId) -> Key {
-        Key::relationship(id)
     }
 
     /// All relationships. For listings that a person asked for; nothing on the way of an entry calls it.
@@ -386,10 +376,12 @@ impl Relationship {
         Self::page(tx, None, usize::MAX)
     }
 
+    /// The relationship of a name, or all of them if no name is given.
+    pub(crate) fn named_or_all(tx: &Tx<'_>, name: Option<&str>) -> Result<Vec<Self>, Stop> {
+        Ok(if let Some(name) = name { vec![Self::named(tx, name)?] } else { Self::all(tx)? })
+    }
+
     /// Gives it another name.
-    ///
-    /// # Errors
-    /// [`Refusal::BadPetname`] or [`Refusal::PetnameTaken`].
     pub fn rename(&mut self, tx: &mut Tx<'_>, petname: &str) -> Result<(), Stop> {
         if !is_petname(petname) {
             return Err(Refusal::BadPetname { name: petname.to_owned() }.into());

@@ -39,7 +39,7 @@ impl Relationship {
     /// Erases a relationship that was never confirmed, or by our side alone.
     pub fn erase(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
         if self.state == PeerState::Paired {
-            crate::happening::tell(tx, self, "closed", None, tx.wall());
+            crate::happening::of_peer(tx, self, "closed");
         }
         tx.delete(&Key::petname(tx.petname_tag(&self.petname)));
         for set in &self.key_sets {

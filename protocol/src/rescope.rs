@@ -52,7 +52,7 @@ pub(crate) fn older_home(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
 /// Moves all rows of these tables from one id to another.
 pub(crate) fn move_rows(tx: &mut Tx<'_>, tables: &[Table], from: &[u8; 16], to: &[u8; 16]) -> Result<(), StoreFault> {
     for table in tables {
-        for (key, stored) in tx.scan_raw(&Key::beginning_with(*table, from), None, usize::MAX)? {
+        for (key, stored) in tx.scan_raw(&Key::table(*table).and(from), None, usize::MAX)? {
             let mut moved = key.as_bytes().to_vec();
             moved[1..=to.len()].copy_from_slice(to);
             tx.rename(&key, &Key::from_stored(moved), stored)?;

@@ -127,9 +127,7 @@ pub fn begin(
     if after.is_none() {
         crate::rescope::older_home(&mut tx)?;
         // Who scanned one of them since the backup was made must not find it open again.
-        for (key, _) in tx.scan_raw(&Key::table(Table::Invitations), None, usize::MAX)? {
-            tx.delete(&key);
-        }
+        tx.delete_all(&Key::table(Table::Invitations))?;
     }
     let page = Relationship::page(&tx, after, AT_ONCE)?;
     let next = if page.len() == AT_ONCE { page.last().map(|relationship| relationship.id) } else { None };
@@ -209,10 +207,7 @@ pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &
     incarnation.waits = false;
     relationship.doubts.objection = None;
     let own = log::own(tx, relationship)?.log;
-    let mine = incarnation
-        .offer
-        .as_ref()
-        .ok_or_else(|| StoreFault::Damaged { detail: "a log's beginning is missing".to_owned() })?;
+    let mine = incarnation.offer.as_ref().ok_or_else(|| StoreFault::damaged("a log's beginning is missing"))?;
     take_keys(tx, relationship, &incarnation, (own, mine.bytes()), (offer.log, &offer.chain))?;
     incarnation.save(tx, relationship.id);
     forget_what_was_told(relationship);
@@ -373,7 +368,7 @@ mod tests {
             }
             cases::statement(tx, relationship.id).unwrap()
         });
-        assert_eq!(stated.given().len(), STATED_MAX);
+        assert_eq!(stated.open.iter().filter(|open| open.mine).count(), STATED_MAX);
         assert!(crate::wire::extras::WithinLimits::is_within_limits(&stated));
     }
 }

@@ -14,14 +14,6 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-pub use contents::{COMPANY_LOG, Contents, FORMER_VALUE, Item, LENT_COPY, Place};
-pub use entries::{Answered, Explanation, Requested, Right, Step, names};
-pub use parcel::{Fetch, Parcel, Part, Transfer};
-use rows::Slot;
-pub(crate) use rows::note_restore;
-pub(crate) use tasks::needs_letters;
-pub use tasks::{Arrived, List, New, Reply, Show, View};
-
 use crate::{
     case::{Case, Shelf},
     codec::Coded,
@@ -36,8 +28,18 @@ use crate::{
     store::StoreFault,
     time::Timestamp,
     tx::{Stop, Tx},
+    vocabulary::unless_too_old,
     wire::{extras::Extras, kind::Draft, statement::Open},
 };
+use rows::Slot;
+
+pub use contents::{COMPANY_LOG, Contents, FORMER_VALUE, Item, LENT_COPY, Place};
+pub use entries::{Answered, Explanation, Requested, Right, Step, names};
+pub use parcel::{Fetch, Parcel, Part, Transfer};
+pub(crate) use rows::note_restore;
+pub(crate) use tasks::needs_letters;
+pub use tasks::{Arrived, List, New, Reply, Show, View};
+
 pub use crate::{
     path::CONCLUDED,
     wire::extras::{AnswerKey, Outcome, Tally},
@@ -209,10 +211,7 @@ fn offer(
     if peer.frozen == Some(Freeze::WeAreOlder) {
         return Ok(None);
     }
-    match log::append(tx, peer, body, payload) {
-        Err(Stop::Refused(Refusal::PeerTooOld { .. })) => Ok(None),
-        appended => appended.map(Some),
-    }
+    unless_too_old(log::append(tx, peer, body, payload))
 }
 
 /// After a restore, repeats the requests for which a company erased or corrected records. One that still knows them ignores that.

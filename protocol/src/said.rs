@@ -33,9 +33,13 @@ pub trait Said: EntryKind {
     type Row;
     /// Every line that [`Said::line`] can return. A test holds both catalogues to it.
     const LINES: Lines;
-
     /// Whether it still counts once the relationship is frozen or closed.
-    fn after_end(&self) -> AfterEnd;
+    const AFTER_END: AfterEnd;
+
+    /// Overrides [`Said::AFTER_END`] where that depends on the body.
+    fn after_end(&self) -> AfterEnd {
+        Self::AFTER_END
+    }
 
     /// The row that lets this peer say it; none if it may not.
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault>;

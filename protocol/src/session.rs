@@ -132,6 +132,13 @@ impl Sessions {
         Some(session)
     }
 
+    /// Asks for a sync request in this session.
+    pub fn want(&mut self, id: SessionRef) {
+        if let Some(session) = self.get_mut(id) {
+            session.wanted = true;
+        }
+    }
+
     /// The sessions in which a peer has proved the present keys.
     fn established(&mut self, peer: RelationshipId) -> impl Iterator<Item = (&SessionRef, &mut Session)> {
         self.live
@@ -240,6 +247,13 @@ impl Sessions {
         self.ended.push(EndedSession { link, gone });
     }
 
+    /// Drops the sessions that a filter picks. Returns whether there were any.
+    fn remove_all(&mut self, picks: impl Fn(SessionRef, &Session) -> bool) -> bool {
+        let ids: Vec<_> = self.live.iter().filter(|(id, session)| picks(**id, session)).map(|(id, _)| *id).collect();
+        ids.iter().for_each(|id| self.remove(*id));
+        !ids.is_empty()
+    }
+
     /// The sessions that ended since this was last asked. Each of their links may carry nothing more.
     pub fn take_ended(&mut self) -> Vec<EndedSession> {
         std::mem::take(&mut self.ended)
@@ -250,8 +264,7 @@ impl Sessions {
         let hellos = self.hellos.values().filter(|hello| hello.link == link).map(|hello| hello.relationship);
         let mut unreached: Vec<RelationshipId> = hellos.collect();
         self.hellos.retain(|_, hello| hello.link != link);
-        let over: Vec<_> = self.live.iter().filter(|(_, session)| session.link == link).map(|(id, _)| *id).collect();
-        over.into_iter().for_each(|id| self.remove(id));
+        self.remove_all(|_, session| session.link == link);
         unreached.retain(|id| !self.is_coming(*id));
         unreached
     }
@@ -274,11 +287,7 @@ impl Sessions {
     /// All sessions of a peer go, and the handshakes for one.
     pub fn drop_peer(&mut self, relationship: RelationshipId) {
         self.hellos.retain(|_, hello| hello.relationship != relationship);
-        let over: Vec<_> =
-            self.live.iter().filter(|(_, session)| session.relationship == relationship).map(|(id, _)| *id).collect();
-        for id in over {
-            self.remove(id);
-        }
+        self.remove_all(|_, session| session.relationship == relationship);
     }
 
     /// Sync requests that are to go out now: (errand to give, session, link). Each session has one under way at most.
@@ -361,14 +370,8 @@ impl Sessions {
         }
         let relationship = session.relationship;
         self.hellos.retain(|_, hello| hello.relationship != relationship);
-        let others = self.live.iter().filter(|(other, session)| **other != id && session.relationship == relationship);
-        let others: Vec<_> = others.map(|(id, _)| *id).collect();
-        if let Some(session) = self.live.get_mut(&id) {
-            session.is_doubtful = !others.is_empty();
-        }
-        for other in others {
-            self.remove(other);
-        }
+        let had_others = self.remove_all(|other, session| other != id && session.relationship == relationship);
+        self.live.entry(id).and_modify(|session| session.is_doubtful = had_others);
         self.newest.insert(relationship, id);
     }
 

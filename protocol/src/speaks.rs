@@ -43,10 +43,7 @@ pub(crate) fn tell_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> Result<()
 impl Said for Speaks {
     type Row = ();
     const LINES: Lines = &[("log-speaks", &[])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Counts
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
         Ok(Some(()))
@@ -65,10 +62,7 @@ impl Said for Notice {
     type Row = ();
     const LINES: Lines =
         &[("log-too-old", &["seq"]), ("log-dropped", &["seq"]), ("log-breach", &["selectors", "text"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Counts
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
         Ok(Some(()))
@@ -78,7 +72,7 @@ impl Said for Notice {
         if matches!(said.body(), Self::TooOld { .. }) {
             Vocabulary { too_old: Some(tx.wall()), ..Vocabulary::of(tx, peer.id)? }.save(tx, peer.id);
         }
-        happening::tell(tx, peer, "notice", None, tx.wall());
+        happening::of_peer(tx, peer, "notice");
         Ok(breach::heard(tx, peer, said.body())?)
     }
 

@@ -25,18 +25,18 @@ pub enum StoreFault {
     Io { detail: String },
 }
 
+impl StoreFault {
+    pub(crate) fn damaged(detail: &str) -> Self {
+        Self::Damaged { detail: detail.to_owned() }
+    }
+}
+
 /// The read half, over the last commit.
 pub trait View {
     /// The value under `key`.
-    ///
-    /// # Errors
-    /// [`StoreFault`] if the store cannot be read.
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreFault>;
 
     /// Rows whose key begins with `prefix`, in key order, strictly after `after` where given, `limit` at most.
-    ///
-    /// # Errors
-    /// [`StoreFault`] if the store cannot be read.
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault>;
 }
 

@@ -68,7 +68,7 @@ pub(crate) fn go_on(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<Vec<Terms>,
     let mut going = Vec::new();
     for (key, SuspendedRow(selectors)) in tx.scan::<SuspendedRow>(&Key::all_suspended(peer), None, usize::MAX)? {
         let grant = Grant::find(tx, peer, GrantId::from_bytes(key.sixteen(16)))?;
-        let grant = grant.ok_or_else(|| StoreFault::Damaged { detail: "a suspended grant is missing".to_owned() })?;
+        let grant = grant.ok_or_else(|| StoreFault::damaged("a suspended grant is missing"))?;
         let waits = is(tx, &grant)?;
         tx.delete(&key);
         let mut lent = Vec::with_capacity(selectors.len());
@@ -118,8 +118,5 @@ pub(crate) fn end(
 
 /// The relationship is over, and so is what waits in it.
 pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
-    for (key, _) in tx.scan_raw(&Key::all_suspended(peer), None, usize::MAX)? {
-        tx.delete(&key);
-    }
-    Ok(())
+    tx.delete_all(&Key::all_suspended(peer))
 }

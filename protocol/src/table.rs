@@ -261,399 +261,125 @@ impl Key {
     pub fn number(&self, offset: usize) -> u64 {
         self.0.get(1 + offset..9 + offset).and_then(|bytes| bytes.try_into().ok()).map_or(0, u64::from_be_bytes)
     }
+}
 
+/// Declares the constructors of [`Key`]: each names its table, and the parts that follow the table's byte.
+macro_rules! keys {
+    ($( $(#[$doc:meta])* $name:ident($($argument:ident: $type:ty),*) = $table:ident[$($part:expr),*]; )*) => {
+        impl Key {
+            $(
+                $(#[$doc])*
+                #[must_use]
+                pub fn $name($($argument: $type),*) -> Self {
+                    Self::of(Table::$table, &[$($part),*])
+                }
+            )*
+        }
+    };
+}
+
+keys! {
     // Records.
-
     /// A record's row. The bucket stands before the kind, so that a removal touches a 256th of a kind.
-    #[must_use]
-    pub fn record(kind: [u8; 8], record: [u8; 16]) -> Self {
-        Self::of(Table::Records, &[&record[..1], &kind, &record])
-    }
-
+    record(kind: [u8; 8], record: [u8; 16]) = Records[&record[..1], &kind, &record];
     /// All records of a kind in one bucket.
-    #[must_use]
-    pub fn records_of(bucket: u8, kind: [u8; 8]) -> Self {
-        Self::of(Table::Records, &[&[bucket], &kind])
-    }
-
-    #[must_use]
-    pub fn version(record: [u8; 16], field: [u8; 8], version: u64) -> Self {
-        Self::of(Table::Versions, &[&record, &field, &version.to_be_bytes()])
-    }
-
-    #[must_use]
-    pub fn versions_of(record: [u8; 16], field: [u8; 8]) -> Self {
-        Self::of(Table::Versions, &[&record, &field])
-    }
-
-    #[must_use]
-    pub fn long_value(record: [u8; 16], field: [u8; 8], version: u64) -> Self {
-        Self::of(Table::LongValues, &[&record, &field, &version.to_be_bytes()])
-    }
-
-    #[must_use]
-    pub fn long_values_of(record: [u8; 16], field: [u8; 8]) -> Self {
-        Self::of(Table::LongValues, &[&record, &field])
-    }
-
+    records_of(bucket: u8, kind: [u8; 8]) = Records[&[bucket], &kind];
+    version(record: [u8; 16], field: [u8; 8], version: u64) = Versions[&record, &field, &version.to_be_bytes()];
+    versions_of(record: [u8; 16], field: [u8; 8]) = Versions[&record, &field];
+    long_value(record: [u8; 16], field: [u8; 8], version: u64) = LongValues[&record, &field, &version.to_be_bytes()];
+    long_values_of(record: [u8; 16], field: [u8; 8]) = LongValues[&record, &field];
     /// Superseded versions of all fields of a record, also of those that it has no more.
-    #[must_use]
-    pub fn all_versions_of(record: [u8; 16]) -> Self {
-        Self::of(Table::Versions, &[&record])
-    }
-
+    all_versions_of(record: [u8; 16]) = Versions[&record];
     /// Long values of all fields of a record.
-    #[must_use]
-    pub fn all_long_values_of(record: [u8; 16]) -> Self {
-        Self::of(Table::LongValues, &[&record])
-    }
-
-    #[must_use]
-    pub fn grave(record: [u8; 16]) -> Self {
-        Self::of(Table::Graves, &[&record])
-    }
-
-    #[must_use]
-    pub fn last_about_another(record: [u8; 16]) -> Self {
-        Self::grave(record).and(&[1])
-    }
-
-    #[must_use]
-    pub fn brought(record: [u8; 16]) -> Self {
-        Self::of(Table::Brought, &[&record])
-    }
-
-    #[must_use]
-    pub fn gift(record: [u8; 16], field: [u8; 8]) -> Self {
-        Self::of(Table::Gifts, &[&record, &field])
-    }
-
-    #[must_use]
-    pub fn identity(tag: [u8; 16]) -> Self {
-        Self::of(Table::Identities, &[&tag])
-    }
-
-    #[must_use]
-    pub fn import(id: ImportId) -> Self {
-        Self::of(Table::Imports, &[id.as_bytes()])
-    }
-
+    all_long_values_of(record: [u8; 16]) = LongValues[&record];
+    grave(record: [u8; 16]) = Graves[&record];
+    last_about_another(record: [u8; 16]) = Graves[&record, &[1]];
+    brought(record: [u8; 16]) = Brought[&record];
+    gift(record: [u8; 16], field: [u8; 8]) = Gifts[&record, &field];
+    identity(tag: [u8; 16]) = Identities[&tag];
+    import(id: ImportId) = Imports[id.as_bytes()];
     /// All imports whose ids begin so.
-    #[must_use]
-    pub fn imports(beginning: &[u8]) -> Self {
-        Self::of(Table::Imports, &[beginning])
-    }
-
+    imports(beginning: &[u8]) = Imports[beginning];
     /// The newest page of an import comes first: what was written last is undone first.
-    #[must_use]
-    pub fn import_page(id: ImportId, page: u32) -> Self {
-        Self::of(Table::ImportPages, &[id.as_bytes(), &(u32::MAX - page).to_be_bytes()])
-    }
-
-    #[must_use]
-    pub fn import_pages_of(id: ImportId) -> Self {
-        Self::of(Table::ImportPages, &[id.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn about(record: [u8; 16]) -> Self {
-        Self::of(Table::About, &[&record])
-    }
-
+    import_page(id: ImportId, page: u32) = ImportPages[id.as_bytes(), &(u32::MAX - page).to_be_bytes()];
+    import_pages_of(id: ImportId) = ImportPages[id.as_bytes()];
+    about(record: [u8; 16]) = About[&record];
     /// All records about a peer.
-    #[must_use]
-    pub fn all_among(peer: RelationshipId) -> Self {
-        Self::of(Table::Among, &[peer.as_bytes()])
-    }
-
+    all_among(peer: RelationshipId) = Among[peer.as_bytes()];
     /// The records of a kind about a peer; about everybody where none is named.
-    #[must_use]
-    pub fn kind_among(peer: Option<RelationshipId>, kind: [u8; 8]) -> Self {
-        Self::of(Table::Among, &[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind])
-    }
-
-    #[must_use]
-    pub fn among(peer: Option<RelationshipId>, kind: [u8; 8], record: [u8; 16]) -> Self {
-        Self::of(Table::Among, &[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind, &record])
-    }
-
-    #[must_use]
-    pub fn meta(name: &str) -> Self {
-        Self::of(Table::Meta, &[&[0], name.as_bytes()])
-    }
+    kind_among(peer: Option<RelationshipId>, kind: [u8; 8]) =
+        Among[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind];
+    among(peer: Option<RelationshipId>, kind: [u8; 8], record: [u8; 16]) =
+        Among[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind, &record];
+    meta(name: &str) = Meta[&[0], name.as_bytes()];
 
     // Relationships and logs.
-
-    #[must_use]
-    pub fn relationship(id: RelationshipId) -> Self {
-        Self::of(Table::Relationships, &[id.as_bytes()])
-    }
-
+    relationship(id: RelationshipId) = Relationships[id.as_bytes()];
     /// All relationships whose ids begin so.
-    #[must_use]
-    pub fn relationships(beginning: &[u8]) -> Self {
-        Self::of(Table::Relationships, &[beginning])
-    }
-
-    #[must_use]
-    pub fn hint_key(id: RelationshipId) -> Self {
-        Self::of(Table::HintKeys, &[id.as_bytes()])
-    }
-
+    relationships(beginning: &[u8]) = Relationships[beginning];
+    hint_key(id: RelationshipId) = HintKeys[id.as_bytes()];
     /// Behind the newest one.
-    #[must_use]
-    pub fn former_hint_key(id: RelationshipId) -> Self {
-        Self::of(Table::HintKeys, &[id.as_bytes(), &[0]])
-    }
-
-    #[must_use]
-    pub fn former_keys(id: RelationshipId) -> Self {
-        Self::of(Table::FormerKeys, &[id.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn incarnation(id: RelationshipId) -> Self {
-        Self::of(Table::Incarnations, &[id.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn petname(tag: [u8; 16]) -> Self {
-        Self::of(Table::Petnames, &[&tag])
-    }
-
-    #[must_use]
-    pub fn route(id: RouteId) -> Self {
-        Self::of(Table::Routes, &[id.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn own_log(id: RelationshipId) -> Self {
-        Self::of(Table::OwnLogs, &[id.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn their_log(id: RelationshipId) -> Self {
-        Self::of(Table::TheirLogs, &[id.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn entry(log: Scoped<LogId>, sequence: u64, part: EntryPart) -> Self {
-        Self::of(Table::Entries, &[log.as_bytes(), &sequence.to_be_bytes(), &[part as u8]])
-    }
-
-    #[must_use]
-    pub fn entries_of(log: Scoped<LogId>) -> Self {
-        Self::of(Table::Entries, &[log.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn entry_key(log: Scoped<LogId>, sequence: u64, part: EntryPart) -> Self {
-        Self::of(Table::EntryKeys, &[log.as_bytes(), &sequence.to_be_bytes(), &[part as u8]])
-    }
-
-    #[must_use]
-    pub fn fork_proof(log: Scoped<LogId>, sequence: u64) -> Self {
-        Self::of(Table::ForkProofs, &[log.as_bytes(), &sequence.to_be_bytes()])
-    }
-
-    #[must_use]
-    pub fn waiting(id: RelationshipId) -> Self {
-        Self::of(Table::Waiting, &[id.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn vocabulary(id: RelationshipId) -> Self {
-        Self::of(Table::Vocabularies, &[id.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn backlog(id: RelationshipId) -> Self {
-        Self::of(Table::Backlogs, &[id.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn backlog_payload(id: RelationshipId, sequence: u64) -> Self {
-        Self::of(Table::BacklogPayloads, &[id.as_bytes(), &sequence.to_be_bytes()])
-    }
-
-    #[must_use]
-    pub fn concerns(id: RelationshipId) -> Self {
-        Self::of(Table::Concerns, &[id.as_bytes()])
-    }
+    former_hint_key(id: RelationshipId) = HintKeys[id.as_bytes(), &[0]];
+    former_keys(id: RelationshipId) = FormerKeys[id.as_bytes()];
+    incarnation(id: RelationshipId) = Incarnations[id.as_bytes()];
+    petname(tag: [u8; 16]) = Petnames[&tag];
+    route(id: RouteId) = Routes[id.as_bytes()];
+    own_log(id: RelationshipId) = OwnLogs[id.as_bytes()];
+    their_log(id: RelationshipId) = TheirLogs[id.as_bytes()];
+    entry(log: Scoped<LogId>, sequence: u64, part: EntryPart) =
+        Entries[log.as_bytes(), &sequence.to_be_bytes(), &[part as u8]];
+    entries_of(log: Scoped<LogId>) = Entries[log.as_bytes()];
+    entry_key(log: Scoped<LogId>, sequence: u64, part: EntryPart) =
+        EntryKeys[log.as_bytes(), &sequence.to_be_bytes(), &[part as u8]];
+    fork_proof(log: Scoped<LogId>, sequence: u64) = ForkProofs[log.as_bytes(), &sequence.to_be_bytes()];
+    waiting(id: RelationshipId) = Waiting[id.as_bytes()];
+    vocabulary(id: RelationshipId) = Vocabularies[id.as_bytes()];
+    backlog(id: RelationshipId) = Backlogs[id.as_bytes()];
+    backlog_payload(id: RelationshipId, sequence: u64) = BacklogPayloads[id.as_bytes(), &sequence.to_be_bytes()];
+    concerns(id: RelationshipId) = Concerns[id.as_bytes()];
 
     // Lending.
-
-    #[must_use]
-    pub fn grant(relationship: RelationshipId, grant: GrantId) -> Self {
-        Self::of(Table::Grants, &[relationship.as_bytes(), grant.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn grants_of(relationship: RelationshipId) -> Self {
-        Self::of(Table::Grants, &[relationship.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn ended_grant(relationship: RelationshipId, grant: GrantId) -> Self {
-        Self::of(Table::EndedGrants, &[relationship.as_bytes(), grant.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn suspended(relationship: RelationshipId, grant: GrantId) -> Self {
-        Self::of(Table::Suspended, &[relationship.as_bytes(), grant.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn all_suspended(relationship: RelationshipId) -> Self {
-        Self::of(Table::Suspended, &[relationship.as_bytes()])
-    }
-
-    /// The rows of a table whose keys begin with these bytes.
-    #[must_use]
-    pub fn beginning_with(table: Table, beginning: &[u8]) -> Self {
-        Self::of(table, &[beginning])
-    }
-
-    #[must_use]
-    pub fn grant_id(grant: GrantId) -> Self {
-        Self::of(Table::GrantIds, &[grant.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn field_key(grant: Scoped<GrantId>, selector: u16, epoch: u32) -> Self {
-        Self::of(Table::FieldKeys, &[grant.as_bytes(), &selector.to_be_bytes(), &epoch.to_be_bytes()])
-    }
-
-    #[must_use]
-    pub fn field_keys_of(grant: Scoped<GrantId>, selector: u16) -> Self {
-        Self::of(Table::FieldKeys, &[grant.as_bytes(), &selector.to_be_bytes()])
-    }
-
-    #[must_use]
-    pub fn follower(selector: [u8; 16], grant: GrantId) -> Self {
-        Self::of(Table::Followers, &[&selector, grant.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn followers_of(selector: [u8; 16]) -> Self {
-        Self::of(Table::Followers, &[&selector])
-    }
-
-    #[must_use]
-    pub fn readable(relationship: RelationshipId, selector: [u8; 16], grant: GrantId) -> Self {
-        Self::of(Table::Readable, &[relationship.as_bytes(), &selector, grant.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn readable_by(relationship: RelationshipId, selector: [u8; 16]) -> Self {
-        Self::of(Table::Readable, &[relationship.as_bytes(), &selector])
-    }
-
+    grant(relationship: RelationshipId, grant: GrantId) = Grants[relationship.as_bytes(), grant.as_bytes()];
+    grants_of(relationship: RelationshipId) = Grants[relationship.as_bytes()];
+    ended_grant(relationship: RelationshipId, grant: GrantId) = EndedGrants[relationship.as_bytes(), grant.as_bytes()];
+    suspended(relationship: RelationshipId, grant: GrantId) = Suspended[relationship.as_bytes(), grant.as_bytes()];
+    all_suspended(relationship: RelationshipId) = Suspended[relationship.as_bytes()];
+    grant_id(grant: GrantId) = GrantIds[grant.as_bytes()];
+    field_key(grant: Scoped<GrantId>, selector: u16, epoch: u32) =
+        FieldKeys[grant.as_bytes(), &selector.to_be_bytes(), &epoch.to_be_bytes()];
+    field_keys_of(grant: Scoped<GrantId>, selector: u16) = FieldKeys[grant.as_bytes(), &selector.to_be_bytes()];
+    follower(selector: [u8; 16], grant: GrantId) = Followers[&selector, grant.as_bytes()];
+    followers_of(selector: [u8; 16]) = Followers[&selector];
+    readable(relationship: RelationshipId, selector: [u8; 16], grant: GrantId) =
+        Readable[relationship.as_bytes(), &selector, grant.as_bytes()];
+    readable_by(relationship: RelationshipId, selector: [u8; 16]) = Readable[relationship.as_bytes(), &selector];
     /// The cell of a literal selector has no pseudonym.
-    #[must_use]
-    pub fn cell(grant: Scoped<GrantId>, selector: u16, record: Option<Pseudonym>) -> Self {
-        let record = record.map_or([0; 16], |pseudonym| *pseudonym.as_bytes());
-        Self::of(Table::Cells, &[grant.as_bytes(), &selector.to_be_bytes(), &record])
-    }
-
-    #[must_use]
-    pub fn cells_of(grant: Scoped<GrantId>, selector: u16) -> Self {
-        Self::of(Table::Cells, &[grant.as_bytes(), &selector.to_be_bytes()])
-    }
-
-    #[must_use]
-    pub fn due(grant: GrantId, selector: u16, record: [u8; 16]) -> Self {
-        Self::of(Table::Due, &[grant.as_bytes(), &selector.to_be_bytes(), &record])
-    }
-
-    #[must_use]
-    pub fn due_of(grant: GrantId) -> Self {
-        Self::of(Table::Due, &[grant.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn lent_once(grant: GrantId) -> Self {
-        Self::of(Table::LentOnce, &[grant.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn once_versions(grant: GrantId, sequence: u64) -> Self {
-        Self::of(Table::OnceVersions, &[grant.as_bytes(), &sequence.to_be_bytes()])
-    }
-
-    #[must_use]
-    pub fn once_versions_of(grant: GrantId) -> Self {
-        Self::of(Table::OnceVersions, &[grant.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn flight(log: LogId, sequence: u64) -> Self {
-        Self::of(Table::Flights, &[log.as_bytes(), &sequence.to_be_bytes()])
-    }
-
-    #[must_use]
-    pub fn flights_of(log: LogId) -> Self {
-        Self::of(Table::Flights, &[log.as_bytes()])
-    }
-
+    cell(grant: Scoped<GrantId>, selector: u16, record: Option<Pseudonym>) =
+        Cells[grant.as_bytes(), &selector.to_be_bytes(), &record.map_or([0; 16], |pseudonym| *pseudonym.as_bytes())];
+    cells_of(grant: Scoped<GrantId>, selector: u16) = Cells[grant.as_bytes(), &selector.to_be_bytes()];
+    due(grant: GrantId, selector: u16, record: [u8; 16]) = Due[grant.as_bytes(), &selector.to_be_bytes(), &record];
+    due_of(grant: GrantId) = Due[grant.as_bytes()];
+    lent_once(grant: GrantId) = LentOnce[grant.as_bytes()];
+    once_versions(grant: GrantId, sequence: u64) = OnceVersions[grant.as_bytes(), &sequence.to_be_bytes()];
+    once_versions_of(grant: GrantId) = OnceVersions[grant.as_bytes()];
+    flight(log: LogId, sequence: u64) = Flights[log.as_bytes(), &sequence.to_be_bytes()];
+    flights_of(log: LogId) = Flights[log.as_bytes()];
     /// All ends stand in one bucket, so that they are in order.
-    #[must_use]
-    pub fn end(at: Timestamp, relationship: RelationshipId, id: impl Into<[u8; 16]>) -> Self {
-        Self::of(Table::Ends, &[&[0], &at.as_millis().to_be_bytes(), &id.into(), relationship.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn overdue(relationship: RelationshipId, at: Timestamp, grant: GrantId) -> Self {
-        Self::of(Table::Overdue, &[relationship.as_bytes(), &at.as_millis().to_be_bytes(), grant.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn overdue_of(relationship: RelationshipId) -> Self {
-        Self::of(Table::Overdue, &[relationship.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn asks_of(relationship: RelationshipId) -> Self {
-        Self::of(Table::Asks, &[relationship.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn ask_id(ask: AskId) -> Self {
-        Self::of(Table::AskIds, &[ask.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn uses(relationship: RelationshipId, grant: GrantId, selector: u16, reason: [u8; 16]) -> Self {
-        Self::of(Table::Uses, &[relationship.as_bytes(), grant.as_bytes(), &selector.to_be_bytes(), &reason])
-    }
-
-    #[must_use]
-    pub fn uses_of(relationship: RelationshipId) -> Self {
-        Self::of(Table::Uses, &[relationship.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn use_report(relationship: RelationshipId, log: LogId, sequence: u64, index: u16) -> Self {
-        Self::of(
-            Table::UseReports,
-            &[relationship.as_bytes(), log.as_bytes(), &sequence.to_be_bytes(), &index.to_be_bytes()],
-        )
-    }
-
-    #[must_use]
-    pub fn use_reports_of(relationship: RelationshipId) -> Self {
-        Self::of(Table::UseReports, &[relationship.as_bytes()])
-    }
-
-    #[must_use]
-    pub fn job(id: [u8; 16]) -> Self {
-        Self::of(Table::Jobs, &[&id])
-    }
-
-    #[must_use]
-    pub fn invitation(id: InvitationId) -> Self {
-        Self::of(Table::Invitations, &[id.as_bytes()])
-    }
+    end(at: Timestamp, relationship: RelationshipId, id: impl Into<[u8; 16]>) =
+        Ends[&[0], &at.as_millis().to_be_bytes(), &id.into(), relationship.as_bytes()];
+    overdue(relationship: RelationshipId, at: Timestamp, grant: GrantId) =
+        Overdue[relationship.as_bytes(), &at.as_millis().to_be_bytes(), grant.as_bytes()];
+    overdue_of(relationship: RelationshipId) = Overdue[relationship.as_bytes()];
+    asks_of(relationship: RelationshipId) = Asks[relationship.as_bytes()];
+    ask_id(ask: AskId) = AskIds[ask.as_bytes()];
+    uses(relationship: RelationshipId, grant: GrantId, selector: u16, reason: [u8; 16]) =
+        Uses[relationship.as_bytes(), grant.as_bytes(), &selector.to_be_bytes(), &reason];
+    uses_of(relationship: RelationshipId) = Uses[relationship.as_bytes()];
+    use_report(relationship: RelationshipId, log: LogId, sequence: u64, index: u16) =
+        UseReports[relationship.as_bytes(), log.as_bytes(), &sequence.to_be_bytes(), &index.to_be_bytes()];
+    use_reports_of(relationship: RelationshipId) = UseReports[relationship.as_bytes()];
+    job(id: [u8; 16]) = Jobs[&id];
+    invitation(id: InvitationId) = Invitations[id.as_bytes()];
 }
 
 /// The parts of an entry, as they are kept.

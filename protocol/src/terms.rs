@@ -18,7 +18,7 @@ use crate::{
     codec::Coded,
     command::{NodeKind, PeerState},
     domain,
-    grant::{Ended, Grant},
+    grant::Grant,
     happening,
     id::{AskId, RelationshipId, id},
     limits::PROOF_KEPT,
@@ -29,6 +29,7 @@ use crate::{
     store::StoreFault,
     time::Timestamp,
     tx::{Stop, Tx},
+    vocabulary::unless_too_old,
     wire::{body::Closed, extras::Clause, header::Hash, kind::EntryKind, statement::Open},
 };
 
@@ -100,11 +101,11 @@ impl Proposal {
     fn take(&mut self, tx: &mut Tx<'_>, peer: &Relationship, verb: Verb) -> Result<(), Stop> {
         let parties = Parties::of(peer, self.is_ours);
         let statement = self.body.sign(&parties, verb, tx.wall(), |bytes| peer.sign(tx, SIGNED_AS, bytes));
-        if let Some(proof) = domain::proof_for(tx, peer)?.filter(|_| !self.is_ours) {
-            let vouched = DomainSignature::statement(&proof.domain, &parties, &statement);
-            let signed = domain::sign(tx, DomainSignature::SIGNED_AS, &vouched)?;
+        if !self.is_ours {
+            let vouched = |domain: &str| DomainSignature::statement(domain, &parties, &statement);
+            let signed = domain::sign(tx, DomainSignature::SIGNED_AS, vouched)?;
             self.body.steps.last_mut().expect("it was just signed").domain =
-                signed.map(|by| DomainSignature { domain: by.domain, key: by.key, signature: by.signature.to_vec() });
+                signed.map(|(by, signature)| DomainSignature { domain: by.domain, key: by.key, signature });
         }
         log::append(tx, peer, &self.body, None)?;
         self.save_step(tx, peer);
@@ -187,14 +188,6 @@ fn closed_at(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, Stor
     Ok(Some(theirs.last_seen.unwrap_or(peer.since)))
 }
 
-/// Sends an entry that nobody waits for. Failing because the peer cannot read it would block the peer's log.
-fn unless_too_old(sent: Result<(), Stop>) -> Result<(), Stop> {
-    match sent {
-        Err(Stop::Refused(Refusal::PeerTooOld { .. })) => Ok(()),
-        other => other,
-    }
-}
-
 impl Case for Proposal {
     type Id = ProposalId;
     const TYPE: u16 = 6;
@@ -230,10 +223,7 @@ impl Case for Proposal {
         let (now, mut loans) = (tx.wall(), Grant::with(tx, peer.id)?);
         loans.retain(|loan| Some(loan.agreement) == self.agreement);
         let end = [self.body.until, closed_at(tx, peer)?].into_iter().flatten().fold(now, Ord::min);
-        let ends = loans.iter().map(|loan| match loan.ended {
-            Some(Ended::Revoked { at } | Ended::Expired { at }) => at.min(now),
-            None => now,
-        });
+        let ends = loans.iter().map(|loan| loan.ended_at().map_or(now, |at| at.min(now)));
         self.kept_until = ends.fold(end, Ord::max).after(PROOF_KEPT);
         if self.agreement.is_some() && self.kept_until > now {
             self.save(tx);
@@ -273,10 +263,7 @@ impl Said for Negotiation {
         ("log-terms-accepted", &["id"]),
         ("log-terms-declined", &["id"]),
     ];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Counts
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault> {
         let known = Proposal::find(tx, peer.id, self.id())?;

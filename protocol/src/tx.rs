@@ -42,9 +42,7 @@ impl Stop {
     pub fn into_fault(self) -> StoreFault {
         match self {
             Self::Fault(fault) => fault,
-            Self::Refused(_) | Self::Misbehaved(_) => {
-                StoreFault::Damaged { detail: "what is stored is refused".to_owned() }
-            }
+            Self::Refused(_) | Self::Misbehaved(_) => StoreFault::damaged("what is stored is refused"),
         }
     }
 }
@@ -322,6 +320,12 @@ impl<'a> Tx<'a> {
     /// Removes a row.
     pub fn delete(&mut self, key: &Key) {
         self.batch.delete(key.as_bytes().to_vec());
+    }
+
+    /// Removes all rows under a prefix.
+    pub(crate) fn delete_all(&mut self, prefix: &Key) -> Result<(), StoreFault> {
+        self.scan_raw(prefix, None, usize::MAX)?.iter().for_each(|(key, _)| self.delete(key));
+        Ok(())
     }
 
     /// Rows under a prefix, opened, in key order.

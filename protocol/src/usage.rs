@@ -15,7 +15,7 @@ use crate::{
     codec::Coded,
     command::{Direction, Unusual, UsedView},
     grant::Grant,
-    happening::tell_of,
+    happening,
     id::{GrantId, LogId, RelationshipId},
     limits::{SELECTORS_MAX, USED_REPORT_EVERY},
     log,
@@ -182,7 +182,7 @@ pub(crate) fn answered(
     let line = UseLine { grant: grant.id, selector, purpose: grant.purpose.clone(), count: 1, from: at, to: at };
     let log = log::own(tx, relationship)?.log;
     keep(tx, relationship, log, sequence, Direction::Given, at, vec![(line, note)]);
-    tell_of(tx, relationship, "used", Some(grant), &[usize::from(selector)].into(), at);
+    happening::of_selectors(tx, relationship, "used", grant, &[usize::from(selector)].into(), at);
     Ok(())
 }
 
@@ -236,10 +236,7 @@ pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Re
 impl Said for Used {
     type Row = ();
     const LINES: Lines = &[("log-used", &["selectors", "count"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Ignored
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
         Ok(Some(()))
@@ -257,7 +254,7 @@ impl Said for Used {
             grant.uses = grant.uses.saturating_add(line.count);
             grant.last_use = Some(line.to.min(tx.wall()));
             grant.save(tx);
-            tell_of(tx, peer, "used", Some(&grant), &[usize::from(line.selector)].into(), said.at());
+            happening::of_selectors(tx, peer, "used", &grant, &[usize::from(line.selector)].into(), said.at());
             lines.push((line.clone(), note));
         }
         let log = log::theirs(tx, peer)?.log;

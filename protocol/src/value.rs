@@ -10,56 +10,22 @@ use serde::{Deserialize, Serialize};
 use crate::{
     codec::Coded,
     limits::{ITEMS_PER_VALUE_MAX, NAME_MAX_BYTES, VALUE_MAX_BYTES},
+    words::words,
 };
 
-/// A value's type.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Type {
-    Text,
-    Integer,
-    Decimal,
-    Boolean,
-    Date,
-    Instant,
-    Bytes,
-    List,
-    Map,
-}
-
-impl Type {
-    /// All of them, in the order in which documents list them.
-    pub const ALL: [Self; 9] = [
-        Self::Text,
-        Self::Integer,
-        Self::Decimal,
-        Self::Boolean,
-        Self::Date,
-        Self::Instant,
-        Self::Bytes,
-        Self::List,
-        Self::Map,
-    ];
-
-    /// The word for it on the command line and in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Text => "text",
-            Self::Integer => "integer",
-            Self::Decimal => "decimal",
-            Self::Boolean => "boolean",
-            Self::Date => "date",
-            Self::Instant => "instant",
-            Self::Bytes => "bytes",
-            Self::List => "list",
-            Self::Map => "map",
-        }
-    }
-
-    /// The type of that word.
-    #[must_use]
-    pub fn parse(word: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|t| t.as_str() == word)
+words! {
+    /// A value's type.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub enum Type {
+        Text = "text",
+        Integer = "integer",
+        Decimal = "decimal",
+        Boolean = "boolean",
+        Date = "date",
+        Instant = "instant",
+        Bytes = "bytes",
+        List = "list",
+        Map = "map",
     }
 }
 
@@ -405,11 +371,7 @@ impl Scalar {
             Type::Text => Some(Self::Text(text.to_owned())),
             Type::Integer => trimmed.parse().ok().map(Self::Integer),
             Type::Decimal => Decimal::parse(trimmed).map(Self::Decimal),
-            Type::Boolean => match trimmed {
-                "true" => Some(Self::Boolean(true)),
-                "false" => Some(Self::Boolean(false)),
-                _ => None,
-            },
+            Type::Boolean => trimmed.parse().ok().map(Self::Boolean),
             Type::Date => Date::parse(trimmed).map(Self::Date),
             Type::Instant => Moment::parse(trimmed).map(Self::Instant),
             Type::Bytes | Type::List | Type::Map => None,

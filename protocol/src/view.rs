@@ -299,10 +299,7 @@ fn column_of<'a>(selector: &'a Selector, of: &Kind) -> Option<&'a FieldName> {
 
 /// All that passed, oldest first.
 pub fn entries(tx: &Tx<'_>, query: &LogQuery) -> Result<Listing<EntryView>, Stop> {
-    let relationships = match &query.peer {
-        Some(peer) => vec![Relationship::named(tx, peer)?],
-        None => Relationship::all(tx)?,
-    };
+    let relationships = Relationship::named_or_all(tx, query.peer.as_deref())?;
     let mut views = Vec::new();
     for relationship in &relationships {
         for (log, direction) in incarnation::logs(tx, relationship)? {

@@ -8,10 +8,11 @@ use serde::{Deserialize, Serialize};
 use crate::{
     codec::Coded,
     id::RelationshipId,
+    refusal::Refusal,
     store::StoreFault,
     table::Key,
     time::Timestamp,
-    tx::Tx,
+    tx::{Stop, Tx},
     wire::extras::{Extras, Speaks},
 };
 
@@ -63,4 +64,12 @@ pub fn peer_reads(
 pub(crate) fn heard(tx: &mut Tx<'_>, id: RelationshipId, theirs: Speaks) -> Result<(), StoreFault> {
     Vocabulary { theirs, too_old: None, ..Vocabulary::of(tx, id)? }.save(tx, id);
     Ok(())
+}
+
+/// Turns the refusal of an entry that the peer cannot read into `None`, for entries that must not block the rest of their step.
+pub(crate) fn unless_too_old<T>(sent: Result<T, Stop>) -> Result<Option<T>, Stop> {
+    match sent {
+        Err(Stop::Refused(Refusal::PeerTooOld { .. })) => Ok(None),
+        other => other.map(Some),
+    }
 }

@@ -1,7 +1,7 @@
 //! What commands and their answers say about asks, grants and their use.
 
 use super::peers::Told;
-use crate::{path::Selector, purpose::Purpose, time::Timestamp, wire::body::Mode};
+use crate::{path::Selector, purpose::Purpose, time::Timestamp, wire::body::Mode, words::words};
 
 /// Which way a grant or an ask goes, seen from here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
@@ -21,26 +21,14 @@ pub enum AskDirection {
     Outgoing,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-pub enum AskState {
-    Open,
-    Granted,
-    Partly,
-    Declined,
-    Withdrawn,
-}
-
-impl AskState {
-    /// The word in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Open => "open",
-            Self::Granted => "granted",
-            Self::Partly => "partly",
-            Self::Declined => "declined",
-            Self::Withdrawn => "withdrawn",
-        }
+words! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+    pub enum AskState {
+        Open = "open",
+        Granted = "granted",
+        Partly = "partly",
+        Declined = "declined",
+        Withdrawn = "withdrawn",
     }
 }
 
@@ -77,64 +65,34 @@ pub struct GrantedView {
     pub told: Vec<Told>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-pub enum GrantState {
-    Active,
-    Suspended,
-    Revoked,
-    Expired,
-}
-
-impl GrantState {
-    /// The word in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Active => "active",
-            Self::Suspended => "suspended",
-            Self::Revoked => "revoked",
-            Self::Expired => "expired",
-        }
+words! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+    pub enum GrantState {
+        Active = "active",
+        Suspended = "suspended",
+        Revoked = "revoked",
+        Expired = "expired",
     }
 }
 
-/// Whether the holder said that it dropped keys and cells.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-pub enum Purge {
-    None,
-    Awaited,
-    Confirmed,
-}
-
-impl Purge {
-    /// The word in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::None => "none",
-            Self::Awaited => "awaited",
-            Self::Confirmed => "confirmed",
-        }
+words! {
+    /// Whether the holder said that it dropped keys and cells.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+    pub enum Purge {
+        None = "none",
+        Awaited = "awaited",
+        Confirmed = "confirmed",
     }
 }
 
-/// What is known of a copy whose holder has not signed that it dropped it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unconfirmed {
-    /// The revocation arrived there.
-    Heard,
-    /// Since a restore the holder's node does not know the grant. Another copy of its data may.
-    Lost,
-}
-
-impl Unconfirmed {
-    /// The word in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Heard => "heard",
-            Self::Lost => "lost",
-        }
+words! {
+    /// What is known of a copy whose holder has not signed that it dropped it.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Unconfirmed {
+        /// The revocation arrived there.
+        Heard = "heard",
+        /// Since a restore the holder's node does not know the grant. Another copy of its data may.
+        Lost = "lost",
     }
 }
 

@@ -8,23 +8,15 @@ use crate::{
     refusal::Refusal,
     time::Timestamp,
     wire::body::NodeKind,
+    words::words,
 };
 
-/// Whether a peer has it, durably, or will be told when it is back.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Delivery {
-    Delivered,
-    Queued,
-}
-
-impl Delivery {
-    /// The word in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Delivered => "delivered",
-            Self::Queued => "queued",
-        }
+words! {
+    /// Whether a peer has it, durably, or will be told when it is back.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    pub enum Delivery {
+        Delivered = "delivered",
+        Queued = "queued",
     }
 }
 
@@ -36,38 +28,24 @@ pub struct Told {
     pub because: Option<Hindrance>,
 }
 
-/// What stands between a peer and what it does not have.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Hindrance {
-    /// It is not connected.
-    Offline,
-    /// It is connected, and did not say in time that it has it.
-    Unanswered,
-    /// This home was restored, and its person has not said that what it lends goes on.
-    Suspended,
-    /// This home is an older copy than the peer knows: it takes nothing more from here.
-    OlderCopy,
-    /// The peer showed two histories: nothing more is lent to it.
-    Forked,
-    /// The peer was restored from a backup, and gets no values for now.
-    Paused,
-    /// Two nodes claim to be the same side.
-    Contested,
-}
-
-impl Hindrance {
-    /// The word in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Offline => "offline",
-            Self::Unanswered => "unanswered",
-            Self::Suspended => "suspended",
-            Self::OlderCopy => "older_copy",
-            Self::Forked => "forked",
-            Self::Paused => "paused",
-            Self::Contested => "contested",
-        }
+words! {
+    /// What stands between a peer and what it does not have.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    pub enum Hindrance {
+        /// It is not connected.
+        Offline = "offline",
+        /// It is connected, and did not say in time that it has it.
+        Unanswered = "unanswered",
+        /// This home was restored, and its person has not said that what it lends goes on.
+        Suspended = "suspended",
+        /// This home is an older copy than the peer knows: it takes nothing more from here.
+        OlderCopy = "older_copy",
+        /// The peer showed two histories: nothing more is lent to it.
+        Forked = "forked",
+        /// The peer was restored from a backup, and gets no values for now.
+        Paused = "paused",
+        /// Two nodes claim to be the same side.
+        Contested = "contested",
     }
 }
 
@@ -116,28 +94,16 @@ pub struct InvitationView {
     pub state: &'static str,
 }
 
-/// A relationship's state as people see it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-pub enum PeerState {
-    Pending,
-    Paired,
-    Frozen,
-    Closed,
-    /// This home was put back from a backup: what it lends is suspended until its person says that it goes on.
-    Restored,
-}
-
-impl PeerState {
-    /// The word in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Pending => "pending",
-            Self::Paired => "paired",
-            Self::Frozen => "frozen",
-            Self::Closed => "closed",
-            Self::Restored => "restored",
-        }
+words! {
+    /// A relationship's state as people see it.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+    pub enum PeerState {
+        Pending = "pending",
+        Paired = "paired",
+        Frozen = "frozen",
+        Closed = "closed",
+        /// This home was put back from a backup: what it lends is suspended until its person says that it goes on.
+        Restored = "restored",
     }
 }
 

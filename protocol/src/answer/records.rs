@@ -167,6 +167,12 @@ pub struct FieldView {
     pub about: Option<String>,
 }
 
+impl FieldView {
+    pub(crate) fn new(path: String, value: Value, version: u64, at: Timestamp, source: String) -> Self {
+        Self { path, value, version, at, source, peer: None, grant: None, selector: None, about: None }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordView {
     /// `kind/id`.

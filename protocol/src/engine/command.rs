@@ -10,15 +10,15 @@ use crate::{
     ask::{self, Ask},
     case::Case,
     command::{
-        Answer, AskDirection, AskState, Command, Delivery, Direction, FieldView, GrantState, Hindrance, Missing, Mode,
-        Page, PairingStage, PeerState, StatusView, Ticket, WordsAre,
+        Answer, AskDirection, AskState, Command, Delivery, Direction, FieldView, GrantedView, Hindrance, Lending,
+        Listing, Missing, Mode, Page, PairingStage, PeerState, StatusView, Ticket, WordsAre,
     },
     delivery,
     effect::Effect,
     gift, give_back,
     grant::{self, Grant, Terms},
     happening,
-    id::RelationshipId,
+    id::{InvitationId, RelationshipId},
     import, incarnation,
     lending::give,
     limits::INVITATION_LIFETIME_MAX,
@@ -32,6 +32,7 @@ use crate::{
     restore, suspended,
     task::AnyTask,
     terms::{AgreementId, choice::agreement_for},
+    time::Timestamp,
     tx::{Stop, Tx},
     usage,
     view::{self, check},
@@ -61,7 +62,7 @@ impl Live {
                 }
                 (None, Some(record)) => {
                     let items = vec![record::one(tx, &record)?];
-                    Answer::Records(crate::command::Listing { items, next: None })
+                    Answer::Records(Listing { items, next: None })
                 }
                 (None, None) => Answer::Records(record::list(tx, kind.as_ref(), &page)?),
             },
@@ -160,22 +161,10 @@ impl Live {
                 return self.end_ask(tx, ticket, &mut ask, AskEnd::Declined, reason.as_deref());
             }
             Command::Grant { lending, lease } => {
-                let relationship = Relationship::paired(tx, &lending.peer)?;
-                let terms = Terms {
-                    agreement: Some(agreement_for(
-                        tx,
-                        &relationship,
-                        &lending.purpose,
-                        None,
-                        lending.terms.as_deref(),
-                    )?),
-                    selectors: lending.selectors,
-                    purpose: lending.purpose,
-                    mode: lending.mode,
-                    until: lending.until,
-                    lease,
-                    ask: None,
-                };
+                let Lending { peer, selectors, purpose, until, mode, terms } = lending;
+                let relationship = Relationship::paired(tx, &peer)?;
+                let agreement = Some(agreement_for(tx, &relationship, &purpose, None, terms.as_deref())?);
+                let terms = Terms { selectors, purpose, mode, until, lease, ask: None, agreement };
                 return self.grant(tx, ticket, &relationship, terms);
             }
             Command::Preview { peer, selectors, missing } => {
@@ -184,10 +173,7 @@ impl Live {
                 Answer::Preview(view::preview(tx, peer.map(|peer| peer.id), &selectors, missing)?)
             }
             Command::Grants { direction, peer, page } => {
-                let relationship = match peer {
-                    Some(peer) => Some(Relationship::named(tx, &peer)?.id),
-                    None => None,
-                };
+                let relationship = peer.map(|peer| Relationship::named(tx, &peer)).transpose()?.map(|peer| peer.id);
                 let wanted = |grant: &Grant| direction.is_none_or(|wanted| wanted == grant.direction);
                 Answer::Grants(view::grants(tx, relationship, wanted, &page)?)
             }
@@ -208,12 +194,11 @@ impl Live {
             Command::AccessField { path } => Answer::Access(view::access(tx, &path)?),
             Command::AccessPeer { peer } => {
                 let relationship = Relationship::named(tx, &peer)?;
-                Answer::Access(view::grants(tx, Some(relationship.id), |_| true, &everything())?.items)
+                Answer::Access(view::grants(tx, Some(relationship.id), |_| true, &Page::ALL)?.items)
             }
-            Command::Latest { peer, skip, limit } => Answer::Log(crate::command::Listing {
-                items: view::latest(tx, peer.as_deref(), skip, limit)?,
-                next: None,
-            }),
+            Command::Latest { peer, skip, limit } => {
+                Answer::Log(Listing { items: view::latest(tx, peer.as_deref(), skip, limit)?, next: None })
+            }
             Command::Log(query) => Answer::Log(view::entries(tx, &query)?),
             Command::Verify { peer } => Answer::Verified(check::verify(tx, peer.as_deref())?),
         };
@@ -257,13 +242,7 @@ impl Live {
     fn status(&self, tx: &Tx<'_>) -> Result<Answer, Stop> {
         let counts = record::counts(tx)?;
         let grants = Grant::all_open(tx)?;
-        let active = |direction| {
-            let count = grants
-                .iter()
-                .filter(|grant| grant.direction == direction && grant.state(tx.wall()) == GrantState::Active)
-                .count();
-            u64::try_from(count).unwrap_or(u64::MAX)
-        };
+        let active = |way| grants.iter().filter(|one| one.direction == way && one.is_active(tx.wall())).count() as u64;
         let (peers_paired, older_than) = view::paired(tx)?;
         Ok(Answer::Status(Box::new(StatusView {
             name: self.settings.name.clone(),
@@ -304,13 +283,7 @@ impl Live {
         self.pairings.watch(tx, id, PairingStage::Open, ticket)
     }
 
-    fn confirm(
-        &mut self,
-        tx: &mut Tx<'_>,
-        ticket: Ticket,
-        id: crate::id::InvitationId,
-        words: WordsAre,
-    ) -> Result<(), Stop> {
+    fn confirm(&mut self, tx: &mut Tx<'_>, ticket: Ticket, id: InvitationId, words: WordsAre) -> Result<(), Stop> {
         match words {
             WordsAre::TheSame => {
                 if let Some((relationship, link)) = self.pairings.confirmed(tx, id)? {
@@ -336,10 +309,7 @@ impl Live {
     }
 
     fn sync_now(&mut self, tx: &mut Tx<'_>, peer: Option<&str>) -> Result<Answer, Stop> {
-        let relationships = match peer {
-            Some(peer) => vec![Relationship::named(tx, peer)?],
-            None => Relationship::all(tx)?,
-        };
+        let relationships = Relationship::named_or_all(tx, peer)?;
         let mut peers = Vec::new();
         for relationship in relationships {
             match self.sessions.of(relationship.id).and_then(|id| self.sessions.get_mut(id)) {
@@ -411,11 +381,8 @@ impl Live {
     ) -> Result<(), Stop> {
         let row = self.lend(tx, relationship, terms)?;
         let sequence = log::own(tx, relationship)?.next - 1;
-        let lease_until = row.lease().map(|lease| {
-            let end = tx.wall().after(lease);
-            row.not_after.map_or(end, |not_after| end.min(not_after))
-        });
-        let view = crate::command::GrantedView {
+        let lease_until = row.lease_until(Some((tx.wall(), Timestamp::NEVER)));
+        let view = GrantedView {
             signed: (row.agreement != crate::agreement::built_in()).then(|| AgreementId::of(&row.agreement).long()),
             mode: row.mode,
             grant: row.id.to_string(),
@@ -451,7 +418,7 @@ impl Live {
             delivery::cut(tx, relationship, &mut row)?;
         }
         self.plan_renewal(tx, relationship)?;
-        happening::tell(tx, relationship, "granted", Some(&row), tx.wall());
+        happening::of_grant(tx, relationship, "granted", &row, tx.wall());
         Ok(row)
     }
 }
@@ -466,10 +433,6 @@ fn unknown(tx: &Tx<'_>, names: Vec<String>) -> Result<Vec<String>, Stop> {
         }
     }
     Ok(unknown)
-}
-
-fn everything() -> Page {
-    Page { limit: usize::MAX - 1, after: None }
 }
 
 fn own_fields(tx: &Tx<'_>, paths: &[Path]) -> Result<Vec<FieldView>, Stop> {
@@ -504,10 +467,7 @@ fn grant_detail(tx: &Tx<'_>, id: &str) -> Result<Answer, Stop> {
 }
 
 fn used(tx: &Tx<'_>, peer: Option<&str>, page: &Page) -> Result<Answer, Stop> {
-    let relationships = match peer {
-        Some(peer) => vec![Relationship::named(tx, peer)?],
-        None => Relationship::all(tx)?,
-    };
+    let relationships = Relationship::named_or_all(tx, peer)?;
     let mut items = Vec::new();
     for relationship in &relationships {
         items.extend(usage::list(tx, relationship, None)?);
@@ -518,5 +478,5 @@ fn used(tx: &Tx<'_>, peer: Option<&str>, page: &Page) -> Result<Answer, Stop> {
     let items: Vec<_> = items.into_iter().skip(start).take(page.limit).collect();
     let reached = start + items.len();
     let next = (reached < total).then(|| reached.to_string());
-    Ok(Answer::Used(crate::command::Listing { items, next }))
+    Ok(Answer::Used(Listing { items, next }))
 }

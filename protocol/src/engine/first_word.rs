@@ -67,10 +67,7 @@ impl FirstWord {
             self.heard.clear();
         }
         self.heard.insert(relationship);
-        let waiting = std::mem::take(&mut self.waiting);
-        let (now, later) = waiting.into_iter().partition(|read| read.relationship == relationship);
-        self.waiting = later;
-        now
+        self.waiting.extract_if(.., |read| read.relationship == relationship).collect()
     }
 
     /// Peers whose reads waited long enough.

@@ -109,8 +109,7 @@ impl Live {
     ) -> Result<Option<Vec<u8>>, Stop> {
         let former = FormerKeys::of(tx, relationship.id)?;
         let mut sets = former.named(route, generation, tx.wall());
-        let answer =
-            sets.find_map(|set| self.sessions.answer_hello(tx, relationship, session.link, session, set, noise));
+        let answer = sets.find_map(|set| self.sessions.answer_hello(tx, relationship, session, set, noise));
         if answer.is_some() {
             self.sessions.object(session, Objection::Replaced);
         }

@@ -4,8 +4,7 @@ use super::{Live, resuming::Asking};
 use crate::{
     codec::Coded,
     effect::{Channel, Effect, Message, SessionRef},
-    id::{Errand, Exchange, Link},
-    pairing::PairingWork,
+    id::{Errand, Exchange, InvitationId, Link},
     relationship::Relationship,
     restore,
     tx::{Stop, Tx},
@@ -29,17 +28,15 @@ impl Live {
         };
         let profile = self.first_profile(tx);
         match self.pairings.request(tx, link, request, &profile)? {
-            PairingWork::Answer(answer) => {
-                tx.effect(Effect::Answer { exchange, message: Message::Bytes(answer.encode()) });
-            }
-            _ => tx.effect(Effect::Refuse { exchange }),
+            Some(answer) => tx.effect(Effect::Answer { exchange, message: Message::Bytes(answer.encode()) }),
+            None => tx.effect(Effect::Refuse { exchange }),
         }
         self.next_pairing = Some(tx.now.running);
         Ok(())
     }
 
-    pub(super) fn pairing_work(&mut self, tx: &mut Tx<'_>, id: crate::id::InvitationId, work: PairingWork) {
-        if let PairingWork::Send { link, request } = work {
+    pub(super) fn pairing_work(&mut self, tx: &mut Tx<'_>, id: InvitationId, work: Option<(Link, PairRequest)>) {
+        if let Some((link, request)) = work {
             let errand = self.errand();
             self.pairings.on_errand(errand, id);
             let message = Message::Bytes(request.encode());
@@ -117,7 +114,7 @@ impl Live {
                 let session = SessionRef { id: session, link };
                 let answer = match Relationship::routed(tx, route)?.filter(|peer| self.may_greet(link, peer.id)) {
                     Some(peer) => match restore::keys_to_answer(tx, &peer, generation)?
-                        .and_then(|set| self.sessions.answer_hello(tx, &peer, link, session, &set, &noise))
+                        .and_then(|set| self.sessions.answer_hello(tx, &peer, session, &set, &noise))
                     {
                         None => self.answer_former_home(tx, &peer, session, (route, generation), &noise)?,
                         answer => answer,

@@ -4,7 +4,8 @@ use super::Live;
 use crate::{
     backlog::Backlog,
     case::Case,
-    cell, delivery, door, field_keys,
+    cell::HeldCell,
+    delivery, door, field_keys,
     grant::Grant,
     holding,
     job::{Announce, Job, ResealStage},
@@ -94,7 +95,7 @@ impl Job {
                 let start = after.map(Key::from_stored);
                 let rows = tx.scan_raw(&Key::cells_of(grant, place), start.as_ref(), ROWS_PER_STEP)?;
                 for (row, stored) in &rows {
-                    if cell::is_older(stored, epoch)? {
+                    if HeldCell::read(stored)?.epoch < epoch {
                         tx.delete(row);
                     }
                 }

@@ -5,11 +5,13 @@
 
 use std::time::Duration;
 
+use super::Live;
 use crate::{
     cases,
     codec::Coded,
     command::{NodeKind, PeerState},
     effect::{Channel, Effect, Message, SessionRef},
+    happening,
     id::{Errand, Link, RelationshipId},
     log,
     relationship::Relationship,
@@ -18,8 +20,6 @@ use crate::{
     tx::{Stop, Tx},
     wire::pair::PairRequest,
 };
-
-use super::{Live, happened};
 
 /// For how long a peer of a pairing refuses every hello until we take it that it does not know us: a node that is locked, or full, refuses
 /// them too, and so does whoever stands on the line.
@@ -152,7 +152,7 @@ impl Live {
                 self.dialler.forget(id);
             }
             log::heard(tx, &relationship)?;
-            happened(tx, &relationship, "peer_offline");
+            happening::of_peer(tx, &relationship, "peer_offline");
         }
         Ok(())
     }

@@ -1,5 +1,6 @@
 //! Sync: what the other side has, says and may say, and what our side then hands over.
 
+use super::{Live, links::is_over};
 use crate::{
     case::Case,
     clauses::sets,
@@ -8,7 +9,7 @@ use crate::{
     delivery, domain, door,
     effect::{Effect, SessionRef},
     grant::Grant,
-    holding,
+    happening, holding,
     id::{AskId, Link, RelationshipId},
     limits::{ALL_QUOTAS_BYTES, QUOTA_BYTES},
     log::{
@@ -29,8 +30,6 @@ use crate::{
         session::Sync,
     },
 };
-
-use super::{Live, happened, links::is_over};
 
 /// What somebody on our side waits for. They are told at the end of a step, so that a message whose end is refused tells nobody anything.
 pub(super) enum Heard {
@@ -64,9 +63,7 @@ impl Live {
             // Nothing is known of it but that it holds the first keys.
             self.sessions.prove(session, own.acknowledged);
             self.dialler.connected(id);
-            if let Some(session) = self.sessions.get_mut(session) {
-                session.wanted = true;
-            }
+            self.sessions.want(session);
             return Ok(());
         }
         restore::arrived(tx, &relationship)?;
@@ -88,7 +85,7 @@ impl Live {
         self.dialler.connected(id);
         log::heard(tx, &relationship)?;
         if !was_live {
-            happened(tx, &relationship, "peer_online");
+            happening::of_peer(tx, &relationship, "peer_online");
         }
         if matches!(relationship.state, PeerState::Paired | PeerState::Restored) {
             // An older program stored claims without checking them.
@@ -107,9 +104,7 @@ impl Live {
             tx.delete(&Key::waiting(id));
         }
         self.plan_renewal(tx, &relationship)?;
-        if let Some(session) = self.sessions.get_mut(session) {
-            session.wanted = true;
-        }
+        self.sessions.want(session);
         Ok(())
     }
 
@@ -367,7 +362,7 @@ impl Live {
         }
         if relationship.frozen.is_none() {
             relationship.freeze(tx, why);
-            happened(tx, relationship, "forked");
+            happening::of_peer(tx, relationship, "forked");
         }
         Ok(())
     }
@@ -412,7 +407,7 @@ impl Live {
         self.heard.push(Heard::Paired(relationship.id));
         self.hints.learn(&relationship, tx);
         self.keep_in_touch(tx, &relationship);
-        happened(tx, &relationship, "paired");
+        happening::of_peer(tx, &relationship, "paired");
         Ok(())
     }
 

@@ -50,8 +50,8 @@ struct Get {
 /// A live read under way.
 #[derive(Clone, Debug)]
 pub struct LiveRead {
-    get: u64,
-    index: usize,
+    pub get: u64,
+    pub index: usize,
     pub relationship: RelationshipId,
     pub grant: GrantId,
     pub selector: u16,
@@ -66,12 +66,6 @@ pub struct Waits {
     gets: BTreeMap<u64, Get>,
     reads: BTreeMap<[u8; 16], LiveRead>,
     next_get: u64,
-}
-
-impl std::fmt::Debug for Waits {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Waits({}, {})", self.waits.len(), self.gets.len())
-    }
 }
 
 impl Waits {
@@ -123,12 +117,7 @@ impl Waits {
     }
 
     fn reply_to(&mut self, tx: &mut Tx<'_>, which: impl Fn(&Wait) -> bool) {
-        let waits = std::mem::take(&mut self.waits);
-        let (over, rest): (Vec<_>, Vec<_>) = waits.into_iter().partition(which);
-        self.waits = rest;
-        for wait in over {
-            wait.reply(tx);
-        }
+        self.waits.extract_if(.., |wait| which(wait)).for_each(|wait| wait.reply(tx));
     }
 
     /// A command that reads several values, some of them live.
@@ -147,20 +136,9 @@ impl Waits {
         id
     }
 
-    /// A live read that the command waits for.
-    #[allow(clippy::too_many_arguments)] // The read's whole place, once.
-    pub fn start_read(
-        &mut self,
-        nonce: [u8; 16],
-        get: u64,
-        index: usize,
-        relationship: RelationshipId,
-        grant: GrantId,
-        selector: u16,
-        record: Option<Pseudonym>,
-        path: String,
-    ) {
-        self.reads.insert(nonce, LiveRead { get, index, relationship, grant, selector, record, path });
+    /// Registers a live read that a command waits for.
+    pub fn start_read(&mut self, nonce: [u8; 16], read: LiveRead) {
+        self.reads.insert(nonce, read);
     }
 
     /// The read that an answer of this peer belongs to.
@@ -197,8 +175,8 @@ impl Waits {
         self.reads.retain(|_, other| other.get != read.get);
     }
 
-    /// What waited too long is answered. Returns when to look again.
-    pub fn tick(&mut self, tx: &mut Tx<'_>) -> Option<Duration> {
+    /// What waited too long is answered.
+    pub fn tick(&mut self, tx: &mut Tx<'_>) {
         let running = tx.now.running;
         self.reply_to(tx, |wait| wait.deadline <= running);
         let late: Vec<u64> = self.gets.iter().filter(|(_, get)| get.deadline <= running).map(|(id, _)| *id).collect();
@@ -208,7 +186,6 @@ impl Waits {
             }
             self.reads.retain(|_, read| read.get != id);
         }
-        self.next_at()
     }
 
     /// When the next answer is due.

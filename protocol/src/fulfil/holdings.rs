@@ -74,7 +74,7 @@ pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, Stor
     for (key, _) in tx.scan_raw(&Key::all_among(peer.id), None, usize::MAX)? {
         let row: RecordRow = tx
             .get(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?
-            .ok_or_else(|| StoreFault::Damaged { detail: "a record about somebody is missing".to_owned() })?;
+            .ok_or_else(|| StoreFault::damaged("a record about somebody is missing"))?;
         let mut fields = Vec::new();
         for field in &row.fields {
             fields.extend(record::present_in(tx, &row, &field.name)?.map(|one| (field.name.clone(), one.value)));
@@ -123,7 +123,7 @@ pub(super) fn former(tx: &Tx<'_>, peer: &Relationship, holding: &Holding) -> Res
     let mut all = Vec::new();
     let anothers = record::last_about_another(tx, &holding.record)?;
     for path in holding.names().map(|field| holding.record.field(field.clone())) {
-        let superseded = record::history(tx, &path, &everything())?.items.into_iter().skip(1);
+        let superseded = record::history(tx, &path, &Page::ALL)?.items.into_iter().skip(1);
         for old in superseded.filter(|old| old.version > anothers) {
             let record = made(FORMER_VALUE, &format!("{}.{}", peer.pseudonym(&path.record).long(), old.version));
             let since = Value::Scalar(Scalar::Instant(moment(old.at)));
@@ -147,7 +147,7 @@ pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, Stop
         (FieldName::known("addresses"), Value::List(addresses)),
     ];
     let mut all = vec![Holding { record: made(COMPANY_LOG, "who"), fields }];
-    let entries = view::entries(tx, &LogQuery { peer: Some(peer.id.long()), since: None, page: everything() })?.items;
+    let entries = view::entries(tx, &LogQuery { peer: Some(peer.id.long()), since: None, page: Page::ALL })?.items;
     for (number, some) in entries.chunks(LINES_PER_RECORD).enumerate() {
         let lines = some.iter().map(|entry| {
             let line = format!("{} {} {} {}", moment(entry.at), entry.direction, entry.kind, entry.selectors.join(" "));
@@ -179,8 +179,4 @@ fn made(kind: &str, id: &str) -> RecordPath {
 fn moment(at: Timestamp) -> Moment {
     let micros = i64::try_from(at.as_millis()).ok().and_then(|millis| millis.checked_mul(1_000));
     micros.and_then(Moment::from_micros).or(Moment::from_micros(0)).expect("1970 is a moment")
-}
-
-fn everything() -> Page {
-    Page { limit: usize::MAX - 1, after: None }
 }

@@ -124,10 +124,7 @@ pub fn list(tx: &Tx<'_>, page: &Page) -> Result<Listing<ImportView>, Stop> {
         let place = items.iter().position(|import| import.import.long() == *after);
         items.drain(..=place.ok_or_else(|| Refusal::NoSuchImport { id: after.clone() })?);
     }
-    let more = items.len() > page.limit;
-    items.truncate(page.limit);
-    let next = items.last().filter(|_| more).map(|import| import.import.long());
-    Ok(Listing { items, next })
+    Ok(page.cut(items.into_iter(), |import| import.import.long()))
 }
 
 fn named(tx: &Tx<'_>, beginning: &str) -> Result<(ImportId, ImportRow), Stop> {
@@ -152,9 +149,6 @@ pub struct Undone {
 }
 
 /// Takes back the newest page of an import behind `after`. What somebody has stays until our person says yes.
-///
-/// # Errors
-/// [`Refusal::NoSuchImport`], [`Refusal::Ambiguous`] or [`Refusal::ImportIsUndone`].
 pub fn undo(tx: &mut Tx<'_>, beginning: &str, consent: Consent, after: Option<u32>) -> Result<Undone, Stop> {
     let (id, mut import) = named(tx, beginning)?;
     if let Some(at) = import.undone {
@@ -219,7 +213,7 @@ impl Undoing {
     fn take_back(&mut self, tx: &mut Tx<'_>, page: &PageRow, wrote: &Wrote) -> Result<bool, Stop> {
         let is_as_left = |field: &FieldRow| field.at == page.at && field.source == page.source;
         let Some(row) = tx.get::<RecordRow>(&Key::record(wrote.kind, wrote.record))? else { return Ok(true) };
-        let record = RecordPath { kind: row.kind.clone(), id: row.id.clone() };
+        let record = row.path();
         if wrote.made {
             if !row.fields.iter().all(is_as_left) {
                 self.kept += 1;

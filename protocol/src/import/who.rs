@@ -93,7 +93,7 @@ impl Who {
         let me = around.me_tag;
         let found = |record, is_known_by_identifier| -> Result<Self, StoreFault> {
             let row: Option<RecordRow> = tx.get(&Key::record(tx.kind_tag(kind), record))?;
-            let path = row.as_ref().map(|row| RecordPath { kind: row.kind.clone(), id: row.id.clone() });
+            let path = row.as_ref().map(RecordRow::path);
             Ok(Self {
                 record: path.unwrap_or_else(|| item.record.clone()),
                 tag: record,
@@ -231,7 +231,7 @@ fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, Sto
         // No name makes such an id, but what is in the record.
         return Ok(true);
     };
-    let path = RecordPath { kind: row.kind.clone(), id: row.id.clone() };
+    let path = row.path();
     let sort = item.identity.given.as_deref().map(sort_of);
     let is_contact = row.kind.as_str() == "contact";
     let mut agrees = false;

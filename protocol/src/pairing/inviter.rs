@@ -7,7 +7,7 @@ use allod_crypto::{
     pairing::{BundleSecrets, DialAddress, Invitation, Inviter, Transport, first_message_is_genuine},
 };
 
-use super::{Handshake, Pairing, PairingWork, Pairings, STEP_DEADLINE, open_profile, seal_profile, take_keys};
+use super::{Handshake, Pairing, Pairings, STEP_DEADLINE, open_profile, seal_profile, take_keys};
 use crate::{
     address::dial_address,
     codec::Coded,
@@ -23,16 +23,13 @@ use crate::{
     tx::{Misbehaviour, Stop, Tx},
     wire::{
         body::Profile,
-        extras::{Account, Extras, WithinLimits},
+        extras::{Account, Extras},
         pair::{Attempt, PairAnswer, PairRequest},
     },
 };
 
 impl Pairings {
     /// Opens an invitation.
-    ///
-    /// # Errors
-    /// [`Refusal::TooManyOpen`] or [`Refusal::NoAddress`].
     pub fn invite(
         &mut self,
         tx: &mut Tx<'_>,
@@ -40,10 +37,8 @@ impl Pairings {
         lifetime: Duration,
         account: Option<String>,
     ) -> Result<(InvitationId, String, Timestamp), Stop> {
+        Refusal::check_length("account", account.as_deref().unwrap_or_default(), SHORT_TEXT_MAX_BYTES)?;
         let account = account.map(Account);
-        if account.as_ref().is_some_and(|account| !account.is_within_limits()) {
-            return Err(Refusal::TextTooLong { what: "account".to_owned(), most: SHORT_TEXT_MAX_BYTES as u64 }.into());
-        }
         self.forget_old(tx)?;
         let known = tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)?;
         // One that was used stays for a while, so that a second attempt is noticed. It takes nobody's place.
@@ -81,18 +76,18 @@ impl Pairings {
         Ok((id, invitation.to_text().to_string(), expires))
     }
 
-    /// A request on the pairing channel.
+    /// Answers a request on the pairing channel. `None` refuses it in silence.
     pub fn request(
         &mut self,
         tx: &mut Tx<'_>,
         link: Link,
         request: PairRequest,
         profile: &Profile,
-    ) -> Result<PairingWork, Stop> {
+    ) -> Result<Option<PairAnswer>, Stop> {
         match request {
             PairRequest::First { noise } => self.first(tx, link, &noise),
             PairRequest::Third { attempt, noise } => {
-                let Some(id) = self.attempt(link, attempt) else { return Ok(PairingWork::Answer(PairAnswer::Failed)) };
+                let Some(id) = self.attempt(link, attempt) else { return Ok(Some(PairAnswer::Failed)) };
                 let pairing = self.pairings.get_mut(&id).expect("found by its attempt");
                 let Handshake::InviterAwaitsThird(state) = std::mem::replace(&mut pairing.handshake, Handshake::Idle)
                 else {
@@ -102,13 +97,13 @@ impl Pairings {
                     Ok((next, noise)) => {
                         pairing.handshake = Handshake::InviterAwaitsFifth(Box::new(next));
                         pairing.deadline = tx.now.running + STEP_DEADLINE;
-                        Ok(PairingWork::Answer(PairAnswer::Fourth { noise }))
+                        Ok(Some(PairAnswer::Fourth { noise }))
                     }
                     Err(_) => self.broken(tx, id),
                 }
             }
             PairRequest::Fifth { attempt, noise, profile: theirs } => {
-                let Some(id) = self.attempt(link, attempt) else { return Ok(PairingWork::Answer(PairAnswer::Failed)) };
+                let Some(id) = self.attempt(link, attempt) else { return Ok(Some(PairAnswer::Failed)) };
                 let pairing = self.pairings.get_mut(&id).expect("found by its attempt");
                 let Handshake::InviterAwaitsFifth(state) = std::mem::replace(&mut pairing.handshake, Handshake::Idle)
                 else {
@@ -124,7 +119,7 @@ impl Pairings {
                     extras.with_some(domain::proof(tx, &rest.transcript, Role::Inviter)?).behind(profile.encode());
                 let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &ours, tx);
                 self.compare(tx, id, keys, rest, theirs)?;
-                Ok(PairingWork::Answer(PairAnswer::Done { profile: sealed }))
+                Ok(Some(PairAnswer::Done { profile: sealed }))
             }
             PairRequest::Declined { attempt } => {
                 if let Some(id) = self.attempt(link, attempt) {
@@ -140,7 +135,7 @@ impl Pairings {
                     self.broken_off(tx, id)?;
                     self.abandon(tx, id, why)?;
                 }
-                Ok(PairingWork::Answer(PairAnswer::Failed))
+                Ok(Some(PairAnswer::Failed))
             }
         }
     }
@@ -152,16 +147,16 @@ impl Pairings {
     }
 
     /// What it left goes too: it would be paired later, after our person was told that it failed.
-    fn broken(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<PairingWork, Stop> {
+    fn broken(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<PairAnswer>, Stop> {
         self.abandon(tx, id, Refusal::PairingFailed {})?;
-        Ok(PairingWork::Answer(PairAnswer::Failed))
+        Ok(Some(PairAnswer::Failed))
     }
 
     /// The one place where an invitation is used up.
-    fn first(&mut self, tx: &mut Tx<'_>, link: Link, noise: &[u8]) -> Result<PairingWork, Stop> {
+    fn first(&mut self, tx: &mut Tx<'_>, link: Link, noise: &[u8]) -> Result<Option<PairAnswer>, Stop> {
         let pace = if self.tried.insert(link) { &mut self.firsts } else { &mut self.more };
         if !pace.allows(tx.now.running) {
-            return Ok(PairingWork::Refuse);
+            return Ok(None);
         }
         for (key, mut row) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
             let Ok(invitation) = Invitation::from_bytes(&row.raw) else { continue };
@@ -170,16 +165,16 @@ impl Pairings {
             }
             let id = InvitationId::from_bytes(key.sixteen(0));
             if row.state == InvitationState::Cancelled {
-                return Ok(PairingWork::Answer(PairAnswer::Expired));
+                return Ok(Some(PairAnswer::Expired));
             }
             if row.state != InvitationState::Open {
                 if let Some(pairing) = self.pairings.get_mut(&id) {
                     pairing.others_tried += 1;
                 }
-                return Ok(PairingWork::Answer(PairAnswer::Used));
+                return Ok(Some(PairAnswer::Used));
             }
             if row.expires <= tx.wall() {
-                return Ok(PairingWork::Answer(PairAnswer::Expired));
+                return Ok(Some(PairAnswer::Expired));
             }
             let secrets = BundleSecrets::from_bytes(&row.secrets);
             row.state = InvitationState::Used;
@@ -202,12 +197,12 @@ impl Pairings {
             return match begun {
                 Ok((state, noise)) => {
                     pairing.handshake = Handshake::InviterAwaitsThird(Box::new(state));
-                    Ok(PairingWork::Answer(PairAnswer::Second { attempt, noise }))
+                    Ok(Some(PairAnswer::Second { attempt, noise }))
                 }
                 Err(_) => self.broken(tx, id),
             };
         }
-        Ok(PairingWork::Refuse)
+        Ok(None)
     }
 
     /// All invitations that are known.

@@ -5,7 +5,7 @@ use allod_crypto::{
     pairing::{BundleSecrets, Scanner},
 };
 
-use super::{Handshake, Pairing, PairingWork, Pairings, STEP_DEADLINE, open_profile, seal_profile, take_keys};
+use super::{Handshake, Pairing, Pairings, STEP_DEADLINE, open_profile, seal_profile, take_keys};
 use crate::{
     address::multiaddr,
     codec::Coded,
@@ -23,6 +23,9 @@ use crate::{
         pair::{PairAnswer, PairRequest},
     },
 };
+
+/// The request to send next, and the link to send it over.
+type Next = Option<(Link, PairRequest)>;
 
 impl Pairings {
     /// Begins the other side. Returns the addresses to dial. `connected_at` says who is connected with us now that can be dialled at one of them.
@@ -67,8 +70,8 @@ impl Pairings {
     }
 
     /// The inviter's node is connected: the first message.
-    pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> Result<PairingWork, StoreFault> {
-        let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(PairingWork::Nothing) };
+    pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> Result<Next, Stop> {
+        let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(None) };
         match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
             Handshake::ScannerDials { secrets, invitation } => {
                 pairing.link = Some(link);
@@ -76,17 +79,14 @@ impl Pairings {
                 match Scanner::start(&invitation, *secrets, &mut *tx.rng) {
                     Ok((state, noise)) => {
                         pairing.handshake = Handshake::ScannerAwaitsSecond(Box::new(state));
-                        Ok(PairingWork::Send { link, request: PairRequest::First { noise } })
+                        Ok(Some((link, PairRequest::First { noise })))
                     }
-                    Err(_) => {
-                        self.end(tx, id, Refusal::PairingFailed {});
-                        Ok(PairingWork::Nothing)
-                    }
+                    Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
                 }
             }
             other => {
                 pairing.handshake = other;
-                Ok(PairingWork::Nothing)
+                Ok(None)
             }
         }
     }
@@ -98,9 +98,9 @@ impl Pairings {
         id: InvitationId,
         answer: PairAnswer,
         profile: &Profile,
-    ) -> Result<PairingWork, Stop> {
-        let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(PairingWork::Nothing) };
-        let Some(link) = pairing.link else { return Ok(PairingWork::Nothing) };
+    ) -> Result<Next, Stop> {
+        let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(None) };
+        let Some(link) = pairing.link else { return Ok(None) };
         pairing.deadline = tx.now.running + STEP_DEADLINE;
         match (std::mem::replace(&mut pairing.handshake, Handshake::Idle), answer) {
             (Handshake::ScannerAwaitsSecond(_), PairAnswer::Second { attempt, .. })
@@ -108,20 +108,20 @@ impl Pairings {
             {
                 let peer = pairing.connected_as.clone().unwrap_or_default();
                 self.end(tx, id, Refusal::ConnectedAlready { peer });
-                Ok(PairingWork::Send { link, request: PairRequest::Declined { attempt } })
+                Ok(Some((link, PairRequest::Declined { attempt })))
             }
             (Handshake::ScannerAwaitsSecond(state), PairAnswer::Second { attempt, noise }) => {
                 match state.on_second(&noise, &mut *tx.rng) {
                     Ok((next, noise)) => {
                         pairing.attempt = Some(attempt);
-                        pairing.handshake = Handshake::ScannerAwaitsFourth { state: Box::new(next) };
-                        Ok(PairingWork::Send { link, request: PairRequest::Third { attempt, noise } })
+                        pairing.handshake = Handshake::ScannerAwaitsFourth(Box::new(next));
+                        Ok(Some((link, PairRequest::Third { attempt, noise })))
                     }
-                    Err(_) => self.failed(tx, id),
+                    Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
                 }
             }
-            (Handshake::ScannerAwaitsFourth { state }, PairAnswer::Fourth { noise }) => {
-                let Some(attempt) = pairing.attempt else { return self.failed(tx, id) };
+            (Handshake::ScannerAwaitsFourth(state), PairAnswer::Fourth { noise }) => {
+                let Some(attempt) = pairing.attempt else { return self.fail(tx, id, Refusal::PairingFailed {}) };
                 match state.on_fourth(&noise, &mut *tx.rng) {
                     Ok((paired, noise)) => {
                         let (keys, rest) = take_keys(paired);
@@ -129,29 +129,28 @@ impl Pairings {
                         let ours = Extras::of(proof.as_ref()).behind(profile.encode());
                         let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &ours, tx);
                         pairing.handshake = Handshake::ScannerAwaitsDone { keys: Box::new(keys), rest: Box::new(rest) };
-                        Ok(PairingWork::Send { link, request: PairRequest::Fifth { attempt, noise, profile: sealed } })
+                        Ok(Some((link, PairRequest::Fifth { attempt, noise, profile: sealed })))
                     }
-                    Err(_) => self.failed(tx, id),
+                    Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
                 }
             }
             (Handshake::ScannerAwaitsDone { keys, rest }, PairAnswer::Done { profile: theirs }) => {
                 match open_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &theirs) {
                     Ok(theirs) => {
                         self.compare(tx, id, *keys, *rest, theirs)?;
-                        Ok(PairingWork::Compare)
+                        Ok(None)
                     }
-                    Err(_) => self.failed(tx, id),
+                    Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
                 }
             }
-            (_, PairAnswer::Used) => {
-                self.end(tx, id, Refusal::InvitationUsed {});
-                Ok(PairingWork::Nothing)
-            }
-            (_, PairAnswer::Expired) => {
-                self.end(tx, id, Refusal::InvitationExpired { seconds: 0 });
-                Ok(PairingWork::Nothing)
-            }
-            _ => self.failed(tx, id),
+            (_, PairAnswer::Used) => self.fail(tx, id, Refusal::InvitationUsed {}),
+            (_, PairAnswer::Expired) => self.fail(tx, id, Refusal::InvitationExpired { seconds: 0 }),
+            _ => self.fail(tx, id, Refusal::PairingFailed {}),
         }
+    }
+
+    fn fail(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> Result<Next, Stop> {
+        self.end(tx, id, why);
+        Ok(None)
     }
 }

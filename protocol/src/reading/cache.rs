@@ -46,12 +46,6 @@ pub struct ReadCache {
     size_bytes: usize,
 }
 
-impl std::fmt::Debug for ReadCache {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "ReadCache({} peers)", self.peers.len())
-    }
-}
-
 /// One peer that lends to us.
 struct Lender {
     petname: String,
@@ -228,8 +222,7 @@ impl ReadCache {
                 (content, made.map(|key| Keys::Column(vec![(cell.epoch, key)])))
             }
         };
-        let content =
-            content.ok_or_else(|| StoreFault::Damaged { detail: "a cell that was held does not open".to_owned() })?;
+        let content = content.ok_or_else(|| StoreFault::damaged("a cell that was held does not open"))?;
         let (slot, place, grant) = (at.slot, at.place, held.grant.id);
         if let Some(keys) = fresh {
             peer.keep(selector_text, slot, place, keys);

@@ -64,9 +64,6 @@ pub(crate) fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &st
 }
 
 /// Removes one field, or a whole record where no field is named. The rows go here; the rotation that makes old bytes unreadable follows.
-///
-/// # Errors
-/// [`Refusal::NoRecord`] or [`Refusal::NoField`].
 pub fn remove(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> Result<Vec<Removed>, Stop> {
     if let Some(row) = row_of(tx, record)? {
         // A file that is read again does not bring back what a person removed.
@@ -107,9 +104,7 @@ pub(crate) fn take_out(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&Fiel
         }
     };
     for prefix in [versions, long_values] {
-        for (key, _) in tx.scan_raw(&prefix, None, usize::MAX)? {
-            tx.delete(&key);
-        }
+        tx.delete_all(&prefix)?;
     }
     if row.fields.is_empty() {
         tx.delete(&key);

@@ -20,6 +20,7 @@ use crate::{
     store::StoreFault,
     time::Timestamp,
     tx::{Stop, Tx},
+    vocabulary::unless_too_old,
     wire::{
         body::Acknowledged,
         doubt::{Doubt, Objection},
@@ -137,7 +138,7 @@ pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<b
     say(tx, relationship, Doubt::Lifted)?;
     rights::parcel::release(tx, relationship)?;
     if relationship.state == PeerState::Paired {
-        happening::tell(tx, relationship, "resumed", None, tx.wall());
+        happening::of_peer(tx, relationship, "resumed");
     }
     Ok(true)
 }
@@ -189,10 +190,7 @@ pub(crate) fn objected(tx: &mut Tx<'_>, relationship: &mut Relationship, why: Ob
 
 /// Tells the peer, if it reads such entries. The rules hold either way.
 pub(crate) fn say(tx: &mut Tx<'_>, relationship: &Relationship, doubt: Doubt) -> Result<(), Stop> {
-    match log::append(tx, relationship, &doubt, None) {
-        Ok(_) | Err(Stop::Refused(Refusal::PeerTooOld { .. })) => Ok(()),
-        Err(stop) => Err(stop),
-    }
+    unless_too_old(log::append(tx, relationship, &doubt, None)).map(drop)
 }
 
 /// Whether the relationship is confirmed, and neither frozen nor closed.
@@ -201,17 +199,14 @@ pub(crate) fn is_open(relationship: &Relationship) -> bool {
 }
 
 fn announce(tx: &mut Tx<'_>, relationship: &Relationship) {
-    happening::tell(tx, relationship, "doubt", None, tx.wall());
+    happening::of_peer(tx, relationship, "doubt");
 }
 
 impl Said for Doubt {
     type Row = ();
     const LINES: Lines =
         &[("log-doubt-lifted", &[]), ("log-doubt-rival", &[]), ("log-doubt-paused", &[]), ("log-doubt-contested", &[])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Ignored
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
         Ok(Some(()))

@@ -38,7 +38,7 @@ pub(super) fn stated(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<
 pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &Resumed) -> Result<(), Stop> {
     let put_back = relationship.state == PeerState::Restored;
     let begins = log::own(tx, relationship)?.next == 1;
-    let at = tx.wall();
+
     // Ours stands first in our new log, and says what we knew before anything of this ended.
     if begins {
         let statement = cases::statement(tx, relationship.id)?;
@@ -49,7 +49,7 @@ pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &R
         log::append(tx, relationship, &Closed {}, None)?;
     }
     if begins {
-        happening::tell(tx, relationship, "peer_restored", None, at);
+        happening::of_peer(tx, relationship, "peer_restored");
     }
     if put_back && !lends(tx, relationship)? {
         relationship.state = PeerState::Paired;
@@ -76,17 +76,14 @@ pub(crate) fn go_on(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<
             going.push(grant);
         }
     }
-    happening::tell(tx, relationship, "resumed", None, tx.wall());
+    happening::of_peer(tx, relationship, "resumed");
     Ok(going)
 }
 
 impl Said for Resumed {
     type Row = ();
     const LINES: Lines = &[("log-resumed", &[])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::UnlessFrozen
-    }
+    const AFTER_END: AfterEnd = AfterEnd::UnlessFrozen;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
         Ok(Some(()))

@@ -179,10 +179,7 @@ impl Said for Requested {
         ("log-right-cancel", &[]),
         ("log-right-undo", &[]),
     ];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Counts
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     /// Only a company is asked. Otherwise a company that was forgotten could keep a person's node calling it.
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
@@ -231,10 +228,7 @@ impl Said for Answered {
         ("log-right-withdrawn", &["id"]),
         ("log-right-settled", &["id"]),
     ];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Counts
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Request>, StoreFault> {
         let Some(request) = Request::find(tx, peer.id, self.request)?.filter(|request| !request.is_over()) else {

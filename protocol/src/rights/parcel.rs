@@ -259,10 +259,7 @@ impl WithinLimits for Fetch {
 impl Said for Fetch {
     type Row = ();
     const LINES: Lines = &[("log-right-fetch", &["id"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Counts
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
         Ok(Some(()))
@@ -290,10 +287,7 @@ impl WithinLimits for Part {
 impl Said for Part {
     type Row = (Request, Parcel);
     const LINES: Lines = &[("log-right-part", &["id"]), ("log-right-part-gone", &["id"])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Counts
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     /// Only the part that we wait for counts. Otherwise a company that was left could go on writing records here.
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault> {

@@ -87,9 +87,9 @@ impl Sessions {
     /// # Errors
     /// [`Misbehaviour::Forged`] if the other side does not hold the relationship's keys.
     pub fn welcomed(&mut self, hello: Hello, noise: &[u8], running: Duration) -> Result<SessionRef, Misbehaviour> {
-        let Hello { relationship, link, session, generation, initiator } = hello;
+        let Hello { relationship, session, generation, initiator, .. } = hello;
         let (keys, _) = initiator.finish(noise).map_err(|_| Misbehaviour::Forged)?;
-        self.insert(session, (relationship, generation), link, keys, running);
+        self.insert(session, (relationship, generation), keys, running);
         Ok(session)
     }
 
@@ -98,7 +98,6 @@ impl Sessions {
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
-        link: Link,
         session: SessionRef,
         set: &KeySet,
         noise: &[u8],
@@ -118,7 +117,7 @@ impl Sessions {
             &mut *tx.rng,
         )
         .ok()?;
-        self.insert(session, (relationship.id, set.generation), link, keys, tx.now.running);
+        self.insert(session, (relationship.id, set.generation), keys, tx.now.running);
         Some(SessionAnswer::Welcome { noise: answer }.encode())
     }
 
@@ -127,14 +126,7 @@ impl Sessions {
         self.live.len() < SESSIONS_MAX || self.live.values().any(|session| !session.keeps_its_place(running))
     }
 
-    fn insert(
-        &mut self,
-        id: SessionRef,
-        whose: (RelationshipId, u32),
-        link: Link,
-        keys: SessionKeys,
-        running: Duration,
-    ) {
+    fn insert(&mut self, id: SessionRef, whose: (RelationshipId, u32), keys: SessionKeys, running: Duration) {
         let (relationship, generation) = whose;
         // Whoever once saw a hello can say it again, under any session id, and never prove it. Of those few are kept, and they go first.
         let unproved = |(_, session): &(&SessionRef, &Session)| session.relationship == relationship && !session.proved;
@@ -165,7 +157,7 @@ impl Sessions {
         let session = Session {
             relationship,
             generation,
-            link,
+            link: id.link,
             keys,
             counter: 0,
             window: ReplayWindow::default(),

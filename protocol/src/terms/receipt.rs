@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Negotiation, Parties, Proposal, negotiation::is_signed, unless_too_old};
+use super::{Negotiation, Parties, Proposal, negotiation::is_signed};
 use crate::{
     agreement,
     case::Case,
@@ -19,6 +19,7 @@ use crate::{
     table::{Key, Table},
     task::Task,
     tx::{Stop, Tx},
+    vocabulary::unless_too_old,
     wire::{body::Granted, extras::WithinLimits},
 };
 
@@ -63,7 +64,7 @@ pub(crate) fn sign(tx: &mut Tx<'_>, peer: &Relationship, loan: &Grant) -> Result
         return Ok(());
     }
     let body = LoanSigned { grant: loan.id, signature: ours(tx, peer, loan) };
-    unless_too_old(log::append(tx, peer, &body, None).map(drop))
+    unless_too_old(log::append(tx, peer, &body, None)).map(drop)
 }
 
 impl WithinLimits for LoanSigned {
@@ -75,10 +76,7 @@ impl WithinLimits for LoanSigned {
 impl Said for LoanSigned {
     type Row = Grant;
     const LINES: Lines = &[("log-terms-receipt", &[])];
-
-    fn after_end(&self) -> AfterEnd {
-        AfterEnd::Counts
-    }
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
         let Some(loan) = Grant::find(tx, peer.id, self.grant)? else { return Ok(None) };

@@ -15,14 +15,13 @@ use crate::{
 
 /// Checks logs entry by entry: chain, signatures, hashes, bodies, and where the rows say that they stand.
 pub fn verify(tx: &Tx<'_>, peer: Option<&str>) -> Result<VerifiedView, Stop> {
-    let relationships = match peer {
-        Some(peer) => vec![Relationship::named(tx, peer)?],
-        None => Relationship::all(tx)?,
-    };
+    let relationships = Relationship::named_or_all(tx, peer)?;
+    let facts = |peer: &str, log, sequence| vec![("peer", peer.to_owned()), ("log", log), ("seq", sequence)];
     let mut view = VerifiedView { ok: true, entries: 0, gaps: Vec::new(), heads: Vec::new() };
     for relationship in &relationships {
         let own = log::own(tx, relationship)?;
         let their = log::theirs(tx, relationship)?;
+        let place = |log: LogId, sequence: u64| facts(&relationship.petname, log.to_string(), sequence.to_string());
         let key = |sent| if sent { relationship.my_key() } else { relationship.their_key() };
         let former = incarnation::former(tx, relationship)?;
         let former = former.iter().map(|former| (former.log, former.next, former.last, key(former.sent)));
@@ -32,51 +31,27 @@ pub fn verify(tx: &Tx<'_>, peer: Option<&str>) -> Result<VerifiedView, Stop> {
             let mut previous = [0; 32];
             for sequence in 1..next {
                 if let Some(problem) = check_entry(tx, relationship, log, sequence, &mut previous, &key) {
-                    view.gaps.push((
-                        problem,
-                        vec![
-                            ("peer", relationship.petname.clone()),
-                            ("log", log.to_string()),
-                            ("seq", sequence.to_string()),
-                        ],
-                    ));
+                    view.gaps.push((problem, place(log, sequence)));
                 }
                 view.entries += 1;
             }
             if previous != last {
-                view.gaps.push((
-                    "verify-head",
-                    vec![
-                        ("peer", relationship.petname.clone()),
-                        ("log", log.to_string()),
-                        ("seq", (next - 1).to_string()),
-                    ],
-                ));
+                view.gaps.push(("verify-head", place(log, next - 1)));
             }
             view.heads.push((log.long(), next - 1, hex(&last)));
         }
         if matches!(relationship.frozen, Some(Freeze::Forked | Freeze::WeAreOlder)) {
             view.gaps.push((
                 if relationship.frozen == Some(Freeze::WeAreOlder) { "older-copy" } else { "verify-fork" },
-                vec![
-                    ("peer", relationship.petname.clone()),
-                    ("log", their.log.to_string()),
-                    ("seq", (their.next - 1).to_string()),
-                ],
+                place(their.log, their.next - 1),
             ));
         }
     }
     if peer.is_none() {
         let (kept, counted) = (record::counts(tx)?, record::recount(tx)?);
         if kept != counted {
-            view.gaps.push((
-                "verify-counts",
-                vec![
-                    ("peer", String::new()),
-                    ("log", String::new()),
-                    ("seq", format!("{}/{}", counted.records, kept.records)),
-                ],
-            ));
+            let records = format!("{}/{}", counted.records, kept.records);
+            view.gaps.push(("verify-counts", facts("", String::new(), records)));
         }
     }
     view.ok = view.gaps.is_empty();

@@ -14,10 +14,7 @@ const ROUTINE: [&str; 6] = ["log-keys", "log-cells", "log-purged-cells", "log-se
 
 /// The entries of one relationship or of all, newest first, without routine ones.
 pub fn latest(tx: &Tx<'_>, peer: Option<&str>, mut skip: usize, limit: usize) -> Result<Vec<EntryView>, Stop> {
-    let relationships = match peer {
-        Some(peer) => vec![Relationship::named(tx, peer)?],
-        None => Relationship::all(tx)?,
-    };
+    let relationships = Relationship::named_or_all(tx, peer)?;
     let mut logs = Vec::new();
     for relationship in &relationships {
         let (own, theirs) = (log::own(tx, relationship)?, log::theirs(tx, relationship)?);

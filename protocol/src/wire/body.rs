@@ -21,6 +21,7 @@ use crate::{
     time::Timestamp,
     value::Value,
     wire::{doubt::Doubt, extras::WithinLimits, header::Hash, kind::EntryKind},
+    words::words,
 };
 
 pub use super::statement::{Resumed, Stated};
@@ -55,38 +56,30 @@ impl WireBody {
     }
 }
 
-/// A person's node or a company's: a label that the node gives itself.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-pub enum NodeKind {
-    Person,
-    Vendor,
-    /// A person's own assistant, which borrows as a company does.
-    Agent,
-}
-
-impl NodeKind {
-    /// The word on the command line and in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Person => "person",
-            Self::Vendor => "vendor",
-            Self::Agent => "agent",
-        }
+words! {
+    /// A person's node or a company's: a label that the node gives itself.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+    pub enum NodeKind {
+        Person = "person",
+        Vendor = "vendor",
+        /// A person's own assistant, which borrows as a company does.
+        Agent = "agent",
     }
 }
 
-/// How a grant passes on what it covers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-pub enum Mode {
-    /// This version and later ones.
-    Follow,
-    /// The version at the time of lending.
-    Once,
-    /// Nothing is kept by the other side; each read is live.
-    Reference,
-    /// This version and later ones become the other side's own records. Only a company gives.
-    Give,
+words! {
+    /// How a grant passes on what it covers.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+    pub enum Mode {
+        /// This version and later ones.
+        Follow = "follow",
+        /// The version at the time of lending.
+        Once = "once",
+        /// Nothing is kept by the other side; each read is live.
+        Reference = "reference",
+        /// This version and later ones become the other side's own records. Only a company gives.
+        Give = "give",
+    }
 }
 
 impl Mode {
@@ -94,23 +87,6 @@ impl Mode {
     #[must_use]
     pub const fn follows(self) -> bool {
         matches!(self, Self::Follow | Self::Give)
-    }
-
-    /// The word on the command line and in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Follow => "follow",
-            Self::Once => "once",
-            Self::Reference => "reference",
-            Self::Give => "give",
-        }
-    }
-
-    /// The mode of that word.
-    #[must_use]
-    pub fn parse(word: &str) -> Option<Self> {
-        [Self::Follow, Self::Once, Self::Reference, Self::Give].into_iter().find(|mode| mode.as_str() == word)
     }
 }
 

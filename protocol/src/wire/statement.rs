@@ -59,23 +59,6 @@ impl Resumed {
     pub fn find(&self, case: u16, id: &[u8; 16], mine: bool) -> Option<&Open> {
         self.open.iter().find(|open| (open.case, &open.id, open.mine) == (case, id, mine))
     }
-
-    /// What the writer lends.
-    #[must_use]
-    pub fn given(&self) -> Vec<Stated> {
-        self.grants(true)
-    }
-
-    /// What is lent to the writer.
-    #[must_use]
-    pub fn held(&self) -> Vec<Stated> {
-        self.grants(false)
-    }
-
-    fn grants(&self, mine: bool) -> Vec<Stated> {
-        let grants = self.open.iter().filter(|open| open.case == GRANT && open.mine == mine);
-        grants.map(|open| Stated { grant: GrantId::from_bytes(open.id), live: open.state.clone() }).collect()
-    }
 }
 
 impl WithinLimits for Resumed {

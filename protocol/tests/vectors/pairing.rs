@@ -9,7 +9,7 @@ use allod_crypto::{
 use allod_protocol::{
     codec::Coded,
     id::Link,
-    pairing::{PairingWork, Pairings},
+    pairing::Pairings,
     relationship::Side,
     wire::{
         body::Profile,
@@ -149,11 +149,7 @@ impl Invited {
         let request = PairRequest::decode(&request.encode()).unwrap();
         let profile = profile("Alice", &[]);
         let pairings = &mut self.pairings;
-        match self.home.step(now, &mut self.rng, |tx| pairings.request(tx, link, request, &profile)).unwrap() {
-            PairingWork::Answer(answer) => Some(answer),
-            PairingWork::Refuse => None,
-            _ => panic!("an inviter answers or refuses"),
-        }
+        self.home.step(now, &mut self.rng, |tx| pairings.request(tx, link, request, &profile)).unwrap()
     }
 
     fn first(&mut self) -> (allod_crypto::pairing::ScannerAwaitsSecond, PairRequest) {

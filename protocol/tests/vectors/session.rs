@@ -78,7 +78,7 @@ fn asked(home: &mut Home, generation: u32, noise: &[u8]) -> (Sessions, Option<Ve
     let answer = home
         .step(NOW, &mut TestRng::named("welcome"), |tx| {
             let keys = restore::keys_to_answer(tx, &relationship, generation)?;
-            Ok(keys.and_then(|keys| sessions.answer_hello(tx, &relationship, LINK, live(), &keys, noise)))
+            Ok(keys.and_then(|keys| sessions.answer_hello(tx, &relationship, live(), &keys, noise)))
         })
         .unwrap();
     (sessions, answer)
@@ -276,7 +276,7 @@ fn refused_hellos() -> Vec<Value> {
     assert!(first.is_some());
     let again = home.step(NOW, &mut TestRng::named("welcome"), |tx| {
         let keys = relationship.speaking();
-        Ok(sessions.answer_hello(tx, &relationship, LINK, live(), keys, &good))
+        Ok(sessions.answer_hello(tx, &relationship, live(), keys, &good))
     });
     assert_eq!(again.unwrap(), None);
     shown

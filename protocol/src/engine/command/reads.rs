@@ -1,14 +1,15 @@
 //! Commands that read what a peer lends.
 
-use super::everything;
 use crate::{
     case::Case,
-    command::{Answer, Concern, FieldView, PeerState, Ticket, Why},
+    command::{Answer, Concern, FieldView, Page, PeerState, Ticket, Why},
     concern::Noted,
-    engine::{Live, waits::Copies},
+    engine::{
+        Live,
+        waits::{Copies, LiveRead},
+    },
     grant::{self, Grant},
     id::RelationshipId,
-    kinds::Body,
     limits::SHORT_TEXT_MAX_BYTES,
     log,
     path::{FieldName, FieldPath, Path},
@@ -32,9 +33,7 @@ impl Live {
         peer: String,
         why: Why,
     ) -> Result<(), Stop> {
-        if why.reason.len() > SHORT_TEXT_MAX_BYTES {
-            return Err(Refusal::TextTooLong { what: "reason".to_owned(), most: SHORT_TEXT_MAX_BYTES as u64 }.into());
-        }
+        Refusal::check_length("reason", &why.reason, SHORT_TEXT_MAX_BYTES)?;
         if let Some(views) = self.get_cached(tx, &paths, &peer, &why)? {
             tx.reply(ticket, Ok(Answer::Fields(views)));
             return Ok(());
@@ -129,7 +128,7 @@ impl Live {
                         Some(record),
                         why.purpose.as_ref(),
                         heard,
-                        &everything(),
+                        &Page::ALL,
                     )?;
                     let fields = listed.items.into_iter().flat_map(|view| view.fields);
                     let before = wanted.len();
@@ -189,14 +188,9 @@ impl Live {
             grant.save(tx);
             let mut nonce = [0; 16];
             tx.rng.fill_bytes(&mut nonce);
-            log::append_with(
-                tx,
-                &relationship,
-                &Body::Read(Read { grant: grant.id, selector, record, nonce }),
-                &extras,
-                None,
-            )?;
-            self.waits.start_read(nonce, get, index, relationship.id, grant.id, selector, record, path);
+            log::append_with(tx, &relationship, &Read { grant: grant.id, selector, record, nonce }, &extras, None)?;
+            let read = LiveRead { get, index, relationship: relationship.id, grant: grant.id, selector, record, path };
+            self.waits.start_read(nonce, read);
         }
         Ok(())
     }

@@ -105,16 +105,7 @@ impl Live {
             if one.made_record {
                 marked.extend(followers.mark(tx, &one.path.record.field(FieldName::id()), None, has_it)?);
             }
-            tx.happened(Happening {
-                at: tx.wall(),
-                id: None,
-                event: "field_changed",
-                peer: None,
-                grant: None,
-                ask: None,
-                selectors: Vec::new(),
-                path: Some(one.path.text()),
-            });
+            tx.happened(Happening { path: Some(one.path.text()), ..Happening::new("field_changed", tx.wall()) });
         }
         self.cut_marked(tx, marked)
     }

@@ -96,7 +96,7 @@ impl Live {
             }
         }
         if let Some(selector) = missed.first() {
-            return Err(Refusal::nothing_lent(peer, selector).into());
+            return Err(Refusal::NothingLent { peer: peer.to_owned(), selector: selector.to_string() }.into());
         }
         if revoked.is_empty() && selectors.is_empty() {
             return Err(Refusal::NothingLent { peer: peer.to_owned(), selector: String::new() }.into());
@@ -122,7 +122,7 @@ impl Live {
             // A grant names each selector once.
             let taken = |lent: &grant::Lent| one.selectors.contains(&lent.selector);
             let places = grant.selectors.iter().enumerate().filter(|(_, lent)| taken(lent)).map(|(place, _)| place);
-            happening::tell_of(tx, relationship, "revoked", Some(grant), &places.collect(), tx.wall());
+            happening::of_selectors(tx, relationship, "revoked", grant, &places.collect(), tx.wall());
         }
         // What was withdrawn together with other selectors' cells goes out again.
         if self.sessions.is_live(relationship.id) {

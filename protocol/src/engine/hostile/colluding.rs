@@ -116,7 +116,7 @@ fn a_home_that_stored_rows_under_plain_ids_goes_on() {
             move_rows(tx, Table::ALL, with.id.scope(plain).as_bytes(), &plain).unwrap();
         }
         for log in logs {
-            tx.put(&Key::beginning_with(Table::LogIds, &log), &PeerRef(with.id));
+            tx.put(&Key::table(Table::LogIds).and(&log), &PeerRef(with.id));
         }
         tx.put(&Key::grant_id(id()), &PeerRef(with.id));
     });

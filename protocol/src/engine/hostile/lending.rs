@@ -7,7 +7,7 @@ use crate::{
     holding,
     job::{Announce, Job},
     limits::{SELECTORS_MAX, UNFETCHED_ANSWERS_MAX, USED_REPORTS_AT_ONCE},
-    path::{Kind, RecordPath},
+    path::Kind,
     petname::EVERYBODY,
     refusal::Refusal,
     table::EntryPart,
@@ -454,7 +454,7 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
         let relationship = Relationship::load(tx, with).unwrap();
         let rows = crate::record::chunk(tx, &Kind::parse("transaction").unwrap(), None, 600).unwrap();
         [&rows[0], &rows[599]].map(|row| {
-            let path = RecordPath { kind: row.kind.clone(), id: row.id.clone() };
+            let path = row.path();
             (relationship.pseudonym(&path), path)
         })
     });
