@@ -1,8 +1,8 @@
-//! Whom a record is about, and who may have it for that.
+//! Whom a record is about, and who may therefore get it.
 //!
-//! A person lends what is their own, and a `*` covers every record of its kind. A company keeps records about many people: there no selector
-//! gives what is about one peer to another, a `*` covers what is about its borrower or about everybody, and a record that is about nobody
-//! leaves only by its own name. Whatever lends, shows or hands over asks here: [`Whose::goes_to`] of one record, `record::covered` of a `*`.
+//! A person lends their own records, and a `*` covers every record of its kind. A company keeps records about many people. There, no selector
+//! gives one peer's record to another, a `*` covers the records about its borrower or about everybody, and a record about nobody is lent only by
+//! name. All lending checks this with [`Whose::goes_to`] for one record, or `record::covered` for a `*`.
 
 use serde::{Deserialize, Serialize};
 
@@ -26,13 +26,13 @@ struct AboutRow(Option<RelationshipId>);
 
 impl Coded for AboutRow {}
 
-/// A record among those about its peer, or about everybody: what a `*` covers is found without looking through all others.
+/// An index entry: it lets a `*` find the records about one peer, or about everybody, without a full scan.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub(crate) struct AmongRow;
 
 impl Coded for AmongRow {}
 
-/// By whose rule a home lends, and since when.
+/// Whether this home lends by a company's rule or a person's, and since when.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub(crate) struct RuleRow {
     pub(crate) companys: bool,
@@ -63,7 +63,7 @@ pub fn whose(tx: &Tx<'_>, record: &RecordPath) -> Result<Whose, StoreFault> {
     Ok(row.map_or(Whose::Nobody, |row| row.0.map_or(Whose::Everybody, Whose::Peer)))
 }
 
-/// The same as people write it: a peer's name, or `everybody`.
+/// Whom a record is about, as people write it: a peer's name, or `everybody`.
 pub fn named(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<String>, StoreFault> {
     Ok(match whose(tx, record)? {
         Whose::Ours | Whose::Nobody => None,
@@ -72,7 +72,7 @@ pub fn named(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<String>, StoreFa
     })
 }
 
-/// A field of a record that is about another peer is lent to nobody else, by whatever name.
+/// Refuses a field whose record is about another peer.
 pub fn refuse_another(tx: &Tx<'_>, peer: Option<RelationshipId>, path: &FieldPath) -> Result<(), Stop> {
     match whose(tx, &path.record)? {
         Whose::Peer(about) if Some(about) != peer => {
@@ -83,7 +83,7 @@ pub fn refuse_another(tx: &Tx<'_>, peer: Option<RelationshipId>, path: &FieldPat
     }
 }
 
-/// Whom a name means.
+/// Resolves a peer's name, `everybody` or `nobody`.
 ///
 /// # Errors
 /// [`Refusal::AboutUs`] in a person's home, [`Refusal::NoPeer`] or [`Refusal::PeerPending`].
@@ -134,7 +134,7 @@ pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> Result<(
     Ok(())
 }
 
-/// What was about a peer that is erased is about nobody.
+/// Makes the records about an erased peer records about nobody.
 pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
     for (key, _) in tx.scan_raw(&Key::all_among(peer), None, usize::MAX)? {
         tx.delete(&Key::about(key.sixteen(24)));

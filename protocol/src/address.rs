@@ -2,7 +2,7 @@
 
 use allod_crypto::pairing::{DialAddress, Host, Transport};
 
-/// A dialable address of an invitation, from a multiaddr; none for what cannot stand in one.
+/// Converts a multiaddr to an invitation's address, if an invitation can hold it.
 #[must_use]
 pub fn dial_address(multiaddr: &str) -> Option<DialAddress> {
     let parts: Vec<&str> = multiaddr.split('/').collect();

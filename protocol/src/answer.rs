@@ -22,7 +22,7 @@ pub struct Listing<T> {
     pub next: Option<String>,
 }
 
-/// What the command is told.
+/// The answer to a command that succeeded.
 #[derive(Debug)]
 pub enum Answer {
     Task { output: AnyOutput, told: Vec<Told> },

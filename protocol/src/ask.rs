@@ -164,7 +164,7 @@ fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static
     });
 }
 
-/// An ask of which our side is the asked, open, by the beginning of its id.
+/// Finds an open ask to us by the beginning of its id.
 pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != AskDirection::Incoming {
@@ -173,7 +173,7 @@ pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
     is_open(ask)
 }
 
-/// An ask of ours, open, by the beginning of its id.
+/// Finds an open ask of ours by the beginning of its id.
 pub fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != AskDirection::Outgoing {
@@ -213,7 +213,7 @@ fn ended(end: AskEnd) -> AskState {
     }
 }
 
-/// A grant answers an ask: of ours when it comes in, of theirs when we give it.
+/// Marks an ask as answered by a grant, on either side.
 pub fn answered_by(tx: &mut Tx<'_>, relationship: &Relationship, ask: AskId, grant: &Grant) -> Result<(), StoreFault> {
     let Some(mut ask) = Ask::find(tx, relationship.id, ask)? else { return Ok(()) };
     if ask.is_ours() != (grant.direction == Direction::Held) || ask.state != AskState::Open {
@@ -302,7 +302,7 @@ impl Said for Asked {
         if said.body().mode == Mode::Give || asked.any(|selector| selector.kind().is_reserved()) {
             return Ok(());
         }
-        // One more than may be open is kept in the log and shown to nobody.
+        // An ask over the limit stays in the log and is not shown.
         if count_open(tx, peer.id, AskDirection::Incoming)? >= OPEN_ASKS_MAX {
             return Ok(());
         }

@@ -44,7 +44,7 @@ pub trait Case: Coded {
         self.is_over()
     }
 
-    /// What a person is told who names one that does not exist.
+    /// The refusal for an id that does not exist.
     fn not_found(id: &str) -> Refusal;
 
     /// Its next deadline while it is open.

@@ -78,7 +78,7 @@ pub(crate) fn statement(tx: &Tx<'_>, peer: RelationshipId) -> Result<Resumed, St
     Ok(Resumed::of(open?.into_iter().flatten()))
 }
 
-/// Holds each case against the peer's statement.
+/// Reconciles each case with the peer's statement.
 pub(crate) fn resume(tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> Result<(), Stop> {
     CASES.iter().try_for_each(|(_, of)| of.resume(tx, peer, said))?;
     crate::rights::repeat_undone(tx, peer)

@@ -72,7 +72,7 @@ impl<'a> HeldCell<'a> {
         bytes
     }
 
-    /// What makes it older or newer than another of its place.
+    /// Orders the cells of one place: by epoch, then by version.
     pub(crate) fn age(&self) -> (u32, u64) {
         (self.epoch, self.version)
     }

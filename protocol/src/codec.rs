@@ -115,7 +115,7 @@ fn write<T: Serialize>(value: &T, to: &mut impl Writer) {
     bincode::serde::encode_into_writer(value, to, CONFIG).expect("wire types are within the cap and always encode");
 }
 
-/// Whether the value's encoding is `body`: compared as it comes, and never put together.
+/// Whether the value encodes to `body`. It compares while encoding, so no copy of the plaintext is made.
 fn is_encoding_of<T: Serialize>(value: &T, body: &[u8]) -> bool {
     let mut same = Same(body);
     bincode::serde::encode_into_writer(value, &mut same, CONFIG).is_ok() && same.0.is_empty()
@@ -130,7 +130,7 @@ impl Writer for Appending<'_> {
     }
 }
 
-/// What is still to come if all is to be the same.
+/// The bytes that the rest of the encoding has to match.
 struct Same<'b>(&'b [u8]);
 
 impl Writer for Same<'_> {

@@ -1,4 +1,4 @@
-//! What our side can want, and what it is told: the engine's front door.
+//! The commands that the engine takes, and their answers.
 //!
 //! A command comes with a ticket; its answer carries the same ticket, and comes after all that it depends on is durable. Peers are named
 //! by petname, ids by any unambiguous beginning: the engine resolves them, since it alone knows what exists. Values cross this door only
@@ -93,13 +93,13 @@ impl ImportItem {
     }
 }
 
-/// What says which record this is, whatever else of it changes and wherever it stands in its file.
+/// What identifies a record across changes and wherever it appears in its file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Identity {
-    /// An identifier that its writer gave it, with what it is called in front: `uid:…`, `fitid:ACCOUNT:…`. Two different ones are two records.
+    /// The source's own identifier with a prefix for its sort: `uid:…`, `fitid:ACCOUNT:…`. Different identifiers mean different records.
     pub given: Option<String>,
-    /// What identifies it in life, the best first, for where there is no identifier or a new one: a name with an e-mail address, or day,
-    /// amount and text of a payment with a count. One of them in common is enough.
+    /// Natural keys, best first, used when the identifier is missing or new: a name with an e-mail address, or a payment's day, amount and text
+    /// with a counter. One match is enough.
     pub likely: Vec<String>,
 }
 
@@ -111,9 +111,9 @@ pub struct ImportPage {
     pub source: String,
     /// Says what would happen, and writes nothing.
     pub dry_run: bool,
-    /// Whether what others hold may change. What may not stays as it is, and waits.
+    /// Whether lent fields may change. If not, those changes are held back.
     pub consent: Consent,
-    /// The one record is our person's own: it goes to `contact/me`, where no other one goes.
+    /// The file's single record is the person's own. Only such a record goes to `contact/me`.
     pub is_me: bool,
     /// What the page before it handed back.
     pub so_far: ImportSoFar,
@@ -156,7 +156,7 @@ pub struct LogQuery {
     pub page: Page,
 }
 
-/// All that our side can want of the engine.
+/// A request from our own side to the engine.
 #[derive(Debug)]
 pub enum Command {
     Task(Box<dyn AnyTask>),
@@ -168,7 +168,7 @@ pub enum Command {
         items: Vec<SetItem>,
         about: Vec<(RecordPath, String)>,
     },
-    /// Which of these names are none whom a record could be about.
+    /// Returns those of the names that no record could be about.
     Unknown {
         names: Vec<String>,
     },
@@ -241,7 +241,7 @@ pub enum Command {
     Forget {
         peer: String,
     },
-    /// After a restore: what is lent to this peer goes on.
+    /// Resumes the suspended grants to this peer.
     Resume {
         peer: String,
     },
@@ -283,7 +283,7 @@ pub enum Command {
         lending: Lending,
         lease: Option<Duration>,
     },
-    /// The exact values that would leave for a peer under these selectors; where none is named, what would for anybody.
+    /// The exact values that a peer would get under these selectors, or that anybody would if no peer is named.
     Preview {
         peer: Option<String>,
         selectors: Vec<Selector>,

@@ -1,4 +1,4 @@
-//! What is wrong with a peer although the relationship goes on: its clock, a false claim, old keys, a used-up quota, another version.
+//! What is wrong with a peer although the relationship continues: its clock, a false claim, old keys, a used-up quota, another version.
 //!
 //! A peer has a row only while there is something to remember. `doctor`, `peers show` and the page report it.
 

@@ -1,8 +1,8 @@
-//! Handing over: what a follower does not have yet, and the cells that are cut for it.
+//! Delivery: the fields that a follower lacks, and the cells that are sealed ("cut") for it.
 //!
-//! A change marks the field as due for each grant that follows it; cells are cut when the other side is there, newest versions only, and
+//! A change marks the field as due for each grant that follows it; cells are cut when the other side is connected, newest versions only, and
 //! one `Cells` entry of a follow grant is under way at a time. A peer that is away for a year costs one mark a field. A `once` grant is cut
-//! at once, whether or not its peer is there, since it lends the versions of the moment of lending. Those versions are noted, so that a
+//! at once, whether or not its peer is connected, since it lends the versions of the moment of lending. Those versions are noted, so that a
 //! cell that is cut again holds the same value. A record's own versions and exact times never leave: cells carry the grant's counter and the day.
 
 mod followers;
@@ -99,7 +99,7 @@ pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> R
             let gone = cell.gone.then_some(cell.version);
             tx.put(&Key::due(grant.id, cell.selector, tx.record_tag(&record)), &DueRow { record, gone });
         }
-        // Only the peer can tell records from pseudonyms cheaply; we hand the whole column over again, and it keeps what it has.
+        // Finding a record from its pseudonym is costly, so the whole column is resent. The peer keeps the cells that it has.
         Selector::Column { .. } => match grant.backfill.iter_mut().find(|(place, _)| *place == cell.selector) {
             Some((_, reached)) => *reached = None,
             None => grant.backfill.push((cell.selector, None)),
@@ -108,9 +108,9 @@ pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> R
     Ok(())
 }
 
-/// Drops what is under way of fields of one record that were just removed, or may not go any more to those who are `concerned`: whoever does
-/// not have it gets it no more, in whatever mode it was lent. What else those payloads held is due again. Whoever has them already, and did
-/// not say so yet, is told that the fields are gone. Returns the grants that have something to say now, and of whom they are.
+/// Withdraws the unacknowledged payloads that hold removed fields of one record, in every mode, from the peers that are `concerned`. Their other
+/// cells become due again. A peer may have received them already, so it is also told that the fields are gone. Returns the grants that now have
+/// something to send, each with its peer.
 pub fn withdraw_removed(
     tx: &mut Tx<'_>,
     grants: &mut [Grant],
@@ -170,7 +170,7 @@ pub fn withdraw_removed(
     Ok(withdrawn)
 }
 
-/// Whether a grant has anything to hand over.
+/// Whether a grant has anything to deliver.
 pub fn is_due(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
     Ok(!grant.backfill.is_empty() || !tx.scan_raw(&Key::due_of(grant.id), None, 1)?.is_empty())
 }
@@ -272,7 +272,7 @@ fn cut_versions(
         }
     }
     if names_removed {
-        // Old bytes of what was due name records that are gone.
+        // The store's old bytes of these marks name removed records.
         Job::reseal(tx, grant.id.as_bytes()[0])?;
     }
     continue_columns(tx, relationship, grant, &mut cut)?;
@@ -297,7 +297,7 @@ fn cut_versions(
     Ok(Some(sequence))
 }
 
-/// The marks that come next. Those of what was taken back lead to no cell: however many there are, some of what is lent stands behind them.
+/// The next due marks. Marks of revoked selectors yield no cell, so this reads on until it finds a live one.
 fn next_due(tx: &Tx<'_>, grant: &Grant) -> Result<Vec<(Key, DueRow)>, StoreFault> {
     let is_lent = |key: &Key| {
         let place = u16::from_be_bytes([key.as_bytes()[17], key.as_bytes()[18]]);
@@ -315,14 +315,14 @@ fn next_due(tx: &Tx<'_>, grant: &Grant) -> Result<Vec<(Key, DueRow)>, StoreFault
     }
 }
 
-/// Forgets some of what was due under a grant that ended. Returns whether there may be more.
+/// Deletes a page of the due marks of an ended grant. Returns whether there may be more.
 pub(crate) fn drop_marks(tx: &mut Tx<'_>, grant: GrantId, most: usize) -> Result<bool, StoreFault> {
     let marks = tx.scan::<DueRow>(&Key::due_of(grant), None, most)?;
     for (key, _) in &marks {
         tx.delete(key);
     }
     if marks.iter().any(|(_, mark)| mark.gone.is_some()) {
-        // Old bytes of them name records that are gone.
+        // The store's old bytes of these marks name removed records.
         Job::reseal(tx, grant.as_bytes()[0])?;
     }
     Ok(marks.len() == most)
@@ -333,7 +333,7 @@ fn newest(cells: &[CellRef], known: u64) -> u64 {
     cells.iter().filter(|cell| !cell.gone).map(|cell| cell.version).fold(known, u64::max)
 }
 
-/// A peer is there, and what lies ready for it leaves: what was lent once while it was away counts as handed over from now on.
+/// Called when a peer connects: values that were lent once while it was offline now count as delivered.
 pub fn leaves(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
     let log = log::own(tx, relationship)?.log;
     for mut grant in Grant::open_with(tx, relationship.id)? {
@@ -447,7 +447,7 @@ impl Cut {
         match self.lendable(tx, relationship, (place, selector), record, None)? {
             Some(present) if is_theirs => self.value(tx, relationship, grant, place, record, present),
             None if gone.is_none() => Ok(()),
-            // It was removed or became another's, and its borrower may have what it was.
+            // The field was removed or is now about another peer, and the borrower may hold its old value.
             _ => self.tombstone(tx, relationship, grant, place, record),
         }
     }
@@ -526,7 +526,7 @@ pub(crate) fn pseudonym(relationship: &Relationship, selector: &Selector, record
     }
 }
 
-/// The peer has our entries up to here: their payloads are gone, and what was waiting for them can go on. Returns the grants concerned.
+/// Clears the flights that the peer has acknowledged. Returns their grants, which may now send more.
 pub fn arrived(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -552,7 +552,7 @@ pub fn arrived(
     Ok(grants.into_iter().collect())
 }
 
-/// How many fields are due under these grants, at most `most`. A column that is not handed over to its end counts as one more.
+/// How many fields are due under these grants, at most `most`. A column that is not delivered to its end counts as one more.
 pub fn count_due(tx: &Tx<'_>, grants: &[Grant], most: usize) -> Result<u64, StoreFault> {
     let mut count = 0;
     for grant in grants.iter().filter(|grant| grant.is_active(tx.wall())) {

@@ -1,11 +1,11 @@
 //! Whom to dial, and when to try again.
 //!
-//! A peer is dialled by the addresses that it told, at intervals that double from one second to five minutes, each moved by chance so that
-//! a crowd does not come back at once. The interval starts over after a sync that was in order, not after a connection: a node that is full
-//! accepts and then closes, and one whose clock is wrong is refused each time. Nor does it where the peer hangs up soon, time after time.
+//! A peer is dialled at the addresses that it announced, with a backoff that doubles from one second to five minutes and has jitter. Only a
+//! successful sync resets the backoff. A connection does not, since a full node accepts and then closes, and a node with a wrong clock is
+//! refused each time. Repeated brief connections do not reset it either.
 //!
-//! A vendor can have something for more peers than are kept in mind. The store notes all of them, and they take turns in its order: whoever was
-//! reached, or called twice in vain, makes room for the next.
+//! A vendor may have entries for more peers than fit in memory. The store lists them all, and they take turns in its order: a peer makes room
+//! for the next once it was reached, or two dials have failed.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -19,18 +19,17 @@ use crate::{
 
 const FIRST: Duration = Duration::from_secs(1);
 const LONGEST: Duration = Duration::from_secs(300);
-/// How many peers are kept in mind at once.
+/// How many peers are kept in memory at once.
 const CONTACTS_MAX: usize = 1_024;
-/// How many of them can be there for their turn: the other half is for whom there is something new meanwhile.
+/// How many of these places go to peers taking their turn. The rest are for peers with new entries.
 pub const TURNS_MAX: usize = CONTACTS_MAX / 2;
-/// Calls in vain that end a turn. The second is under those keys that a peer knows which was put back.
+/// Failed dials before the next peer's turn. The second uses the pairing's keys, since a restored peer has no others.
 const CALLS_A_TURN: u32 = 2;
-/// Between two looks in the store for whose turn is next.
+/// The time between two reads of the store's list of waiting peers.
 const TURN: Duration = Duration::from_secs(10);
 /// A connection that ends sooner is a brief one.
 const BRIEF: Duration = Duration::from_secs(10);
-/// How many dials are under way at once. Each may have several addresses, and the network has place for 16 that have two: one is left for a
-/// person who pairs.
+/// Concurrent dials. The network has room for 16 with two addresses each, and one is kept for pairing.
 const DIALS_MAX: usize = 15;
 
 #[derive(Debug, Default)]
@@ -41,11 +40,11 @@ struct Wanted {
     /// When it refused the first of them.
     refused_since: Option<Duration>,
     problem: Option<(&'static str, Timestamp)>,
-    /// Since when all is in order, while connected.
+    /// When the first sync of this connection succeeded.
     reached: Option<Duration>,
     /// Brief connections, one after the other.
     brief: u32,
-    /// Dials since all was in order.
+    /// Dials since the last successful sync.
     calls: u32,
     /// None while connected, or while a dial is under way.
     next: Option<Duration>,
@@ -58,16 +57,16 @@ pub struct Dialler {
     dials: BTreeMap<Errand, RelationshipId>,
     /// Whether peers make room for others: a vendor's do. A person has few, and keeps them.
     takes_turns: bool,
-    /// When to look in the store whose turn is next; none if all that wait are kept in mind.
+    /// When to read the next waiting peers from the store; none if all are in memory.
     next_turn: Option<Duration>,
-    /// Who had its turn last; none where it begins with the first.
+    /// The last peer that had a turn; none at the start of a round.
     last_turn: Option<RelationshipId>,
-    /// How often all had their turn. Whoever is called in vain is forgotten until the next, and then called at another address first.
+    /// Completed rounds. An unreachable peer is dropped until the next round, which starts at another of its addresses.
     rounds: u32,
 }
 
 impl Dialler {
-    /// Knows nobody yet. Those who wait for a vendor's call stand in the store.
+    /// An empty dialler. A vendor's waiting peers are read from the store later.
     #[must_use]
     pub fn of(kind: NodeKind, running: Duration) -> Self {
         let takes_turns = kind == NodeKind::Vendor;
@@ -87,20 +86,20 @@ impl Dialler {
         self.wanted.entry(peer).or_insert(Wanted { calls, next: Some(running), ..Wanted::default() });
     }
 
-    /// More peers may wait in the store than are kept in mind.
+    /// More peers may wait in the store than are kept in memory.
     pub fn look_for_more(&mut self, running: Duration) {
         if self.takes_turns {
             self.next_turn.get_or_insert(running);
         }
     }
 
-    /// If it is time to look in the store whose turn is next: who had its turn last.
+    /// The cursor from which to read the next waiting peers, if that is due.
     #[must_use]
     pub fn turn(&self, running: Duration) -> Option<Option<RelationshipId>> {
         self.next_turn.filter(|at| *at <= running).map(|_| self.last_turn)
     }
 
-    /// Wants those who come next in the store, as far as there is room. They are [`TURNS_MAX`], or all that are left.
+    /// Adds as many of the next waiting peers as fit. `next` holds [`TURNS_MAX`] of them, or fewer at the end.
     pub fn take_turn(&mut self, next: &[RelationshipId], running: Duration) {
         if self.wanted.len() >= TURNS_MAX {
             self.make_room();
@@ -126,7 +125,7 @@ impl Dialler {
         }
     }
 
-    /// Lets go of whoever was reached, or was called in vain. The store says for whom there is something still.
+    /// Drops the peers that have had their turn. The store still lists those with undelivered entries.
     fn make_room(&mut self) {
         if self.takes_turns {
             let had_its_turn = |contact: &Wanted| contact.next.is_some() && contact.failures >= CALLS_A_TURN;
@@ -134,7 +133,7 @@ impl Dialler {
         }
     }
 
-    /// There is a reason to try now, whatever was scheduled.
+    /// Dials a peer now, whatever its backoff.
     pub fn hurry(&mut self, peer: RelationshipId, running: Duration) {
         self.want(peer, running);
         if let Some(contact) = self.wanted.get_mut(&peer) {
@@ -142,7 +141,7 @@ impl Dialler {
         }
     }
 
-    /// This node is somewhere else, or back: what was in the way of its calls may not be any more.
+    /// Resets every backoff, because our own network has changed.
     pub fn hurry_all(&mut self, running: Duration, rng: &mut dyn CryptoRng) {
         for contact in self.wanted.values_mut() {
             contact.start_over(running, running + backoff(0, rng));
@@ -154,7 +153,7 @@ impl Dialler {
         self.wanted.remove(&peer);
     }
 
-    /// The next peer that is to be dialled by now: whoever waits longest.
+    /// The peer whose dial has been due the longest.
     pub fn take_due(&mut self, running: Duration) -> Option<RelationshipId> {
         if self.dials.len() >= DIALS_MAX {
             return None;
@@ -173,7 +172,7 @@ impl Dialler {
         }
     }
 
-    /// Which of so many addresses has the first turn. Each has it twice: of two calls that are refused the second is made by other keys.
+    /// The index of the address to try first. Each leads twice in a row, because the second hello uses other keys.
     #[must_use]
     pub fn first_of(&self, peer: RelationshipId, addresses: usize) -> usize {
         let calls = self.wanted.get(&peer).map_or(0, |contact| contact.calls / 2);
@@ -186,12 +185,12 @@ impl Dialler {
         self.dials.values().any(|dialled| *dialled == peer)
     }
 
-    /// Whose dial this was; it is over.
+    /// Ends a dial, and returns its peer.
     pub fn dialled(&mut self, errand: Errand) -> Option<RelationshipId> {
         self.dials.remove(&errand)
     }
 
-    /// It led nowhere, for a reason that has a line in the catalogues.
+    /// Records a failed dial. `why` is a message id.
     pub fn failed(&mut self, peer: RelationshipId, why: &'static str, now: Now, rng: &mut dyn CryptoRng) {
         if let Some(contact) = self.wanted.get_mut(&peer) {
             let wait = backoff(contact.failures, rng);
@@ -204,7 +203,7 @@ impl Dialler {
         }
     }
 
-    /// It does not know the keys under which we called it.
+    /// Records that the peer refused our hello.
     pub fn refused(&mut self, peer: RelationshipId, now: Now, rng: &mut dyn CryptoRng) {
         self.failed(peer, "peer-refused", now, rng);
         if let Some(contact) = self.wanted.get_mut(&peer) {
@@ -213,7 +212,7 @@ impl Dialler {
         }
     }
 
-    /// How many hellos it refused since one was in order.
+    /// How many hellos in a row the peer has refused.
     #[must_use]
     pub fn refusals(&self, peer: RelationshipId) -> u32 {
         self.wanted.get(&peer).map_or(0, |contact| contact.refusals)
@@ -239,7 +238,7 @@ impl Dialler {
         }
     }
 
-    /// What the peer said in a session was in order: the interval starts over.
+    /// Records a successful sync, which resets the backoff.
     pub fn reached(&mut self, peer: RelationshipId, running: Duration) {
         if let Some(contact) = self.wanted.get_mut(&peer) {
             contact.reached.get_or_insert(running);
@@ -252,7 +251,7 @@ impl Dialler {
         }
     }
 
-    /// The peer is gone. If nothing was in order since it was lost before, the wait grows: it may be refusing what we say.
+    /// Records a disconnect. The backoff grows if no sync succeeded since the last one, as the peer may be refusing our entries.
     pub fn lost(&mut self, peer: RelationshipId, running: Duration, rng: &mut dyn CryptoRng) {
         if let Some(contact) = self.wanted.get_mut(&peer)
             && contact.next.is_none()
@@ -264,7 +263,7 @@ impl Dialler {
                 contact.brief = contact.brief.saturating_add(1);
             }
             let wait = backoff(contact.failures, rng);
-            // A line that broke is tried again soon; one that breaks each time is like one that is down.
+            // One dropped connection is retried soon. Repeated drops get the full backoff.
             contact.next = Some(running + if contact.brief > 1 { wait } else { wait / 4 });
             contact.failures = contact.failures.saturating_add(1);
         }
@@ -281,8 +280,7 @@ impl Dialler {
 }
 
 impl Wanted {
-    /// The interval starts over, with a dial at this time. One that is due within a second stays as it is: whoever hurries without end makes
-    /// no more dials than that.
+    /// Resets the backoff and schedules a dial. A dial that is due within a second is kept, which limits the rate.
     fn start_over(&mut self, running: Duration, at: Duration) {
         self.failures = 0;
         self.brief = 0;

@@ -38,7 +38,7 @@ pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> R
         let payload = entry.payload().map(|payload| payload.as_slice());
         let payload_bytes = payload.map_or(0, |payload| payload.len() as u64);
         let entry = Deferred { sequence, kind, received: tx.wall(), is_unreadable, payload_bytes };
-        // A peer that goes on after so many notices gets no more: it could grow our log without end.
+        // A peer that goes on after so many notices gets no more: it could grow our log for ever.
         let answers = backlog.entries.len() < BACKLOG_MAX;
         let dropped = backlog.push(tx, entry, payload)?;
         if answers {

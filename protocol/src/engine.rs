@@ -1,4 +1,4 @@
-//! The engine: what came in goes to whoever it concerns, and what is to be done comes out.
+//! The engine: it takes events, and returns writes and effects.
 //!
 //! ```text
 //! Event -> handle(event, now, rng, &view) -> Step { writes, effects } -> commit -> effects
@@ -99,7 +99,7 @@ struct Live {
     waits: Waits,
     first_word: FirstWord,
     cache: ReadCache,
-    /// What this step heard, for those who wait for it.
+    /// This step's news for waiting commands.
     heard: Vec<Heard>,
     uses: Uses,
     hints: Hints,
@@ -111,7 +111,7 @@ struct Live {
     /// The links that we opened, and the peers that we greeted over each.
     dialled: BTreeMap<Link, BTreeSet<RelationshipId>>,
     /// Errands that end a pairing, and their links.
-    last_words: BTreeMap<Errand, Link>,
+    declines: BTreeMap<Errand, Link>,
     next_errand: u64,
     /// The network has said where we listen.
     is_network_up: bool,
@@ -120,18 +120,18 @@ struct Live {
     /// The job that had a step last.
     last_job: Option<Key>,
     hints_stale: bool,
-    /// After a move: how far it was looked who cannot find us any more; none if that is done.
+    /// The cursor of the search for peers that know an outdated address of ours; none if it is done.
     looked_through: Option<RelationshipId>,
     rotation: Rotation,
-    /// What is left of the disk is for what our own side does.
+    /// The disk is nearly full, and the rest is reserved for our own side.
     is_short_of_room: bool,
     /// What the entries of all peers have written since then.
     quotas_used_bytes: u64,
-    /// When the next grant ends.
+    /// The next stored deadline.
     ends_at: Option<Timestamp>,
     next_pairing: Option<Duration>,
     next_renewal: Option<Duration>,
-    /// When to look whether keys are to be changed, and to report what was held back of use.
+    /// When to check for due key changes, and to send delayed use reports.
     next_rekey: Duration,
 }
 
@@ -145,7 +145,7 @@ enum Rotation {
 }
 
 impl Engine {
-    /// Opens what is stored: unfinished work is taken up again.
+    /// Opens the engine on a store, and resumes unfinished work.
     pub fn open(
         view: &dyn View,
         vault: Vault,
@@ -170,7 +170,7 @@ impl Engine {
             settles_at: None,
             links: BTreeSet::new(),
             dialled: BTreeMap::new(),
-            last_words: BTreeMap::new(),
+            declines: BTreeMap::new(),
             next_errand: 1,
             is_network_up: false,
             jobs: true,
@@ -310,7 +310,7 @@ impl Engine {
 }
 
 impl Live {
-    /// Takes up what an earlier run left. For whom a vendor has something is looked up when it dials.
+    /// Resumes the work of an earlier run. A vendor's waiting peers are read later, by the dialler.
     fn take_up(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         crate::rescope::older_home(tx)?;
         reassign::adopt_rule(tx, self.settings.kind)?;
@@ -319,7 +319,7 @@ impl Live {
             Job::Reread { after: None }.start(tx);
         }
         if self.settings.kind == NodeKind::Person {
-            // A person dials all that can be dialled. What ended stays in the store, and may be much more.
+            // A person dials every peer that has an address, except those of settled relationships.
             for relationship in Relationship::all(tx)? {
                 if erase_unconfirmed(tx, &relationship, tx.now)? {
                     continue;
@@ -404,10 +404,10 @@ impl Live {
             let addresses = Relationship::find(tx, id)?.map(|relationship| relationship.their_profile.addresses);
             let Some(mut addresses) = addresses.filter(|addresses| !is_over && !addresses.is_empty()) else {
                 self.dialler.forget(id);
-                self.had_its_word(tx, id)?;
+                self.release_reads_of(tx, id)?;
                 continue;
             };
-            // The first that answers is taken, and may be another node: the address of a private network is somebody else's in the next.
+            // The first address that answers wins, and on another private network it may be a different node. So the order rotates.
             let first = self.dialler.first_of(id, addresses.len());
             addresses.rotate_left(first);
             let errand = self.errand();
@@ -428,7 +428,7 @@ impl Live {
     fn dial_failed(&mut self, tx: &mut Tx<'_>, errand: Errand) -> Result<(), Stop> {
         if let Some(id) = self.dialler.dialled(errand) {
             self.dialler.failed(id, "peer-unreachable", tx.now, &mut *tx.rng);
-            self.had_its_word(tx, id)?;
+            self.release_reads_of(tx, id)?;
         } else if let Some(id) = self.pairings.take_errand(errand) {
             self.pairings.unanswered(tx, id);
         }
@@ -449,7 +449,7 @@ impl Live {
         Ok(())
     }
 
-    /// What has something new to say is sent to who is there; who is not there is dialled and hinted at.
+    /// Ends a step: sends new entries to connected peers, and dials and hints at the others.
     fn follow_up(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         self.read_notes(tx)?;
         for id in tx.take_erased() {

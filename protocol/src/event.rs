@@ -1,4 +1,4 @@
-//! What comes in.
+//! The engine's input.
 
 use crate::{
     command::{Command, Ticket},
@@ -17,9 +17,9 @@ pub enum Event {
     Listening { addresses: Vec<String> },
     /// A node is connected; `errand` is the dial that led to it.
     LinkUp { link: Link, errand: Option<Errand> },
-    /// It is gone.
+    /// A link was closed.
     LinkDown { link: Link },
-    /// A dial that led nowhere.
+    /// A dial failed.
     DialFailed { errand: Errand },
     /// A request from another node.
     Request { link: Link, exchange: Exchange, channel: Channel, bytes: Vec<u8> },

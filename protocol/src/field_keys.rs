@@ -55,7 +55,7 @@ pub(crate) fn send_keys(
     Ok(flight::note_flight(tx, relationship, grant, sequence)?)
 }
 
-/// What a follow or once grant still lends goes under fresh random keys from now on: the next epoch, sent in one entry. Returns the selectors.
+/// Begins the next epoch of a grant's live selectors, and sends their fresh keys in one entry. Returns the selectors.
 pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<Vec<u16>, Stop> {
     let places = grant.live_selectors();
     for place in &places {

@@ -27,7 +27,7 @@ pub fn note_flight(
     Ok(())
 }
 
-/// Answers to live reads that their reader did not fetch make room for another one, oldest first: it waits for none of them any more.
+/// Drops the oldest unfetched answers to live reads, to make room for one more. Their reader has stopped waiting.
 pub fn make_room_for_an_answer(
     tx: &mut Tx<'_>,
     relationship: &Relationship,

@@ -173,7 +173,7 @@ fn arrival(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> Result<u64, S
     Ok(of(field)?.max(of(&FieldName::id())?))
 }
 
-/// Removes one page of the values that a grant gave, except those that the person typed over. Returns them, and the record to go on after.
+/// Removes one page of the values that a grant gave, except those that the person typed over. Returns them, and the record to continue after.
 pub(crate) fn remove(
     tx: &mut Tx<'_>,
     grant: &Grant,

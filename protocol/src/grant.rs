@@ -1,8 +1,8 @@
 //! A grant's row, which is the same for lender and holder. Their acts are in [`crate::lending`] and [`crate::holding`].
 //!
-//! `Active -> Expired | Revoked`, and no grant goes on after either: lending again is a new grant with fresh keys. `Expired -> Revoked` too
-//! as long as the holder did not say that it dropped what it had: by its own clock the end may not have come. Revoking stops what comes
-//! next; it does not unread, and no text in this project may suggest that it does.
+//! `Active -> Expired | Revoked`. Both ends are final: lending again makes a new grant with fresh keys. An expired grant can still be revoked
+//! until its holder confirms the purge, since the holder's clock may be behind. Revoking stops future reads. It cannot undo past ones, and no
+//! text in this project may suggest that it does.
 
 use std::time::Duration;
 
@@ -46,11 +46,11 @@ pub struct Grant {
     pub ended: Option<Ended>,
     pub purge: Purge,
     pub purged_at: Option<Timestamp>,
-    /// Columns whose records are still being handed over, each with the last record that was.
+    /// Columns whose records are still being delivered, each with the last record that was.
     pub backfill: Vec<(u16, Option<RecordPath>)>,
     /// Entries of ours with a payload of this grant that the peer does not have yet.
     pub unacknowledged: Vec<u64>,
-    /// The newest version that was handed over, as this grant counts them.
+    /// The newest version that was delivered, as this grant counts them.
     pub delivered_through: u64,
     pub last_delivery: Option<Timestamp>,
     pub last_use: Option<Timestamp>,
@@ -81,7 +81,7 @@ pub struct Lent {
 }
 
 impl Lent {
-    /// Its next key is one of the next epoch. Only a holder that lied about epochs meets the last one, and what is lent to it stays there.
+    /// Moves to the next epoch, up to the last. Only a holder that lied about epochs ever reaches that.
     pub(crate) fn begin_epoch(&mut self) {
         self.epoch = EPOCH_MAX.min(self.epoch.saturating_add(1));
     }
@@ -211,8 +211,7 @@ impl Grant {
         self.state(now) == GrantState::Active
     }
 
-    /// Whether taking it back would change anything: it goes on, or it is over by our clock, which may have been wrong, and its holder may
-    /// have it still.
+    /// Whether revoking would change anything: it is active, or it expired by our clock and the holder has not confirmed the purge.
     #[must_use]
     pub fn can_be_taken_back(&self) -> bool {
         match self.ended {
@@ -310,8 +309,8 @@ impl Grant {
         self.mode != Mode::Give && self.ended.is_some() && self.selectors.iter().all(|lent| lent.purged)
     }
 
-    /// What `access` shows of it for one field: the grant while it lends the field; after that what its holder had, as a grant that ended,
-    /// since it may remember what it read. None if it never had the field.
+    /// The grant as `access` shows it for one field. If the field is no longer lent it appears as ended, since the holder may remember the
+    /// value. None if the holder never had the field.
     #[must_use]
     pub fn as_holding(&self, path: &FieldPath, now: Timestamp) -> Option<Self> {
         if self.is_active(now) && covers(self, path) {
@@ -320,15 +319,15 @@ impl Grant {
         let had = self.direction == Direction::Given && self.delivered_through > 0;
         let mut rest = self.clone();
         rest.selectors.retain(|lent| had && lent.selector.covers(path));
-        // What was taken back before the rest ended ended then.
+        // A selector that was revoked before the grant ended keeps its own date.
         let taken_back = rest.selectors.iter().map(|lent| lent.taken_back).collect::<Option<Vec<_>>>();
         let taken_back = taken_back.and_then(|times| times.into_iter().max());
         rest.ended = taken_back.map(|at| Ended::Revoked { at }).or(rest.ended);
         (!rest.selectors.is_empty()).then_some(rest)
     }
 
-    /// Until when an honest holder that hears nothing more may read what it has; [`Timestamp::NEVER`] if it may for good. None if it keeps
-    /// nothing, or was never heard.
+    /// Until when an honest holder may read its copy without a new head; [`Timestamp::NEVER`] if there is no limit. None if it keeps no copy or
+    /// has never synced.
     #[must_use]
     pub fn readable_until(&self, heard: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
         match self.mode {

@@ -121,7 +121,7 @@ fn resume_lending(
         }
     }
     if matches!(relationship.state, PeerState::Restored | PeerState::Closed) {
-        // What the other side does not hold any more was taken back after the backup was made, or never arrived.
+        // A selector that the holder does not state was revoked after the backup, or never arrived.
         let gone = unstated(grant.live_selectors(), live);
         if !gone.is_empty() {
             take_back(tx, relationship, grant, &gone)?;
@@ -131,7 +131,7 @@ fn resume_lending(
         if live.is_empty() {
             lend_again(tx, relationship, grant)?;
         }
-        lend_on(tx, relationship, grant)?;
+        resend_values(tx, relationship, grant)?;
     }
     grant.save(tx);
     Ok(())
@@ -158,7 +158,7 @@ fn unstated(mut places: Vec<u16>, live: &[(u16, u32)]) -> Vec<u16> {
     places
 }
 
-/// A grant that the holder lost is said again, as it was. The keys that it calls for serve nothing: those that do follow.
+/// Resends a grant that the holder lost. Its keys are placeholders, and the real ones follow.
 fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), Stop> {
     if !grant.is_active(tx.wall()) {
         return Ok(());
@@ -182,8 +182,8 @@ fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -
     Ok(())
 }
 
-/// Fresh keys for all that a grant still lends, and all of it is due again: the holder drops what it has under older ones.
-pub(crate) fn lend_on(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), Stop> {
+/// Gives a grant fresh keys and marks all its values as due. The holder drops its cells under older keys.
+pub(crate) fn resend_values(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), Stop> {
     if grant.mode == Mode::Reference || !grant.is_active(tx.wall()) {
         return Ok(());
     }

@@ -1,4 +1,4 @@
-//! Which hints are ours to hear, and when to send one.
+//! Recognises the hints that are meant for us, and limits how often we send one.
 //!
 //! The tags of the last, this and the next hour are kept for every relationship, and nothing else is kept for one that is not connected. They
 //! are computed a page at a time, so that a node with a hundred thousand relationships starts at once.
@@ -27,10 +27,10 @@ const PAGE: usize = 250;
 /// Relationships whose latest hint is remembered at once.
 const KEPT: usize = 4_096;
 
-/// The tags that mean us.
+/// The tags under which our peers hint at us.
 #[derive(Debug, Default)]
 pub struct Hints {
-    /// By the place in `peers`: three tags of a hundred thousand relationships are most of what a node at rest has in memory.
+    /// Indexes into `peers`, to save space: with 100,000 relationships these tags are most of an idle node's memory.
     tags: HashMap<[u8; 16], u32>,
     peers: Vec<RelationshipId>,
     hour: Option<u64>,
@@ -83,7 +83,7 @@ impl Hints {
         }
     }
 
-    /// Who hinted, if it was one of our peers and there is reason to follow it now.
+    /// The peer that sent a hint, if the hint is genuine, new and within the rate limit.
     pub fn heard(&mut self, tx: &Tx<'_>, bytes: &[u8]) -> Result<Option<RelationshipId>, StoreFault> {
         let Some(hint) = hint::decode(bytes, tx.wall()) else { return Ok(None) };
         let Some(id) = self.whose(hint.tag) else { return Ok(None) };
@@ -127,7 +127,7 @@ impl Hints {
     }
 }
 
-/// Once in [`HINT_EVERY`] for each; the table is cleared of what is older, so that it does not grow.
+/// Allows one hint per peer in [`HINT_EVERY`]. Older entries are evicted, so the table stays bounded.
 fn within_bounds(
     last: &mut BTreeMap<RelationshipId, Duration>,
     relationship: RelationshipId,

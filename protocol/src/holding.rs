@@ -80,7 +80,7 @@ pub fn keys(tx: &mut Tx<'_>, grant: &mut Grant, order: &Authorized<KeysChanged>)
         if lent.taken_back.is_none() && grant.ended.is_none() && is_newest {
             lent.epoch = *epoch;
             let row = Key::field_key(grant.scoped(), *place, *epoch);
-            // Cells are held under a key that is here: another one in its place would make them damage.
+            // A stored key is never replaced, or the cells under it would look like damage.
             if !tx.has(&row)? {
                 tx.put(&row, &FieldKeyRow(StoredKey::from_bytes(key)));
             }
@@ -90,7 +90,7 @@ pub fn keys(tx: &mut Tx<'_>, grant: &mut Grant, order: &Authorized<KeysChanged>)
     Ok(())
 }
 
-/// Cells come in: kept if they open in just the place that we were granted, and are newer than what we hold.
+/// Stores the cells that open in exactly the granted place and are newer than those we hold.
 pub fn cells(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -139,7 +139,7 @@ pub fn cells(
             continue;
         }
         let newer = held.is_none_or(|held| held.0 < cell.epoch || held < age && grant.mode == Mode::Follow);
-        // Keys of older epochs may be going: a cell that comes under one now would stay behind without it.
+        // Keys of older epochs may be about to be destroyed, which would orphan a cell under one.
         let Some(sealed) = arrived.filter(|_| newer && cell.epoch >= newest_epoch) else { continue };
         let place = (cell.selector, cell.epoch);
         if let Entry::Vacant(unknown) = keys.entry(place) {
@@ -189,7 +189,7 @@ pub fn revoked(
     if known.is_empty() {
         return Err(Misbehaviour::Malformed.into());
     }
-    // What was taken back before is gone: saying it again must cost nothing.
+    // Repeating a revocation must cost us nothing.
     let here = |place: &u16| grant.selectors[usize::from(*place)].taken_back.is_none();
     let (places, selectors): (Vec<u16>, Vec<u16>) = known.into_iter().partition(here);
     // After a restore the lender may have lost our `Purged`, and asks for it in this way.
@@ -232,7 +232,7 @@ fn drop_selectors(
     Ok(())
 }
 
-/// All keys and cells of a grant that we hold go.
+/// Drops all keys and cells of a grant that we hold.
 pub fn drop_all(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -257,8 +257,8 @@ pub fn drop_all(
     Ok(())
 }
 
-/// The lender states after a restore which selectors of a grant go on. What it does not name ends; of the rest it sends everything again,
-/// under keys of a later epoch, and what is held under older ones goes.
+/// Applies the lender's statement after a restore. Unstated selectors end. The rest are resent under a later epoch, so their older cells are
+/// dropped.
 pub(crate) fn resumed(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -300,7 +300,7 @@ pub(crate) fn mark_purged(tx: &mut Tx<'_>, grant: &mut Grant) {
 /// Ends that one step looks at.
 const ENDS_AT_ONCE: usize = 64;
 
-/// A peer's head of this time is relied on: what it lent until then, and our clock held to be over, is over for good.
+/// Ends the held grants that expired by our clock, once the lender's head dated `at` confirms it.
 pub fn confirm_ends(tx: &mut Tx<'_>, relationship: &Relationship, at: Timestamp) -> Result<(), StoreFault> {
     for (key, _) in tx.scan_raw(&Key::overdue_of(relationship.id), None, ENDS_AT_ONCE)? {
         let end = Timestamp::from_millis(key.number(16));

@@ -1,8 +1,8 @@
-//! Records that come in many at once: what one step of an import does.
+//! One step of an import.
 //!
-//! An import never hands out a wrong value. Which record an item is follows from what identifies it (`who`), which field a value belongs to
-//! from the values that are there (`places`). A value that the last import brought too is no news: what a person made of it since stays
-//! (`brought`). Where news would reach somebody who has the field, it waits until our person says yes (`holders`).
+//! An import must never send a peer a wrong value. `who` matches each item to a record, and `places` matches each value to a field. A value that
+//! the last import brought too does not undo the person's edits (`record::brought`). A change to a lent field waits for the person's consent
+//! (`holders`).
 
 mod holders;
 mod places;
@@ -63,7 +63,7 @@ pub struct Taken {
 pub struct Imported {
     pub view: ImportedView,
     pub written: Vec<Written>,
-    /// What a newer card has no more.
+    /// The fields that a newer card no longer has.
     pub gone: Vec<Removed>,
 }
 
@@ -81,7 +81,7 @@ impl crate::task::Task for StoreOrder {
     }
 }
 
-/// An import under way, for as long as one step goes.
+/// The state of an import during one step.
 pub struct Import {
     import: Option<ImportId>,
     source: String,
@@ -98,12 +98,12 @@ pub struct Import {
 }
 
 impl Import {
-    /// Nothing is taken in yet. The items of the page are [`Import::take`]n one by one.
+    /// Begins a page. Its items are passed to [`Import::take`] one by one.
     pub fn begin(tx: &mut Tx<'_>, page: ImportPage) -> Result<Self, StoreFault> {
         let none = tx.scan_raw(&Key::table(Table::Graves), None, 1)?.is_empty();
         let graves = if none { Graves::None } else { Graves::Some };
         let ImportPage { mut source, dry_run, consent, is_me, so_far, .. } = page;
-        // It stands beside each field: a record's row has room for so many bytes of it.
+        // The source is stored with every field, so it is cut short.
         let end = (0..=SOURCE_MAX_BYTES.min(source.len())).rev().find(|end| source.is_char_boundary(*end));
         source.truncate(end.unwrap_or(0));
         let import = match so_far.import {
@@ -134,7 +134,7 @@ impl Import {
             some_were_removed: self.graves == Graves::Some,
         };
         let mut who = Who::of(tx, &item, &around)?;
-        // A card is all that an address book has of somebody; a row of a table is what its columns ask.
+        // A card is complete, so a missing field was removed. A table's row holds only some fields.
         let is_card = item.identity.given.as_ref().is_some_and(|given| given.starts_with("uid:"));
         let is_whole = who.is_known_by_identifier && is_card;
         self.done.view.so_far.taken.insert(short(who.tag));
@@ -174,7 +174,7 @@ impl Import {
                     value.map_err(|error| Refusal::bad_value(&record.field(name.clone()).to_string(), &error))?;
                 news.push((name, value));
             }
-            // Another street is not in the old region.
+            // A changed address must not keep parts of the old one.
             let is_another = news.iter().any(|(name, _)| writing.place(name).is_ok());
             let gone = if is_whole || is_another { left } else { Vec::new() };
             self.change(tx, &mut writing, news, gone, &mut changes)?;
@@ -204,7 +204,7 @@ impl Import {
         Ok(Taken { record, outcome, name })
     }
 
-    /// Writes what is new of one thing, and takes out what is gone of it, unless somebody has it and nobody said yes.
+    /// Writes and removes the fields of one group, unless one of them is lent and consent is missing.
     fn change(
         &mut self,
         tx: &mut Tx<'_>,
@@ -216,7 +216,7 @@ impl Import {
         if news.is_empty() && gone.is_empty() {
             return Ok(());
         }
-        // Nobody has anything of a record that never was.
+        // A record that never existed cannot be lent.
         if self.consent == Consent::Missing && (!writing.is_new || self.graves == Graves::Some) {
             let mut held = Vec::new();
             let all = news.iter().map(|(name, value)| (name, Some(value))).chain(gone.iter().map(|name| (name, None)));
@@ -285,7 +285,7 @@ struct FieldChanges {
     fields: Vec<FieldChange>,
 }
 
-/// As much as is listed; the others wait all the same, and are counted.
+/// Lists held-back changes up to the limit, and counts the rest.
 fn hold_back(view: &mut ImportedView, held: Vec<HeldBackView>) {
     if view.held_back.len() < HELD_BACK_MAX {
         view.held_back.extend(held);
@@ -308,7 +308,7 @@ fn name_of(item: &ImportItem) -> Option<String> {
     Schema::of(&item.record.kind)?.key.iter().find_map(named).map(|parts| parts.join(" "))
 }
 
-/// A record as it stands, for who looks for a value's place.
+/// The stored record, as `places` sees it.
 struct Standing<'a, 't> {
     tx: &'a Tx<'t>,
     writing: &'a Writing<'a>,
@@ -342,14 +342,14 @@ impl Writing<'_> {
         }
     }
 
-    /// The file has what a person had typed: that it brought it is known from now on.
+    /// Remembers that the file brought a value that the person had typed.
     fn note_brought(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
         if let Some(brought) = &mut self.brought {
             brought.note(tx, name, value);
         }
     }
 
-    /// What such files wrote into this record and nobody touched since, by place, as far as these do not name it.
+    /// The untouched fields that files of this type wrote and these slots lack, by place.
     fn left_by(&self, slots: &[Slot], source: &str) -> BTreeMap<Place, Vec<FieldName>> {
         let mut left: BTreeMap<Place, Vec<FieldName>> = BTreeMap::new();
         if !places::has_lists(&self.record.kind) {

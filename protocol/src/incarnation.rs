@@ -17,17 +17,17 @@ use crate::{
     },
 };
 
-/// What a relationship keeps of its beginnings.
+/// A relationship's row for restores.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Incarnation {
-    /// By which routes the two sides found each other when they paired: each backup has these.
+    /// The routes of the pairing, which every backup holds.
     pub(crate) my_route: RouteId,
     pub(crate) their_route: RouteId,
     /// The logs that ended, oldest first.
     pub former: Vec<FormerLog>,
     /// Where the chain of our log began, until the other side has its first entry.
     pub(crate) offer: Option<StoredKey>,
-    /// We were put back, and have not heard where the other side's log goes on.
+    /// We were restored, and have not received the peer's new log.
     pub(crate) waits: bool,
     /// How often the other side began anew.
     pub(crate) renewals: u64,
@@ -36,7 +36,7 @@ pub struct Incarnation {
 impl Coded for Incarnation {}
 
 impl Incarnation {
-    /// What is kept of a relationship's beginnings; none if its first keys went before that was kept.
+    /// Reads the row; none if an older program dropped the first keys without writing it.
     pub fn of(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<Self>, StoreFault> {
         if let Some(row) = tx.get(&Key::incarnation(relationship.id))? {
             return Ok(Some(row));
@@ -51,7 +51,7 @@ impl Incarnation {
         }))
     }
 
-    /// Whether this side was put back and has not heard the other since.
+    /// Whether this side was restored and has not heard the other since.
     #[must_use]
     pub fn waits(&self) -> bool {
         self.waits
@@ -88,7 +88,7 @@ pub struct FormerLog {
     pub last: Hash,
 }
 
-/// Whether this side was put back and has not heard the other since.
+/// Whether this side was restored and has not heard the other since.
 pub(crate) fn waits(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
     Ok(Incarnation::of(tx, relationship)?.is_some_and(|row| row.waits))
 }
@@ -103,7 +103,7 @@ pub(crate) fn keep_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) ->
     Ok(())
 }
 
-/// Routes of generations below this one lead here no more, except the first one: a side that is put back knows no other.
+/// Deletes the routes of generations below this one, except the pairing's: a restored peer knows no other.
 pub(crate) fn forget_routes(tx: &mut Tx<'_>, relationship: &Relationship, below: u32) -> Result<(), StoreFault> {
     let first = Incarnation::of(tx, relationship)?;
     for old in relationship.key_sets.iter().filter(|set| set.generation < below) {

@@ -19,7 +19,7 @@ pub enum Job {
     DropDue { grant: GrantId },
     /// Drop the cells of taken-back selectors, then say so.
     Purge { relationship: RelationshipId, grant: GrantId, selectors: Vec<u16>, announce: Announce },
-    /// Give a bucket a new key, and seal all its rows under that: what the old key opened in old bytes opens no more.
+    /// Reseal a bucket's rows under a new key, so that deleted rows in the store's old bytes no longer open.
     Reseal { bucket: u8, stage: ResealStage, again: bool },
     /// Drop the cells and keys of these selectors that are of an epoch below the one named: after a restore their owner sends all of it again.
     DropOlder { grant: Scoped<GrantId>, below: Vec<(u16, u32)>, after: Option<Vec<u8>> },
@@ -57,13 +57,13 @@ impl Job {
         tx.note_job();
     }
 
-    /// What was just removed from this bucket is to be unreadable in old bytes too.
+    /// Schedules a key rotation, which makes the rows just deleted from this bucket unreadable.
     pub fn reseal(tx: &mut Tx<'_>, bucket: u8) -> Result<(), StoreFault> {
         let mut id = [0; 16];
         id[0] = bucket;
         let key = Key::job(id);
         let job = match tx.get::<Self>(&key)? {
-            // What was written since the vault has the new key needs another one, also where no row was sealed anew yet.
+            // Rows written since the vault got its new key need one more rotation, even if resealing has not begun.
             Some(Self::Reseal { stage, .. }) if stage != ResealStage::Waiting || tx.holds_old_key(bucket) => {
                 Self::Reseal { bucket, stage, again: true }
             }
@@ -74,7 +74,7 @@ impl Job {
         Ok(())
     }
 
-    /// The job whose turn it is after the one of this key. All have theirs: a peer can keep some of them from ever being done.
+    /// The next job in round-robin order, since a peer can keep some jobs from ever finishing.
     pub fn next(tx: &Tx<'_>, after: Option<&Key>) -> Result<Option<(Key, Self)>, StoreFault> {
         let all = Key::table(Table::Jobs);
         let mut next = tx.scan::<Self>(&all, after, 1)?;

@@ -30,7 +30,7 @@ use crate::{
     },
 };
 
-/// Lends: the grant's rows, its entry with the field keys, and what is due under it. Nothing is handed over here.
+/// Lends: the grant's rows, its entry with the field keys, and what is due under it. Nothing is delivered here.
 ///
 /// # Errors
 /// [`Stop::Refused`] if the terms are not ones to lend on, or a named field is not there, or about another.
@@ -136,8 +136,8 @@ pub(crate) fn stop_lending(
     })
 }
 
-/// Drops the payloads of this grant that the peer does not have. What they held of other selectors becomes due again, and keys that they
-/// brought serve nothing more: the next cells come under fresh ones.
+/// Drops this grant's unacknowledged payloads. Cells of other selectors in them become due again, and keys in them are destroyed, so that the
+/// next cells use fresh ones.
 fn withdraw_flights(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -166,7 +166,7 @@ fn withdraw_flights(
     Ok(())
 }
 
-/// What was due under a grant that ended is forgotten.
+/// Deletes the due marks of an ended grant.
 fn drop_due(tx: &mut Tx<'_>, grant: GrantId) -> Result<(), StoreFault> {
     tx.delete(&Key::lent_once(grant));
     tx.delete_all(&Key::once_versions_of(grant))?;
@@ -197,7 +197,7 @@ pub fn still_lent(
     Ok(found)
 }
 
-/// Our grant's time is over: its keys are destroyed, what the peer did not fetch in time stays here, and nothing more follows.
+/// Ends an expired grant of ours: destroys its keys, and withdraws the payloads that the peer did not fetch.
 pub(crate) fn close_expired(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -215,7 +215,7 @@ pub(crate) fn close_expired(
     grant.backfill.clear();
     grant.purge = Purge::Awaited;
     drop_due(tx, grant.id)?;
-    // Its holder may have been faster, and says it once.
+    // The holder may have sent its only `Purged` already.
     grant.purged(tx, &[]);
     Ok(())
 }

@@ -18,7 +18,7 @@ pub const FIELDS_PER_RECORD_MAX: usize = 512;
 pub const SOURCE_MAX_BYTES: usize = 256;
 /// Scalars in a list or pairs in a map. Count.
 pub const ITEMS_PER_VALUE_MAX: usize = 1024;
-/// Fields that an import leaves as they are because somebody has them, as far as they are named: more than anybody reads. Count.
+/// Held-back changes that an import lists: more than anybody reads. Count.
 pub const HELD_BACK_MAX: usize = 1_000;
 /// Files of one import that are named. Count.
 pub const IMPORT_SOURCES_MAX: usize = 64;
@@ -38,8 +38,8 @@ pub const PETNAME_MAX_BYTES: usize = 64;
 pub const ADDRESSES_MAX: usize = 8;
 /// One address as text. Bytes.
 pub const ADDRESS_MAX_BYTES: usize = 256;
-/// Reports of use to one peer that go as they come. After these they come together, once an hour, until an hour brought none: whoever reads
-/// a field every few seconds would write one each time, and both sides keep them. Count.
+/// Use reports that go to one peer at once. Later ones are batched hourly until an hour has none, so that frequent reads do not fill both logs.
+/// Count.
 pub const USED_REPORTS_AT_ONCE: u32 = 6;
 /// Relationships that are pending at once: each costs a row and two keys. Count.
 pub const PENDING_MAX: usize = 64;
@@ -51,7 +51,7 @@ pub const OPEN_ASKS_MAX: usize = 32;
 pub const ENTRIES_PER_SYNC_MAX: usize = 256;
 /// Cells in one `Cells` entry. Count.
 pub const CELLS_PER_ENTRY_MAX: usize = 1_000;
-/// Cases of one type and direction that go on after a restore: the entry that states them is one. Those beyond end. Count.
+/// Cases of one type and direction that survive a restore, since one entry must state them all. The rest end. Count.
 pub const STATED_MAX: usize = 1_024;
 /// Selectors of these in all. Count.
 pub const STATED_SELECTORS_MAX: usize = 16_384;
@@ -75,11 +75,11 @@ pub const DOMAIN_MAX_BYTES: usize = 253;
 pub const CLAUSES_MAX: usize = 64;
 /// Languages of one clause: those of the European Union fit. Count.
 pub const LANGUAGES_MAX: usize = 32;
-/// The epoch from which on no key goes on after a restore: whoever states it could end the counting. Count.
+/// The highest epoch, so that a peer cannot overflow the counter by stating a large one. Count.
 pub const EPOCH_MAX: u32 = 1 << 31;
 /// Times that a peer may begin anew beyond one in [`REKEY_EVERY`] since the pairing. Count.
 pub const RESTORES_AHEAD_MAX: u64 = 8;
-/// What reading keeps at hand of grants and keys: some 30,000 peers, or 75,000 single fields. Bytes.
+/// The read cache of grants and keys: some 30,000 peers, or 75,000 single fields. Bytes.
 pub const READ_CACHE_MAX_BYTES: usize = 32 * 1024 * 1024;
 /// Live sessions kept in memory; the longest unused is dropped, with its connection: a vendor has more customers than there are connections, and each
 /// has to be heard some time. Count.
@@ -87,7 +87,7 @@ pub const SESSIONS_MAX: usize = 448;
 
 /// The time a pairing may stay unconfirmed.
 pub const PENDING_LIFETIME: Duration = Duration::from_secs(600);
-/// The same, once our person confirmed: a closed laptop is opened again, and finds whom it left paired. Each took a person's word.
+/// The same once our person has confirmed, so that the pairing survives a laptop that stays closed for weeks.
 pub const UNHEARD_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
 /// How long an invitation is good unless told otherwise.
 pub const INVITATION_LIFETIME: Duration = Duration::from_secs(120);
@@ -119,9 +119,9 @@ pub const AGENT_LOAN: Duration = Duration::from_secs(3_600);
 pub const AGENT_LOAN_MAX: Duration = Duration::from_secs(86_400);
 /// Live reads an hour under one reference grant.
 pub const READS_PER_HOUR: u32 = 60;
-/// Answers to live reads under one grant that lie ready for their reader: twice what it may ask for in an hour. Count.
+/// Answers to live reads under one grant that are queued for their reader: twice what it may ask for in an hour. Count.
 pub const UNFETCHED_ANSWERS_MAX: usize = 2 * READS_PER_HOUR as usize;
-/// Use is reported at the latest this long after it was counted, while few reports go.
+/// The longest delay of a use report, unless reports are being batched.
 pub const USED_REPORT_EVERY: Duration = Duration::from_secs(2);
 /// How often keys between two nodes are renewed.
 pub const REKEY_EVERY: Duration = Duration::from_secs(30 * 86_400);

@@ -80,7 +80,7 @@ impl Said for Served {
     }
 }
 
-/// A live read is asked for: answered from the present value, within the grant and its rate.
+/// Answers a live read from the present value, within the grant and its rate.
 fn serve(tx: &mut Tx<'_>, relationship: &Relationship, mut grant: Grant, order: &Authorized<Read>) -> Result<(), Stop> {
     let read = order.body().clone();
     let hour = tx.wall().as_millis() / 3_600_000;
@@ -123,7 +123,7 @@ fn serve(tx: &mut Tx<'_>, relationship: &Relationship, mut grant: Grant, order: 
         flight::note_flight(tx, relationship, &mut grant, sequence)?;
         grant.delivered_through = grant.delivered_through.max(version);
         grant.last_use = Some(tx.wall());
-        // What the peer said that it used is in the sum too, and may be any number.
+        // The sum includes the peer's own reports, which may hold any number.
         grant.uses = grant.uses.saturating_add(1);
         usage::answered(tx, relationship, &grant, read.selector, sequence, order.extras().get())?;
     }

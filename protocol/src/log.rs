@@ -134,8 +134,7 @@ pub fn create(tx: &mut Tx<'_>, relationship: &Relationship, mine: StoredKey, the
     tx.put(&Key::their_log(relationship.id), &their);
 }
 
-/// Our log begins anew, under an id of its own: what stands in the one before stays, and nothing is added to it. Returns where its chain
-/// begins.
+/// Begins a new log of ours, and returns its first chain value. The former log is kept unchanged.
 pub fn begin_own(tx: &mut Tx<'_>, relationship: &Relationship) -> StoredKey {
     let log = LogId::random(&mut *tx.rng);
     let chain = StoredKey::keep(&SecretKey::random(&mut *tx.rng));
@@ -305,7 +304,7 @@ pub(crate) fn change_their_chain(
     Ok(())
 }
 
-/// Drops the payload of one of our entries: nobody who does not have it gets it any more.
+/// Drops the payload of one of our entries, so that it is never sent again.
 pub fn drop_payload(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64) {
     tx.delete(&Key::entry(log, sequence, EntryPart::Payload));
 }
@@ -510,7 +509,7 @@ pub fn receive_head(tx: &mut Tx<'_>, relationship: &Relationship, signed: &Signe
         return Ok(HeadReceived::Old);
     }
     their.head = Some(KnownHead { sequence: head.sequence, at: head.at, until: head.until });
-    // A session that a crash ends has no other end: until when its peer may read is told from here.
+    // This is stored now because a crash skips the end of the session, and the lease shown for the peer depends on it.
     their.last_seen = Some(tx.wall());
     tx.put(&Key::their_log(relationship.id), &their);
     Ok(HeadReceived::Level)

@@ -4,9 +4,9 @@
 //! restart, and the first genuine message marks it used in the very step whose answer goes out after the commit: whether or not the rest
 //! succeeds, the secret never works again. A second genuine message is reported as "someone else tried". Anything else is dropped.
 //!
-//! The handshake itself is in memory, for a few seconds; the relationship is pending in the store until each side's person confirmed and its
-//! `Paired` entry was verified, and is erased after ten minutes otherwise. One that our person confirmed stays longer: the other side may have
-//! taken our word and be paired, and would stand alone.
+//! The handshake lives in memory for a few seconds. The relationship is pending until both people have confirmed and both `Paired` entries are
+//! verified, and is erased after ten minutes otherwise. It is kept longer once our person has confirmed, since the other side may already be
+//! paired.
 
 pub mod invitation;
 mod inviter;
@@ -49,8 +49,8 @@ use crate::{
 
 /// How long a handshake may take between two messages.
 const STEP_DEADLINE: Duration = Duration::from_secs(30);
-/// First messages that are checked in a second; more are dropped unread. So many of those that are their link's first, and so many others:
-/// strangers do not connect that often, so that who says many over one link keeps nobody else's from being looked at.
+/// First messages that are checked per second; more are dropped unread. A link's first attempt and its later ones have separate budgets, so that
+/// a flood on one link blocks nobody else.
 const FIRSTS_PER_SECOND: u32 = 100;
 
 /// Where a handshake stands.
@@ -102,11 +102,11 @@ pub struct Pairings {
     tried: BTreeSet<Link>,
     /// Whom to tell that nobody confirmed in time.
     late: Vec<(Link, PairRequest)>,
-    /// Links of pairings that were over since that was last asked, and had come to words.
+    /// The links of pairings that ended after showing their words, until the engine takes them.
     compared: Vec<Link>,
 }
 
-/// How many came in the second that began then.
+/// A rate limiter: the start of the present second, and the count in it.
 #[derive(Default)]
 struct Pace(Duration, u32);
 
@@ -140,7 +140,7 @@ impl Pairings {
         self.errands.insert(errand, id);
     }
 
-    /// Whose errand this was; it is over.
+    /// Ends an errand, and returns its pairing.
     pub fn take_errand(&mut self, errand: Errand) -> Option<InvitationId> {
         self.errands.remove(&errand)
     }
@@ -197,7 +197,7 @@ impl Pairings {
         pairing.sas = Some(paired.sas);
         pairing.deadline = tx.now.running + PENDING_LIFETIME;
         if let Some(link) = pairing.link {
-            // Two people take their time, and a no must find its way: the network gives up a stranger that is silent for a minute.
+            // The network closes a stranger's link after an idle minute. Comparing can take longer, and a refusal must still arrive.
             tx.effect(Effect::Protect { link });
         }
         self.go(tx, id, PairingStage::Comparing);
@@ -245,8 +245,8 @@ impl Pairings {
         Ok(())
     }
 
-    /// The other side's person said no in the moment in which ours made us paired: there is nobody to be paired with. Once it showed that it knows
-    /// of us, only what it signs ends anything.
+    /// Erases a relationship that the other person declined just as we became paired. Once the peer has acknowledged an entry, only a signed one
+    /// can end it.
     fn broken_off(&self, tx: &mut Tx<'_>, id: InvitationId) -> Result<(), StoreFault> {
         let paired = self.pairings.get(&id).filter(|pairing| pairing.stage == PairingStage::Paired);
         if let Some(relationship) = paired.and_then(|pairing| pairing.relationship)
@@ -281,7 +281,7 @@ impl Pairings {
             return Ok(None);
         }
         let found = pairing.relationship.map(|relationship| (relationship, pairing.link));
-        // Time for the other side to say that its own was over.
+        // This leaves the other side time to report its own timeout.
         pairing.deadline += STEP_DEADLINE;
         self.go(tx, id, PairingStage::Waiting);
         Ok(found)
@@ -305,7 +305,7 @@ impl Pairings {
         Ok(tell.map(|(link, attempt)| (link, PairRequest::Declined { attempt })))
     }
 
-    /// Our person wants no more of a relationship that is not confirmed. Returns what to tell the other side.
+    /// Cancels the pairing of a pending relationship. Returns what to tell the other side.
     pub fn forgotten(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) -> Option<(Link, PairRequest)> {
         let id = self.of(relationship)?;
         let tell = self.pairings.get(&id).and_then(|pairing| pairing.link.zip(pairing.attempt));
@@ -313,7 +313,7 @@ impl Pairings {
         tell.map(|(link, attempt)| (link, PairRequest::Declined { attempt }))
     }
 
-    /// The relationship is gone; what went on for it ends.
+    /// Ends the pairing of an erased relationship.
     pub fn erased(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
         if let Some(id) = self.of(relationship) {
             self.tell_late(id);
@@ -334,7 +334,7 @@ impl Pairings {
         std::mem::take(&mut self.late)
     }
 
-    /// The links of pairings that are over, and had come to words. Each may carry nothing more.
+    /// Takes the links of finished pairings, which may now be unused.
     pub fn take_compared(&mut self) -> Vec<Link> {
         std::mem::take(&mut self.compared)
     }
@@ -344,9 +344,9 @@ impl Pairings {
         found.map(|(id, _)| *id)
     }
 
-    /// Whether a pairing goes on over this link.
+    /// Whether a pairing continues over this link.
     #[must_use]
-    pub fn goes_on_over(&self, link: Link) -> bool {
+    pub fn uses_link(&self, link: Link) -> bool {
         self.pairings.values().any(|pairing| pairing.link == Some(link) && pairing.is_under_way())
     }
 
@@ -389,7 +389,7 @@ impl Pairings {
                     self.tell_late(id);
                     self.abandon(tx, id, Refusal::PairingTimedOut {})?;
                 }
-                // The other side may have taken our word: what is pending stays until it is heard.
+                // The other side may be paired already, so the pending relationship is kept.
                 PairingStage::Waiting => {
                     let peer = pairing.peer.clone().unwrap_or_default();
                     self.end(tx, id, Refusal::PairingUnheard { peer });
@@ -400,7 +400,7 @@ impl Pairings {
         Ok(self.pairings.values().map(|pairing| pairing.deadline).min())
     }
 
-    /// Rows of invitations that ended an hour ago go: until then a second use is told from an unknown secret.
+    /// Deletes invitations an hour after they expire. Until then a second use can be told from an unknown secret.
     fn forget_old(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
         const KEPT: Duration = Duration::from_secs(3_600);
         for (key, row) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {

@@ -4,7 +4,7 @@ use unicode_normalization::{UnicodeNormalization, is_nfc};
 
 use crate::{limits::PETNAME_MAX_BYTES, store::StoreFault, table::Key, tx::Tx};
 
-/// What stands where a peer's name could: all peers, and none. No peer is called so.
+/// The words for all peers and for none. No peer can have these names.
 pub const EVERYBODY: &str = "everybody";
 
 pub const NOBODY: &str = "nobody";
@@ -22,13 +22,13 @@ pub fn is_petname(text: &str) -> bool {
         && !text.chars().any(|c| c.is_control() || c == '/' || is_unseen(c))
 }
 
-/// Whether a node can call itself so, and is called so by whoever meets it: also by one that knows another of that name.
+/// Whether a node may use this name: it must be a valid petname, also with a number appended.
 #[must_use]
 pub fn is_own_name(text: &str) -> bool {
     is_petname(text) && is_petname(&numbered(text, 2))
 }
 
-/// The name of one more who calls itself so.
+/// The petname of a further peer with the same name.
 fn numbered(base: &str, number: u64) -> String {
     // One letter and a hyphen would read as the beginning of an id.
     if base.len() == 1 && base.as_bytes()[0].is_ascii_lowercase() {
@@ -38,7 +38,7 @@ fn numbered(base: &str, number: u64) -> String {
     }
 }
 
-/// What turns text around or is not seen: two names that differ by it alone look the same on a screen.
+/// Whether a character is invisible or changes text direction, so that two different names would look alike.
 #[must_use]
 pub fn is_unseen(character: char) -> bool {
     matches!(character, '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}'
@@ -46,8 +46,7 @@ pub fn is_unseen(character: char) -> bool {
         | '\u{3164}' | '\u{feff}' | '\u{ffa0}' | '\u{fff0}'..='\u{fffb}' | '\u{e0000}'..='\u{e0fff}')
 }
 
-/// What somebody calls himself, without what could pass for our own word about him: signs like a tick, and words that speak of proof. Whether
-/// a name is proven is said beside it, and never by it.
+/// A self-chosen name without ticks, badges or words such as "verified", which could pass for our own judgement.
 #[must_use]
 pub fn unadorned(name: &str) -> String {
     /// In small letters, without accents and the endings of French.

@@ -1,4 +1,4 @@
-//! What no step may break, looked at in every build before a step is committed.
+//! The invariants that every build checks before a step is committed.
 //!
 //! I1 nothing that is lent leaves without a grant valid at that moment · I2 a revocation is never forgotten · I3 a grant serves its audience
 //! only · I4 heads never go back. (I5, that a row reads back as it was written, is what its seal says at every reading.)
@@ -21,7 +21,7 @@ use crate::{
     tx::Tx,
 };
 
-/// Looks at all that a step would write.
+/// Checks all writes of a step.
 ///
 /// # Panics
 /// If the step would break a promise.
@@ -70,7 +70,7 @@ fn ended(tx: &Tx<'_>, key: &Key, log: LogId) -> Result<bool, StoreFault> {
     Ok(holds(tx.get(&row)?) && !holds(tx.before(&row)?))
 }
 
-/// A grant's row moves from those that go on to those that ended, and never back.
+/// A grant's row moves from the open ones to those that ended, and never back.
 fn grant(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
     let Some(was) = tx.before::<Grant>(key)? else { return Ok(()) };
     let Some(now) = Grant::find(tx, was.relationship, was.id)? else {
@@ -90,11 +90,11 @@ fn grant(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
     Ok(())
 }
 
-/// An entry of ours that carries something lent: its grant is ours, to this very peer, and lends.
+/// Checks that a payload belongs to an active grant of ours to this very peer.
 fn flight(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
     let Some(row) = tx.get::<FlightRow>(key)? else { return Ok(()) };
     if tx.before::<FlightRow>(key)?.is_some_and(|was| was.grant == row.grant) {
-        // It is sealed again and says nothing new. Its grant may have ended since: what is late is withdrawn in steps of its own.
+        // The row is only being resealed. If its grant has expired, a later step withdraws the payload.
         return Ok(());
     }
     let (log, sequence) = (LogId::from_bytes(key.sixteen(0)), key.number(16));
@@ -121,8 +121,8 @@ fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> Result<Grant
     Ok(grant)
 }
 
-/// Whether the payload of one of our entries may leave now. What was taken back is withdrawn in the step that takes it back, so that
-/// finding it here is a broken promise; a grant's end may have come since the step before.
+/// Whether the payload of one of our entries may be sent now. Its grant may have expired since the last step. It cannot have been revoked, since
+/// revoking withdraws payloads in the same step.
 ///
 /// # Panics
 /// If something would leave that was taken back, or to another peer.

@@ -44,7 +44,7 @@ pub fn relationship_now(wall: Timestamp, head: Option<KnownHead>, heard: Option<
     wall.max(signed).max(heard.unwrap_or(wall))
 }
 
-/// What reading came to.
+/// The result of a read.
 pub enum ReadOutcome {
     Value {
         view: Box<FieldView>,
@@ -74,7 +74,7 @@ pub fn read(
     match relationship.state {
         PeerState::Frozen => return Err(relationship.why_frozen().into()),
         PeerState::Pending => return Err(Refusal::PeerPending { peer: peer.clone() }.into()),
-        // It may hold what was taken back, and said to be gone, before this home was put back.
+        // The backup may hold values that were revoked and confirmed as purged since.
         PeerState::Restored if incarnation::waits(tx, relationship)? => {
             return Err(Refusal::LentNotHeard { peer: peer.clone() }.into());
         }
@@ -129,7 +129,7 @@ fn candidates(
 /// The record that a pseudonym's written form names.
 #[must_use]
 pub fn parse_pseudonym(text: &str) -> Option<Pseudonym> {
-    // Bytes that the text begins with are all of the id only if the text is all of it.
+    // Only the full text names a record; a beginning does not.
     let bytes = (text.len() == Pseudonym::PREFIX.len() + 26).then(|| Pseudonym::beginning(text))??;
     Some(Pseudonym::from_bytes(bytes.try_into().ok()?))
 }
@@ -261,8 +261,7 @@ pub fn list(
     Ok(page.cut(rest, |view| view.id.clone()))
 }
 
-/// The records of which we hold a cell of this column: the one that is asked for, or those that the page may show and one more. Columns are long,
-/// and each page of them, or each record, must not read all of one.
+/// The records that we hold a cell of in this column: the one named, or one page and one more. It never scans a whole column for one page.
 fn held_of_column(
     tx: &Tx<'_>,
     grant: Scoped<GrantId>,

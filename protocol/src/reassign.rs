@@ -15,8 +15,8 @@ use crate::{
     tx::{Stop, Tx},
 };
 
-/// Records become about others. Who may not have one any more is told that it is gone, as at a removal, and who may have it now gets it. Returns
-/// which grants have something to say, and of whom they are.
+/// Changes whom records are about. Peers that lose a record are told that it is gone, and peers that gain it get it. Returns the grants with
+/// something to send, each with its peer.
 pub(crate) fn records(
     tx: &mut Tx<'_>,
     records: &[(RecordPath, Whose)],
@@ -49,8 +49,8 @@ pub(crate) fn records(
     Ok(marked)
 }
 
-/// A home begins to lend by the rule of its kind. What is lent by a `*` covers something else from then on: it is suspended until our person
-/// has seen what that is, also where the home is older than the rule.
+/// Switches a home to the lending rule of its kind, also a home from before that rule. A `*` then covers other records, so such grants are
+/// suspended until the person has reviewed them.
 pub(crate) fn adopt_rule(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), Stop> {
     let companys = kind == NodeKind::Vendor;
     if rule(tx)?.is_some_and(|rule| rule.companys) != companys {

@@ -76,7 +76,7 @@ struct GraveRow {
 
 impl Coded for GraveRow {}
 
-/// How much there is.
+/// How many records and fields the store holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Counts {
     pub records: u64,
@@ -271,8 +271,8 @@ pub(crate) fn chunk(
     Ok(rows)
 }
 
-/// These fields of the records of a kind that a `*` covers for a peer, each of those that have it, `most` at most. Records without them may be many: all are
-/// looked through, once for all fields, since a peer chooses how many it asks for.
+/// Up to `most` values of each of these columns, from the records that a `*` covers for a peer. One scan serves all columns, since a peer
+/// chooses how many it asks for.
 pub fn columns(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
@@ -330,7 +330,7 @@ pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> Result<Listing<Fie
     Ok(Listing { items: items.into_iter().map(|field| view(tx, path, field)).collect::<Result<_, _>>()?, next })
 }
 
-/// All that there is of a record, its id too, each with its version.
+/// Every field of a record, including its id, with its version.
 pub(crate) fn all_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<Removed>, Stop> {
     let row = existing(tx, record)?;
     let mut all: Vec<Removed> = row

@@ -1,4 +1,4 @@
-//! What a command is told when it is not done: one enum, each case with the facts that decide.
+//! Why a command was refused: one enum, whose cases carry the facts.
 //!
 //! A case has a code (stable, for programs), an id (the key of its two lines in the message catalogues of the node, in each language) and
 //! its facts by name. No case holds a field's value.
@@ -338,14 +338,14 @@ refusals! {
     PairingTimedOut { } = "pairing-timed-out", Expired;
     /// We confirmed, and the other side was not heard in time: it may be paired.
     PairingUnheard { peer: Text } = "pairing-unheard", Unreachable;
-    /// This home was put back, and its person has not said that what is lent to the peer goes on.
+    /// This home was restored, and its person has not resumed the peer's grants.
     PeerRestored { peer: Text } = "peer-restored", Conflict;
     PeerPaused { peer: Text } = "peer-paused", Conflict;
     Contested { peer: Text } = "contested", Forked;
     NoBackupWaits { peer: Text } = "no-backup-waits", Conflict;
-    /// The same, and the peer was not heard since.
+    /// This home was restored, and the peer has not synced since.
     NotHeardYet { peer: Text } = "not-heard-yet", Unreachable;
-    /// This home was put back, and what this peer lends may have been taken back since the backup was made.
+    /// This home was restored, and what this peer lends may have been taken back since the backup was made.
     LentNotHeard { peer: Text } = "lent-not-heard", LeaseOver;
     /// Nothing is suspended towards this peer.
     NotSuspended { peer: Text } = "not-suspended", Conflict;

@@ -4,13 +4,13 @@
 //! inviter                        scanner
 //! Start  { key, route }    ->
 //!                          <-    Reply { secret for that key, key, route }
-//! Finish { secret for it } ->                                   the inviter's log goes on in the new chain
-//!                          <-    Done                           the scanner's log goes on in the new chain
+//! Finish { secret for it } ->                                   the inviter's log continues in the new chain
+//!                          <-    Done                           the scanner's log continues in the new chain
 //! ```
-//! Only the inviter begins. The scanner replies to as many as fit one in thirty days, and a few more; the next one waits for its time, so
-//! that a peer that begins without end makes no more work than that. Each step is an entry, so that a crash or a long absence only delays
-//! it. Between two steps everything else goes on under the old keys. Hello may name either generation until the other side was heard in a
-//! session under the new one; then the old keys go. It heals against a thief who listens, not against one who holds the signing key.
+//! Only the inviter begins. The scanner replies to one change per thirty days and a few more, and delays the rest, which bounds the work that a
+//! peer can cause. Each step is an entry, so a crash or a long absence only delays it. The old keys stay in use between steps. A hello may name
+//! either generation until the peer has sent a message under the new one, and then the old keys are dropped. This shuts out a thief who listens,
+//! but not one who uses the signing key.
 
 use std::time::Duration;
 
@@ -91,7 +91,7 @@ pub(crate) fn received(
     match (&heard.step, relationship.rekey.take(), from_inviter) {
         (RekeyStep::Start { public, route }, None, true) if heard.generation == relationship.speaks + 1 => {
             if is_early(tx, relationship, heard.generation) {
-                // Looked at here, where it is held against whoever said it if it is none.
+                // The key is checked now, while a bad one can still be blamed on its sender.
                 encapsulate(tx, public)?;
                 relationship.rekey = Some(Rekey {
                     generation: heard.generation,
@@ -187,7 +187,7 @@ fn reply(
     Ok(())
 }
 
-/// The inviter answers `Reply`: it has both secrets, and its log goes on in the new chain.
+/// The inviter answers `Reply`: it has both secrets, and its log continues in the new chain.
 fn finish(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -215,7 +215,7 @@ fn finish(
     Ok(())
 }
 
-/// The scanner answers `Finish`: both logs go on in the new chains.
+/// The scanner answers `Finish`: both logs continue in the new chains.
 fn done(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -273,8 +273,8 @@ fn take_up(
     })
 }
 
-/// The other side sealed a message under this generation: it holds these keys durably and asks by them, and older ones go. That it answered a
-/// hello is not enough: it takes those of two generations, and may know of the newer one alone that it is to come.
+/// Drops older keys once the peer has sealed a message under this generation. Answering a hello is not proof enough: a peer answers two
+/// generations, and may not have switched to the newer one.
 pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generation: u32) -> Result<(), StoreFault> {
     if relationship.key_sets.iter().all(|set| set.generation >= generation) {
         return Ok(());
@@ -306,7 +306,7 @@ impl Said for body::Rekey {
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn after_end(&self) -> AfterEnd {
-        // A change of keys that was begun goes on, or what is taken back later could not be opened. None begins.
+        // A running change must finish, or later revocations could not be opened. No new one begins.
         if matches!(self.step, RekeyStep::Start { .. }) { AfterEnd::Ignored } else { Self::AFTER_END }
     }
 

@@ -28,7 +28,7 @@ use crate::{
     },
 };
 
-/// Peers among which one is looked for that was meant by a name that nobody has. A company has more than anybody waits for.
+/// How many peers are searched for a suggestion after a mistyped name. A company has too many to search all.
 const LOOKED_THROUGH_MAX: usize = 1_000;
 
 /// Why a relationship is frozen.
@@ -89,7 +89,7 @@ pub struct Relationship {
     /// Their `Paired` entry was verified.
     pub confirmed_there: bool,
     pub their_profile: Profile,
-    /// What we last told of ourselves.
+    /// The profile that we last sent.
     pub told_profile: Option<Profile>,
     /// Drawn once: the mailbox that we name to this peer.
     pub mailbox: u8,
@@ -138,7 +138,7 @@ impl ReservedKeys {
     }
 }
 
-/// Whose hints are to be heard, and by which key.
+/// The key that verifies a peer's hints.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct HintKeyRow {
     pub(crate) key: StoredKey,
@@ -224,8 +224,8 @@ impl Relationship {
         }
     }
 
-    /// Our person said that the words are the same, and `profile` is what the other side is told. It may take that and be paired before it
-    /// is heard: what it relies on stays for longer than what nobody confirmed.
+    /// Records our person's confirmation and the profile that we send. The peer may become paired before we hear from it, so the row is now kept
+    /// longer.
     pub(crate) fn confirm(&mut self, tx: &mut Tx<'_>, profile: Profile) {
         self.confirmed_here = true;
         self.told_profile = Some(profile);
@@ -264,19 +264,19 @@ impl Relationship {
         self.forget_former_hint_key(tx);
     }
 
-    /// Keeps the key of hints where all of them are read.
+    /// Copies the hint key to the table that is read at each start.
     pub(crate) fn save_hint_key(&self, tx: &mut Tx<'_>) {
         tx.put(&Key::hint_key(self.id), &HintKeyRow { key: self.hint_key.duplicate(), side: self.side });
     }
 
-    /// New keys stand beside the old ones: hints are heard under both, and said under those of our hellos.
+    /// Adds a new hint key. Hints are accepted under both keys, and sent under that of our hellos.
     pub(crate) fn change_hint_key(&mut self, tx: &mut Tx<'_>, key: StoredKey) {
         let former = HintKeyRow { key: std::mem::replace(&mut self.hint_key, key), side: self.side };
         tx.put(&Key::former_hint_key(self.id), &former);
         self.save_hint_key(tx);
     }
 
-    /// The older of two keys of hints is over.
+    /// Deletes the older of two hint keys.
     pub(crate) fn forget_former_hint_key(&self, tx: &mut Tx<'_>) {
         tx.delete(&Key::former_hint_key(self.id));
     }
@@ -406,7 +406,7 @@ impl Relationship {
         self.save(tx);
     }
 
-    /// What a person is told who wants to use it while it is frozen.
+    /// The refusal for using it while it is frozen.
     pub(crate) fn why_frozen(&self) -> Refusal {
         let peer = self.petname.clone();
         match self.frozen {
@@ -517,7 +517,7 @@ pub(crate) enum RekeyStage {
     Early { public: Vec<u8>, their_route: RouteId },
 }
 
-/// How often thirty days have passed since the pairing: as often, and a few times more, a peer may call for new keys.
+/// The number of thirty-day periods since the pairing, which limits how often a peer may change keys.
 pub(crate) fn terms_since_pairing(tx: &Tx<'_>, relationship: &Relationship) -> u128 {
     tx.wall().since(relationship.since).as_millis() / REKEY_EVERY.as_millis()
 }

@@ -27,8 +27,8 @@ impl Relationship {
         Ok(relationship)
     }
 
-    /// Whether we may be paired with nobody: the other side never showed that it has our `Paired`, and nothing else was said in either log. Its
-    /// person can have broken off in the moment in which ours confirmed.
+    /// Whether only our side may be paired: our `Paired` is unacknowledged, and neither log holds anything else. The other person may have
+    /// cancelled just as ours confirmed.
     pub(crate) fn may_stand_alone(&self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
         let (own, their) = (crate::log::own(tx, self)?, crate::log::theirs(tx, self)?);
         // Logs that began after a restore have others before them.

@@ -1,14 +1,14 @@
-//! Put back from a backup: a relationship goes on in new logs, and what we lend is suspended until our person says that it goes on.
+//! After a restore from a backup, a relationship continues in new logs, and our grants are suspended until the person resumes them.
 //!
 //! ```text
 //! restored side                      the other side
 //! hello under the restore psk  ->
-//! offer, Resumed, …            ->    its old log ends, ours too; what only one side knows of ends or is said again
+//! offer, Resumed, …            ->    its old log ends, ours too; what only one side knows of ends or is resent
 //!                              <-    offer, Resumed, Granted, Keys, Cells, …
 //! ```
-//! A backup is older than what its home signed later, so nothing is ever added to a log that was restored: each side begins a new one, with
-//! an id and a chain of its own, and the two chains make the next keys. The first entry of such a log, `Resumed`, states what its writer
-//! knows to go on. What the other side does not know any more is not lent any more; nobody is asked to believe more than that.
+//! The home may have signed more after the backup, so a restored log is never appended to. Each side begins a new log with its own id and chain,
+//! and the two chains yield the next keys. Its first entry, `Resumed`, lists the cases that its writer knows to be open. A grant that the other
+//! side has dropped ends, so neither side has to be trusted.
 
 pub(crate) mod claim;
 pub(crate) mod former_keys;
@@ -17,7 +17,7 @@ mod statement;
 use allod_crypto::{ChainValue, RelationshipSecret};
 
 use statement::stated;
-pub(crate) use statement::{go_on, has_begun, resumed};
+pub(crate) use statement::{has_begun, resume, resumed};
 
 use crate::{
     backlog::Backlog,
@@ -58,7 +58,7 @@ impl Incarnation {
         u128::from(self.renewals) >= terms_since_pairing(tx, relationship) + u128::from(RESTORES_AHEAD_MAX + spare)
     }
 
-    /// Our log ends, and what it held of things lent is withdrawn; another one begins.
+    /// Ends our log, withdraws its payloads, and begins a new one.
     fn renew_own(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
         let own = log::own(tx, relationship)?;
         for (key, _) in tx.scan_raw(&Key::flights_of(own.log), None, usize::MAX)? {
@@ -91,15 +91,14 @@ fn may_begin_anew(relationship: &Relationship) -> bool {
         || relationship.is_contested()
 }
 
-/// The keys of a hello of ours. A side that was put back has no others than the first; one that is `refused` tries them too.
+/// The keys for our hello. A restored side has only the restore keys, and a side that was `refused` tries them too.
 pub fn keys_to_ask(tx: &Tx<'_>, relationship: &Relationship, refused: bool) -> Result<KeySet, StoreFault> {
     let may = may_begin_anew(relationship);
     let incarnation = Incarnation::of(tx, relationship)?.filter(|row| may && (row.waits || refused));
     Ok(incarnation.map_or_else(|| relationship.speaking().duplicate(), |row| row.keys(relationship)))
 }
 
-/// The keys under which a hello is answered: of a generation that is held, and after a restore only the first, until the other side was
-/// heard.
+/// The keys for answering a hello of this generation. A restored side accepts only the restore keys until the peer has answered.
 pub fn keys_to_answer(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> Result<Option<KeySet>, StoreFault> {
     let incarnation = Incarnation::of(tx, relationship)?;
     if generation == RESTORE_GENERATION {
@@ -112,7 +111,7 @@ pub fn keys_to_answer(tx: &Tx<'_>, relationship: &Relationship, generation: u32)
     Ok(relationship.key_set(generation).map(KeySet::duplicate))
 }
 
-/// Makes a step of what a home that was put back has to do before anybody is heard: a page of relationships, and where the next begins.
+/// Prepares one page of a restored home's relationships, before the node goes online. Returns the writes and the next cursor.
 pub fn begin(
     view: &dyn View,
     vault: &allod_crypto::Vault,
@@ -126,7 +125,7 @@ pub fn begin(
     let mut tx = Tx::new(view, vault, rng, now);
     if after.is_none() {
         crate::rescope::older_home(&mut tx)?;
-        // Who scanned one of them since the backup was made must not find it open again.
+        // An invitation that was used after the backup must not be open again.
         tx.delete_all(&Key::table(Table::Invitations))?;
     }
     let page = Relationship::page(&tx, after, AT_ONCE)?;
@@ -171,7 +170,7 @@ fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) ->
     Ok(())
 }
 
-/// A change of keys that was under way is over, and the next one is due; the other side may have forgotten what we told of ourselves.
+/// Cancels any running key change, makes the next one due, and has our profile resent.
 fn forget_what_was_told(relationship: &mut Relationship) {
     relationship.rekey = None;
     relationship.rekeyed_at = Timestamp::from_millis(0);
@@ -191,7 +190,7 @@ pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &
         return Ok(Taken::Known);
     }
     let mut incarnation = Incarnation::of(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?;
-    // It was put back too, and began this log before our backup was made: it still waits for us with what it stated then.
+    // The peer was restored too, and began this log before our backup. Its statement from then still applies.
     let again = if known { Some(stated(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?) } else { None };
     if !known {
         let is_used = logs(tx, relationship)?.iter().any(|(log, _)| *log == offer.log);
@@ -226,7 +225,7 @@ pub(crate) fn may_be_repeated(tx: &Tx<'_>, relationship: &Relationship, offer: &
     Ok(began_it && is_resumed(tx, relationship)?)
 }
 
-/// The keys of both new chains: all older ones go.
+/// Replaces all session keys with those derived from the two new chains.
 fn take_keys(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -261,8 +260,7 @@ fn take_keys(
     Ok(())
 }
 
-/// Where our log's chain began is forgotten once the other side knows it: it acknowledged the log's first entry, or called us under the keys
-/// that came of it.
+/// Forgets our log's first chain value once the peer has it: it acknowledged the first entry, or used the keys derived from it.
 pub(crate) fn arrived(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
     if let Some(mut row) = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?
         && row.offer.is_some()
@@ -321,16 +319,16 @@ mod tests {
     #[test]
     fn the_keys_are_changed_at_once_after_a_restore() {
         let (mut ours, peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
-        for put_back in [false, true] {
+        for is_restored in [false, true] {
             let begins = ours.sees(|tx| {
                 let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
-                if put_back {
+                if is_restored {
                     offered(tx, &mut relationship, &offer()).unwrap();
                 }
                 rekey::start_if_due(tx, &mut relationship).unwrap();
                 relationship.rekey.is_some()
             });
-            assert_eq!(begins, put_back);
+            assert_eq!(begins, is_restored);
         }
     }
 

@@ -4,7 +4,7 @@ use allod_crypto::SecretKey;
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroize;
 
-/// Thirty-two secret bytes, in a place of their own: rows are moved, and lists of them grow, and either would leave a copy behind.
+/// Thirty-two secret bytes. They are boxed, so that moving a row or growing a list leaves no copy behind.
 #[derive(Serialize, Deserialize, PartialEq, Eq)]
 pub struct StoredKey(Box<[u8; 32]>);
 

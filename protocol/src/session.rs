@@ -32,12 +32,11 @@ use crate::{
 /// About how many bytes of entries go into one message: the other side's commit stays short.
 const SYNC_BUDGET_BYTES: usize = 384 * 1024;
 
-/// The same for requests before the other side said a word in the session. To its network we may still be a stranger, whose larger frames wait
-/// behind those of all others: with its seals and names such a request stays below 64 KiB.
+/// The same for requests before the peer's first message. Its network may still treat us as a stranger and delay large frames, so such a request
+/// stays below 64 KiB in all.
 const FIRST_BUDGET_BYTES: usize = 48 * 1024;
 
-/// How long a peer that came has its place for sure. Whoever lost its own calls again at once: without this a node with one peer more than it
-/// has room for would change them without end.
+/// How long a new session is safe from eviction. An evicted peer redials at once, so a full node would otherwise churn for ever.
 const PLACE_KEPT: Duration = Duration::from_secs(300);
 
 /// Peers whose newest signed time is kept in memory.
@@ -63,7 +62,7 @@ pub struct Session {
     pub have: u64,
     /// How far we sent it in this session.
     sent: u64,
-    /// How far it had it when our newest request was put together.
+    /// The value of `have` when our newest request was built.
     had: u64,
     /// The other side said in this session how far it has our log.
     told: bool,
@@ -75,15 +74,15 @@ pub struct Session {
     pub renewed: Duration,
     /// When it began.
     since: Duration,
-    /// Under the keys of a restore: nothing is said in it before a side that was put back said where its log goes on.
+    /// It uses the restore keys, and carries nothing until a restored side has offered its new log.
     pub resuming: bool,
-    /// Others went when it was chosen, and the other side may have chosen one of these: a request of ours shows it.
+    /// Choosing it closed other sessions, and the peer may have chosen one of those. Our next request finds out.
     pub is_doubtful: bool,
-    /// Entries came in it that were not taken, for want of room.
+    /// Some of its entries were skipped because the disk was nearly full.
     pub left_entries: bool,
-    /// Reports of use that went in it or were held back, of late.
+    /// Recent use reports, sent or delayed.
     reports: u32,
-    /// All that we say in it. Nothing that it brings is taken, and it never counts as the peer's session.
+    /// If set, we send only this objection, ignore what arrives, and never treat it as the peer's session.
     pub objection: Option<Objection>,
     /// Another node offered to take this one's place. An answer to our request of this counter, or to a later one, shows that there are two.
     challenged: Option<u64>,
@@ -97,11 +96,11 @@ pub struct Sessions {
     hellos: BTreeMap<Errand, Hello>,
     requests: BTreeMap<Errand, (SessionRef, u64)>,
     /// The newest signed time of each peer that was heard in this run, and when it came. It outlives sessions, so that a clock that is
-    /// turned back lengthens no lease by cutting a line.
+    /// turned back lengthens no lease by dropping a connection.
     heard: BTreeMap<RelationshipId, (Timestamp, Duration)>,
-    /// Sessions that may want a request since they were last asked: the others are not looked at.
+    /// The sessions that changed since the last [`Self::take_wanted`], which looks only at these.
     stirred: Vec<SessionRef>,
-    /// Those that were dropped since that was last asked.
+    /// The sessions that were dropped since the last [`Self::take_ended`].
     ended: Vec<EndedSession>,
 }
 
@@ -116,7 +115,7 @@ impl Sessions {
             session.have = have;
             session.sent = have;
             if session.resuming {
-                // Whoever has the first keys and says nothing with them takes no place of the peer's.
+                // Holding the restore keys is not enough to displace the peer's session.
                 self.newest.entry(session.relationship).or_insert(id);
             } else {
                 self.newest.insert(session.relationship, id);
@@ -184,13 +183,13 @@ impl Sessions {
         self.newest.get(&relationship).copied()
     }
 
-    /// Whether a peer is there.
+    /// Whether a peer is connected.
     #[must_use]
     pub fn is_live(&self, relationship: RelationshipId) -> bool {
         self.newest.contains_key(&relationship)
     }
 
-    /// How many peers are there.
+    /// How many peers are connected.
     #[must_use]
     pub fn online(&self) -> usize {
         self.newest.len()
@@ -202,7 +201,7 @@ impl Sessions {
         self.newest.keys().copied().collect()
     }
 
-    /// Whether a report of use goes to a peer now: it is there, and had few of them of late.
+    /// Whether a use report may go to a peer now: it is connected, and has had few lately.
     pub fn takes_report(&mut self, relationship: RelationshipId) -> bool {
         let session = self.of(relationship).and_then(|id| self.live.get_mut(&id));
         session.is_some_and(|session| {
@@ -211,14 +210,14 @@ impl Sessions {
         })
     }
 
-    /// An hour is over, and what was held back is reported. Where anything was, the next hour brings one report again.
+    /// Starts a new hour of use reports. If any were delayed in the last one, batching continues.
     pub fn count_reports_anew(&mut self, relationship: RelationshipId) {
         if let Some(session) = self.of(relationship).and_then(|id| self.live.get_mut(&id)) {
             session.reports = if session.reports > USED_REPORTS_AT_ONCE { USED_REPORTS_AT_ONCE } else { 0 };
         }
     }
 
-    /// The links of those in which entries came that were not taken. The other side says them again over a new one only.
+    /// The links of sessions with skipped entries. The peer resends those only in a new session.
     #[must_use]
     pub fn with_entries_left(&self) -> Vec<Link> {
         self.live.values().filter(|session| session.left_entries).map(|session| session.link).collect()
@@ -277,20 +276,20 @@ impl Sessions {
         all.any(|(its, relationship)| its == link && Some(relationship) != but)
     }
 
-    /// Whether a peer is there, or answers our hello soon. One that said hello to us shows only with its first message that it is there: until
-    /// then it may be somebody who says an old one again, and must not keep us from calling the peer itself.
+    /// Whether a peer is connected, or our hello to it is pending. Its own hello does not count before its first message, since a replay must
+    /// not stop us from dialling.
     #[must_use]
     pub fn is_coming(&self, relationship: RelationshipId) -> bool {
         self.is_live(relationship) || self.is_greeting(relationship)
     }
 
-    /// All sessions of a peer go, and the handshakes for one.
+    /// Drops all sessions and hellos of a peer.
     pub fn drop_peer(&mut self, relationship: RelationshipId) {
         self.hellos.retain(|_, hello| hello.relationship != relationship);
         self.remove_all(|_, session| session.relationship == relationship);
     }
 
-    /// Sync requests that are to go out now: (errand to give, session, link). Each session has one under way at most.
+    /// The sessions that should send a sync request now, with peer and link. Each has at most one in flight.
     pub fn take_wanted(&mut self) -> Vec<(SessionRef, RelationshipId, Link)> {
         let mut stirred = std::mem::take(&mut self.stirred);
         stirred.sort_unstable();
@@ -310,7 +309,7 @@ impl Sessions {
         wanted
     }
 
-    /// The errand was a sync request: its session and counter. It is taken out.
+    /// Takes out the session and counter of an errand, if it was a sync request.
     pub fn take_request(&mut self, errand: Errand) -> Option<(SessionRef, u64)> {
         let (id, counter) = self.requests.remove(&errand)?;
         if let Some(session) = self.live.get_mut(&id) {
@@ -359,7 +358,7 @@ impl Sessions {
         session.decode(&plain)
     }
 
-    /// The other side said where its log goes on: the session carries all that any other does, and is the only one.
+    /// Makes a restore session an ordinary one after the peer's offer, and drops the peer's other sessions.
     pub fn resumed(&mut self, id: SessionRef, own_began: bool) {
         let Some(session) = self.live.get_mut(&id) else { return };
         session.resuming = false;
@@ -398,14 +397,14 @@ impl Sessions {
         let budget = if is_first_word { FIRST_BUDGET_BYTES } else { SYNC_BUDGET_BYTES };
         while !silent && sequence < own.next && entries.len() < ENTRIES_PER_SYNC_MAX {
             let Some(mut entry) = log::wire_entry(tx, relationship.id.scope(own.log), sequence)? else { break };
-            // What was to be handed over before is not, now: the entry still says that it was.
+            // A payload that may no longer leave is dropped. The entry itself is still sent.
             if !entry.payload.is_empty()
                 && (relationship.state == PeerState::Frozen || !promise::may_leave(tx, &relationship, sequence)?)
             {
                 entry.payload.clear();
             }
             bytes += entry.size_bytes();
-            // One entry of any size goes, and in a first word that with which a log begins.
+            // One entry may exceed the budget. In the first request, only a log's first entry may.
             let goes_anyway = entries.is_empty() && (!is_first_word || sequence == 1);
             if bytes > budget && !goes_anyway {
                 break;
@@ -427,7 +426,7 @@ impl Sessions {
             objection.to_bytes()
         } else if restore {
             if waits {
-                // How far we had a log that ended says nothing.
+                // An acknowledgement of an ended log would mean nothing.
                 sync.have.clear();
                 sync.proof.clear();
             } else if session.resuming {
@@ -459,15 +458,15 @@ impl Sessions {
         Ok(Some(message))
     }
 
-    /// The other side says how far it has our log. Returns whether there is more to send: what it never got, or what follows after it
-    /// took something in. What it did not take although it came is not sent again and again.
+    /// Records how far the peer has our log. Returns whether to send more. Entries that it received but did not take are resent only after it
+    /// has made progress.
     pub fn acknowledged(&mut self, id: SessionRef, have: u64, next: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else { return false };
         // More than we wrote is a lie, or our home is old; it may be any number.
         let have = have.min(next.saturating_sub(1));
         let progress = have > session.have || !session.told;
         if !session.told {
-            // What it has in truth: a home that was put back has less than it said in an earlier session.
+            // The first `have` is authoritative: a restored peer has less than it acknowledged earlier.
             session.told = true;
             session.have = have;
             session.sent = have;
@@ -476,7 +475,7 @@ impl Sessions {
         session.have = session.have.max(have);
         more |= progress && session.have + 1 < next;
         if !session.under_way && session.sent > session.have {
-            // What was sent came to nothing. If the other side took in something else meanwhile, it came too early.
+            // The peer did not take what we sent. If it advanced meanwhile, the entries arrived out of order.
             more |= session.have > session.had;
             session.sent = session.have;
         }
@@ -497,7 +496,7 @@ impl Sessions {
         self.heard.insert(relationship, (at, running));
     }
 
-    /// What time it is towards a peer at least: its newest signed time, and what passed since.
+    /// A lower bound on a peer's time: its newest signed time, plus the time elapsed since.
     #[must_use]
     pub fn time_at_least(&self, relationship: RelationshipId, running: Duration) -> Option<Timestamp> {
         self.heard.get(&relationship).map(|(at, came)| at.after(running.saturating_sub(*came)))
@@ -527,7 +526,7 @@ impl Sessions {
 pub struct EndedSession {
     /// It went over this link.
     pub link: Link,
-    /// The peer, if it was its last: it is not there any more.
+    /// The peer, if this was its last session.
     pub gone: Option<RelationshipId>,
 }
 

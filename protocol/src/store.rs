@@ -45,7 +45,7 @@ pub trait View {
 pub enum Counted {
     /// A part.
     SoFar,
-    /// As much as its last end calls for.
+    /// As much as the last shutdown requires.
     All,
 }
 
@@ -63,8 +63,7 @@ pub trait Store: View + Send {
     /// [`StoreFault::Damaged`] with what was found.
     fn check(&self) -> Result<(), StoreFault>;
 
-    /// Goes on with the count that an end in disorder calls for, by a piece that takes milliseconds: reads and commits find their turn
-    /// in between.
+    /// Continues the check after an unclean shutdown for a few milliseconds, so that reads and commits can run in between.
     ///
     /// # Errors
     /// As [`Store::check`], once all is counted or as soon as something is seen.

@@ -1,7 +1,7 @@
-//! Grants that wait for our person's yes, since what they would give is not what was said yes to.
+//! Grants that wait for the person's consent, because they would now cover other records.
 //!
-//! Such a grant is taken back when it is suspended, by an entry like any other: nothing more leaves under it, and its holder drops what it has.
-//! What it lent is kept in mind, and going on is lending that anew.
+//! Suspending revokes the grant with an ordinary entry, so nothing more is sent and the holder drops its copy. Its selectors are stored, and
+//! resuming lends them in a new grant.
 
 use serde::{Deserialize, Serialize};
 
@@ -21,7 +21,7 @@ use crate::{
     tx::{Stop, Tx},
 };
 
-/// The selectors that went on until then.
+/// The selectors that were live when the grant was suspended.
 #[derive(Debug, Serialize, Deserialize)]
 struct SuspendedRow(Vec<Selector>);
 
@@ -62,9 +62,8 @@ pub(crate) fn is(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
     Ok(in_time && matches!(grant.ended, Some(Ended::Revoked { .. })) && tx.has(&key(grant))?)
 }
 
-/// What is to be lent anew to a peer, now that our person said so: it is suspended no more. What ended meanwhile, or may not go to that peer by
-/// its own name, is left out.
-pub(crate) fn go_on(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<Vec<Terms>, StoreFault> {
+/// Ends the suspension, and returns the terms to lend again. It leaves out expired grants, and named fields that this peer may no longer get.
+pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<Vec<Terms>, StoreFault> {
     let mut going = Vec::new();
     for (key, SuspendedRow(selectors)) in tx.scan::<SuspendedRow>(&Key::all_suspended(peer), None, usize::MAX)? {
         let grant = Grant::find(tx, peer, GrantId::from_bytes(key.sixteen(16)))?;
@@ -96,7 +95,7 @@ pub(crate) fn go_on(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<Vec<Terms>,
     Ok(going)
 }
 
-/// Our person takes back what is suspended, all of it or what is `wanted`: it goes on no more.
+/// Revokes the `wanted` selectors of a suspended grant for good.
 pub(crate) fn end(
     tx: &mut Tx<'_>,
     grant: &Grant,
@@ -116,7 +115,7 @@ pub(crate) fn end(
     Ok((!ended.selectors.is_empty()).then_some(ended))
 }
 
-/// The relationship is over, and so is what waits in it.
+/// Deletes the suspended grants of an ended relationship.
 pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
     tx.delete_all(&Key::all_suspended(peer))
 }

@@ -1,7 +1,7 @@
 //! The tables of the store: how keys are laid out, and what a row of each holds.
 //!
 //! A key is `table ‖ sixteen bytes ‖ …`; the first of the sixteen is the row's bucket, so that one bucket of one table is a prefix and can
-//! be sealed anew by itself. Names are blinded, ids are random. An id that a peer chose is
+//! be resealed by itself. Names are blinded, ids are random. An id that a peer chose is
 //! [`Scoped`], or stands beside that of its relationship.
 
 use crate::{
@@ -82,9 +82,9 @@ tables! {
     EntryKeys = b'K', Tight;
     /// Two entries that cannot both be.
     ForkProofs = b'Z', Raw;
-    /// Grants that go on, both ways.
+    /// Open grants, both ways.
     Grants = b'G', Tight;
-    /// Grants that ended: who acts on what is lent does not read through the past.
+    /// Ended grants, kept apart so that finding the open ones stays cheap.
     EndedGrants = b'H', Tight;
     /// The shown id of a grant to its row.
     GrantIds = b'g', Tight;
@@ -104,7 +104,7 @@ tables! {
     Ends = b'e', Tight;
     /// Asks that are open, both ways. Rows of earlier versions stand here also when they ended.
     Asks = b'A', Tight;
-    /// Asks that ended: who counts the open ones does not read through the past.
+    /// Ended asks, kept apart so that counting the open ones stays cheap.
     EndedAsks = b'S', Tight;
     /// The shown id of an ask to its row.
     AskIds = b'a', Tight;
@@ -116,7 +116,7 @@ tables! {
     Jobs = b'J', Tight;
     /// Open and used invitations.
     Invitations = b'v', Tight;
-    /// Relationships with something to say and nobody to say it to.
+    /// The peers that a vendor has to dial, because they lack entries.
     Waiting = b'W', Tight;
     /// Log id to relationship, in a home from before ids were scoped. [`crate::rescope`] empties it.
     LogIds = b'l', Tight;
@@ -136,7 +136,7 @@ tables! {
     About = b'w', Tight;
     /// The same from the other side: the records about a peer, or about everybody, by kind.
     Among = b'r', Tight;
-    /// Grants that were taken back until our person says that they go on.
+    /// Suspended grants.
     Suspended = b's', Tight;
     /// By relationship, the accepted terms that we announced; and by relationship and grant, the peer's signature of the loan.
     Terms = b't', Tight;
@@ -146,7 +146,7 @@ tables! {
     Backlogs = b'1', Tight;
     /// The payloads of these entries.
     BacklogPayloads = b'2', Padded;
-    /// What is wrong with a peer although the relationship goes on.
+    /// What is wrong with a peer although the relationship continues.
     Concerns = b'f', Tight;
     /// The session keys that a peer's restore replaced.
     FormerKeys = b'j', Tight;

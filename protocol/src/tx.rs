@@ -37,7 +37,7 @@ pub enum Stop {
 }
 
 impl Stop {
-    /// What it is where nobody asked for anything: what is stored calls for a step that cannot be made.
+    /// Converts a stop that no caller caused. A refusal then means that the store is damaged.
     #[must_use]
     pub fn into_fault(self) -> StoreFault {
         match self {
@@ -117,7 +117,7 @@ pub struct Tx<'a> {
     stood: InClear,
     /// Rows as they were put.
     wrote: InClear,
-    /// Whether this home keeps records about others, once that was asked: it is, of each record that leaves.
+    /// Caches whether this is a company's home, which is checked for every record that is sent.
     pub(crate) companys: OnceCell<bool>,
 }
 
@@ -175,7 +175,7 @@ impl<'a> Tx<'a> {
         (self.batch, self.effects)
     }
 
-    /// Runs a part of the step. If the part fails, its writes and effects are undone and the step can go on.
+    /// Runs a part of the step. If the part fails, its writes and effects are undone and the step can continue.
     pub(crate) fn attempt<T>(&mut self, part: impl FnOnce(&mut Self) -> Result<T, Stop>) -> Result<T, Stop> {
         let (batch, effects, notes) = (self.batch.clone(), self.effects.len(), self.notes.len());
         part(self).inspect_err(|_| {
@@ -239,7 +239,7 @@ impl<'a> Tx<'a> {
         self.effect(Effect::Happened(happening));
     }
 
-    /// A relationship that was never confirmed is gone: nothing in memory may speak for it any more.
+    /// Notes that a pending relationship was erased, so that the engine drops it from memory.
     pub fn erased(&mut self, relationship: RelationshipId) {
         self.erased.push(relationship);
     }
@@ -249,7 +249,7 @@ impl<'a> Tx<'a> {
         std::mem::take(&mut self.erased)
     }
 
-    /// This relationship has something new to say.
+    /// Notes that a relationship has something new to send.
     pub fn touch(&mut self, relationship: RelationshipId) {
         self.touched.insert(relationship);
     }
@@ -418,7 +418,7 @@ impl<'a> Tx<'a> {
         self.tag(b"reason", reason)
     }
 
-    /// What is left of a value where only equality matters.
+    /// A keyed digest of a value, for comparing only.
     #[must_use]
     pub fn value_tag(&self, value: &Value) -> [u8; 8] {
         let plain = Zeroizing::new(value.encode());

@@ -1,7 +1,7 @@
 //! Use: counted where a value is handed out and nowhere else, and reported to whoever lent it.
 //!
 //! A read must cost microseconds, so counts gather in memory for a moment, then in the store, and travel as one `Used` entry when the
-//! other side is there. A count that a crash takes with it was never reported: reports are what an honest node says, not a proof.
+//! other side is connected. A count that a crash takes with it was never reported: reports are what an honest node says, not a proof.
 
 use std::{
     collections::{BTreeMap, HashMap},
@@ -89,7 +89,7 @@ impl Uses {
     /// Writes what gathered in memory. Returns the relationships concerned.
     pub fn write(&mut self, tx: &mut Tx<'_>) -> Result<Vec<RelationshipId>, StoreFault> {
         let mut concerned = Vec::new();
-        // In order of key: what is written depends on nothing that is drawn at each start.
+        // The counts are sorted, so that the writes do not depend on the hash map's random order.
         for ((relationship, grant, selector, _), mut count) in BTreeMap::from_iter(std::mem::take(&mut self.counts)) {
             let mut key = Key::uses(relationship, grant, selector, tx.reason_tag(&count.reason));
             if !count.reason.is_empty()

@@ -163,7 +163,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
 
     fn grant(&mut self, grant: &Grant) -> Result<Option<GrantView>, StoreFault> {
         let Some(facts) = self.facts(grant.relationship)? else { return Ok(None) };
-        // What we lend is good for as long as our own last head says: the peer's copy of it is as old as the last contact.
+        // The lease of our own grant runs from the last head that the peer got, which dates from the last contact.
         let heard = match grant.direction {
             Direction::Held => facts.their_heard,
             Direction::Given => self.given_heard(grant)?,
@@ -215,8 +215,7 @@ fn grant_views(tx: &Tx<'_>, grants: &[Grant]) -> Result<Vec<GrantView>, StoreFau
     Ok(views.into_iter().flatten().collect())
 }
 
-/// Whoever a field is lent to, or may have it or remember it still, oldest first. Of a peer that said to have dropped it, the last time that
-/// it had it.
+/// The grants under which a field is or was lent, oldest first. For a peer that confirmed its purges, only the latest is listed.
 pub fn access(tx: &Tx<'_>, path: &FieldPath) -> Result<Vec<GrantView>, StoreFault> {
     let whose = about::whose(tx, &path.record)?;
     let mut all = Vec::new();
@@ -297,7 +296,7 @@ fn column_of<'a>(selector: &'a Selector, of: &Kind) -> Option<&'a FieldName> {
     }
 }
 
-/// All that passed, oldest first.
+/// The entries of the logs, oldest first.
 pub fn entries(tx: &Tx<'_>, query: &LogQuery) -> Result<Listing<EntryView>, Stop> {
     let relationships = Relationship::named_or_all(tx, query.peer.as_deref())?;
     let mut views = Vec::new();
@@ -406,7 +405,7 @@ pub fn paired(tx: &Tx<'_>) -> Result<(u64, Vec<String>), StoreFault> {
     Ok((paired, older_than))
 }
 
-/// Whether a grant may have given a field to its borrower. What was lent by a `*` before this home kept to its rule went to whoever had it.
+/// Whether a grant may have delivered a field. A `*` from before this home's present rule covered every record.
 pub(crate) fn may_have_gone(tx: &Tx<'_>, whose: Whose, grant: &Grant, path: &FieldPath) -> Result<bool, StoreFault> {
     let selectors = grant.selectors.iter().map(|lent| &lent.selector).filter(|selector| selector.covers(path));
     let mut is_theirs = false;

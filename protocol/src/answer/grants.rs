@@ -102,7 +102,7 @@ pub struct GrantView {
     pub peer: String,
     pub direction: Direction,
     pub selectors: Vec<Selector>,
-    /// Selectors that were taken back while the grant goes on.
+    /// Selectors that were taken back while the grant continues.
     pub taken_back: Vec<Selector>,
     pub purpose: Purpose,
     pub mode: Mode,
@@ -129,7 +129,7 @@ pub struct RevokedGrant {
     pub mode: Mode,
     pub selectors: Vec<Selector>,
     pub at: Timestamp,
-    /// The newest version of any of its fields that was handed over, 0 if none was.
+    /// The newest version of any of its fields that was delivered, 0 if none was.
     pub delivered_through: u64,
 }
 

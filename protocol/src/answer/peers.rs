@@ -24,19 +24,19 @@ words! {
 pub struct Told {
     pub peer: String,
     pub state: Delivery,
-    /// Why it does not have it; none if it does.
+    /// Why the peer has not received it; none if it has.
     pub because: Option<Hindrance>,
 }
 
 words! {
-    /// What stands between a peer and what it does not have.
+    /// Why an entry has not reached a peer.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
     pub enum Hindrance {
         /// It is not connected.
         Offline = "offline",
-        /// It is connected, and did not say in time that it has it.
+        /// It is connected, but did not acknowledge in time.
         Unanswered = "unanswered",
-        /// This home was restored, and its person has not said that what it lends goes on.
+        /// This home was restored, and its person has not resumed its grants.
         Suspended = "suspended",
         /// This home is an older copy than the peer knows: it takes nothing more from here.
         OlderCopy = "older_copy",
@@ -102,14 +102,14 @@ words! {
         Paired = "paired",
         Frozen = "frozen",
         Closed = "closed",
-        /// This home was put back from a backup: what it lends is suspended until its person says that it goes on.
+        /// This home was restored from a backup. Its grants are suspended until the person resumes them.
         Restored = "restored",
     }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PeerView {
-    /// What it is called for good.
+    /// Its permanent id.
     pub id: RelationshipId,
     pub peer: String,
     pub kind: Option<NodeKind>,
@@ -126,7 +126,7 @@ pub struct PeerView {
     pub queued: u64,
     pub due: u64,
     pub state: PeerState,
-    /// Something that we lend it waits for our person to say that it goes on.
+    /// A grant to this peer waits for the person to resume it.
     pub suspended: bool,
     /// It is frozen since this home is an older copy than the peer knows.
     pub knows_newer: bool,
@@ -135,7 +135,7 @@ pub struct PeerView {
     /// Doubts about who one of the two sides is, after somebody restored a backup.
     pub doubts: Vec<DoubtView>,
     pub addresses: Vec<String>,
-    /// Why it was not reached last: a message id of the catalogue, and when.
+    /// Why the last dial failed, as a message id, and when.
     pub last_problem: Option<(&'static str, Timestamp)>,
     pub concerns: Vec<Concern>,
 }

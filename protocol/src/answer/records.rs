@@ -22,18 +22,18 @@ pub struct Written {
     pub version: u64,
     /// The same value as before: no new version, and nothing to tell anyone.
     pub unchanged: bool,
-    /// The record was not there before this field, whether or not it ever was.
+    /// This write created the record, or created it again after a removal.
     pub made_record: bool,
 }
 
-/// What somebody has no more: a field with the version that it had.
+/// A removed field, with its last version.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Removed {
     pub path: FieldPath,
     pub version: u64,
 }
 
-/// What is gone of one record, and whom that was about.
+/// The removed fields of one record, and whom it was about.
 #[derive(Clone, Debug)]
 pub struct Gone {
     pub record: RecordPath,
@@ -63,17 +63,17 @@ impl Whose {
     }
 }
 
-/// An import under way. Whoever sends its pages keeps it in between.
+/// The state of a running import, which the caller passes from page to page.
 #[derive(Debug, Default)]
 pub struct ImportSoFar {
-    /// Pages of the same import have it; a first page begins one.
+    /// The first page creates this id, and later pages repeat it.
     pub import: Option<ImportId>,
-    /// The records that its items are, shortened: two items are two records, unless one identifier says else.
+    /// Short tags of the records matched so far. Two items match the same record only if they share an identifier.
     pub(crate) taken: HashSet<u64>,
 }
 
 impl ImportSoFar {
-    /// A file that belongs to an import which is there already.
+    /// The state for another file of an existing import.
     #[must_use]
     pub fn of(import: Option<ImportId>) -> Self {
         Self { import, taken: HashSet::new() }
@@ -92,7 +92,7 @@ pub struct ImportCounts {
 #[derive(Debug, Default)]
 pub struct ImportedView {
     pub counts: ImportCounts,
-    /// Of those unchanged, how many a person removed and the file brings as they were.
+    /// How many of the unchanged records stay removed, because the person removed them and the file has nothing new.
     pub stay_removed: u64,
     /// The new and the changed ones.
     pub brought: Vec<BroughtView>,
@@ -111,7 +111,7 @@ pub struct BroughtView {
     pub is_new: bool,
 }
 
-/// A field that a peer has, and that would change for it: it stays until our person says yes.
+/// A change to a lent field, held back until the person agrees.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HeldBackView {
     pub path: FieldPath,
@@ -147,7 +147,7 @@ pub struct UndoneView {
     pub kept: u64,
     pub held_back: Vec<HeldBackView>,
     pub held_back_more: u64,
-    /// The page after which to go on; none after the last.
+    /// The page after which to continue; none after the last.
     pub next: Option<u32>,
 }
 

@@ -14,7 +14,7 @@ use crate::{
     tx::Tx,
 };
 
-/// Who follows what, as one step sees it: a step that changes many fields looks for the followers of a column once.
+/// The followers of fields, cached for one step so that each column is looked up once.
 #[derive(Debug)]
 pub struct Followers {
     /// Nobody follows anything.
@@ -23,13 +23,13 @@ pub struct Followers {
 }
 
 impl Followers {
-    /// Those of this step, of which nothing was looked up yet.
+    /// An empty cache for this step.
     pub fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
         let none = tx.scan_raw(&Key::table(Table::Followers), None, 1)?.is_empty();
         Ok(Self { none, columns: BTreeMap::new() })
     }
 
-    /// Marks a changed field as due for everyone who follows it and is `concerned`. Returns which grants, of whom.
+    /// Marks a changed field as due for each follower that is `concerned`. Returns their peers and grants.
     pub fn mark(
         &mut self,
         tx: &mut Tx<'_>,
@@ -54,7 +54,7 @@ impl Followers {
         Ok(marked)
     }
 
-    /// Which of those who are `concerned` would be told if a field changed.
+    /// The `concerned` peers that would be told if this field changed.
     pub fn of_field(
         &mut self,
         tx: &Tx<'_>,
@@ -70,7 +70,7 @@ impl Followers {
         Ok(live.map(|(_, row)| row.relationship).collect())
     }
 
-    /// Those who are concerned of all to whom a field is lent, by its own name or with its column.
+    /// The `concerned` followers of a field, whether it is lent by name or by column.
     fn found(
         &mut self,
         tx: &Tx<'_>,

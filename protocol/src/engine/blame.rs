@@ -9,7 +9,7 @@ use crate::{
     session::Sessions,
 };
 
-/// Whom an event came from, to answer them if it comes to nothing.
+/// The source of an event, which is told if the step is refused.
 pub(super) enum Blame {
     Caller(Ticket),
     Request { link: Link, exchange: Exchange },

@@ -1,4 +1,4 @@
-//! Commands: what our side wants, carried out in one step, and answered after the commit.
+//! Runs each command as one step. Its answer leaves after the commit.
 
 mod reads;
 mod records;
@@ -222,10 +222,10 @@ impl Live {
         Ok(())
     }
 
-    /// How a peer is told of an entry: at once if it is there.
+    /// The delivery that an answer waits for. It waits only for a connected peer.
     fn telling(&self, relationship: &Relationship, sequence: u64) -> Telling {
         let because = match relationship.frozen {
-            // It has other entries of ours in this place, and takes no second ones.
+            // The peer holds other entries of ours at these sequences, and accepts no replacements.
             Some(Freeze::WeAreOlder) => Hindrance::OlderCopy,
             // One of two claimants does not hear it, and that may be the real one.
             Some(Freeze::Replaced | Freeze::Contested | Freeze::ContestedWhileRestored) => Hindrance::Contested,
@@ -266,7 +266,7 @@ impl Live {
         let connected_at = |tx: &Tx<'_>, addresses: &[String]| {
             for id in sessions.relationships() {
                 let known = Relationship::load(tx, id)?;
-                // It signed them all, and is there at this moment. With one of somebody else's among them, that one could ask us whom we know.
+                // The connected peer must have signed every address. Otherwise a stranger could add one and learn whom we know.
                 if known.state == PeerState::Paired
                     && addresses.iter().all(|address| known.their_profile.addresses.contains(address))
                 {
@@ -323,7 +323,7 @@ impl Live {
         Ok(Answer::Peers(peers))
     }
 
-    /// Our person says that what is suspended towards a peer goes on: after a restore, or where a `*` covers something else than before.
+    /// Resumes a peer's grants that were suspended by a restore, or because a `*` changed its meaning.
     fn resume(&mut self, tx: &mut Tx<'_>, peer: &str) -> Result<Answer, Stop> {
         let mut relationship = Relationship::named(tx, peer)?;
         let restored = relationship.state == PeerState::Restored;
@@ -331,12 +331,12 @@ impl Live {
             return Err(Refusal::NotHeardYet { peer: peer.to_owned() }.into());
         }
         let paused = restore::claim::lift(tx, &mut relationship)?;
-        let mut going = if restored { restore::go_on(tx, &mut relationship)? } else { Vec::new() };
+        let mut going = if restored { restore::resume(tx, &mut relationship)? } else { Vec::new() };
         if paused && !restored {
             going = Grant::open_with(tx, relationship.id)?;
             going.retain(|grant| grant.direction == Direction::Given && grant.is_active(tx.wall()));
         }
-        let suspended = suspended::go_on(tx, relationship.id)?;
+        let suspended = suspended::resume(tx, relationship.id)?;
         if !restored && !paused && suspended.is_empty() {
             return Err(Refusal::NotSuspended { peer: peer.to_owned() }.into());
         }
@@ -397,7 +397,7 @@ impl Live {
         Ok(())
     }
 
-    /// Lends, and hands over what can be.
+    /// Makes a grant, and delivers as much as possible now.
     pub(super) fn lend(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Result<Grant, Stop> {
         if relationship.doubts.paused_until.is_some() {
             return Err(Refusal::PeerPaused { peer: relationship.petname.clone() }.into());
@@ -406,11 +406,11 @@ impl Live {
         if let Some(ask) = row.ask {
             ask::answered_by(tx, relationship, ask, &row)?;
         }
-        // What is lent once is cut now, so that it is the version of now, whoever is there.
+        // A `once` grant lends the present versions, so it is cut now even if the peer is offline.
         if row.mode == Mode::Once {
             delivery::cut_once(tx, relationship, &mut row)?;
             if !self.sessions.is_live(relationship.id) {
-                // It lies ready, and none of it was handed over.
+                // The cells are queued, and none is delivered yet.
                 row.delivered_through = 0;
                 row.save(tx);
             }
@@ -423,7 +423,7 @@ impl Live {
     }
 }
 
-/// Those of these names that nobody here has. In a person's home nothing is about any of them.
+/// The names that belong to no confirmed peer. A person's home refuses the question.
 fn unknown(tx: &Tx<'_>, names: Vec<String>) -> Result<Vec<String>, Stop> {
     let mut unknown = Vec::new();
     for name in names {
@@ -446,7 +446,7 @@ fn own_fields(tx: &Tx<'_>, paths: &[Path]) -> Result<Vec<FieldView>, Stop> {
     Ok(views)
 }
 
-/// What of an ask is lent: all of it, or what was chosen.
+/// The selectors to lend for an ask: the chosen ones, or else all.
 fn chosen(ask: &Ask, only: Vec<Selector>) -> Result<Vec<Selector>, Refusal> {
     if only.is_empty() {
         return Ok(ask.selectors().cloned().collect());

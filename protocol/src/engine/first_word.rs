@@ -1,8 +1,8 @@
 //! The owner has the first word: after a start, what a peer lends is read only once that peer was asked for news.
 //!
-//! While this node was off, something may have been taken back. The first read of a run therefore waits until the peer was heard, or could
-//! not be reached, or a moment has passed; after that our own copy is read as the lease allows. A read that finds the lease over waits in the
-//! same way while its owner is called.
+//! A grant may have been revoked while this node was off. So the first read of a run waits until the peer has synced, proved unreachable or
+//! timed out. After that, our copy is read as the lease allows. A read that finds the lease expired waits in the same way while the lender is
+//! dialled.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -61,7 +61,7 @@ impl FirstWord {
         self.waiting.push(WaitingRead { ticket, relationship, peer, paths, why, deadline: running + PATIENCE });
     }
 
-    /// The peer was heard, or will not be: its reads go on.
+    /// Stops waiting for a peer, and returns its reads.
     pub(super) fn had(&mut self, relationship: RelationshipId) -> Vec<WaitingRead> {
         if self.heard.len() >= HEARD_MAX {
             self.heard.clear();

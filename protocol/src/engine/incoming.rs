@@ -46,7 +46,7 @@ impl Live {
     }
 
     pub(super) fn answered(&mut self, tx: &mut Tx<'_>, errand: Errand, bytes: &[u8]) -> Result<(), Stop> {
-        if self.said_its_last(tx, errand) {
+        if self.take_decline(tx, errand) {
             return Ok(());
         }
         if let Some(id) = self.pairings.take_errand(errand) {
@@ -85,7 +85,7 @@ impl Live {
     }
 
     pub(super) fn failed(&mut self, tx: &mut Tx<'_>, errand: Errand) -> Result<(), Stop> {
-        if self.said_its_last(tx, errand) {
+        if self.take_decline(tx, errand) {
             return Ok(());
         }
         if let Some(id) = self.pairings.take_errand(errand) {

@@ -20,7 +20,7 @@ use crate::{
 /// Rows that one step of a job touches.
 const ROWS_PER_STEP: usize = 900;
 
-/// Goes on through the tables as long as the step has room: most hold nothing in this bucket, and each step is a commit of its own.
+/// Reseals across tables until the step is full, since most tables are empty in one bucket and each step costs a commit.
 fn reseal_rows(tx: &mut Tx<'_>, bucket: u8, mut table: u8, mut after: Option<Vec<u8>>) -> Result<ResealStage, Stop> {
     const ROWS_AT_ONCE: usize = ROWS_PER_STEP / 4;
     let mut left = ROWS_AT_ONCE;
@@ -76,13 +76,13 @@ impl Job {
                         holding::mark_purged(tx, &mut row);
                     }
                     if announce == Announce::Tell {
-                        // However many there are: a job whose entry is refused would be tried again without end.
+                        // The list is split to fit, because a job whose entry is refused would be retried for ever.
                         for some in selectors.chunks(SELECTORS_MAX) {
                             let body = Purged::Selectors { grant, selectors: some.to_vec() };
                             log::append(tx, &relationship, &body, None)?;
                         }
                     }
-                    // It may have been the last that kept the two in touch.
+                    // This purge may have been the last reason to stay connected.
                     tx.touch(relationship.id);
                     tx.delete(key);
                 }

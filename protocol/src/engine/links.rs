@@ -1,7 +1,7 @@
-//! Links: each is kept as long as something is said over it.
+//! Links: each stays open while something uses it.
 //!
-//! The network closes a stranger's link that is silent, and never that of a peer that proved itself; and there is room for so many. So a link is
-//! given up here with the last thing that it carried: a session, a hello, a pairing, or a last word.
+//! The network closes idle links of strangers but never those of authenticated peers, and links are limited. So the engine closes a link when
+//! its last session, hello, pairing or final message ends.
 
 use std::time::Duration;
 
@@ -21,10 +21,10 @@ use crate::{
     wire::pair::PairRequest,
 };
 
-/// For how long a peer of a pairing refuses every hello until we take it that it does not know us: a node that is locked, or full, refuses
-/// them too, and so does whoever stands on the line.
+/// How long a new peer must refuse every hello before we conclude that it forgot us. A locked node, a full node and an attacker on the path
+/// refuse hellos too.
 const DISOWNED_AFTER: Duration = Duration::from_secs(7 * 86_400);
-/// How many these are at least, or it was away for most of the week: one that is called every five minutes refuses some 2,000.
+/// The fewest refusals in that time, so that a peer that was mostly offline does not count. A full week brings about 2,000.
 const DISOWNED_CALLS: u32 = 500;
 
 impl Live {
@@ -50,7 +50,7 @@ impl Live {
         if let Some(greeted) = self.dialled.get_mut(&link) {
             greeted.insert(relationship.id);
         }
-        // One that refuses us may have been put back, and know no keys but the first: each other time it is called by these.
+        // A peer that refuses us may have been restored and know only the pairing's keys. Every second hello uses those.
         let refused = self.dialler.refusals(relationship.id) % 2 == 1;
         let keys = restore::keys_to_ask(tx, relationship, refused)?;
         if let Some(bytes) = self.sessions.hello(tx, relationship, &keys, link, errand) {
@@ -76,7 +76,7 @@ impl Live {
         }
     }
 
-    /// A hello came to nothing.
+    /// Handles a hello that was refused or not answered.
     pub(super) fn not_welcome(&mut self, tx: &mut Tx<'_>, id: RelationshipId, link: Link) -> Result<(), Stop> {
         self.dialler.refused(id, tx.now, &mut *tx.rng);
         self.let_go(tx, link, Some(id));
@@ -88,10 +88,10 @@ impl Live {
             // Its person never confirmed, or broke off, and its node forgot us.
             relationship.erase(tx)?;
         }
-        self.had_its_word(tx, id)
+        self.release_reads_of(tx, id)
     }
 
-    /// A session that the other side does not know or answers wrongly: over, and its link with it. A new hello follows by itself.
+    /// Ends a session that the peer does not know or answers wrongly, and its link. The dialler then reconnects.
     pub(super) fn drop_session(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
         let Some((link, id)) = self.sessions.get_mut(session).map(|session| (session.link, session.relationship))
         else {
@@ -102,29 +102,29 @@ impl Live {
         // A peer that lost a connection can be back over the same link, before our network knows of the loss.
         self.let_go(tx, link, if newer.is_some() { None } else { Some(id) });
         if let Some(newer) = newer.and_then(|newer| self.sessions.get_mut(newer)) {
-            // If the line is dead, this shows it.
+            // A request shows whether the connection is dead.
             newer.wanted = true;
         }
     }
 
-    /// Tells the other side of a pairing that it ends, over a link that stays until it knows.
+    /// Tells the other side that the pairing is over. The link stays open until that request ends.
     pub(super) fn decline_pairing(&mut self, tx: &mut Tx<'_>, link: Link, request: &PairRequest) {
         let errand = self.errand();
-        self.last_words.insert(errand, link);
+        self.declines.insert(errand, link);
         let message = Message::Bytes(request.encode());
         tx.effect(Effect::Send { errand, link, channel: Channel::Pair, message });
     }
 
-    /// Whether the errand was such a last word: it arrived, or never will.
-    pub(super) fn said_its_last(&mut self, tx: &mut Tx<'_>, errand: Errand) -> bool {
-        let link = self.last_words.remove(&errand);
+    /// Ends the errand if it declined a pairing, and returns whether it did.
+    pub(super) fn take_decline(&mut self, tx: &mut Tx<'_>, errand: Errand) -> bool {
+        let link = self.declines.remove(&errand);
         if let Some(link) = link {
             self.let_go(tx, link, None);
         }
         link.is_some()
     }
 
-    /// Gives up the links of sessions that ended and of pairings that are over, and notes who is not there any more.
+    /// Closes the links of ended sessions and pairings, and marks their peers offline.
     pub(super) fn follow_ended(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         for link in self.pairings.take_compared() {
             self.let_go(tx, link, None);
@@ -144,7 +144,7 @@ impl Live {
         if let Some(relationship) = Relationship::find(tx, id)? {
             let own = log::own(tx, &relationship)?;
             if own.acknowledged + 1 < own.next && !relationship.their_profile.addresses.is_empty() {
-                // It did not get all that there is for it, and may not know where we are now.
+                // The peer still lacks entries, and may not know our present address.
                 self.dialler.want(id, tx.now.running);
                 self.wait_for(tx, &relationship)?;
             }
@@ -157,8 +157,7 @@ impl Live {
         Ok(())
     }
 
-    /// After an answer that called for nothing both sides have all that was said. If that was the end of a relationship, its peer needs not see
-    /// any longer when this node is there, and from where.
+    /// Disconnects from the peer of an ended relationship once both logs are in sync, so that it no longer sees when and where we are online.
     pub(super) fn part(&mut self, tx: &Tx<'_>, session: SessionRef) -> Result<(), Stop> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         let (id, is_quiet) = (known.relationship, !known.wanted && !known.resuming);
@@ -168,17 +167,17 @@ impl Live {
         Ok(())
     }
 
-    /// Closes a link over which nothing is said any more, but for what this relationship may say.
+    /// Closes a link unless something other than the relationship `but` uses it.
     pub(super) fn let_go(&mut self, tx: &mut Tx<'_>, link: Link, but: Option<RelationshipId>) {
         let is_used = self.sessions.is_used(link, but)
-            || self.pairings.goes_on_over(link)
-            || self.last_words.values().any(|other| *other == link);
+            || self.pairings.uses_link(link)
+            || self.declines.values().any(|other| *other == link);
         if !is_used {
             self.close(tx, link);
         }
     }
 
-    /// Closes a link, whatever it carries. All of that comes back by itself.
+    /// Closes a link even if it is in use. Its peers reconnect by themselves.
     pub(super) fn close(&mut self, tx: &mut Tx<'_>, link: Link) {
         if self.links.remove(&link) {
             tx.effect(Effect::Close { link });

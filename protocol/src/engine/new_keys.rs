@@ -152,7 +152,7 @@ fn each_change_leaves_nothing_of_the_last_ones_keys_and_routes() {
             (held, routes.into_iter().map(|(key, _)| key).collect::<Vec<_>>(), Key::route(set.my_route))
         });
         assert!(held.into_iter().all(|key| keys.insert(key)), "generation {generation} has a key of another");
-        // By the first one a side is found that was put back.
+        // By the first one a side is found that was restored.
         let first = first.get_or_insert_with(|| routed.clone());
         assert_eq!(BTreeSet::from_iter(routes), BTreeSet::from([first.clone(), routed]), "generation {generation}");
     }

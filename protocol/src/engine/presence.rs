@@ -44,8 +44,7 @@ impl Live {
         self.dial_who_cannot_find_us(tx, None)
     }
 
-    /// Who was told an address that is ours no more, and is not there, dials where we are no more. A person dials its peers anyway. This looks
-    /// at some of them, and the next tick goes on.
+    /// Queues a dial to each offline peer that knows an outdated address of ours, one page per tick. A person dials all peers anyway.
     pub(super) fn dial_who_cannot_find_us(
         &mut self,
         tx: &mut Tx<'_>,
@@ -73,7 +72,8 @@ impl Live {
         Ok(())
     }
 
-    /// Whether only this machine reaches us, where others did: its network is down, and a peer that was told so would not find us again.
+    /// Whether we now listen on loopback only, after announcing other addresses. The network is then down, and announcing that would lose the
+    /// peer.
     pub(super) fn is_cut_off_from(&self, told: &Profile) -> bool {
         !self.listening.is_empty()
             && self.reachable().iter().all(|address| is_loopback(address))
@@ -82,7 +82,7 @@ impl Live {
 
     /// Where others can dial us: what we listen on, without loopback if there is anything else.
     pub(super) fn reachable(&self) -> Vec<String> {
-        // IPv6 addresses of one line say nothing without the name of an interface, and some hold the number of its hardware.
+        // Link-local IPv6 addresses are useless without an interface name, and some contain the MAC address.
         let nobodys = ["/ip4/0.0.0.0/", "/ip6/::/", "/ip6/fe80:"];
         let is_nobodys = |address: &&String| nobodys.iter().any(|beginning| address.starts_with(*beginning));
         let all: Vec<&String> = self.listening.iter().filter(|address| !is_nobodys(address)).collect();
@@ -91,17 +91,17 @@ impl Live {
         chosen.into_iter().take(ADDRESSES_MAX).cloned().collect()
     }
 
-    /// What we tell this peer of ourselves. No two peers are told one mailbox but by chance: it would tell them that we are the same.
+    /// Our profile for this peer. Each peer gets a random mailbox, since a shared one would let them link us.
     pub(super) fn profile(&self, relationship: &Relationship) -> Profile {
         let mut profile = self.profile_with(relationship.mailbox);
-        // Who is on another machine can do nothing with an address of this one alone, and companies could compare its port.
+        // A remote peer cannot use a loopback address, and companies could link us by its port.
         if relationship.their_profile.addresses.iter().any(|address| !is_loopback(address)) {
             profile.addresses.retain(|address| !is_loopback(address));
         }
         profile
     }
 
-    /// What a stranger is told who pairs: nobody hints before both sides confirmed, and then it hears of its mailbox.
+    /// Our profile during pairing. Its mailbox is a placeholder: the real one follows after confirmation, before any hint.
     pub(super) fn first_profile(&self, tx: &mut Tx<'_>) -> Profile {
         let mut mailbox = [0];
         tx.rng.fill_bytes(&mut mailbox);

@@ -1,4 +1,4 @@
-//! What is said in a session under the keys of a restore: where a log goes on, and from then on all that any session carries.
+//! Sessions under the restore keys: the offer of a new log comes first, and ordinary syncs follow.
 
 use crate::{
     effect::{Channel, Effect, Message, SessionRef},
@@ -15,7 +15,7 @@ use crate::{
 
 use super::{Live, sync::Heard};
 
-/// Who asked in what is said now: an answer may call for nothing, a request is answered.
+/// Which side sent the request. A request always gets an answer, and an answer may need no follow-up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Asking {
     Us,
@@ -23,7 +23,7 @@ pub(super) enum Asking {
 }
 
 impl Live {
-    /// What the other side says. Under the keys of a restore nothing counts before one of the two said where its log goes on.
+    /// Handles a session message. Under the restore keys nothing counts until one side has offered its new log.
     pub(super) fn said(
         &mut self,
         tx: &mut Tx<'_>,
@@ -66,7 +66,7 @@ impl Live {
             }
             let waits = incarnation::waits(tx, &relationship)?;
             if asking == Asking::Us && !waits {
-                // Neither of us was put back: whatever it refused, it was not that.
+                // Neither side was restored, so our hello was refused for another reason.
                 self.dialler.refused(id, tx.now, &mut *tx.rng);
                 self.drop_session(tx, session);
             }
@@ -77,7 +77,7 @@ impl Live {
             return Err(Misbehaviour::NotAllowed.into());
         }
         if begins && resuming && self.has_quota(tx, id)? {
-            // A log begins with an entry, and there is room for none: as if nothing had been offered, until there is.
+            // The disk has no room for the new log's first entry, so the offer is ignored for now.
             if let Some(known) = self.sessions.get_mut(session) {
                 known.left_entries = true;
             }
@@ -119,15 +119,15 @@ impl Live {
         }
         self.beginning_arrived(tx, id)?;
         if resuming {
-            // Only now that all of it was in order: a message that is refused ends no session of the peer's.
+            // This comes after all checks, so that a refused message ends none of the peer's sessions.
             self.sessions.resumed(session, began);
             self.hints.learn(&relationship, tx);
-            self.is_there(tx, session, relationship, link, false)?;
+            self.peer_connected(tx, session, relationship, link, false)?;
         }
         Ok(())
     }
 
-    /// Takes nothing of an offer, and tells its sender why.
+    /// Rejects an offer, and tells its sender why.
     fn pass_over(&mut self, tx: &mut Tx<'_>, session: SessionRef, id: RelationshipId, why: Objection, asking: Asking) {
         self.sessions.object(session, why);
         if why == Objection::InUse {
@@ -161,7 +161,7 @@ impl Live {
         Ok(())
     }
 
-    /// Where our log's chain began is forgotten once the other side has what comes first in it.
+    /// Forgets our log's first chain value once the peer has acknowledged the first entry.
     fn beginning_arrived(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
         match Relationship::find(tx, id)? {
             Some(relationship) if log::own(tx, &relationship)?.acknowledged > 0 => {

@@ -1,4 +1,4 @@
-//! Sync: what the other side has, says and may say, and what our side then hands over.
+//! Sync: takes in a peer's acknowledgements, entries and heads, and delivers what is then due.
 
 use super::{Live, links::is_over};
 use crate::{
@@ -31,7 +31,7 @@ use crate::{
     },
 };
 
-/// What somebody on our side waits for. They are told at the end of a step, so that a message whose end is refused tells nobody anything.
+/// News for waiting commands. They get it at the end of the step, so that a message that is refused halfway tells them nothing.
 pub(super) enum Heard {
     /// The peer was heard.
     Word(RelationshipId),
@@ -43,7 +43,7 @@ pub(super) enum Heard {
     Asked(RelationshipId, AskId),
     /// Both sides confirmed.
     Paired(RelationshipId),
-    /// Our log to a peer ended, and what is waited for stands in it: nobody has it now.
+    /// Our log to a peer ended, so the awaited entries in it will never be acknowledged.
     Ended(RelationshipId),
 }
 
@@ -60,7 +60,7 @@ impl Live {
         let Some(relationship) = Relationship::find(tx, id)? else { return Ok(()) };
         let own = log::own(tx, &relationship)?;
         if resuming {
-            // Nothing is known of it but that it holds the first keys.
+            // So far it has proved only the restore keys.
             self.sessions.prove(session, own.acknowledged);
             self.dialler.connected(id);
             self.sessions.want(session);
@@ -68,11 +68,11 @@ impl Live {
         }
         restore::arrived(tx, &relationship)?;
         self.sessions.prove(session, own.acknowledged);
-        self.is_there(tx, session, relationship, link, was_live)
+        self.peer_connected(tx, session, relationship, link, was_live)
     }
 
-    /// A peer is there: it is told and handed what there is for it.
-    pub(super) fn is_there(
+    /// Sends a newly connected peer everything that is pending for it.
+    pub(super) fn peer_connected(
         &mut self,
         tx: &mut Tx<'_>,
         session: SessionRef,
@@ -98,7 +98,7 @@ impl Live {
             rekey::reply_if_due(tx, &mut Relationship::load(tx, id)?)?;
         }
         speaks::tell_if_changed(tx, &relationship)?;
-        // What was cut just now may take something back: it waits until the peer has that too.
+        // The cells just cut may take something back, so the peer stays on the waiting list until it has them.
         let own = log::own(tx, &relationship)?;
         if self.settings.kind == NodeKind::Vendor && own.acknowledged + 1 == own.next {
             tx.delete(&Key::waiting(id));
@@ -108,7 +108,7 @@ impl Live {
         Ok(())
     }
 
-    /// Everything that is due to a peer that is there.
+    /// Cuts all cells that are due to a connected peer.
     pub(super) fn cut_all(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
         for mut grant in Grant::open_with(tx, relationship.id)? {
             let follows = grant.direction == Direction::Given && grant.mode != Mode::Reference;
@@ -144,11 +144,11 @@ impl Live {
         Ok(())
     }
 
-    /// Tells what changed of ourselves since this peer was last told.
+    /// Sends our profile if it changed since this peer last got it.
     pub(super) fn tell_profile(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> Result<(), Stop> {
         let mut profile = self.profile(&relationship);
         if let Some(told) = relationship.told_profile.as_ref().filter(|told| self.is_cut_off_from(told)) {
-            // Where it found us it may find us again.
+            // The old addresses may work again once the network is back.
             profile.addresses.clone_from(&told.addresses);
         }
         let stale = relationship.told_profile.as_ref().is_some_and(|told| *told != profile)
@@ -168,8 +168,7 @@ impl Live {
         Ok(())
     }
 
-    /// There is something for a peer that may not find us, or that takes something back from it: a vendor dials it by itself, also after its
-    /// next start, until the peer has all that there is for it.
+    /// Puts a peer on a vendor's stored waiting list, so that it is dialled, also after a restart, until it has all our entries.
     pub(super) fn wait_for(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
         let waits = Key::waiting(relationship.id);
         let by_itself = self.settings.kind == NodeKind::Vendor && !relationship.their_profile.addresses.is_empty();
@@ -196,20 +195,20 @@ impl Live {
         Ok(())
     }
 
-    /// There is room on the disk again, or none any more.
+    /// Notes whether the disk is nearly full.
     pub(super) fn room(&mut self, tx: &mut Tx<'_>, is_short: bool) -> Result<(), Stop> {
         self.is_short_of_room = is_short;
         if is_short {
             return Ok(());
         }
         self.quotas_used_bytes = 0;
-        // In a new session the other side says all again that we do not have.
+        // A new session makes the peer resend the entries that we skipped.
         self.sessions.with_entries_left().into_iter().for_each(|link| self.close(tx, link));
         Ok(())
     }
 
-    /// Whether this peer is held to its quota: it could fill the disk otherwise, and our own side could take nothing back any more. Of
-    /// a pairing that nobody confirmed there is one at most.
+    /// Whether this peer is held to its quota, so that it cannot fill the disk and block our revocations. A pending peer is exempt, since it
+    /// writes one entry at most.
     pub(super) fn has_quota(&self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, Stop> {
         if !self.is_short_of_room {
             return Ok(false);
@@ -239,10 +238,10 @@ impl Live {
                 }
                 break;
             }
-            // The entry before it may have ended what was never confirmed.
+            // The previous entry may have erased a pending relationship.
             let Some(mut relationship) = Relationship::find(tx, id)? else { break };
             let received = log::receive(tx, &relationship, entry)?;
-            // What contradicts itself is not asked for again: two who see two histories would talk without end.
+            // A fork triggers no new request, or the two sides would sync for ever.
             wanted |= !matches!(received, Received::Fork);
             match received {
                 Received::New(verified) => {
@@ -271,7 +270,7 @@ impl Live {
             }
             let next = log::own(tx, &relationship)?.next;
             wanted |= self.sessions.acknowledged(session, through, next);
-            // What is sent next goes over the newest session, whichever brought this.
+            // The next entries go over the newest session, whichever one brought this message.
             if let Some(newest) = self.sessions.of(id).filter(|newest| *newest != session) {
                 wanted |= self.sessions.acknowledged(newest, through, next);
             }
@@ -284,7 +283,7 @@ impl Live {
                 HeadReceived::Level | HeadReceived::Old | HeadReceived::FromTheFuture => {
                     self.heard.push(Heard::Word(id));
                 }
-                // It sends what is missing once it hears how far we are. A lower one came late, or from a home that was put back.
+                // It sends what is missing once it hears how far we are. A lower one came late, or from a home that was restored.
                 HeadReceived::Ahead | HeadReceived::Lower => {}
                 HeadReceived::Fork => self.freeze(tx, &mut relationship, Freeze::Forked)?,
             }
@@ -354,7 +353,7 @@ impl Live {
         Ok(())
     }
 
-    /// One that nobody confirmed is erased instead: nothing was lent in it, and it would stay for good.
+    /// Freezes the relationship, or erases it if the pairing was never confirmed.
     fn freeze(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship, why: Freeze) -> Result<(), StoreFault> {
         if relationship.state == PeerState::Pending {
             self.sessions.drop_peer(relationship.id);
@@ -411,7 +410,7 @@ impl Live {
         Ok(())
     }
 
-    /// Persons dial.
+    /// Keeps dialling this peer if we are a person. Vendors wait to be called.
     fn keep_in_touch(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
         if self.settings.kind == NodeKind::Person && !relationship.their_profile.addresses.is_empty() {
             self.dialler.want(relationship.id, tx.now.running);
@@ -434,7 +433,7 @@ impl Live {
         let answer = match body.outcome {
             ServedOutcome::Value { .. } => match value {
                 Some(view) => Ok(FieldView { path, ..view? }),
-                // What was taken back or removed meanwhile was withdrawn.
+                // The lender withdrew the payload after a revocation or removal.
                 None => Err(Refusal::NoLiveAnswer { peer }),
             },
             ServedOutcome::Nothing => Err(Refusal::NotArrived { peer, path }),
@@ -448,11 +447,11 @@ impl Live {
         Ok(())
     }
 
-    /// All that came in was in order: those who waited for it are told.
+    /// Passes the step's news to waiting commands, once the whole message was accepted.
     pub(super) fn tell_those_who_wait(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         for heard in std::mem::take(&mut self.heard) {
             match heard {
-                Heard::Word(id) => self.had_its_word(tx, id)?,
+                Heard::Word(id) => self.release_reads_of(tx, id)?,
                 Heard::Arrived { relationship, through } => self.waits.arrived(tx, relationship, through),
                 Heard::Served { nonce, answer } => match *answer {
                     Ok(view) => {

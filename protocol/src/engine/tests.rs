@@ -72,7 +72,7 @@ fn a_node_that_listens_everywhere_names_addresses_that_others_can_dial() {
     assert_eq!(named(&[&first, &second, &quic]), [quic, first], "one of each kind: either may be blocked");
 }
 
-/// The peer is there, and was told of us when it paired.
+/// The peer is connected, and was told of us when it paired.
 fn was_told(ours: &mut Ours, peer: &mut Peer) {
     let id = peer.ours;
     ours.begins_again_with(|tx| {

@@ -85,7 +85,7 @@ impl Live {
     /// Answers the reads that have waited long enough for news from their lender.
     fn release_reads(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         for id in self.first_word.late(tx.now.running) {
-            self.had_its_word(tx, id)?;
+            self.release_reads_of(tx, id)?;
         }
         Ok(())
     }

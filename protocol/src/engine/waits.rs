@@ -11,7 +11,7 @@ use crate::{
     tx::Tx,
 };
 
-/// How long an answer waits for peers that are there.
+/// How long an answer waits for peers that are connected.
 const TOLD_DEADLINE: Duration = Duration::from_secs(2);
 /// How long a live read waits.
 const READ_DEADLINE: Duration = Duration::from_secs(10);
@@ -22,7 +22,7 @@ pub struct Telling {
     pub relationship: RelationshipId,
     pub peer: String,
     pub sequence: Option<u64>,
-    /// Why it does not have it, if it will not have it in time.
+    /// The reason to report if the entry is not acknowledged in time.
     pub because: Hindrance,
 }
 
@@ -69,7 +69,7 @@ pub struct Waits {
 }
 
 impl Waits {
-    /// Answers as soon as all peers that are there have what tells them, or time is up.
+    /// Answers once all connected peers have acknowledged their entry, or at the deadline.
     pub fn tell(&mut self, tx: &mut Tx<'_>, ticket: Ticket, answer: Answer, telling: Vec<Telling>) {
         let told: Vec<_> = telling.into_iter().map(|telling| (telling, Delivery::Queued)).collect();
         let wait = Wait { ticket, answer, told, deadline: tx.now.running + TOLD_DEADLINE };
@@ -93,7 +93,7 @@ impl Waits {
         self.reply_to(tx, Wait::is_over);
     }
 
-    /// A peer is gone: nothing more arrives there for now.
+    /// Stops waiting for a peer that disconnected.
     pub fn gone(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
         for wait in &mut self.waits {
             for (telling, _) in wait.told.iter_mut().filter(|(telling, _)| telling.relationship == relationship) {
@@ -147,8 +147,8 @@ impl Waits {
         self.reads.get(nonce).filter(|read| read.relationship == peer).cloned()
     }
 
-    /// A live read was answered with a value. Returns which values of our own copies were handed out with it, and of whom: what is not
-    /// handed out is not used.
+    /// Fills in the value of a live read. If that completes its command, returns the peer and the stored copies that were handed out with it,
+    /// which count as used only now.
     pub fn served(&mut self, tx: &mut Tx<'_>, nonce: &[u8; 16], view: FieldView) -> Option<(RelationshipId, Copies)> {
         let read = self.reads.remove(nonce)?;
         let get = self.gets.get_mut(&read.get)?;
@@ -175,7 +175,7 @@ impl Waits {
         self.reads.retain(|_, other| other.get != read.get);
     }
 
-    /// What waited too long is answered.
+    /// Answers the commands whose deadline has passed.
     pub fn tick(&mut self, tx: &mut Tx<'_>) {
         let running = tx.now.running;
         self.reply_to(tx, |wait| wait.deadline <= running);

@@ -1,6 +1,6 @@
 //! Whom a change of a field would reach: those who follow it and those who read it live.
 //!
-//! What was lent once is what it was, whatever becomes of the field.
+//! A `once` grant is not affected by later changes.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +17,7 @@ use crate::{
     tx::Tx,
 };
 
-/// Looked up once for all fields of a step, and not before one changes.
+/// The holders, looked up lazily and once per step.
 pub(super) struct Holders {
     followers: Followers,
     live: Option<Vec<(RelationshipId, Selector)>>,
@@ -28,8 +28,8 @@ impl Holders {
         Ok(Self { followers: Followers::of(tx)?, live: None })
     }
 
-    /// The names of those who would have another value. A value where there was none is news to those alone to whom this very field is
-    /// lent: whoever lends a column lends what will come into it.
+    /// The names of the peers that would see the change. A new field counts only for peers that borrow it by name, since lending a column
+    /// includes its future values.
     pub(super) fn named(
         &mut self,
         tx: &Tx<'_>,
@@ -52,7 +52,7 @@ impl Holders {
         let mut names = Vec::new();
         for peer in peers.into_iter().take(most) {
             let relationship = Relationship::load(tx, peer)?;
-            // Nothing goes to a peer with whom we disagree about what was said.
+            // A frozen or closed peer gets no values.
             if !matches!(relationship.state, PeerState::Frozen | PeerState::Closed) {
                 names.push(relationship.petname);
             }

@@ -1,8 +1,8 @@
-//! Which field of a record a value belongs to that a newer card brings.
+//! Matches the values of a newer card to the fields of an existing record.
 //!
-//! The second phone number of a card comes as `phone_2`, by its place in the file, and places change. So a value keeps the field where it
-//! stands already; one that is new takes the place of one that is gone from the card, of the same sort if it can be told; what is left gets
-//! the next free number. What belongs together (a street and its city, a number and what is said about it) moves together.
+//! A card's second phone number arrives as `phone_2`, but positions change between exports. So a known value keeps its field, a new value
+//! replaces one that left the card (of the same sort if possible), and the rest get the next free number. Related fields, such as a street and
+//! its city, move together.
 
 use std::{
     cmp::Reverse,
@@ -29,7 +29,7 @@ const TOGETHER: [(&str, &[&str]); 9] = [
     ("sound", &["sound_url"]),
 ];
 
-/// Where a field stands: the thing that it belongs to, and the how-manieth of these.
+/// A field's group, and the number of that group in its record.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Place {
     thing: String,
@@ -140,11 +140,11 @@ pub(super) fn arrange(
 /// The number of each of these, which are all of one thing.
 fn numbers(slots: &[Slot], there: &BTreeSet<usize>, former: &impl Former) -> Result<Vec<usize>, StoreFault> {
     let mut given: Vec<Option<usize>> = vec![None; slots.len()];
-    // Enough for all, also where each that is there is kept for what a person typed.
+    // There are enough numbers even if every existing one is kept for a typed value.
     let mut free: BTreeSet<usize> = (1..=slots.len() + there.len()).chain(there.iter().copied()).collect();
     free.extend(slots.iter().map(|slot| slot.place.number));
 
-    // First what stands there already, then what has most in common with what stands there. Labels tell equal numbers apart.
+    // Exact matches come first, then the closest ones. Labels tell equal phone numbers apart.
     let mut alike = Vec::new();
     for (at, slot) in slots.iter().enumerate() {
         for number in free.iter().copied() {
@@ -172,7 +172,7 @@ fn numbers(slots: &[Slot], there: &BTreeSet<usize>, former: &impl Former) -> Res
     Ok(numbers)
 }
 
-/// A first value is *the* value, whoever wrote the one before. A further one is one more, and takes no typed one's place.
+/// The first value replaces any earlier one. A further value never replaces a typed one.
 fn next_free(slot: &Slot, free: &BTreeSet<usize>, former: &impl Former) -> Result<usize, StoreFault> {
     let own = slot.place.number;
     for number in free.contains(&own).then_some(own).into_iter().chain(free.iter().copied()) {
@@ -187,7 +187,7 @@ fn next_free(slot: &Slot, free: &BTreeSet<usize>, former: &impl Former) -> Resul
     Ok(own)
 }
 
-/// How much of it stands at this number, and whether that is all of it but what is said about it.
+/// How many of a slot's values are stored at this number, and whether all of them are, labels aside.
 fn in_common(slot: &Slot, number: usize, former: &impl Former) -> Result<(usize, bool), StoreFault> {
     let (mut common, mut all) = (0, true);
     for (name, value) in &slot.fields {

@@ -42,7 +42,7 @@ pub(super) struct ImportRow {
 
 impl Coded for ImportRow {}
 
-/// What one page wrote, at one time and from one file: what it wrote is known by both.
+/// The writes of one page. Their time and source identify them later.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct PageRow {
     at: Timestamp,
@@ -148,7 +148,7 @@ pub struct Undone {
     pub gone: Vec<Gone>,
 }
 
-/// Takes back the newest page of an import behind `after`. What somebody has stays until our person says yes.
+/// Undoes the newest page of an import after `after`. Changes to lent fields wait for the person's consent.
 pub fn undo(tx: &mut Tx<'_>, beginning: &str, consent: Consent, after: Option<u32>) -> Result<Undone, Stop> {
     let (id, mut import) = named(tx, beginning)?;
     if let Some(at) = import.undone {
@@ -280,7 +280,7 @@ impl Undoing {
         Ok(true)
     }
 
-    /// Whether somebody has any of these fields and our person was not asked. Each comes with what it would be.
+    /// Whether any of these fields is lent while consent is missing. Each comes with the version that would replace it.
     fn has_to_wait(
         &mut self,
         tx: &Tx<'_>,

@@ -1,7 +1,7 @@
-//! Who a record is that an import brings: one that is here already, or a new one.
+//! Matches an imported item to an existing record, or names a new one.
 //!
-//! First by the identifier that its writer gave it, then by what identifies it in life; never by its place in the file, and by its name
-//! alone only where a file names records by our own paths. Identities are kept blinded, each with the records that it stood for.
+//! It matches by the source's identifier first and by natural keys second, never by position in the file. It matches by name alone only if the
+//! file uses our own paths. Identities are stored blinded, each with its records.
 
 use std::cmp::Reverse;
 
@@ -29,7 +29,7 @@ const NUMBERS_MAX: usize = 100;
 /// What tells two people of one name apart, where nothing else is known of them.
 const TELLING: [&str; 4] = ["email", "phone", "birthday", "iban"];
 
-/// An identifier, blinded: what it is called in front, and all of it.
+/// A blinded identifier: its prefix, and the whole text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Given {
     sort: [u8; 16],
@@ -61,7 +61,7 @@ pub(super) struct Who {
     marks: Vec<[u8; 16]>,
 }
 
-/// What else one has to know to tell.
+/// The context of a match.
 pub(super) struct Circumstances<'i> {
     /// The card of our person, which takes part only where the person says so.
     pub(super) me: &'i RecordPath,
@@ -131,7 +131,7 @@ impl Who {
                 }
             }
             common.retain(|(record, _)| !other_people.contains(record));
-            // Of those with as much in common the one that was known first.
+            // On a tie, the record that was known first wins.
             common.sort_by_key(|(_, count)| Reverse(*count));
             candidates.extend(common.into_iter().map(|(record, _)| (record, false)));
         }
@@ -172,7 +172,7 @@ impl Who {
         unreachable!("some number is free")
     }
 
-    /// What identifies it leads to this record from now on.
+    /// Stores the item's identities, so that they lead to this record.
     pub(super) fn remember(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
         let known = Known { record: self.tag, given: self.given };
         for mark in &self.marks {
@@ -202,7 +202,7 @@ fn differ(one: Option<Given>, other: Option<Given>) -> bool {
     matches!((one, other), (Some(one), Some(other)) if one.sort == other.sort && one.whole != other.whole)
 }
 
-/// Equal rows about two people are two records: what is likely of one says nothing of the other.
+/// The scope of an item's natural keys, so that equal rows about two people stay two records.
 fn within(tx: &Tx<'_>, item: &ImportItem) -> Result<Vec<u8>, Stop> {
     let Some(about) = &item.about else { return Ok(Vec::new()) };
     match Relationship::named(tx, about) {
@@ -225,10 +225,10 @@ fn is_no_news(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> Result<bool, 
     Ok(!brought.is_empty() && telling.all(|(_, value)| brought.holds(tx, value)))
 }
 
-/// Whether a record that no identity leads to is who the file means: one that was typed, or came before identities were kept.
+/// Whether the item matches a record without stored identities: one that was typed, or imported by an older program.
 fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
     let Some(schema) = Schema::of(&row.kind).filter(|schema| !schema.key.is_empty()) else {
-        // No name makes such an id, but what is in the record.
+        // Ids of this kind come from the record's content, so an equal id is a match.
         return Ok(true);
     };
     let path = row.path();

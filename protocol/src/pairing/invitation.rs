@@ -37,7 +37,7 @@ impl Drop for InvitationRow {
     }
 }
 
-/// The invitation that a text is.
+/// Parses an invitation.
 ///
 /// # Errors
 /// The refusal for each way in which it is none.

@@ -41,7 +41,7 @@ impl Pairings {
         let account = account.map(Account);
         self.forget_old(tx)?;
         let known = tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)?;
-        // One that was used stays for a while, so that a second attempt is noticed. It takes nobody's place.
+        // Used invitations are kept to notice a second attempt, but do not count towards the limit.
         let is_open = |row: &InvitationRow| row.state == InvitationState::Open && row.expires > tx.wall();
         let open = known.iter().filter(|(_, row)| is_open(row)).count();
         if open >= INVITATIONS_MAX || self.under_way() >= PENDING_MAX {
@@ -146,7 +146,7 @@ impl Pairings {
         found.map(|(id, _)| *id)
     }
 
-    /// What it left goes too: it would be paired later, after our person was told that it failed.
+    /// Fails a handshake and erases its pending relationship, which could otherwise become paired after our person saw the failure.
     fn broken(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<PairAnswer>, Stop> {
         self.abandon(tx, id, Refusal::PairingFailed {})?;
         Ok(Some(PairAnswer::Failed))

@@ -28,7 +28,7 @@ use crate::{
 type Next = Option<(Link, PairRequest)>;
 
 impl Pairings {
-    /// Begins the other side. Returns the addresses to dial. `connected_at` says who is connected with us now that can be dialled at one of them.
+    /// Accepts an invitation, and returns the addresses to dial. `connected_at` names a connected peer that has these addresses.
     ///
     /// # Errors
     /// [`Stop::Refused`] for each way in which a text is not an invitation to use.
@@ -57,7 +57,7 @@ impl Pairings {
         let addresses: Vec<String> = invitation.addresses().iter().map(multiaddr).collect();
         let id = InvitationId::random(&mut *tx.rng);
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
-        // A name of its own says that this is another one, behind the same address.
+        // A different petname means that this is another node at the same address.
         pairing.connected_as =
             connected_at(tx, &addresses)?.filter(|known| petname.as_ref().is_none_or(|wished| wished == known));
         pairing.wished_petname = petname;

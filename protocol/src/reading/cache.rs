@@ -1,9 +1,8 @@
-//! What reading needs, kept unwrapped: who lends what, on which terms, under which key. Never a value.
+//! The read cache: lenders, their grants, and unwrapped keys. It never holds a value.
 //!
-//! A read checks selector, grant, time and lease and opens its cell each time; only the rows that it checks against are kept here, as they
-//! stand in the store. Each step's writes pass through [`ReadCache::forget`] before anything else is read, so that a grant that ends, a key
-//! that is destroyed or a head that is renewed is gone from here in the step that says so, and keys are wiped with it. What is not held, or
-//! may not be read, is left to [`super::read`], which says why.
+//! Every read still checks selector, grant, time and lease, and opens its cell. Each step's writes pass through [`ReadCache::forget`] before the
+//! next read, so changed grants, keys and heads leave the cache in the step that changes them, and keys are wiped. Misses and refusals fall back
+//! to [`super::read`], which gives the reason.
 
 use std::collections::{BTreeSet, HashMap, VecDeque};
 
@@ -32,11 +31,11 @@ use crate::{
     wire::{body::CellPlace, header::Hash},
 };
 
-/// About what a peer takes, and each selector that it lends, keys included, counted from what is in them. Bytes.
+/// The estimated size of one cached peer, and of one selector with its keys. Bytes.
 const PEER_BYTES: usize = 1_024;
 const SELECTOR_BYTES: usize = 448;
 
-/// Bounded: the peers that were taken up longest ago make room.
+/// A bounded cache. The peer that was loaded first is evicted first.
 #[derive(Default)]
 pub struct ReadCache {
     names: HashMap<String, RelationshipId>,
@@ -57,7 +56,7 @@ struct Lender {
     head: Option<KnownHead>,
     /// Its grants that have not ended.
     grants: Vec<Option<Held>>,
-    /// Where a selector stands, by its text: what a read looks for lies together.
+    /// The selectors by their text, so that a read needs one lookup.
     places: HashMap<Box<str>, Vec<CachedSelector>>,
     /// Rows that changed since.
     stale: Stale,
@@ -84,7 +83,7 @@ struct CachedSelector {
     keys: Keys,
 }
 
-/// Keys as far as they were made ready for what they open next.
+/// The derived keys of one selector.
 #[derive(Default)]
 enum Keys {
     #[default]
@@ -102,7 +101,7 @@ pub struct Reading {
     pub selector: u16,
 }
 
-/// What is asked of [`ReadCache::peer`].
+/// The result of [`ReadCache::peer`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CachedPeer {
     pub id: RelationshipId,
@@ -111,7 +110,7 @@ pub struct CachedPeer {
 }
 
 impl ReadCache {
-    /// The peer of this name, taken up if there is room. `None` leaves the read to the store.
+    /// The peer of this name, loaded if there is room. `None` leaves the read to the store.
     pub fn peer(&mut self, tx: &Tx<'_>, petname: &str) -> Result<Option<CachedPeer>, StoreFault> {
         if let Some(id) = self.names.get(petname)
             && let Some(peer) = self.peers.get(id)
@@ -120,7 +119,7 @@ impl ReadCache {
         {
             return Ok(Some(peer.as_asked(*id)));
         }
-        // Only what is committed, or will be whatever becomes of this step, is kept.
+        // This step's writes may still be dropped, so they must not be cached.
         if tx.written() != (0, 0) {
             return Ok(None);
         }
@@ -131,7 +130,7 @@ impl ReadCache {
                 None => return Ok(None),
             },
         };
-        if !self.freshen(tx, id)? && !self.take_up(tx, id)? {
+        if !self.freshen(tx, id)? && !self.load(tx, id)? {
             return Ok(None);
         }
         let Some(peer) = self.peers.get(&id) else { return Ok(None) };
@@ -145,7 +144,7 @@ impl ReadCache {
         Ok(Some(asked))
     }
 
-    /// Reads one field of a peer that is at hand. `None` leaves the read to the store, which says why it may not be.
+    /// Reads one field of a cached peer. `None` leaves the read to the store, which explains any refusal.
     ///
     /// # Errors
     /// [`StoreFault`] if a cell that may be read does not open.
@@ -238,7 +237,7 @@ impl ReadCache {
         self.peers.values().flat_map(|peer| peer.places.values().flatten()).map(|at| at.keys.count()).sum()
     }
 
-    /// What a step writes is not what is kept here.
+    /// Invalidates everything that a step's writes touch.
     pub fn forget(&mut self, writes: &Batch) {
         if self.peers.is_empty() {
             return;
@@ -272,12 +271,12 @@ impl ReadCache {
         }
     }
 
-    /// Reads again what changed. `false` if the peer is not here.
+    /// Reloads a peer's stale rows. `false` if the peer is not cached.
     fn freshen(&mut self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, StoreFault> {
         let Some(peer) = self.peers.get_mut(&id) else { return Ok(false) };
         if peer.stale.relationship {
             // A name, a state or a key of its own changed: rare, and all of it is read again.
-            self.let_go(id);
+            self.evict(id);
             return Ok(false);
         }
         if peer.stale.head {
@@ -303,8 +302,8 @@ impl ReadCache {
         Ok(true)
     }
 
-    /// Takes a peer up. `false` if it lends more than there is room for.
-    fn take_up(&mut self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, StoreFault> {
+    /// Loads a peer. `false` if its grants do not fit.
+    fn load(&mut self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, StoreFault> {
         let Some(relationship) = Relationship::find(tx, id)? else { return Ok(false) };
         let head = log::theirs(tx, &relationship)?.head;
         let mut peer = Lender {
@@ -330,12 +329,12 @@ impl ReadCache {
         self.peers.insert(id, peer);
         while self.size_bytes > READ_CACHE_MAX_BYTES {
             let Some(oldest) = self.order.front().copied() else { break };
-            self.let_go(oldest);
+            self.evict(oldest);
         }
         Ok(self.peers.contains_key(&id))
     }
 
-    fn let_go(&mut self, id: RelationshipId) {
+    fn evict(&mut self, id: RelationshipId) {
         if self.order.front() == Some(&id) {
             self.order.pop_front();
         } else {

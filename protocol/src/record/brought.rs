@@ -1,7 +1,7 @@
-//! What imports brought last of fields that a person typed over or removed since.
+//! The last imported values of fields that the person has since edited or removed.
 //!
-//! A file that is read again brings the same values again: they are no news, and what the person made of them stays. A field that holds
-//! what an import wrote remembers that by itself; for the others a digest is kept, which tells equality and nothing else.
+//! Importing the same file again must not undo the person's changes. An untouched field still holds the imported value. For the others a keyed
+//! digest is kept, which reveals only equality.
 
 use serde::{Deserialize, Serialize};
 
@@ -23,7 +23,7 @@ pub(crate) struct Brought {
 }
 
 impl Brought {
-    /// Those of a record of which no import knows anything.
+    /// The digests of a record that was never imported.
     pub(crate) fn none(record: [u8; 16]) -> Self {
         Self { key: Key::brought(record), row: BroughtRow::default(), stood: false, changed: false }
     }

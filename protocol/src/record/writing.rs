@@ -19,7 +19,7 @@ use crate::{
     value::{Type, Value},
 };
 
-/// Values whose encoding is longer than this stand in a row of their own, in bytes: a record's row stays small whatever it holds.
+/// Values whose encoding is longer than this are stored in a row of their own, in bytes: a record's row stays small whatever it holds.
 const INLINE_MAX_BYTES: usize = 1_024;
 
 /// Writes fields, all or none.
@@ -77,7 +77,7 @@ pub fn remove(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -
     take_out(tx, record, field)
 }
 
-/// The same, and an import may bring it again.
+/// Removes like [`remove`], but lets an import bring the values back.
 pub(crate) fn take_out(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> Result<Vec<Removed>, Stop> {
     let (key, record_tag) = key_of(tx, record);
     let mut row: RecordRow = tx.get(&key)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?;
@@ -122,7 +122,7 @@ pub(crate) fn take_out(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&Fiel
     Ok(gone)
 }
 
-/// Counts what came to be.
+/// Adds new records and fields to the counts.
 pub(crate) fn add(tx: &mut Tx<'_>, added: Counts) -> Result<(), StoreFault> {
     if added == Counts::default() {
         return Ok(());
@@ -140,14 +140,14 @@ fn count(tx: &mut Tx<'_>, change: impl FnOnce(&mut Counts)) -> Result<(), StoreF
     Ok(())
 }
 
-/// Whether any record was ever removed: where none was, nobody looks for one that was.
+/// Whether any record was ever removed. If none was, the lookup of graves is skipped.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Graves {
     None,
     Some,
 }
 
-/// One record under way: its row is read once and written once, however many of its fields change.
+/// A record being edited. Its row is read once and written once, however many fields change.
 pub(crate) struct Writing<'r> {
     pub(crate) record: &'r RecordPath,
     key: Key,
@@ -240,7 +240,7 @@ impl<'r> Writing<'r> {
         self.put(tx, name, value, source, tx.wall())
     }
 
-    /// What a person types over is remembered as what the last import brought; what an import writes is so by itself.
+    /// Remembers an imported value that the person types over. A value that an import writes needs no digest.
     fn note_typed(&mut self, tx: &Tx<'_>, name: &FieldName, source: &str) -> Result<(), StoreFault> {
         if source != SOURCE_TYPED {
             if let Some(brought) = &mut self.brought {
@@ -311,7 +311,7 @@ impl<'r> Writing<'r> {
         Ok(Some(Removed { path: self.record.field(name.clone()), version }))
     }
 
-    /// Writes the row, if anything changed. Returns by how much there is more.
+    /// Writes the row if it changed. Returns how many records and fields were added.
     pub(crate) fn finish(mut self, tx: &mut Tx<'_>) -> Counts {
         if let Some(brought) = self.brought.take() {
             brought.save(tx);

@@ -1,4 +1,4 @@
-//! What goes on: each side states it once, and what only one of them knows ends, or is said again by entries like any other.
+//! The statement after a restore. Each side lists its open cases once. A case that only one side knows ends, or is resent in ordinary entries.
 //!
 //! A statement can only end things, or ask for what is lent anyway: nobody has to be believed.
 
@@ -7,7 +7,7 @@ use crate::{
     cases,
     command::{Direction, PeerState},
     grant::Grant,
-    grant_case::lend_on,
+    grant_case::resend_values,
     happening,
     id::GrantId,
     log,
@@ -33,13 +33,13 @@ pub(super) fn stated(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<
     log::kept_as(tx, relationship, log::theirs(tx, relationship)?.log, 1)
 }
 
-/// The other side says what it knows to go on. What it does not know any more ends here; what it never heard of, and we lend, it is told
-/// again. Where we are the ones who were put back, nothing is lent until our person says so.
+/// Applies the peer's statement: cases that it dropped end here, and grants that it lost are resent. If we are the restored side, nothing is
+/// lent until our person resumes.
 pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &Resumed) -> Result<(), Stop> {
-    let put_back = relationship.state == PeerState::Restored;
+    let is_restored = relationship.state == PeerState::Restored;
     let begins = log::own(tx, relationship)?.next == 1;
 
-    // Ours stands first in our new log, and says what we knew before anything of this ended.
+    // Our statement opens our new log, and lists what was open before the peer's statement ended anything.
     if begins {
         let statement = cases::statement(tx, relationship.id)?;
         speaks::begin_log(tx, relationship, &statement)?;
@@ -51,7 +51,7 @@ pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &R
     if begins {
         happening::of_peer(tx, relationship, "peer_restored");
     }
-    if put_back && !lends(tx, relationship)? {
+    if is_restored && !lends(tx, relationship)? {
         relationship.state = PeerState::Paired;
         relationship.save(tx);
     }
@@ -64,15 +64,15 @@ fn lends(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
     Ok(grants.iter().any(|grant| grant.direction == Direction::Given && grant.is_active(tx.wall())))
 }
 
-/// Our person says that what is lent to a peer goes on: with fresh keys, and all of it is due.
-pub(crate) fn go_on(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<Vec<Grant>, Stop> {
+/// Resumes the grants to a peer: they get fresh keys, and all their values are resent.
+pub(crate) fn resume(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<Vec<Grant>, Stop> {
     relationship.state = PeerState::Paired;
     relationship.save(tx);
     crate::rights::parcel::release(tx, relationship)?;
     let mut going = Vec::new();
     for mut grant in Grant::open_with(tx, relationship.id)? {
         if grant.direction == Direction::Given && grant.is_active(tx.wall()) {
-            lend_on(tx, relationship, &mut grant)?;
+            resend_values(tx, relationship, &mut grant)?;
             going.push(grant);
         }
     }

@@ -19,7 +19,7 @@ use crate::{
 /// Sessions of one peer that nobody proved yet: two nodes that call each other at once need two.
 const UNPROVED_MAX: usize = 4;
 
-/// Sessions of one peer in all: more than it has links, so that it takes nobody's place but its own.
+/// Sessions of one peer in all. It exceeds a peer's links, and beyond it a peer evicts only its own sessions.
 const OF_ONE_PEER_MAX: usize = 8;
 
 /// A hello of ours that waits for its answer.
@@ -77,7 +77,7 @@ impl Sessions {
         self.hellos.values().any(|hello| hello.relationship == relationship)
     }
 
-    /// The errand was a hello: whose, and over which link. It is taken out.
+    /// Takes out the hello of an errand, if it was one.
     pub fn take_hello(&mut self, errand: Errand) -> Option<Hello> {
         self.hellos.remove(&errand)
     }
@@ -121,14 +121,15 @@ impl Sessions {
         Some(SessionAnswer::Welcome { noise: answer }.encode())
     }
 
-    /// Whether one more peer can come, if need be in the place of another.
+    /// Whether there is room for another peer, if necessary by eviction.
     fn has_place(&self, running: Duration) -> bool {
         self.live.len() < SESSIONS_MAX || self.live.values().any(|session| !session.keeps_its_place(running))
     }
 
     fn insert(&mut self, id: SessionRef, whose: (RelationshipId, u32), keys: SessionKeys, running: Duration) {
         let (relationship, generation) = whose;
-        // Whoever once saw a hello can say it again, under any session id, and never prove it. Of those few are kept, and they go first.
+        // An eavesdropper can replay a hello under any session id, but never prove it. Few unproved sessions are kept, and they are evicted
+        // first.
         let unproved = |(_, session): &(&SessionRef, &Session)| session.relationship == relationship && !session.proved;
         if self.live.iter().filter(unproved).count() >= UNPROVED_MAX
             && let Some(oldest) =

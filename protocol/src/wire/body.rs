@@ -83,7 +83,7 @@ words! {
 }
 
 impl Mode {
-    /// Whether later versions are handed over too.
+    /// Whether later versions are delivered too.
     #[must_use]
     pub const fn follows(self) -> bool {
         matches!(self, Self::Follow | Self::Give)
@@ -468,7 +468,7 @@ impl CellPlace<'_> {
         self.aad_of(&self.selector.pieces().map(str::as_bytes))
     }
 
-    /// The same, for whoever has the selector's text at hand: as one piece, or as several.
+    /// The same, from the selector's text in one or more pieces.
     pub(crate) fn aad_of(&self, selector: &[&[u8]]) -> Vec<u8> {
         debug_assert_eq!(selector.concat(), self.selector.text().as_bytes(), "it is this selector's");
         let record = self.record.map_or([0; 16], |record| *record.as_bytes());

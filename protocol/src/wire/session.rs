@@ -83,7 +83,7 @@ impl Coded for Sync {
     const MAX_BYTES: usize = MESSAGE_MAX_BYTES;
 }
 
-/// A side's new log, told before anything of it can be read: where its chain begins.
+/// The announcement of a new log: its id and first chain value.
 #[derive(Serialize, Deserialize)]
 pub struct Offer {
     pub log: LogId,

@@ -59,7 +59,7 @@ impl Live {
                 }
             }
             Err(Stop::Refused(refusal @ Refusal::LeaseOver { .. })) if can_be_asked => {
-                // Its owner may be there and have had nothing to say. Any word renews the lease.
+                // The lender may be online with nothing to send. Any message from it renews the lease.
                 self.dialler.want(id, tx.now.running);
                 self.dial(tx)?;
                 let is_called = self.dialler.is_dialling(id) || self.sessions.is_greeting(id);
@@ -74,7 +74,7 @@ impl Live {
         }
     }
 
-    /// Reads fields from our own copies by what is at hand; none if any of them needs more than that.
+    /// Reads fields through the cache; none if any of them needs the slow path.
     fn get_cached(
         &mut self,
         tx: &Tx<'_>,
@@ -101,8 +101,8 @@ impl Live {
         Ok(Some(readings.into_iter().map(|reading| reading.view).collect()))
     }
 
-    /// A peer was heard in this run, or cannot be: reads that waited for that go on.
-    pub(in crate::engine) fn had_its_word(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
+    /// Answers the reads that waited for a peer, once it has synced or proved unreachable.
+    pub(in crate::engine) fn release_reads_of(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
         for read in self.first_word.had(id) {
             match self.get_from(tx, read.ticket, &read.paths, &read.peer, &read.why) {
                 Err(Stop::Refused(refusal)) => tx.reply(read.ticket, Err(refusal)),

@@ -73,7 +73,7 @@ impl Live {
         Ok(Answer::Undone(view))
     }
 
-    /// Whoever follows a field that has no value any more is told so.
+    /// Tells followers that these fields are gone.
     fn tell_gone(&mut self, tx: &mut Tx<'_>, gone: &[Removed]) -> Result<(), Stop> {
         let mut followers = delivery::Followers::of(tx)?;
         let mut marked = BTreeSet::new();
@@ -87,7 +87,7 @@ impl Live {
         Ok(())
     }
 
-    /// Changed fields are due to whoever follows them, and cut at once for who is there. So are those of records that are about others now.
+    /// Marks changed fields and reassigned records as due, and cuts cells at once for connected followers.
     pub(in crate::engine) fn tell_changes(
         &mut self,
         tx: &mut Tx<'_>,
@@ -110,7 +110,7 @@ impl Live {
         self.cut_marked(tx, marked)
     }
 
-    /// Some of what these are told may take something back from them.
+    /// Keeps dialling these peers, since their updates may take something back.
     fn wait_for_all(&mut self, tx: &mut Tx<'_>, marked: &BTreeSet<(RelationshipId, GrantId)>) -> Result<(), Stop> {
         for peer in marked.iter().map(|(peer, _)| *peer).collect::<BTreeSet<_>>() {
             self.wait_for(tx, &Relationship::load(tx, peer)?)?;
@@ -132,7 +132,7 @@ impl Live {
             {
                 sequence = delivery::cut(tx, &relationship, &mut grant)?;
                 if delivery::is_due(tx, &grant)? {
-                    // More than one entry holds: the rest follows when this one has arrived.
+                    // The changes exceed one entry. The rest follows once this one is acknowledged.
                     sequence = None;
                 }
             }
@@ -172,7 +172,7 @@ impl Live {
         Ok(())
     }
 
-    /// What is gone of these records goes to nobody any more, whoever has it is told, and what old bytes hold of it becomes unreadable.
+    /// Stops delivering removed fields, tells their holders, and makes the store's old bytes of them unreadable.
     pub(super) fn withdraw(&mut self, tx: &mut Tx<'_>, removed: Vec<Gone>) -> Result<Vec<Telling>, Stop> {
         if removed.is_empty() {
             return Ok(Vec::new());
@@ -199,7 +199,7 @@ impl Live {
         }
         self.wait_for_all(tx, &marked)?;
         let telling = self.cut_marked(tx, marked)?;
-        // So is what was handed over: its payloads opened by chain values that old bytes of these rows still hold.
+        // Delivered payloads must become unreadable too: old bytes of the log's rows hold the chain values that open them.
         let is_gone = |selector: &Selector| match selector {
             Selector::Field(path) => paths.contains(path),
             Selector::Column { kind, field } => columns.contains(&(kind.clone(), field.clone())),
@@ -207,7 +207,7 @@ impl Live {
         for grant in Grant::all(tx)? {
             if grant.direction == Direction::Given && grant.selectors.iter().any(|lent| is_gone(&lent.selector)) {
                 Job::reseal(tx, grant.relationship.as_bytes()[0])?;
-                // What was due to its holder in the meantime named the record.
+                // The grant's due marks named the record.
                 Job::reseal(tx, grant.id.as_bytes()[0])?;
             }
         }

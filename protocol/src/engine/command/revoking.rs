@@ -124,7 +124,7 @@ impl Live {
             let places = grant.selectors.iter().enumerate().filter(|(_, lent)| taken(lent)).map(|(place, _)| place);
             happening::of_selectors(tx, relationship, "revoked", grant, &places.collect(), tx.wall());
         }
-        // What was withdrawn together with other selectors' cells goes out again.
+        // Cells of other selectors that shared a withdrawn payload are resent.
         if self.sessions.is_live(relationship.id) {
             for (grant, _) in &mut revoked {
                 if grant.ended.is_none() && delivery::is_due(tx, grant)? {
@@ -163,7 +163,7 @@ impl Live {
             return Err(Refusal::PeerClosed { peer: peer.to_owned() }.into());
         }
         if relationship.state == PeerState::Paired {
-            // What was held back of use is told now or never.
+            // This is the last chance to report pending uses.
             self.write_uses(tx)?;
             usage::report(tx, &relationship)?;
         }

@@ -1,4 +1,4 @@
-//! Peers that lend, borrow and read in order to harm: keys that go under cells, work without end, ids like ours, answers never fetched.
+//! Peers that lend, borrow and read in order to harm: keys that go under cells, work for ever, ids like ours, answers never fetched.
 
 use super::*;
 use crate::{
@@ -55,7 +55,7 @@ fn no_cell_comes_behind_the_work_that_takes_its_key_away() {
     let held = format!("transaction/{}/amount", record(7).long());
     assert_eq!(gets(&mut ours, &peer, &held), Ok("version 1".to_owned()));
 
-    // It was put back, and states that the grant goes on: all that is held goes, in steps.
+    // It was restored, and states that the grant continues: all that is held goes, in steps.
     let with = peer.ours;
     ours.begins_again_with(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
