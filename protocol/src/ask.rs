@@ -79,6 +79,15 @@ impl Ask {
         }
     }
 
+    /// The ask as it is shown. Nobody can answer it once its relationship is closed, so it then counts as withdrawn.
+    pub(crate) fn shown_in(self, relationship: PeerState) -> Self {
+        if relationship == PeerState::Closed && !self.is_over() {
+            Self { state: AskState::Withdrawn, ..self }
+        } else {
+            self
+        }
+    }
+
     /// What people see of it.
     #[must_use]
     pub fn view(&self, peer: &str) -> AskView {

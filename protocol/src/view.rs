@@ -134,6 +134,7 @@ struct Peers<'a, 'tx> {
 #[derive(Clone)]
 struct PeerFacts {
     petname: String,
+    state: PeerState,
     /// What we lend it waits for our person.
     suspended: bool,
     their_heard: Option<(Timestamp, Timestamp)>,
@@ -153,7 +154,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
                 let their = log::theirs(self.tx, &relationship)?;
                 let their_heard = their.head.map(|head| (head.at, head.until));
                 let suspended = relationship.state == PeerState::Restored || relationship.doubts.paused_until.is_some();
-                Some(PeerFacts { petname: relationship.petname, suspended, their_heard })
+                Some(PeerFacts { petname: relationship.petname, state: relationship.state, suspended, their_heard })
             }
             None => None,
         };
@@ -248,8 +249,8 @@ pub fn asks(tx: &Tx<'_>, direction: Option<AskDirection>, of: &Page) -> Result<L
     let Listing { items, next } = of.of(found, |ask| ask.shown.long());
     let mut peers = Peers::new(tx);
     let mut views = Vec::with_capacity(items.len());
-    for ask in &items {
-        views.extend(peers.facts(ask.relationship)?.map(|facts| ask.view(&facts.petname)));
+    for ask in items {
+        views.extend(peers.facts(ask.relationship)?.map(|facts| ask.shown_in(facts.state).view(&facts.petname)));
     }
     Ok(Listing { items: views, next })
 }

@@ -126,6 +126,7 @@ impl Live {
             Command::AskDetail { ask } => {
                 let ask = Ask::named(tx, &ask)?;
                 let relationship = Relationship::load(tx, ask.relationship)?;
+                let ask = ask.shown_in(relationship.state);
                 let selectors: Vec<Selector> = ask.selectors().cloned().collect();
                 let ours_to_lend = ask.direction == AskDirection::Incoming && ask.state == AskState::Open;
                 let values = if ours_to_lend {

@@ -111,6 +111,19 @@ fn an_answer_and_a_withdrawal_that_cross_leave_what_was_lent_and_both_sides_agre
 }
 
 #[test]
+fn the_ask_of_an_ended_relationship_is_open_on_neither_side() {
+    let (mut world, alice, shop) = with_contact(69);
+    let ask = world.ask(shop, alice, &["contact/me/city"], &[]);
+    world.settle();
+    assert_eq!(state(&mut world, alice), AskState::Open);
+    world.forget(alice, shop);
+    world.settle();
+    assert_eq!([alice, shop].map(|node| state(&mut world, node)), [AskState::Withdrawn; 2]);
+    let Answer::Ask { ask, values } = world.done(alice, Command::AskDetail { ask }) else { panic!("the ask") };
+    assert_eq!((ask.state, values.len()), (AskState::Withdrawn, 0));
+}
+
+#[test]
 fn a_peer_can_have_so_many_open_asks_and_no_more() {
     let (mut world, alice, shop) = with_contact(66);
     let asks: Vec<String> = (0..32).map(|_| world.ask(shop, alice, &["contact/me/city"], &[])).collect();
