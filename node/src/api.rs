@@ -5,6 +5,7 @@
 
 use std::{
     collections::BTreeSet,
+    convert::Infallible,
     sync::{Arc, Mutex, PoisonError},
 };
 
@@ -12,7 +13,10 @@ use allod_protocol::{
     command::{Answer, Command, Told},
     task::Task,
 };
-use axum::http::{Extensions, Uri};
+use axum::{
+    extract::FromRequestParts,
+    http::{Extensions, Uri, request::Parts},
+};
 use tokio::sync::{Semaphore, watch::Receiver};
 
 use crate::{
@@ -32,6 +36,35 @@ pub mod input;
 pub mod reply;
 pub(crate) mod rows;
 pub mod server;
+
+pub(crate) use self::{
+    errors::{read_time, unexpected},
+    input::bad_parameter,
+    reply::{known_time, time, told},
+};
+pub use self::{
+    input::{Body, Paged, Parameters, PathPart},
+    reply::{DoneJson, Items, Reply, ToldJson},
+};
+
+/// Routes with their part of the OpenAPI document.
+pub type Routes = utoipa_axum::router::OpenApiRouter<Api>;
+
+/// The routes of these handlers, under one tag of the document.
+macro_rules! routes {
+    ($tag:literal, [$($handler:ident),+ $(,)?]) => {
+        $crate::api::document::tagged($tag, $crate::api::Routes::new()$(.routes(utoipa_axum::routes!($handler)))+)
+    };
+}
+pub(crate) use routes;
+
+/// Binds the engine's answer as `let` does. An answer of another variant is a bug, and fails the request.
+macro_rules! answered {
+    ($variant:pat = $answer:expr) => {
+        let $variant = $answer else { return Err($crate::api::unexpected(stringify!($variant))) };
+    };
+}
+pub(crate) use answered;
 
 /// What handlers share.
 #[derive(Clone)]
@@ -67,10 +100,8 @@ impl Api {
 
     /// Runs a task in the engine. Returns its output, and who has received what it wrote.
     pub async fn run<T: Task>(&self, task: T) -> Result<(T::Output, Vec<Told>), Failure> {
-        let Answer::Task { output, told } = self.ask(Command::Task(Box::new(task))).await? else {
-            return Err(errors::unexpected("task"));
-        };
-        Ok((*output.downcast().map_err(|_| errors::unexpected("task"))?, told))
+        answered!(Answer::Task { output, told } = self.ask(Command::Task(Box::new(task))).await?);
+        Ok((*output.downcast().map_err(|_| unexpected("task"))?, told))
     }
 
     pub(crate) fn node(&self) -> &Arc<Node> {
@@ -115,6 +146,14 @@ impl Api {
 
     pub(crate) fn stopping(&self) -> Receiver<bool> {
         self.0.node.stopping()
+    }
+}
+
+impl FromRequestParts<Self> for Api {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(_: &mut Parts, api: &Self) -> Result<Self, Infallible> {
+        Ok(api.clone())
     }
 }
 

@@ -4,22 +4,25 @@ use std::sync::{Arc, OnceLock};
 
 use axum::{
     Router,
-    extract::State,
     http::Uri,
     response::{IntoResponse, Response},
 };
-use utoipa::openapi::{InfoBuilder, OpenApiBuilder};
-use utoipa_axum::{router::OpenApiRouter, routes};
+use utoipa::openapi::{ComponentsBuilder, InfoBuilder, OpenApiBuilder};
+use utoipa_axum::routes;
 
 use crate::{
-    api::{Api, document, shown},
+    api::{
+        Api, Routes, document,
+        errors::{ErrorBody, ErrorJson},
+        shown,
+    },
     daemon::Node,
     failure::{Failure, NodeRefusal},
     nouns::{self, records::search},
     page::Page,
 };
 
-fn with_routes() -> OpenApiRouter<Api> {
+fn with_routes() -> Routes {
     let info = InfoBuilder::new()
         .title("Allod's control API")
         .version(env!("CARGO_PKG_VERSION"))
@@ -27,7 +30,8 @@ fn with_routes() -> OpenApiRouter<Api> {
              While an assistant is connected, requests need the header `allod-passphrase` with the passphrase in Base64, \
              except to see the status, stop, lock, decline and revoke."))
         .build();
-    OpenApiRouter::with_openapi(OpenApiBuilder::new().info(info).build())
+    let errors = ComponentsBuilder::new().schema_from::<ErrorJson>().schema_from::<ErrorBody>().build();
+    Routes::with_openapi(OpenApiBuilder::new().info(info).components(Some(errors)).build())
         .merge(nouns::routes())
         .routes(routes!(this_document))
 }
@@ -41,8 +45,9 @@ pub fn openapi() -> serde_json::Value {
 /// All routes, for this node.
 pub fn router(node: Arc<Node>, page: Page) -> Router {
     let (router, openapi) = with_routes().split_for_parts();
-    let document = document::completed(&openapi).to_string();
-    let api = Api::new(node, document);
+    let document = document::completed(&openapi);
+    let api = Api::new(node, document.to_string());
+    let router = document::enforced(router, document);
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
     tokio::spawn(nouns::domain::check::keep_checking(api.clone()));
     tokio::spawn(nouns::collect::watcher::watch(api.clone()));
@@ -54,7 +59,7 @@ pub fn router(node: Arc<Node>, page: Page) -> Router {
 
 /// This document.
 #[utoipa::path(get, path = "/v1/openapi.json", tag = "node", operation_id = "document", responses((status = 200, body = Object)))]
-async fn this_document(State(api): State<Api>) -> Response {
+async fn this_document(api: Api) -> Response {
     ([("content-type", "application/json")], api.document().to_owned()).into_response()
 }
 

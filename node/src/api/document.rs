@@ -2,15 +2,29 @@
 //!
 //! A name means the same in every request, so each rule is stated once here. The readers in `input` and the engine enforce them.
 
+use std::{collections::BTreeSet, sync::Arc};
+
 use allod_protocol::{
     limits::{INVITATION_LIFETIME_MAX, LEASE_MAX, LEASE_MIN, PETNAME_MAX_BYTES, SELECTORS_MAX, TEXT_MAX_BYTES},
     purpose::Purpose,
     value::Type,
 };
+use axum::{
+    Router,
+    extract::{MatchedPath, Request, State},
+    middleware,
+};
 use serde_json::{Value, json};
 use utoipa::openapi::OpenApi;
 
-use crate::daemon::limits::{PAGE_MAX, PASSPHRASE_MAX_BYTES};
+use super::{
+    Api, Routes,
+    input::{Parameters, bad_parameter},
+};
+use crate::{
+    daemon::limits::{PAGE_MAX, PASSPHRASE_MAX_BYTES},
+    failure::Failure,
+};
 
 const NAME: &str = "[a-z][a-z0-9_.-]{0,63}";
 const ID: &str = r"[^/*=\s\x00-\x1f\x7f-\x9f]{1,128}";
@@ -96,7 +110,41 @@ fn members<'a>(parent: &'a mut Value, pointer: &str) -> impl Iterator<Item = (&'
     parent.pointer_mut(pointer).and_then(Value::as_object_mut).into_iter().flatten()
 }
 
-/// The document that the handlers describe, with the rules above and a description for each response.
+/// Lists all of these routes under one tag.
+pub(crate) fn tagged(tag: &str, mut routes: Routes) -> Routes {
+    let paths = routes.get_openapi_mut().paths.paths.values_mut();
+    for operation in paths.flat_map(|path| [&mut path.get, &mut path.post, &mut path.delete]).flatten() {
+        operation.tags = Some(vec![tag.to_owned()]);
+    }
+    routes
+}
+
+/// Refuses each query parameter that the document does not list for its route.
+pub(crate) fn enforced(router: Router<Api>, mut document: Value) -> Router<Api> {
+    let mut known = BTreeSet::new();
+    for (route, methods) in members(&mut document, "/paths") {
+        for (method, operation) in members(methods, "") {
+            let listed = operation["parameters"].as_array().into_iter().flatten().filter(|one| one["in"] == "query");
+            let names = listed.filter_map(|one| one["name"].as_str());
+            known.extend(names.map(|name| format!("{} {route}?{name}", method.to_uppercase())));
+        }
+    }
+    router.route_layer(middleware::map_request_with_state(Arc::new(known), only_known))
+}
+
+async fn only_known(
+    State(known): State<Arc<BTreeSet<String>>>,
+    route: MatchedPath,
+    Parameters(given): Parameters,
+    request: Request,
+) -> Result<Request, Failure> {
+    match given.iter().find(|(name, _)| !known.contains(&format!("{} {}?{name}", request.method(), route.as_str()))) {
+        Some((name, _)) => Err(bad_parameter(name, "is none of this route's")),
+        None => Ok(request),
+    }
+}
+
+/// The document that the handlers describe, with the rules above, the parameters in its paths, and the refusal that any route may give.
 pub(crate) fn completed(openapi: &OpenApi) -> Value {
     let mut document = json!(openapi);
     let mut may_be_empty = Vec::new();
@@ -111,6 +159,12 @@ pub(crate) fn completed(openapi: &OpenApi) -> Value {
     }
     for (route, methods) in members(&mut document, "/paths") {
         for (_, operation) in members(methods, "") {
+            if let Some(name) = route.split(['{', '}']).nth(1) {
+                let schema = json!({ "type": "string", "minLength": 1 });
+                let part = json!({ "name": name, "in": "path", "required": true, "schema": schema });
+                let others = operation["parameters"].as_array().cloned().unwrap_or_default();
+                operation["parameters"] = [vec![part], others].concat().into();
+            }
             for parameter in operation.get_mut("parameters").and_then(Value::as_array_mut).into_iter().flatten() {
                 let name = parameter["name"].as_str().unwrap_or_default().to_owned();
                 constrain(&mut parameter["schema"], route, &name);
@@ -127,11 +181,12 @@ pub(crate) fn completed(openapi: &OpenApi) -> Value {
             {
                 body["required"] = false.into();
             }
-            for (status, response) in members(operation, "/responses") {
-                if response["description"].as_str().is_none_or(str::is_empty) {
-                    response["description"] = if status == "default" { REFUSED } else { "Done" }.into();
-                }
+            let responses = &mut operation["responses"];
+            if responses["200"]["description"].as_str().is_none_or(str::is_empty) {
+                responses["200"]["description"] = "Done".into();
             }
+            let error = json!({ "application/json": { "schema": { "$ref": "#/components/schemas/Error" } } });
+            responses["default"] = json!({ "description": REFUSED, "content": error });
         }
     }
     document

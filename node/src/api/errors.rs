@@ -6,6 +6,7 @@
 use allod_protocol::{
     refusal::{Code, Fact},
     time::Timestamp,
+    value::Moment,
 };
 use axum::{
     Json,
@@ -26,7 +27,7 @@ use crate::{
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Error)]
 pub struct ErrorJson {
-    error: ErrorBody,
+    pub error: ErrorBody,
 }
 
 /// The refusal itself.
@@ -34,27 +35,26 @@ pub struct ErrorJson {
 pub struct ErrorBody {
     /// The word that programs match on: `usage`, `not_running`, `not_found`, `no_grant`, `revoked`, `expired`, `lease_over`, `declined`,
     /// `locked`, `damaged`, `forked`, `unreachable`, `invalid`, `conflict`, `too_large`, `already_exists` or `failed`. Others may come.
-    #[schema(value_type = String)]
     code: &'static str,
     /// What happened, in English.
     message: String,
     /// What to try, in English.
     r#try: String,
     /// The key of these two lines in the message catalogues.
-    #[schema(value_type = String)]
     id: &'static str,
     /// The facts of these two lines: texts, numbers, times in RFC 3339.
     #[schema(value_type = Object)]
     facts: Map<String, Value>,
 }
 
-/// The JSON of a fact.
-pub(crate) fn fact(fact: &Fact) -> Value {
-    match fact {
+/// The JSON of a message's facts.
+pub(crate) fn facts(facts: &[(&str, Fact)]) -> Map<String, Value> {
+    let json = |fact: &Fact| match fact {
         Fact::Text(text) => Value::from(text.as_str()),
         Fact::Number(number) => Value::from(*number),
-        Fact::Time(at) => time(*at).map_or(Value::Null, Value::from),
-    }
+        Fact::Time(at) => time(*at).into(),
+    };
+    facts.iter().map(|(name, fact)| ((*name).to_owned(), json(fact))).collect()
 }
 
 impl ErrorJson {
@@ -62,14 +62,8 @@ impl ErrorJson {
     #[must_use]
     pub fn of(failure: &Failure) -> Self {
         let (message, attempt) = messages::english(failure.id, &failure.facts.clone().into());
-        let facts = failure.facts.iter().map(|(name, value)| ((*name).to_owned(), fact(value))).collect();
+        let facts = facts(&failure.facts);
         Self { error: ErrorBody { code: failure.code.as_str(), message, r#try: attempt, id: failure.id, facts } }
-    }
-
-    /// Only what stands under `error`.
-    #[must_use]
-    pub fn into_body(self) -> ErrorBody {
-        self.error
     }
 }
 
@@ -104,17 +98,9 @@ pub(crate) fn unexpected(command: &'static str) -> Failure {
     NodeRefusal::Internal { what: format!("the engine answered something else to \"{command}\"") }.into()
 }
 
-/// The refusal for a text that is not a time.
-pub(crate) fn bad_time(text: &str) -> Failure {
-    NodeRefusal::BadTime { text: text.chars().take(64).collect() }.into()
-}
-
-/// The time that this text says.
-///
-/// # Errors
-/// The refusal to answer with.
+/// Reads a time in RFC 3339.
 pub(crate) fn read_time(text: &str) -> Result<Timestamp, Failure> {
-    let moment = allod_protocol::value::Moment::parse(text).ok_or_else(|| bad_time(text))?;
+    let moment = Moment::parse(text).ok_or_else(|| NodeRefusal::BadTime { text: text.chars().take(64).collect() })?;
     // A time before 1970 is earlier than anything that a node knows.
     Ok(Timestamp::from_millis(u64::try_from(moment.as_micros() / 1_000).unwrap_or(0)))
 }

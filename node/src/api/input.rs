@@ -67,73 +67,68 @@ impl<S: Send + Sync> FromRequestParts<S> for PathPart {
     }
 }
 
-/// The parameters of a request's address, taken one by one; [`Parameters::finish`] refuses what is left.
+/// The query parameters of a request. Those that its route does not document were refused before.
 #[derive(Debug)]
-pub struct Parameters(Vec<(String, String)>);
+pub struct Parameters(pub(super) Vec<(String, String)>);
 
-impl<S: Send + Sync> FromRequestParts<S> for Parameters {
+impl<S: Sync> FromRequestParts<S> for Parameters {
     type Rejection = Failure;
 
-    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Failure> {
-        match Query::<Vec<(String, String)>>::from_request_parts(parts, state).await {
-            Ok(Query(pairs)) => Ok(Self(pairs)),
-            Err(error) => Err(NodeRefusal::BadParameter { name: "?".to_owned(), why: error.body_text() }.into()),
-        }
+    async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, Failure> {
+        Ok(Self(Query::try_from_uri(&parts.uri).map_err(|error| bad_parameter("?", &error.body_text()))?.0))
     }
+}
+
+/// Documents the parameters that [`Parameters::page`] reads.
+#[derive(utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct Paged {
+    pub limit: Option<usize>,
+    pub after: Option<String>,
 }
 
 impl Parameters {
     /// All values of this name.
-    pub fn all(&mut self, name: &str) -> Vec<String> {
-        let (taken, rest) = std::mem::take(&mut self.0).into_iter().partition(|pair| pair.0 == name);
-        self.0 = rest;
-        let taken: Vec<(String, String)> = taken;
-        taken.into_iter().map(|pair| pair.1).collect()
+    pub fn all(&self, name: &str) -> Vec<String> {
+        self.0.iter().filter(|pair| pair.0 == name).map(|pair| pair.1.clone()).collect()
     }
 
-    /// The one value of this name. An empty one counts as none.
-    ///
-    /// # Errors
-    /// If it stands there twice.
-    pub fn one(&mut self, name: &str) -> Result<Option<String>, Failure> {
-        let mut values = self.all(name);
-        match values.len() {
-            0 | 1 => Ok(values.pop().filter(|value| !value.is_empty())),
+    /// The one value of this name, parsed.
+    pub fn read<T: FromStr>(&self, name: &str, expected: &str) -> Result<Option<T>, Failure> {
+        match &self.all(name)[..] {
+            [] => Ok(None),
+            [text] => text.parse().map(Some).map_err(|_| bad_parameter(name, &format!("is not {expected}"))),
             _ => Err(bad_parameter(name, "is given twice")),
         }
     }
 
-    /// The one value of this name, read.
-    ///
-    /// # Errors
-    /// If it does not read, or stands there twice.
-    pub fn read<T: FromStr>(&mut self, name: &str, expected: &str) -> Result<Option<T>, Failure> {
-        let read = |text: String| text.parse().map_err(|_| bad_parameter(name, &format!("is not {expected}")));
-        let empty = self.0.iter().any(|pair| pair.0 == name).then(String::new);
-        self.one(name)?.or(empty).map(read).transpose()
+    /// The one value of this name. An empty one counts as none.
+    pub fn one(&self, name: &str) -> Result<Option<String>, Failure> {
+        Ok(self.read::<String>(name, "a text")?.filter(|value| !value.is_empty()))
     }
 
-    /// Which page of a listing.
-    ///
-    /// # Errors
-    /// If `limit` is no number, or not one from 1 to the most.
-    pub fn page(&mut self) -> Result<Page, Failure> {
+    pub fn required(&self, name: &str) -> Result<String, Failure> {
+        self.one(name)?.ok_or_else(|| bad_parameter(name, "is missing"))
+    }
+
+    pub fn flag(&self, name: &str) -> Result<bool, Failure> {
+        Ok(self.read(name, "true or false")?.unwrap_or(false))
+    }
+
+    /// The meaning of a parameter that is one of these words.
+    pub fn word<T: Clone>(&self, name: &str, words: &[(&str, T)]) -> Result<Option<T>, Failure> {
+        let Some(given) = self.one(name)? else { return Ok(None) };
+        let why = format!("is not {}", Vec::from_iter(words.iter().map(|word| word.0)).join(" or "));
+        Ok(Some(words.iter().find(|word| word.0 == given).ok_or_else(|| bad_parameter(name, &why))?.1.clone()))
+    }
+
+    /// The page of a listing that `limit` and `after` name.
+    pub fn page(&self) -> Result<Page, Failure> {
         let limit: usize = self.read("limit", "a number")?.unwrap_or(PAGE_DEFAULT);
         if !(1..=PAGE_MAX).contains(&limit) {
             return Err(bad_parameter("limit", &format!("is not from 1 to {PAGE_MAX}")));
         }
         Ok(Page { limit, after: self.one("after")? })
-    }
-
-    /// Refuses whatever was not taken.
-    ///
-    /// # Errors
-    /// The name of the first that was not.
-    pub fn finish(self) -> Result<(), Failure> {
-        match self.0.first() {
-            None => Ok(()),
-            Some((name, _)) => Err(bad_parameter(name, "is none of this route's")),
-        }
     }
 }
 

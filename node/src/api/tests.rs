@@ -127,6 +127,7 @@ async fn what_is_not_well_formed_is_refused_with_its_reason() {
         ("GET", "/v1/records?limit=5&limit=6", Value::Null, "usage", "node-bad-parameter"),
         ("GET", "/v1/records?limit=0", Value::Null, "usage", "node-bad-parameter"),
         ("GET", "/v1/records?colour=red", Value::Null, "usage", "node-bad-parameter"),
+        ("POST", "/v1/peers/shop/forget?dry_run=true", Value::Null, "usage", "node-bad-parameter"),
         ("GET", "/v1/log?since=yesterday", Value::Null, "usage", "node-bad-time"),
         ("GET", "/v1/peers/nobody", Value::Null, "not_found", "no-peer"),
         ("GET", "/v1/pairings/v-1", Value::Null, "not_found", "no-such-pairing"),

@@ -9,25 +9,18 @@ use allod_protocol::{
     limits::PETNAME_MAX_BYTES,
     refusal::Refusal,
 };
-use axum::{Extension, Json, extract::State};
+use axum::{Extension, Json};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use unicode_normalization::UnicodeNormalization;
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use super::{
     sockets,
     tools::{Seen, check_passphrase_is_typed},
 };
 use crate::{
-    api::{
-        Api,
-        errors::ErrorJson,
-        gate::Proved,
-        input::{Body, PathPart},
-        reply::{DoneJson, Items, Reply, known_time},
-    },
+    api::{Api, Body, DoneJson, Items, PathPart, Reply, Routes, gate::Proved, known_time, routes},
     daemon::init::confirm_socket_path,
     failure::{Failure, NodeRefusal},
     messages::{for_shell, plain},
@@ -38,8 +31,8 @@ pub const HERE: &str = "this machine";
 /// What people type for that.
 const WORDS_FOR_HERE: [&str; 7] = [HERE, "this computer", "here", "local", "cet ordinateur", "cette machine", "ici"];
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new().routes(routes!(agent_list, agent_add)).routes(routes!(agent_remove))
+pub fn routes() -> Routes {
+    routes!("agents", [agent_list, agent_add, agent_remove])
 }
 
 /// What `POST /v1/agents` takes.
@@ -143,21 +136,15 @@ pub async fn check_answer(api: &Api, ask: &str, proved: Option<Extension<Proved>
 }
 
 /// The connected assistants.
-#[utoipa::path(get, path = "/v1/agents", tag = "agents",
-    responses((status = 200, body = Items<AgentJson>), (status = "default", body = ErrorJson)))]
-async fn agent_list(State(api): State<Api>) -> Reply<Items<AgentJson>> {
+#[utoipa::path(get, path = "/v1/agents", responses((status = 200, body = Items<AgentJson>)))]
+async fn agent_list(api: Api) -> Reply<Items<AgentJson>> {
     Ok(Json(Items::all(all(&api).await?)))
 }
 
 /// Connects an assistant. From then on, other requests need the header `allod-passphrase` too.
-#[utoipa::path(post, path = "/v1/agents", tag = "agents", request_body = AgentRequest,
-    params(("allod-passphrase" = String, Header, description = "The passphrase, as Base64 of its UTF-8")),
-    responses((status = 200, body = AgentJson), (status = "default", body = ErrorJson)))]
-async fn agent_add(
-    State(api): State<Api>,
-    proved: Option<Extension<Proved>>,
-    Body(request): Body<AgentRequest>,
-) -> Reply<AgentJson> {
+#[utoipa::path(post, path = "/v1/agents", request_body = AgentRequest, responses((status = 200, body = AgentJson)),
+    params(("allod-passphrase" = String, Header, description = "The passphrase, as Base64 of its UTF-8")))]
+async fn agent_add(api: Api, proved: Option<Extension<Proved>>, Body(request): Body<AgentRequest>) -> Reply<AgentJson> {
     let (node, name) = (api.node(), request.name.trim().nfc().collect::<String>());
     if node.vault_file().read()?.protection() == ProtectionKind::None {
         return Err(NodeRefusal::AgentUnprotected {}.into());
@@ -179,9 +166,8 @@ async fn agent_add(
 }
 
 /// Ends all that an assistant has, and disconnects it. The list of what it read stays.
-#[utoipa::path(post, path = "/v1/agents/{name}/remove", tag = "agents", params(("name" = String, Path)),
-    responses((status = 200, body = DoneJson), (status = "default", body = ErrorJson)))]
-async fn agent_remove(State(api): State<Api>, PathPart(name): PathPart) -> Reply<DoneJson> {
+#[utoipa::path(post, path = "/v1/agents/{name}/remove", responses((status = 200, body = DoneJson)))]
+async fn agent_remove(api: Api, PathPart(name): PathPart) -> Reply<DoneJson> {
     api.ask(Command::Forget { peer: named(&api, &name).await?.id }).await?;
     sockets::update(&api)?;
     Ok(Json(DoneJson::done()))

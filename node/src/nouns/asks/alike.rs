@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::{
-    api::{Api, errors::unexpected},
+    api::{Api, answered},
     failure::Failure,
     json,
 };
@@ -57,9 +57,7 @@ pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<
         if candidates.is_empty() {
             continue;
         }
-        let Answer::Fields(fields) = api.ask(Command::get(candidates, None)).await? else {
-            return Err(unexpected("get"));
-        };
+        answered!(Answer::Fields(fields) = api.ask(Command::get(candidates, None)).await?);
         let is_empty = |field: &FieldView| field.value.to_string().trim().is_empty();
         let typed = fields.iter().filter(|field| field.source == SOURCE_TYPED && !is_empty(field));
         let best = typed.min_by_key(|alike| match alike.path.parse::<FieldPath>() {
@@ -86,7 +84,7 @@ async fn candidates(api: &Api, wanted: &FieldPath) -> Result<Vec<Path>, Failure>
     for _ in 0..PAGES_MAX {
         let page = Page { limit: PAGE, after };
         let list = Command::List { kind: Some(kind.clone()), record: None, from: None, page };
-        let Answer::Records(listing) = api.ask(list).await? else { return Err(unexpected("list")) };
+        answered!(Answer::Records(listing) = api.ask(list).await?);
         for record in listing.items.iter().filter(|record| !record.fields.iter().any(|field| field == CARD)) {
             let paths =
                 record.fields.iter().filter_map(|field| format!("{}/{field}", record.id).parse::<FieldPath>().ok());

@@ -1,21 +1,19 @@
 //! `/v1/asks`: what one side would like to be lent, and what the other says to it.
 
 use allod_protocol::{
-    command::{Answer, AskDirection, AskState, AskView, Command, Lending},
+    command::{Answer, AskDirection, AskState, AskView, Command, Delivery, Lending},
     terms::choice::Loan,
 };
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use super::alike::{self, AlikeJson};
 use crate::{
     api::{
-        Api,
-        errors::{ErrorJson, read_time, unexpected},
-        input::{Body, Parameters, PathPart, bad_parameter, read_mode, read_purpose, selectors},
-        reply::{DoneJson, Items, Reply, known_time, time},
+        Api, Body, DoneJson, Items, Paged, Parameters, PathPart, Reply, Routes, answered, bad_parameter,
+        input::{read_mode, read_purpose, selectors},
+        known_time, read_time, routes, time,
     },
     nouns::{
         agents::{self, routes::AgentAskJson},
@@ -26,13 +24,8 @@ use crate::{
     },
 };
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new()
-        .routes(routes!(ask, asks))
-        .routes(routes!(detail))
-        .routes(routes!(answer))
-        .routes(routes!(decline))
-        .routes(routes!(withdraw))
+pub fn routes() -> Routes {
+    routes!("asks", [ask, asks, detail, answer, decline, withdraw])
 }
 
 /// What `POST /v1/asks` takes.
@@ -108,11 +101,7 @@ impl From<AskView> for AskJson {
         Self {
             ask: ask.ask,
             peer: ask.peer,
-            direction: match ask.direction {
-                AskDirection::Incoming => "in",
-                AskDirection::Outgoing => "out",
-            }
-            .into(),
+            direction: if ask.direction == AskDirection::Incoming { "in" } else { "out" }.into(),
             selectors: ask.selectors.into_iter().map(selector).collect(),
             purpose: ask.purpose.as_str().to_owned(),
             reason: ask.reason,
@@ -169,9 +158,8 @@ pub struct DeclineRequest {
 }
 
 /// Asks a peer to lend.
-#[utoipa::path(post, path = "/v1/asks", tag = "asks", request_body = AskRequest,
-    responses((status = 200, body = AskedJson), (status = "default", body = ErrorJson)))]
-async fn ask(State(api): State<Api>, Body(request): Body<AskRequest>) -> Reply<AskedJson> {
+#[utoipa::path(post, path = "/v1/asks", request_body = AskRequest, responses((status = 200, body = AskedJson)))]
+async fn ask(api: Api, Body(request): Body<AskRequest>) -> Reply<AskedJson> {
     let lending = Lending {
         peer: request.peer,
         selectors: selectors(&request.selectors)?,
@@ -182,67 +170,40 @@ async fn ask(State(api): State<Api>, Body(request): Body<AskRequest>) -> Reply<A
     };
     let optional = selectors(&request.optional)?;
     let command = Command::Ask { lending, optional, reason: request.reason, benefit: request.benefit };
-    match api.ask(command).await? {
-        Answer::Asked { ask, state } => Ok(Json(AskedJson {
-            ask,
-            state: match state {
-                allod_protocol::command::Delivery::Delivered => "sent",
-                allod_protocol::command::Delivery::Queued => "queued",
-            }
-            .into(),
-        })),
-        _ => Err(unexpected("ask")),
-    }
+    answered!(Answer::Asked { ask, state } = api.ask(command).await?);
+    Ok(Json(AskedJson { ask, state: if state == Delivery::Delivered { "sent" } else { "queued" }.into() }))
 }
 
 /// Asks both ways.
-#[utoipa::path(get, path = "/v1/asks", tag = "asks",
-    params(
-        ("direction" = Option<String>, Query, description = "`in` or `out`"),
-        ("limit" = Option<usize>, Query), ("after" = Option<String>, Query)),
-    responses((status = 200, body = Items<AskJson>), (status = "default", body = ErrorJson)))]
-async fn asks(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<AskJson>> {
-    let direction = match parameters.one("direction")?.as_deref() {
-        None => None,
-        Some("in") => Some(AskDirection::Incoming),
-        Some("out") => Some(AskDirection::Outgoing),
-        Some(_) => return Err(bad_parameter("direction", "is not in or out")),
-    };
+#[utoipa::path(get, path = "/v1/asks", responses((status = 200, body = Items<AskJson>)),
+    params(("direction" = Option<String>, Query, description = "`in` or `out`"), Paged))]
+async fn asks(api: Api, parameters: Parameters) -> Reply<Items<AskJson>> {
+    let direction = parameters.word("direction", &[("in", AskDirection::Incoming), ("out", AskDirection::Outgoing)])?;
     let page = parameters.page()?;
-    parameters.finish()?;
-    match api.ask(Command::Asks { direction, page }).await? {
-        Answer::Asks(listing) => Ok(Json(Items::of(listing))),
-        _ => Err(unexpected("asks")),
-    }
+    answered!(Answer::Asks(listing) = api.ask(Command::Asks { direction, page }).await?);
+    Ok(Json(Items::of(listing)))
 }
 
 /// One ask, with the exact values that would leave.
-#[utoipa::path(get, path = "/v1/asks/{id}", tag = "asks", operation_id = "ask_detail", params(("id" = String, Path)),
-    responses((status = 200, body = AskDetailJson), (status = "default", body = ErrorJson)))]
-async fn detail(State(api): State<Api>, PathPart(id): PathPart) -> Reply<AskDetailJson> {
-    match api.ask(Command::AskDetail { ask: id }).await? {
-        Answer::Ask { ask, values } => {
-            let flags = AskFlagJson::of(api.run(allod_protocol::rules::FlagsOf(ask.ask.clone())).await?.0);
-            let waits = ask.direction == AskDirection::Incoming && ask.state == AskState::Open;
-            let under = if waits { terms::routes::choice_for(&api, &ask.ask).await } else { None };
-            let alike = alike::find(&api, &ask, &values).await?;
-            let mut values = Vec::from_iter(values.into_iter().map(FieldJson::from));
-            let agent = agents::routes::asking(&api, &ask).await?;
-            if agent.is_some() {
-                values.iter_mut().for_each(|field| field.value = agents::tools::handed(&field.value).into());
-            }
-            Ok(Json(AskDetailJson { ask: (*ask).into(), values, flags, under, alike, agent }))
-        }
-        _ => Err(unexpected("ask detail")),
+#[utoipa::path(get, path = "/v1/asks/{id}", operation_id = "ask_detail", responses((status = 200, body = AskDetailJson)))]
+async fn detail(api: Api, PathPart(id): PathPart) -> Reply<AskDetailJson> {
+    answered!(Answer::Ask { ask, values } = api.ask(Command::AskDetail { ask: id }).await?);
+    let flags = AskFlagJson::of(api.run(allod_protocol::rules::FlagsOf(ask.ask.clone())).await?.0);
+    let waits = ask.direction == AskDirection::Incoming && ask.state == AskState::Open;
+    let under = if waits { terms::routes::choice_for(&api, &ask.ask).await } else { None };
+    let alike = alike::find(&api, &ask, &values).await?;
+    let mut values = Vec::from_iter(values.into_iter().map(FieldJson::from));
+    let agent = agents::routes::asking(&api, &ask).await?;
+    if agent.is_some() {
+        values.iter_mut().for_each(|field| field.value = agents::tools::handed(&field.value).into());
     }
+    Ok(Json(AskDetailJson { ask: (*ask).into(), values, flags, under, alike, agent }))
 }
 
 /// Lends what was asked, or a part of it.
-#[utoipa::path(post, path = "/v1/asks/{id}/answer", tag = "asks", request_body = AnswerRequest,
-    params(("id" = String, Path)),
-    responses((status = 200, body = GrantedJson), (status = "default", body = ErrorJson)))]
+#[utoipa::path(post, path = "/v1/asks/{id}/answer", request_body = AnswerRequest, responses((status = 200, body = GrantedJson)))]
 async fn answer(
-    State(api): State<Api>,
+    api: Api,
     PathPart(id): PathPart,
     proved: Option<axum::Extension<crate::api::gate::Proved>>,
     Body(request): Body<AnswerRequest>,
@@ -252,12 +213,10 @@ async fn answer(
     let mode = request.mode.as_deref().map(|mode| read_mode(Some(mode))).transpose()?;
     let only = match request.only {
         Some(only) => selectors(&only)?,
-        None => match api.ask(Command::AskDetail { ask: id.clone() }).await? {
-            Answer::Ask { ask, .. } => {
-                ask.selectors.into_iter().map(|asked| asked.0).filter(|one| !one.is_delicate()).collect()
-            }
-            _ => return Err(unexpected("ask detail")),
-        },
+        None => {
+            answered!(Answer::Ask { ask, .. } = api.ask(Command::AskDetail { ask: id.clone() }).await?);
+            ask.selectors.into_iter().map(|asked| asked.0).filter(|one| !one.is_delicate()).collect()
+        }
     };
     // A form in which nothing was ticked lends nothing.
     if only.is_empty() {
@@ -269,22 +228,15 @@ async fn answer(
 }
 
 /// Does not lend.
-#[utoipa::path(post, path = "/v1/asks/{id}/decline", tag = "asks", request_body = DeclineRequest,
-    params(("id" = String, Path)),
-    responses((status = 200, body = DoneJson), (status = "default", body = ErrorJson)))]
-async fn decline(
-    State(api): State<Api>,
-    PathPart(id): PathPart,
-    Body(request): Body<DeclineRequest>,
-) -> Reply<DoneJson> {
+#[utoipa::path(post, path = "/v1/asks/{id}/decline", request_body = DeclineRequest, responses((status = 200, body = DoneJson)))]
+async fn decline(api: Api, PathPart(id): PathPart, Body(request): Body<DeclineRequest>) -> Reply<DoneJson> {
     api.ask(Command::DeclineAsk { ask: id, reason: request.reason }).await?;
     Ok(Json(DoneJson::done()))
 }
 
 /// Takes our own ask back.
-#[utoipa::path(post, path = "/v1/asks/{id}/withdraw", tag = "asks", params(("id" = String, Path)),
-    responses((status = 200, body = DoneJson), (status = "default", body = ErrorJson)))]
-async fn withdraw(State(api): State<Api>, PathPart(id): PathPart) -> Reply<DoneJson> {
+#[utoipa::path(post, path = "/v1/asks/{id}/withdraw", responses((status = 200, body = DoneJson)))]
+async fn withdraw(api: Api, PathPart(id): PathPart) -> Reply<DoneJson> {
     api.ask(Command::WithdrawAsk { ask: id }).await?;
     Ok(Json(DoneJson::done()))
 }

@@ -3,17 +3,15 @@
 //! The file is whole before its first byte leaves, so that a slow client holds up nobody.
 
 use axum::{
-    body::{Body, Bytes},
-    extract::State,
+    body::Body,
     http::header::{CONTENT_LENGTH, CONTENT_TYPE},
     response::{IntoResponse, Response},
 };
 use futures::stream;
 use tokio::{fs::File, io::AsyncReadExt};
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use crate::{
-    api::{Api, errors::ErrorJson, reply::known_time},
+    api::{Api, Routes, known_time, routes},
     failure::{Failure, NodeRefusal},
 };
 
@@ -24,18 +22,16 @@ pub const RECORDS: &str = "allod-records";
 /// The header with the moment that the backup shows.
 pub const AT: &str = "allod-at";
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new().routes(routes!(backup))
+pub fn routes() -> Routes {
+    routes!("node", [backup])
 }
 
 /// A backup of this moment, which the recovery phrase opens. One is made or fetched at a time.
-#[utoipa::path(get, path = "/v1/backup", tag = "node",
-    responses(
-        (status = 200, body = Vec<u8>, content_type = "application/octet-stream", headers(
+#[utoipa::path(get, path = "/v1/backup",
+    responses((status = 200, body = Vec<u8>, content_type = "application/octet-stream", headers(
             ("allod-records" = u64, description = "How many records are in it"),
-            ("allod-at" = String, description = "The moment that it shows, RFC 3339"))),
-        (status = "default", body = ErrorJson)))]
-async fn backup(State(api): State<Api>) -> Result<Response, Failure> {
+            ("allod-at" = String, description = "The moment that it shows, RFC 3339")))))]
+async fn backup(api: Api) -> Result<Response, Failure> {
     let place = api.backups().try_acquire_owned().map_err(|_| NodeRefusal::BackupUnderWay {})?;
     let made = api.node().backup().await?;
     let headers = [
@@ -44,17 +40,10 @@ async fn backup(State(api): State<Api>) -> Result<Response, Failure> {
         (RECORDS, made.about.records.to_string()),
         (AT, known_time(made.about.at)),
     ];
-    let pieces = stream::unfold((File::from_std(made.file), place), |(mut file, place)| async move {
-        let mut piece = vec![0; PIECE_BYTES];
-        match file.read(&mut piece).await {
-            Ok(0) => None,
-            Ok(count) => {
-                piece.truncate(count);
-                Some((Ok(Bytes::from(piece)), (file, place)))
-            }
-            // The connection breaks off, and the caller sees that something is missing.
-            Err(error) => Some((Err(error), (file, place))),
-        }
+    // After an error the connection breaks off, so the caller sees that something is missing.
+    let pieces = stream::try_unfold((File::from_std(made.file), place), |(mut file, place)| async move {
+        let mut piece = Vec::with_capacity(PIECE_BYTES);
+        file.read_buf(&mut piece).await.map(|count| (count > 0).then_some((piece, (file, place))))
     });
     Ok((headers, Body::from_stream(pieces)).into_response())
 }

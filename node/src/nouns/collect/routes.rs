@@ -3,28 +3,22 @@
 use std::{fs, path::Path};
 
 use allod_protocol::command::{Answer, Command, Page};
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use super::{
     folders::{FOLDERS_MAX, Folder, Folders, Waiting, Why},
     watcher,
 };
 use crate::{
-    api::{
-        Api,
-        errors::{ErrorJson, unexpected},
-        input::Body,
-        reply::{Items, Reply, known_time},
-    },
+    api::{Api, Body, Items, Reply, Routes, answered, known_time, routes},
     daemon::{limits::PAGE_MAX, node::blocking},
     failure::NodeRefusal,
 };
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new().routes(routes!(collect_list, collect_add)).routes(routes!(collect_remove))
+pub fn routes() -> Routes {
+    routes!("records", [collect_list, collect_add, collect_remove])
 }
 
 /// What `POST /v1/collect` and `POST /v1/collect/remove` take.
@@ -56,15 +50,12 @@ pub struct CollectWaitingJson {
 }
 
 /// The collected folders.
-#[utoipa::path(get, path = "/v1/collect", tag = "records",
-    responses((status = 200, body = Items<CollectedJson>), (status = "default", body = ErrorJson)))]
-async fn collect_list(State(api): State<Api>) -> Reply<Items<CollectedJson>> {
+#[utoipa::path(get, path = "/v1/collect", responses((status = 200, body = Items<CollectedJson>)))]
+async fn collect_list(api: Api) -> Reply<Items<CollectedJson>> {
     let Folders(mut folders) = api.row().await?;
     if folders.values().any(|folder| !folder.waiting.is_empty()) {
         let page = Page { limit: PAGE_MAX, after: None };
-        let Answer::Imports(imports) = api.ask(Command::Imports { page }).await? else {
-            return Err(unexpected("imports"));
-        };
+        answered!(Answer::Imports(imports) = api.ask(Command::Imports { page }).await?);
         let is_imported = |waiting: &Waiting| {
             let mut later =
                 imports.items.iter().filter(|import| import.at > waiting.at).flat_map(|import| &import.sources);
@@ -98,9 +89,8 @@ fn canonical(folder: &str) -> Option<String> {
 }
 
 /// Reads the files of a folder from now on, beginning with those that are there.
-#[utoipa::path(post, path = "/v1/collect", tag = "records", request_body = CollectRequest,
-    responses((status = 200, body = Items<CollectedJson>), (status = "default", body = ErrorJson)))]
-async fn collect_add(State(api): State<Api>, Body(request): Body<CollectRequest>) -> Reply<Items<CollectedJson>> {
+#[utoipa::path(post, path = "/v1/collect", request_body = CollectRequest, responses((status = 200, body = Items<CollectedJson>)))]
+async fn collect_add(api: Api, Body(request): Body<CollectRequest>) -> Reply<Items<CollectedJson>> {
     let folder = canonical(&request.folder).ok_or(NodeRefusal::NoFolder { folder: request.folder })?;
     let added = folder.clone();
     let add = |Folders(all): &mut Folders| {
@@ -113,13 +103,13 @@ async fn collect_add(State(api): State<Api>, Body(request): Body<CollectRequest>
         return Err(NodeRefusal::TooManyFolders { most: FOLDERS_MAX as u64 }.into());
     }
     watcher::wake(&api);
-    collect_list(State(api)).await
+    collect_list(api).await
 }
 
 /// Stops reading a folder. What it brought stays.
-#[utoipa::path(post, path = "/v1/collect/remove", tag = "records", request_body = CollectRequest,
-    responses((status = 200, body = Items<CollectedJson>), (status = "default", body = ErrorJson)))]
-async fn collect_remove(State(api): State<Api>, Body(request): Body<CollectRequest>) -> Reply<Items<CollectedJson>> {
+#[utoipa::path(post, path = "/v1/collect/remove", request_body = CollectRequest,
+    responses((status = 200, body = Items<CollectedJson>)))]
+async fn collect_remove(api: Api, Body(request): Body<CollectRequest>) -> Reply<Items<CollectedJson>> {
     let names = [canonical(&request.folder).unwrap_or_default(), request.folder.clone()];
     let is_it = move |known: &String| names.iter().any(|name| Path::new(name) == Path::new(known));
     let is_removed = is_it.clone();
@@ -127,5 +117,5 @@ async fn collect_remove(State(api): State<Api>, Body(request): Body<CollectReque
     if !before.keys().any(is_it) {
         return Err(NodeRefusal::NotCollected { folder: request.folder }.into());
     }
-    collect_list(State(api)).await
+    collect_list(api).await
 }

@@ -7,7 +7,7 @@ use allod_protocol::{
     path::{FieldName, RecordId, RecordPath},
     value::{Scalar, Value},
 };
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -17,15 +17,18 @@ use super::{
 };
 use crate::{
     api::{
-        Api,
-        errors::ErrorJson,
-        input::{Body, bad_parameter, path, read_kind},
-        reply::Reply,
+        Api, Body, Reply, Routes, bad_parameter,
+        input::{path, read_kind},
+        routes,
     },
     failure::Failure,
     import::mail::{Sender, key, label},
     nouns::imports::routes::{ImportedJson, Writing, whole_id},
 };
+
+pub fn routes() -> Routes {
+    routes!("companies", [companies_senders])
+}
 
 /// What `POST /v1/senders` takes.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -41,9 +44,8 @@ pub struct SendersRequest {
 }
 
 /// Adds what the headers of a mail archive show to the register. Repeating it changes nothing.
-#[utoipa::path(post, path = "/v1/senders", tag = "companies", request_body = SendersRequest,
-    responses((status = 200, body = ImportedJson), (status = "default", body = ErrorJson)))]
-pub async fn companies_senders(State(api): State<Api>, Body(request): Body<SendersRequest>) -> Reply<ImportedJson> {
+#[utoipa::path(post, path = "/v1/senders", request_body = SendersRequest, responses((status = 200, body = ImportedJson)))]
+pub async fn companies_senders(api: Api, Body(request): Body<SendersRequest>) -> Reply<ImportedJson> {
     Ok(Json(keep(&api, request).await?))
 }
 

@@ -17,8 +17,7 @@ use utoipa::ToSchema;
 
 use crate::{
     api::{
-        Api,
-        errors::unexpected,
+        Api, answered,
         input::{field_path, read_kind, record_path},
     },
     daemon::limits::PAGE_MAX,
@@ -43,7 +42,7 @@ impl Stored {
         let (mut all, mut after) = (Vec::new(), None);
         loop {
             let command = Command::Export { kind: Some(read_kind(kind)?), page: Page { limit: PAGE_MAX, after } };
-            let Answer::Exported(listing) = api.ask(command).await? else { return Err(unexpected("export")) };
+            answered!(Answer::Exported(listing) = api.ask(command).await?);
             all.extend(listing.items.into_iter().map(|record| Self {
                 fields:
                     record.fields.iter().map(|(name, field)| (name.to_string(), json::to_json(&field.value))).collect(),
@@ -132,7 +131,7 @@ impl Register {
     }
 
     async fn join(api: &Api, stored: Vec<Stored>, mut payees: Vec<(PaidJson, bool)>) -> Result<Self, Failure> {
-        let Answer::Peers(peers) = api.ask(Command::Peers).await? else { return Err(unexpected("peers")) };
+        answered!(Answer::Peers(peers) = api.ask(Command::Peers).await?);
         let mut register = Self::default();
         let removed: HashSet<String> = stored.iter().flat_map(Stored::removed).map(str::to_owned).collect();
         let is_listed = |peer: &PeerView| match peer.state {

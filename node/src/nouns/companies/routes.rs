@@ -7,10 +7,9 @@ use allod_protocol::{
     command::PeerState,
     value::{Scalar, Value},
 };
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use super::{
     directory::{self, Directory},
@@ -20,10 +19,7 @@ use super::{
 };
 use crate::{
     api::{
-        Api,
-        errors::ErrorJson,
-        input::{Body, Parameters, PathPart},
-        reply::{Items, Reply},
+        Api, Body, Items, Parameters, PathPart, Reply, Routes, routes,
         rows::{Row, fingerprint},
     },
     failure::{Failure, NodeRefusal},
@@ -42,15 +38,21 @@ const FOUND_MAX: usize = 200;
 /// Companies of which it is remembered that `discover` listed them: they fit one row. Count.
 const DISCOVERED_MAX: usize = 25_000;
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new()
-        .routes(routes!(companies_list, companies_add))
-        .routes(routes!(companies_show))
-        .routes(routes!(companies_note))
-        .routes(routes!(companies_remove))
-        .routes(routes!(companies_discover))
-        .routes(routes!(companies_find, companies_update))
-        .routes(routes!(super::mail::companies_senders))
+pub fn routes() -> Routes {
+    routes!(
+        "companies",
+        [
+            companies_list,
+            companies_add,
+            companies_show,
+            companies_note,
+            companies_remove,
+            companies_discover,
+            companies_find,
+            companies_update
+        ]
+    )
+    .merge(super::mail::routes())
 }
 
 /// What `POST /v1/companies` takes. What is left out stays as it is, and an empty text clears it.
@@ -97,15 +99,12 @@ pub struct DirectoryJson {
 }
 
 /// Who has something of the person, by name.
-#[utoipa::path(get, path = "/v1/companies", tag = "companies",
+#[utoipa::path(get, path = "/v1/companies", responses((status = 200, body = Items<CompanyJson>)),
     params(
         ("has" = Option<String>, Query, description = "Only those that have or may have this: a word like `address`, or a path"),
-        ("brief" = Option<bool>, Query, description = "Only those that are not connected, without requests and the public list")),
-    responses((status = 200, body = Items<CompanyJson>), (status = "default", body = ErrorJson)))]
-async fn companies_list(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<CompanyJson>> {
-    let has = parameters.one("has")?;
-    let is_brief = has.is_none() && parameters.read("brief", "true or false")?.unwrap_or(false);
-    parameters.finish()?;
+        ("brief" = Option<bool>, Query, description = "Only those that are not connected, without requests and the public list")))]
+async fn companies_list(api: Api, parameters: Parameters) -> Reply<Items<CompanyJson>> {
+    let (has, is_brief) = (parameters.one("has")?, parameters.flag("brief")?);
     Ok(Json(Items::all(match has {
         Some(what) => who::having(&api, &what).await?,
         None if is_brief => {
@@ -118,9 +117,8 @@ async fn companies_list(State(api): State<Api>, mut parameters: Parameters) -> R
 }
 
 /// One company, by its name or its domain.
-#[utoipa::path(get, path = "/v1/companies/{who}", tag = "companies", params(("who" = String, Path)),
-    responses((status = 200, body = CompanyJson), (status = "default", body = ErrorJson)))]
-async fn companies_show(State(api): State<Api>, PathPart(who): PathPart) -> Reply<CompanyJson> {
+#[utoipa::path(get, path = "/v1/companies/{who}", responses((status = 200, body = CompanyJson)))]
+async fn companies_show(api: Api, PathPart(who): PathPart) -> Reply<CompanyJson> {
     who::one(&api, &who).await.map(Json)
 }
 
@@ -134,9 +132,8 @@ fn words(text: &str, what: &str) -> Result<String, Failure> {
 }
 
 /// Adds a company, or says where the letters to a known one go.
-#[utoipa::path(post, path = "/v1/companies", tag = "companies", request_body = CompanyRequest,
-    responses((status = 200, body = CompanyJson), (status = "default", body = ErrorJson)))]
-async fn companies_add(State(api): State<Api>, Body(request): Body<CompanyRequest>) -> Reply<CompanyJson> {
+#[utoipa::path(post, path = "/v1/companies", request_body = CompanyRequest, responses((status = 200, body = CompanyJson)))]
+async fn companies_add(api: Api, Body(request): Body<CompanyRequest>) -> Reply<CompanyJson> {
     let (name, mut fields) = (words(&request.name, "name")?, Vec::new());
     for (what, text) in [("email", request.email), ("address", request.address), ("web", request.web)] {
         let Some(text) = text else { continue };
@@ -156,10 +153,10 @@ async fn companies_add(State(api): State<Api>, Body(request): Body<CompanyReques
 }
 
 /// Notes what a company has, or does not have.
-#[utoipa::path(post, path = "/v1/companies/{who}/note", tag = "companies", params(("who" = String, Path)), request_body = CompanyNoteRequest,
-    responses((status = 200, body = CompanyJson), (status = "default", body = ErrorJson)))]
+#[utoipa::path(post, path = "/v1/companies/{who}/note", request_body = CompanyNoteRequest,
+    responses((status = 200, body = CompanyJson)))]
 async fn companies_note(
-    State(api): State<Api>,
+    api: Api,
     PathPart(who): PathPart,
     Body(request): Body<CompanyNoteRequest>,
 ) -> Reply<CompanyJson> {
@@ -183,9 +180,8 @@ async fn companies_note(
 }
 
 /// Takes a company off the list until the person adds it again. The company is told nothing.
-#[utoipa::path(post, path = "/v1/companies/{who}/remove", tag = "companies", params(("who" = String, Path)),
-    responses((status = 200, body = CompanyJson), (status = "default", body = ErrorJson)))]
-async fn companies_remove(State(api): State<Api>, PathPart(who): PathPart) -> Reply<CompanyJson> {
+#[utoipa::path(post, path = "/v1/companies/{who}/remove", responses((status = 200, body = CompanyJson)))]
+async fn companies_remove(api: Api, PathPart(who): PathPart) -> Reply<CompanyJson> {
     let turn = api.kept::<Turn>();
     let _turn = turn.0.lock().await;
     let entry = who::entry(&api, &who).await?;
@@ -207,9 +203,8 @@ impl Row for Discovered {
 }
 
 /// The companies that mail and payments show, and which of them are new since the last time that this was asked.
-#[utoipa::path(post, path = "/v1/discover", tag = "companies",
-    responses((status = 200, body = Items<CompanyJson>), (status = "default", body = ErrorJson)))]
-async fn companies_discover(State(api): State<Api>) -> Reply<Items<CompanyJson>> {
+#[utoipa::path(post, path = "/v1/discover", responses((status = 200, body = Items<CompanyJson>)))]
+async fn companies_discover(api: Api) -> Reply<Items<CompanyJson>> {
     let mut entries = Register::read(&api).await?.entries;
     entries.retain(|entry| entry.paid.is_some() || !entry.senders.is_empty());
     let mut companies = who::described(&api, &entries).await?;
@@ -222,11 +217,9 @@ async fn companies_discover(State(api): State<Api>) -> Reply<Items<CompanyJson>>
 }
 
 /// Searches the public list on this computer.
-#[utoipa::path(get, path = "/v1/directory", tag = "companies", params(("q" = Option<String>, Query)),
-    responses((status = 200, body = DirectoryJson), (status = "default", body = ErrorJson)))]
-async fn companies_find(State(api): State<Api>, mut parameters: Parameters) -> Reply<DirectoryJson> {
+#[utoipa::path(get, path = "/v1/directory", responses((status = 200, body = DirectoryJson)), params(("q" = Option<String>, Query)))]
+async fn companies_find(api: Api, parameters: Parameters) -> Reply<DirectoryJson> {
     let text = parameters.one("q")?.unwrap_or_default();
-    parameters.finish()?;
     let (entries, directory) = (Register::read(&api).await?.entries, Directory::load(&api).await?);
     let (matches, found) = (directory.matches(&entries), directory.find(&text));
     let item = |listed: &&ListedJson| {
@@ -238,9 +231,8 @@ async fn companies_find(State(api): State<Api>, mut parameters: Parameters) -> R
 }
 
 /// Fetches the public list, or reads it or the CNIL's from a file.
-#[utoipa::path(post, path = "/v1/directory", tag = "companies", request_body = DirectoryRequest,
-    responses((status = 200, body = DirectoryJson), (status = "default", body = ErrorJson)))]
-async fn companies_update(State(api): State<Api>, Body(request): Body<DirectoryRequest>) -> Reply<DirectoryJson> {
+#[utoipa::path(post, path = "/v1/directory", request_body = DirectoryRequest, responses((status = 200, body = DirectoryJson)))]
+async fn companies_update(api: Api, Body(request): Body<DirectoryRequest>) -> Reply<DirectoryJson> {
     Directory::update(&api, request.from.unwrap_or_else(|| directory::SOURCE.to_owned())).await?;
     let Directory { date, companies } = Directory::load(&api).await?;
     Ok(Json(DirectoryJson { companies: companies.len(), date, found: 0, items: Vec::new() }))

@@ -5,32 +5,22 @@ use allod_protocol::{
     domain::{Due, Found, Lost, Ours},
     refusal::Refusal,
 };
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use super::check;
 use crate::{
-    api::{
-        Api,
-        errors::{ErrorJson, unexpected},
-        input::{Body, PathPart},
-        reply::{DoneJson, Items, Reply},
-    },
+    api::{Api, Body, DoneJson, Items, PathPart, Reply, Routes, answered, routes},
     nouns::peers::{
         domain::{DomainJson, key_text},
         routes::PeerJson,
     },
 };
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new()
-        .routes(routes!(prove_domain, show_domain))
-        .routes(routes!(remove_domain))
-        .routes(routes!(lost_domains))
-        .routes(routes!(check_domain))
+pub fn routes() -> Routes {
+    routes!("domain", [prove_domain, show_domain, remove_domain, lost_domains, check_domain])
 }
 
 /// What `POST /v1/domain` takes.
@@ -73,45 +63,38 @@ async fn own(api: &Api, task: Ours) -> Reply<OwnDomainJson> {
 }
 
 /// Names our domain to all peers from now on, and looks whether its file is in place.
-#[utoipa::path(post, path = "/v1/domain", tag = "domain", request_body = DomainRequest,
-    responses((status = 200, body = OwnDomainJson), (status = "default", body = ErrorJson)))]
-async fn prove_domain(State(api): State<Api>, Body(request): Body<DomainRequest>) -> Reply<OwnDomainJson> {
+#[utoipa::path(post, path = "/v1/domain", request_body = DomainRequest, responses((status = 200, body = OwnDomainJson)))]
+async fn prove_domain(api: Api, Body(request): Body<DomainRequest>) -> Reply<OwnDomainJson> {
     own(&api, Ours::Prove(request.domain)).await
 }
 
 /// Our domain, and whether its file is in place.
-#[utoipa::path(get, path = "/v1/domain", tag = "domain",
-    responses((status = 200, body = OwnDomainJson), (status = "default", body = ErrorJson)))]
-async fn show_domain(State(api): State<Api>) -> Reply<OwnDomainJson> {
+#[utoipa::path(get, path = "/v1/domain", responses((status = 200, body = OwnDomainJson)))]
+async fn show_domain(api: Api) -> Reply<OwnDomainJson> {
     own(&api, Ours::Show).await
 }
 
 /// Drops our domain and its key.
-#[utoipa::path(post, path = "/v1/domain/remove", tag = "domain",
-    responses((status = 200, body = DoneJson), (status = "default", body = ErrorJson)))]
-async fn remove_domain(State(api): State<Api>) -> Reply<DoneJson> {
+#[utoipa::path(post, path = "/v1/domain/remove", responses((status = 200, body = DoneJson)))]
+async fn remove_domain(api: Api) -> Reply<DoneJson> {
     api.run(Ours::Show).await?.0.ok_or(Refusal::NoDomain {})?;
     api.run(Ours::Remove).await?;
     Ok(Json(DoneJson::done()))
 }
 
 /// The peers that proved a domain and no longer do.
-#[utoipa::path(get, path = "/v1/domain/lost", tag = "domain",
-    responses((status = 200, body = Items<LostDomainJson>), (status = "default", body = ErrorJson)))]
-async fn lost_domains(State(api): State<Api>) -> Reply<Items<LostDomainJson>> {
+#[utoipa::path(get, path = "/v1/domain/lost", responses((status = 200, body = Items<LostDomainJson>)))]
+async fn lost_domains(api: Api) -> Reply<Items<LostDomainJson>> {
     let lost = api.run(Lost).await?.0.into_iter().map(|(peer, domain)| LostDomainJson { peer, domain: domain.into() });
     Ok(Json(Items::all(lost.collect())))
 }
 
 /// Checks a peer's domain now.
-#[utoipa::path(post, path = "/v1/peers/{name}/check", tag = "domain", params(("name" = String, Path)),
-    responses((status = 200, body = PeerJson), (status = "default", body = ErrorJson)))]
-async fn check_domain(State(api): State<Api>, PathPart(name): PathPart) -> Reply<PeerJson> {
+#[utoipa::path(post, path = "/v1/peers/{name}/check", responses((status = 200, body = PeerJson)))]
+async fn check_domain(api: Api, PathPart(name): PathPart) -> Reply<PeerJson> {
     if let (Some(due), _) = api.run(Due(Some(name.clone()))).await? {
         check::run(&api, due).await?;
     }
-    match api.ask(Command::Peer { name }).await? {
-        Answer::Peer(peer) => Ok(Json((*peer).into())),
-        _ => Err(unexpected("peer")),
-    }
+    answered!(Answer::Peer(peer) = api.ask(Command::Peer { name }).await?);
+    Ok(Json((*peer).into()))
 }

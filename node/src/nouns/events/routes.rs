@@ -3,15 +3,13 @@
 use std::convert::Infallible;
 
 use axum::{
-    extract::State,
     http::HeaderMap,
     response::sse::{Event, KeepAlive, Sse},
 };
 use futures::{Stream, stream};
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use crate::{
-    api::{Api, errors::ErrorJson},
+    api::{Api, Routes, routes},
     daemon::{
         limits::{WATCH_KEEP_ALIVE, WATCHERS_MAX},
         ring::Watcher,
@@ -19,29 +17,24 @@ use crate::{
     failure::{Failure, NodeRefusal},
 };
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new().routes(routes!(watch_all))
+pub fn routes() -> Routes {
+    routes!("watch", [watch_all])
 }
 
 /// Events as they happen, from now on, or after the one whose id stands in `Last-Event-ID`.
-#[utoipa::path(get, path = "/v1/watch", tag = "watch",
-    params(("Last-Event-ID" = Option<String>, Header, description = "The id of the last event that was seen")),
-    responses(
-        (status = 200, content_type = "text/event-stream", body = String,
+#[utoipa::path(get, path = "/v1/watch",
+    responses((status = 200, content_type = "text/event-stream", body = String,
             description = "`id:`, `event:` and `data:`. The data is a JSON object: `event`, `at`, and `peer`, `grant`, `ask`, `id`, `selectors` and `path` \
-                where they say something. The event `missed` has a `count` of those that are no longer kept"),
-        (status = "default", body = ErrorJson)))]
+                where they say something. The event `missed` has a `count` of those that are no longer kept")),
+    params(("Last-Event-ID" = Option<String>, Header, description = "The id of the last event that was seen")))]
 async fn watch_all(
-    State(api): State<Api>,
+    api: Api,
     headers: HeaderMap,
 ) -> Result<Sse<impl Stream<Item = Result<Event, Infallible>>>, Failure> {
-    let seat = api
-        .watchers()
-        .try_acquire_owned()
-        .map_err(|_| Failure::from(NodeRefusal::TooManyWatchers { most: WATCHERS_MAX as u64 }))?;
-    let ring = api.ring();
+    let seat = api.watchers().try_acquire_owned();
+    let seat = seat.map_err(|_| NodeRefusal::TooManyWatchers { most: WATCHERS_MAX as u64 })?;
     let last_id = headers.get("last-event-id").and_then(|id| id.to_str().ok());
-    let watcher = Watcher::new(ring, last_id, api.stopping(), seat);
+    let watcher = Watcher::new(api.ring(), last_id, api.stopping(), seat);
     let events = stream::unfold(watcher, |mut watcher| async move { Some((Ok(watcher.next().await?), watcher)) });
     Ok(Sse::new(events).keep_alive(KeepAlive::new().interval(WATCH_KEEP_ALIVE)))
 }

@@ -7,30 +7,21 @@ use allod_protocol::{
     path::Selector,
     terms::choice::Loan,
 };
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use crate::{
     api::{
-        Api,
-        errors::{ErrorJson, read_time, unexpected},
-        input::{Body, Parameters, PathPart, bad_parameter, field_path, read_mode, read_purpose, selectors},
-        reply::{Items, Reply, ToldJson, known_time, time, told},
+        Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, ToldJson, answered, bad_parameter,
+        input::{field_path, read_mode, read_purpose, selectors},
+        known_time, read_time, routes, time, told,
     },
     nouns::{log::routes::EntryJson, records::routes::FieldJson},
 };
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new()
-        .routes(routes!(grant, grants))
-        .routes(routes!(preview))
-        .routes(routes!(detail))
-        .routes(routes!(revoke))
-        .routes(routes!(give_back))
-        .routes(routes!(used))
-        .routes(routes!(access))
+pub fn routes() -> Routes {
+    routes!("grants", [grant, grants, preview, detail, revoke, give_back, used, access])
 }
 
 /// What `POST /v1/grants` takes.
@@ -248,7 +239,7 @@ const fn direction_word(direction: Direction) -> &'static str {
 
 /// The answer to all that lends.
 pub fn granted(answer: Answer) -> Reply<GrantedJson> {
-    let Answer::Granted(granted) = answer else { return Err(unexpected("grant")) };
+    answered!(Answer::Granted(granted) = answer);
     Ok(Json(GrantedJson {
         grant: granted.grant,
         signed: granted.signed,
@@ -263,7 +254,7 @@ pub fn granted(answer: Answer) -> Reply<GrantedJson> {
 
 /// The answer to all that takes back.
 pub fn revoked(answer: Answer) -> Reply<RevokedJson> {
-    let Answer::Revoked(view) = answer else { return Err(unexpected("revoke")) };
+    answered!(Answer::Revoked(view) = answer);
     let still = |(grant, selector): (String, Selector)| StillLentJson { grant, selector: selector.to_string() };
     Ok(Json(RevokedJson {
         revoked: view.revoked.into_iter().map(RevokedGrantJson::from).collect(),
@@ -275,9 +266,8 @@ pub fn revoked(answer: Answer) -> Reply<RevokedJson> {
 }
 
 /// Lends without being asked.
-#[utoipa::path(post, path = "/v1/grants", tag = "grants", request_body = GrantRequest,
-    responses((status = 200, body = GrantedJson), (status = "default", body = ErrorJson)))]
-async fn grant(State(api): State<Api>, Body(request): Body<GrantRequest>) -> Reply<GrantedJson> {
+#[utoipa::path(post, path = "/v1/grants", request_body = GrantRequest, responses((status = 200, body = GrantedJson)))]
+async fn grant(api: Api, Body(request): Body<GrantRequest>) -> Reply<GrantedJson> {
     let lending = Lending {
         peer: request.peer,
         selectors: selectors(&request.selectors)?,
@@ -292,51 +282,36 @@ async fn grant(State(api): State<Api>, Body(request): Body<GrantRequest>) -> Rep
 }
 
 /// The exact values that would leave for a peer under these selectors.
-#[utoipa::path(post, path = "/v1/preview", tag = "grants", request_body = PreviewRequest,
-    responses((status = 200, body = Items<FieldJson>), (status = "default", body = ErrorJson)))]
-async fn preview(State(api): State<Api>, Body(request): Body<PreviewRequest>) -> Reply<Items<FieldJson>> {
+#[utoipa::path(post, path = "/v1/preview", request_body = PreviewRequest, responses((status = 200, body = Items<FieldJson>)))]
+async fn preview(api: Api, Body(request): Body<PreviewRequest>) -> Reply<Items<FieldJson>> {
     let PreviewRequest { peer, selectors: texts, skip_missing } = request;
     let missing = if skip_missing { Missing::Skipped } else { Missing::Refused };
-    match api.ask(Command::Preview { peer, selectors: selectors(&texts)?, missing }).await? {
-        Answer::Preview(fields) => Ok(Json(Items::all(fields))),
-        _ => Err(unexpected("preview")),
-    }
+    answered!(
+        Answer::Preview(fields) = api.ask(Command::Preview { peer, selectors: selectors(&texts)?, missing }).await?
+    );
+    Ok(Json(Items::all(fields)))
 }
 
 /// Every grant and its state.
-#[utoipa::path(get, path = "/v1/grants", tag = "grants",
-    params(
-        ("direction" = Option<String>, Query, description = "`given` or `held`"),
-        ("peer" = Option<String>, Query), ("limit" = Option<usize>, Query), ("after" = Option<String>, Query)),
-    responses((status = 200, body = Items<GrantJson>), (status = "default", body = ErrorJson)))]
-async fn grants(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<GrantJson>> {
-    let direction = match parameters.one("direction")?.as_deref() {
-        None => None,
-        Some("given") => Some(Direction::Given),
-        Some("held") => Some(Direction::Held),
-        Some(_) => return Err(bad_parameter("direction", "is not given or held")),
-    };
+#[utoipa::path(get, path = "/v1/grants", responses((status = 200, body = Items<GrantJson>)),
+    params(("direction" = Option<String>, Query, description = "`given` or `held`"), ("peer" = Option<String>, Query), Paged))]
+async fn grants(api: Api, parameters: Parameters) -> Reply<Items<GrantJson>> {
+    let direction = parameters.word("direction", &[("given", Direction::Given), ("held", Direction::Held)])?;
     let peer = parameters.one("peer")?;
     let page = parameters.page()?;
-    parameters.finish()?;
-    match api.ask(Command::Grants { direction, peer, page }).await? {
-        Answer::Grants(listing) => Ok(Json(Items::of(listing))),
-        _ => Err(unexpected("grants")),
-    }
+    answered!(Answer::Grants(listing) = api.ask(Command::Grants { direction, peer, page }).await?);
+    Ok(Json(Items::of(listing)))
 }
 
 /// One grant with its entries and uses.
-#[utoipa::path(get, path = "/v1/grants/{id}", tag = "grants", operation_id = "grant_detail", params(("id" = String, Path)),
-    responses((status = 200, body = GrantDetailJson), (status = "default", body = ErrorJson)))]
-async fn detail(State(api): State<Api>, PathPart(id): PathPart) -> Reply<GrantDetailJson> {
-    match api.ask(Command::GrantDetail { grant: id }).await? {
-        Answer::Grant { grant, entries, used } => Ok(Json(GrantDetailJson {
-            grant: (*grant).into(),
-            entries: entries.into_iter().map(EntryJson::from).collect(),
-            used: used.into_iter().map(UsedJson::from).collect(),
-        })),
-        _ => Err(unexpected("grant detail")),
-    }
+#[utoipa::path(get, path = "/v1/grants/{id}", operation_id = "grant_detail", responses((status = 200, body = GrantDetailJson)))]
+async fn detail(api: Api, PathPart(id): PathPart) -> Reply<GrantDetailJson> {
+    answered!(Answer::Grant { grant, entries, used } = api.ask(Command::GrantDetail { grant: id }).await?);
+    Ok(Json(GrantDetailJson {
+        grant: (*grant).into(),
+        entries: entries.into_iter().map(EntryJson::from).collect(),
+        used: used.into_iter().map(UsedJson::from).collect(),
+    }))
 }
 
 /// What `POST /v1/grants/{id}/give-back` takes.
@@ -359,30 +334,21 @@ pub struct GaveBackJson {
 }
 
 /// Ends a grant that we hold: gives back what was lent, or refuses what a company gives.
-#[utoipa::path(post, path = "/v1/grants/{id}/give-back", tag = "grants", params(("id" = String, Path)), request_body = GiveBackRequest,
-    responses((status = 200, body = GaveBackJson), (status = "default", body = ErrorJson)))]
-async fn give_back(
-    State(api): State<Api>,
-    PathPart(id): PathPart,
-    Body(request): Body<GiveBackRequest>,
-) -> Reply<GaveBackJson> {
-    let Answer::Grant { grant, .. } = api.ask(Command::GrantDetail { grant: id.clone() }).await? else {
-        return Err(unexpected("grant detail"));
-    };
+#[utoipa::path(post, path = "/v1/grants/{id}/give-back", request_body = GiveBackRequest,
+    responses((status = 200, body = GaveBackJson)))]
+async fn give_back(api: Api, PathPart(id): PathPart, Body(request): Body<GiveBackRequest>) -> Reply<GaveBackJson> {
+    answered!(Answer::Grant { grant, .. } = api.ask(Command::GrantDetail { grant: id.clone() }).await?);
     let removes = request.remove && grant.mode == Mode::Give;
     let mut answer = GaveBackJson { grant: grant.grant, told: Vec::new(), removed: removes.then_some(0) };
     if !removes || grant.state == GrantState::Active {
-        let Answer::GaveBack { told: peers, .. } = api.ask(Command::GiveBack { grant: id.clone() }).await? else {
-            return Err(unexpected("give back"));
-        };
+        answered!(Answer::GaveBack { told: peers, .. } = api.ask(Command::GiveBack { grant: id.clone() }).await?);
         answer.told = told(peers);
     }
     let mut after = None;
     while let Some(sum) = &mut answer.removed {
-        let Answer::GiftRemoved { removed, next } = api.ask(Command::RemoveGift { grant: id.clone(), after }).await?
-        else {
-            return Err(unexpected("remove gift"));
-        };
+        answered!(
+            Answer::GiftRemoved { removed, next } = api.ask(Command::RemoveGift { grant: id.clone(), after }).await?
+        );
         *sum += removed;
         if removed > 0 {
             // The index is filled again, without what was removed.
@@ -397,51 +363,39 @@ async fn give_back(
 }
 
 /// Takes a grant back, durably, before it answers.
-#[utoipa::path(post, path = "/v1/grants/{id}/revoke", tag = "grants", params(("id" = String, Path)),
-    responses((status = 200, body = RevokedJson), (status = "default", body = ErrorJson)))]
-async fn revoke(State(api): State<Api>, PathPart(id): PathPart) -> Reply<RevokedJson> {
+#[utoipa::path(post, path = "/v1/grants/{id}/revoke", responses((status = 200, body = RevokedJson)))]
+async fn revoke(api: Api, PathPart(id): PathPart) -> Reply<RevokedJson> {
     revoked(api.ask(Command::RevokeGrant { grant: id }).await?)
 }
 
 /// How what is lent was used.
-#[utoipa::path(get, path = "/v1/used", tag = "grants",
-    params(("since" = Option<String>, Query),
-        ("peer" = Option<String>, Query), ("limit" = Option<usize>, Query), ("after" = Option<String>, Query)),
-    responses((status = 200, body = Items<UsedJson>), (status = "default", body = ErrorJson)))]
-async fn used(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<UsedJson>> {
+#[utoipa::path(get, path = "/v1/used", responses((status = 200, body = Items<UsedJson>)),
+    params(("since" = Option<String>, Query), ("peer" = Option<String>, Query), Paged))]
+async fn used(api: Api, parameters: Parameters) -> Reply<Items<UsedJson>> {
     let peer = parameters.one("peer")?;
     let since = parameters.one("since")?.as_deref().map(read_time).transpose()?;
     let mut page = parameters.page()?;
-    parameters.finish()?;
     if let Some(since) = since.filter(|_| page.after.is_none()) {
         // The list is in order of time, and its cursor counts the lines to skip.
         let all = allod_protocol::command::Page { limit: usize::MAX, after: None };
-        let Answer::Used(all) = api.ask(Command::Used { peer: peer.clone(), page: all }).await? else {
-            return Err(unexpected("used"));
-        };
+        answered!(Answer::Used(all) = api.ask(Command::Used { peer: peer.clone(), page: all }).await?);
         page.after = Some(all.items.partition_point(|used| used.at < since).to_string());
     }
-    match api.ask(Command::Used { peer, page }).await? {
-        Answer::Used(listing) => Ok(Json(Items::of(listing))),
-        _ => Err(unexpected("used")),
-    }
+    answered!(Answer::Used(listing) = api.ask(Command::Used { peer, page }).await?);
+    Ok(Json(Items::of(listing)))
 }
 
 /// Who holds this field, or what this peer holds: both directions.
-#[utoipa::path(get, path = "/v1/access", tag = "grants",
+#[utoipa::path(get, path = "/v1/access", responses((status = 200, body = Items<GrantJson>)),
     params(
         ("path" = Option<String>, Query, description = "A field. This or `peer`, and not both"),
-        ("peer" = Option<String>, Query, description = "A peer's name here")),
-    responses((status = 200, body = Items<GrantJson>), (status = "default", body = ErrorJson)))]
-async fn access(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<GrantJson>> {
+        ("peer" = Option<String>, Query, description = "A peer's name here")))]
+async fn access(api: Api, parameters: Parameters) -> Reply<Items<GrantJson>> {
     let command = match (parameters.one("path")?, parameters.one("peer")?) {
         (Some(path), None) => Command::AccessField { path: field_path(&path)? },
         (None, Some(peer)) => Command::AccessPeer { peer },
         _ => return Err(bad_parameter("path", "or else \"peer\" is needed, and not both")),
     };
-    parameters.finish()?;
-    match api.ask(command).await? {
-        Answer::Access(grants) => Ok(Json(Items::all(grants))),
-        _ => Err(unexpected("access")),
-    }
+    answered!(Answer::Access(grants) = api.ask(command).await?);
+    Ok(Json(Items::all(grants)))
 }

@@ -19,22 +19,22 @@ use allod_protocol::{
     refusal::Refusal,
     value::Value as Kept,
 };
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use crate::{
     api::{
-        Api,
-        errors::{ErrorJson, fact, unexpected},
-        input::{Body, Parameters, PathPart, Whole, bad_parameter, path, read_kind},
-        reply::{Items, Reply, known_time, time},
+        Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, answered, bad_parameter,
+        errors::facts,
+        input::{Whole, path, read_kind},
+        known_time, routes, time,
     },
     daemon::{
         hygiene,
         limits::{IMPORT_CHUNK_MAX_BYTES, IMPORT_WRITES_MAX},
+        node::blocking,
     },
     failure::{Failure, NodeRefusal},
     import::{self, Format, Hints, Imported, Position, Reason, Skipped, TableMap, TableMaps},
@@ -49,8 +49,8 @@ const BROUGHT_MAX: usize = 100;
 /// Fields that an answer names as held back. Count.
 const HELD_BACK_MAX: usize = 1_000;
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new().routes(routes!(import_file)).routes(routes!(imports)).routes(routes!(undo))
+pub fn routes() -> Routes {
+    routes!("records", [import_file, imports, undo])
 }
 
 /// What an import did, or would do.
@@ -58,7 +58,6 @@ pub fn routes() -> OpenApiRouter<Api> {
 pub struct ImportedJson {
     /// Its id: `allod import --undo` takes it. None where nothing was to be written.
     pub import: Option<String>,
-    #[schema(value_type = String)]
     format: &'static str,
     pub records: u64,
     pub new: u64,
@@ -82,7 +81,6 @@ pub struct BroughtJson {
     /// What a person would call it.
     name: Option<String>,
     /// `new` or `changed`.
-    #[schema(value_type = String)]
     state: &'static str,
 }
 
@@ -170,7 +168,6 @@ pub struct SkippedJson {
     /// In English.
     why: String,
     /// The key of this reason in the message catalogues.
-    #[schema(value_type = String)]
     id: &'static str,
     /// The facts of both: texts and numbers.
     #[schema(value_type = Object)]
@@ -180,14 +177,13 @@ pub struct SkippedJson {
 impl From<Skipped> for SkippedJson {
     fn from(skipped: Skipped) -> Self {
         let (place, why) = skipped.said(Lang::English);
-        let facts = skipped.facts().iter().map(|(name, value)| ((*name).to_owned(), fact(value))).collect();
-        Self { r#where: place, why, id: skipped.id(), facts }
+        Self { r#where: place, why, id: skipped.id(), facts: facts(&skipped.facts()) }
     }
 }
 
 /// Reads a file into records. The body is the file as it is.
-#[utoipa::path(post, path = "/v1/import", tag = "records",
-    request_body(content = Vec<u8>, content_type = "application/octet-stream"),
+#[utoipa::path(post, path = "/v1/import", request_body(content = Vec<u8>, content_type = "application/octet-stream"),
+    responses((status = 200, body = ImportedJson)),
     params(
         ("name" = Option<String>, Query, description = "The file's name: helps to tell what it is, and is kept as the source"),
         ("from" = Option<String>, Query, description = "The company that sent the file: it is kept as the source, and may not write reserved kinds"),
@@ -198,9 +194,8 @@ impl From<Skipped> for SkippedJson {
         ("me" = Option<bool>, Query, description = "One card is the person's own: it goes to `contact/me`, where no other one goes"),
         ("yes" = Option<bool>, Query, description = "Also changes what others have, which else is held back"),
         ("import" = Option<String>, Query, description = "The whole id of an import that this file belongs to"),
-        ("dry_run" = Option<bool>, Query, description = "Says what would happen, and writes nothing")),
-    responses((status = 200, body = ImportedJson), (status = "default", body = ErrorJson)))]
-async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(file): Whole) -> Reply<ImportedJson> {
+        ("dry_run" = Option<bool>, Query, description = "Says what would happen, and writes nothing")))]
+async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Reply<ImportedJson> {
     let (name, from) = (parameters.one("name")?.unwrap_or_default(), parameters.one("from")?);
     let name = from.as_ref().map(|company| format!("{company}/{name}")).unwrap_or(name);
     let format = match parameters.one("format")? {
@@ -208,13 +203,11 @@ async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(f
         Some(word) => Some(Format::parse(&word).ok_or_else(|| bad_parameter("format", "is none that can be read"))?),
     };
     let kind = parameters.one("kind")?.map(|text| read_kind(&text)).transpose()?;
-    let mut flag = |name| Ok::<_, Failure>(parameters.read(name, "true or false")?.unwrap_or(false));
-    let (has_mine, yes, dry_run) = (flag("me")?, flag("yes")?, flag("dry_run")?);
+    let (has_mine, yes, dry_run) = (parameters.flag("me")?, parameters.flag("yes")?, parameters.flag("dry_run")?);
     let import = parameters.one("import")?.map(whole_id).transpose()?;
     let map = parameters.one("map")?.map(|text| TableMap::parse(&text)).transpose();
     let map = map.map_err(|why| Failure::from(NodeRefusal::ImportBadMap { why }))?;
     let about = parameters.one("about")?;
-    parameters.finish()?;
 
     let wants_reserved = has_mine || kind.as_ref().is_some_and(allod_protocol::path::Kind::is_reserved);
     let writing = Writing { name: name.clone(), import, dry_run, yes };
@@ -230,8 +223,7 @@ async fn import_file(State(api): State<Api>, mut parameters: Parameters, Whole(f
         }
         Ok(imported)
     };
-    let Imported { format, mut records, mut skipped, .. } =
-        tokio::task::spawn_blocking(read).await.unwrap_or_else(|_| Err(unexpected("import")))?;
+    let Imported { format, mut records, mut skipped, .. } = blocking(read).await?;
     // An export names its records itself, so a company could plant a rule or replace the person's own details with one.
     if from.is_some() && (format == Format::Allod || records.iter().any(|item| item.record.kind.is_reserved())) {
         return Err(NodeRefusal::ImportForeignExport {}.into());
@@ -317,7 +309,7 @@ impl Writing {
             let so_far = std::mem::take(&mut all.so_far);
             let command =
                 Command::Import(ImportPage { items, source: source.clone(), dry_run, consent, is_me, so_far });
-            let Answer::Imported(page) = api.ask(command).await? else { return Err(unexpected("import")) };
+            answered!(Answer::Imported(page) = api.ask(command).await?);
             if !dry_run {
                 api.changed(page.brought.iter().map(|brought| brought.record.to_string())).await;
             }
@@ -390,22 +382,16 @@ fn newest(mut records: Vec<ImportItem>) -> Vec<ImportItem> {
 }
 
 /// What each import brought, newest first.
-#[utoipa::path(get, path = "/v1/imports", tag = "records",
-    params(("limit" = Option<usize>, Query), ("after" = Option<String>, Query)),
-    responses((status = 200, body = Items<ImportJson>), (status = "default", body = ErrorJson)))]
-async fn imports(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<ImportJson>> {
+#[utoipa::path(get, path = "/v1/imports", responses((status = 200, body = Items<ImportJson>)), params(Paged))]
+async fn imports(api: Api, parameters: Parameters) -> Reply<Items<ImportJson>> {
     let page = parameters.page()?;
-    parameters.finish()?;
-    match api.ask(Command::Imports { page }).await? {
-        Answer::Imports(listing) => Ok(Json(Items::of(listing))),
-        _ => Err(unexpected("imports")),
-    }
+    answered!(Answer::Imports(listing) = api.ask(Command::Imports { page }).await?);
+    Ok(Json(Items::of(listing)))
 }
 
 /// Takes an import back, except what was changed since. What others have is held back until the request says `yes`.
-#[utoipa::path(post, path = "/v1/imports/{id}/undo", tag = "records", params(("id" = String, Path)), request_body = UndoRequest,
-    responses((status = 200, body = UndoneJson), (status = "default", body = ErrorJson)))]
-async fn undo(State(api): State<Api>, PathPart(id): PathPart, Body(request): Body<UndoRequest>) -> Reply<UndoneJson> {
+#[utoipa::path(post, path = "/v1/imports/{id}/undo", request_body = UndoRequest, responses((status = 200, body = UndoneJson)))]
+async fn undo(api: Api, PathPart(id): PathPart, Body(request): Body<UndoRequest>) -> Reply<UndoneJson> {
     let consent = if request.yes { Consent::Given } else { Consent::Missing };
     undo_all(&api, id, consent).await.map(Json)
 }
@@ -416,7 +402,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
     let (mut import, mut after) = (id, None);
     loop {
         let command = Command::UndoImport { import: import.clone(), consent, after };
-        let Answer::Undone(page) = api.ask(command).await? else { return Err(unexpected("undo")) };
+        answered!(Answer::Undone(page) = api.ask(command).await?);
         removed += page.removed;
         restored += page.restored;
         kept += page.kept;
@@ -424,7 +410,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
         if page.next.is_none() {
             let home = api.node().home().to_owned();
             let forget = move || TableMaps::load(&home).forget_days(&home).map_err(|error| unwritten(&home, &error));
-            tokio::task::spawn_blocking(forget).await.unwrap_or_else(|_| Err(unexpected("undo")))?;
+            blocking(forget).await?;
             // The index begins anew: it may have been in any record.
             *api.index().lock().await = None;
             return Ok(UndoneJson {

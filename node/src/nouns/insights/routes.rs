@@ -2,22 +2,16 @@
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use axum::{Json, extract::State};
+use axum::Json;
 use clap::ValueEnum;
 use jiff::civil::Date;
 use rusqlite::ErrorCode;
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use crate::{
-    api::{
-        Api,
-        errors::{ErrorJson, unexpected},
-        input::{Body, Parameters, bad_parameter},
-        reply::{Items, Reply},
-    },
+    api::{Api, Body, Items, Parameters, Reply, Routes, bad_parameter, routes, unexpected},
     books::{Books, contracts::Contract, days_between, readings::Usage},
     failure::{Failure, NodeRefusal},
     index::Index,
@@ -26,12 +20,8 @@ use crate::{
 
 const QUERY_WITHIN: Duration = Duration::from_secs(20);
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new()
-        .routes(routes!(run_query))
-        .routes(routes!(insights_sums))
-        .routes(routes!(insights_contracts))
-        .routes(routes!(insights_overview))
+pub fn routes() -> Routes {
+    routes!("insights", [run_query, insights_sums, insights_contracts, insights_overview])
 }
 
 /// What `POST /v1/query` takes.
@@ -50,9 +40,8 @@ pub struct QueryRequest {
 pub struct QueryRowJson(serde_json::Value);
 
 /// One `SELECT` over all own records: a table a kind, a column a field.
-#[utoipa::path(post, path = "/v1/query", tag = "insights", request_body = QueryRequest,
-    responses((status = 200, body = Items<QueryRowJson>), (status = "default", body = ErrorJson)))]
-async fn run_query(State(api): State<Api>, Body(request): Body<QueryRequest>) -> Reply<Items<QueryRowJson>> {
+#[utoipa::path(post, path = "/v1/query", request_body = QueryRequest, responses((status = 200, body = Items<QueryRowJson>)))]
+async fn run_query(api: Api, Body(request): Body<QueryRequest>) -> Reply<Items<QueryRowJson>> {
     let QueryRequest { sql, limit, after } = request;
     let skip = after.map_or(Ok(0), |after| after.parse()).map_err(|_| bad_parameter("after", "is not a cursor"))?;
     let query = with_index(&api, move |index| index.query(&sql)).await?;
@@ -129,20 +118,18 @@ fn written(amount: Decimal) -> String {
 }
 
 /// What was spent or used, oldest first.
-#[utoipa::path(get, path = "/v1/insights", tag = "insights",
+#[utoipa::path(get, path = "/v1/insights", responses((status = 200, body = Items<SumJson>)),
     params(
         ("of" = Option<String>, Query, description = "`spend` (the default), `energy`, `steps`, or a company's name"),
         ("by" = Option<String>, Query, description = "`day`, `month` (the default) or `year`"),
         ("since" = Option<String>, Query, description = "The first day"),
-        ("until" = Option<String>, Query, description = "The last day")),
-    responses((status = 200, body = Items<SumJson>), (status = "default", body = ErrorJson)))]
-async fn insights_sums(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<SumJson>> {
+        ("until" = Option<String>, Query, description = "The last day")))]
+async fn insights_sums(api: Api, parameters: Parameters) -> Reply<Items<SumJson>> {
     let of = parameters.one("of")?.unwrap_or_else(|| "spend".to_owned());
     let by = parameters.one("by")?.map_or(Ok(By::Month), |by| By::from_str(&by, false));
     let by = by.map_err(|_| bad_parameter("by", "is not day, month or year"))?;
     let since = parameters.read("since", "a date")?.unwrap_or(Date::MIN);
     let until = parameters.read("until", "a date")?.unwrap_or(Date::MAX);
-    parameters.finish()?;
     let books = books(&api).await?;
     type Group<'a> = ((Date, Date), &'a str, &'a str);
     let mut sums: BTreeMap<Group<'_>, (Decimal, u64)> = BTreeMap::new();
@@ -225,10 +212,8 @@ impl From<&Contract> for ContractJson {
 }
 
 /// The contracts that the payments show, the next to renew first.
-#[utoipa::path(get, path = "/v1/insights/contracts", tag = "insights",
-    responses((status = 200, body = Items<ContractJson>), (status = "default", body = ErrorJson)))]
-async fn insights_contracts(State(api): State<Api>, parameters: Parameters) -> Reply<Items<ContractJson>> {
-    parameters.finish()?;
+#[utoipa::path(get, path = "/v1/insights/contracts", responses((status = 200, body = Items<ContractJson>)))]
+async fn insights_contracts(api: Api) -> Reply<Items<ContractJson>> {
     Ok(Json(Items::all(books(&api).await?.contracts.iter().collect::<Vec<_>>())))
 }
 
@@ -310,10 +295,8 @@ fn last_week(books: &Books) -> Vec<SumJson> {
 }
 
 /// The last week of spending, the contracts, and each meter against the year before.
-#[utoipa::path(get, path = "/v1/insights/overview", tag = "insights",
-    responses((status = 200, body = InsightsJson), (status = "default", body = ErrorJson)))]
-async fn insights_overview(State(api): State<Api>, parameters: Parameters) -> Reply<InsightsJson> {
-    parameters.finish()?;
+#[utoipa::path(get, path = "/v1/insights/overview", responses((status = 200, body = InsightsJson)))]
+async fn insights_overview(api: Api) -> Reply<InsightsJson> {
     let books = books(&api).await?;
     Ok(Json(InsightsJson {
         week: last_week(&books),

@@ -3,25 +3,19 @@
 use std::collections::BTreeMap;
 
 use allod_protocol::command::{Answer, Command, EntryView, LogQuery, VerifiedView};
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use crate::{
-    api::{
-        Api,
-        errors::{ErrorJson, read_time, unexpected},
-        input::Parameters,
-        reply::{Items, Reply, known_time},
-    },
+    api::{Api, Items, Paged, Parameters, Reply, Routes, answered, known_time, read_time, routes},
     daemon::limits::{PAGE_DEFAULT, PAGE_MAX},
     messages::{Facts, Lang, Messages},
 };
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new().routes(routes!(log)).routes(routes!(latest)).routes(routes!(verify))
+pub fn routes() -> Routes {
+    routes!("log", [log, latest, verify])
 }
 
 /// One entry of a log.
@@ -115,44 +109,30 @@ impl From<VerifiedView> for VerifiedJson {
 }
 
 /// All that passed, newest last.
-#[utoipa::path(get, path = "/v1/log", tag = "log",
-    params(
-        ("peer" = Option<String>, Query), ("since" = Option<String>, Query, description = "RFC 3339"),
-        ("limit" = Option<usize>, Query), ("after" = Option<String>, Query)),
-    responses((status = 200, body = Items<EntryJson>), (status = "default", body = ErrorJson)))]
-async fn log(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<EntryJson>> {
+#[utoipa::path(get, path = "/v1/log", responses((status = 200, body = Items<EntryJson>)),
+    params(("peer" = Option<String>, Query), ("since" = Option<String>, Query, description = "RFC 3339"), Paged))]
+async fn log(api: Api, parameters: Parameters) -> Reply<Items<EntryJson>> {
     let peer = parameters.one("peer")?;
     let since = parameters.one("since")?.as_deref().map(read_time).transpose()?;
     let page = parameters.page()?;
-    parameters.finish()?;
-    match api.ask(Command::Log(LogQuery { peer, since, page })).await? {
-        Answer::Log(listing) => Ok(Json(Items::of(listing))),
-        _ => Err(unexpected("log")),
-    }
+    answered!(Answer::Log(listing) = api.ask(Command::Log(LogQuery { peer, since, page })).await?);
+    Ok(Json(Items::of(listing)))
 }
 
 /// What happened last, newest first. Keys, values and addresses that nodes exchange by themselves are left out.
-#[utoipa::path(get, path = "/v1/latest", tag = "log",
-    params(("peer" = Option<String>, Query), ("skip" = Option<usize>, Query), ("limit" = Option<usize>, Query)),
-    responses((status = 200, body = Items<EntryJson>), (status = "default", body = ErrorJson)))]
-async fn latest(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<EntryJson>> {
+#[utoipa::path(get, path = "/v1/latest", responses((status = 200, body = Items<EntryJson>)),
+    params(("peer" = Option<String>, Query), ("skip" = Option<usize>, Query), ("limit" = Option<usize>, Query)))]
+async fn latest(api: Api, parameters: Parameters) -> Reply<Items<EntryJson>> {
     let (peer, skip) = (parameters.one("peer")?, parameters.read("skip", "a number")?.unwrap_or(0));
     let limit = parameters.read("limit", "a number")?.unwrap_or(PAGE_DEFAULT).min(PAGE_MAX);
-    parameters.finish()?;
-    match api.ask(Command::Latest { peer, skip, limit }).await? {
-        Answer::Log(listing) => Ok(Json(Items::of(listing))),
-        _ => Err(unexpected("latest")),
-    }
+    answered!(Answer::Log(listing) = api.ask(Command::Latest { peer, skip, limit }).await?);
+    Ok(Json(Items::of(listing)))
 }
 
 /// Checks chains and signatures of all logs, or of one peer's.
-#[utoipa::path(get, path = "/v1/verify", tag = "log", params(("peer" = Option<String>, Query)),
-    responses((status = 200, body = VerifiedJson), (status = "default", body = ErrorJson)))]
-async fn verify(State(api): State<Api>, mut parameters: Parameters) -> Reply<VerifiedJson> {
+#[utoipa::path(get, path = "/v1/verify", responses((status = 200, body = VerifiedJson)), params(("peer" = Option<String>, Query)))]
+async fn verify(api: Api, parameters: Parameters) -> Reply<VerifiedJson> {
     let peer = parameters.one("peer")?;
-    parameters.finish()?;
-    match api.ask(Command::Verify { peer }).await? {
-        Answer::Verified(verified) => Ok(Json(verified.into())),
-        _ => Err(unexpected("verify")),
-    }
+    answered!(Answer::Verified(verified) = api.ask(Command::Verify { peer }).await?);
+    Ok(Json(verified.into()))
 }

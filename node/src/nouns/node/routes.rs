@@ -4,20 +4,14 @@ use allod_protocol::{
     command::{Answer, Command, StatusView},
     refusal::Code,
 };
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 use zeroize::Zeroizing;
 
 use crate::{
-    api::{
-        Api,
-        errors::{ErrorJson, fact, unexpected},
-        input::{Body, bad_parameter},
-        reply::Reply,
-    },
+    api::{Api, Body, Reply, Routes, answered, bad_parameter, errors::facts, routes, unexpected},
     daemon::{
         doctor::{self, Check},
         hygiene,
@@ -33,16 +27,8 @@ use crate::{
 /// Peers that `status` looks at: it is called often, and a vendor has a hundred thousand of them. Count.
 const PEERS_LOOKED_AT_MAX: u64 = 64;
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new()
-        .routes(routes!(status))
-        .routes(routes!(let_others_reach))
-        .routes(routes!(stop))
-        .routes(routes!(lock))
-        .routes(routes!(unlock))
-        .routes(routes!(passphrase))
-        .routes(routes!(examine))
-        .routes(routes!(open))
+pub fn routes() -> Routes {
+    routes!("node", [status, let_others_reach, stop, lock, unlock, passphrase, examine, open])
 }
 
 /// How the node is.
@@ -103,9 +89,8 @@ pub struct StoreJson {
 }
 
 /// Is it up, where, with whom, how much is in it.
-#[utoipa::path(get, path = "/v1/status", tag = "node",
-    responses((status = 200, body = StatusJson), (status = "default", body = ErrorJson)))]
-async fn status(State(api): State<Api>) -> Reply<StatusJson> {
+#[utoipa::path(get, path = "/v1/status", responses((status = 200, body = StatusJson)))]
+async fn status(api: Api) -> Reply<StatusJson> {
     let node = api.node();
     let counts = match api.ask(Command::Status).await {
         Ok(Answer::Status(counts)) => Some(*counts),
@@ -146,11 +131,11 @@ async fn status(State(api): State<Api>) -> Reply<StatusJson> {
 }
 
 async fn last_problem(api: &Api) -> Result<Option<ProblemJson>, Failure> {
-    let Answer::Peers(peers) = api.ask(Command::Peers).await? else { return Err(unexpected("peers")) };
+    answered!(Answer::Peers(peers) = api.ask(Command::Peers).await?);
     let away = peers.into_iter().filter(|peer| !peer.online);
     let problems = away.filter_map(|peer| Some((peer.last_problem?, peer.peer)));
     let last = problems.max_by_key(|((_, at), _)| *at);
-    Ok(last.map(|((id, at), peer)| ProblemJson::of(id, &Facts::none(), at).with(peer)))
+    Ok(last.map(|((id, at), peer)| ProblemJson { peer: Some(peer), ..ProblemJson::of(id, &Facts::none(), at) }))
 }
 
 /// Where the node listens.
@@ -162,9 +147,8 @@ pub struct ListeningJson {
 }
 
 /// Lets others reach this node from their machines, at once and from now on. What is lent stays as it is.
-#[utoipa::path(post, path = "/v1/reachable", tag = "node",
-    responses((status = 200, body = ListeningJson), (status = "default", body = ErrorJson)))]
-async fn let_others_reach(State(api): State<Api>) -> Reply<ListeningJson> {
+#[utoipa::path(post, path = "/v1/reachable", responses((status = 200, body = ListeningJson)))]
+async fn let_others_reach(api: Api) -> Reply<ListeningJson> {
     let listen = api.node().to_its_end(|node| async move { node.let_others_reach().await }).await?;
     Ok(Json(ListeningJson { listen, reachable: api.node().is_reachable() }))
 }
@@ -176,9 +160,8 @@ pub struct StoppedJson {
 }
 
 /// Stops the node cleanly; answers when its store is closed.
-#[utoipa::path(post, path = "/v1/stop", tag = "node",
-    responses((status = 200, body = StoppedJson), (status = "default", body = ErrorJson)))]
-async fn stop(State(api): State<Api>) -> Reply<StoppedJson> {
+#[utoipa::path(post, path = "/v1/stop", responses((status = 200, body = StoppedJson)))]
+async fn stop(api: Api) -> Reply<StoppedJson> {
     api.node().stop().await?;
     Ok(Json(StoppedJson { stopped: true }))
 }
@@ -187,14 +170,12 @@ async fn stop(State(api): State<Api>) -> Reply<StoppedJson> {
 #[derive(Serialize, ToSchema)]
 pub struct VaultJson {
     /// `open` or `sealed`.
-    #[schema(value_type = String)]
     vault: &'static str,
 }
 
 /// Wipes all keys from memory, until `unlock`. Links are closed, and commands are refused.
-#[utoipa::path(post, path = "/v1/lock", tag = "node",
-    responses((status = 200, body = VaultJson), (status = "default", body = ErrorJson)))]
-pub async fn lock(State(api): State<Api>) -> Reply<VaultJson> {
+#[utoipa::path(post, path = "/v1/lock", responses((status = 200, body = VaultJson)))]
+pub async fn lock(api: Api) -> Reply<VaultJson> {
     let node = api.node().clone();
     let locked = node.to_its_end(|node| async move {
         node.lock().await?;
@@ -246,9 +227,8 @@ fn key(passphrase: Option<Secret>, phrase: Option<Secret>) -> Result<Key, Failur
 }
 
 /// Opens the vault again.
-#[utoipa::path(post, path = "/v1/unlock", tag = "node", request_body = UnlockRequest,
-    responses((status = 200, body = VaultJson), (status = "default", body = ErrorJson)))]
-async fn unlock(State(api): State<Api>, Body(request): Body<UnlockRequest>) -> Reply<VaultJson> {
+#[utoipa::path(post, path = "/v1/unlock", request_body = UnlockRequest, responses((status = 200, body = VaultJson)))]
+async fn unlock(api: Api, Body(request): Body<UnlockRequest>) -> Reply<VaultJson> {
     let key = key(request.passphrase, request.phrase)?;
     api.node().to_its_end(|node| async move { node.unlock(key).await }).await?;
     crate::nouns::collect::watcher::wake(&api);
@@ -275,14 +255,12 @@ pub struct PassphraseRequest {
 #[derive(Serialize, ToSchema)]
 pub struct ProtectionJson {
     /// `passphrase` or `none`.
-    #[schema(value_type = String)]
     protection: &'static str,
 }
 
 /// Changes the passphrase, or takes it away.
-#[utoipa::path(post, path = "/v1/passphrase", tag = "node", request_body = PassphraseRequest,
-    responses((status = 200, body = ProtectionJson), (status = "default", body = ErrorJson)))]
-async fn passphrase(State(api): State<Api>, Body(request): Body<PassphraseRequest>) -> Reply<ProtectionJson> {
+#[utoipa::path(post, path = "/v1/passphrase", request_body = PassphraseRequest, responses((status = 200, body = ProtectionJson)))]
+async fn passphrase(api: Api, Body(request): Body<PassphraseRequest>) -> Reply<ProtectionJson> {
     let old = key(request.old, request.phrase)?;
     let new = request.new.map(Secret::wiped);
     let protection = if new.is_some() { "passphrase" } else { "none" };
@@ -308,9 +286,8 @@ pub struct OpenedJson {
 }
 
 /// Makes a link to the page: whoever follows it within a minute is let in.
-#[utoipa::path(post, path = "/v1/open", tag = "node",
-    responses((status = 200, body = OpenedJson), (status = "default", body = ErrorJson)))]
-async fn open(State(api): State<Api>) -> Reply<OpenedJson> {
+#[utoipa::path(post, path = "/v1/open", responses((status = 200, body = OpenedJson)))]
+async fn open(api: Api) -> Reply<OpenedJson> {
     Ok(Json(OpenedJson { url: Page::beside(&api).link().await? }))
 }
 
@@ -338,22 +315,20 @@ pub struct CheckJson {
 impl From<Check> for CheckJson {
     fn from(check: Check) -> Self {
         let (detail, attempt) = messages::english(check.id, &check.facts.clone().into());
-        let facts = check.facts.iter().map(|(name, value)| ((*name).to_owned(), fact(value))).collect();
         Self {
             name: check.name.into(),
             ok: check.ok,
             detail,
             r#try: (!check.ok).then_some(attempt),
             id: check.id.into(),
-            facts,
+            facts: facts(&check.facts),
         }
     }
 }
 
 /// Looks at home, vault, store, logs, clock and network. Reads the whole store: it takes a while where there is much.
-#[utoipa::path(get, path = "/v1/doctor", tag = "node",
-    responses((status = 200, body = DoctorJson), (status = "default", body = ErrorJson)))]
-async fn examine(State(api): State<Api>) -> Reply<DoctorJson> {
+#[utoipa::path(get, path = "/v1/doctor", responses((status = 200, body = DoctorJson)))]
+async fn examine(api: Api) -> Reply<DoctorJson> {
     let checks = doctor::examine(api.node()).await;
     Ok(Json(DoctorJson { checks: checks.into_iter().map(CheckJson::from).collect() }))
 }

@@ -17,28 +17,22 @@ use allod_protocol::{
     limits::INVITATION_LIFETIME,
     refusal::Refusal,
 };
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use crate::{
     api::{
-        Api,
-        errors::{ErrorBody, ErrorJson, unexpected},
-        input::{Body, Parameters, PathPart, bad_parameter},
-        reply::{Items, Reply, known_time},
+        Api, Body, Items, Parameters, PathPart, Reply, Routes, answered,
+        errors::{ErrorBody, ErrorJson},
+        known_time, routes,
     },
     daemon::limits::{LONG_POLL, PAIRINGS_SHOWN_MAX},
     failure::Failure,
 };
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new()
-        .routes(routes!(invite, invitations, cancel))
-        .routes(routes!(accept))
-        .routes(routes!(pairing))
-        .routes(routes!(confirm))
+pub fn routes() -> Routes {
+    routes!("pairing", [invite, invitations, cancel, accept, pairing, confirm])
 }
 
 /// What `POST /v1/invitations` takes.
@@ -95,7 +89,7 @@ pub struct ConfirmRequest {
 }
 
 /// How far a pairing is.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 pub struct PairingJson {
     pub id: String,
     /// `open`, `comparing`, `waiting` (for the other side's person), `paired` or `ended`.
@@ -136,7 +130,7 @@ impl From<EmojiView> for EmojiJson {
 
 impl From<PairingView> for PairingJson {
     fn from(pairing: PairingView) -> Self {
-        let ended = pairing.ended.map(|refusal| ErrorJson::of(&refusal.into()).into_body());
+        let ended = pairing.ended.map(|refusal| ErrorJson::of(&refusal.into()).error);
         Self {
             id: pairing.id.long(),
             confirmed: matches!(pairing.stage, PairingStage::Waiting | PairingStage::Paired),
@@ -190,13 +184,8 @@ impl Shown {
         known.unwrap_or_else(|| PairingJson {
             id: id.long(),
             stage: word(seen).into(),
-            peer: None,
-            words: Vec::new(),
-            emoji: Vec::new(),
             confirmed: *seen >= PairingStage::Waiting,
-            others_tried: 0,
-            account: None,
-            error: None,
+            ..PairingJson::default()
         })
     }
 
@@ -206,8 +195,8 @@ impl Shown {
     }
 }
 
-fn view(api: &Api, answer: Answer, command: &'static str) -> Reply<PairingJson> {
-    let Answer::Pairing(pairing) = answer else { return Err(unexpected(command)) };
+fn view(api: &Api, answer: Answer) -> Reply<PairingJson> {
+    answered!(Answer::Pairing(pairing) = answer);
     let id = pairing.id;
     let view = PairingJson::from(pairing);
     api.shown().keep(id, &view);
@@ -220,93 +209,63 @@ fn invitation_id(text: &str) -> Result<InvitationId, Failure> {
 
 /// The id whose long form this is.
 fn read_id(text: &str) -> Option<InvitationId> {
-    const LETTERS: &str = "0123456789abcdefghjkmnpqrstvwxyz";
-    let number = text.strip_prefix(InvitationId::PREFIX)?.chars().try_fold(0u128, |number, letter| {
-        let value = LETTERS.find(letter)?;
-        number.checked_mul(32)?.checked_add(u128::try_from(value).ok()?)
-    })?;
-    let id = InvitationId::from_bytes(number.to_be_bytes());
+    let id = InvitationId::from_bytes(InvitationId::beginning(text)?.try_into().ok()?);
     (id.long() == text).then_some(id)
 }
 
 /// Opens an invitation.
-#[utoipa::path(post, path = "/v1/invitations", tag = "pairing", request_body = InviteRequest,
-    responses((status = 200, body = InvitedJson), (status = "default", body = ErrorJson)))]
-async fn invite(State(api): State<Api>, Body(request): Body<InviteRequest>) -> Reply<InvitedJson> {
+#[utoipa::path(post, path = "/v1/invitations", request_body = InviteRequest, responses((status = 200, body = InvitedJson)))]
+async fn invite(api: Api, Body(request): Body<InviteRequest>) -> Reply<InvitedJson> {
     let lifetime = request.expires_s.map_or(INVITATION_LIFETIME, Duration::from_secs);
-    match api.ask(Command::Invite { lifetime, account: request.account }).await? {
-        Answer::Invited { id, text, expires } => {
-            Ok(Json(InvitedJson { id: id.long(), invitation: text, expires: known_time(expires) }))
-        }
-        _ => Err(unexpected("invite")),
-    }
+    answered!(
+        Answer::Invited { id, text, expires } = api.ask(Command::Invite { lifetime, account: request.account }).await?
+    );
+    Ok(Json(InvitedJson { id: id.long(), invitation: text, expires: known_time(expires) }))
 }
 
 /// The invitations of late, without their secrets.
-#[utoipa::path(get, path = "/v1/invitations", tag = "pairing",
-    responses((status = 200, body = Items<InvitationJson>), (status = "default", body = ErrorJson)))]
-async fn invitations(State(api): State<Api>) -> Reply<Items<InvitationJson>> {
-    match api.ask(Command::Invitations).await? {
-        Answer::Invitations(invitations) => Ok(Json(Items::all(invitations))),
-        _ => Err(unexpected("invitations")),
-    }
+#[utoipa::path(get, path = "/v1/invitations", responses((status = 200, body = Items<InvitationJson>)))]
+async fn invitations(api: Api) -> Reply<Items<InvitationJson>> {
+    answered!(Answer::Invitations(invitations) = api.ask(Command::Invitations).await?);
+    Ok(Json(Items::all(invitations)))
 }
 
 /// Cancels all that are open.
-#[utoipa::path(delete, path = "/v1/invitations", tag = "pairing",
-    responses((status = 200, body = Items<InvitationJson>), (status = "default", body = ErrorJson)))]
-async fn cancel(State(api): State<Api>) -> Reply<Items<InvitationJson>> {
-    match api.ask(Command::CancelInvitations).await? {
-        Answer::Invitations(invitations) => Ok(Json(Items::all(invitations))),
-        _ => Err(unexpected("cancel")),
-    }
+#[utoipa::path(delete, path = "/v1/invitations", responses((status = 200, body = Items<InvitationJson>)))]
+async fn cancel(api: Api) -> Reply<Items<InvitationJson>> {
+    answered!(Answer::Invitations(invitations) = api.ask(Command::CancelInvitations).await?);
+    Ok(Json(Items::all(invitations)))
 }
 
 /// Accepts someone's invitation; answers once there are words to compare.
-#[utoipa::path(post, path = "/v1/accept", tag = "pairing", request_body = AcceptRequest,
-    responses((status = 200, body = PairingJson), (status = "default", body = ErrorJson)))]
-async fn accept(State(api): State<Api>, Body(request): Body<AcceptRequest>) -> Reply<PairingJson> {
+#[utoipa::path(post, path = "/v1/accept", request_body = AcceptRequest, responses((status = 200, body = PairingJson)))]
+async fn accept(api: Api, Body(request): Body<AcceptRequest>) -> Reply<PairingJson> {
     // Refused below, if it is none.
     if let Ok(invitation) = Invitation::parse(&request.text) {
         api.node().expect(invitation.addresses().iter().map(multiaddr).collect()).await;
     }
     let command = Command::Accept { text: request.text, petname: request.name };
-    view(&api, api.ask(command).await?, "accept")
+    view(&api, api.ask(command).await?)
 }
 
 /// Waits until a pairing has gone past the stage that was seen last, or for 25 seconds.
-#[utoipa::path(get, path = "/v1/pairings/{id}", tag = "pairing",
-    params(
-        ("id" = String, Path),
-        ("seen" = Option<String>, Query, description = "`open` unless given, `comparing` or `waiting`")),
-    responses((status = 200, body = PairingJson), (status = "default", body = ErrorJson)))]
-async fn pairing(State(api): State<Api>, PathPart(id): PathPart, mut parameters: Parameters) -> Reply<PairingJson> {
+#[utoipa::path(get, path = "/v1/pairings/{id}", responses((status = 200, body = PairingJson)),
+    params(("seen" = Option<String>, Query, description = "`open` unless given, `comparing` or `waiting`")))]
+async fn pairing(api: Api, PathPart(id): PathPart, parameters: Parameters) -> Reply<PairingJson> {
     let id = invitation_id(&id)?;
-    let seen = match parameters.one("seen")? {
-        None => PairingStage::Open,
-        Some(text) => STAGES
-            .into_iter()
-            .find(|stage| word(stage) == text)
-            .ok_or_else(|| bad_parameter("seen", "is no stage of a pairing"))?,
-    };
-    parameters.finish()?;
+    let seen = parameters.word("seen", &STAGES.map(|stage| (word(&stage), stage)))?.unwrap_or(PairingStage::Open);
     match tokio::time::timeout(LONG_POLL, api.ask(Command::AwaitPairing { id, seen: seen.clone() })).await {
-        Ok(answer) => view(&api, answer?, "pairing"),
+        Ok(answer) => view(&api, answer?),
         Err(_) => Ok(Json(api.shown().last(id, &seen))),
     }
 }
 
 /// Says whether the words are the same on both screens.
-#[utoipa::path(post, path = "/v1/pairings/{id}/confirm", tag = "pairing", request_body = ConfirmRequest,
-    params(("id" = String, Path)),
-    responses((status = 200, body = PairingJson), (status = "default", body = ErrorJson)))]
-async fn confirm(
-    State(api): State<Api>,
-    PathPart(id): PathPart,
-    Body(request): Body<ConfirmRequest>,
-) -> Reply<PairingJson> {
+#[utoipa::path(post, path = "/v1/pairings/{id}/confirm", request_body = ConfirmRequest,
+    responses((status = 200, body = PairingJson)))]
+async fn confirm(api: Api, PathPart(id): PathPart, Body(request): Body<ConfirmRequest>) -> Reply<PairingJson> {
     let words = if request.same { WordsAre::TheSame } else { WordsAre::Different };
-    view(&api, api.ask(Command::Confirm { id: invitation_id(&id)?, words }).await?, "confirm")
+    view(&api, api.ask(Command::Confirm { id: invitation_id(&id)?, words }).await?)
 }
 
 #[cfg(test)]
@@ -364,7 +323,7 @@ mod tests {
         let mut view = api.shown().last(id, &PairingStage::Comparing);
         view.words = vec!["abaca".to_owned()];
         api.shown().keep(id, &view);
-        drop(lock(State(api.clone())).await.unwrap());
+        drop(lock(api.clone()).await.unwrap());
         assert!(api.shown().last(id, &PairingStage::Comparing).words.is_empty());
     }
 }

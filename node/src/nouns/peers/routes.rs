@@ -1,31 +1,22 @@
 //! `/v1/peers` and `/v1/sync`: who is paired with us, and how it stands with them.
 
 use allod_protocol::command::{Answer, Command, Direction, GrantView, Page, PeerView};
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use super::{domain::DomainJson, doubts::DoubtJson};
 use crate::{
     api::{
-        Api,
-        errors::{ErrorJson, unexpected},
-        input::{Body, Parameters, PathPart},
-        reply::{DoneJson, Items, Reply, known_time, time},
+        Api, Body, DoneJson, Items, Parameters, PathPart, Reply, Routes, answered, known_time, routes, time, unexpected,
     },
     daemon::limits::PAGE_MAX,
     failure::Failure,
     messages::{self, Facts},
 };
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new()
-        .routes(routes!(peers))
-        .routes(routes!(changes))
-        .routes(routes!(peer))
-        .routes(routes!(rename))
-        .routes(routes!(sync))
+pub fn routes() -> Routes {
+    routes!("peers", [peers, changes, peer, rename, sync])
 }
 
 /// One relationship.
@@ -103,11 +94,6 @@ impl ProblemJson {
     pub fn of(id: &'static str, facts: &Facts, at: allod_protocol::time::Timestamp) -> Self {
         Self { id: id.into(), message: messages::english(id, facts).0, at: known_time(at), peer: None }
     }
-
-    /// The same, and with whom.
-    pub fn with(self, peer: String) -> Self {
-        Self { peer: Some(peer), ..self }
-    }
 }
 
 impl From<PeerView> for PeerJson {
@@ -154,13 +140,10 @@ pub struct SyncRequest {
 }
 
 /// All peers.
-#[utoipa::path(get, path = "/v1/peers", tag = "peers",
-    responses((status = 200, body = Items<PeerJson>), (status = "default", body = ErrorJson)))]
-async fn peers(State(api): State<Api>) -> Reply<Items<PeerJson>> {
-    match api.ask(Command::Peers).await? {
-        Answer::Peers(peers) => Ok(Json(Items::all(peers))),
-        _ => Err(unexpected("peers")),
-    }
+#[utoipa::path(get, path = "/v1/peers", responses((status = 200, body = Items<PeerJson>)))]
+async fn peers(api: Api) -> Reply<Items<PeerJson>> {
+    answered!(Answer::Peers(peers) = api.ask(Command::Peers).await?);
+    Ok(Json(Items::all(peers)))
 }
 
 /// What changed.
@@ -175,11 +158,9 @@ pub struct ChangesJson {
 }
 
 /// The peers whose name, state, grants, asks or logs changed after a revision.
-#[utoipa::path(get, path = "/v1/changes", tag = "peers", params(("after" = Option<u64>, Query)),
-    responses((status = 200, body = ChangesJson), (status = "default", body = ErrorJson)))]
-async fn changes(State(api): State<Api>, mut parameters: Parameters) -> Reply<ChangesJson> {
+#[utoipa::path(get, path = "/v1/changes", responses((status = 200, body = ChangesJson)), params(("after" = Option<u64>, Query)))]
+async fn changes(api: Api, parameters: Parameters) -> Reply<ChangesJson> {
     let (revision, changed) = api.ring().changes.after(parameters.read("after", "a number")?);
-    parameters.finish()?;
     Ok(Json(ChangesJson {
         revision,
         asks: api.ring().changes.asks(),
@@ -188,36 +169,22 @@ async fn changes(State(api): State<Api>, mut parameters: Parameters) -> Reply<Ch
 }
 
 /// One peer.
-#[utoipa::path(get, path = "/v1/peers/{name}", tag = "peers", params(("name" = String, Path)),
-    responses((status = 200, body = PeerJson), (status = "default", body = ErrorJson)))]
-async fn peer(State(api): State<Api>, PathPart(name): PathPart) -> Reply<PeerJson> {
-    view(api.ask(Command::Peer { name }).await?, "peer")
-}
-
-fn view(answer: Answer, command: &'static str) -> Reply<PeerJson> {
-    match answer {
-        Answer::Peer(peer) => Ok(Json((*peer).into())),
-        _ => Err(unexpected(command)),
-    }
+#[utoipa::path(get, path = "/v1/peers/{name}", responses((status = 200, body = PeerJson)))]
+async fn peer(api: Api, PathPart(name): PathPart) -> Reply<PeerJson> {
+    answered!(Answer::Peer(peer) = api.ask(Command::Peer { name }).await?);
+    Ok(Json((*peer).into()))
 }
 
 /// Gives a peer another name, which only we see.
-#[utoipa::path(post, path = "/v1/peers/{name}/rename", tag = "peers", request_body = RenameRequest,
-    params(("name" = String, Path)),
-    responses((status = 200, body = DoneJson), (status = "default", body = ErrorJson)))]
-async fn rename(
-    State(api): State<Api>,
-    PathPart(name): PathPart,
-    Body(request): Body<RenameRequest>,
-) -> Reply<DoneJson> {
+#[utoipa::path(post, path = "/v1/peers/{name}/rename", request_body = RenameRequest, responses((status = 200, body = DoneJson)))]
+async fn rename(api: Api, PathPart(name): PathPart, Body(request): Body<RenameRequest>) -> Reply<DoneJson> {
     api.ask(Command::Rename { old: name, new: request.to }).await?;
     Ok(Json(DoneJson::done()))
 }
 
 /// Tries to reach a peer, or all of them, at once. Answers with how it stands then.
-#[utoipa::path(post, path = "/v1/sync", tag = "peers", request_body = SyncRequest,
-    responses((status = 200, body = Items<PeerJson>), (status = "default", body = ErrorJson)))]
-async fn sync(State(api): State<Api>, Body(request): Body<SyncRequest>) -> Reply<Items<PeerJson>> {
+#[utoipa::path(post, path = "/v1/sync", request_body = SyncRequest, responses((status = 200, body = Items<PeerJson>)))]
+async fn sync(api: Api, Body(request): Body<SyncRequest>) -> Reply<Items<PeerJson>> {
     match api.ask(Command::Sync { peer: request.peer }).await? {
         Answer::Peers(peers) => Ok(Json(Items::all(peers))),
         Answer::Peer(peer) => Ok(Json(Items::all(vec![*peer]))),
@@ -231,9 +198,7 @@ pub async fn loans(api: &Api, peer: Option<String>) -> Result<Vec<GrantView>, Fa
     let (mut all, mut after) = (Vec::new(), None);
     loop {
         let (direction, page) = (Some(Direction::Given), Page { limit: PAGE_MAX, after });
-        let Answer::Grants(listing) = api.ask(Command::Grants { direction, peer: peer.clone(), page }).await? else {
-            return Err(unexpected("grants"));
-        };
+        answered!(Answer::Grants(listing) = api.ask(Command::Grants { direction, peer: peer.clone(), page }).await?);
         all.extend(listing.items);
         after = listing.next;
         if after.is_none() {

@@ -2,7 +2,7 @@
 
 use allod_protocol::{
     command::{Answer, Command, ExportedRecord, FieldView, Input, RecordView, SetItem, Why, WrittenView},
-    path::{FieldPath, Path},
+    path::{FieldPath, Path, RecordPath},
     petname::{EVERYBODY, NOBODY},
     refusal::{Code, Refusal},
     rights::CONCLUDED,
@@ -11,21 +11,18 @@ use allod_protocol::{
 };
 use axum::{
     Json,
-    extract::State,
     http::{HeaderMap, header::CONTENT_LANGUAGE},
 };
 use data_encoding::BASE64;
 use serde::{Deserialize, Serialize};
 use serde_json::Map;
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use crate::{
     api::{
-        Api,
-        errors::{ErrorJson, unexpected},
-        input::{Body, Parameters, bad_parameter, field_path, path, read_kind, read_purpose, record_path},
-        reply::{Items, Reply, ToldJson, known_time, told},
+        Api, Body, Items, Paged, Parameters, Reply, Routes, ToldJson, answered, bad_parameter,
+        input::{field_path, path, read_kind, read_purpose, record_path},
+        known_time, routes, told,
     },
     export,
     failure::Failure,
@@ -34,14 +31,8 @@ use crate::{
     typed,
 };
 
-pub fn routes() -> OpenApiRouter<Api> {
-    super::search::routes()
-        .routes(routes!(set))
-        .routes(routes!(fields))
-        .routes(routes!(records))
-        .routes(routes!(history))
-        .routes(routes!(remove))
-        .routes(routes!(export))
+pub fn routes() -> Routes {
+    routes!("records", [set, fields, records, history, remove, export]).merge(super::search::routes())
 }
 
 /// What `POST /v1/set` takes: all of it is written, or nothing.
@@ -194,33 +185,29 @@ pub struct RemovedJson {
 }
 
 /// Writes fields, all or none.
-#[utoipa::path(post, path = "/v1/set", tag = "records", request_body = SetRequest,
-    params(("Content-Language" = Option<String>, Header, description = "`fr` where dates, numbers and yes are written as French people do")),
-    responses((status = 200, body = WrittenJson), (status = "default", body = ErrorJson)))]
-async fn set(State(api): State<Api>, headers: HeaderMap, Body(request): Body<SetRequest>) -> Reply<WrittenJson> {
+#[utoipa::path(post, path = "/v1/set", request_body = SetRequest, responses((status = 200, body = WrittenJson)),
+    params(("Content-Language" = Option<String>, Header, description = "`fr` where dates, numbers and yes are written as French people do")))]
+async fn set(api: Api, headers: HeaderMap, Body(request): Body<SetRequest>) -> Reply<WrittenJson> {
     let lang = headers.get(CONTENT_LANGUAGE).and_then(|lang| lang.to_str().ok()).map_or(Lang::English, Lang::of_locale);
     let (mut items, mut about) = (Vec::new(), Vec::new());
     for mut item in request.items {
         items.extend(criteria(&api, &item).await?);
         if let Some(whom) = item.about.take() {
-            let record = match path(&item.path)? {
-                Path::Record(record) => record,
-                Path::Field(field) => field.record,
-            };
-            about.push((record, whom));
+            about.push((record_of(path(&item.path)?), whom));
             if item.value.is_none() && item.bytes.is_none() && item.r#type.is_none() {
                 continue;
             }
         }
         items.push(set_item(item, lang)?);
     }
-    match api.ask(Command::Set { items, about }).await? {
-        Answer::Written { written, told: who } => {
-            api.changed(written.iter().map(|one| one.path.record.to_string())).await;
-            Ok(Json(WrittenJson { written: written.into_iter().map(VersionJson::from).collect(), told: told(who) }))
-        }
-        _ => Err(unexpected("set")),
-    }
+    answered!(Answer::Written { written, told: who } = api.ask(Command::Set { items, about }).await?);
+    api.changed(written.iter().map(|one| one.path.record.to_string())).await;
+    Ok(Json(WrittenJson { written: written.into_iter().map(VersionJson::from).collect(), told: told(who) }))
+}
+
+fn record_of(path: Path) -> RecordPath {
+    let (Path::Record(record) | Path::Field(FieldPath { record, .. })) = path;
+    record
 }
 
 /// The field that marks a value as concluded. Its record must be about one peer, or no answer to a request would hold it.
@@ -228,10 +215,7 @@ async fn criteria(api: &Api, item: &SetItemJson) -> Result<Option<SetItem>, Fail
     let Some(criteria) = &item.concluded else { return Ok(None) };
     let (path, mut about) = (field_path(&format!("{}{CONCLUDED}", item.path))?, item.about.clone());
     if about.is_none() {
-        match api
-            .ask(Command::Get { paths: vec![Path::Record(path.record.clone())], from: None, why: Why::default() })
-            .await
-        {
+        match api.ask(Command::get(vec![Path::Record(path.record.clone())], None)).await {
             Ok(Answer::Fields(mut fields)) => about = fields.pop().and_then(|field| field.about),
             Err(failure) if failure.code != Code::NotFound => return Err(failure),
             _ => {}
@@ -296,38 +280,32 @@ fn from_bytes(path: &FieldPath, expected: Option<Type>, bytes: Vec<u8>, lang: La
 }
 
 /// Values of our own, or what a peer lends.
-#[utoipa::path(get, path = "/v1/fields", tag = "records",
+#[utoipa::path(get, path = "/v1/fields", responses((status = 200, body = Items<FieldJson>)),
     params(
         ("path" = Vec<String>, Query, description = "A field or record; may stand there several times"),
         ("from" = Option<String>, Query, description = "The peer that lends"),
         ("purpose" = Option<String>, Query, description = "With `from`: only grants for this purpose count"),
-        ("reason" = Option<String>, Query, description = "With `from`: a few words for the lender, 128 bytes at most")),
-    responses((status = 200, body = Items<FieldJson>), (status = "default", body = ErrorJson)))]
-async fn fields(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<FieldJson>> {
+        ("reason" = Option<String>, Query, description = "With `from`: a few words for the lender, 128 bytes at most")))]
+async fn fields(api: Api, parameters: Parameters) -> Reply<Items<FieldJson>> {
     let paths = parameters.all("path").iter().map(|text| path(text)).collect::<Result<Vec<_>, _>>()?;
     let from = parameters.one("from")?;
     let why = Why {
         purpose: parameters.one("purpose")?.as_deref().map(read_purpose).transpose()?,
         reason: parameters.one("reason")?.unwrap_or_default(),
     };
-    parameters.finish()?;
     if paths.is_empty() {
         return Err(bad_parameter("path", "is missing"));
     }
-    match api.ask(Command::Get { paths, from, why }).await? {
-        Answer::Fields(fields) => Ok(Json(Items::all(fields))),
-        _ => Err(unexpected("get")),
-    }
+    answered!(Answer::Fields(fields) = api.ask(Command::Get { paths, from, why }).await?);
+    Ok(Json(Items::all(fields)))
 }
 
 /// Records and the names of their fields, no values.
-#[utoipa::path(get, path = "/v1/records", tag = "records",
+#[utoipa::path(get, path = "/v1/records", responses((status = 200, body = Items<RecordJson>)),
     params(
         ("prefix" = Option<String>, Query, description = "`kind` or `kind/id`"),
-        ("from" = Option<String>, Query, description = "The peer that lends"),
-        ("limit" = Option<usize>, Query), ("after" = Option<String>, Query)),
-    responses((status = 200, body = Items<RecordJson>), (status = "default", body = ErrorJson)))]
-async fn records(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<RecordJson>> {
+        ("from" = Option<String>, Query, description = "The peer that lends"), Paged))]
+async fn records(api: Api, parameters: Parameters) -> Reply<Items<RecordJson>> {
     let (mut kind, mut record) = (None, None);
     match parameters.one("prefix")? {
         Some(text) if text.contains('/') => record = Some(record_path(&text)?),
@@ -336,60 +314,40 @@ async fn records(State(api): State<Api>, mut parameters: Parameters) -> Reply<It
     }
     let from = parameters.one("from")?;
     let page = parameters.page()?;
-    parameters.finish()?;
-    match api.ask(Command::List { kind, record, from, page }).await? {
-        Answer::Records(listing) => Ok(Json(Items::of(listing))),
-        _ => Err(unexpected("list")),
-    }
+    answered!(Answer::Records(listing) = api.ask(Command::List { kind, record, from, page }).await?);
+    Ok(Json(Items::of(listing)))
 }
 
 /// Every version of a field.
-#[utoipa::path(get, path = "/v1/history", tag = "records",
-    params(("path" = String, Query), ("limit" = Option<usize>, Query), ("after" = Option<String>, Query)),
-    responses((status = 200, body = Items<FieldJson>), (status = "default", body = ErrorJson)))]
-async fn history(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<FieldJson>> {
-    let text = parameters.one("path")?.ok_or_else(|| bad_parameter("path", "is missing"))?;
+#[utoipa::path(get, path = "/v1/history", responses((status = 200, body = Items<FieldJson>)),
+    params(("path" = String, Query), Paged))]
+async fn history(api: Api, parameters: Parameters) -> Reply<Items<FieldJson>> {
+    let text = parameters.required("path")?;
     let page = parameters.page()?;
-    parameters.finish()?;
-    match api.ask(Command::History { path: field_path(&text)?, page }).await? {
-        Answer::Versions(listing) => Ok(Json(Items::of(listing))),
-        _ => Err(unexpected("history")),
-    }
+    answered!(Answer::Versions(listing) = api.ask(Command::History { path: field_path(&text)?, page }).await?);
+    Ok(Json(Items::of(listing)))
 }
 
 /// Removes a field or a record, shreds its keys, tells followers.
-#[utoipa::path(post, path = "/v1/remove", tag = "records", request_body = RemoveRequest,
-    responses((status = 200, body = RemovedJson), (status = "default", body = ErrorJson)))]
-async fn remove(State(api): State<Api>, Body(request): Body<RemoveRequest>) -> Reply<RemovedJson> {
+#[utoipa::path(post, path = "/v1/remove", request_body = RemoveRequest, responses((status = 200, body = RemovedJson)))]
+async fn remove(api: Api, Body(request): Body<RemoveRequest>) -> Reply<RemovedJson> {
     let path = path(&request.path)?;
-    let record = match &path {
-        Path::Record(record) => record,
-        Path::Field(field) => &field.record,
-    };
-    let record = record.to_string();
+    let record = record_of(path.clone()).to_string();
     let answer = api.ask(Command::Remove { path }).await;
     api.changed([record]).await;
-    match answer? {
-        Answer::Removed { removed, told: who } => Ok(Json(RemovedJson { removed, told: told(who) })),
-        _ => Err(unexpected("remove")),
-    }
+    answered!(Answer::Removed { removed, told: who } = answer?);
+    Ok(Json(RemovedJson { removed, told: told(who) }))
 }
 
 /// Whole records with their values.
-#[utoipa::path(get, path = "/v1/export", tag = "records",
-    params(("kind" = Option<String>, Query), ("limit" = Option<usize>, Query), ("after" = Option<String>, Query)),
-    responses((status = 200, body = ExportPageJson), (status = "default", body = ErrorJson)))]
-async fn export(State(api): State<Api>, mut parameters: Parameters) -> Reply<ExportPageJson> {
+#[utoipa::path(get, path = "/v1/export", responses((status = 200, body = ExportPageJson)),
+    params(("kind" = Option<String>, Query), Paged))]
+async fn export(api: Api, parameters: Parameters) -> Reply<ExportPageJson> {
     let kind = parameters.one("kind")?.map(|text| read_kind(&text)).transpose()?;
     let page = parameters.page()?;
-    parameters.finish()?;
-    match api.ask(Command::Export { kind, page }).await? {
-        Answer::Exported(listing) => {
-            let exported = known_time(api.node().clock().now().wall);
-            Ok(Json(ExportPageJson { exported, page: Items::of(listing) }))
-        }
-        _ => Err(unexpected("export")),
-    }
+    answered!(Answer::Exported(listing) = api.ask(Command::Export { kind, page }).await?);
+    let exported = known_time(api.node().clock().now().wall);
+    Ok(Json(ExportPageJson { exported, page: Items::of(listing) }))
 }
 
 #[cfg(test)]

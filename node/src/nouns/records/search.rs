@@ -7,19 +7,16 @@ use allod_protocol::{
     task::Task,
     tx::{Stop, Tx},
 };
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::{Deserialize, Serialize};
-use tokio::sync::MutexGuard;
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use super::search_lent::LentSearch;
 use crate::{
     api::{
-        Api,
-        errors::{ErrorJson, unexpected},
-        input::{Parameters, PathPart, bad_parameter, read_kind, read_purpose},
-        reply::{Items, Reply, known_time},
+        Api, Items, Parameters, PathPart, Reply, Routes, answered,
+        input::{read_kind, read_purpose},
+        known_time, routes, unexpected,
     },
     failure::{Failure, NodeRefusal},
     index::{Found, Index},
@@ -30,8 +27,8 @@ const PAGE_RECORDS: usize = 500;
 /// Fields that a search gives.
 const FOUND_MAX: usize = 1_000;
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new().routes(routes!(search)).routes(routes!(kinds)).routes(routes!(of_kind))
+pub fn routes() -> Routes {
+    routes!("records", [search, kinds, of_kind])
 }
 
 /// A field that was found.
@@ -56,17 +53,8 @@ pub struct FoundJson {
 impl From<FieldView> for FoundJson {
     fn from(view: FieldView) -> Self {
         let FieldView { path, value, at, source, peer, .. } = view;
-        let r#type = value.kind_of().as_str().to_owned();
-        Self {
-            path,
-            record: None,
-            beside: serde_json::json!({}),
-            value: crate::json::to_json(&value),
-            r#type,
-            at: known_time(at),
-            source,
-            peer,
-        }
+        let (r#type, value) = (value.kind_of().as_str().to_owned(), crate::json::to_json(&value));
+        Self { path, record: None, beside: serde_json::json!({}), value, r#type, at: known_time(at), source, peer }
     }
 }
 
@@ -84,20 +72,8 @@ pub struct KindJson {
     records: u64,
 }
 
-impl From<(String, u64)> for KindJson {
-    fn from((kind, records): (String, u64)) -> Self {
-        Self { kind, records }
-    }
-}
-
 fn failed(error: rusqlite::Error) -> Failure {
     NodeRefusal::Internal { what: format!("the index: {error}") }.into()
-}
-
-/// The index as records are now.
-pub async fn up_to_date(api: &Api) -> Result<MutexGuard<'_, Option<Index>>, Failure> {
-    with_index(api, |_| Ok(())).await?;
-    Ok(api.index().lock().await)
 }
 
 /// Works with the index as records are now, on a thread that may block. If an update fails, the index is filled anew next time.
@@ -172,9 +148,7 @@ async fn filled(api: &Api) -> Result<Index, Failure> {
     let mut after = None;
     loop {
         let page = Page { limit: PAGE_RECORDS, after };
-        let Answer::Exported(listing) = api.ask(Command::Export { kind: None, page }).await? else {
-            return Err(unexpected("export"));
-        };
+        answered!(Answer::Exported(listing) = api.ask(Command::Export { kind: None, page }).await?);
         index = put(index, listing.items).await?;
         after = listing.next;
         if after.is_none() {
@@ -189,18 +163,17 @@ pub async fn prepare(api: Api) {
 }
 
 /// Own values in which these words stand, best first. With `from`, what that peer lends; each value then counts as a read.
-#[utoipa::path(get, path = "/v1/search", tag = "records",
-    params(("q" = String, Query), ("kind" = Option<String>, Query), ("from" = Option<String>, Query),
-        ("purpose" = Option<String>, Query), ("limit" = Option<usize>, Query), ("after" = Option<usize>, Query)),
-    responses((status = 200, body = Items<FoundJson>), (status = "default", body = ErrorJson)))]
-async fn search(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<FoundJson>> {
-    let text = parameters.one("q")?.ok_or_else(|| bad_parameter("q", "is missing"))?;
+#[utoipa::path(get, path = "/v1/search", responses((status = 200, body = Items<FoundJson>)),
+    params(
+        ("q" = String, Query), ("kind" = Option<String>, Query), ("from" = Option<String>, Query),
+        ("purpose" = Option<String>, Query), ("limit" = Option<usize>, Query), ("after" = Option<usize>, Query)))]
+async fn search(api: Api, parameters: Parameters) -> Reply<Items<FoundJson>> {
+    let text = parameters.required("q")?;
     let kind = parameters.one("kind")?.as_deref().map(read_kind).transpose()?;
     let from = parameters.one("from")?;
     let purpose = parameters.one("purpose")?.as_deref().map(read_purpose).transpose()?;
     let limit = parameters.read("limit", "a number")?.unwrap_or(50).min(FOUND_MAX);
     let skip: usize = parameters.read("after", "a cursor")?.unwrap_or(0);
-    parameters.finish()?;
     let end = skip.saturating_add(limit);
     let (items, has_more) = if let Some(peer) = from {
         let (found, has_more) = LentSearch { peer, text, kind, purpose, after: None }.read(&api, skip, limit).await?;
@@ -215,13 +188,10 @@ async fn search(State(api): State<Api>, mut parameters: Parameters) -> Reply<Ite
 }
 
 /// Each kind with how many records it has.
-#[utoipa::path(get, path = "/v1/kinds", tag = "records",
-    responses((status = 200, body = Items<KindJson>), (status = "default", body = ErrorJson)))]
-async fn kinds(State(api): State<Api>, parameters: Parameters) -> Reply<Items<KindJson>> {
-    parameters.finish()?;
-    let index = up_to_date(&api).await?;
-    let kinds = index.as_ref().map(Index::kinds).transpose().map_err(failed)?;
-    Ok(Json(Items::all(kinds.unwrap_or_default())))
+#[utoipa::path(get, path = "/v1/kinds", responses((status = 200, body = Items<KindJson>)))]
+async fn kinds(api: Api) -> Reply<Items<KindJson>> {
+    let kinds = with_index(&api, |index| index.kinds()).await?;
+    Ok(Json(Items::all(kinds.into_iter().map(|(kind, records)| KindJson { kind, records }).collect())))
 }
 
 /// A record in the list of its kind.
@@ -234,21 +204,12 @@ pub struct SortedRecordJson {
 }
 
 /// The records of one kind, newest first and then by name.
-#[utoipa::path(get, path = "/v1/kinds/{kind}", tag = "records",
-    params(("kind" = String, Path), ("skip" = Option<usize>, Query), ("limit" = Option<usize>, Query)),
-    responses((status = 200, body = Items<SortedRecordJson>), (status = "default", body = ErrorJson)))]
-async fn of_kind(
-    State(api): State<Api>,
-    PathPart(kind): PathPart,
-    mut parameters: Parameters,
-) -> Reply<Items<SortedRecordJson>> {
+#[utoipa::path(get, path = "/v1/kinds/{kind}", responses((status = 200, body = Items<SortedRecordJson>)),
+    params(("skip" = Option<usize>, Query), ("limit" = Option<usize>, Query)))]
+async fn of_kind(api: Api, PathPart(kind): PathPart, parameters: Parameters) -> Reply<Items<SortedRecordJson>> {
     let skip: usize = parameters.read("skip", "a number")?.unwrap_or(0);
     let limit = parameters.read("limit", "a number")?.unwrap_or(50).min(FOUND_MAX);
-    parameters.finish()?;
     let [skip, limit] = [skip, limit].map(|number| u32::try_from(number).unwrap_or(u32::MAX));
-    let index = up_to_date(&api).await?;
-    let records = index.as_ref().map(|index| index.records(&kind, skip, limit)).transpose().map_err(failed)?;
-    Ok(Json(Items::all(
-        records.into_iter().flatten().map(|(record, fields)| SortedRecordJson { record, fields }).collect::<Vec<_>>(),
-    )))
+    let records = with_index(&api, move |index| index.records(&kind, skip, limit)).await?;
+    Ok(Json(Items::all(records.into_iter().map(|(record, fields)| SortedRecordJson { record, fields }).collect())))
 }

@@ -12,7 +12,7 @@ use allod_protocol::{
 };
 
 use crate::{
-    api::{Api, errors::unexpected},
+    api::{Api, answered},
     failure::Failure,
     payee::key,
 };
@@ -76,9 +76,7 @@ impl LentSearch {
         let has_more = found.len() > skip.saturating_add(limit);
         let paths = found.into_iter().skip(skip).take(limit).map(|(_, path)| Path::Field(path)).collect();
         let why = Why { purpose: self.purpose, reason: String::new() };
-        match api.ask(Command::Get { paths, from: Some(self.peer), why }).await? {
-            Answer::Fields(fields) => Ok((fields, has_more)),
-            _ => Err(unexpected("search")),
-        }
+        answered!(Answer::Fields(fields) = api.ask(Command::Get { paths, from: Some(self.peer), why }).await?);
+        Ok((fields, has_more))
     }
 }

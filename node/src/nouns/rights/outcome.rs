@@ -5,19 +5,13 @@ use allod_protocol::{
     fulfil,
     rights::{self, COMPANY_LOG, CONCLUDED, Explanation, FORMER_VALUE, LENT_COPY, Step, View},
 };
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use super::json::{OutcomeWord, RequestJson, RightAnswerRequest, RightTallyJson, tallies};
 use crate::{
-    api::{
-        Api,
-        errors::ErrorJson,
-        input::{PathPart, bad_parameter},
-        reply::{Items, Reply},
-    },
+    api::{Api, Items, PathPart, Reply, Routes, bad_parameter, routes},
     failure::Failure,
     json,
     nouns::records::routes::FieldJson,
@@ -25,8 +19,8 @@ use crate::{
     time_text::parse_rfc3339,
 };
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new().routes(routes!(preview_right)).routes(routes!(right_values))
+pub fn routes() -> Routes {
+    routes!("rights", [preview_right, right_values])
 }
 
 /// What the answer `done` would do now.
@@ -102,9 +96,8 @@ pub async fn answer(api: &Api, request: String, answer: RightAnswerRequest) -> R
 }
 
 /// What the answer `done` to a request would give, erase or correct now.
-#[utoipa::path(get, path = "/v1/rights/{id}/preview", tag = "rights", params(("id" = String, Path)),
-    responses((status = 200, body = RightPreviewJson), (status = "default", body = ErrorJson)))]
-async fn preview_right(State(api): State<Api>, PathPart(id): PathPart) -> Reply<RightPreviewJson> {
+#[utoipa::path(get, path = "/v1/rights/{id}/preview", responses((status = 200, body = RightPreviewJson)))]
+async fn preview_right(api: Api, PathPart(id): PathPart) -> Reply<RightPreviewJson> {
     let Some(plan) = api.run(fulfil::Preview(id)).await?.0 else { return Ok(Json::default()) };
     let corrections = plan.corrections.iter().map(|one| RightCorrectionJson {
         path: one.path.to_string(),
@@ -115,8 +108,7 @@ async fn preview_right(State(api): State<Api>, PathPart(id): PathPart) -> Reply<
 }
 
 /// Our fields that the answer to a request brought, as they are now.
-#[utoipa::path(get, path = "/v1/rights/{id}/values", tag = "rights", params(("id" = String, Path)),
-    responses((status = 200, body = Items<FieldJson>), (status = "default", body = ErrorJson)))]
-async fn right_values(State(api): State<Api>, PathPart(id): PathPart) -> Reply<Items<FieldJson>> {
+#[utoipa::path(get, path = "/v1/rights/{id}/values", responses((status = 200, body = Items<FieldJson>)))]
+async fn right_values(api: Api, PathPart(id): PathPart) -> Reply<Items<FieldJson>> {
     Ok(Json(Items::all(api.run(rights::Arrived(id)).await?.0)))
 }

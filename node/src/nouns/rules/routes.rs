@@ -6,26 +6,19 @@ use allod_protocol::{
     refusal::Refusal,
     rules::{self, Deed, Flags, Rule, View},
 };
-use axum::{Json, extract::State};
+use axum::Json;
 use clap::ValueEnum;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use crate::api::{
-    Api,
-    errors::ErrorJson,
-    input::{Body, PathPart, path, read_purpose},
-    reply::{DoneJson, Items, Reply, known_time, time},
+    Api, Body, DoneJson, Items, PathPart, Reply, Routes,
+    input::{path, read_purpose},
+    known_time, routes, time,
 };
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new()
-        .routes(routes!(add_rule, list_rules))
-        .routes(routes!(remove_rule))
-        .routes(routes!(rule_candidates))
-        .routes(routes!(rule_loans))
-        .routes(routes!(keep_rule_loan))
+pub fn routes() -> Routes {
+    routes!("rules", [add_rule, list_rules, remove_rule, rule_candidates, rule_loans, keep_rule_loan])
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, ValueEnum)]
@@ -123,9 +116,8 @@ fn shown(View { id, rule, name, lends }: View, deeds: &[Deed]) -> RuleJson {
 }
 
 /// Adds a rule. It answers the asks that arrive from now on.
-#[utoipa::path(post, path = "/v1/rules", tag = "rules", request_body = RuleRequest,
-    responses((status = 200, body = RuleJson), (status = "default", body = ErrorJson)))]
-async fn add_rule(State(api): State<Api>, Body(new): Body<RuleRequest>) -> Reply<RuleJson> {
+#[utoipa::path(post, path = "/v1/rules", request_body = RuleRequest, responses((status = 200, body = RuleJson)))]
+async fn add_rule(api: Api, Body(new): Body<RuleRequest>) -> Reply<RuleJson> {
     let purposes = new.purposes.iter().map(|word| read_purpose(word).map(|purpose| purpose.to_string()));
     let purposes = purposes.collect::<Result<_, _>>()?;
     let rule = Rule { lends: new.action == RuleAction::Lend, peer: new.who, purposes, things: new.what };
@@ -135,17 +127,15 @@ async fn add_rule(State(api): State<Api>, Body(new): Body<RuleRequest>) -> Reply
 }
 
 /// All rules, those that refuse first.
-#[utoipa::path(get, path = "/v1/rules", tag = "rules",
-    responses((status = 200, body = Items<RuleJson>), (status = "default", body = ErrorJson)))]
-async fn list_rules(State(api): State<Api>) -> Reply<Items<RuleJson>> {
+#[utoipa::path(get, path = "/v1/rules", responses((status = 200, body = Items<RuleJson>)))]
+async fn list_rules(api: Api) -> Reply<Items<RuleJson>> {
     let (views, deeds) = api.run(rules::List).await?.0;
     Ok(Json(Items::all(views.into_iter().map(|view| shown(view, &deeds)).collect())))
 }
 
 /// Ends a rule. What it lent stays lent.
-#[utoipa::path(post, path = "/v1/rules/{id}/remove", tag = "rules", params(("id" = String, Path)),
-    responses((status = 200, body = DoneJson), (status = "default", body = ErrorJson)))]
-async fn remove_rule(State(api): State<Api>, PathPart(id): PathPart) -> Reply<DoneJson> {
+#[utoipa::path(post, path = "/v1/rules/{id}/remove", responses((status = 200, body = DoneJson)))]
+async fn remove_rule(api: Api, PathPart(id): PathPart) -> Reply<DoneJson> {
     let (views, _) = api.run(rules::List).await?.0;
     if views.iter().all(|view| view.id != id) {
         return Err(Refusal::NoSuchCase { id, verb: "rules".to_owned() }.into());
@@ -157,17 +147,15 @@ async fn remove_rule(State(api): State<Api>, PathPart(id): PathPart) -> Reply<Do
 }
 
 /// The companies to which a rule could lend.
-#[utoipa::path(get, path = "/v1/rules/candidates", tag = "rules",
-    responses((status = 200, body = Items<RuleCandidateJson>), (status = "default", body = ErrorJson)))]
-async fn rule_candidates(State(api): State<Api>) -> Reply<Items<RuleCandidateJson>> {
+#[utoipa::path(get, path = "/v1/rules/candidates", responses((status = 200, body = Items<RuleCandidateJson>)))]
+async fn rule_candidates(api: Api) -> Reply<Items<RuleCandidateJson>> {
     let companies = api.run(rules::Lendable).await?.0.into_iter();
     Ok(Json(Items::all(companies.map(|(who, lends)| RuleCandidateJson { who, selectors: texts(&lends) }).collect())))
 }
 
 /// What rules lent and the person has not yet looked at, newest first.
-#[utoipa::path(get, path = "/v1/rules/loans", tag = "rules",
-    responses((status = 200, body = Items<RuleLoanJson>), (status = "default", body = ErrorJson)))]
-async fn rule_loans(State(api): State<Api>) -> Reply<Items<RuleLoanJson>> {
+#[utoipa::path(get, path = "/v1/rules/loans", responses((status = 200, body = Items<RuleLoanJson>)))]
+async fn rule_loans(api: Api) -> Reply<Items<RuleLoanJson>> {
     let ((_, deeds), now) = (api.run(rules::List).await?.0, api.node().clock().now().wall);
     let loan = |Deed { at, peer, unseen, .. }| {
         unseen.map(|grant| RuleLoanJson {
@@ -184,9 +172,8 @@ async fn rule_loans(State(api): State<Api>) -> Reply<Items<RuleLoanJson>> {
 }
 
 /// Notes that the person has seen a loan by a rule, and keeps it.
-#[utoipa::path(post, path = "/v1/grants/{id}/keep", tag = "rules", params(("id" = String, Path)),
-    responses((status = 200, body = DoneJson), (status = "default", body = ErrorJson)))]
-async fn keep_rule_loan(State(api): State<Api>, PathPart(id): PathPart) -> Reply<DoneJson> {
+#[utoipa::path(post, path = "/v1/grants/{id}/keep", responses((status = 200, body = DoneJson)))]
+async fn keep_rule_loan(api: Api, PathPart(id): PathPart) -> Reply<DoneJson> {
     api.run(rules::Seen(id)).await?;
     Ok(Json(DoneJson::done()))
 }

@@ -9,41 +9,41 @@ use allod_protocol::{
         sets::{self, Sets},
     },
 };
-use axum::{Json, extract::State};
+use axum::Json;
 use clap::ValueEnum;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use super::{
     json::{AgreementJson, ProposalJson, TermsChoiceJson, TermsJson},
     letter, receipt,
 };
 use crate::{
-    api::{
-        Api,
-        errors::{ErrorJson, read_time},
-        input::{Body, Parameters, PathPart, bad_parameter},
-        reply::{Items, Reply, told},
-    },
+    api::{Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter, read_time, routes, told},
     failure::Failure,
     letter::Letter,
     messages::Lang,
 };
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new()
-        .routes(routes!(list_terms, new_terms))
-        .routes(routes!(show_terms))
-        .routes(routes!(default_terms))
-        .routes(routes!(terms_letter))
-        .routes(routes!(accept_terms))
-        .routes(routes!(list_proposals, propose_terms))
-        .routes(routes!(show_proposal))
-        .routes(routes!(answer_proposal))
-        .routes(routes!(list_agreements))
-        .routes(routes!(show_receipt))
+pub fn routes() -> Routes {
+    routes!(
+        "terms",
+        [
+            list_terms,
+            new_terms,
+            show_terms,
+            default_terms,
+            terms_letter,
+            accept_terms,
+            list_proposals,
+            propose_terms,
+            show_proposal,
+            answer_proposal,
+            list_agreements,
+            show_receipt
+        ]
+    )
 }
 
 /// Runs a command that lends. If its terms were never proposed, this proposes them and tries again: a company that accepts them in
@@ -130,32 +130,29 @@ async fn change(api: &Api, record: &str, task: Sets) -> Result<Vec<sets::Listed>
 }
 
 /// The ready sets of terms, and our own.
-#[utoipa::path(get, path = "/v1/terms", tag = "terms",
-    responses((status = 200, body = Items<TermsJson>), (status = "default", body = ErrorJson)))]
-async fn list_terms(State(api): State<Api>) -> Reply<Items<TermsJson>> {
+#[utoipa::path(get, path = "/v1/terms", responses((status = 200, body = Items<TermsJson>)))]
+async fn list_terms(api: Api) -> Reply<Items<TermsJson>> {
     Ok(Json(Items::all(api.run(Sets::List).await?.0)))
 }
 
 /// Writes a set of our own.
-#[utoipa::path(post, path = "/v1/terms", tag = "terms", request_body = NewTermsRequest,
-    responses((status = 200, body = TermsJson), (status = "default", body = ErrorJson)))]
-async fn new_terms(State(api): State<Api>, Body(new): Body<NewTermsRequest>) -> Reply<TermsJson> {
+#[utoipa::path(post, path = "/v1/terms", request_body = NewTermsRequest, responses((status = 200, body = TermsJson)))]
+async fn new_terms(api: Api, Body(new): Body<NewTermsRequest>) -> Reply<TermsJson> {
     let task = Sets::New { name: new.name.clone(), clauses: new.clauses, replace: new.replace };
     Ok(Json(change(&api, &new.name, task).await?.remove(0).into()))
 }
 
 /// One set.
-#[utoipa::path(get, path = "/v1/terms/{name}", tag = "terms", params(("name" = String, Path)),
-    responses((status = 200, body = TermsJson), (status = "default", body = ErrorJson)))]
-async fn show_terms(State(api): State<Api>, PathPart(name): PathPart) -> Reply<TermsJson> {
+#[utoipa::path(get, path = "/v1/terms/{name}", responses((status = 200, body = TermsJson)))]
+async fn show_terms(api: Api, PathPart(name): PathPart) -> Reply<TermsJson> {
     Ok(Json(api.run(Sets::Show(name)).await?.0.remove(0).into()))
 }
 
 /// From now on a company has to sign this set before it is lent anything.
-#[utoipa::path(post, path = "/v1/terms/{name}/default", tag = "terms", params(("name" = String, Path)), request_body = DefaultTermsRequest,
-    responses((status = 200, body = TermsJson), (status = "default", body = ErrorJson)))]
+#[utoipa::path(post, path = "/v1/terms/{name}/default", request_body = DefaultTermsRequest,
+    responses((status = 200, body = TermsJson)))]
 async fn default_terms(
-    State(api): State<Api>,
+    api: Api,
     PathPart(name): PathPart,
     Body(request): Body<DefaultTermsRequest>,
 ) -> Reply<TermsJson> {
@@ -164,21 +161,19 @@ async fn default_terms(
 }
 
 /// A letter that proposes a set to a company without Allod. Nothing is sent or stored.
-#[utoipa::path(get, path = "/v1/terms/{name}/letter", tag = "terms",
-    params(("name" = String, Path), ("who" = String, Query), ("lang" = Option<String>, Query, description = "`en` or `fr`")),
-    responses((status = 200, body = Letter), (status = "default", body = ErrorJson)))]
-async fn terms_letter(State(api): State<Api>, PathPart(name): PathPart, mut parameters: Parameters) -> Reply<Letter> {
-    let who = parameters.one("who")?.ok_or_else(|| bad_parameter("who", "is missing"))?;
+#[utoipa::path(get, path = "/v1/terms/{name}/letter", responses((status = 200, body = Letter)),
+    params(("who" = String, Query), ("lang" = Option<String>, Query, description = "`en` or `fr`")))]
+async fn terms_letter(api: Api, PathPart(name): PathPart, parameters: Parameters) -> Reply<Letter> {
+    let who = parameters.required("who")?;
     let lang = Lang::of_locale(&parameters.one("lang")?.unwrap_or_default());
-    parameters.finish()?;
     let set = api.run(Sets::Show(name)).await?.0.remove(0).into();
     letter::write(&api, &who, &set, lang).await.map(Json)
 }
 
 /// From now on this company signs these sets, and no others, without being asked.
-#[utoipa::path(post, path = "/v1/accepted-terms", tag = "terms", request_body = AcceptTermsRequest,
-    responses((status = 200, body = Items<TermsJson>), (status = "default", body = ErrorJson)))]
-async fn accept_terms(State(api): State<Api>, Body(request): Body<AcceptTermsRequest>) -> Reply<Items<TermsJson>> {
+#[utoipa::path(post, path = "/v1/accepted-terms", request_body = AcceptTermsRequest,
+    responses((status = 200, body = Items<TermsJson>)))]
+async fn accept_terms(api: Api, Body(request): Body<AcceptTermsRequest>) -> Reply<Items<TermsJson>> {
     Ok(Json(Items::all(change(&api, sets::ACCEPTED, Sets::Accept(request.terms)).await?)))
 }
 
@@ -189,46 +184,36 @@ async fn sent(api: &Api, (view, peers): (View, Vec<Told>)) -> Reply<ProposalJson
 }
 
 /// Signs a set of terms and sends it to a company.
-#[utoipa::path(post, path = "/v1/proposals", tag = "terms", request_body = ProposeTermsRequest,
-    responses((status = 200, body = ProposalJson), (status = "default", body = ErrorJson)))]
-async fn propose_terms(State(api): State<Api>, Body(new): Body<ProposeTermsRequest>) -> Reply<ProposalJson> {
+#[utoipa::path(post, path = "/v1/proposals", request_body = ProposeTermsRequest, responses((status = 200, body = ProposalJson)))]
+async fn propose_terms(api: Api, Body(new): Body<ProposeTermsRequest>) -> Reply<ProposalJson> {
     let until = new.until.as_deref().map(read_time).transpose()?;
     sent(&api, api.run(terms::Propose { peer: new.who, terms: new.terms, until }).await?).await
 }
 
-fn list(mut parameters: Parameters, state: Option<terms::State>) -> Result<terms::List, Failure> {
-    let list = terms::List { peer: parameters.one("who")?, state, page: parameters.page()? };
-    parameters.finish().map(|()| list)
+fn list(parameters: Parameters, state: Option<terms::State>) -> Result<terms::List, Failure> {
+    Ok(terms::List { peer: parameters.one("who")?, state, page: parameters.page()? })
 }
 
 /// Proposals, oldest first.
-#[utoipa::path(get, path = "/v1/proposals", tag = "terms",
-    params(
-        ("who" = Option<String>, Query), ("state" = Option<String>, Query, description = "`proposed` or `countered`"),
-        ("limit" = Option<usize>, Query), ("after" = Option<String>, Query)),
-    responses((status = 200, body = Items<ProposalJson>), (status = "default", body = ErrorJson)))]
-async fn list_proposals(State(api): State<Api>, mut parameters: Parameters) -> Reply<Items<ProposalJson>> {
-    let state = match parameters.one("state")?.as_deref() {
-        None => None,
-        Some("proposed") => Some(terms::State::Proposed),
-        Some("countered") => Some(terms::State::Countered),
-        Some(_) => return Err(bad_parameter("state", "is not proposed or countered")),
-    };
+#[utoipa::path(get, path = "/v1/proposals", responses((status = 200, body = Items<ProposalJson>)),
+    params(("who" = Option<String>, Query), ("state" = Option<String>, Query, description = "`proposed` or `countered`"), Paged))]
+async fn list_proposals(api: Api, parameters: Parameters) -> Reply<Items<ProposalJson>> {
+    let state =
+        parameters.word("state", &[("proposed", terms::State::Proposed), ("countered", terms::State::Countered)])?;
     Ok(Json(Items::of(api.run(list(parameters, state)?).await?.0)))
 }
 
 /// One proposal, by its own id or that of its agreement.
-#[utoipa::path(get, path = "/v1/proposals/{id}", tag = "terms", params(("id" = String, Path)),
-    responses((status = 200, body = ProposalJson), (status = "default", body = ErrorJson)))]
-async fn show_proposal(State(api): State<Api>, PathPart(id): PathPart) -> Reply<ProposalJson> {
+#[utoipa::path(get, path = "/v1/proposals/{id}", responses((status = 200, body = ProposalJson)))]
+async fn show_proposal(api: Api, PathPart(id): PathPart) -> Reply<ProposalJson> {
     Ok(Json(api.run(terms::Show(id)).await?.0.into()))
 }
 
 /// Answers a proposal or a counter-offer. With an ask's id it answers that ask's terms, and `decline` proposes the person's own.
-#[utoipa::path(post, path = "/v1/proposals/{id}/answer", tag = "terms", params(("id" = String, Path)), request_body = AnswerTermsRequest,
-    responses((status = 200, body = ProposalJson), (status = "default", body = ErrorJson)))]
+#[utoipa::path(post, path = "/v1/proposals/{id}/answer", request_body = AnswerTermsRequest,
+    responses((status = 200, body = ProposalJson)))]
 async fn answer_proposal(
-    State(api): State<Api>,
+    api: Api,
     PathPart(id): PathPart,
     Body(request): Body<AnswerTermsRequest>,
 ) -> Reply<ProposalJson> {
@@ -242,16 +227,14 @@ async fn answer_proposal(
 }
 
 /// What both sides signed, oldest first.
-#[utoipa::path(get, path = "/v1/agreements", tag = "terms",
-    params(("who" = Option<String>, Query), ("limit" = Option<usize>, Query), ("after" = Option<String>, Query)),
-    responses((status = 200, body = Items<AgreementJson>), (status = "default", body = ErrorJson)))]
-async fn list_agreements(State(api): State<Api>, parameters: Parameters) -> Reply<Items<AgreementJson>> {
+#[utoipa::path(get, path = "/v1/agreements", responses((status = 200, body = Items<AgreementJson>)),
+    params(("who" = Option<String>, Query), Paged))]
+async fn list_agreements(api: Api, parameters: Parameters) -> Reply<Items<AgreementJson>> {
     Ok(Json(Items::of(api.run(list(parameters, Some(terms::State::Accepted))?).await?.0)))
 }
 
 /// The receipt of a grant after ISO/IEC TS 27560, as JSON-LD with its context inside.
-#[utoipa::path(get, path = "/v1/grants/{id}/receipt", tag = "terms", params(("id" = String, Path)),
-    responses((status = 200, body = Object), (status = "default", body = ErrorJson)))]
-async fn show_receipt(State(api): State<Api>, PathPart(id): PathPart) -> Reply<Value> {
+#[utoipa::path(get, path = "/v1/grants/{id}/receipt", responses((status = 200, body = Object)))]
+async fn show_receipt(api: Api, PathPart(id): PathPart) -> Reply<Value> {
     Ok(Json(receipt::linked_data(&api.run(Issue(id)).await?.0)))
 }

@@ -6,20 +6,17 @@ use allod_protocol::{
     breach::{self, Tell, View},
     rules::sort_of,
 };
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use crate::api::{
-    Api,
-    errors::{ErrorJson, read_time},
-    input::{Body, PathPart, selectors},
-    reply::{DoneJson, Items, Reply, ToldJson, known_time, time, told},
+    Api, Body, DoneJson, Items, PathPart, Reply, Routes, ToldJson, input::selectors, known_time, read_time, routes,
+    time, told,
 };
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new().routes(routes!(report_breach, list_breaches)).routes(routes!(close_breach))
+pub fn routes() -> Routes {
+    routes!("breaches", [report_breach, list_breaches, close_breach])
 }
 
 /// What `POST /v1/breaches` takes.
@@ -80,9 +77,8 @@ impl From<View> for BreachJson {
 }
 
 /// Tells everybody whose lent fields a breach touches, also those who have left. After an interruption it can be repeated.
-#[utoipa::path(post, path = "/v1/breaches", tag = "breaches", request_body = BreachRequest,
-    responses((status = 200, body = BreachToldJson), (status = "default", body = ErrorJson)))]
-async fn report_breach(State(api): State<Api>, Body(new): Body<BreachRequest>) -> Reply<BreachToldJson> {
+#[utoipa::path(post, path = "/v1/breaches", request_body = BreachRequest, responses((status = 200, body = BreachToldJson)))]
+async fn report_breach(api: Api, Body(new): Body<BreachRequest>) -> Reply<BreachToldJson> {
     let since = new.since.as_deref().map(read_time).transpose()?;
     let mut page =
         Tell { selectors: selectors(&new.selectors)?, since, text: new.text, dry_run: new.dry_run, after: None };
@@ -99,16 +95,14 @@ async fn report_breach(State(api): State<Api>, Body(new): Body<BreachRequest>) -
 }
 
 /// The notices that we received, newest first.
-#[utoipa::path(get, path = "/v1/breaches", tag = "breaches",
-    responses((status = 200, body = Items<BreachJson>), (status = "default", body = ErrorJson)))]
-async fn list_breaches(State(api): State<Api>) -> Reply<Items<BreachJson>> {
+#[utoipa::path(get, path = "/v1/breaches", responses((status = 200, body = Items<BreachJson>)))]
+async fn list_breaches(api: Api) -> Reply<Items<BreachJson>> {
     Ok(Json(Items::all(api.run(breach::List).await?.0)))
 }
 
 /// Marks a notice as dealt with.
-#[utoipa::path(post, path = "/v1/breaches/{id}/done", tag = "breaches", params(("id" = String, Path)),
-    responses((status = 200, body = DoneJson), (status = "default", body = ErrorJson)))]
-async fn close_breach(State(api): State<Api>, PathPart(id): PathPart) -> Reply<DoneJson> {
+#[utoipa::path(post, path = "/v1/breaches/{id}/done", responses((status = 200, body = DoneJson)))]
+async fn close_breach(api: Api, PathPart(id): PathPart) -> Reply<DoneJson> {
     api.run(breach::Done(id)).await?;
     Ok(Json(DoneJson::done()))
 }

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use allod_protocol::command::{Answer, Command, ImportItem};
 
 use crate::{
-    api::{Api, errors::unexpected},
+    api::{Api, answered},
     failure::Failure,
     import::{Position, Reason, Skipped},
 };
@@ -24,9 +24,7 @@ pub(super) async fn leave_out(api: &Api, records: &mut Vec<ImportItem>) -> Resul
         return Ok(Vec::new());
     }
     let names = counts.keys().cloned().collect();
-    let Answer::Unknown(unknown) = api.ask(Command::Unknown { names }).await? else {
-        return Err(unexpected("import"));
-    };
+    answered!(Answer::Unknown(unknown) = api.ask(Command::Unknown { names }).await?);
     let unknown: BTreeSet<String> = unknown.into_iter().collect();
     records.retain(|record| record.about.as_ref().is_none_or(|name| !unknown.contains(name)));
     let skipped = |name: String| {

@@ -5,10 +5,9 @@ use allod_protocol::{
     refusal::Refusal,
     rights::{self, RequestId, Right},
 };
-use axum::{Json, extract::State};
+use axum::Json;
 use serde::Deserialize;
 use utoipa::ToSchema;
-use utoipa_axum::{router::OpenApiRouter, routes};
 
 use super::{
     LetterRefusal, answer,
@@ -19,12 +18,7 @@ use super::{
     store,
 };
 use crate::{
-    api::{
-        Api,
-        errors::{ErrorJson, unexpected},
-        input::{Body, PathPart, bad_parameter},
-        reply::{Items, Reply, known_time},
-    },
+    api::{Api, Body, Items, PathPart, Reply, Routes, bad_parameter, known_time, routes, unexpected},
     failure::Failure,
     messages::Lang,
     nouns::{
@@ -42,8 +36,8 @@ use crate::{
 /// The person's own words in one step: about two pages. Characters.
 const TEXT_MAX: usize = 8_000;
 
-pub fn routes() -> OpenApiRouter<Api> {
-    OpenApiRouter::new().routes(routes!(write_letter)).routes(routes!(add_letter_step))
+pub fn routes() -> Routes {
+    routes!("rights", [write_letter, add_letter_step])
 }
 
 /// What `POST /v1/letters` takes.
@@ -160,9 +154,8 @@ async fn parties(api: &Api, name: &str) -> Result<(Sender, Who, bool), Failure> 
 }
 
 /// Writes a request as a letter. It stays a draft until the person says that they sent it.
-#[utoipa::path(post, path = "/v1/letters", tag = "rights", request_body = NewLetterRequest,
-    responses((status = 200, body = SentRequestJson), (status = "default", body = ErrorJson)))]
-async fn write_letter(State(api): State<Api>, Body(new): Body<NewLetterRequest>) -> Reply<SentRequestJson> {
+#[utoipa::path(post, path = "/v1/letters", request_body = NewLetterRequest, responses((status = 200, body = SentRequestJson)))]
+async fn write_letter(api: Api, Body(new): Body<NewLetterRequest>) -> Reply<SentRequestJson> {
     let NewLetterRequest { who, right, paths, text, law, lang, dry_run, request } = new;
     within_limits(paths.iter().chain([&text]))?;
     let ((sender, company, has_address), lang) = (parties(&api, &who).await?, Lang::of_locale(&lang));
@@ -220,10 +213,10 @@ async fn corrections(api: &Api, sender: &Sender, paths: &[String]) -> Result<Vec
 }
 
 /// Notes that a letter was sent or answered, stops or restarts its clock, or writes the next letter.
-#[utoipa::path(post, path = "/v1/letters/{id}/steps", tag = "rights", params(("id" = String, Path)), request_body = LetterStepRequest,
-    responses((status = 200, body = SentRequestJson), (status = "default", body = ErrorJson)))]
+#[utoipa::path(post, path = "/v1/letters/{id}/steps", request_body = LetterStepRequest,
+    responses((status = 200, body = SentRequestJson)))]
 async fn add_letter_step(
-    State(api): State<Api>,
+    api: Api,
     PathPart(id): PathPart,
     Body(new): Body<LetterStepRequest>,
 ) -> Reply<SentRequestJson> {

@@ -12,8 +12,7 @@ use serde_json::Value as Json;
 use super::proceeding::Proceeding;
 use crate::{
     api::{
-        Api,
-        errors::unexpected,
+        Api, answered,
         input::{field_path, read_kind},
     },
     daemon::limits::PAGE_MAX,
@@ -48,9 +47,7 @@ pub async fn all(api: &Api, beginning: &str) -> Result<Vec<Proceeding>, Failure>
     let (mut found, mut after) = (Vec::new(), None);
     loop {
         let (kind, page) = (Some(read_kind("request")?), Page { limit: PAGE_MAX, after });
-        let Answer::Records(listing) = api.ask(Command::List { kind, record: None, from: None, page }).await? else {
-            return Err(unexpected("list"));
-        };
+        answered!(Answer::Records(listing) = api.ask(Command::List { kind, record: None, from: None, page }).await?);
         for record in &listing.items {
             let id = record.id.trim_start_matches("request/");
             if id.starts_with("r-") && id.starts_with(beginning) {
