@@ -21,13 +21,18 @@ use std::{cell::RefCell, path::PathBuf, time::Duration};
 use allod_protocol::refusal::Code;
 use serde_json::Value;
 
-use self::{
-    ending::{Done, Ending, Failure},
-    screen::Screen,
-};
+use self::ending::Failure;
 use crate::{
     client::{Body, Client, ClientError, Url},
     messages::Facts,
+};
+
+pub use self::{
+    arguments::Page,
+    asking::Consent,
+    ending::{Done, Ending},
+    listing::{Pages, Row},
+    screen::{Screen, Table},
 };
 
 /// How long a cancelled command may take to tell the node so.
@@ -54,6 +59,11 @@ impl Session {
 
     pub async fn post(&self, url: &Url, body: Value) -> Done<Value> {
         self.client.post(url, body).await.map_err(|error| self.explain(error))
+    }
+
+    /// `POST`, then prints the answer for a program, or the sentence `done` for a person.
+    pub async fn order(&self, url: &Url, body: Value, done: &str, facts: &Facts) -> Done {
+        self.screen.json_or_say(&self.post(url, body).await?, done, facts)
     }
 
     pub async fn call(&self, method: hyper::Method, url: &Url, body: Body, deadline: Duration) -> Done<Value> {

@@ -11,12 +11,13 @@ use std::{
     time::Duration,
 };
 
-use http_body_util::{BodyExt, Full, combinators::UnsyncBoxBody};
+use http_body_util::{BodyExt, Full, Limited, combinators::UnsyncBoxBody};
 use hyper::{
-    Method, Request, StatusCode,
+    Method, Request, Response,
     body::{Bytes, Incoming},
     client::conn::http1,
-    header::{ACCEPT, CONTENT_LANGUAGE, CONTENT_TYPE, HOST, HeaderMap},
+    header::{ACCEPT, CONTENT_LANGUAGE, CONTENT_TYPE, HOST},
+    http::request::Builder,
 };
 use hyper_util::rt::TokioIo;
 use serde_json::Value;
@@ -183,48 +184,31 @@ impl Client {
 
     /// One request, and its JSON.
     pub async fn call(&self, method: Method, url: &Url, body: Body, deadline: Duration) -> Result<Value, ClientError> {
-        let answer = async {
-            let response = self.send(method, url, body).await?;
-            let status = response.status();
-            let bytes = http_body_util::Limited::new(response.into_body(), ANSWER_MAX_BYTES);
-            let bytes = bytes.collect().await.map_err(|error| ClientError::Broken(error.to_string()))?.to_bytes();
-            judge(status, &bytes)
-        };
+        let answer = async { read_json(self.send(Request::builder().method(method), url, body).await?).await };
         timeout(deadline, answer).await.unwrap_or(Err(ClientError::Silent(deadline)))
     }
 
     /// The node's events, from the one after `last` if the node still has it.
     pub async fn watch(&self, last: Option<&str>) -> Result<Events, ClientError> {
-        let url = Url::new("/v1/watch");
-        let builder = Request::builder().method(Method::GET).header(ACCEPT, "text/event-stream");
+        let builder = Request::builder().header(ACCEPT, "text/event-stream");
         let builder = last.iter().fold(builder, |builder, id| builder.header("last-event-id", *id));
-        let opened = timeout(CONNECT_DEADLINE, self.exchange(builder, &url, Body::None)).await;
-        let response = opened.unwrap_or(Err(ClientError::Silent(CONNECT_DEADLINE)))?;
-        let response = accepted(response).await?;
-        Ok(Events { body: response.into_body(), lines: Lines::default(), ready: VecDeque::new() })
+        let body = self.stream(builder, &Url::new("/v1/watch"), CONNECT_DEADLINE).await?;
+        Ok(Events { body, lines: Lines::default(), ready: VecDeque::new() })
     }
 
-    /// A file of the node's, from its first byte.
+    /// Begins to download a file from the node.
     pub async fn download(&self, url: &Url) -> Result<Download, ClientError> {
-        let opened = timeout(DOWNLOAD_DEADLINE, self.send(Method::GET, url, Body::None)).await;
-        let response = accepted(opened.unwrap_or(Err(ClientError::Silent(DOWNLOAD_DEADLINE)))?).await?;
-        let (head, body) = response.into_parts();
-        Ok(Download { headers: head.headers, body })
+        self.stream(Request::builder(), url, DOWNLOAD_DEADLINE).await
     }
 
-    async fn send(&self, method: Method, url: &Url, body: Body) -> Result<hyper::Response<Incoming>, ClientError> {
-        self.exchange(Request::builder().method(method), url, body).await
+    async fn stream(&self, builder: Builder, url: &Url, deadline: Duration) -> Result<Download, ClientError> {
+        let opened = timeout(deadline, self.send(builder, url, Body::None)).await;
+        opened.unwrap_or(Err(ClientError::Silent(deadline))).map(Download)
     }
 
-    async fn exchange(
-        &self,
-        builder: hyper::http::request::Builder,
-        url: &Url,
-        body: Body,
-    ) -> Result<hyper::Response<Incoming>, ClientError> {
-        let stream = self.way.open().await?;
-        let (mut sender, connection) =
-            http1::handshake(TokioIo::new(stream)).await.map_err(|error| ClientError::Broken(error.to_string()))?;
+    /// Sends one request. A refusal comes back as an error.
+    async fn send(&self, builder: Builder, url: &Url, body: Body) -> Result<Response<Incoming>, ClientError> {
+        let (mut sender, connection) = http1::handshake(TokioIo::new(self.way.open().await?)).await.map_err(broken)?;
         tokio::spawn(connection);
         let mut builder = builder.uri(url.as_str()).header(HOST, "allod");
         if let Some(passphrase) = self.passphrase.get() {
@@ -233,19 +217,21 @@ impl Client {
         if self.from_file {
             builder = builder.header(gate::FROM_FILE, "true");
         }
-        let builder = match body {
-            Body::Json(_) => {
-                builder.header(CONTENT_TYPE, "application/json").header(CONTENT_LANGUAGE, self.lang.as_str())
-            }
-            Body::None | Body::Raw(_) => builder,
-        };
         let body = match body {
             Body::None => Full::default().map_err(|never| match never {}).boxed_unsync(),
-            Body::Json(json) => Full::from(json.to_string()).map_err(|never| match never {}).boxed_unsync(),
+            Body::Json(json) => {
+                builder = builder.header(CONTENT_TYPE, "application/json").header(CONTENT_LANGUAGE, self.lang.as_str());
+                Full::from(json.to_string()).map_err(|never| match never {}).boxed_unsync()
+            }
             Body::Raw(body) => body,
         };
-        let request = builder.body(body).map_err(|error| ClientError::Broken(error.to_string()))?;
-        sender.send_request(request).await.map_err(|error| ClientError::Broken(error.to_string()))
+        let response = sender.send_request(builder.body(body).map_err(broken)?).await.map_err(broken)?;
+        let status = response.status();
+        if status.is_success() {
+            return Ok(response);
+        }
+        let error = read_json(response).await?.get_mut("error").map(Value::take).filter(Value::is_object);
+        Err(error.map_or_else(|| broken(status), |error| ClientError::Answered(Box::new(error))))
     }
 }
 
@@ -259,24 +245,14 @@ async fn connect(socket: &Path) -> io::Result<UnixStream> {
     }
 }
 
-/// This answer, unless it is a refusal.
-async fn accepted(response: hyper::Response<Incoming>) -> Result<hyper::Response<Incoming>, ClientError> {
-    let status = response.status();
-    if status == StatusCode::OK {
-        return Ok(response);
-    }
-    let bytes = http_body_util::Limited::new(response.into_body(), ANSWER_MAX_BYTES);
-    let bytes = bytes.collect().await.map_err(|error| ClientError::Broken(error.to_string()))?;
-    Err(judge(status, &bytes.to_bytes()).err().unwrap_or_else(|| ClientError::Broken(status.to_string())))
+fn broken(why: impl ToString) -> ClientError {
+    ClientError::Broken(why.to_string())
 }
 
-fn judge(status: StatusCode, bytes: &[u8]) -> Result<Value, ClientError> {
-    let value = if bytes.is_empty() { Ok(Value::Null) } else { serde_json::from_slice::<Value>(bytes) };
-    match value {
-        Ok(value) if status.is_success() => Ok(value),
-        Ok(mut value) if value["error"].is_object() => Err(ClientError::Answered(Box::new(value["error"].take()))),
-        _ => Err(ClientError::Broken(status.to_string())),
-    }
+async fn read_json(response: Response<Incoming>) -> Result<Value, ClientError> {
+    let status = response.status();
+    let bytes = Limited::new(response.into_body(), ANSWER_MAX_BYTES).collect().await.map_err(broken)?.to_bytes();
+    if bytes.is_empty() { Ok(Value::Null) } else { serde_json::from_slice(&bytes).map_err(|_| broken(status)) }
 }
 
 /// A path of the API with its query, escaped where it must be.
@@ -343,33 +319,22 @@ fn escape(text: &str, into: &mut String) {
 }
 
 /// A file that the node hands over.
-pub struct Download {
-    headers: HeaderMap,
-    body: Incoming,
-}
+pub struct Download(Response<Incoming>);
 
 impl Download {
     /// What the node says about it.
     #[must_use]
     pub fn header(&self, name: &str) -> Option<&str> {
-        self.headers.get(name)?.to_str().ok()
+        self.0.headers().get(name)?.to_str().ok()
     }
 
     /// The next piece; none once it is whole.
-    ///
-    /// # Errors
-    /// The connection broke, or went silent, before all of it was here.
     pub async fn next(&mut self) -> Result<Option<Bytes>, ClientError> {
         loop {
-            let frame = timeout(STREAM_SILENCE, self.body.frame()).await;
-            match frame.map_err(|_| ClientError::Silent(STREAM_SILENCE))? {
-                None => return Ok(None),
-                Some(frame) => {
-                    let frame = frame.map_err(|error| ClientError::Broken(error.to_string()))?;
-                    if let Ok(piece) = frame.into_data() {
-                        return Ok(Some(piece));
-                    }
-                }
+            let frame = timeout(STREAM_SILENCE, self.0.frame()).await;
+            let Some(frame) = frame.map_err(|_| ClientError::Silent(STREAM_SILENCE))? else { return Ok(None) };
+            if let Ok(piece) = frame.map_err(broken)?.into_data() {
+                return Ok(Some(piece));
             }
         }
     }
@@ -384,7 +349,7 @@ pub struct Event {
 
 /// A stream of events.
 pub struct Events {
-    body: Incoming,
+    body: Download,
     lines: Lines,
     ready: VecDeque<Event>,
 }
@@ -396,25 +361,15 @@ impl Events {
     }
 
     /// The next event; none once the node ended the stream.
-    ///
-    /// # Errors
-    /// The connection broke or went silent.
     pub async fn next(&mut self) -> Result<Option<Event>, ClientError> {
-        loop {
-            if let Some(event) = self.ready.pop_front() {
-                return Ok(Some(event));
-            }
-            let frame = timeout(STREAM_SILENCE, self.body.frame()).await;
-            match frame.map_err(|_| ClientError::Silent(STREAM_SILENCE))? {
-                None => return Ok(None),
-                Some(Err(_)) => return Ok(None),
-                Some(Ok(frame)) => {
-                    if let Some(bytes) = frame.data_ref() {
-                        self.lines.take(bytes, &mut self.ready)?;
-                    }
-                }
+        while self.ready.is_empty() {
+            match self.body.next().await {
+                Ok(Some(bytes)) => self.lines.take(&bytes, &mut self.ready)?,
+                Ok(None) | Err(ClientError::Broken(_)) => break,
+                Err(silent) => return Err(silent),
             }
         }
+        Ok(self.ready.pop_front())
     }
 }
 

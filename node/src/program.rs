@@ -106,12 +106,12 @@ fn print_ending(ending: &Ending, form: Form, lang: Lang) {
         (Ending::PipeClosed | Ending::Reported(_), _) => Ok(()),
         (Ending::Interrupted | Ending::Terminated(_), Form::Json) => Ok(()),
         (Ending::Interrupted | Ending::Terminated(_), Form::Text) => {
-            writeln!(err, "\n{}", crate::messages::Messages::of(lang).word("interrupted"))
+            writeln!(err, "\n{}", Messages::of(lang).word("interrupted"))
         }
         (Ending::Failed(failure), Form::Json) => writeln!(err, "{}", failure.json()),
         (Ending::Failed(failure), Form::Text) => {
             let (what, attempt) = failure.two_lines(lang);
-            writeln!(err, "{what}\n{}{attempt}", crate::messages::Messages::of(lang).word("label-try"))
+            writeln!(err, "{what}\n{}{attempt}", Messages::of(lang).word("label-try"))
         }
     };
 }
@@ -163,7 +163,8 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
             })
         }
         verb => {
-            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(no_runtime)?;
+            let runtime =
+                tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(Ending::internal)?;
             let tells_of_asks = matches.subcommand_name().is_some_and(|name| nouns::notes(name).reminds);
             let outcome = runtime.block_on(async {
                 let work = async {
@@ -204,12 +205,7 @@ async fn told_to_end() -> Ending {
 fn threads() -> Done<tokio::runtime::Runtime> {
     const THREADS_MIN: usize = 2;
     let threads = std::thread::available_parallelism().map_or(THREADS_MIN, |all| all.get().max(THREADS_MIN));
-    tokio::runtime::Builder::new_multi_thread().worker_threads(threads).enable_all().build().map_err(no_runtime)
-}
-
-/// Nothing was done yet, and no output is to blame.
-fn no_runtime(error: std::io::Error) -> Ending {
-    Ending::internal(&error.to_string())
+    tokio::runtime::Builder::new_multi_thread().worker_threads(threads).enable_all().build().map_err(Ending::internal)
 }
 
 /// `--home`, else `ALLOD_HOME`, else the platform's data directory.

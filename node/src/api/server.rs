@@ -77,9 +77,6 @@ fn file_at(path: &Path) -> Option<(u64, u64)> {
 impl Socket {
     /// Binds the socket for its owner alone. One that a crash left is replaced: the caller holds the lock of the home, hence nobody
     /// listens there.
-    ///
-    /// # Errors
-    /// The failure to show.
     pub fn bind(path: &Path) -> Result<Self, Failure> {
         crate::daemon::init::confirm_socket_path(path)?;
         let shown = || path.display().to_string();

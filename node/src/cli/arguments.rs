@@ -4,7 +4,7 @@
 
 use std::path::PathBuf;
 
-use clap::{Args, Subcommand, ValueEnum};
+use clap::{Args, Subcommand};
 
 /// Which part of a listing.
 #[derive(Args, Debug, Clone, Default)]
@@ -41,12 +41,4 @@ pub enum ServiceAction {
     },
     Remove,
     Status,
-}
-
-#[derive(ValueEnum, Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ModeWord {
-    Follow,
-    Once,
-    Reference,
-    Give,
 }

@@ -46,17 +46,11 @@ pub enum Consent {
 
 impl Consent {
     /// This, unless nobody gave it and nobody can.
-    ///
-    /// # Errors
-    /// Wrong usage.
     pub fn required(self) -> Done<Self> {
         if self == Self::Missing { Err(Ending::usage("cli-needs-yes", Facts::none())) } else { Ok(self) }
     }
 
     /// The same for a question that the node has nothing to say to. Where none runs, that is what is wrong.
-    ///
-    /// # Errors
-    /// Wrong usage, or no node.
     pub async fn required_by_node(self, session: &Session) -> Done<Self> {
         if self == Self::Missing {
             session.get(&Url::new("/v1/status")).await?;
@@ -101,9 +95,6 @@ pub fn consent(yes: bool) -> Consent {
 }
 
 /// Asks yes or no; an empty answer is no.
-///
-/// # Errors
-/// The terminal went away.
 pub async fn confirm(session: &Session, id: &str, facts: &Facts) -> Done<bool> {
     let screen = &session.screen;
     let question = format!("{} {} ", screen.text(id, facts), screen.word("ask-yes-no"));
@@ -118,9 +109,6 @@ pub async fn confirm(session: &Session, id: &str, facts: &Facts) -> Done<bool> {
 }
 
 /// As [`confirm`], or `Given`; a no ends the command.
-///
-/// # Errors
-/// The person said no, or nobody can be asked: nothing was done.
 pub async fn confirm_or_end(session: &Session, consent: Consent, id: &str, facts: &Facts) -> Done {
     if consent.required()? == Consent::Given || confirm(session, id, facts).await? {
         return Ok(());
@@ -129,9 +117,6 @@ pub async fn confirm_or_end(session: &Session, consent: Consent, id: &str, facts
 }
 
 /// Asks for a line that may be seen.
-///
-/// # Errors
-/// The terminal went away.
 pub async fn line(question: String) -> Done<String> {
     blocking(move || {
         // Not held while waiting: Ctrl-C has something to say too.
@@ -155,9 +140,6 @@ pub enum Source {
 
 impl Source {
     /// The file that was named, else systemd's credential, else the terminal.
-    ///
-    /// # Errors
-    /// There is none of the three.
     pub fn find(file: Option<&Path>) -> Done<Self> {
         if let Some(file) = file {
             return Ok(Self::File(file.to_owned()));
@@ -174,18 +156,12 @@ impl Source {
     }
 
     /// The same for a new passphrase, which `option` names a file for.
-    ///
-    /// # Errors
-    /// There is none of the three.
     pub fn find_new(file: Option<&Path>, option: &'static str) -> Done<Self> {
         Self::find(file)
             .map_err(|_| Ending::failed(Code::Locked, "cli-no-new-passphrase", Facts::none().text("option", option)))
     }
 
     /// The passphrase of a vault that exists.
-    ///
-    /// # Errors
-    /// The file does not read, or the terminal went away.
     pub async fn read(&self, screen: &Screen, question: String) -> Done<Zeroizing<String>> {
         match self {
             Self::File(path) => {
@@ -205,8 +181,8 @@ impl Source {
         if matches!(self, Self::Terminal) && hidden(screen.word("ask-passphrase-again")).await? != new {
             return Err(Ending::failed(Code::Locked, "cli-passphrases-differ", Facts::none()));
         }
-        if is_soon_guessed(&new) && !screen.is_json() {
-            screen.note(&screen.word("passphrase-weak"));
+        if is_soon_guessed(&new) {
+            screen.remark("passphrase-weak", &Facts::none());
         }
         Ok(new)
     }
@@ -220,24 +196,17 @@ fn is_soon_guessed(passphrase: &str) -> bool {
 
 /// Says that others on this machine can read the passphrase in this file.
 pub fn warn_of_open_file(screen: &Screen, path: &Path) {
-    let is_open = path.metadata().is_ok_and(|about| about.is_file() && about.permissions().mode() & 0o044 != 0);
-    if is_open && !screen.is_json() {
-        screen.note(&screen.text("passphrase-file-open", &Facts::none().text("path", path.display().to_string())));
+    if path.metadata().is_ok_and(|about| about.is_file() && about.permissions().mode() & 0o044 != 0) {
+        screen.remark("passphrase-file-open", &Facts::none().text("path", path.display().to_string()));
     }
 }
 
 /// Asks for what must not be seen.
-///
-/// # Errors
-/// The terminal went away.
 pub async fn hidden(question: String) -> Done<Zeroizing<String>> {
     blocking(move || hygiene::unseen(|| rpassword::prompt_password(question)).map(Zeroizing::new)).await
 }
 
 /// The 24 words: from this file, or the terminal, or stdin where it is a pipe.
-///
-/// # Errors
-/// File or stdin do not read.
 pub async fn phrase(session: &Session, file: Option<&Path>) -> Done<Zeroizing<String>> {
     // Room for all of it: growing would leave pieces of it behind in memory.
     let mut text = Zeroizing::new(String::with_capacity(PHRASE_MAX_BYTES as usize + 1));

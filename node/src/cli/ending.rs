@@ -6,10 +6,7 @@
 
 use std::{io, path::Path};
 
-use allod_protocol::{
-    limits::VALUE_MAX_BYTES,
-    refusal::{Code, Refusal},
-};
+use allod_protocol::refusal::{Code, Refusal};
 use serde_json::{Value, json};
 
 use crate::{
@@ -57,7 +54,12 @@ impl Failure {
     pub fn from_json(error: &Value) -> Self {
         let text = |key: &str| error[key].as_str().unwrap_or_default().to_owned();
         let code = Code::parse(&text("code")).unwrap_or(Code::Failed);
-        Self { code, id: text("id"), facts: facts_of(&error["facts"]), sent: Some((text("message"), text("try"))) }
+        Self {
+            code,
+            id: text("id"),
+            facts: Facts::of_json(&error["facts"]),
+            sent: Some((text("message"), text("try"))),
+        }
     }
 
     /// Its message's id.
@@ -89,12 +91,6 @@ impl Failure {
     }
 }
 
-/// The facts of a message in JSON.
-#[must_use]
-pub fn facts_of(object: &Value) -> Facts {
-    Facts::of_json(object)
-}
-
 impl Ending {
     /// A failure of that message.
     #[must_use]
@@ -120,24 +116,10 @@ impl Ending {
         }
     }
 
-    /// A directory that a file was to stand in.
-    #[must_use]
-    pub fn no_directory(path: &Path) -> Self {
-        let facts = Facts::none().text("path", path.display().to_string());
-        Self::failed(Code::NotFound, "cli-no-such-directory", facts)
-    }
-
     /// A fault of this program or of the system around it.
     #[must_use]
-    pub fn internal(why: &str) -> Self {
-        Self::failed(Code::Failed, "cli-fault", Facts::none().text("why", why))
-    }
-
-    /// A value beyond the largest.
-    #[must_use]
-    pub fn value_too_large(path: &str, size_bytes: u64) -> Self {
-        debug_assert!(size_bytes > VALUE_MAX_BYTES as u64);
-        Refusal::ValueTooLarge { path: path.to_owned(), bytes: size_bytes }.into()
+    pub fn internal(why: impl ToString) -> Self {
+        Self::failed(Code::Failed, "cli-fault", Facts::none().text("why", why.to_string()))
     }
 
     /// The process's exit code.

@@ -3,29 +3,34 @@
 use std::time::Duration;
 
 use allod_protocol::{
+    id::SHOWN_LETTERS,
     path::{FieldPath, Path},
     petname::EVERYBODY,
     purpose::Purpose,
     refusal::Refusal,
     schema::Schema,
-    time::Timestamp,
     value::Type,
 };
+use jiff::tz::TimeZone;
 use serde_json::Value;
 
 use super::{
     Session,
     answers::Text,
-    arguments::ModeWord,
     ending::{Done, Ending},
     screen::Screen,
 };
 use crate::{
     api::reply::ToldJson,
     messages::{Facts, Lang, plain},
-    time_text::{self, Meaning},
+    time_text::{self, Meaning, now},
     typed,
 };
+
+/// The words of `--mode`.
+pub const MODES: [&str; 4] = ["follow", "once", "reference", "give"];
+/// Letters of a value that a table shows.
+const CELL_MAX_LETTERS: usize = 120;
 
 /// A text of JSON; empty for none.
 #[must_use]
@@ -52,12 +57,6 @@ pub fn value(value: &Value) -> String {
 pub fn texts(list: &[String]) -> String {
     let texts: Vec<String> = list.iter().map(text).collect();
     texts.join(", ")
-}
-
-/// A number of JSON.
-#[must_use]
-pub fn number(value: &Value) -> u64 {
-    value.as_u64().unwrap_or_default()
 }
 
 /// Whom a company's record is about; empty for nobody.
@@ -95,9 +94,6 @@ fn own_field(screen: &Screen, selector: &str) -> Option<String> {
 }
 
 /// One sentence for those who have it, one for those who get it when they are back, and one for each that does not get it, with what to do.
-///
-/// # Errors
-/// Stdout.
 pub fn say_told(screen: &Screen, told: &[ToldJson]) -> Done {
     let because = |told: &ToldJson| told.because.as_deref().unwrap_or("offline").to_owned();
     let delivered = |told: &&ToldJson| told.state == "delivered";
@@ -124,9 +120,6 @@ pub fn say_told(screen: &Screen, told: &[ToldJson]) -> Done {
 const WITHHELD: [&str; 5] = ["told-suspended", "told-paused", "told-contested", "told-older-copy", "told-forked"];
 
 /// What is so, and what to do about it.
-///
-/// # Errors
-/// Stdout.
 pub fn say_with_try(screen: &Screen, id: &str, facts: &Facts) -> Done {
     let (what, attempt) = screen.two_lines(id, facts);
     screen.print(&format!("{what}\n{}{attempt}", screen.word("label-try")))
@@ -137,21 +130,29 @@ pub fn until(screen: &Screen, end: &impl Text) -> String {
     if end.as_text().is_empty() { screen.word("no-end") } else { screen.time(end) }
 }
 
-/// The word for a mode as the API takes it.
-#[must_use]
-pub const fn mode(word: ModeWord) -> &'static str {
-    match word {
-        ModeWord::Follow => "follow",
-        ModeWord::Once => "once",
-        ModeWord::Reference => "reference",
-        ModeWord::Give => "give",
-    }
+/// A request without the options that were not given, which an older node may not know.
+pub fn without_nulls(mut request: Value) -> Value {
+    request.as_object_mut().into_iter().for_each(|members| members.retain(|_, value| !value.is_null()));
+    request
+}
+
+/// The beginning of an id, as people see it.
+pub fn short(id: &str) -> String {
+    plain(id).chars().take("g-".len() + SHOWN_LETTERS).collect()
+}
+
+/// As much of a text as the cell of a table shows.
+pub fn cell(text: String) -> String {
+    text.char_indices().nth(CELL_MAX_LETTERS).map(|(end, _)| format!("{}…", &text[..end])).unwrap_or(text)
+}
+
+/// The day of a time in UTC. In local time, the last second of a deadline could fall on the next day.
+pub fn day(screen: &Screen, time: &impl Text) -> String {
+    let shown = time_text::parse_rfc3339(time.as_text()).map(|at| time_text::show(at, screen.lang(), &TimeZone::UTC));
+    shown.unwrap_or_default().split(' ').next().unwrap_or_default().to_owned()
 }
 
 /// A typed time as the API takes it.
-///
-/// # Errors
-/// Wrong usage.
 pub fn time(session: &Session, option: &str, typed: Option<&str>, meaning: Meaning) -> Done<Option<String>> {
     let read = |typed: &str| {
         let day = typed::written(Type::Date, typed, session.screen.lang());
@@ -173,9 +174,6 @@ pub fn end(session: &Session, typed: Option<&str>) -> Done<Option<String>> {
 }
 
 /// A typed duration.
-///
-/// # Errors
-/// Wrong usage.
 pub fn duration(option: &str, typed: Option<&str>) -> Done<Option<Duration>> {
     let read = |typed: &str| {
         time_text::parse_duration(typed)
@@ -192,8 +190,4 @@ pub fn purpose(typed: &str) -> Done<String> {
     Purpose::parse(typed)
         .map(|purpose| purpose.as_str().to_owned())
         .map_err(|nearest| Refusal::UnknownPurpose { word: typed.to_owned(), nearest: nearest.join(", ") }.into())
-}
-
-fn now() -> Timestamp {
-    time_text::now()
 }

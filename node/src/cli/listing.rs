@@ -17,117 +17,92 @@ use crate::{client::Url, messages::Facts};
 /// Items in one request: few requests, and an answer of a few megabytes at the usual size of a value.
 const PAGE_ITEMS: u32 = 500;
 
-/// Who cuts a listing into pages.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Paging {
-    /// The node, by `limit` and `after`.
-    ByNode,
-    /// It comes whole, since it is short; a cursor is the number of items before it.
-    Here,
-}
+/// The cells of one row, each with the message id of its column.
+pub type Row = Vec<(&'static str, String)>;
 
-/// One kind of listing: where it comes from and how an item looks.
-pub struct Listing<'a, T, const N: usize> {
-    pub url: Url,
-    pub paging: Paging,
-    /// Message ids of the columns.
-    pub columns: [&'a str; N],
-    pub row: &'a dyn Fn(&Screen, &T) -> [String; N],
-    /// The message for people when there is nothing.
-    pub empty: &'a str,
-}
-
-impl<T: Answer, const N: usize> Listing<'_, T, N> {
-    /// Shows it.
-    ///
-    /// # Errors
-    /// What the node refused, or stdout.
-    pub async fn show(self, session: &Session, page: &Page) -> Done {
-        let mut pages = Pages::new(session, self.url, self.paging, page);
-        if session.screen.is_json() {
-            return json(session, &mut pages).await;
-        }
-        let mut any = false;
-        while let Some(items) = pages.next().await? {
-            let items = items.iter().map(read).collect::<Done<Vec<T>>>()?;
-            any |= !items.is_empty();
-            session.screen.table(table(&session.screen, &self.columns, self.row, &items))?;
-        }
-        if !any {
-            session.screen.say(self.empty, &Facts::none())?;
-        }
-        if let Some(next) = pages.rest() {
-            session.screen.note(&session.screen.text("more-follow", &Facts::none().text("cursor", next)));
-        }
-        Ok(())
+impl Screen {
+    /// Items as a table. An item whose cells are all empty gets no row.
+    pub fn tabulate<T>(&self, items: &[T], row: impl Fn(&Self, &T) -> Row) -> Table {
+        self.table_of(items.iter().map(|item| row(self, item)).collect())
     }
-}
 
-/// Items as a table. One that has nothing to say to a person has empty cells, and no row.
-pub fn table<T, const N: usize>(
-    screen: &Screen,
-    columns: &[&str; N],
-    row: &dyn Fn(&Screen, &T) -> [String; N],
-    items: &[T],
-) -> Table {
-    let mut table = Table::new(screen, columns);
-    for cells in items.iter().map(|item| row(screen, item)).filter(|cells| cells.iter().any(|cell| !cell.is_empty())) {
-        table.row(cells);
+    fn table_of(&self, mut rows: Vec<Row>) -> Table {
+        rows.retain(|row| row.iter().any(|(_, cell)| !cell.is_empty()));
+        let headers = rows.first().into_iter().flatten().map(|(column, _)| self.word(column)).collect();
+        Table::of(headers, rows.into_iter().map(|row| row.into_iter().map(|(_, cell)| cell).collect()).collect())
     }
-    table
-}
-
-/// Prints the pages as one JSON document.
-pub async fn json(session: &Session, pages: &mut Pages<'_>) -> Done {
-    let Some(first) = pages.next().await? else { return session.screen.json(&json!({ "items": [] })) };
-    session.screen.write(b"{\"items\":[")?;
-    let mut separator = "";
-    let mut items = Some(first);
-    while let Some(page) = items {
-        let mut text = String::new();
-        for item in page {
-            text.push_str(separator);
-            text.push_str(&item.to_string());
-            separator = ",";
-        }
-        session.screen.write(text.as_bytes())?;
-        items = pages.next().await?;
-    }
-    let end = match pages.rest() {
-        Some(next) => format!("],\"next\":{}}}\n", Value::from(next)),
-        None => "]}\n".to_owned(),
-    };
-    session.screen.write(end.as_bytes())
 }
 
 /// Pages of a listing, one request each.
 pub struct Pages<'a> {
     session: &'a Session,
     url: Url,
-    paging: Paging,
+    comes_whole: bool,
     wanted: Option<u32>,
     after: Option<String>,
     begun: bool,
-    /// What the last page said beside its items.
-    about: Value,
+    /// The members of the last page other than its items.
+    pub about: Value,
 }
 
 impl<'a> Pages<'a> {
-    /// The pages that `page` asks for.
-    #[must_use]
-    pub fn new(session: &'a Session, url: Url, paging: Paging, page: &Page) -> Self {
-        Self { session, url, paging, wanted: page.limit, after: page.after.clone(), begun: false, about: Value::Null }
+    /// A listing that the node cuts into pages, by `limit` and `after`.
+    pub fn new(session: &'a Session, url: Url, page: &Page) -> Self {
+        let Page { limit: wanted, after } = page.clone();
+        Self { session, url, comes_whole: false, wanted, after, begun: false, about: Value::Null }
+    }
+
+    /// A short listing that comes whole and is cut here. Its cursor is the number of items to skip.
+    pub fn whole(session: &'a Session, url: Url, page: &Page) -> Self {
+        Self { comes_whole: true, ..Self::new(session, url, page) }
+    }
+
+    /// Prints the listing as JSON or as a table. If it has no items, a person reads the message `empty`.
+    pub async fn show<T: Answer>(self, row: impl Fn(&Screen, &T) -> Row, empty: &str) -> Done {
+        self.show_rows(&|screen, item| Ok(row(screen, &read(item)?)), empty).await
+    }
+
+    async fn show_rows(mut self, row: &dyn Fn(&Screen, &Value) -> Done<Row>, empty: &str) -> Done {
+        let (screen, mut any) = (&self.session.screen, false);
+        if screen.is_json() {
+            return self.json().await;
+        }
+        while let Some(items) = self.next().await? {
+            any |= !items.is_empty();
+            screen.table(screen.table_of(items.iter().map(|item| row(screen, item)).collect::<Done<_>>()?))?;
+        }
+        if !any {
+            screen.say(empty, &Facts::none())?;
+        }
+        screen.note_more(self.after);
+        Ok(())
+    }
+
+    /// Prints the listing for a program. For a person it returns all items, to be put into words.
+    pub async fn json_or<T: Answer>(&mut self) -> Done<Option<Vec<T>>> {
+        if self.session.screen.is_json() { self.json().await.map(|()| None) } else { self.all().await.map(Some) }
+    }
+
+    /// Prints the pages as one JSON document. If the first page is refused, nothing is printed.
+    async fn json(&mut self) -> Done {
+        let (mut text, mut separator) = (String::from("{\"items\":["), "");
+        while let Some(page) = self.next().await? {
+            for item in page {
+                text.push_str(&format!("{separator}{item}"));
+                separator = ",";
+            }
+            self.session.screen.write(std::mem::take(&mut text).as_bytes())?;
+        }
+        let next = self.rest().map(|next| format!(",\"next\":{}", json!(next))).unwrap_or_default();
+        self.session.screen.print(&format!("{text}]{next}}}"))
     }
 
     /// The items of the next page; none after the last.
-    ///
-    /// # Errors
-    /// What the node refused.
     pub async fn next(&mut self) -> Done<Option<Vec<Value>>> {
         if (self.begun && self.after.is_none()) || self.wanted == Some(0) {
             return Ok(None);
         }
-        if self.paging == Paging::Here {
+        if self.comes_whole {
             return self.cut().await.map(Some);
         }
         let limit = self.wanted.unwrap_or(PAGE_ITEMS).min(PAGE_ITEMS);
@@ -143,12 +118,6 @@ impl<'a> Pages<'a> {
         }
         self.about = answer;
         Ok(Some(items))
-    }
-
-    /// What the last page said beside its items.
-    #[must_use]
-    pub const fn about(&self) -> &Value {
-        &self.about
     }
 
     /// The items of all pages that are left.

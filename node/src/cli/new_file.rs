@@ -7,9 +7,11 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use allod_protocol::refusal::Code;
 use tempfile::NamedTempFile;
 
 use super::ending::{Done, Ending};
+use crate::messages::Facts;
 
 /// What becomes of a file that has the name already.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,8 +42,9 @@ impl NewFile {
             return Err(failed(io::ErrorKind::AlreadyExists.into()));
         }
         let directory = to.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
+        let facts = Facts::none().text("path", directory.display().to_string());
         let file = NamedTempFile::new_in(directory).map_err(|error| match error.kind() {
-            io::ErrorKind::NotFound => Ending::no_directory(directory),
+            io::ErrorKind::NotFound => Ending::failed(Code::NotFound, "cli-no-such-directory", facts),
             _ => failed(error),
         })?;
         Ok(Self { to: to.to_owned(), directory: directory.to_owned(), former, file })

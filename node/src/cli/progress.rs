@@ -2,8 +2,12 @@
 //! stderr.
 
 use std::{
-    io::{self, IsTerminal},
-    sync::atomic::{AtomicU64, Ordering},
+    fs::File,
+    io::{self, IsTerminal, Read, Seek, SeekFrom},
+    sync::{
+        Arc,
+        atomic::{AtomicU64, Ordering},
+    },
     time::Duration,
 };
 
@@ -61,4 +65,21 @@ pub async fn with_progress<T>(
         bar.finish_and_clear();
     }
     answer
+}
+
+/// A file that counts the bytes read from it.
+pub struct Counted(pub File, pub Arc<AtomicU64>);
+
+impl Read for Counted {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let read = self.0.read(buffer)?;
+        self.1.fetch_add(read as u64, Ordering::Relaxed);
+        Ok(read)
+    }
+}
+
+impl Seek for Counted {
+    fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
+        self.0.seek(to)
+    }
 }

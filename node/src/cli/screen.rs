@@ -213,9 +213,6 @@ impl Screen {
     }
 
     /// One JSON document on a line of stdout, at once.
-    ///
-    /// # Errors
-    /// Stdout is closed or full.
     pub fn json(&self, value: &Value) -> Done {
         self.print(&value.to_string())
     }
@@ -231,9 +228,6 @@ impl Screen {
     }
 
     /// A line on stdout, at once.
-    ///
-    /// # Errors
-    /// Stdout is closed or full.
     pub fn print(&self, line: &str) -> Done {
         let mut out = io::stdout().lock();
         writeln!(out, "{line}")?;
@@ -241,9 +235,6 @@ impl Screen {
     }
 
     /// Bytes on stdout, at once.
-    ///
-    /// # Errors
-    /// Stdout is closed or full.
     pub fn write(&self, bytes: &[u8]) -> Done {
         let mut out = io::stdout().lock();
         out.write_all(bytes)?;
@@ -251,17 +242,11 @@ impl Screen {
     }
 
     /// A sentence on stdout.
-    ///
-    /// # Errors
-    /// Stdout is closed or full.
     pub fn say(&self, id: &str, facts: &Facts) -> Done {
         self.print(&self.text(id, facts))
     }
 
     /// A table on stdout.
-    ///
-    /// # Errors
-    /// Stdout is closed or full.
     pub fn table(&self, table: Table) -> Done {
         if table.is_empty() { Ok(()) } else { self.print(&self.draw(table)) }
     }
@@ -271,6 +256,20 @@ impl Screen {
         let mut err = io::stderr().lock();
         let _ = writeln!(err, "{line}");
         let _ = err.flush();
+    }
+
+    /// A sentence on stderr for a person. With `--json` it is left out.
+    pub fn remark(&self, id: &str, facts: &Facts) {
+        if !self.is_json() {
+            self.note(&self.text(id, facts));
+        }
+    }
+
+    /// Says how to read on, if a listing has more.
+    pub fn note_more(&self, cursor: Option<String>) {
+        if let Some(cursor) = cursor {
+            self.remark("more-follow", &Facts::none().text("cursor", cursor));
+        }
     }
 
     /// The table as lines.
@@ -319,9 +318,6 @@ impl Screen {
     }
 
     /// One thing's properties: `name: value` lines with the names aligned; empty ones are left out.
-    ///
-    /// # Errors
-    /// Stdout is closed or full.
     pub fn properties(&self, properties: &[(&str, String)]) -> Done {
         let shown: Vec<(String, String)> = properties
             .iter()

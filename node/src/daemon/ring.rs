@@ -10,6 +10,7 @@ use std::{
 
 use allod_protocol::command::Happening;
 use axum::response::sse::Event;
+use serde::{Deserialize, Serialize};
 use serde_json::json;
 use tokio::sync::{OwnedSemaphorePermit, watch};
 
@@ -34,17 +35,25 @@ struct Kept {
     happenings: VecDeque<Arc<Happening>>,
 }
 
-/// An event as a watcher gets it. It is written only then: an import makes many that nobody reads.
+/// An event as a watcher gets it. Members that are empty are left out.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct EventJson {
+    pub event: String,
+    pub at: String,
+    pub peer: Option<String>,
+    pub grant: Option<String>,
+    pub ask: Option<String>,
+    pub id: Option<String>,
+    pub path: Option<String>,
+    pub selectors: Vec<String>,
+}
+
+/// An event is written only when a watcher wants it: an import makes many that nobody reads.
 fn json_of(happening: &Happening) -> serde_json::Value {
     let Happening { at, event, peer, id, grant, ask, selectors, path } = happening.clone();
-    let mut json = json!({ "event": event, "at": known_time(at) });
-    let facts = [("peer", peer), ("grant", grant), ("ask", ask), ("id", id), ("path", path)];
-    for (name, fact) in facts.into_iter().filter_map(|(name, fact)| Some((name, fact?))) {
-        json[name] = fact.into();
-    }
-    if !selectors.is_empty() {
-        json["selectors"] = selectors.into();
-    }
+    let mut json = json!(EventJson { event: event.into(), at: known_time(at), peer, grant, ask, id, path, selectors });
+    json.as_object_mut().expect("a struct is an object").retain(|_, value| !value.is_null() && *value != json!([]));
     json
 }
 

@@ -182,7 +182,7 @@ async fn bring_all(guest: &Guest, upload: Upload) -> Result<Vec<Outcome>, Client
         outcomes.push(Outcome { is_packed, ..outcome });
     }
     if let Some((name, survey)) = upload.mail {
-        let read = Ok(send_survey(guest.page.client(), &name, &survey, import_of(&outcomes), false).await?);
+        let read = Ok(json!(send_survey(guest.page.client(), &name, &survey, import_of(&outcomes), false).await?));
         outcomes.push(Outcome { name, read, is_packed: false, waiting: None });
         *guest.page.kept::<Brought>().people() = survey.people;
     }

@@ -23,10 +23,7 @@ use serde_json::{Value, json};
 
 use super::tools::{FIELDS_MAX, NOT_RUNNING, REASON_MAX_CHARS};
 use crate::{
-    cli::{
-        Session,
-        ending::{Done, Ending},
-    },
+    cli::{Done, Ending, Session},
     client::{Client, ClientError, Url},
     messages::Facts,
 };
@@ -65,7 +62,7 @@ pub async fn mcp(session: &Session, args: McpArgs) -> Done {
     let client = server.client.clone();
     tokio::spawn(async move { client.post(&Url::new("/lent"), json!({})).await });
     match server.serve(rmcp::transport::stdio()).await {
-        Ok(running) => running.waiting().await.map(drop).map_err(|error| Ending::internal(&error.to_string())),
+        Ok(running) => running.waiting().await.map(drop).map_err(Ending::internal),
         Err(ServerInitializeError::ConnectionClosed(_)) => Ok(()),
         Err(_) => Err(Ending::failed(Code::Usage, "agent-not-mcp", Facts::none())),
     }

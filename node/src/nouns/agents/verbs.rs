@@ -8,11 +8,9 @@ use super::routes::{AgentJson, HERE};
 use crate::{
     api::gate::NEEDED,
     cli::{
-        Session, answers,
+        Done, Ending, Screen, Session, answers,
         asking::{self, passphrase_question},
-        ending::{Done, Ending},
         forms,
-        screen::Screen,
     },
     client::{ClientError, Url},
     daemon::hygiene,
@@ -101,11 +99,7 @@ pub async fn agent(session: &Session, args: AgentArgs) -> Done {
             let agent = named(session, &url, name).await?;
             let facts = Facts::none().text("peer", &agent.agent);
             asking::confirm_or_end(session, asking::consent(yes), "agent-remove-ask", &facts).await?;
-            screen.json_or_say(
-                &session.post(&url.part(&agent.id).word("remove"), json!({})).await?,
-                "agent-removed",
-                &facts,
-            )
+            session.order(&url.part(&agent.id).word("remove"), json!({}), "agent-removed", &facts).await
         }
     }
 }

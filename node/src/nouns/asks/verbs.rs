@@ -14,15 +14,7 @@ use serde_json::json;
 
 use super::routes::{AskDetailJson, AskJson, AskedJson};
 use crate::{
-    cli::{
-        Session, answers,
-        arguments::{ModeWord, Page},
-        asking::{self, Consent},
-        ending::{Done, Ending},
-        forms,
-        listing::{self, Listing, Paging},
-        screen::{Screen, Table},
-    },
+    cli::{Consent, Done, Ending, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
     client::Url,
     messages::{Facts, for_shell},
     nouns::{
@@ -47,10 +39,7 @@ pub struct AskArgs {
 
 #[derive(Subcommand, Debug)]
 pub enum AskAction {
-    Withdraw {
-        #[arg(value_name = "ASK")]
-        ask: String,
-    },
+    Withdraw { ask: String },
 }
 
 #[derive(Args, Debug)]
@@ -69,8 +58,8 @@ pub struct NewAskArgs {
     pub benefit: Option<String>,
     #[arg(long, value_name = "TIME")]
     pub until: Option<String>,
-    #[arg(long, value_name = "MODE")]
-    pub mode: Option<ModeWord>,
+    #[arg(long, value_name = "MODE", value_parser = forms::MODES)]
+    pub mode: Option<String>,
     #[arg(long, value_name = "REF")]
     pub terms: Option<String>,
 }
@@ -85,25 +74,11 @@ pub async fn ask(session: &Session, args: AskArgs) -> Done {
     if args.paths.is_empty() && args.optional.is_empty() {
         return Err(Ending::usage("cli-nothing-asked", Facts::none()));
     }
-    let mut request = json!({
-        "peer": args.peer,
-        "selectors": args.paths,
-        "optional": args.optional,
-        "purpose": forms::purpose(&args.purpose)?,
-    });
-    let until = forms::end(session, args.until.as_deref())?;
-    let options = [
-        ("reason", args.reason),
-        ("benefit", args.benefit),
-        ("until", until),
-        ("terms", args.terms),
-        ("mode", args.mode.map(|mode| forms::mode(mode).to_owned())),
-    ];
-    for (name, value) in options {
-        if let Some(value) = value {
-            request[name] = value.into();
-        }
-    }
+    let request = forms::without_nulls(json!({
+        "peer": args.peer, "selectors": args.paths, "optional": args.optional, "purpose": forms::purpose(&args.purpose)?,
+        "reason": args.reason, "benefit": args.benefit, "until": forms::end(session, args.until.as_deref())?,
+        "terms": args.terms, "mode": args.mode,
+    }));
     let answer = session.post(&Url::new("/v1/asks"), request).await?;
     let Some(answer) = screen.json_or::<AskedJson>(&answer)? else { return Ok(()) };
     let facts = Facts::none().text("ask", &answer.ask).text("peer", args.peer);
@@ -133,59 +108,24 @@ pub struct AsksArgs {
 
 #[derive(Subcommand, Debug)]
 pub enum AsksAction {
-    Show {
-        #[arg(value_name = "ASK")]
-        ask: String,
-    },
+    Show { ask: String },
 }
 
 pub async fn asks(session: &Session, args: AsksArgs) -> Done {
     if let Some(AsksAction::Show { ask }) = args.action {
         return show(session, &ask).await;
     }
-    let direction = match (args.incoming, args.outgoing) {
-        (true, _) => Some("in"),
-        (_, true) => Some("out"),
-        _ => None,
-    };
-    let row = |screen: &Screen, ask: &AskJson| {
-        [
-            forms::text(&ask.ask),
-            forms::text(&ask.peer),
-            screen.term("ask-direction", &ask.direction),
-            selectors(screen, ask),
-            screen.purpose(&ask.purpose),
-            forms::text(&ask.reason),
-            forms::until(screen, &ask.until),
-            screen.term("ask-state", &ask.state),
-        ]
-    };
-    Listing {
-        url: Url::new("/v1/asks").with_some("direction", direction),
-        paging: Paging::ByNode,
-        columns: [
-            "column-ask",
-            "column-peer",
-            "column-direction",
-            "column-selectors",
-            "column-purpose",
-            "column-reason",
-            "column-until",
-            "column-state",
-        ],
-        row: &row,
-        empty: "no-asks",
-    }
-    .show(session, &args.page)
-    .await
+    let direction = args.incoming.then_some("in").or(args.outgoing.then_some("out"));
+    Pages::new(session, Url::new("/v1/asks").with_some("direction", direction), &args.page).show(row, "no-asks").await
 }
 
-async fn show(session: &Session, id: &str) -> Done {
-    let screen = &session.screen;
-    let ask = session.get(&Url::new("/v1/asks").part(id)).await?;
-    let Some(detail) = screen.json_or::<AskDetailJson>(&ask)? else { return Ok(()) };
-    let ask = &detail.ask;
-    screen.properties(&[
+fn row(screen: &Screen, ask: &AskJson) -> Row {
+    let details = ["column-benefit", "column-mode", "column-at", "column-declined-because", "column-grant"];
+    properties(screen, ask).into_iter().filter(|(column, _)| !details.contains(column)).collect()
+}
+
+fn properties(screen: &Screen, ask: &AskJson) -> Row {
+    vec![
         ("column-ask", forms::text(&ask.ask)),
         ("column-peer", forms::text(&ask.peer)),
         ("column-direction", screen.term("ask-direction", &ask.direction)),
@@ -199,7 +139,15 @@ async fn show(session: &Session, id: &str) -> Done {
         ("column-state", screen.term("ask-state", &ask.state)),
         ("column-declined-because", forms::text(&ask.declined_because)),
         ("column-grant", forms::text(&ask.grant)),
-    ])?;
+    ]
+}
+
+async fn show(session: &Session, id: &str) -> Done {
+    let screen = &session.screen;
+    let ask = session.get(&Url::new("/v1/asks").part(id)).await?;
+    let Some(detail) = screen.json_or::<AskDetailJson>(&ask)? else { return Ok(()) };
+    let ask = &detail.ask;
+    screen.properties(&properties(screen, ask))?;
     choice_lines(screen, &ask.ask, &ask.peer, detail.under.as_ref()).iter().try_for_each(|line| screen.print(line))?;
     note_flags(screen, &detail.flags);
     let AskDetailJson { ask, mut values, agent, .. } = with_alike(session, detail, asking::has_terminal()).await?;
@@ -302,20 +250,21 @@ fn no_value_yet(screen: &Screen, selector: &str) -> FieldJson {
 }
 
 fn values_table(screen: &Screen, values: &[FieldJson]) -> Table {
-    let row = |_: &Screen, item: &FieldJson| [forms::text(&item.path), forms::value(&item.value)];
-    listing::table(screen, &["column-path", "column-value"], &row, values)
+    let row = |_: &Screen, item: &FieldJson| {
+        vec![("column-path", forms::text(&item.path)), ("column-value", forms::value(&item.value))]
+    };
+    screen.tabulate(values, row)
 }
 
 #[derive(Args, Debug)]
 pub struct AnswerArgs {
-    #[arg(value_name = "ASK")]
     pub ask: String,
     #[arg(long, value_name = "PATH")]
     pub only: Vec<String>,
     #[arg(long, value_name = "TIME")]
     pub until: Option<String>,
-    #[arg(long, value_name = "MODE")]
-    pub mode: Option<ModeWord>,
+    #[arg(long, value_name = "MODE", value_parser = forms::MODES)]
+    pub mode: Option<String>,
     #[arg(long, value_name = "REF")]
     pub terms: Option<String>,
     #[arg(long, short)]
@@ -377,7 +326,7 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
             values.extend(unset.map(|selector| no_value_yet(screen, selector)));
         }
         let end = until.as_ref().or(ask.until.as_ref());
-        let mode = args.mode.map(forms::mode).or(Some(ask.mode.as_str()));
+        let mode = args.mode.as_deref().or(Some(ask.mode.as_str()));
         let unproven = match unproven {
             Some(known) => known,
             None => shown::unproven_of(session, &peer).await,
@@ -386,16 +335,8 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
         grants::verbs::show_leaving(screen, whom, &values, &ask.purpose, end, mode, consent)?;
     }
     asking::confirm_or_end(session, consent, "grant-ask", &Facts::none().text("peer", peer)).await?;
-    let mut request = json!({ "only": chosen });
-    if let Some(until) = until {
-        request["until"] = until.into();
-    }
-    if let Some(terms) = &args.terms {
-        request["terms"] = terms.as_str().into();
-    }
-    if let Some(mode) = args.mode {
-        request["mode"] = forms::mode(mode).into();
-    }
+    let request =
+        forms::without_nulls(json!({ "only": chosen, "until": until, "terms": args.terms, "mode": args.mode }));
     let answer = session.post(&Url::new("/v1/asks").part(&args.ask).word("answer"), request).await?;
     grants::verbs::say_granted(session, &answer)
 }
@@ -460,9 +401,8 @@ pub async fn choose(
         }
         let facts = Facts::none().text("selector", selector.clone());
         let lent = match (item.delicate, consent) {
-            (true, Consent::Given) if session.screen.is_json() => false,
             (true, Consent::Given) => {
-                session.screen.note(&session.screen.text("answer-delicate-left-out", &facts));
+                session.screen.remark("answer-delicate-left-out", &facts);
                 false
             }
             (true, _) => asking::confirm(session, "answer-delicate-ask", &facts).await?,
@@ -478,7 +418,6 @@ pub async fn choose(
 
 #[derive(Args, Debug)]
 pub struct DeclineArgs {
-    #[arg(value_name = "ASK")]
     pub ask: String,
     #[arg(long, value_name = "TEXT")]
     pub reason: Option<String>,
@@ -510,9 +449,11 @@ async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &Age
     }
     if consent == Consent::Asked || !screen.is_json() {
         let values = Vec::from_iter(detail.values.iter().filter(|value| only.contains(&value.path)));
-        let row = |_: &Screen, value: &&FieldJson| [forms::text(&value.path), forms::value(&value.value)];
+        let row = |_: &Screen, value: &&FieldJson| {
+            vec![("column-path", forms::text(&value.path)), ("column-value", forms::value(&value.value))]
+        };
         screen.note(&screen.text("agent-would-get", &facts));
-        screen.note(&screen.draw(listing::table(screen, &["column-path", "column-value"], &row, &values)));
+        screen.note(&screen.draw(screen.tabulate(&values, row)));
         screen.note(&screen.text("leaving-purpose", &Facts::none().text("purpose", screen.purpose(&ask.purpose))));
         let reason = screen.text("agent-quoted", &Facts::none().text("reason", forms::text(&ask.reason)));
         screen.note(&format!("{reason} {}\n{}", screen.word("agent-own-words"), goes_to(screen, &agent.runs_at)));
@@ -522,7 +463,7 @@ async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &Age
     if end > now.after(AGENT_LOAN) {
         asking::confirm_or_end(session, Consent::Asked, "agent-longer-ask", &facts).await?;
     }
-    let request = json!({ "only": only, "until": until, "mode": args.mode.map(forms::mode) });
+    let request = json!({ "only": only, "until": until, "mode": args.mode.as_deref() });
     let answer = session.post(&Url::new("/v1/asks").part(&ask.ask).word("answer"), request).await?;
     let Some(granted) = screen.json_or::<GrantedJson>(&answer)? else { return Ok(()) };
     screen.say(

@@ -11,9 +11,8 @@ use serde_json::json;
 
 use crate::{
     cli::{
-        Session,
+        Done, Session,
         asking::{self, Source, passphrase_question},
-        ending::Done,
     },
     client::{ClientError, Url},
     daemon::{
@@ -83,9 +82,7 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
         Some(source) => Some(source.read_new(screen).await?),
         None => None,
     };
-    if let Some(new) = &new {
-        request["new"] = new.as_str().into();
-    }
+    request["new"] = new.as_ref().map(|new| new.as_str()).into();
     let client = session.client.having_read_a_file(matches!(new_source, Some(Source::File(_))));
     let answer = match (client.post(&Url::new("/v1/passphrase"), request).await, &phrase) {
         (Err(ClientError::NotRunning), Some(phrase)) => {
@@ -95,8 +92,6 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
         }
         (outcome, _) => outcome.map_err(|error| session.explain(error))?,
     };
-    if screen.is_json() {
-        return screen.json(&answer);
-    }
-    screen.say(if args.no_passphrase { "passphrase-removed" } else { "passphrase-changed" }, &Facts::none())
+    let done = if args.no_passphrase { "passphrase-removed" } else { "passphrase-changed" };
+    screen.json_or_say(&answer, done, &Facts::none())
 }

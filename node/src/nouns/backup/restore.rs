@@ -2,24 +2,20 @@
 
 use std::{
     fs::File,
-    io::{self, Read},
+    io,
     path::PathBuf,
-    sync::{
-        Arc,
-        atomic::{AtomicU64, Ordering},
-    },
+    sync::{Arc, atomic::AtomicU64},
 };
 
 use clap::{Args, ValueEnum};
 use serde_json::json;
 
 use crate::{
-    api::reply::known_time,
+    api::known_time,
     cli::{
-        Session,
+        Done, Ending, Session,
         asking::{self, Source},
-        ending::{Done, Ending},
-        progress::with_progress,
+        progress::{Counted, with_progress},
     },
     daemon::{self, RestoreOptions, restore::read_backup},
     messages::Facts,
@@ -28,7 +24,6 @@ use crate::{
 
 #[derive(Args, Debug)]
 pub struct RestoreArgs {
-    #[arg(value_name = "FILE")]
     pub file: PathBuf,
     #[arg(long, value_name = "FILE")]
     pub phrase_file: Option<PathBuf>,
@@ -47,17 +42,6 @@ pub enum EngineWord {
     Redb,
 }
 
-impl EngineWord {
-    /// The engine.
-    #[must_use]
-    pub const fn into_name(self) -> EngineName {
-        match self {
-            Self::Sled => EngineName::Sled,
-            Self::Redb => EngineName::Redb,
-        }
-    }
-}
-
 pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     let screen = &session.screen;
     // Before anyone is asked for anything.
@@ -74,7 +58,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
             if about.is_dir() {
                 return Err(failed(io::ErrorKind::IsADirectory.into()));
             }
-            Ok((read_backup(Counted { file, count }, &shown)?, about.len()))
+            Ok((read_backup(Counted(file, count), &shown)?, about.len()))
         })
         .await?
     };
@@ -90,7 +74,11 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     };
     let options = RestoreOptions {
         home: session.home.clone(),
-        engine: args.engine.map_or_else(EngineName::default, EngineWord::into_name),
+        engine: match args.engine {
+            None => EngineName::default(),
+            Some(EngineWord::Sled) => EngineName::Sled,
+            Some(EngineWord::Redb) => EngineName::Redb,
+        },
         path: shown,
         phrase,
         passphrase,
@@ -123,18 +111,4 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
 /// On a thread of its own: Ctrl-C ends the command meanwhile.
 async fn blocking<T: Send + 'static>(work: impl FnOnce() -> Done<T> + Send + 'static) -> Done<T> {
     tokio::task::spawn_blocking(work).await.unwrap_or_else(|fault| std::panic::resume_unwind(fault.into_panic()))
-}
-
-/// A file that counts what was read of it.
-struct Counted {
-    file: File,
-    count: Arc<AtomicU64>,
-}
-
-impl Read for Counted {
-    fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
-        let count = self.file.read(into)?;
-        self.count.fetch_add(count as u64, Ordering::Relaxed);
-        Ok(count)
-    }
 }

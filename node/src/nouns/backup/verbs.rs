@@ -14,8 +14,7 @@ use serde_json::json;
 use super::routes::{AT, RECORDS};
 use crate::{
     cli::{
-        Session,
-        ending::{Done, Ending},
+        Done, Ending, Session,
         new_file::{Former, NewFile},
     },
     client::Url,
@@ -26,7 +25,6 @@ use crate::{
 
 #[derive(Args, Debug)]
 pub struct BackupArgs {
-    #[arg(value_name = "FILE")]
     pub file: PathBuf,
     #[arg(long)]
     pub force: bool,

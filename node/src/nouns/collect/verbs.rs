@@ -7,14 +7,7 @@ use serde_json::json;
 
 use super::routes::CollectedJson;
 use crate::{
-    cli::{
-        Session,
-        arguments::Page,
-        ending::{Done, Ending},
-        forms,
-        listing::{self, Pages, Paging},
-        screen::Screen,
-    },
+    cli::{Done, Ending, Page, Pages, Screen, Session, forms},
     client::Url,
     messages::Facts,
 };
@@ -35,28 +28,28 @@ enum Action {
 pub async fn collect(session: &Session, args: CollectArgs) -> Done {
     let url = Url::new("/v1/collect");
     let (url, folder, done) = match args.action.unwrap_or_else(|| Action::List(Page::default())) {
-        Action::List(page) => return list(session, Pages::new(session, url, Paging::Here, &page)).await,
+        Action::List(page) => return list(session, Pages::whole(session, url, &page)).await,
         Action::Add { folder } => (url, folder, "collect-added"),
         Action::Remove { folder } => (url.word("remove"), folder, "collect-removed"),
     };
     let folder = std::path::absolute(&folder).map_err(|error| Ending::file(&folder, &error))?.display().to_string();
-    let answer = session.post(&url, json!({ "folder": folder })).await?;
-    session.screen.json_or_say(&answer, done, &Facts::none().text("folder", folder))
+    session.order(&url, json!({ "folder": folder }), done, &Facts::none().text("folder", folder)).await
 }
 
 async fn list(session: &Session, mut pages: Pages<'_>) -> Done {
     let screen = &session.screen;
-    if screen.is_json() {
-        return listing::json(session, &mut pages).await;
-    }
-    let folders: Vec<CollectedJson> = pages.all().await?;
+    let Some(folders) = pages.json_or::<CollectedJson>().await? else { return Ok(()) };
     if folders.is_empty() {
         return screen.say("collect-none", &Facts::none());
     }
     let row = |screen: &Screen, one: &CollectedJson| {
-        [forms::text(&one.folder), screen.time(&one.last), one.records.to_string()]
+        vec![
+            ("collect-folder", forms::text(&one.folder)),
+            ("collect-last", screen.time(&one.last)),
+            ("collect-records", one.records.to_string()),
+        ]
     };
-    screen.table(listing::table(screen, &["collect-folder", "collect-last", "collect-records"], &row, &folders))?;
+    screen.table(screen.tabulate(&folders, row))?;
     for folder in &folders {
         if !folder.readable {
             screen.say("collect-unreadable", &Facts::none().text("folder", &folder.folder))?;

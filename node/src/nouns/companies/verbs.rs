@@ -4,7 +4,6 @@ use std::path::{Path, PathBuf};
 
 use allod_protocol::refusal::Code;
 use clap::{Args, Subcommand};
-use jiff::tz::TimeZone;
 use serde_json::json;
 
 use super::{
@@ -13,14 +12,7 @@ use super::{
     who::CompanyJson,
 };
 use crate::{
-    cli::{
-        Session, answers,
-        arguments::Page,
-        ending::{Done, Ending},
-        forms,
-        listing::{self, Listing, Paging},
-        screen::Screen,
-    },
+    cli::{Done, Ending, Page, Pages, Row, Screen, Session, answers, forms},
     client::Url,
     import::mail::Survey,
     messages::{Facts, plain},
@@ -28,7 +20,6 @@ use crate::{
         batch::send_survey,
         files::{Content, Files, last_part},
     },
-    time_text,
 };
 
 #[derive(Args, Debug)]
@@ -76,20 +67,15 @@ pub async fn companies(session: &Session, args: CompaniesArgs) -> Done {
         None => {
             let empty = if args.has.is_some() { "companies-nobody-has" } else { "companies-none" };
             let url = url.with_some("has", args.has.as_deref());
-            return Listing { url, paging: Paging::Here, columns: COLUMNS, row: &row, empty }
-                .show(session, &args.page)
-                .await;
+            return Pages::whole(session, url, &args.page).show(row, empty).await;
         }
         Some(Action::Find { text }) => return find(session, &text.join(" ")).await,
         Some(Action::Update { from }) => return update(session, from).await,
         Some(Action::Discover { file }) => return discover(session, &file).await,
         Some(Action::Remove { who }) => {
             let answer = session.post(&url.part(&who).word("remove"), json!({})).await?;
-            return screen.json_or_say(
-                &answer,
-                "companies-removed",
-                &Facts::none().text("name", forms::text(&answer["company"])),
-            );
+            let Some(removed) = screen.json_or::<CompanyJson>(&answer)? else { return Ok(()) };
+            return screen.say("companies-removed", &Facts::none().text("name", plain(&removed.who.company)));
         }
         Some(Action::Show { who }) => (session.get(&url.part(&who)).await?, None),
         Some(Action::Add(new)) => (session.post(&url, json!(new)).await?, Some("companies-added")),
@@ -112,16 +98,7 @@ pub async fn companies(session: &Session, args: CompaniesArgs) -> Done {
     screen.say(next, &facts)
 }
 
-const COLUMNS: [&str; 6] = [
-    "companies-company",
-    "companies-has",
-    "companies-may-have",
-    "companies-known-by",
-    "companies-first",
-    "companies-last",
-];
-
-fn row(screen: &Screen, company: &CompanyJson) -> [String; 6] {
+fn row(screen: &Screen, company: &CompanyJson) -> Row {
     let holds = |sure| {
         let names = company.holds.iter().filter(|hold| hold.sure == sure).map(|hold| match &hold.what {
             what if things::known().any(|known| known == what) => screen.word(&format!("companies-your-{what}")),
@@ -134,13 +111,15 @@ fn row(screen: &Screen, company: &CompanyJson) -> [String; 6] {
         screen.text(&format!("companies-by-{way}"), &Facts::none().number("count", count))
     };
     let evidence = company.known_by.iter().map(evidence).collect::<Vec<_>>().join(", ");
-    let [first, last] = [&company.first, &company.last].map(|time| day(screen, time.as_deref()));
-    [plain(&company.who.company), holds(true), holds(false), evidence, first, last]
-}
-
-fn day(screen: &Screen, time: Option<&str>) -> String {
-    let shown = time.and_then(time_text::parse_rfc3339).map(|at| time_text::show(at, screen.lang(), &TimeZone::UTC));
-    shown.unwrap_or_default().split(' ').next().unwrap_or_default().to_owned()
+    let [first, last] = [&company.first, &company.last].map(|time| forms::day(screen, time));
+    vec![
+        ("companies-company", plain(&company.who.company)),
+        ("companies-has", holds(true)),
+        ("companies-may-have", holds(false)),
+        ("companies-known-by", evidence),
+        ("companies-first", first),
+        ("companies-last", last),
+    ]
 }
 
 fn one_line(text: &Option<String>) -> String {
@@ -150,7 +129,7 @@ fn one_line(text: &Option<String>) -> String {
 fn show(screen: &Screen, company: &CompanyJson) -> Done {
     let who = &company.who;
     let senders: Vec<_> = company.mail.iter().map(|mail| plain(&mail.sender)).collect();
-    let mut lines: Vec<_> = COLUMNS.into_iter().zip(row(screen, company)).collect();
+    let mut lines = row(screen, company);
     lines.extend([
         ("companies-writes-from", senders.join(", ")),
         ("companies-legal-name", one_line(&who.legal_name)),
@@ -159,13 +138,12 @@ fn show(screen: &Screen, company: &CompanyJson) -> Done {
         ("companies-web", one_line(&who.web)),
     ]);
     lines.extend((company.requests > 0).then(|| ("companies-requests", company.requests.to_string())));
-    lines.retain(|(_, text)| !text.is_empty());
     screen.properties(&lines)
 }
 
 async fn find(session: &Session, text: &str) -> Done {
     let (screen, answer) = (&session.screen, session.get(&Url::new("/v1/directory").with("q", text)).await?);
-    if answer["companies"] == 0 {
+    if answers::read::<DirectoryJson>(&answer)?.companies == 0 {
         return Err(Ending::failed(Code::NotFound, "companies-no-list", Facts::none()));
     }
     let Some(list) = screen.json_or::<DirectoryJson>(&answer)? else { return Ok(()) };
@@ -173,10 +151,14 @@ async fn find(session: &Session, text: &str) -> Done {
         return screen.say("companies-not-listed", &Facts::none().text("name", text));
     };
     let row = |_: &Screen, listed: &ListedJson| {
-        [plain(&listed.company), one_line(&listed.domain), one_line(&listed.email), one_line(&listed.address)]
+        vec![
+            ("companies-company", plain(&listed.company)),
+            ("companies-web", one_line(&listed.domain)),
+            ("companies-thing-email", one_line(&listed.email)),
+            ("companies-thing-address", one_line(&listed.address)),
+        ]
     };
-    let columns = ["companies-company", "companies-web", "companies-thing-email", "companies-thing-address"];
-    screen.table(listing::table(screen, &columns, &row, &list.items))?;
+    screen.table(screen.tabulate(&list.items, row))?;
     if list.found > list.items.len() {
         screen.say("import-and-more", &Facts::none().number("count", (list.found - list.items.len()) as u64))?;
     }
@@ -188,8 +170,9 @@ async fn update(session: &Session, mut from: Option<String>) -> Done {
         from = Some(file.canonicalize().map_err(|error| Ending::file(file, &error))?.display().to_string());
     }
     let (screen, list) = (&session.screen, session.post(&Url::new("/v1/directory"), json!({ "from": from })).await?);
-    let facts = Facts::none().number("count", forms::number(&list["companies"]));
-    screen.json_or_say(&list, "companies-updated", &facts.text("day", day(screen, list["date"].as_str())))
+    let Some(list) = screen.json_or::<DirectoryJson>(&list)? else { return Ok(()) };
+    let facts = Facts::none().number("count", list.companies as u64).text("day", forms::day(screen, &list.date));
+    screen.say("companies-updated", &facts)
 }
 
 async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
@@ -220,7 +203,7 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
         (answer["mails"], answer["new"]) = (survey.mails.into(), new.len().into());
         return screen.json(&answer);
     }
-    screen.table(listing::table(screen, &COLUMNS, &row, &new))?;
+    screen.table(screen.tabulate(&new, row))?;
     if survey.mails > 0 {
         screen.say("companies-mail-read", &Facts::none().number("count", survey.mails))?;
     }

@@ -5,7 +5,7 @@ use serde_json::json;
 
 use super::routes::OwnDomainJson;
 use crate::{
-    cli::{Session, asking, ending::Done},
+    cli::{Done, Session, asking},
     client::Url,
     messages::Facts,
     nouns::peers::shown,
@@ -48,8 +48,7 @@ pub async fn domain(session: &Session, args: DomainArgs) -> Done {
         }
         Some(Action::Remove { yes }) => {
             asking::confirm_or_end(session, asking::consent(yes), "domain-remove-ask", &Facts::none()).await?;
-            let answer = session.post(&url.word("remove"), json!({})).await?;
-            return screen.json_or_say(&answer, "domain-removed", &Facts::none());
+            return session.order(&url.word("remove"), json!({}), "domain-removed", &Facts::none()).await;
         }
     };
     let Some(own) = screen.json_or::<OwnDomainJson>(&answer)? else { return Ok(()) };

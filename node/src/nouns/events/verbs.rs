@@ -5,12 +5,8 @@ use clap::Args;
 use serde_json::Value;
 
 use crate::{
-    cli::{
-        Session,
-        ending::{Done, Ending},
-        forms,
-        screen::Screen,
-    },
+    cli::{Done, Ending, Screen, Session, forms},
+    daemon::ring::EventJson,
     messages::{self, Facts},
     nouns::peers::shown,
 };
@@ -29,40 +25,38 @@ pub async fn watch(session: &Session, args: WatchArgs) -> Done {
     }
     let screen = &session.screen;
     let mut events = session.client.watch(None).await.map_err(|error| session.explain(error))?;
-    if !screen.is_json() {
-        screen.note(&screen.word("watch-begins"));
-    }
+    screen.remark("watch-begins", &Facts::none());
     while let Some(event) = events.next().await.map_err(|error| session.explain(error))? {
-        let Ok(event) = serde_json::from_str::<Value>(&event.data) else { continue };
+        let Ok(json) = serde_json::from_str::<Value>(&event.data) else { continue };
+        let event: EventJson = serde_json::from_value(json.clone()).unwrap_or_default();
         if screen.is_json() {
-            screen.json(&event)?;
+            screen.json(&json)?;
         } else {
-            let mut words = sentence(screen, &event);
+            let mut words = sentence(screen, &event, json);
             // Both want something of a person, who is to know of whom.
-            if matches!(event["event"].as_str(), Some("asked" | "paired")) {
-                words = format!("{words}. {}", shown::unproven_of(session, &forms::text(&event["peer"])).await);
+            if matches!(event.event.as_str(), "asked" | "paired") {
+                words = format!("{words}. {}", shown::unproven_of(session, &forms::text(&event.peer)).await);
             }
             screen.print(&words)?;
         }
-        if args.until.as_deref().is_some_and(|name| event["event"] == name) {
+        if args.until.as_deref().is_some_and(|name| event.event == name) {
             return Ok(());
         }
     }
     Err(Ending::failed(Code::NotRunning, "cli-node-stopped", Facts::none()))
 }
 
-fn sentence(screen: &Screen, event: &Value) -> String {
-    let name = forms::text(&event["event"]);
+/// Each member of `told` is a fact that the sentence may name.
+fn sentence(screen: &Screen, event: &EventJson, mut told: Value) -> String {
+    let name = forms::text(&event.event);
     let id = format!("event-{}", name.replace('_', "-"));
-    let selectors = forms::value(&event["selectors"]);
-    let mut told = event.clone();
+    let selectors = event.selectors.join(", ");
     told["selectors"] = selectors.as_str().into();
     // What a peer lends or reads is named by its selectors.
     let facts =
         Facts::of_json(&told).or_text("path", selectors).or_text("peer", String::new()).or_text("grant", String::new());
-    let words =
-        if screen.has(&id) { screen.text(&id, &facts) } else { format!("{name} {}", forms::text(&event["peer"])) };
-    match screen.time(&event["at"]) {
+    let words = if screen.has(&id) { screen.text(&id, &facts) } else { format!("{name} {}", forms::text(&event.peer)) };
+    match screen.time(&event.at) {
         at if at.is_empty() => words,
         at => format!("{at}  {words}"),
     }

@@ -4,14 +4,7 @@ use clap::Args;
 
 use super::{routes::GrantJson, verbs};
 use crate::{
-    cli::{
-        Session,
-        arguments::Page,
-        ending::{Done, Ending},
-        forms,
-        listing::{self, Listing, Pages, Paging},
-        screen::Screen,
-    },
+    cli::{Done, Ending, Page, Pages, Screen, Session, forms},
     client::Url,
     messages::Facts,
     nouns::peers::shown,
@@ -34,11 +27,8 @@ pub async fn access(session: &Session, args: AccessArgs) -> Done {
 async fn of_field(session: &Session, args: AccessArgs) -> Done {
     let (screen, path) = (&session.screen, &args.target);
     let url = Url::new("/v1/access").with("path", path);
-    let mut pages = Pages::new(session, url, Paging::Here, &args.page);
-    if screen.is_json() {
-        return listing::json(session, &mut pages).await;
-    }
-    let all: Vec<GrantJson> = pages.all().await?;
+    let mut pages = Pages::whole(session, url, &args.page);
+    let Some(all) = pages.json_or::<GrantJson>().await? else { return Ok(()) };
     let has = |grant: &GrantJson| matches!(grant.state.as_str(), "active" | "suspended");
     if !all.iter().any(|grant| has(grant) && grant.direction != "held") {
         screen.say("no-access", &Facts::none().text("thing", forms::thing(screen, path)))?;
@@ -79,44 +69,26 @@ fn sentence(screen: &Screen, path: &str, grant: &GrantJson) -> String {
 
 async fn of_peer(session: &Session, args: AccessArgs) -> Done {
     let row = |screen: &Screen, grant: &GrantJson| {
-        [
-            forms::text(&grant.peer),
-            verbs::direction(screen, grant),
-            forms::texts(&grant.selectors),
-            forms::texts(&grant.taken_back),
-            screen.purpose(&grant.purpose),
-            forms::until(screen, &grant.until),
-            verbs::state(screen, grant),
-            verbs::copy(screen, grant),
-            screen.time(&grant.last_delivery),
-            screen.time(&grant.last_use),
-            forms::text(&grant.grant),
+        vec![
+            ("column-peer", forms::text(&grant.peer)),
+            ("column-direction", verbs::direction(screen, grant)),
+            ("column-selectors", forms::texts(&grant.selectors)),
+            ("column-taken-back", forms::texts(&grant.taken_back)),
+            ("column-purpose", screen.purpose(&grant.purpose)),
+            ("column-until", forms::until(screen, &grant.until)),
+            ("column-state", verbs::state(screen, grant)),
+            ("column-purge", verbs::copy(screen, grant)),
+            ("column-last-delivery", screen.time(&grant.last_delivery)),
+            ("column-last-use", screen.time(&grant.last_use)),
+            ("column-grant", forms::text(&grant.grant)),
         ]
     };
     if !session.screen.is_json() {
         let peer = session.fetch(&Url::new("/v1/peers").part(&args.target)).await?;
         session.screen.print(&shown::about(&session.screen, &peer))?;
     }
-    let listing = Listing {
-        url: Url::new("/v1/access").with("peer", &args.target),
-        paging: Paging::Here,
-        columns: [
-            "column-peer",
-            "column-direction",
-            "column-selectors",
-            "column-taken-back",
-            "column-purpose",
-            "column-until",
-            "column-state",
-            "column-purge",
-            "column-last-delivery",
-            "column-last-use",
-            "column-grant",
-        ],
-        row: &row,
-        empty: "no-grants",
-    };
-    listing.show(session, &args.page).await
+    let url = Url::new("/v1/access").with("peer", &args.target);
+    Pages::whole(session, url, &args.page).show(row, "no-grants").await
 }
 
 /// Nobody holds a field that is not here, and a name that was mistyped must not calm anybody.

@@ -5,14 +5,13 @@ use serde_json::json;
 
 use super::routes::{GaveBackJson, GrantJson};
 use crate::{
-    cli::{Session, ending::Done, forms},
+    cli::{Done, Session, forms},
     client::Url,
     messages::Facts,
 };
 
 #[derive(Args, Debug)]
 pub struct GiveBackArgs {
-    #[arg(value_name = "GRANT")]
     pub grant: String,
     #[arg(long)]
     pub remove: bool,

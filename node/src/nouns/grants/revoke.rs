@@ -9,15 +9,7 @@ use serde_json::json;
 
 use super::routes::{GrantJson, RevokedGrantJson, RevokedJson};
 use crate::{
-    cli::{
-        Session,
-        arguments::Page,
-        asking::{self, Consent},
-        ending::{Done, Ending},
-        forms,
-        listing::{Pages, Paging},
-        screen::Screen,
-    },
+    cli::{Consent, Done, Ending, Page, Pages, Screen, Session, asking, forms},
     client::Url,
     messages::Facts,
     nouns::{grants, peers::shown},
@@ -114,7 +106,7 @@ fn had(revoked: &RevokedGrantJson) -> bool {
 pub async fn open_grants(session: &Session, peer: &str, concerns: impl Fn(&GrantJson) -> bool) -> Done<Vec<GrantJson>> {
     let url = Url::new("/v1/grants").with("peer", peer);
     // The oldest come first, and what ended stands among them.
-    let mut pages = Pages::new(session, url, Paging::ByNode, &Page::default());
+    let mut pages = Pages::new(session, url, &Page::default());
     let is_open = |grant: &GrantJson| matches!(grant.state.as_str(), "active" | "suspended");
     Ok(pages.all().await?.into_iter().filter(|grant| is_open(grant) && concerns(grant)).collect())
 }
@@ -130,7 +122,7 @@ pub async fn preview_grants(
     if consent == Consent::Asked {
         screen.note(&shown::about(screen, &session.fetch(&Url::new("/v1/peers").part(peer)).await?));
         if !open.is_empty() {
-            screen.note(&screen.draw(grants::verbs::table(screen, &open)));
+            screen.note(&screen.draw(screen.tabulate(&open, grants::verbs::row)));
         }
     }
     Ok(!open.is_empty())

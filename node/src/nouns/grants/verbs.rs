@@ -11,16 +11,8 @@ use serde_json::{Value, json};
 
 use super::routes::{GrantDetailJson, GrantJson, GrantedJson, RevokedJson, UsedJson};
 use crate::{
-    api::reply::ToldJson,
-    cli::{
-        Session, answers,
-        arguments::{ModeWord, Page},
-        asking::{self, Consent},
-        ending::{Done, Ending},
-        forms,
-        listing::{self, Listing, Pages, Paging},
-        screen::{Screen, Table},
-    },
+    api::ToldJson,
+    cli::{Consent, Done, Ending, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
     client::Url,
     messages::{Facts, for_shell},
     nouns::{log, peers::shown, records::routes::FieldJson},
@@ -31,7 +23,6 @@ const VALUES_SHOWN: usize = 50;
 
 #[derive(Args, Debug)]
 pub struct GrantArgs {
-    #[arg(value_name = "PEER")]
     pub peer: String,
     #[arg(required = true, value_name = "SELECTOR")]
     pub selectors: Vec<String>,
@@ -39,8 +30,8 @@ pub struct GrantArgs {
     pub purpose: String,
     #[arg(long, value_name = "TIME")]
     pub until: Option<String>,
-    #[arg(long, value_name = "MODE")]
-    pub mode: Option<ModeWord>,
+    #[arg(long, value_name = "MODE", value_parser = forms::MODES)]
+    pub mode: Option<String>,
     #[arg(long, value_name = "DURATION")]
     pub lease: Option<String>,
     #[arg(long, value_name = "REF")]
@@ -51,29 +42,17 @@ pub struct GrantArgs {
 
 pub async fn grant(session: &Session, args: GrantArgs) -> Done {
     let consent = asking::consent(args.yes);
-    let mode = args.mode.map(forms::mode);
-    let mut request = json!({
-        "peer": args.peer,
-        "selectors": args.selectors,
-        "purpose": forms::purpose(&args.purpose)?,
-    });
-    let until = forms::end(session, args.until.as_deref())?;
-    if let Some(until) = &until {
-        request["until"] = until.as_str().into();
+    let mode = args.mode.as_deref();
+    let (purpose, until) = (forms::purpose(&args.purpose)?, forms::end(session, args.until.as_deref())?);
+    let lease = forms::duration("--lease", args.lease.as_deref())?;
+    if lease.is_some_and(|lease| !(LEASE_MIN..=LEASE_MAX).contains(&lease)) {
+        let facts = Facts::none().number("least_s", LEASE_MIN.as_secs()).number("most_s", LEASE_MAX.as_secs());
+        return Err(Ending::usage("bad-lease", facts));
     }
-    if let Some(terms) = &args.terms {
-        request["terms"] = terms.as_str().into();
-    }
-    if let Some(mode) = mode {
-        request["mode"] = mode.into();
-    }
-    if let Some(lease) = forms::duration("--lease", args.lease.as_deref())? {
-        if !(LEASE_MIN..=LEASE_MAX).contains(&lease) {
-            let facts = Facts::none().number("least_s", LEASE_MIN.as_secs()).number("most_s", LEASE_MAX.as_secs());
-            return Err(Ending::usage("bad-lease", facts));
-        }
-        request["lease_s"] = lease.as_secs().into();
-    }
+    let request = forms::without_nulls(json!({
+        "peer": args.peer, "selectors": args.selectors, "purpose": purpose, "until": until,
+        "terms": args.terms, "mode": mode, "lease_s": lease.map(|lease| lease.as_secs()),
+    }));
     let screen = &session.screen;
     if consent != Consent::Given || !screen.is_json() {
         // Nobody reads through a list of values for a peer who is not there.
@@ -157,34 +136,22 @@ pub fn say_granted(session: &Session, answer: &Value) -> Done {
     }
     forms::say_told(screen, &answer.told)?;
     if let Some(id) = &answer.signed {
-        screen.say("terms-lent-under", &facts.clone().text("id", crate::nouns::terms::verbs::short(id)))?;
+        screen.say("terms-lent-under", &facts.clone().text("id", forms::short(id)))?;
     }
     screen.say(if is_gift { "gift-stop" } else { "grant-take-back" }, &facts)
 }
 
-pub const COLUMNS: [&str; 9] = [
-    "column-grant",
-    "column-peer",
-    "column-direction",
-    "column-selectors",
-    "column-purpose",
-    "column-until",
-    "column-state",
-    "column-purge",
-    "column-last-use",
-];
-
-pub fn row(screen: &Screen, grant: &GrantJson) -> [String; 9] {
-    [
-        forms::text(&grant.grant),
-        forms::text(&grant.peer),
-        direction(screen, grant),
-        forms::texts(&grant.selectors),
-        screen.purpose(&grant.purpose),
-        forms::until(screen, &grant.until),
-        state(screen, grant),
-        copy(screen, grant),
-        screen.time(&grant.last_use),
+pub fn row(screen: &Screen, grant: &GrantJson) -> Row {
+    vec![
+        ("column-grant", forms::text(&grant.grant)),
+        ("column-peer", forms::text(&grant.peer)),
+        ("column-direction", direction(screen, grant)),
+        ("column-selectors", forms::texts(&grant.selectors)),
+        ("column-purpose", screen.purpose(&grant.purpose)),
+        ("column-until", forms::until(screen, &grant.until)),
+        ("column-state", state(screen, grant)),
+        ("column-purge", copy(screen, grant)),
+        ("column-last-use", screen.time(&grant.last_use)),
     ]
 }
 
@@ -230,16 +197,11 @@ fn purge(screen: &Screen, grant: &GrantJson) -> String {
     }
 }
 
-pub fn table(screen: &Screen, grants: &[GrantJson]) -> Table {
-    listing::table(screen, &COLUMNS, &row, grants)
-}
-
 #[derive(Args, Debug)]
 #[command(args_conflicts_with_subcommands = true)]
 pub struct GrantsArgs {
     #[command(subcommand)]
     pub action: Option<GrantsAction>,
-    #[arg(value_name = "PEER")]
     pub peer: Option<String>,
     #[arg(long, conflicts_with = "held")]
     pub given: bool,
@@ -251,30 +213,16 @@ pub struct GrantsArgs {
 
 #[derive(Subcommand, Debug)]
 pub enum GrantsAction {
-    Show {
-        #[arg(value_name = "GRANT")]
-        grant: String,
-    },
+    Show { grant: String },
 }
 
 pub async fn grants(session: &Session, args: GrantsArgs) -> Done {
     if let Some(GrantsAction::Show { grant }) = args.action {
         return show(session, &grant).await;
     }
-    let direction = match (args.given, args.held) {
-        (true, _) => Some("given"),
-        (_, true) => Some("held"),
-        _ => None,
-    };
-    Listing {
-        url: Url::new("/v1/grants").with_some("direction", direction).with_some("peer", args.peer.as_deref()),
-        paging: Paging::ByNode,
-        columns: COLUMNS,
-        row: &row,
-        empty: "no-grants",
-    }
-    .show(session, &args.page)
-    .await
+    let direction = args.given.then_some("given").or(args.held.then_some("held"));
+    let url = Url::new("/v1/grants").with_some("direction", direction).with_some("peer", args.peer.as_deref());
+    Pages::new(session, url, &args.page).show(row, "no-grants").await
 }
 
 async fn show(session: &Session, id: &str) -> Done {
@@ -302,7 +250,7 @@ async fn show(session: &Session, id: &str) -> Done {
     ])?;
     if !entries.is_empty() {
         screen.print("")?;
-        screen.table(log::verbs::table(screen, &entries))?;
+        screen.table(screen.tabulate(&entries, log::verbs::row))?;
     }
     if !used.is_empty() {
         screen.print("")?;
@@ -345,7 +293,6 @@ fn times(screen: &Screen, direction: &str, count: u64) -> String {
 
 #[derive(Args, Debug)]
 pub struct UsedArgs {
-    #[arg(value_name = "PEER")]
     pub peer: Option<String>,
     #[arg(long, value_name = "TIME")]
     pub since: Option<String>,
@@ -357,19 +304,14 @@ pub async fn used(session: &Session, args: UsedArgs) -> Done {
     let screen = &session.screen;
     let since = forms::time(session, "--since", args.since.as_deref(), crate::time_text::Meaning::Since)?;
     let url = Url::new("/v1/used").with_some("peer", args.peer.as_deref()).with_some("since", since.as_deref());
-    let mut pages = Pages::new(session, url, Paging::ByNode, &args.page);
-    if screen.is_json() {
-        return listing::json(session, &mut pages).await;
-    }
-    let reports: Vec<UsedJson> = pages.all().await?;
+    let mut pages = Pages::new(session, url, &args.page);
+    let Some(reports) = pages.json_or::<UsedJson>().await? else { return Ok(()) };
     if reports.is_empty() {
         return screen.say("no-use", &Facts::none());
     }
     screen.table(used_table(screen, &reports))?;
     say_unusual(screen, &reports)?;
-    if let Some(next) = pages.rest() {
-        screen.note(&screen.text("more-follow", &Facts::none().text("cursor", next)));
-    }
+    screen.note_more(pages.rest());
     Ok(())
 }
 

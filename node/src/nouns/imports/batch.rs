@@ -18,20 +18,16 @@ use hyper::{
     Method,
     body::{Bytes, Frame},
 };
-use serde_json::{Value, json};
+use serde_json::json;
 use tokio::{fs::File, io::AsyncReadExt};
 
 use super::{
     files::{Content, Files, Found},
+    routes::{ImportedFileJson, ImportedJson},
     table_map::{self, WHICH_DAY},
 };
 use crate::{
-    cli::{
-        Session, asking,
-        ending::{Done, Ending},
-        forms,
-        progress::with_progress,
-    },
+    cli::{Done, Ending, Session, answers, asking, progress::with_progress},
     client::{Body, Client, ClientError, IMPORT_DEADLINE, Url},
     import::{Format, LooksLike, mail::Survey},
     messages::{Facts, plain},
@@ -62,32 +58,30 @@ impl<'c> Batch<'c> {
         Self { session, args, held: BTreeMap::new() }
     }
 
-    /// Returns what all files brought together, and the first failure of a file that the person named.
-    pub async fn bring(&mut self) -> Done<(Value, Option<Ending>)> {
+    /// Returns what all files brought together if any was read, and the first failure of a file that the person named.
+    pub async fn bring(&mut self) -> Done<(Option<ImportedJson>, Option<Ending>)> {
         let screen = &self.session.screen;
         let note = |line: String| {
             if !screen.is_json() {
                 screen.note(&line);
             }
         };
-        let (mut all, mut files, mut failed, mut left_out) = (json!({}), Vec::new(), None, 0);
+        let (mut all, mut failed, mut left_out) = (ImportedJson::default(), None, 0);
         let mut found = Files::behind(&self.args.file);
         for place in 0.. {
             let Some(file) = found.next(screen).await? else { break };
-            let answer = self.ask_and_send(place, &file, all["import"].as_str()).await;
+            let answer = self.ask_and_send(place, &file, all.import.as_deref()).await;
             if file.is_named && self.args.file.len() == 1 {
-                return Ok((answer?, None));
+                return Ok((Some(answer?), None));
             }
             let name = plain(&file.name);
             let (state, records) = match answer {
                 Ok(answer) => {
-                    let records = forms::number(&answer["records"]);
+                    let records = answer.records;
                     if !file.is_named {
-                        note(
-                            screen.text("import-file-read", &Facts::none().text("name", name).number("count", records)),
-                        );
+                        screen.remark("import-file-read", &Facts::none().text("name", name).number("count", records));
                     }
-                    add(&mut all, &file.name, answer);
+                    all.add(&file.name, answer);
                     ("read", records)
                 }
                 Err(Ending::Failed(failure)) if !matches!(failure.code(), Code::NotRunning | Code::Locked) => {
@@ -105,17 +99,16 @@ impl<'c> Batch<'c> {
                 }
                 Err(ending) => return Err(ending),
             };
-            files.push(json!({ "name": file.name, "state": state, "records": records }));
+            all.files.push(ImportedFileJson { name: file.name, state: state.to_owned(), records });
         }
         if left_out > LEFT_OUT_SHOWN {
             note(screen.text("import-and-more", &Facts::none().number("count", left_out - LEFT_OUT_SHOWN)));
         }
-        all["files"] = files.into();
-        Ok((all, failed))
+        Ok((Some(all).filter(|all| all.files.iter().any(|file| file.state == "read")), failed))
     }
 
     /// Sends those files again of which something was held back, now that the person agreed.
-    pub async fn again_with_yes(&self, import: Option<&str>) -> Done<Vec<Value>> {
+    pub async fn again_with_yes(&self, import: Option<&str>) -> Done<Vec<ImportedJson>> {
         let mut answers = Vec::new();
         let mut found = Files::behind(&self.args.file);
         for place in 0.. {
@@ -128,7 +121,7 @@ impl<'c> Batch<'c> {
     }
 
     /// The order of day and month is asked for each file that leaves it open, since the next one may come from another country.
-    async fn ask_and_send(&mut self, place: usize, file: &Found, import: Option<&str>) -> Done<Value> {
+    async fn ask_and_send(&mut self, place: usize, file: &Found, import: Option<&str>) -> Done<ImportedJson> {
         let (screen, mut days) = (&self.session.screen, None);
         let answer = match self.send(file, None, self.args.yes, import).await {
             Err(Ending::Failed(refused)) if refused.id() == WHICH_DAY && asking::has_terminal() => {
@@ -138,14 +131,14 @@ impl<'c> Batch<'c> {
             }
             other => other?,
         };
-        if !answer["held_back"][0].is_null() {
+        if !answer.held_back.is_empty() {
             self.held.insert((place, file.name.clone()), days);
         }
         Ok(answer)
     }
 
     /// One file to the node, and what the node made of it. `import` is the import that the file belongs to.
-    async fn send(&self, file: &Found, days: Option<&str>, yes: bool, import: Option<&str>) -> Done<Value> {
+    async fn send(&self, file: &Found, days: Option<&str>, yes: bool, import: Option<&str>) -> Done<ImportedJson> {
         let Self { session, args, .. } = self;
         let mut url = Url::new("/v1/import")
             .with("name", &file.name)
@@ -163,7 +156,7 @@ impl<'c> Batch<'c> {
             Content::OnDisk(path) => path,
             Content::Unpacked(bytes) => {
                 let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
-                return session.call(Method::POST, &url, body, IMPORT_DEADLINE).await;
+                return answers::read(&session.call(Method::POST, &url, body, IMPORT_DEADLINE).await?);
             }
             Content::Mail(survey) => {
                 let sent = send_survey(&session.client, &file.name, survey, import, args.dry_run).await;
@@ -185,25 +178,7 @@ impl<'c> Batch<'c> {
         let answer = with_progress(&session.screen, call, &reading.sent, size).await;
         // A file that ends in an error breaks the call off: no fault of the node.
         let failed = reading.failed.lock().unwrap_or_else(PoisonError::into_inner).take();
-        failed.map_or(answer, |error| Err(Ending::file(path, &error)))
-    }
-}
-
-/// Adds what one file brought to what those before it did.
-pub fn add(all: &mut Value, name: &str, mut answer: Value) {
-    for skipped in answer["skipped"].as_array_mut().into_iter().flatten() {
-        skipped["file"] = name.into();
-    }
-    let Value::Object(members) = answer else { return };
-    for (key, value) in members {
-        match (&mut all[key.as_str()], value) {
-            (Value::Array(known), Value::Array(more)) => known.extend(more),
-            (known @ Value::Number(_), Value::Number(more)) => {
-                *known = (forms::number(known) + more.as_u64().unwrap_or_default()).into();
-            }
-            (known @ Value::Null, value) => *known = value,
-            _ => {}
-        }
+        answers::read(&failed.map_or(answer, |error| Err(Ending::file(path, &error)))?)
     }
 }
 
@@ -241,12 +216,14 @@ pub async fn send_survey(
     survey: &Survey,
     import: Option<&str>,
     dry_run: bool,
-) -> Result<serde_json::Value, ClientError> {
-    let (mut all, mut senders) = (json!({ "import": import, "mails": survey.mails }), survey.senders.values());
+) -> Result<ImportedJson, ClientError> {
+    let mut all = ImportedJson { import: import.map(str::to_owned), mails: Some(survey.mails), ..Default::default() };
+    let mut senders = survey.senders.values();
     loop {
         let some: Vec<_> = senders.by_ref().take(SENT_AT_ONCE).collect();
-        let request = json!({ "name": name, "senders": some, "import": all["import"], "dry_run": dry_run });
-        add(&mut all, name, client.post(&Url::new("/v1/senders"), request).await?);
+        let request = json!({ "name": name, "senders": some, "import": all.import, "dry_run": dry_run });
+        let answer = client.post(&Url::new("/v1/senders"), request).await?;
+        all.add(name, serde_json::from_value(answer).map_err(|error| ClientError::Broken(error.to_string()))?);
         if senders.len() == 0 {
             return Ok(all);
         }

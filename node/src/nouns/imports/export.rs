@@ -12,11 +12,7 @@ use serde_json::json;
 
 use crate::{
     cli::{
-        Session,
-        arguments::Page,
-        ending::{Done, Ending},
-        forms,
-        listing::{Pages, Paging},
+        Done, Ending, Page, Pages, Session, forms,
         new_file::{Former, NewFile},
     },
     client::Url,
@@ -42,7 +38,7 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
         return Err(Ending::usage("export-needs-kind", Facts::none()));
     }
     let url = Url::new("/v1/export").with_some("kind", args.kind.as_deref().or(format.kind()));
-    let mut pages = Pages::new(session, url, Paging::ByNode, &Page::default());
+    let mut pages = Pages::new(session, url, &Page::default());
     let Some(to) = args.to else {
         let mut out = io::stdout();
         let records = write_document(session, format, &mut pages, &mut out, |error| error.into()).await?;
@@ -65,8 +61,8 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
 
 /// Whoever sees a list of what others lend may have expected it here.
 fn say_if_nothing(session: &Session, records: u64) {
-    if records == 0 && !session.screen.is_json() {
-        session.screen.note(&session.screen.word("export-nothing"));
+    if records == 0 {
+        session.screen.remark("export-nothing", &Facts::none());
     }
 }
 
@@ -79,7 +75,7 @@ async fn write_document(
     failed: impl Fn(io::Error) -> Ending,
 ) -> Done<u64> {
     let mut items = pages.next().await?.unwrap_or_default();
-    let mut document = Document::begin(out, format, &forms::text(&pages.about()["exported"])).map_err(&failed)?;
+    let mut document = Document::begin(out, format, &forms::text(&pages.about["exported"])).map_err(&failed)?;
     loop {
         for item in &items {
             if !document.add(item).map_err(&failed)? {

@@ -2,20 +2,16 @@
 
 use std::{
     fs::{self, File},
-    io::{self, BufReader, Read, Seek, SeekFrom},
+    io::{BufReader, Read},
     iter::once,
     path::{Path, PathBuf},
-    sync::{
-        Arc,
-        atomic::{AtomicU64, Ordering},
-    },
+    sync::{Arc, atomic::AtomicU64},
 };
 
 use crate::{
     cli::{
-        ending::{Done, Ending},
-        progress::with_progress,
-        screen::Screen,
+        Done, Ending, Screen,
+        progress::{Counted, with_progress},
     },
     import::{Archive, LooksLike, Member, mail::Survey, unreadable},
 };
@@ -69,7 +65,7 @@ impl Files {
     pub async fn next(&mut self, screen: &Screen) -> Done<Option<Found>> {
         let Some(mut rest) = self.rest.take() else { return Ok(None) };
         let read = tokio::task::spawn_blocking(move || (rest.next(), rest));
-        let read = async { read.await.map_err(|error| Ending::internal(&error.to_string())) };
+        let read = async { read.await.map_err(Ending::internal) };
         let (found, rest) = with_progress(screen, read, &self.read_bytes, self.size_bytes).await?;
         self.rest = Some(rest);
         Ok(found)
@@ -158,20 +154,4 @@ fn is_passed_over(path: &Path) -> bool {
 
 pub fn last_part(path: &Path) -> String {
     path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default()
-}
-
-struct Counted(File, Arc<AtomicU64>);
-
-impl Read for Counted {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let read = self.0.read(buffer)?;
-        self.1.fetch_add(read as u64, Ordering::Relaxed);
-        Ok(read)
-    }
-}
-
-impl Seek for Counted {
-    fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
-        self.0.seek(to)
-    }
 }

@@ -54,52 +54,87 @@ pub fn routes() -> Routes {
 }
 
 /// What an import did, or would do.
-#[derive(Serialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 pub struct ImportedJson {
     /// Its id: `allod import --undo` takes it. None where nothing was to be written.
     pub import: Option<String>,
-    format: &'static str,
+    pub format: String,
     pub records: u64,
     pub new: u64,
     pub changed: u64,
     pub unchanged: u64,
     /// How many of those unchanged a person had removed: they stay removed.
-    stay_removed: u64,
+    pub stay_removed: u64,
     /// The new and the changed ones, a hundred at most.
-    brought: Vec<BroughtJson>,
-    skipped: Vec<SkippedJson>,
+    pub brought: Vec<BroughtJson>,
     /// What stays as it was, since others have it: the same request with `yes` changes it.
     pub held_back: Vec<HeldBackJson>,
     /// How much more is held back than listed.
-    held_back_more: u64,
+    pub held_back_more: u64,
+    pub skipped: Vec<SkippedJson>,
+    /// The command adds how many mails it read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub mails: Option<u64>,
+    /// The command adds its files, unless it was given a single one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub files: Vec<ImportedFileJson>,
+}
+
+impl ImportedJson {
+    /// Adds the answer for one more file.
+    pub fn add(&mut self, file: &str, more: Self) {
+        self.import = self.import.take().or(more.import);
+        if self.format.is_empty() {
+            self.format = more.format;
+        }
+        self.records += more.records;
+        self.new += more.new;
+        self.changed += more.changed;
+        self.unchanged += more.unchanged;
+        self.stay_removed += more.stay_removed;
+        self.brought.extend(more.brought);
+        self.held_back.extend(more.held_back);
+        self.held_back_more += more.held_back_more;
+        self.skipped.extend(more.skipped.into_iter().map(|one| SkippedJson { file: Some(file.to_owned()), ..one }));
+        self.mails = self.mails.into_iter().chain(more.mails).reduce(u64::saturating_add);
+    }
+}
+
+/// One of several files.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ImportedFileJson {
+    pub name: String,
+    /// `read`, `known` or `unknown`.
+    pub state: String,
+    pub records: u64,
 }
 
 /// A record that an import made or changed.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct BroughtJson {
-    record: String,
+    pub record: String,
     /// What a person would call it.
-    name: Option<String>,
+    pub name: Option<String>,
     /// `new` or `changed`.
-    state: &'static str,
+    pub state: String,
 }
 
 impl From<BroughtView> for BroughtJson {
     fn from(brought: BroughtView) -> Self {
-        let state = if brought.is_new { "new" } else { "changed" };
+        let state = if brought.is_new { "new" } else { "changed" }.to_owned();
         Self { record: brought.record.to_string(), name: brought.name, state }
     }
 }
 
 /// A field that would change for a peer who has it.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct HeldBackJson {
-    path: String,
-    peer: String,
+    pub path: String,
+    pub peer: String,
     /// Its value, `null` if it has none.
-    now: Value,
+    pub now: Value,
     /// What it would be, `null` if it would be gone.
-    then: Value,
+    pub then: Value,
 }
 
 impl From<HeldBackView> for HeldBackJson {
@@ -146,38 +181,43 @@ pub struct UndoRequest {
 }
 
 /// What undoing an import did.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct UndoneJson {
     #[serde(flatten)]
-    import: ImportJson,
+    pub import: ImportJson,
     /// Records that it had made.
     pub removed: u64,
     /// Records that are again what they were.
-    restored: u64,
+    pub restored: u64,
     /// Records that were changed since, and stay.
-    kept: u64,
-    held_back: Vec<HeldBackJson>,
-    held_back_more: u64,
+    pub kept: u64,
+    pub held_back: Vec<HeldBackJson>,
+    pub held_back_more: u64,
 }
 
 /// Something that was left out.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct SkippedJson {
     /// In English.
-    r#where: String,
+    pub r#where: String,
     /// In English.
-    why: String,
+    pub why: String,
     /// The key of this reason in the message catalogues.
-    id: &'static str,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub id: String,
     /// The facts of both: texts and numbers.
     #[schema(value_type = Object)]
-    facts: Map<String, Value>,
+    #[serde(default, skip_serializing_if = "Map::is_empty")]
+    pub facts: Map<String, Value>,
+    /// The command adds the file, if there are several.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub file: Option<String>,
 }
 
 impl From<Skipped> for SkippedJson {
     fn from(skipped: Skipped) -> Self {
         let (place, why) = skipped.said(Lang::English);
-        Self { r#where: place, why, id: skipped.id(), facts: facts(&skipped.facts()) }
+        Self { r#where: place, why, id: skipped.id().into(), facts: facts(&skipped.facts()), file: None }
     }
 }
 
@@ -319,16 +359,16 @@ impl Writing {
         let ImportCounts { records, new, changed, unchanged } = all.counts;
         Ok(ImportedJson {
             import: all.so_far.import.map(|import| import.long()),
-            format,
+            format: format.to_owned(),
             records: records + superseded,
             new,
             changed,
             unchanged: unchanged + superseded,
             stay_removed: all.stay_removed,
             brought: all.brought.into_iter().map(BroughtJson::from).collect(),
-            skipped: Vec::new(),
             held_back: all.held_back.into_iter().map(HeldBackJson::from).collect(),
             held_back_more: all.held_back_more,
+            ..ImportedJson::default()
         })
     }
 }

@@ -1,24 +1,17 @@
 //! `import`, `imports`: a file goes to the node as it is, and the node says what is new, what it left out, and what waits for a yes.
 
-use allod_protocol::{id::SHOWN_LETTERS, refusal::Code};
+use allod_protocol::refusal::Code;
 use clap::Args;
 use hyper::Method;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::{
     batch::{Batch, ImportArgs},
     how,
+    routes::{BroughtJson, HeldBackJson, ImportJson, ImportedJson, SkippedJson, UndoneJson},
 };
 use crate::{
-    cli::{
-        Session,
-        arguments::Page,
-        asking,
-        ending::{Done, Ending, facts_of},
-        forms,
-        listing::{self, Listing, Paging},
-        screen::{Screen, Table},
-    },
+    cli::{Done, Ending, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::{Body, IMPORT_DEADLINE, Url},
     import::said,
     messages::{Facts, Lang, for_shell, plain},
@@ -40,74 +33,61 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
         return how::show(screen, &args);
     }
     let mut batch = Batch::new(session, &args);
-    let (mut all, failed) = batch.bring().await?;
+    let (all, failed) = batch.bring().await?;
     // People have read what is wrong with each.
     let failed = failed.map(|ending| Err(if screen.is_json() { ending } else { Ending::Reported(ending.exit()) }));
-    if all["records"].is_null() {
+    let Some(mut all) = all else {
         return failed.unwrap_or_else(|| Err(Ending::failed(Code::Invalid, "cli-import-no-file", Facts::none())));
-    }
-    let is_asked = !args.yes && !args.dry_run && asking::has_terminal() && has_held_back(&all);
+    };
+    let is_asked = !args.yes && !args.dry_run && asking::has_terminal() && !all.held_back.is_empty();
     if !screen.is_json() {
         show(screen, &args, &all)?;
     }
-    if is_asked && !held_back(session, &all, "import-would-reach").await? {
+    if is_asked && !agrees(session, &all.held_back, all.held_back_more, "import-would-reach").await? {
         screen.note(&screen.word("import-not-released"));
     } else if is_asked {
-        for answer in batch.again_with_yes(all["import"].as_str()).await? {
-            release(&mut all, &answer);
+        for answer in batch.again_with_yes(all.import.as_deref()).await? {
+            release(&mut all, answer.brought);
         }
         if !screen.is_json() {
             screen.say("import-released", &Facts::none())?;
         }
-    } else if has_held_back(&all) {
-        show_held_back(screen, &all, if args.dry_run { "import-would-reach" } else { "import-held-back" }, &args)?;
+    } else if !all.held_back.is_empty() && !screen.is_json() {
+        let id = if args.dry_run { "import-would-reach" } else { "import-held-back" };
+        screen.print(&reach(screen, &all.held_back, all.held_back_more, id, &typed_again(&args)))?;
     }
     if screen.is_json() {
-        screen.json(&all)?;
+        screen.json(&json!(all))?;
     }
-    let skipped = all["skipped"].as_array().map_or(0, Vec::len) as u64;
+    let skipped = all.skipped.len() as u64;
     if let Some(failed) = failed {
         return failed;
     }
     if args.strict && skipped > 0 {
         return Err(Ending::failed(Code::Failed, "cli-import-skipped", Facts::none().number("count", skipped)));
     }
-    if args.strict && has_held_back(&all) {
+    if args.strict && !all.held_back.is_empty() {
         return Err(Ending::failed(Code::Failed, "cli-import-held-back", Facts::none()));
     }
     Ok(())
 }
 
-/// What was held back came in after all.
-fn release(all: &mut Value, answer: &Value) {
-    all["held_back"] = json!([]);
-    all["held_back_more"] = 0.into();
-    for item in answer["brought"].as_array().into_iter().flatten() {
-        let brought = all["brought"].as_array_mut().expect("the node lists them");
-        if brought.iter().all(|known| known["record"] != item["record"]) {
-            brought.push(item.clone());
-            all["changed"] = (forms::number(&all["changed"]) + 1).into();
-            all["unchanged"] = forms::number(&all["unchanged"]).saturating_sub(1).into();
+/// Counts the records that were held back at first, and came in after a yes.
+fn release(all: &mut ImportedJson, released: Vec<BroughtJson>) {
+    (all.held_back, all.held_back_more) = (Vec::new(), 0);
+    for item in released {
+        if all.brought.iter().all(|known| known.record != item.record) {
+            all.brought.push(item);
+            all.changed += 1;
+            all.unchanged = all.unchanged.saturating_sub(1);
         }
     }
 }
 
-fn has_held_back(answer: &Value) -> bool {
-    answer["held_back"].as_array().is_some_and(|held| !held.is_empty())
-}
-
-/// Shows who would get what instead of what, and asks.
-async fn held_back(session: &Session, answer: &Value, shown: &str) -> Done<bool> {
-    let screen = &session.screen;
-    screen.note(&reach(screen, answer, shown, ""));
-    asking::confirm(session, "import-reach-ask", &peers(answer)).await
-}
-
-fn show_held_back(screen: &Screen, answer: &Value, id: &str, args: &ImportArgs) -> Done {
-    if screen.is_json() {
-        return Ok(());
-    }
-    screen.print(&reach(screen, answer, id, &typed_again(args)))
+/// Shows which peers would get other values, and asks.
+async fn agrees(session: &Session, held: &[HeldBackJson], more: u64, heading: &str) -> Done<bool> {
+    session.screen.note(&reach(&session.screen, held, more, heading, ""));
+    asking::confirm(session, "import-reach-ask", &peers(held)).await
 }
 
 /// The same command, for a person to add an option to.
@@ -125,27 +105,25 @@ fn typed_again(args: &ImportArgs) -> String {
 }
 
 /// The names of those whom a change would reach.
-fn peers(answer: &Value) -> Facts {
-    let mut names: Vec<String> = listed(answer, "held_back").iter().map(|held| forms::text(&held["peer"])).collect();
+fn peers(held: &[HeldBackJson]) -> Facts {
+    let mut names: Vec<String> = held.iter().map(|held| forms::text(&held.peer)).collect();
     names.sort();
     names.dedup();
     Facts::none().number("count", names.len() as u64).text("peers", names.join(", "))
 }
 
-fn reach(screen: &Screen, answer: &Value, id: &str, again: &str) -> String {
-    let held = listed(answer, "held_back");
-    let row = |_: &Screen, held: &Value| {
-        [
-            forms::text(&held["path"]),
-            forms::value(&held["now"]),
-            forms::value(&held["then"]),
-            forms::text(&held["peer"]),
+fn reach(screen: &Screen, held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
+    let row = |_: &Screen, held: &HeldBackJson| {
+        vec![
+            ("column-path", forms::text(&held.path)),
+            ("column-now", forms::value(&held.now)),
+            ("column-then", forms::value(&held.then)),
+            ("column-peer", forms::text(&held.peer)),
         ]
     };
-    let columns = ["column-path", "column-now", "column-then", "column-peer"];
-    let table = listing::table(screen, &columns, &row, &held[..held.len().min(HELD_BACK_SHOWN)]);
-    let more = (held.len().saturating_sub(HELD_BACK_SHOWN)) as u64 + forms::number(&answer["held_back_more"]);
-    let facts = peers(answer).text("again", again);
+    let table = screen.tabulate(&held[..held.len().min(HELD_BACK_SHOWN)], row);
+    let more = (held.len().saturating_sub(HELD_BACK_SHOWN)) as u64 + more;
+    let facts = peers(held).text("again", again);
     let mut lines = vec![screen.text(id, &facts), screen.draw(table)];
     if more > 0 {
         lines.push(screen.text("import-and-more", &Facts::none().number("count", more)));
@@ -153,60 +131,46 @@ fn reach(screen: &Screen, answer: &Value, id: &str, again: &str) -> String {
     lines.join("\n")
 }
 
-fn listed<'v>(answer: &'v Value, key: &str) -> &'v [Value] {
-    answer[key].as_array().map_or(&[], Vec::as_slice)
-}
-
 /// Where and why, in the reader's language; in English where the catalogue lacks what a newer node says.
-fn skipped_row(screen: &Screen, item: &Value) -> [String; 2] {
-    let known = item["id"].as_str().filter(|id| screen.lang() != Lang::English && screen.has(id));
-    let (place, why) = match known {
-        Some(id) => said(screen.lang(), id, &facts_of(&item["facts"])),
-        None => (forms::value(&item["where"]), forms::text(&item["why"])),
+fn skipped_row(screen: &Screen, item: &SkippedJson) -> Row {
+    let (place, why) = match screen.lang() != Lang::English && screen.has(&item.id) {
+        true => said(screen.lang(), &item.id, &Facts::of_json(&item.facts.clone().into())),
+        false => (item.r#where.clone(), item.why.clone()),
     };
-    [item["file"].as_str().map_or(place.clone(), |file| format!("{}, {place}", plain(file))), why]
+    vec![
+        ("column-where", item.file.as_ref().map_or(place.clone(), |file| format!("{}, {place}", plain(file)))),
+        ("column-why", why),
+    ]
 }
 
 /// What came in and where it went, in the words of its kind.
-fn show(screen: &Screen, args: &ImportArgs, answer: &Value) -> Done {
-    let brought = listed(answer, "brought");
-    let is_new = |item: &&Value| item["state"] == "new";
-    let dry = args.dry_run;
-    let counted = |key: &str| forms::number(&answer[key]);
-    if answer["mails"].is_number() {
-        screen.say("companies-mail-read", &Facts::none().number("count", counted("mails")))?;
+fn show(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
+    let brought = &answer.brought[..];
+    if let Some(mails) = answer.mails {
+        screen.say("companies-mail-read", &Facts::none().number("count", mails))?;
     }
-    for (id, count, items) in [
-        (
-            if dry { "import-would-add" } else { "import-added" },
-            counted("new"),
-            brought.iter().filter(is_new).collect::<Vec<_>>(),
-        ),
-        (
-            if dry { "import-would-change" } else { "import-changed" },
-            counted("changed"),
-            brought.iter().filter(|item| !is_new(item)).collect(),
-        ),
-    ] {
+    let added = if args.dry_run { "import-would-add" } else { "import-added" };
+    let changed = if args.dry_run { "import-would-change" } else { "import-changed" };
+    let (new, old): (Vec<_>, Vec<_>) = brought.iter().partition(|item| item.state == "new");
+    for (id, count, items) in [(added, answer.new, new), (changed, answer.changed, old)] {
         if count > 0 {
             let facts = Facts::none().number("count", count).text("kind", kind_of(&items));
             screen.say(id, &facts.text("names", names(screen, &items, count)))?;
         }
     }
     // What is held back counts as unchanged, and is said apart.
-    let unchanged =
-        if has_held_back(answer) { 0 } else { counted("unchanged").saturating_sub(counted("stay_removed")) };
+    let unchanged = if answer.held_back.is_empty() { answer.unchanged.saturating_sub(answer.stay_removed) } else { 0 };
     let is_all = u64::from(brought.is_empty());
-    for (id, count) in [("import-unchanged", unchanged), ("import-stay-removed", counted("stay_removed"))] {
+    for (id, count) in [("import-unchanged", unchanged), ("import-stay-removed", answer.stay_removed)] {
         if count > 0 {
             screen.say(id, &Facts::none().number("count", count).number("is_all", is_all))?;
         }
     }
     match brought {
         _ if args.dry_run => screen.say("import-dry", &Facts::none())?,
-        _ if answer["format"] == "mail" => screen.say("companies-next-list", &Facts::none())?,
+        _ if answer.format == "mail" => screen.say("companies-next-list", &Facts::none())?,
         [] => {}
-        [only] => screen.say("import-look", &Facts::none().text("record", forms::text(&only["record"])))?,
+        [only] => screen.say("import-look", &Facts::none().text("record", forms::text(&only.record)))?,
         many => match kind_of(&many.iter().collect::<Vec<_>>()) {
             kind if kind.is_empty() => screen.say("import-look-at-all", &Facts::none())?,
             kind => screen.say("import-look-at-kind", &Facts::none().text("kind", kind))?,
@@ -216,15 +180,15 @@ fn show(screen: &Screen, args: &ImportArgs, answer: &Value) -> Done {
 }
 
 /// The kind of all these records, if they have one in common.
-fn kind_of(items: &[&Value]) -> String {
-    let kind = |item: &Value| forms::text(&item["record"]).split('/').next().unwrap_or_default().to_owned();
+fn kind_of(items: &[&BroughtJson]) -> String {
+    let kind = |item: &BroughtJson| forms::text(&item.record).split('/').next().unwrap_or_default().to_owned();
     let first = items.first().map(|item| kind(item)).unwrap_or_default();
     if items.iter().all(|item| kind(item) == first) { first } else { String::new() }
 }
 
 /// What a person calls them, as far as one reads it.
-fn names(screen: &Screen, items: &[&Value], count: u64) -> String {
-    let named = items.iter().filter_map(|item| item["name"].as_str());
+fn names(screen: &Screen, items: &[&BroughtJson], count: u64) -> String {
+    let named = items.iter().filter_map(|item| item.name.as_deref());
     let named: Vec<&str> =
         named.take(if count as usize > NAMES_SHOWN + 1 { NAMES_SHOWN } else { NAMES_SHOWN + 1 }).collect();
     let more = count - named.len() as u64;
@@ -235,14 +199,14 @@ fn names(screen: &Screen, items: &[&Value], count: u64) -> String {
     screen.text("import-names-more", &Facts::none().text("names", names).number("count", more))
 }
 
-fn show_skipped(screen: &Screen, args: &ImportArgs, answer: &Value) -> Done {
-    let skipped = listed(answer, "skipped");
+fn show_skipped(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
+    let skipped = &answer.skipped;
     if skipped.is_empty() {
         return Ok(());
     }
     screen.say("import-left-out", &Facts::none().number("count", skipped.len() as u64))?;
     let shown = &skipped[..skipped.len().min(SKIPPED_SHOWN)];
-    let table: Table = listing::table(screen, &["column-where", "column-why"], &skipped_row, shown);
+    let table = screen.tabulate(shown, skipped_row);
     screen.table(table)?;
     if skipped.len() > shown.len() {
         let file = args.file.iter().map(|path| path.display().to_string()).next().unwrap_or_default();
@@ -263,24 +227,21 @@ pub struct ImportsArgs {
 }
 
 pub async fn imports(session: &Session, args: ImportsArgs) -> Done {
-    let row = |screen: &Screen, import: &Value| {
-        [
-            short_id(&import["import"]),
-            screen.time(&import["at"]),
-            files_of(screen, import),
-            forms::number(&import["new"]).to_string(),
-            forms::number(&import["changed"]).to_string(),
-            screen.time(&import["undone"]),
+    let row = |screen: &Screen, import: &ImportJson| {
+        vec![
+            ("column-import", forms::short(&import.import)),
+            ("column-at", screen.time(&import.at)),
+            ("column-files", files_of(screen, import)),
+            ("column-new", import.new.to_string()),
+            ("column-changed", import.changed.to_string()),
+            ("column-undone", screen.time(&import.undone)),
         ]
     };
-    let columns = ["column-import", "column-at", "column-files", "column-new", "column-changed", "column-undone"];
-    Listing { url: Url::new("/v1/imports"), paging: Paging::ByNode, columns, row: &row, empty: "no-imports" }
-        .show(session, &args.page)
-        .await
+    Pages::new(session, Url::new("/v1/imports"), &args.page).show(row, "no-imports").await
 }
 
-fn files_of(screen: &Screen, import: &Value) -> String {
-    match listed(import, "files") {
+fn files_of(screen: &Screen, import: &ImportJson) -> String {
+    match &import.files[..] {
         [] => String::new(),
         [one] => forms::text(one),
         [first, others @ ..] => {
@@ -290,50 +251,34 @@ fn files_of(screen: &Screen, import: &Value) -> String {
     }
 }
 
-/// People see the beginning of an id.
-fn short_id(id: &Value) -> String {
-    forms::text(id).chars().take("n-".len() + SHOWN_LETTERS).collect()
-}
-
 async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
     let screen = &session.screen;
     let url = Url::new("/v1/imports").part(id).part("undo");
     let undone = async |yes| session.call(Method::POST, &url, Body::Json(json!({ "yes": yes })), IMPORT_DEADLINE).await;
-    let mut answer = undone(args.yes).await?;
-    if has_held_back(&answer) && !args.yes && asking::has_terminal() {
-        if held_back(session, &answer, "import-undo-would-reach").await? {
-            let more = undone(true).await?;
-            for key in ["removed", "restored", "kept"] {
-                answer[key] = (forms::number(&answer[key]) + forms::number(&more[key])).into();
-            }
-            for key in ["held_back", "held_back_more", "undone"] {
-                answer[key] = more[key].clone();
-            }
+    let mut answer: UndoneJson = answers::read(&undone(args.yes).await?)?;
+    let is_held = !answer.held_back.is_empty();
+    if is_held && !args.yes && asking::has_terminal() {
+        if agrees(session, &answer.held_back, answer.held_back_more, "import-undo-would-reach").await? {
+            let first = std::mem::replace(&mut answer, answers::read(&undone(true).await?)?);
+            answer.removed += first.removed;
+            answer.restored += first.restored;
+            answer.kept += first.kept;
         }
-    } else if has_held_back(&answer) && !screen.is_json() {
-        screen.print(&reach(
-            screen,
-            &answer,
-            "import-undo-held-back",
-            &format!("allod import --undo {}", short_id(&answer["import"])),
-        ))?;
+    } else if is_held && !screen.is_json() {
+        let again = format!("allod import --undo {}", forms::short(&answer.import.import));
+        screen.print(&reach(screen, &answer.held_back, answer.held_back_more, "import-undo-held-back", &again))?;
     }
+    let mut counts =
+        vec![("import-undone", answer.removed), ("import-restored", answer.restored), ("import-kept", answer.kept)];
+    counts.retain(|(_, count)| *count > 0);
     if screen.is_json() {
-        screen.json(&answer)?;
+        screen.json(&json!(answer))?;
+    } else if counts.is_empty() && answer.held_back.is_empty() {
+        screen.say("import-nothing-to-undo", &Facts::none())?;
     } else {
-        let mut is_any = false;
-        for (id, key) in [("import-undone", "removed"), ("import-restored", "restored"), ("import-kept", "kept")] {
-            let count = forms::number(&answer[key]);
-            if count > 0 {
-                is_any = true;
-                screen.say(id, &Facts::none().number("count", count))?;
-            }
-        }
-        if !is_any && !has_held_back(&answer) {
-            screen.say("import-nothing-to-undo", &Facts::none())?;
-        }
+        counts.into_iter().try_for_each(|(id, count)| screen.say(id, &Facts::none().number("count", count)))?;
     }
-    if args.strict && has_held_back(&answer) {
+    if args.strict && !answer.held_back.is_empty() {
         return Err(Ending::failed(Code::Failed, "cli-import-held-back", Facts::none()));
     }
     Ok(())

@@ -10,24 +10,18 @@ use super::{
     routes::{By, ContractJson, InsightsJson, SumJson},
 };
 use crate::{
-    cli::{
-        Session,
-        arguments::Page,
-        ending::{Done, Ending},
-        forms,
-        listing::{self, Listing, Pages, Paging},
-        screen::{Screen, Table},
-    },
+    api::Items,
+    cli::{Done, Ending, Page, Pages, Screen, Session, Table, answers, forms},
     client::Url,
     messages::Facts,
     nouns::records::search::FoundJson,
-    page::{json::items, records::beside, speech::Speech},
+    page::{records::beside, speech::Speech},
     time_text::Meaning,
 };
 
-/// Values that a search shows unless it is told otherwise, and letters of each.
+/// Values that a search shows unless it is told otherwise.
 const FOUND_SHOWN: u32 = 50;
-const LETTERS_SHOWN: usize = 120;
+
 /// Characters of the longest bar.
 const BAR_WIDTH: usize = 30;
 
@@ -47,30 +41,25 @@ pub struct SearchArgs {
 
 pub async fn search(session: &Session, args: SearchArgs) -> Done {
     let url = Url::new("/v1/search").with("q", &args.text.join(" ")).with_some("kind", args.kind.as_deref());
-    let short = |text: &str| match text.char_indices().nth(LETTERS_SHOWN) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
-    };
+
     let speech = Speech::new(session.screen.lang());
     let row = |_: &Screen, found: &FoundJson| {
-        let mut record = vec![short(&forms::text(&found.record)), beside(&speech, &found.beside)];
+        let mut record = vec![forms::cell(forms::text(&found.record)), beside(&speech, &found.beside)];
         record.retain(|part| !part.is_empty());
-        [found.path.clone(), short(&forms::value(&found.value)), record.join(", ")]
+        vec![
+            ("column-path", found.path.clone()),
+            ("column-value", forms::cell(forms::value(&found.value))),
+            ("column-record", record.join(", ")),
+        ]
     };
-    Listing {
-        url: url.with_some("from", args.from.as_deref()).with_some("purpose", args.purpose.as_deref()),
-        paging: Paging::ByNode,
-        columns: ["column-path", "column-value", "column-record"],
-        row: &row,
-        empty: if args.from.is_some() { "search-nothing-lent" } else { "search-nothing" },
-    }
-    .show(session, &Page { limit: args.page.limit.or(Some(FOUND_SHOWN)), ..args.page })
-    .await
+    let url = url.with_some("from", args.from.as_deref()).with_some("purpose", args.purpose.as_deref());
+    let empty = if args.from.is_some() { "search-nothing-lent" } else { "search-nothing" };
+    let page = Page { limit: args.page.limit.or(Some(FOUND_SHOWN)), ..args.page };
+    Pages::new(session, url, &page).show(row, empty).await
 }
 
 #[derive(Args, Debug)]
 pub struct QueryArgs {
-    #[arg(value_name = "SQL")]
     pub sql: String,
     #[command(flatten)]
     pub page: Page,
@@ -79,26 +68,20 @@ pub struct QueryArgs {
 pub async fn query(session: &Session, args: QueryArgs) -> Done {
     let request = json!({ "sql": args.sql, "limit": args.page.limit, "after": args.page.after });
     let (answer, screen) = (session.post(&Url::new("/v1/query"), request).await?, &session.screen);
-    let rows: Vec<_> = items(&answer).iter().filter_map(Value::as_object).collect();
+    let Items::<Value> { items, next } = answers::read(&answer)?;
+    let rows: Vec<_> = items.iter().filter_map(Value::as_object).collect();
     let Some(first) = rows.first().filter(|_| !screen.is_json()) else {
         return screen.json_or_say(&answer, "query-nothing", &Facts::none());
     };
     let cell = |value: &Value| if value.is_null() { "-".to_owned() } else { forms::value(value) };
     let cells = rows.iter().map(|row| row.values().map(cell).collect()).collect();
     screen.table(Table::of(first.keys().cloned().collect(), cells))?;
-    note_more(screen, answer["next"].as_str());
+    screen.note_more(next);
     Ok(())
-}
-
-fn note_more(screen: &Screen, next: Option<&str>) {
-    if let Some(next) = next {
-        screen.note(&screen.text("more-follow", &Facts::none().text("cursor", next)));
-    }
 }
 
 #[derive(Args, Debug)]
 pub struct InsightsArgs {
-    #[arg(value_name = "WHAT")]
     pub what: Option<String>,
     #[arg(long, value_name = "TIME")]
     pub since: Option<String>,
@@ -128,11 +111,8 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
             url = url.with(&option[2..], &screen.zone().to_datetime(at).date().to_string());
         }
     }
-    let mut pages = Pages::new(session, url, Paging::Here, &args.page);
-    if screen.is_json() {
-        return listing::json(session, &mut pages).await;
-    }
-    let sums: Vec<SumJson> = pages.all().await?;
+    let mut pages = Pages::whole(session, url, &args.page);
+    let Some(sums) = pages.json_or::<SumJson>().await? else { return Ok(()) };
     if sums.is_empty() {
         let id = if is_whole && args.page.after.is_none() { what } else { "then" };
         return screen.say(&format!("insights-none-{id}"), &Facts::none());
@@ -152,7 +132,7 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
         parts.extend(Series::by_unit(&sums).iter().map(|series| charts.spent(series, group)));
     }
     screen.print(&parts.join("\n\n"))?;
-    note_more(screen, pages.rest().as_deref());
+    screen.note_more(pages.rest());
     Ok(())
 }
 
@@ -230,15 +210,13 @@ async fn contracts(session: &Session, page: &Page) -> Done {
             let before = money(&speech, number(before), &contract.unit);
             speech.text("insights-rose", [("before", before.into()), ("day", speech.date_text(day(since)).into())])
         });
-        [contract.group.clone(), contract.price(&speech), speech.date_text(day(&contract.to)), rise.unwrap_or_default()]
+        vec![
+            ("insights-column-company", contract.group.clone()),
+            ("insights-column-price", contract.price(&speech)),
+            ("insights-column-next", speech.date_text(day(&contract.to))),
+            ("insights-column-rose", rise.unwrap_or_default()),
+        ]
     };
-    Listing {
-        url: Url::new("/v1/insights/contracts"),
-        paging: Paging::Here,
-        columns: ["insights-column-company", "insights-column-price", "insights-column-next", "insights-column-rose"],
-        row: &row,
-        empty: "insights-none-renews",
-    }
-    .show(session, page)
-    .await
+    let url = Url::new("/v1/insights/contracts");
+    Pages::whole(session, url, page).show(row, "insights-none-renews").await
 }

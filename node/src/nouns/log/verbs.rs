@@ -12,25 +12,15 @@ use serde_json::Value;
 
 use super::routes::{EntryJson, LineJson, VerifiedJson};
 use crate::{
-    api::reply::Items,
-    cli::{
-        Session, answers,
-        arguments::Page,
-        ending::{Done, Ending},
-        forms,
-        listing::{self, Listing, Paging},
-        screen::{Screen, Table},
-    },
+    api::Items,
+    cli::{Done, Ending, Page, Pages, Row, Screen, Session, answers, forms},
     client::Url,
     messages::{Facts, Lang},
     time_text::Meaning,
 };
 
-const COLUMNS: [&str; 5] = ["column-at", "column-peer", "column-way", "column-what", "column-seq"];
-
 #[derive(Args, Debug)]
 pub struct LogArgs {
-    #[arg(value_name = "PEER")]
     pub peer: Option<String>,
     #[arg(long, value_name = "TIME")]
     pub since: Option<String>,
@@ -49,34 +39,25 @@ pub async fn log(session: &Session, args: LogArgs) -> Done {
     let since = forms::time(session, "--since", args.since.as_deref(), Meaning::Since)?;
     let url = Url::new("/v1/log").with_some("peer", args.peer.as_deref()).with_some("since", since.as_deref());
     if args.follow {
-        follow(session, &url, &args.page).await?;
-    } else {
-        Listing { url, paging: Paging::ByNode, columns: COLUMNS, row: &row, empty: "no-entries" }
-            .show(session, &args.page)
-            .await?;
+        return follow(session, &url, &args.page).await;
     }
-    Ok(())
+    Pages::new(session, url, &args.page).show(row, "no-entries").await
 }
 
 /// What changes with each start of a node, and says nothing to a person.
 const UNSAID: &str = "log-mailbox";
 
-fn row(screen: &Screen, entry: &EntryJson) -> [String; 5] {
+pub fn row(screen: &Screen, entry: &EntryJson) -> Row {
     if entry.summary_of.id == UNSAID {
         return Default::default();
     }
-    [
-        screen.time(&entry.at),
-        forms::text(&entry.peer),
-        screen.term("way", &entry.direction),
-        summary(screen, entry),
-        entry.seq.to_string(),
+    vec![
+        ("column-at", screen.time(&entry.at)),
+        ("column-peer", forms::text(&entry.peer)),
+        ("column-way", screen.term("way", &entry.direction)),
+        ("column-what", summary(screen, entry)),
+        ("column-seq", entry.seq.to_string()),
     ]
-}
-
-/// Entries as a table.
-pub fn table(screen: &Screen, entries: &[EntryJson]) -> Table {
-    listing::table(screen, &COLUMNS, &row, entries)
 }
 
 /// What an entry did, in a few words. The node's own English summary serves where the catalogue has none.
@@ -123,11 +104,8 @@ async fn follow(session: &Session, url: &Url, page: &Page) -> Done {
 }
 
 fn show_line(screen: &Screen, entry: &EntryJson) -> Done {
-    if entry.summary_of.id == UNSAID {
-        return Ok(());
-    }
-    let [at, peer, way, what, seq] = row(screen, entry);
-    screen.print(&format!("{at}  {peer}  {way}  {what}  {seq}"))
+    let cells: Vec<String> = row(screen, entry).into_iter().map(|(_, cell)| cell).collect();
+    if cells.is_empty() { Ok(()) } else { screen.print(&cells.join("  ")) }
 }
 
 async fn verify(session: &Session, peer: Option<&str>) -> Done {

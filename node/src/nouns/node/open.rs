@@ -10,12 +10,9 @@ use std::{
 use allod_protocol::refusal::Code;
 use serde_json::{Value, json};
 
+use super::routes::OpenedJson;
 use crate::{
-    cli::{
-        Session, arguments,
-        ending::{Done, Ending, Failure},
-        forms,
-    },
+    cli::{Done, Ending, Session, answers, arguments, ending::Failure},
     client::{ClientError, Url},
     desktop,
     messages::{Facts, Lang, Messages},
@@ -24,7 +21,7 @@ use crate::{
 
 pub async fn open(session: &Session, args: arguments::Open) -> Done {
     let url = match session.client.post(&Url::new("/v1/open"), json!({})).await {
-        Ok(answer) => forms::text(&answer["url"]),
+        Ok(answer) => answers::read::<OpenedJson>(&answer)?.url,
         Err(ClientError::NotRunning) => match FirstVisit::link_to(&session.home).await {
             Some(link) => link,
             None => start(session).await.inspect_err(|_| tell(session, &args, "open-failed-how"))?,
@@ -59,9 +56,9 @@ fn tell(session: &Session, args: &arguments::Open, line: &str) {
 
 /// Starts a node that stays when this command ends, and returns a link to its page.
 async fn start(session: &Session) -> Done<String> {
-    let faults = tempfile::tempfile().map_err(|error| Ending::internal(&error.to_string()))?;
-    let kept = faults.try_clone().map_err(|error| Ending::internal(&error.to_string()))?;
-    let program = std::env::current_exe().map_err(|error| Ending::internal(&error.to_string()))?;
+    let faults = tempfile::tempfile().map_err(Ending::internal)?;
+    let kept = faults.try_clone().map_err(Ending::internal)?;
+    let program = std::env::current_exe().map_err(Ending::internal)?;
     let lang = if session.screen.lang() == Lang::French { "fr" } else { "en" };
     let child = Command::new(program)
         .args(["--json", "--lang", lang, "--home"])
@@ -73,19 +70,19 @@ async fn start(session: &Session) -> Done<String> {
         // Ctrl-C in this terminal is not for the node.
         .process_group(0)
         .spawn()
-        .map_err(|error| Ending::internal(&error.to_string()))?;
+        .map_err(Ending::internal)?;
     let said = tokio::task::spawn_blocking(move || {
         let mut line = String::new();
         child.stdout.map(|out| BufReader::new(out).read_line(&mut line)).transpose().map(|_| line)
     });
-    let line = said.await.map_err(|error| Ending::internal(&error.to_string()))?.unwrap_or_default();
+    let line = said.await.map_err(Ending::internal)?.unwrap_or_default();
     let said: Value = serde_json::from_str(&line).unwrap_or_default();
     if let Some(url) = said["page"].as_str() {
         return Ok(url.to_owned());
     }
     if said["ready"] == true {
         let answer = session.post(&Url::new("/v1/open"), json!({})).await?;
-        return Ok(forms::text(&answer["url"]));
+        return Ok(answers::read::<OpenedJson>(&answer)?.url);
     }
     Err(why(kept))
 }

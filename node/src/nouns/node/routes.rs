@@ -279,10 +279,10 @@ async fn passphrase(api: Api, Body(request): Body<PassphraseRequest>) -> Reply<P
 }
 
 /// A link to the page of this node.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct OpenedJson {
     /// Good once, for a minute.
-    url: String,
+    pub url: String,
 }
 
 /// Makes a link to the page: whoever follows it within a minute is let in.

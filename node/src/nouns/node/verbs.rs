@@ -4,17 +4,15 @@ use std::path::PathBuf;
 
 use allod_protocol::{command::NodeKind, refusal::Code};
 use clap::{Args, ValueEnum};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::routes::{CheckJson, DoctorJson, StatusJson};
 use crate::{
     cli::{
-        Session, answers,
+        Done, Ending, Screen, Session, answers,
         arguments::NoArgs,
         asking::{self, Source, passphrase_question},
-        ending::{Done, Ending},
         forms,
-        screen::Screen,
     },
     client::{ClientError, Url},
     config,
@@ -45,25 +43,15 @@ pub enum Kind {
     Vendor,
 }
 
-impl Kind {
-    /// The word for it on the command line.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Person => "person",
-            Self::Vendor => "vendor",
-        }
-    }
-}
-
 pub async fn init(session: &Session, args: InitArgs) -> Done {
     let screen = &session.screen;
     let home = session.home.display().to_string();
     // Before anyone is asked for a passphrase.
     daemon::init::confirm_free(&session.home)?;
+    let kind = if args.kind == Kind::Vendor { NodeKind::Vendor } else { NodeKind::Person };
     let name = match args.name {
         Some(name) => name,
-        None => own_name(screen, args.kind).await?,
+        None => own_name(screen, kind).await?,
     };
     let passphrase = if args.no_passphrase {
         None
@@ -71,15 +59,7 @@ pub async fn init(session: &Session, args: InitArgs) -> Done {
         let source = Source::find_new(args.passphrase_file.as_deref(), "--passphrase-file")?;
         Some(source.read_new(screen).await?)
     };
-    let options = InitOptions {
-        home: session.home.clone(),
-        name,
-        kind: match args.kind {
-            Kind::Person => NodeKind::Person,
-            Kind::Vendor => NodeKind::Vendor,
-        },
-        passphrase,
-    };
+    let options = InitOptions { home: session.home.clone(), name, kind, passphrase };
     daemon::init(options, |made| {
         // A reader that has gone away saw no phrase either: no home is made for nobody.
         let unseen = || Ending::failed(Code::Failed, "cli-phrase-unseen", Facts::none().text("home", &home));
@@ -89,7 +69,7 @@ pub async fn init(session: &Session, args: InitArgs) -> Done {
 }
 
 /// What others will see: asked for, or else the user's name on this machine.
-async fn own_name(screen: &Screen, kind: Kind) -> Done<String> {
+async fn own_name(screen: &Screen, kind: NodeKind) -> Done<String> {
     if !asking::has_terminal() {
         let user = std::env::var("USER").ok().filter(|user| !user.is_empty());
         return user.ok_or_else(|| Ending::usage("cli-no-own-name", Facts::none()));
@@ -193,23 +173,17 @@ pub async fn status(session: &Session, _: NoArgs) -> Done {
         };
         let peers = answers::items(&peers)?;
         screen.print("")?;
-        screen.table(crate::nouns::peers::verbs::table(screen, &peers[..peers.len().min(PEERS_SHOWN)]))?;
+        screen.table(screen.tabulate(&peers[..peers.len().min(PEERS_SHOWN)], crate::nouns::peers::verbs::row))?;
     }
     Ok(())
 }
 
-/// Asks the node for something that has no options, and says that it is done.
-async fn order(session: &Session, url: &Url, body: Value, id: &str) -> Done {
-    let answer = session.post(url, body).await?;
-    session.screen.json_or_say(&answer, id, &Facts::none())
-}
-
 pub async fn stop(session: &Session, _: NoArgs) -> Done {
-    order(session, &Url::new("/v1/stop"), json!({}), "stop-done").await
+    session.order(&Url::new("/v1/stop"), json!({}), "stop-done", &Facts::none()).await
 }
 
 pub async fn lock(session: &Session, _: NoArgs) -> Done {
-    order(session, &Url::new("/v1/lock"), json!({}), "lock-done").await
+    session.order(&Url::new("/v1/lock"), json!({}), "lock-done", &Facts::none()).await
 }
 
 #[derive(Args, Debug)]
@@ -224,7 +198,7 @@ pub async fn unlock(session: &Session, args: UnlockArgs) -> Done {
     let url = Url::new("/v1/unlock");
     if args.from_phrase {
         let phrase = asking::phrase(session, None).await?;
-        return order(session, &url, json!({ "phrase": phrase.trim() }), "unlock-done").await;
+        return session.order(&url, json!({ "phrase": phrase.trim() }), "unlock-done", &Facts::none()).await;
     }
     // A home without a passphrase needs none: the node knows.
     if args.passphrase_file.is_none() {

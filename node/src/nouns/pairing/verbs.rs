@@ -22,15 +22,7 @@ use unicode_width::UnicodeWidthStr;
 
 use super::routes::{InvitationJson, InvitedJson, PairingJson};
 use crate::{
-    cli::{
-        Session, answers,
-        arguments::Page,
-        asking::{self, Consent},
-        ending::{Done, Ending, Failure},
-        forms,
-        listing::{Listing, Paging},
-        screen::Screen,
-    },
+    cli::{Consent, Done, Ending, Page, Pages, Screen, Session, answers, asking, ending::Failure, forms},
     client::{Body, Url},
     messages::{Facts, Lang},
     nouns::{
@@ -58,13 +50,8 @@ pub struct InviteArgs {
 }
 
 pub async fn invite(session: &Session, args: InviteArgs) -> Done {
-    let mut request = json!({});
-    if let Some(account) = &args.account {
-        request["account"] = account.as_str().into();
-    }
-    if let Some(lifetime) = forms::duration("--expires", args.expires.as_deref())? {
-        request["expires_s"] = lifetime.as_secs().into();
-    }
+    let expires_s = forms::duration("--expires", args.expires.as_deref())?.map(|lifetime| lifetime.as_secs());
+    let request = forms::without_nulls(json!({ "account": args.account, "expires_s": expires_s }));
     let consent = asking::consent(args.yes).required_by_node(session).await?;
     let mut for_here = is_for_here(session, consent).await?;
     if for_here && consent == Consent::Asked {
@@ -182,7 +169,6 @@ fn write_picture(path: &Path, bytes: &[u8]) -> Done {
 #[derive(Args, Debug)]
 pub struct AcceptArgs {
     /// Several where a line break or a blank came into it.
-    #[arg(value_name = "TEXT")]
     pub text: Vec<String>,
     #[arg(long, value_name = "FILE", conflicts_with = "text")]
     pub image: Option<PathBuf>,
@@ -202,14 +188,9 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
         read_invitation(&text)?;
     }
     let consent = consent.required_by_node(session).await?;
-    let mut request = json!({ "text": text.trim() });
-    if let Some(name) = args.name {
-        request["name"] = name.into();
-    }
+    let request = forms::without_nulls(json!({ "text": text.trim(), "name": args.name }));
     let view: PairingJson = answers::read(&session.post(&Url::new("/v1/accept"), request).await?)?;
-    if !session.screen.is_json() {
-        session.screen.note(&session.screen.word("accept-calling"));
-    }
+    session.screen.remark("accept-calling", &Facts::none());
     let id = forms::text(&view.id);
     give_up_on_interrupt(session, &id);
     let view = await_stage(session, &id, "open", Some(view)).await?;
@@ -296,14 +277,9 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
         view = answers::read(&answer?)?;
     }
     if view.stage == "waiting" {
-        if !screen.is_json() {
-            screen.note(&screen.word("pairing-waiting"));
-        }
-        view = await_stage(session, id, "waiting", Some(view)).await?;
+        screen.remark("pairing-waiting", &Facts::none());
     }
-    if view.stage == "ended" {
-        return Err(Failure::from_json(&view.error.unwrap_or_default()).into());
-    }
+    let view = await_stage(session, id, "waiting", Some(view)).await?;
     if screen.is_json() {
         let emoji: Vec<&String> = view.emoji.iter().map(|each| &each.emoji).collect();
         let mut paired = json!({
@@ -345,9 +321,7 @@ fn show_words(screen: &Screen, view: &PairingJson, consent: Consent) -> Done {
         (true, Consent::Asked) => screen.note(&text),
         (true, _) => {}
     }
-    if !screen.is_json() {
-        warn_of_others(screen, view);
-    }
+    warn_of_others(screen, view);
     Ok(())
 }
 
@@ -357,9 +331,8 @@ fn numbered(words: impl Iterator<Item = String>) -> String {
 }
 
 fn warn_of_others(screen: &Screen, view: &PairingJson) {
-    let others = view.others_tried;
-    if others > 0 {
-        screen.note(&screen.text("pairing-others", &Facts::none().number("count", others)));
+    if view.others_tried > 0 {
+        screen.remark("pairing-others", &Facts::none().number("count", view.others_tried));
     }
 }
 
@@ -383,15 +356,10 @@ pub async fn invitations(session: &Session, args: InvitationsArgs) -> Done {
         return session.screen.json_or_say(&answer, "invitations-cancelled", &Facts::none());
     }
     let row = |screen: &Screen, item: &InvitationJson| {
-        [screen.time(&item.expires), screen.term("invitation-state", &item.state)]
+        vec![
+            ("column-expires", screen.time(&item.expires)),
+            ("column-state", screen.term("invitation-state", &item.state)),
+        ]
     };
-    Listing {
-        url: Url::new("/v1/invitations"),
-        paging: Paging::Here,
-        columns: ["column-expires", "column-state"],
-        row: &row,
-        empty: "no-invitations",
-    }
-    .show(session, &args.page)
-    .await
+    Pages::whole(session, Url::new("/v1/invitations"), &args.page).show(row, "no-invitations").await
 }

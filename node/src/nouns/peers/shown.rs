@@ -8,7 +8,7 @@ use super::{
     routes::{PeerJson, ProblemJson},
 };
 use crate::{
-    cli::{Session, answers, ending::Done, forms, screen::Screen},
+    cli::{Done, Screen, Session, answers, forms},
     client::Url,
     messages::Facts,
 };
@@ -71,9 +71,6 @@ pub fn about(screen: &Screen, peer: &PeerJson) -> String {
 }
 
 /// Whether something can be lent to a peer as it stands with it: before anybody is asked for a yes.
-///
-/// # Errors
-/// What the node would refuse.
 pub fn can_be_lent_to(peer: &PeerJson) -> Done {
     let name = forms::text(&peer.peer);
     doubts::allow_lending(&name, &peer.doubts)?;

@@ -5,14 +5,7 @@ use serde_json::json;
 
 use super::{doubts, routes::PeerJson, shown};
 use crate::{
-    cli::{
-        Session,
-        arguments::Page,
-        ending::Done,
-        forms,
-        listing::{self, Listing, Paging},
-        screen::{Screen, Table},
-    },
+    cli::{Done, Page, Pages, Row, Screen, Session, forms},
     client::Url,
     messages::Facts,
 };
@@ -27,16 +20,8 @@ pub struct PeersArgs {
 
 #[derive(Subcommand, Debug)]
 pub enum PeersAction {
-    Show {
-        #[arg(value_name = "PEER")]
-        peer: String,
-    },
-    Rename {
-        #[arg(value_name = "OLD")]
-        old: String,
-        #[arg(value_name = "NEW")]
-        new: String,
-    },
+    Show { peer: String },
+    Rename { old: String, new: String },
 }
 
 pub async fn peers(session: &Session, args: PeersArgs) -> Done {
@@ -64,38 +49,21 @@ fn state(screen: &Screen, peer: &PeerJson) -> String {
     screen.term("peer-state", doubts::state(&peer.doubts).unwrap_or(&state))
 }
 
-const COLUMNS: [&str; 7] = [
-    "column-peer",
-    "column-kind",
-    "column-calls-itself",
-    "column-state",
-    "column-seen",
-    "column-queued",
-    "column-readable",
-];
-
-fn row(screen: &Screen, peer: &PeerJson) -> [String; 7] {
+pub fn row(screen: &Screen, peer: &PeerJson) -> Row {
     let queued = peer.queued + peer.due;
-    [
-        forms::text(&peer.peer),
-        screen.term("kind", &forms::text(&peer.kind)),
-        shown::calls_itself(screen, peer),
-        state(screen, peer),
-        online(screen, peer),
-        if queued == 0 { String::new() } else { queued.to_string() },
-        screen.time(&peer.lease_until),
+    vec![
+        ("column-peer", forms::text(&peer.peer)),
+        ("column-kind", screen.term("kind", &forms::text(&peer.kind))),
+        ("column-calls-itself", shown::calls_itself(screen, peer)),
+        ("column-state", state(screen, peer)),
+        ("column-seen", online(screen, peer)),
+        ("column-queued", if queued == 0 { String::new() } else { queued.to_string() }),
+        ("column-readable", screen.time(&peer.lease_until)),
     ]
 }
 
-/// Peers as a table.
-pub fn table(screen: &Screen, peers: &[PeerJson]) -> Table {
-    listing::table(screen, &COLUMNS, &row, peers)
-}
-
 async fn list(session: &Session, page: &Page) -> Done {
-    let listing =
-        Listing { url: Url::new("/v1/peers"), paging: Paging::Here, columns: COLUMNS, row: &row, empty: "no-peers" };
-    listing.show(session, page).await
+    Pages::whole(session, Url::new("/v1/peers"), page).show(row, "no-peers").await
 }
 
 async fn show(session: &Session, name: &str) -> Done {
@@ -126,7 +94,6 @@ async fn show(session: &Session, name: &str) -> Done {
 
 #[derive(Args, Debug)]
 pub struct SyncArgs {
-    #[arg(value_name = "PEER")]
     pub peer: Option<String>,
 }
 

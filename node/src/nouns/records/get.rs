@@ -13,22 +13,13 @@ use clap::Args;
 
 use super::routes::{FieldJson, RecordJson};
 use crate::{
-    cli::{
-        Session, answers,
-        arguments::Page,
-        ending::Done,
-        forms,
-        listing::{self, Listing, Paging},
-        screen::Screen,
-    },
+    cli::{Done, Page, Pages, Row, Screen, Session, answers, forms},
     client::Url,
     messages::{Facts, plain_lines},
 };
 
 /// Fields of a record that a line of `list` names.
 const FIELDS_SHOWN: usize = 6;
-/// Letters of a value that a table shows.
-const CELL_MAX_LETTERS: usize = 120;
 
 #[derive(Args, Debug)]
 pub struct GetArgs {
@@ -57,13 +48,12 @@ pub async fn get(session: &Session, args: GetArgs) -> Done {
         let value = forms::value(&item.value);
         return screen.print(&if io::stdout().is_terminal() { plain_lines(&value) } else { value });
     }
-    let columns = ["column-path", "column-value", "column-type", "column-at", "column-source", "column-about"];
     let is_shown = |item: &&FieldJson| {
         let path = item.path.as_str();
         args.paths.iter().any(|asked| asked == path) || !is_technical(path.rsplit('/').next().unwrap_or_default())
     };
     let shown: Vec<FieldJson> = items.iter().filter(is_shown).cloned().collect();
-    screen.table(listing::table(screen, &columns, &field, &shown))?;
+    screen.table(screen.tabulate(&shown, field))?;
     if shown.len() < items.len() {
         let facts = Facts::none().number("count", (items.len() - shown.len()) as u64);
         screen.note(&screen.text("get-technical", &facts));
@@ -79,18 +69,15 @@ fn is_technical(field: &str) -> bool {
         || ["x-abadr", "x-ms-ol-", "x-couchdb-"].iter().any(|begins| field.starts_with(begins))
 }
 
-fn field(screen: &Screen, item: &FieldJson) -> [String; 6] {
-    let source = match item.peer.as_deref() {
-        Some(peer) => peer.to_owned(),
-        None => source(screen, &item.source),
-    };
-    [
-        forms::text(&item.path),
-        in_table(screen, item),
-        screen.term("type", &item.r#type),
-        screen.time(&item.at),
-        source,
-        forms::about(screen, &item.about),
+fn field(screen: &Screen, item: &FieldJson) -> Row {
+    let source = item.peer.clone().unwrap_or_else(|| source(screen, &item.source));
+    vec![
+        ("column-path", forms::text(&item.path)),
+        ("column-value", in_table(screen, item)),
+        ("column-type", screen.term("type", &item.r#type)),
+        ("column-at", screen.time(&item.at)),
+        ("column-source", source),
+        ("column-about", forms::about(screen, &item.about)),
     ]
 }
 
@@ -101,10 +88,7 @@ fn in_table(screen: &Screen, item: &FieldJson) -> String {
         let bytes = value.trim_end_matches('=').len() * 3 / 4;
         return screen.text("value-of-bytes", &Facts::none().number("bytes", bytes as u64));
     }
-    match value.char_indices().nth(CELL_MAX_LETTERS) {
-        Some((end, _)) => format!("{}…", &value[..end]),
-        None => value,
-    }
+    forms::cell(value)
 }
 
 /// Where a value came from: typed here, a file, a peer.
@@ -119,7 +103,6 @@ fn source(screen: &Screen, source: &str) -> String {
 
 #[derive(Args, Debug)]
 pub struct ListArgs {
-    #[arg(value_name = "PREFIX")]
     pub prefix: Option<String>,
     #[arg(long, value_name = "PEER")]
     pub from: Option<String>,
@@ -132,22 +115,16 @@ pub async fn list(session: &Session, args: ListArgs) -> Done {
     // One record is shown whole.
     let most = if args.prefix.as_ref().is_some_and(|prefix| prefix.contains('/')) { usize::MAX } else { FIELDS_SHOWN };
     let row = |screen: &Screen, item: &RecordJson| {
-        [
-            forms::text(&item.id),
-            field_names(screen, item, most),
-            screen.time(&item.at),
-            forms::about(screen, &item.about),
+        vec![
+            ("column-record", forms::text(&item.id)),
+            ("column-fields", field_names(screen, item, most)),
+            ("column-at", screen.time(&item.at)),
+            ("column-about", forms::about(screen, &item.about)),
         ]
     };
-    Listing {
-        url: url.with_some("from", args.from.as_deref()),
-        paging: Paging::ByNode,
-        columns: ["column-record", "column-fields", "column-at", "column-about"],
-        row: &row,
-        empty: if args.from.is_some() { "nothing-lent-here" } else { "no-records" },
-    }
-    .show(session, &args.page)
-    .await
+    let url = url.with_some("from", args.from.as_deref());
+    let empty = if args.from.is_some() { "nothing-lent-here" } else { "no-records" };
+    Pages::new(session, url, &args.page).show(row, empty).await
 }
 
 /// The names of a record's fields; of many those that its kind knows, in the order in which they are read, and how many more there are.
@@ -171,7 +148,6 @@ fn field_names(screen: &Screen, record: &RecordJson, most: usize) -> String {
 
 #[derive(Args, Debug)]
 pub struct HistoryArgs {
-    #[arg(value_name = "PATH")]
     pub path: String,
     #[command(flatten)]
     pub page: Page,
@@ -179,15 +155,13 @@ pub struct HistoryArgs {
 
 pub async fn history(session: &Session, args: HistoryArgs) -> Done {
     let row = |screen: &Screen, item: &FieldJson| {
-        [item.version.to_string(), in_table(screen, item), screen.time(&item.at), source(screen, &item.source)]
+        vec![
+            ("column-version", item.version.to_string()),
+            ("column-value", in_table(screen, item)),
+            ("column-at", screen.time(&item.at)),
+            ("column-source", source(screen, &item.source)),
+        ]
     };
-    Listing {
-        url: Url::new("/v1/history").with("path", &args.path),
-        paging: Paging::ByNode,
-        columns: ["column-version", "column-value", "column-at", "column-source"],
-        row: &row,
-        empty: "no-versions",
-    }
-    .show(session, &args.page)
-    .await
+    let url = Url::new("/v1/history").with("path", &args.path);
+    Pages::new(session, url, &args.page).show(row, "no-versions").await
 }

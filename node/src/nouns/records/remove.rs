@@ -6,19 +6,13 @@ use serde_json::json;
 
 use super::routes::{RecordJson, RemovedJson};
 use crate::{
-    cli::{
-        Session, answers,
-        asking::{self, Consent},
-        ending::Done,
-        forms,
-    },
+    cli::{Consent, Done, Session, answers, asking, forms},
     client::Url,
     messages::Facts,
 };
 
 #[derive(Args, Debug)]
 pub struct RemoveArgs {
-    #[arg(value_name = "PATH")]
     pub path: String,
     #[arg(long, short)]
     pub yes: bool,

@@ -22,11 +22,7 @@ use serde_json::{Value, json};
 
 use super::{routes::WrittenJson, sender::ADDRESS};
 use crate::{
-    cli::{
-        Session, asking,
-        ending::{Done, Ending},
-        forms,
-    },
+    cli::{Done, Ending, Session, asking, forms},
     client::Url,
     messages::Facts,
     page::json::{items, list, text},
@@ -88,14 +84,7 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
                 continue;
             }
         };
-        let mut body = body(item, content)?;
-        if let Some(about) = about {
-            body["about"] = about.into();
-        }
-        if let Some(criteria) = &args.concluded {
-            body["concluded"] = criteria.as_str().into();
-        }
-        bodies.push(body);
+        bodies.push(body(item, content, &args)?);
     }
     let request = json!({ "items": bodies });
     let size_bytes = request.to_string().len();
@@ -182,23 +171,22 @@ fn meant(typed: &str) -> &'static str {
     contact.and_then(|contact| contact.fields.iter().find(is_it)).map_or("street", |field| field.name.as_str())
 }
 
-fn body(item: &Item, content: Content) -> Done<Value> {
-    let size_bytes = match &content {
-        Content::Text(text) => text.len(),
-        Content::Bytes(bytes) => bytes.len(),
+fn body(item: &Item, content: Content, args: &SetArgs) -> Done<Value> {
+    let (size_bytes, key, content) = match content {
+        Content::Text(text) => (text.len(), "value", text),
+        Content::Bytes(bytes) => (bytes.len(), "bytes", BASE64.encode(&bytes)),
     };
     if size_bytes > VALUE_MAX_BYTES {
-        return Err(Ending::value_too_large(&item.path, size_bytes as u64));
+        return Err(too_large(item, size_bytes));
     }
-    let mut body = json!({ "path": item.path });
-    if let Some(explicit) = item.explicit {
-        body["type"] = explicit.as_str().into();
-    }
-    match content {
-        Content::Text(text) => body["value"] = text.into(),
-        Content::Bytes(bytes) => body["bytes"] = BASE64.encode(&bytes).into(),
-    }
-    Ok(body)
+    Ok(forms::without_nulls(json!({
+        "path": item.path, "type": item.explicit.map(|explicit| explicit.as_str()), key: content,
+        "about": args.about, "concluded": args.concluded,
+    })))
+}
+
+fn too_large(item: &Item, size_bytes: usize) -> Ending {
+    Refusal::ValueTooLarge { path: item.path.clone(), bytes: size_bytes as u64 }.into()
 }
 
 /// A file's content: bytes if that was asked for or it is no text, else text without its last line end.
@@ -219,25 +207,15 @@ fn content(item: &Item, bytes: Vec<u8>) -> Content {
 
 fn read_file(item: &Item, path: &Path) -> Done<Content> {
     let file = File::open(path).map_err(|error| Ending::file(path, &error))?;
-    let bytes = read_value(file, &item.path).map_err(|problem| match problem {
-        Problem::Io(error) => Ending::file(path, &error),
-        Problem::TooLarge(ending) => ending,
-    })?;
-    Ok(content(item, bytes))
+    Ok(content(item, read_value(file, path, item)?))
 }
 
-enum Problem {
-    Io(io::Error),
-    TooLarge(Ending),
-}
-
-/// Everything there is, unless it is more than a value may be.
-fn read_value(source: impl Read, path: &str) -> Result<Vec<u8>, Problem> {
+/// Reads a file to its end, unless it is larger than a value may be.
+fn read_value(source: impl Read, name: &Path, item: &Item) -> Done<Vec<u8>> {
     // Two more than the limit: a last line end does not count.
-    let most = VALUE_MAX_BYTES as u64 + 2;
-    let mut bytes = Vec::new();
-    let read = source.take(most + 1).read_to_end(&mut bytes).map_err(Problem::Io)?;
-    if read as u64 > most { Err(Problem::TooLarge(Ending::value_too_large(path, read as u64))) } else { Ok(bytes) }
+    let (most, mut bytes) = (VALUE_MAX_BYTES + 2, Vec::new());
+    let read = source.take(most as u64 + 1).read_to_end(&mut bytes).map_err(|error| Ending::file(name, &error))?;
+    if read > most { Err(too_large(item, read)) } else { Ok(bytes) }
 }
 
 async fn read_asked(session: &Session, items: &[Item]) -> Done<Vec<Content>> {
@@ -256,10 +234,7 @@ async fn read_asked(session: &Session, items: &[Item]) -> Done<Vec<Content>> {
         }
         return Ok(contents);
     }
-    let bytes = read_value(io::stdin().lock(), &asked[0].path).map_err(|problem| match problem {
-        Problem::Io(error) => Ending::file(Path::new("-"), &error),
-        Problem::TooLarge(ending) => ending,
-    })?;
+    let bytes = read_value(io::stdin().lock(), Path::new("-"), asked[0])?;
     // An empty stdin is a script's mistake far more often than a value; `PATH=` writes an empty one.
     if bytes.is_empty() {
         return Err(Ending::usage("cli-no-value", Facts::none().text("path", &asked[0].path)));

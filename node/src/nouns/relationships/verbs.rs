@@ -6,11 +6,7 @@ use serde_json::json;
 
 use super::routes::{ForgottenJson, ResumedJson};
 use crate::{
-    cli::{
-        Session, answers,
-        asking::{self, Consent},
-        ending::Done,
-    },
+    cli::{Consent, Done, Session, answers, asking},
     client::Url,
     messages::Facts,
     nouns::{
@@ -29,7 +25,9 @@ async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done
     let whom = grants::verbs::Whom { name: peer, unproven: &unproven };
     // Where nobody is there to read it, nothing is shown.
     for grant in suspended.iter().filter(|_| consent == Consent::Asked) {
-        session.screen.note(&session.screen.draw(grants::verbs::table(&session.screen, std::slice::from_ref(grant))));
+        session
+            .screen
+            .note(&session.screen.draw(session.screen.tabulate(std::slice::from_ref(grant), grants::verbs::row)));
         let request = json!({ "peer": peer, "selectors": grant.selectors, "skip_missing": true });
         let preview = session.post(&Url::new("/v1/preview"), request).await?;
         let (values, mode) = (&answers::items(&preview)?, Some(grant.mode.as_str()));
@@ -41,7 +39,6 @@ async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done
 
 #[derive(Args, Debug)]
 pub struct ResumeArgs {
-    #[arg(value_name = "PEER")]
     pub peer: String,
     #[arg(long, short)]
     pub yes: bool,
@@ -88,7 +85,6 @@ pub async fn resume(session: &Session, args: ResumeArgs) -> Done {
 
 #[derive(Args, Debug)]
 pub struct ForgetArgs {
-    #[arg(value_name = "PEER")]
     pub peer: String,
     #[arg(long, short)]
     pub yes: bool,

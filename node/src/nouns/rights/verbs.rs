@@ -1,7 +1,6 @@
 //! `rights`: lists, makes, answers and withdraws requests for access or erasure.
 
 use clap::{Args, Subcommand};
-use jiff::tz::TimeZone;
 use serde_json::json;
 
 use super::{
@@ -11,19 +10,10 @@ use super::{
     right::RightWord,
 };
 use crate::{
-    cli::{
-        Session, answers,
-        arguments::Page,
-        asking::{self, Consent},
-        ending::{Done, Ending},
-        forms,
-        listing::{Listing, Paging},
-        screen::Screen,
-    },
+    cli::{Consent, Done, Ending, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::Url,
     messages::Facts,
-    nouns::{peers::shown, records::sender::ADDRESS},
-    time_text,
+    nouns::{companies::who::CompanyJson, peers::shown, records::sender::ADDRESS},
 };
 
 #[derive(Args, Debug)]
@@ -136,7 +126,8 @@ async fn request(session: &Session, args: RequestArgs) -> Done {
     let screen = &session.screen;
     let mut new =
         NewRightRequest { who: args.who, right: args.right, paths: args.paths, text: args.text.unwrap_or_default() };
-    if let Some(peer) = session.get(&Url::new("/v1/companies").part(&new.who)).await?["peer"].as_str() {
+    let company: CompanyJson = session.fetch(&Url::new("/v1/companies").part(&new.who)).await?;
+    if let Some(peer) = &company.who.peer {
         new.who = peer.to_owned();
         if new.right == RightWord::Rectify && new.paths == [ADDRESS] {
             new.paths = ["street", "postcode", "city"].map(|field| format!("contact/me/{field}")).into();
@@ -146,9 +137,7 @@ async fn request(session: &Session, args: RequestArgs) -> Done {
             Err(Ending::Failed(failure)) if failure.id() == "peer-too-old" => {}
             answer => return say_sent(screen, &answer?, "rights-requested"),
         }
-        if !screen.is_json() {
-            screen.note(&screen.text("letter-too-old", &Facts::none().text("peer", peer)));
-        }
+        screen.remark("letter-too-old", &Facts::none().text("peer", peer));
     }
     letters::request(session, &new, &args.letter, args.yes).await
 }
@@ -176,26 +165,28 @@ async fn confirm(session: &Session, new: &NewRightRequest, yes: bool) -> Done {
     asking::confirm_or_end(session, consent, "rights-ask", &facts).await
 }
 
-const COLUMNS: [&str; 6] =
-    ["rights-column-request", "column-peer", "column-direction", "column-what", "rights-column-due", "column-state"];
-
-fn row(screen: &Screen, request: &RequestJson) -> [String; 6] {
-    [
-        short_id(request),
-        forms::text(&request.who),
-        screen.term("rights-direction", &request.direction),
-        screen.word(&request.right.message("right")),
-        if ["draft", "paused"].contains(&request.state.as_str()) { String::new() } else { last_day(screen, request) },
-        screen.term("rights-state", &request.state),
+fn row(screen: &Screen, request: &RequestJson) -> Row {
+    vec![
+        ("rights-column-request", forms::short(&request.request)),
+        ("column-peer", forms::text(&request.who)),
+        ("column-direction", screen.term("rights-direction", &request.direction)),
+        ("column-what", screen.word(&request.right.message("right"))),
+        (
+            "rights-column-due",
+            if ["draft", "paused"].contains(&request.state.as_str()) {
+                String::new()
+            } else {
+                forms::day(screen, &request.due)
+            },
+        ),
+        ("column-state", screen.term("rights-state", &request.state)),
     ]
 }
 
 async fn list(session: &Session, args: &RightsArgs) -> Done {
     let direction = args.incoming.then_some("in").or(args.outgoing.then_some("out"));
     let url = Url::new("/v1/rights").with_some("direction", direction);
-    Listing { url, paging: Paging::ByNode, columns: COLUMNS, row: &row, empty: "rights-none" }
-        .show(session, &args.page)
-        .await
+    Pages::new(session, url, &args.page).show(row, "rights-none").await
 }
 
 async fn show(session: &Session, url: &Url) -> Done {
@@ -212,7 +203,7 @@ async fn show(session: &Session, url: &Url) -> Done {
             ("rights-column-passed", forms::text(&one.passed_to.join(", "))),
         ]
     };
-    let mut lines: Vec<_> = COLUMNS.into_iter().zip(row(screen, &request)).collect();
+    let mut lines = row(screen, &request);
     lines.extend([
         ("rights-column-asked", screen.time(&request.asked)),
         ("rights-column-paths", forms::text(&request.paths.join(", "))),
@@ -235,15 +226,8 @@ async fn show(session: &Session, url: &Url) -> Done {
 }
 
 fn facts(screen: &Screen, request: &RequestJson) -> Facts {
-    Facts::none().text("peer", &request.who).text("id", short_id(request)).text("day", last_day(screen, request))
-}
-
-fn short_id(request: &RequestJson) -> String {
-    request.request.chars().take("r-".len() + 8).collect()
-}
-
-/// The deadline is a day in UTC. In local time its last second could fall on the next day.
-fn last_day(screen: &Screen, request: &RequestJson) -> String {
-    let shown = time_text::parse_rfc3339(&request.due).map(|due| time_text::show(due, screen.lang(), &TimeZone::UTC));
-    shown.unwrap_or_default().split(' ').next().unwrap_or_default().to_owned()
+    Facts::none()
+        .text("peer", &request.who)
+        .text("id", forms::short(&request.request))
+        .text("day", forms::day(screen, &request.due))
 }

@@ -5,14 +5,7 @@ use serde_json::json;
 
 use super::routes::{AskFlagJson, RuleAction, RuleJson, RuleLoanJson};
 use crate::{
-    cli::{
-        Session, answers,
-        arguments::Page,
-        ending::Done,
-        forms,
-        listing::{Listing, Paging},
-        screen::Screen,
-    },
+    cli::{Done, Page, Pages, Row, Screen, Session, answers, forms},
     client::Url,
     messages::Facts,
     nouns::{peers::shown, watching::verbs::revoke_line},
@@ -50,7 +43,7 @@ pub async fn rules(session: &Session, args: RulesArgs) -> Done {
         Some(Action::Remove { rule }) => (Url::new("/v1/rules").part(&rule).word("remove"), "rules-ended"),
         Some(Action::Keep { grant }) => (Url::new("/v1/grants").part(&grant).word("keep"), "rules-kept"),
     };
-    session.screen.json_or_say(&session.post(&url, json!({})).await?, done, &Facts::none())
+    session.order(&url, json!({}), done, &Facts::none()).await
 }
 
 async fn add(session: &Session, args: AddArgs) -> Done {
@@ -59,7 +52,7 @@ async fn add(session: &Session, args: AddArgs) -> Done {
     let Some(rule) = screen.json_or::<RuleJson>(&session.post(&Url::new("/v1/rules"), new).await?)? else {
         return Ok(());
     };
-    screen.properties(&COLUMNS.into_iter().zip(row(screen, &rule)).take(5).collect::<Vec<_>>())?;
+    screen.properties(&row(screen, &rule)[..5])?;
     if let Some(who) = rule.who.filter(|_| rule.action == RuleAction::Lend) {
         screen.print(&shown::unproven_of(session, &who).await)?;
         screen.say("rules-limits", &Facts::none())?;
@@ -67,22 +60,25 @@ async fn add(session: &Session, args: AddArgs) -> Done {
     screen.say("rules-added", &Facts::none().text("id", rule.rule))
 }
 
-const COLUMNS: [&str; 6] =
-    ["rules-column-rule", "rules-column-does", "column-peer", "column-what", "column-purpose", "rules-column-answered"];
-
-fn row(screen: &Screen, rule: &RuleJson) -> [String; 6] {
+fn row(screen: &Screen, rule: &RuleJson) -> Row {
     let or = |text: String, id| if text.is_empty() { screen.word(id) } else { text };
     let (does, things, no_things, no_purpose) = match rule.action {
         RuleAction::Refuse => ("rules-refuses", &rule.what, "rules-anything", "rules-any-purpose"),
         RuleAction::Lend => ("rules-lends", &rule.selectors, "rules-nothing", "rules-same-purpose"),
     };
-    [
-        forms::text(&rule.rule),
-        screen.word(does),
-        or(forms::text(&rule.who), if rule.relationship.is_some() { "rules-stranger" } else { "rules-anybody" }),
-        or(forms::things(screen, things), no_things),
-        or(rule.purposes.iter().map(|purpose| screen.purpose(purpose)).collect::<Vec<_>>().join(", "), no_purpose),
-        rule.answered.to_string(),
+    vec![
+        ("rules-column-rule", forms::text(&rule.rule)),
+        ("rules-column-does", screen.word(does)),
+        (
+            "column-peer",
+            or(forms::text(&rule.who), if rule.relationship.is_some() { "rules-stranger" } else { "rules-anybody" }),
+        ),
+        ("column-what", or(forms::things(screen, things), no_things)),
+        (
+            "column-purpose",
+            or(rule.purposes.iter().map(|purpose| screen.purpose(purpose)).collect::<Vec<_>>().join(", "), no_purpose),
+        ),
+        ("rules-column-answered", rule.answered.to_string()),
     ]
 }
 
@@ -95,14 +91,14 @@ async fn list(session: &Session, page: &Page) -> Done {
                 .text("things", forms::things(screen, &loan.selectors))
                 .text("when", screen.time(&loan.at))
                 .text("line", revoke_line(&loan.peer, &loan.selectors))
-                .text("id", loan.grant.chars().take(10).collect::<String>());
+                .text("id", forms::short(&loan.grant));
             screen.say("rules-lent", &facts)?;
             screen.say(if loan.active { "watching-take-back" } else { "rules-loan-over" }, &facts)?;
             screen.say("rules-keep", &facts)?;
             screen.print("")?;
         }
     }
-    Listing { url, paging: Paging::Here, columns: COLUMNS, row: &row, empty: "rules-none" }.show(session, page).await
+    Pages::whole(session, url, page).show(row, "rules-none").await
 }
 
 /// Says what stands out in an ask.

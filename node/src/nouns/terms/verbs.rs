@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use allod_protocol::{
-    id::{AskId, SHOWN_LETTERS},
+    id::AskId,
     refusal::Refusal,
     terms::{AgreementId, ProposalId, clauses::READY, sets},
 };
@@ -15,14 +15,7 @@ use super::{
     routes::TermsAnswerWord,
 };
 use crate::{
-    cli::{
-        Session, answers,
-        arguments::Page,
-        ending::{Done, Ending},
-        forms,
-        listing::{self, Listing, Paging},
-        screen::Screen,
-    },
+    cli::{Done, Ending, Page, Pages, Screen, Session, answers, forms},
     client::{ClientError, Url},
     letter::Letter,
     messages::{Facts, for_shell},
@@ -92,8 +85,9 @@ pub async fn terms(session: &Session, args: TermsArgs) -> Done {
         Some(Action::Show { set }) if set.starts_with(ProposalId::PREFIX) || set.starts_with(AgreementId::PREFIX) => {
             let one = session.get(&Url::new("/v1/proposals").part(&set)).await?;
             show_proposal(screen, &one, Detail::MachineLines)?;
-            if !screen.is_json() && one["direction"] == "out" {
-                screen.print(&shown::unproven_of(session, &forms::text(&one["who"])).await)?;
+            let one: ProposalJson = answers::read(&one)?;
+            if !screen.is_json() && one.direction == "out" {
+                screen.print(&shown::unproven_of(session, &forms::text(&one.who)).await)?;
             }
             Ok(())
         }
@@ -105,11 +99,8 @@ pub async fn terms(session: &Session, args: TermsArgs) -> Done {
         }
         Some(Action::Default { set, scope }) => {
             let set = session.post(&url.part(&set).word("default"), json!({ "for": scope })).await?;
-            show_set(
-                screen,
-                &set,
-                Some(if set["terms"] == sets::BUILT_IN { "terms-chosen-built-in" } else { "terms-chosen" }),
-            )
+            let is_built_in = answers::read::<TermsJson>(&set)?.terms == sets::BUILT_IN;
+            show_set(screen, &set, Some(if is_built_in { "terms-chosen-built-in" } else { "terms-chosen" }))
         }
         Some(Action::Propose(args)) => propose(session, args).await,
         Some(Action::Proposals(args)) => proposals(session, args).await,
@@ -132,11 +123,6 @@ pub async fn terms(session: &Session, args: TermsArgs) -> Done {
     }
 }
 
-/// The beginning of an id, as people see it.
-pub fn short(id: &str) -> String {
-    id.chars().take(2 + SHOWN_LETTERS).collect()
-}
-
 fn used_for(screen: &Screen, set: &TermsJson) -> String {
     let scope = |scope: &String| {
         let id = format!("terms-scope-{scope}");
@@ -148,17 +134,14 @@ fn used_for(screen: &Screen, set: &TermsJson) -> String {
 
 async fn list(session: &Session, page: &Page) -> Done {
     let row = |screen: &Screen, set: &TermsJson| {
-        [
-            forms::text(&set.terms),
-            title(&set.terms, screen.lang()),
-            set.clauses.len().to_string(),
-            used_for(screen, set),
+        vec![
+            ("column-agreement", forms::text(&set.terms)),
+            ("terms-column-name", title(&set.terms, screen.lang())),
+            ("terms-column-clauses", set.clauses.len().to_string()),
+            ("terms-column-used", used_for(screen, set)),
         ]
     };
-    let columns = ["column-agreement", "terms-column-name", "terms-column-clauses", "terms-column-used"];
-    Listing { url: Url::new("/v1/terms"), paging: Paging::Here, columns, row: &row, empty: "terms-none" }
-        .show(session, page)
-        .await?;
+    Pages::whole(session, Url::new("/v1/terms"), page).show(row, "terms-none").await?;
     if session.screen.is_json() { Ok(()) } else { session.screen.say("terms-more", &Facts::none()) }
 }
 
@@ -168,14 +151,13 @@ fn ready_clauses(screen: &Screen) -> Done {
         return screen.json(&json!({ "items": all }));
     }
     let row = |screen: &Screen, one: &ClauseJson| {
-        [one.clause.clone(), screen.term("terms-kept", &one.kept_by), one.said(screen.lang())]
+        vec![
+            ("terms-column-word", one.clause.clone()),
+            ("terms-column-kept", screen.term("terms-kept", &one.kept_by)),
+            ("terms-column-sentence", one.said(screen.lang())),
+        ]
     };
-    screen.table(listing::table(
-        screen,
-        &["terms-column-word", "terms-column-kept", "terms-column-sentence"],
-        &row,
-        &all,
-    ))
+    screen.table(screen.tabulate(&all, row))
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -228,7 +210,7 @@ fn show_set(screen: &Screen, answer: &Value, done: Option<&str>) -> Done {
 
 fn show_proposal(screen: &Screen, answer: &Value, detail: Detail) -> Done {
     let Some(one) = screen.json_or::<ProposalJson>(answer)? else { return Ok(()) };
-    let id = short(one.agreement.as_ref().unwrap_or(&one.proposal));
+    let id = forms::short(one.agreement.as_ref().unwrap_or(&one.proposal));
     let facts = Facts::none().text("peer", &one.who).text("id", &id);
     screen.print(&format!("{} ({id})", screen.text(&one.standing(), &facts)))?;
     print(screen, &clause_lines(screen, &one.clauses, detail))?;
@@ -279,7 +261,7 @@ async fn show_ask(session: &Session, id: String) -> Done {
 /// What a person reads about the terms before answering an ask. The built-in ones need no words.
 pub fn choice_lines(screen: &Screen, ask: &str, peer: &str, choice: Option<&TermsChoiceJson>) -> Vec<String> {
     let Some(choice) = choice.filter(|choice| choice.state != "built_in") else { return Vec::new() };
-    let facts = Facts::none().text("peer", peer).text("id", short(choice.proposal.as_deref().unwrap_or(ask)));
+    let facts = Facts::none().text("peer", peer).text("id", forms::short(choice.proposal.as_deref().unwrap_or(ask)));
     let mut lines = vec![screen.text(&choice.standing(), &facts)];
     if choice.changes.is_empty() {
         lines.extend(clause_lines(screen, &choice.clauses, Detail::Sentences));
@@ -324,32 +306,35 @@ pub struct AgreementsArgs {
 
 async fn proposals(session: &Session, args: AgreementsArgs) -> Done {
     let row = |screen: &Screen, one: &ProposalJson| {
-        [
-            short(&one.proposal),
-            screen.time(&one.at),
-            screen.text(&one.standing(), &Facts::none().text("peer", &one.who)),
+        vec![
+            ("terms-column-proposal", forms::short(&one.proposal)),
+            ("column-at", screen.time(&one.at)),
+            ("column-state", screen.text(&one.standing(), &Facts::none().text("peer", &one.who))),
         ]
     };
     let url = Url::new("/v1/proposals").with_some("who", args.peer.as_deref());
-    let columns = ["terms-column-proposal", "column-at", "column-state"];
-    Listing { url, paging: Paging::ByNode, columns, row: &row, empty: "terms-none" }.show(session, &args.page).await
+    Pages::new(session, url, &args.page).show(row, "terms-none").await
 }
 
 pub async fn agreements(session: &Session, args: AgreementsArgs) -> Done {
     let row = |screen: &Screen, one: &AgreementJson| {
-        [
-            short(&one.agreement),
-            forms::text(&one.who),
-            if one.terms.starts_with(ProposalId::PREFIX) { short(&one.terms) } else { forms::text(&one.terms) },
-            screen.time(&one.since),
-            if one.ended { screen.word("terms-ended") } else { screen.time(&one.until) },
+        vec![
+            ("terms-column-agreement", forms::short(&one.agreement)),
+            ("column-peer", forms::text(&one.who)),
+            (
+                "column-agreement",
+                if one.terms.starts_with(ProposalId::PREFIX) {
+                    forms::short(&one.terms)
+                } else {
+                    forms::text(&one.terms)
+                },
+            ),
+            ("terms-column-signed", screen.time(&one.since)),
+            ("column-until", if one.ended { screen.word("terms-ended") } else { screen.time(&one.until) }),
         ]
     };
     let url = Url::new("/v1/agreements").with_some("who", args.peer.as_deref());
-    let columns = ["terms-column-agreement", "column-peer", "column-agreement", "terms-column-signed", "column-until"];
-    Listing { url, paging: Paging::ByNode, columns, row: &row, empty: "terms-no-agreements" }
-        .show(session, &args.page)
-        .await
+    Pages::new(session, url, &args.page).show(row, "terms-no-agreements").await
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]

@@ -6,14 +6,7 @@ use serde_json::json;
 
 use super::routes::{BreachJson, BreachToldJson};
 use crate::{
-    cli::{
-        Session,
-        arguments::Page,
-        ending::Done,
-        forms,
-        listing::{self, Pages, Paging},
-        screen::Screen,
-    },
+    cli::{Done, Page, Pages, Screen, Session, forms},
     client::{Body, IMPORT_DEADLINE, Url},
     messages::{Facts, for_shell},
     time_text::Meaning,
@@ -64,14 +57,10 @@ enum Action {
 pub async fn breaches(session: &Session, args: BreachesArgs) -> Done {
     let (screen, url) = (&session.screen, Url::new("/v1/breaches"));
     if let Some(Action::Done { id }) = args.action {
-        let answer = session.post(&url.part(&id).word("done"), json!({})).await?;
-        return screen.json_or_say(&answer, "watching-done", &Facts::none());
+        return session.order(&url.part(&id).word("done"), json!({}), "watching-done", &Facts::none()).await;
     }
-    let mut pages = Pages::new(session, url, Paging::Here, &args.page);
-    if screen.is_json() {
-        return listing::json(session, &mut pages).await;
-    }
-    let all: Vec<BreachJson> = pages.all().await?;
+    let mut pages = Pages::whole(session, url, &args.page);
+    let Some(all) = pages.json_or::<BreachJson>().await? else { return Ok(()) };
     if all.is_empty() {
         return screen.say("watching-none", &Facts::none());
     }

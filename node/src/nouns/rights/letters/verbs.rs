@@ -14,17 +14,13 @@ use super::{
 };
 use crate::{
     cli::{
-        Session, answers,
-        asking::{self, Consent},
-        ending::{Done, Ending},
-        forms,
+        Consent, Done, Ending, Screen, Session, answers, asking, forms,
         new_file::{Former, NewFile},
-        screen::Screen,
     },
     client::Url,
     letter::{places, write_new},
     messages::{Facts, plain},
-    nouns::rights::json::{NewRightRequest, OutcomeWord, RightAnswerRequest},
+    nouns::rights::json::{NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest},
 };
 
 /// The actions of `rights` that exist for letters.
@@ -103,7 +99,7 @@ pub async fn note(session: &Session, request: &str, step: Value) -> Done {
 
 /// The request with this id, if it went by letter.
 pub async fn by_letter(session: &Session, id: &str) -> Done<Option<LetterJson>> {
-    session.get(&Url::new("/v1/rights").part(id)).await?.get("letter").map(answers::read).transpose()
+    Ok(session.fetch::<RequestJson>(&Url::new("/v1/rights").part(id)).await?.letter)
 }
 
 pub async fn request(session: &Session, new: &NewRightRequest, options: &LetterOptions, yes: bool) -> Done {
@@ -121,7 +117,7 @@ async fn follow_up(session: &Session, what: What, args: FollowUp, named: bool) -
 async fn write(session: &Session, url: &Url, mut body: Value, to: Option<&Path>, yes: bool) -> Done {
     let (screen, lang, consent) = (&session.screen, session.screen.lang(), asking::consent(yes));
     (body["lang"], body["dry_run"]) = (lang.as_str().into(), true.into());
-    let draft: LetterJson = answers::read(&session.post(url, body.clone()).await?["letter"])?;
+    let draft = letter_of(&session.post(url, body.clone()).await?)?;
     let place = draft.proceeding.newest();
     let step = &draft.proceeding.steps[place];
     // A place that takes no file is found before anything is stored.
@@ -149,7 +145,7 @@ async fn write(session: &Session, url: &Url, mut body: Value, to: Option<&Path>,
         *request = draft.proceeding.request.as_str().into();
     }
     let mut stored = session.post(url, body).await?;
-    let files = save(screen, &answers::read(&stored["letter"])?, to)?;
+    let files = save(screen, &letter_of(&stored)?, to)?;
     stored["files"] = files.clone().into();
     screen.json_or_say(&stored, "letter-written", &Facts::none().text("files", files.join(", ")))?;
     if screen.is_json() || draft.over_allod {
@@ -157,6 +153,10 @@ async fn write(session: &Session, url: &Url, mut body: Value, to: Option<&Path>,
     } else {
         screen.print(&draft.say(lang, "letter-how-send", step.on))
     }
+}
+
+fn letter_of(answer: &Value) -> Done<LetterJson> {
+    answers::read::<RequestJson>(answer)?.letter.ok_or_else(|| Ending::internal("the answer has no letter"))
 }
 
 fn save(screen: &Screen, LetterJson { proceeding, .. }: &LetterJson, to: Option<&Path>) -> Done<Vec<String>> {
@@ -217,7 +217,7 @@ pub async fn file_answer(
 }
 
 fn tell(screen: &Screen, answer: &Value) -> Done {
-    if screen.is_json() { screen.json(answer) } else { show(screen, &answers::read(&answer["letter"])?) }
+    if screen.is_json() { screen.json(answer) } else { show(screen, &letter_of(answer)?) }
 }
 
 /// The state of a request, what happened so far, and what to do next.
