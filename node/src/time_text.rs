@@ -1,6 +1,6 @@
 //! Times and durations as people type and read them.
 //!
-//! Typed: durations `10s`, `10m`, `24h`, `30d`, `1y` (a year is 365 days), dates (`2026-12-31`: that whole day, where the reader is) and
+//! Typed: durations `10s`, `10m`, `24h`, `30d`, `1y` (calendar years), dates (`2026-12-31`: that whole day, where the reader is) and
 //! RFC 3339. Shown: the reader's own clock with its zone, in the order of the reader's language. Nothing here asks for the time or the
 //! zone: both are handed in, so that every sentence can be tested.
 
@@ -23,7 +23,7 @@ pub enum Meaning {
     Since,
 }
 
-/// Reads `10s`, `10m`, `24h`, `30d`, `1y`.
+/// Reads `10s`, `10m`, `24h`, `30d`, `1y`. Without a day to count from, a year is 365 days.
 #[must_use]
 pub fn parse_duration(text: &str) -> Option<Duration> {
     let unit = text.chars().last().filter(char::is_ascii_alphabetic)?;
@@ -47,6 +47,12 @@ pub fn parse_duration(text: &str) -> Option<Duration> {
 #[must_use]
 pub fn parse_time(text: &str, meaning: Meaning, now: Timestamp, zone: &TimeZone) -> Option<Timestamp> {
     if let Some(span) = parse_duration(text) {
+        if let Some(years) = text.strip_suffix('y') {
+            let years = jiff::Span::new().years(years.parse::<i16>().ok()?);
+            let years = if meaning == Meaning::Until { years } else { -years };
+            let then = to_jiff(now)?.to_zoned_datetime(zone.clone()).saturating_add(years);
+            return Some(from_jiff(then.timestamp()).unwrap_or_default());
+        }
         return Some(match meaning {
             Meaning::Until => now.after(span),
             Meaning::Since => now.before(span),
@@ -176,6 +182,15 @@ mod tests {
         assert_eq!(rfc3339(ahead), "2026-11-25T13:02:00Z");
         let behind = parse_time("24h", Meaning::Since, now_fixed(), &paris()).unwrap();
         assert_eq!(rfc3339(behind), "2026-11-23T13:02:00Z");
+    }
+
+    #[test]
+    fn years_are_counted_by_the_calendar() {
+        let time = |text, meaning, now| rfc3339(parse_time(text, meaning, now, &paris()).unwrap());
+        assert_eq!(time("10y", Meaning::Until, now_fixed()), "2036-11-24T13:02:00Z");
+        assert_eq!(time("10y", Meaning::Since, now_fixed()), "2016-11-24T13:02:00Z");
+        assert_eq!(time("1000y", Meaning::Since, now_fixed()), "1970-01-01T00:00:00Z");
+        assert_eq!(time("1y", Meaning::Until, parse_rfc3339("2028-02-29T12:00:00Z").unwrap()), "2029-02-28T12:00:00Z");
     }
 
     #[test]
