@@ -124,7 +124,19 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
             "selectors": [{{"selector": "contact/me/city", "required": true}}], "mode": "follow", "values": {values}}}"#
     );
     let granted = r#"{"grant": "g-7f1k2m3n", "peer": "acme", "selectors": ["contact/me/city"], "told": []}"#;
+    let erasure = answer(
+        ("GET", "/v1/rights/r-1"),
+        r#"{"request": "r-1", "who": "acme", "direction": "in", "right": "erase", "next": {}}"#,
+    );
+    let erased = answer(("GET", "/v1/rights/r-1/preview"), r#"{"touches": [{"kind": "order", "fields": ["iban"]}]}"#);
     let cases = [
+        Case {
+            line: "rights answer r-1 done",
+            before: vec![erasure.clone(), erasure, erased, acme.clone()],
+            order: ("POST", "/v1/rights/r-1/answer"),
+            done: r#"{"right": "erase"}"#,
+            shown: "iban",
+        },
         Case {
             line: "revoke acme",
             before: held.to_vec(),
@@ -188,6 +200,26 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
         answers.push(answer(order, done));
         let talk = talk(&answers, line, &[(YES_NO, "y")]);
         assert_eq!((talk.status, talk.asked(order).is_some()), (0, true), "{line}: {}", talk.screen);
+    }
+}
+
+#[test]
+fn a_breach_is_reported_only_after_a_yes() {
+    let answers = vec![answer(("POST", "/v1/breaches"), r#"{"told": [], "untold": ["ana", "ben"]}"#); 2];
+    let line = "breach contact/me/email --text Copied";
+    let is_sent = |requests: &[Request]| requests.iter().any(|request| request.body.contains(r#""dry_run":false"#));
+    for (option, status, sent) in [("", 2, false), (" --dry-run", 0, false), (" --yes", 0, true)] {
+        let fake = Fake::answering(answers.clone());
+        let output = fake.run(&mut fake.command(&words(&format!("{line}{option}")), "C.UTF-8"), b"");
+        assert_eq!((output.status.code(), is_sent(&fake.requests())), (Some(status), sent), "{option}");
+    }
+    if !has_script() {
+        return;
+    }
+    for (typed, status, sent) in [("", 5, false), ("y", 0, true)] {
+        let talk = talk(&answers, line, &[(YES_NO, typed)]);
+        assert_eq!((talk.status, is_sent(&talk.requests)), (status, sent), "{}", talk.screen);
+        assert!(talk.screen.contains("to 2 people?"), "{}", talk.screen);
     }
 }
 

@@ -10,18 +10,12 @@ use clap::Args;
 use serde_json::json;
 
 use super::{
-    json::{NewRightRequest, RequestJson, RightTallyJson},
+    json::{NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, RightTallyJson},
     outcome::{RightPreviewJson, is_annex, lendable},
     right::RightWord,
 };
 use crate::{
-    cli::{
-        Session, answers,
-        asking::{self, Consent},
-        ending::{Done, Ending},
-        forms,
-        screen::{Screen, Table},
-    },
+    cli::{Consent, Done, Ending, Screen, Session, Table, answers, asking, forms},
     client::Url,
     messages::Facts,
     nouns::{
@@ -56,11 +50,9 @@ pub struct LendArgs {
     yes: bool,
 }
 
-fn list(screen: &Screen, heading: &str, tallies: &[RightTallyJson]) -> Done {
-    screen.say("rights-heading", &Facts::none().text("heading", screen.word(heading)))?;
-    if tallies.is_empty() {
-        screen.print(&format!("  {}", screen.word("rights-list-nothing")))?;
-    }
+fn list(screen: &Screen, heading: &str, tallies: &[RightTallyJson]) -> String {
+    let mut lines = vec![screen.text("rights-heading", &Facts::none().text("heading", screen.word(heading)))];
+    lines.extend(tallies.is_empty().then(|| screen.word("rights-list-nothing")));
     for tally in tallies {
         let what = if is_annex(&tally.kind) {
             screen.word(&format!("page-kind-{}", tally.kind))
@@ -68,18 +60,15 @@ fn list(screen: &Screen, heading: &str, tallies: &[RightTallyJson]) -> Done {
             tally.fields.join(", ")
         };
         let facts = Facts::none().text("kind", &tally.kind).number("count", tally.records).text("what", what);
-        screen.print(&format!(
-            "  {}",
-            screen.text(if tally.lent { "rights-tally-lent" } else { "rights-tally" }, &facts)
-        ))?;
+        lines.push(screen.text(if tally.lent { "rights-tally-lent" } else { "rights-tally" }, &facts));
     }
-    Ok(())
+    lines.join("\n  ")
 }
 
 /// Says what the answer did.
 pub fn say(screen: &Screen, request: &RequestJson, facts: &Facts) -> Done {
     let outcome = &request.outcome;
-    outcome.lists().into_iter().try_for_each(|(heading, tallies)| list(screen, heading, tallies))?;
+    outcome.lists().into_iter().try_for_each(|(heading, tallies)| screen.print(&list(screen, heading, tallies)))?;
     if let Some(until) = &outcome.kept_until {
         screen.say("rights-kept-until", &Facts::none().text("until", screen.time(until)))?;
     } else if outcome.keeps_without_end() {
@@ -93,17 +82,7 @@ pub async fn show(session: &Session, request: &RequestJson, facts: &Facts) -> Do
     let (screen, url) = (&session.screen, Url::new("/v1/rights").part(&request.request));
     say(screen, request, facts)?;
     if request.direction == "in" && request.next.is_some() {
-        let preview: RightPreviewJson = session.fetch(&url.word("preview")).await?;
-        if !preview.corrections.is_empty() {
-            let mut table = Table::new(screen, &["column-path", "rights-column-old", "rights-column-new"]);
-            for one in &preview.corrections {
-                let old = one.old.as_ref().map_or_else(|| screen.word("rights-not-found"), forms::value);
-                table.row([forms::text(&one.path), old, forms::value(&one.new)]);
-            }
-            screen.table(table)?;
-        } else if let Some(touches) = &preview.touches {
-            list(screen, &request.right.message("rights-would"), touches)?;
-        }
+        preview(session, request).await?.map_or(Ok(()), |text| screen.print(&text))?;
     } else if request.direction == "out" && request.outcome.given.is_some() {
         let values: Vec<FieldJson> = answers::items(&session.get(&url.word("values")).await?)?;
         for criteria in values.iter().filter(|one| one.path.ends_with(CONCLUDED)) {
@@ -122,6 +101,44 @@ pub async fn show(session: &Session, request: &RequestJson, facts: &Facts) -> Do
     request.transfer_message().map_or(Ok(()), |id| screen.say(id, facts))?;
     let proof = |until| screen.say("rights-proof-until", &Facts::none().text("until", screen.time(until)));
     request.outcome.proof_until.as_ref().map_or(Ok(()), proof)
+}
+
+/// The records that the answer `done` would hand over, erase or correct now.
+async fn preview(session: &Session, request: &RequestJson) -> Done<Option<String>> {
+    let (screen, url) = (&session.screen, Url::new("/v1/rights").part(&request.request));
+    let RightPreviewJson { touches, corrections } = session.fetch(&url.word("preview")).await?;
+    if corrections.is_empty() {
+        return Ok(touches.map(|touches| list(screen, &request.right.message("rights-would"), &touches)));
+    }
+    let mut table = Table::new(screen, &["column-path", "rights-column-old", "rights-column-new"]);
+    for one in &corrections {
+        let old = one.old.as_ref().map_or_else(|| screen.word("rights-not-found"), forms::value);
+        table.row([forms::text(&one.path), old, forms::value(&one.new)]);
+    }
+    Ok(Some(screen.draw(table)))
+}
+
+/// Shows what an answer would do, and asks.
+pub async fn confirm(session: &Session, id: &str, answer: &RightAnswerRequest) -> Done {
+    let request: RequestJson = session.fetch(&Url::new("/v1/rights").part(id)).await?;
+    // The node refuses an answer to these, and says why.
+    if request.direction != "in" || request.next.is_none() {
+        return Ok(());
+    }
+    let (screen, consent) = (&session.screen, asking::consent(false).required()?);
+    let facts = Facts::none().text("peer", &request.who).text("paths", answer.keep.join(", "));
+    screen.note(&shown::about(screen, &session.fetch(&Url::new("/v1/peers").part(&request.who)).await?));
+    if !answer.by_hand
+        && let Some(text) = preview(session, &request).await?
+    {
+        screen.note(&text);
+        if !answer.keep.is_empty() {
+            screen.note(&screen.text("rights-answer-but", &facts));
+        } else if answer.outcome == OutcomeWord::Partly && request.right == RightWord::Erase {
+            screen.note(&screen.word("rights-answer-keeps-own"));
+        }
+    }
+    asking::confirm_or_end(session, consent, "rights-answer-ask", &facts).await
 }
 
 /// Shows the values that leave with a rectification.

@@ -73,6 +73,8 @@ struct AnswerArgs {
     text: Option<String>,
     #[command(flatten)]
     company: CompanyOptions,
+    #[arg(long, short)]
+    yes: bool,
 }
 
 pub async fn rights(session: &Session, args: RightsArgs) -> Done {
@@ -88,7 +90,7 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
             return letters::note(session, &request, json!({ "what": "withdrawn" })).await;
         }
         Some(Action::Withdraw { request }) => (url.part(&request).word("withdraw"), json!({}), "rights-withdrawn"),
-        Some(Action::Answer(AnswerArgs { request, outcome, filing, ground, told, text, company })) => {
+        Some(Action::Answer(AnswerArgs { request, outcome, filing, ground, told, text, company, yes })) => {
             let answer = RightAnswerRequest {
                 outcome,
                 ground: ground.unwrap_or_default(),
@@ -100,6 +102,9 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
             };
             if letters::file_answer(session, &request, &answer, &filing).await? {
                 return Ok(());
+            }
+            if matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly) && !yes {
+                outcome_verbs::confirm(session, &request, &answer).await?;
             }
             let done = if outcome == OutcomeWord::Extend { "rights-extended" } else { "rights-answered" };
             (url.part(&request).word("answer"), json!(answer), done)

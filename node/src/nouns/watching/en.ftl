@@ -10,6 +10,10 @@ watching-touched = { $count ->
         [one] The leak touches one person.
        *[other] The leak touches { $count } people.
     }
+watching-ask = { $count ->
+        [one] Send “{ $text }” to one person?
+       *[other] Send “{ $text }” to { $count } people?
+    }
 watching-told = Your report has reached { $peers }.
 watching-queued = It has not reached { $peers } yet. Allod keeps trying; tell them in another way too.
 watching-untold = Nothing was sent to { $peers }.

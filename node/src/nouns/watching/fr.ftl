@@ -10,6 +10,10 @@ watching-touched = { $count ->
         [one] La fuite touche une personne.
        *[other] La fuite touche { $count } personnes.
     }
+watching-ask = { $count ->
+        [one] Envoyer « { $text } » à { $count } personne ?
+       *[other] Envoyer « { $text } » à { $count } personnes ?
+    }
 watching-told = Votre signalement est parvenu à { $peers }.
 watching-queued = Il n’est pas encore parvenu à { $peers }. Allod réessaie ; utilisez aussi un autre moyen.
 watching-untold = Rien n’a été envoyé à { $peers }.

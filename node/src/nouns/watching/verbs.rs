@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::routes::{BreachJson, BreachToldJson};
 use crate::{
-    cli::{Done, Page, Pages, Screen, Session, forms},
+    cli::{Consent, Done, Page, Pages, Screen, Session, answers, asking, forms},
     client::{Body, IMPORT_DEADLINE, Url},
     messages::{Facts, for_shell},
     time_text::Meaning,
@@ -22,14 +22,25 @@ pub struct BreachArgs {
     text: String,
     #[arg(long)]
     dry_run: bool,
+    #[arg(long, short)]
+    yes: bool,
 }
 
 pub async fn breach(session: &Session, args: BreachArgs) -> Done {
     let screen = &session.screen;
     let since = forms::time(session, "--since", args.since.as_deref(), Meaning::Since)?;
-    let new = json!({ "selectors": args.selectors, "since": since, "text": args.text, "dry_run": args.dry_run });
-    // Telling many customers takes as long as a large import.
-    let answer = session.call(Method::POST, &Url::new("/v1/breaches"), Body::Json(new), IMPORT_DEADLINE).await?;
+    let report = async |dry_run: bool| {
+        let new = json!({ "selectors": args.selectors, "since": since, "text": args.text, "dry_run": dry_run });
+        // Telling many customers takes as long as a large import.
+        session.call(Method::POST, &Url::new("/v1/breaches"), Body::Json(new), IMPORT_DEADLINE).await
+    };
+    let consent = asking::consent(args.yes || args.dry_run);
+    if consent != Consent::Given {
+        let touched = answers::read::<BreachToldJson>(&report(true).await?)?.untold.len();
+        let facts = Facts::none().number("count", touched as u64).text("text", &args.text);
+        asking::confirm_or_end(session, consent, "watching-ask", &facts).await?;
+    }
+    let answer = report(args.dry_run).await?;
     let Some(BreachToldJson { told, untold }) = screen.json_or(&answer)? else { return Ok(()) };
     screen.say("watching-touched", &Facts::none().number("count", (told.len() + untold.len()) as u64))?;
     let names = |state: &str| told.iter().filter(|one| one.state == state).map(|one| one.peer.clone()).collect();
