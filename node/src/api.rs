@@ -76,7 +76,7 @@ struct Shared {
     watchers: Arc<Semaphore>,
     backups: Arc<Semaphore>,
     index: tokio::sync::Mutex<Option<Index>>,
-    /// Apart from the index, so that a write does not wait while that is filled.
+    /// Separate from the index, so that a write does not wait while the index is built.
     stale: tokio::sync::Mutex<BTreeSet<String>>,
     document: String,
 }
@@ -125,7 +125,7 @@ impl Api {
         Arc::clone(&self.0.backups)
     }
 
-    /// What is found by its words; none while the node is locked.
+    /// The search index; none while the node is locked.
     pub(crate) fn index(&self) -> &tokio::sync::Mutex<Option<Index>> {
         &self.0.index
     }

@@ -43,7 +43,7 @@ pub struct Session {
     pub home: PathBuf,
     pub screen: Screen,
     pub client: Client,
-    /// What the node is told when the person gives up waiting.
+    /// The request to send if the command is interrupted.
     pub on_interrupt: RefCell<Option<(Url, Value)>>,
 }
 
@@ -70,7 +70,7 @@ impl Session {
         self.client.call(method, url, body, deadline).await.map_err(|error| self.explain(error))
     }
 
-    /// Whether something of a node is there, damaged or not: `init` is no advice for it.
+    /// Whether any part of a home exists, even a damaged one. Then `init` would be bad advice.
     pub fn has_home(&self) -> bool {
         ["vault", "config.toml", "store"].iter().any(|part| self.home.join(part).exists())
     }
@@ -96,7 +96,7 @@ impl Session {
     }
 }
 
-/// Tells the node what is not wanted any more.
+/// Sends the request that cancels an interrupted command, if there is one.
 pub async fn give_up(session: &Session) {
     let told = session.on_interrupt.take();
     if let Some((url, body)) = told {

@@ -37,11 +37,11 @@ use crate::{
 
 /// Connecting on one machine is immediate, unless the node hangs.
 const CONNECT_DEADLINE: Duration = Duration::from_secs(5);
-/// How long a caller who finds the line full waits before it looks again.
-const LINE_FULL_PAUSE: Duration = Duration::from_millis(20);
+/// The pause before another attempt when the socket's backlog is full.
+const BACKLOG_PAUSE: Duration = Duration::from_millis(20);
 /// The longest wait for an answer that computes: a large removal or a live read. A long poll ends after 25 s by itself.
 pub const ANSWER_DEADLINE: Duration = Duration::from_secs(90);
-// Nobody gives up on a pairing that the node would still answer.
+// The client must not time out during a long poll.
 const _: () = assert!(LONG_POLL.as_secs() < ANSWER_DEADLINE.as_secs());
 /// An import of the largest file.
 pub const IMPORT_DEADLINE: Duration = Duration::from_secs(3_600);
@@ -61,7 +61,7 @@ const INSIDE_BUFFER_BYTES: usize = 256 * 1024;
 pub enum ClientError {
     /// Nobody listens on the socket.
     NotRunning,
-    /// The socket is there and may not be used.
+    /// The socket exists, but connecting failed.
     Refused(io::Error),
     /// No answer in time.
     Silent(Duration),
@@ -121,7 +121,7 @@ pub struct Client {
     /// Goes with each request, in Base64.
     passphrase: OnceLock<Zeroizing<String>>,
     from_file: bool,
-    /// In which values are typed.
+    /// The language in which values are typed.
     lang: Lang,
 }
 
@@ -235,11 +235,11 @@ impl Client {
     }
 }
 
-/// Gets in line. Where that is full the system turns the next one away, and says nothing of whether a node runs.
+/// Connects, and retries while the backlog is full: that error does not mean that no node runs.
 async fn connect(socket: &Path) -> io::Result<UnixStream> {
     loop {
         match UnixStream::connect(socket).await {
-            Err(error) if error.kind() == io::ErrorKind::WouldBlock => sleep(LINE_FULL_PAUSE).await,
+            Err(error) if error.kind() == io::ErrorKind::WouldBlock => sleep(BACKLOG_PAUSE).await,
             connected => return connected,
         }
     }
@@ -322,7 +322,7 @@ fn escape(text: &str, into: &mut String) {
 pub struct Download(Response<Incoming>);
 
 impl Download {
-    /// What the node says about it.
+    /// One header of the response.
     #[must_use]
     pub fn header(&self, name: &str) -> Option<&str> {
         self.0.headers().get(name)?.to_str().ok()
@@ -355,7 +355,7 @@ pub struct Events {
 }
 
 impl Events {
-    /// Drops the events that came already: for a reader that looks at what they are about anyway.
+    /// Drops the buffered events, for a caller that reloads everything anyway.
     pub fn forget_ready(&mut self) {
         self.ready.clear();
     }
@@ -465,7 +465,7 @@ mod tests {
             line.push(caller);
         }
         let node = async {
-            sleep(3 * LINE_FULL_PAUSE).await;
+            sleep(3 * BACKLOG_PAUSE).await;
             for _ in &line {
                 drop(listener.accept().await.unwrap());
             }

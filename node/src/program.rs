@@ -73,7 +73,7 @@ enum Verb {
 pub fn main() -> ExitCode {
     daemon::hygiene::survive_file_limits();
     let mut typed = usage::with_help_as_option(std::env::args_os().collect());
-    // Whoever clicks on it wants the page.
+    // A start without arguments on a desktop opens the page.
     if typed.len() == 1 && crate::desktop::has_display() {
         typed.push("open".into());
     }
@@ -143,7 +143,7 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
         nouns::Verb::node(node::Verb::Init(_) | node::Verb::Unlock(_))
             | nouns::Verb::backup(backup::Verb::Restore(_) | backup::Verb::Passphrase(_))
     ) {
-        // What opens the vault passes through this process.
+        // The passphrase or the recovery phrase passes through this process.
         daemon::hygiene::keep_out_others().map_err(Ending::internal)?;
     }
     match verb {
@@ -201,7 +201,7 @@ async fn told_to_end() -> Ending {
     }
 }
 
-/// Also where there is one processor a caller's answer does not wait until the network has done all its work.
+/// The daemon's runtime. It has two threads even on one core, so that answers do not wait for the network's work.
 fn threads() -> Done<tokio::runtime::Runtime> {
     const THREADS_MIN: usize = 2;
     let threads = std::thread::available_parallelism().map_or(THREADS_MIN, |all| all.get().max(THREADS_MIN));

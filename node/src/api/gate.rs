@@ -38,7 +38,7 @@ const OPEN: [(&str, &str); 9] = [
     // These two check the passphrase, or the 24 words, in their body.
     ("POST", "/v1/unlock"),
     ("POST", "/v1/passphrase"),
-    // The link leads to the screen that asks for it. Whoever clicks on Allod in a menu has no terminal.
+    // The link leads to the screen that asks for it. A person who starts Allod from a menu has no terminal.
     ("POST", "/v1/open"),
 ];
 

@@ -1,4 +1,4 @@
-//! What a caller hands in, read strictly: a member or parameter that nobody knows is refused, never passed over.
+//! Reads requests strictly: an unknown member or parameter is refused, never ignored.
 //!
 //! The server has taken the body, within its cap and in time, before a handler runs. It is wiped when the request is done, since it may
 //! hold a passphrase or a value.
@@ -62,7 +62,7 @@ impl<S: Send + Sync> FromRequestParts<S> for PathPart {
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Failure> {
         let part = extract::Path::<String>::from_request_parts(parts, state).await;
-        // Escaped bytes that are no text: nothing can be there.
+        // The escaped bytes are not UTF-8, so they name nothing.
         part.map(|extract::Path(text)| Self(text)).map_err(|_| NodeRefusal::NoRoute { path: shown(&parts.uri) }.into())
     }
 }

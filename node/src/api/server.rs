@@ -40,7 +40,7 @@ use crate::{
     failure::{Failure, NodeRefusal},
 };
 
-/// How long callers may take, how many may take it, and how much they may send; a test lowers each.
+/// The limits on a client's time, on connections and on uploads. Tests lower them.
 #[derive(Clone, Copy, Debug)]
 pub struct Pace {
     /// For the headers, then for the body, or for each piece of a file.
@@ -57,19 +57,19 @@ impl Default for Pace {
 }
 
 /// The pause after a failed `accept`, which usually means that too many files are open.
-const NOT_LET_IN: Duration = Duration::from_millis(10);
+const ACCEPT_PAUSE: Duration = Duration::from_millis(10);
 
 /// The control socket, bound. It is removed when this is dropped.
 #[derive(Debug)]
 pub struct Socket {
     listener: UnixListener,
     path: PathBuf,
-    /// Device and number of its file: another socket may be at its path by then.
+    /// The device and inode of its file, since another socket may take over the path.
     file: Option<(u64, u64)>,
     gone: Arc<Notify>,
 }
 
-/// What is at a path, links not followed.
+/// The device and inode at a path, without following links.
 fn file_at(path: &Path) -> Option<(u64, u64)> {
     fs::symlink_metadata(path).ok().map(|metadata| (metadata.dev(), metadata.ino()))
 }
@@ -94,7 +94,7 @@ impl Socket {
         Ok(Self { listener, file: file_at(path), path: path.to_owned(), gone: Arc::default() })
     }
 
-    /// Told when its file is gone from a home that is in its place: it is bound again.
+    /// Notify this when the socket's file was deleted, and the socket is bound again.
     #[must_use]
     pub fn gone(&self) -> Arc<Notify> {
         Arc::clone(&self.gone)
@@ -120,7 +120,7 @@ impl Socket {
 
 impl Drop for Socket {
     fn drop(&mut self) {
-        // Left behind it does no harm: the next start replaces it.
+        // A file that stays behind does no harm: the next start replaces it.
         if self.file.is_some() && self.file == file_at(&self.path) {
             let _ = fs::remove_file(&self.path);
         }
@@ -147,7 +147,7 @@ pub async fn serve(mut socket: Socket, owner: u32, router: Router, pace: Pace, m
                 if let Some(times) = kept_out.count() {
                     tracing::warn!(why = %error, times, "a caller could not be let in");
                 }
-                tokio::time::sleep(NOT_LET_IN).await;
+                tokio::time::sleep(ACCEPT_PAUSE).await;
                 continue;
             }
         };

@@ -40,17 +40,17 @@ pub enum Consent {
     Given,
     /// There is a person to ask.
     Asked,
-    /// Neither: said when nothing else is wrong with the command.
+    /// There is no `--yes` and no terminal. Other errors are reported first.
     Missing,
 }
 
 impl Consent {
-    /// This, unless nobody gave it and nobody can.
+    /// Fails if there is neither `--yes` nor a person to ask.
     pub fn required(self) -> Done<Self> {
         if self == Self::Missing { Err(Ending::usage("cli-needs-yes", Facts::none())) } else { Ok(self) }
     }
 
-    /// The same for a question that the node has nothing to say to. Where none runs, that is what is wrong.
+    /// Like [`Consent::required`], but a node that is not running is reported first.
     pub async fn required_by_node(self, session: &Session) -> Done<Self> {
         if self == Self::Missing {
             session.get(&Url::new("/v1/status")).await?;
@@ -116,10 +116,10 @@ pub async fn confirm_or_end(session: &Session, consent: Consent, id: &str, facts
     Err(Ending::failed(Code::Declined, "cli-not-confirmed", Facts::none()))
 }
 
-/// Asks for a line that may be seen.
+/// Asks for a line, with echo.
 pub async fn line(question: String) -> Done<String> {
     blocking(move || {
-        // Not held while waiting: Ctrl-C has something to say too.
+        // Stderr is not locked during the wait, since Ctrl-C prints to it too.
         write!(io::stderr(), "{question}")?;
         io::stderr().flush()?;
         let mut answer = String::new();
@@ -181,15 +181,15 @@ impl Source {
         if matches!(self, Self::Terminal) && hidden(screen.word("ask-passphrase-again")).await? != new {
             return Err(Ending::failed(Code::Locked, "cli-passphrases-differ", Facts::none()));
         }
-        if is_soon_guessed(&new) {
+        if is_weak(&new) {
             screen.remark("passphrase-weak", &Facts::none());
         }
         Ok(new)
     }
 }
 
-/// Short, or the same few letters again and again: whoever has the vault's file tries all of these.
-fn is_soon_guessed(passphrase: &str) -> bool {
+/// Whether it is short or repetitive. A thief of the vault's file tries those first.
+fn is_weak(passphrase: &str) -> bool {
     let letters: BTreeSet<char> = passphrase.chars().collect();
     passphrase.chars().count() < 10 || letters.len() < 5
 }
@@ -201,14 +201,14 @@ pub fn warn_of_open_file(screen: &Screen, path: &Path) {
     }
 }
 
-/// Asks for what must not be seen.
+/// Asks for a secret, without echo.
 pub async fn hidden(question: String) -> Done<Zeroizing<String>> {
     blocking(move || hygiene::unseen(|| rpassword::prompt_password(question)).map(Zeroizing::new)).await
 }
 
 /// The 24 words: from this file, or the terminal, or stdin where it is a pipe.
 pub async fn phrase(session: &Session, file: Option<&Path>) -> Done<Zeroizing<String>> {
-    // Room for all of it: growing would leave pieces of it behind in memory.
+    // Allocated once: growing would leave unwiped copies in memory.
     let mut text = Zeroizing::new(String::with_capacity(PHRASE_MAX_BYTES as usize + 1));
     if let Some(path) = file {
         let read = File::open(path).and_then(|file| file.take(PHRASE_MAX_BYTES).read_to_string(&mut text));
@@ -220,7 +220,7 @@ pub async fn phrase(session: &Session, file: Option<&Path>) -> Done<Zeroizing<St
             return Err(Ending::failed(Code::Locked, "cli-no-terminal", Facts::none()));
         }
         let text = hidden(session.screen.word("ask-phrase")).await?;
-        // Before a new passphrase is thought up and typed twice.
+        // A typing mistake is reported before the person chooses a new passphrase.
         Phrase::parse(&text).map_err(|error| Failure::from(NodeRefusal::bad_phrase(error)))?;
         return Ok(text);
     }

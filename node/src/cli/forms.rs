@@ -85,7 +85,7 @@ pub fn thing(screen: &Screen, selector: &str) -> String {
 fn own_field(screen: &Screen, selector: &str) -> Option<String> {
     let Ok(Path::Field(FieldPath { record, field })) = selector.parse() else { return None };
     let schema = Schema::of(&record.kind).filter(|_| record.to_string() == "contact/me")?;
-    // The second of its kind has a number, which stands in the path alone.
+    // A numbered field such as `phone_2` has no label of its own, so its path is shown.
     let line = schema.field(&field).filter(|line| line.name == field)?;
     let name = if screen.lang() == Lang::French { &line.fr } else { &line.en };
     let mut letters = name.chars();
@@ -119,7 +119,7 @@ pub fn say_told(screen: &Screen, told: &[ToldJson]) -> Done {
 /// Why a peer does not get something before a person does something about it.
 const WITHHELD: [&str; 5] = ["told-suspended", "told-paused", "told-contested", "told-older-copy", "told-forked"];
 
-/// What is so, and what to do about it.
+/// Prints a message and its `try` line.
 pub fn say_with_try(screen: &Screen, id: &str, facts: &Facts) -> Done {
     let (what, attempt) = screen.two_lines(id, facts);
     screen.print(&format!("{what}\n{}{attempt}", screen.word("label-try")))

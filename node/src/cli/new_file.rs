@@ -21,7 +21,7 @@ pub enum Former {
     Replaced,
 }
 
-/// A file that is being written, beside where it will stand. It goes with this, unless it is finished.
+/// A temporary file in the target's directory. Dropping it unfinished deletes it.
 pub struct NewFile {
     to: PathBuf,
     directory: PathBuf,

@@ -56,7 +56,7 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
         session.screen.say("service-needs-desktop", &Facts::none())?;
     }
     unit.install(file.as_deref()).map_err(refused)?;
-    // One that runs in a window goes on there until that is closed.
+    // A node that already runs in a terminal keeps running there.
     if !is_running(session).await {
         unit.start(file.as_deref()).map_err(refused)?;
     }

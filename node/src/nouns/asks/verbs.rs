@@ -165,7 +165,7 @@ async fn show(session: &Session, id: &str) -> Done {
         screen.table(values_table(screen, &values))?;
     }
     if is_ours_to_answer(&ask) {
-        // What is optional is lent by a yes of its own: it stands in no line to copy.
+        // An optional field needs its own yes, so the suggested command leaves it out.
         let mut lent = lendable(&ask, &unset);
         lent.retain(|selector| is_preselected(&ask, selector));
         let lent = only(&lent);
@@ -177,7 +177,7 @@ async fn show(session: &Session, id: &str) -> Done {
     Ok(())
 }
 
-/// Says where something like a missing value is, and copies it to where it is asked for if the person wants that; the ask as it is then.
+/// Offers to copy a similar value into each missing field. Returns the updated ask.
 async fn with_alike(session: &Session, detail: AskDetailJson, may_ask: bool) -> Done<AskDetailJson> {
     let (screen, ask) = (&session.screen, &detail.ask);
     let mut items = Vec::new();
@@ -234,7 +234,7 @@ fn unset<'a>(ask: &'a AskJson, values: &[FieldJson]) -> Vec<&'a str> {
     asked(ask).filter(|selector| values.iter().all(|value| leaves_as(value) != *selector)).collect()
 }
 
-/// What of an ask can be lent as things are.
+/// The selectors of an ask that can be lent now.
 fn lendable<'a>(ask: &'a AskJson, unset: &[&str]) -> Vec<&'a str> {
     asked(ask).filter(|selector| !is_field(selector) || !unset.contains(selector)).collect()
 }
@@ -276,7 +276,7 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
     let until = forms::end(session, args.until.as_deref())?;
     let screen = &session.screen;
     let detail: AskDetailJson = session.fetch(&Url::new("/v1/asks").part(&args.ask)).await?;
-    // Before anyone is asked about values that cannot leave any more.
+    // An ask that has ended is refused before any question.
     if detail.ask.state != "open" {
         return Err(Refusal::AskIsOver { id: detail.ask.ask, state: detail.ask.state }.into());
     }
@@ -341,7 +341,7 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
     grants::verbs::say_granted(session, &answer)
 }
 
-/// A line at a terminal if somebody waits for an answer. The command that it stands below is done, whatever becomes of this.
+/// Reminds the person of open asks after another command. A failure here does not fail that command.
 pub async fn say_waiting(session: &Session) {
     if session.screen.is_json() || !asking::has_terminal() {
         return;

@@ -50,7 +50,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     let read = Arc::new(AtomicU64::new(0));
     let (opened, size_bytes) = {
         let (path, shown, count) = (path.clone(), shown.clone(), Arc::clone(&read));
-        // A pipe may be long in coming.
+        // Opening a pipe may block.
         blocking(move || {
             let failed = |error: io::Error| Ending::file(&path, &error);
             let file = File::open(&path).map_err(failed)?;

@@ -33,7 +33,7 @@ pub async fn watch(session: &Session, args: WatchArgs) -> Done {
             screen.json(&json)?;
         } else {
             let mut words = sentence(screen, &event, json);
-            // Both want something of a person, who is to know of whom.
+            // Both events call for a decision, so the person is told whether the name is proven.
             if matches!(event.event.as_str(), "asked" | "paired") {
                 words = format!("{words}. {}", shown::unproven_of(session, &forms::text(&event.peer)).await);
             }

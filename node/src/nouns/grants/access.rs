@@ -43,7 +43,7 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
         }
     }
     if all.is_empty() {
-        warn_of_a_slip(session, path).await;
+        warn_if_unknown(session, path).await;
     }
     Ok(())
 }
@@ -91,8 +91,8 @@ async fn of_peer(session: &Session, args: AccessArgs) -> Done {
     Pages::whole(session, url, &args.page).show(row, "no-grants").await
 }
 
-/// Nobody holds a field that is not here, and a name that was mistyped must not calm anybody.
-async fn warn_of_a_slip(session: &Session, path: &str) {
+/// Warns if the field does not exist: "nobody has it" would be false comfort after a typing mistake.
+async fn warn_if_unknown(session: &Session, path: &str) {
     if let Err(Ending::Failed(failure)) = session.get(&Url::new("/v1/fields").with("path", path)).await {
         let screen = &session.screen;
         let (what, attempt) = failure.two_lines(screen.lang());

@@ -69,7 +69,7 @@ fn say(screen: &Screen, answer: &RevokedJson) -> Done {
     let revoked = &answer.revoked;
     for one in revoked {
         let selectors = one.selectors.iter();
-        // What the peer gets by another grant it goes on to get: that is said below.
+        // Selectors that another grant still lends are reported below.
         let gone: Vec<String> = selectors.filter(|selector| !is_still_lent(answer, selector)).cloned().collect();
         if !gone.is_empty() {
             let facts = peer.clone().text("things", forms::things(screen, &gone));
@@ -102,7 +102,7 @@ fn had(revoked: &RevokedGrantJson) -> bool {
     revoked.delivered_through > 0
 }
 
-/// The grants to or from a peer that go on, or wait to.
+/// The active and suspended grants to or from a peer.
 pub async fn open_grants(session: &Session, peer: &str, concerns: impl Fn(&GrantJson) -> bool) -> Done<Vec<GrantJson>> {
     let url = Url::new("/v1/grants").with("peer", peer);
     // The oldest come first, and what ended stands among them.

@@ -64,7 +64,7 @@ pub struct GrantJson {
     /// `given` or `held`.
     pub direction: String,
     pub selectors: Vec<String>,
-    /// Selectors that were taken back while the grant goes on.
+    /// Selectors that were revoked while the rest of the grant stays active.
     pub taken_back: Vec<String>,
     pub purpose: String,
     pub mode: String,

@@ -55,7 +55,7 @@ pub async fn grant(session: &Session, args: GrantArgs) -> Done {
     }));
     let screen = &session.screen;
     if consent != Consent::Given || !screen.is_json() {
-        // Nobody reads through a list of values for a peer who is not there.
+        // An unknown peer is refused before the values are shown.
         let peer = session.fetch(&Url::new("/v1/peers").part(&args.peer)).await?;
         shown::can_be_lent_to(&peer)?;
         let whom = Whom { name: &args.peer, unproven: &shown::unproven(screen, &peer) };
@@ -70,7 +70,7 @@ pub async fn grant(session: &Session, args: GrantArgs) -> Done {
     say_granted(session, &answer)
 }
 
-/// To whom something leaves: its name here, and what that is worth.
+/// The recipient: its petname, and the sentence that says whether its name is proven.
 #[derive(Clone, Copy)]
 pub struct Whom<'a> {
     pub name: &'a str,
@@ -177,7 +177,7 @@ pub fn copy(screen: &Screen, grant: &GrantJson) -> String {
         return screen.word("purge-by-us");
     }
     let purge = grant.unconfirmed.as_ref().unwrap_or(&grant.purge);
-    // Of a grant that goes on it is about what was taken back alone.
+    // For an active grant, the purge only concerns the selectors that were revoked.
     if grant.state == "active" { String::new() } else { screen.term("purge", &forms::text(purge)) }
 }
 
@@ -259,7 +259,7 @@ async fn show(session: &Session, id: &str) -> Done {
     Ok(())
 }
 
-/// How often each field was read, and when last: who reads much reports often, and nobody adds up.
+/// Adds up the reports: how often each field was read, and when last.
 fn used_table(screen: &Screen, reports: &[UsedJson]) -> Table {
     let mut read: Vec<(&UsedJson, u64)> = Vec::new();
     for report in reports {

@@ -59,7 +59,7 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
     Ok(())
 }
 
-/// Whoever sees a list of what others lend may have expected it here.
+/// Explains an empty export: the person may have expected borrowed values in it.
 fn say_if_nothing(session: &Session, records: u64) {
     if records == 0 {
         session.screen.remark("export-nothing", &Facts::none());

@@ -451,7 +451,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
             let home = api.node().home().to_owned();
             let forget = move || TableMaps::load(&home).forget_days(&home).map_err(|error| unwritten(&home, &error));
             blocking(forget).await?;
-            // The index begins anew: it may have been in any record.
+            // The index is rebuilt, since any record may have changed.
             *api.index().lock().await = None;
             return Ok(UndoneJson {
                 import: page.import.into(),
@@ -462,7 +462,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
                 held_back_more,
             });
         }
-        // Another one whose id begins alike may come while this goes on.
+        // A new import could make the short id ambiguous between two pages.
         import = page.import.import.long();
         after = page.next;
     }

@@ -34,7 +34,7 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
     }
     let mut batch = Batch::new(session, &args);
     let (all, failed) = batch.bring().await?;
-    // People have read what is wrong with each.
+    // Without `--json`, each failure was printed already.
     let failed = failed.map(|ending| Err(if screen.is_json() { ending } else { Ending::Reported(ending.exit()) }));
     let Some(mut all) = all else {
         return failed.unwrap_or_else(|| Err(Ending::failed(Code::Invalid, "cli-import-no-file", Facts::none())));
@@ -186,7 +186,7 @@ fn kind_of(items: &[&BroughtJson]) -> String {
     if items.iter().all(|item| kind(item) == first) { first } else { String::new() }
 }
 
-/// What a person calls them, as far as one reads it.
+/// The names of the first few records, and the number of the others.
 fn names(screen: &Screen, items: &[&BroughtJson], count: u64) -> String {
     let named = items.iter().filter_map(|item| item.name.as_deref());
     let named: Vec<&str> =

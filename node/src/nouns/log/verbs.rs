@@ -44,7 +44,7 @@ pub async fn log(session: &Session, args: LogArgs) -> Done {
     Pages::new(session, url, &args.page).show(row, "no-entries").await
 }
 
-/// What changes with each start of a node, and says nothing to a person.
+/// This entry is written at each start and means nothing to a person, so it is hidden.
 const UNSAID: &str = "log-mailbox";
 
 pub fn row(screen: &Screen, entry: &EntryJson) -> Row {
@@ -85,7 +85,7 @@ async fn follow(session: &Session, url: &Url, page: &Page) -> Done {
                 session.fetch(&url.clone().with("limit", "500").with_some("after", cursor.as_deref())).await?;
             for json in &answer.items {
                 let entry: EntryJson = answers::read(json)?;
-                // Not the last of each log: they stand in the order of times, and a clock may have been set back.
+                // The highest sequence would not do: entries are sorted by time, and a clock may have been set back.
                 if shown.insert((forms::text(&entry.log), entry.seq)) {
                     if screen.is_json() { screen.json(json)? } else { show_line(screen, &entry)? }
                 }

@@ -45,7 +45,7 @@ pub async fn open(session: &Session, args: arguments::Open) -> Done {
     screen.say("open-done", &Facts::none())
 }
 
-/// Whoever came from the menu has no terminal in which to read that it failed.
+/// Shows a failure as a notification, since a start from the menu has no terminal.
 fn tell(session: &Session, args: &arguments::Open, line: &str) {
     if !args.print && !session.screen.is_json() && !io::stderr().is_terminal() {
         let messages = Messages::of(session.screen.lang());
@@ -87,7 +87,7 @@ async fn start(session: &Session) -> Done<String> {
     Err(why(kept))
 }
 
-/// The node's own last words.
+/// The last error that the node printed.
 fn why(mut faults: File) -> Ending {
     let mut text = String::new();
     let read = faults.rewind().and_then(|()| io::Read::by_ref(&mut faults).take(64 * 1024).read_to_string(&mut text));

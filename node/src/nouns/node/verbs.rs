@@ -61,7 +61,7 @@ pub async fn init(session: &Session, args: InitArgs) -> Done {
     };
     let options = InitOptions { home: session.home.clone(), name, kind, passphrase };
     daemon::init(options, |made| {
-        // A reader that has gone away saw no phrase either: no home is made for nobody.
+        // If the phrase can't be printed, no home is made.
         let unseen = || Ending::failed(Code::Failed, "cli-phrase-unseen", Facts::none().text("home", &home));
         show_new(screen, made, args.kind, &home, if args.no_passphrase { "init-phrase-alone" } else { "init-phrase" })
             .map_err(|_| unseen())
@@ -238,7 +238,7 @@ pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
         }
     }
     let failed: Vec<&CheckJson> = checks.iter().filter(|check| !check.ok).collect();
-    // What it found is the answer, and no failure of `doctor`; damaged data is one wherever it is met.
+    // A failed check fails the command only with `--strict`, or if data is damaged.
     let code = match failed.iter().any(|check| is_damage(check)) {
         true => Code::Damaged,
         false if args.strict && !failed.is_empty() => Code::Failed,

@@ -223,7 +223,7 @@ async fn invite(api: Api, Body(request): Body<InviteRequest>) -> Reply<InvitedJs
     Ok(Json(InvitedJson { id: id.long(), invitation: text, expires: known_time(expires) }))
 }
 
-/// The invitations of late, without their secrets.
+/// Recent invitations, without their secrets.
 #[utoipa::path(get, path = "/v1/invitations", responses((status = 200, body = Items<InvitationJson>)))]
 async fn invitations(api: Api) -> Reply<Items<InvitationJson>> {
     answered!(Answer::Invitations(invitations) = api.ask(Command::Invitations).await?);
@@ -240,7 +240,7 @@ async fn cancel(api: Api) -> Reply<Items<InvitationJson>> {
 /// Accepts someone's invitation; answers once there are words to compare.
 #[utoipa::path(post, path = "/v1/accept", request_body = AcceptRequest, responses((status = 200, body = PairingJson)))]
 async fn accept(api: Api, Body(request): Body<AcceptRequest>) -> Reply<PairingJson> {
-    // Refused below, if it is none.
+    // The engine refuses a text that is no invitation.
     if let Ok(invitation) = Invitation::parse(&request.text) {
         api.node().expect(invitation.addresses().iter().map(multiaddr).collect()).await;
     }

@@ -81,7 +81,7 @@ async fn is_for_here(session: &Session, consent: Consent) -> Done<bool> {
     Ok(!session.fetch::<StatusJson>(&Url::new("/v1/status")).await?.reachable)
 }
 
-/// How two come together of whom one can't be reached.
+/// How to pair when this computer can't be reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Way {
     /// Others may reach this computer from now on.
@@ -225,7 +225,7 @@ async fn read_text(session: &Session, typed: String) -> Done<String> {
 async fn read_picture(path: &Path) -> Done<String> {
     let file = || Facts::none().text("file", path.display().to_string());
     let mut bytes = Vec::new();
-    // Beside the wait for Ctrl-C, and with an end: a pipe or a device does not tell how much there is.
+    // The read is asynchronous so that Ctrl-C works, and capped because a pipe has no size.
     let most = qr::PICTURE_SIZE_MAX_BYTES as u64 + 1;
     let reading = async { File::open(path).await?.take(most).read_to_end(&mut bytes).await };
     reading.await.map_err(|error| Ending::file(path, &error))?;

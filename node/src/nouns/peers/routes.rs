@@ -39,7 +39,7 @@ pub struct PeerJson {
     pub lease_until: Option<String>,
     pub theirs: PositionJson,
     pub mine: PositionJson,
-    /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was put back, and what it lends is suspended.
+    /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was restored from a backup, and what it lends is suspended.
     pub state: String,
     /// It is frozen since this home is an older copy than the peer knows.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -57,7 +57,7 @@ pub struct PeerJson {
     pub addresses: Vec<String>,
     /// Why it was not reached last.
     pub last_problem: Option<ProblemJson>,
-    /// What is wrong with it although the relationship goes on.
+    /// Problems that do not stop the relationship.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub concerns: Vec<ConcernJson>,
 }

@@ -25,7 +25,7 @@ pub fn calls_itself(screen: &Screen, peer: &PeerJson) -> String {
     }
 }
 
-/// A name says nothing of its own worth.
+/// The peer's own name, without marks that pretend that it was verified.
 fn own_name(peer: &PeerJson) -> String {
     unadorned(peer.calls_itself.as_str())
 }
@@ -47,7 +47,7 @@ pub fn unproven(screen: &Screen, peer: &PeerJson) -> String {
 
 /// The same of a peer by its name here.
 pub async fn unproven_of(session: &Session, name: &str) -> String {
-    // Whoever can't be looked up is not proven either.
+    // A peer that can't be looked up counts as unproven.
     match checked(session, name).await {
         Ok(peer) => unproven(&session.screen, &peer),
         Err(_) => session.screen.text("unproven", &Facts::none().text("name", name)),
@@ -64,13 +64,13 @@ async fn checked(session: &Session, name: &str) -> Done<PeerJson> {
     Ok(peer)
 }
 
-/// Whom the rest is about.
+/// The line that introduces a peer.
 pub fn about(screen: &Screen, peer: &PeerJson) -> String {
     let named = screen.text("about-peer", &Facts::none().text("peer", &peer.peer));
     format!("{named} {}", unproven(screen, peer))
 }
 
-/// Whether something can be lent to a peer as it stands with it: before anybody is asked for a yes.
+/// Refuses a new grant as the node would, before the person is asked for a yes.
 pub fn can_be_lent_to(peer: &PeerJson) -> Done {
     let name = forms::text(&peer.peer);
     doubts::allow_lending(&name, &peer.doubts)?;

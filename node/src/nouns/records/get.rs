@@ -61,7 +61,7 @@ pub async fn get(session: &Session, args: GetArgs) -> Done {
     Ok(())
 }
 
-/// What only programs need: how a card was written.
+/// Whether a field only records the format of an imported card.
 fn is_technical(field: &str) -> bool {
     let about = field.rsplit_once('.').map(|(_, about)| about);
     matches!(about, Some("property" | "media_type"))

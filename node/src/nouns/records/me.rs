@@ -45,7 +45,7 @@ pub async fn me(session: &Session, args: MeArgs) -> Done {
     show(screen, &card)
 }
 
-/// What is there; an empty listing where there is nothing yet.
+/// The fields of the person's own card; none if it does not exist yet.
 async fn card(session: &Session) -> Done<Value> {
     match session.client.get(&Url::new("/v1/fields").with("path", CARD)).await {
         Err(ClientError::Answered(error)) if error["code"] == "not_found" => Ok(json!({ "items": [] })),

@@ -160,7 +160,7 @@ fn parse(typed: &str, is_about: bool) -> Done<Item> {
     }
 }
 
-/// The field of a person's own card that somebody may mean who typed a word for it; the street where nothing is like it.
+/// The field of the own card that a typed word probably means. The street serves as an example otherwise.
 fn meant(typed: &str) -> &'static str {
     let word = typed.rsplit('/').next().unwrap_or_default().to_lowercase();
     let contact = Kind::parse("contact").ok().and_then(|kind| Schema::of(&kind));

@@ -32,11 +32,11 @@ pub struct ForgottenJson {
     pub told: Vec<ToldJson>,
 }
 
-/// What goes on after a restore.
+/// The result of resuming after a restore.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct ResumedJson {
     pub peer: String,
-    /// The grants that go on.
+    /// The grants that were resumed.
     pub resumed: Vec<GrantJson>,
 }
 
@@ -47,7 +47,7 @@ async fn forget(api: Api, PathPart(name): PathPart) -> Reply<ForgottenJson> {
     Ok(Json(ForgottenJson { peer, revoked, told: told(who) }))
 }
 
-/// After a restore: what is lent to a peer goes on.
+/// Resumes the grants to a peer that a restore suspended.
 #[utoipa::path(post, path = "/v1/peers/{name}/resume", responses((status = 200, body = ResumedJson)))]
 async fn resume(api: Api, PathPart(name): PathPart) -> Reply<ResumedJson> {
     answered!(Answer::Resumed(grants) = api.ask(Command::Resume { peer: name.clone() }).await?);

@@ -18,7 +18,7 @@ use crate::{
     },
 };
 
-/// Shows what would go out if what is suspended went on: the very values, and whom they are about.
+/// Shows the exact values that resuming would send, and whom they are about.
 async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done<bool> {
     let suspended = open_grants(session, peer, |grant| grant.state == "suspended").await?;
     let unproven = shown::unproven_of(session, peer).await;
@@ -46,7 +46,7 @@ pub struct ResumeArgs {
     pub backup: bool,
 }
 
-/// Shows what a yes would let go, and asks for it. Where nothing waits for one nobody is asked, and the node says so.
+/// Shows what resuming would send, and asks. If nothing is suspended or paused, there is no question.
 async fn confirm_resume(session: &Session, consent: Consent, args: &ResumeArgs) -> Done {
     let is_suspended = !args.backup && show_suspended(session, consent, &args.peer).await?;
     let peer: PeerJson = session.fetch(&Url::new("/v1/peers").part(&args.peer)).await?;
