@@ -35,6 +35,7 @@ pub mod gate;
 pub mod input;
 pub mod reply;
 pub(crate) mod rows;
+mod rules;
 pub mod server;
 
 pub(crate) use self::{

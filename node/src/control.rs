@@ -27,7 +27,9 @@ fn with_routes() -> Routes {
         .title("Allod's control API")
         .version(env!("CARGO_PKG_VERSION"))
         .description(Some("HTTP/1.1 over the Unix socket `control.sock` in the node's home. Times are RFC 3339, UTC. \
-             While an assistant is connected, requests need the header `allod-passphrase` with the passphrase in Base64, \
+             `Content-Type` is ignored, so `curl -d` works. \
+            Limits on length count bytes of UTF-8, and purposes may also be spelled as on the command line. \
+            While an assistant is connected, requests need the header `allod-passphrase` with the passphrase in Base64, \
              except to see the status, stop, lock, decline and revoke."))
         .build();
     let errors = ComponentsBuilder::new().schema_from::<ErrorJson>().schema_from::<ErrorBody>().build();

@@ -7,6 +7,7 @@
 
 use allod_protocol::value::{Decimal, Scalar, Type, Value, ValueError};
 use data_encoding::BASE64;
+use serde::{Deserialize as _, Deserializer, de::DeserializeOwned};
 use serde_json::{Map, Number, Value as Json, json};
 
 /// The largest integer that every JSON reader keeps exactly: 2^53.
@@ -122,6 +123,13 @@ fn shown(json: &Json) -> String {
 
 /// The members of a JSON object, by name.
 pub(crate) type Members = Map<String, Json>;
+
+/// Reads an integer as JSON Schema defines it: `30.0` is one too.
+pub(crate) fn integer<'de, D: Deserializer<'de>, T: DeserializeOwned>(from: D) -> Result<T, D::Error> {
+    let json = Json::deserialize(from)?;
+    let whole = json.as_f64().filter(|_| !json.is_u64()).and_then(|number| number.to_string().parse::<u64>().ok());
+    T::deserialize(whole.map_or(json, Json::from)).map_err(serde::de::Error::custom)
+}
 
 #[cfg(test)]
 mod tests {

@@ -29,10 +29,13 @@ pub struct Sender {
     pub name: String,
     /// Whether the person's mail provider confirmed the sender.
     pub proven: bool,
+    #[serde(default, deserialize_with = "crate::json::integer")]
     pub mails: u32,
     /// How many of these are about a bill, an order or a parcel.
+    #[serde(default, deserialize_with = "crate::json::integer")]
     pub purchases: u32,
     /// How many of the others are newsletters.
+    #[serde(default, deserialize_with = "crate::json::integer")]
     pub ads: u32,
     /// RFC 3339; empty if no mail had a date.
     pub first: String,

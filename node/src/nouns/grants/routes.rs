@@ -36,6 +36,7 @@ pub struct GrantRequest {
     /// `follow` unless given, `once` or `reference`.
     mode: Option<String>,
     /// How long after our last word it may still be read, in seconds.
+    #[serde(default, deserialize_with = "crate::json::integer")]
     lease_s: Option<u64>,
     /// The terms to lend under; the person's default unless given.
     terms: Option<String>,

@@ -1,6 +1,6 @@
 //! `/v1/query` and `/v1/insights`. Amounts are decimal texts, and days are dates.
 
-use std::{collections::BTreeMap, sync::Arc, time::Duration};
+use std::{collections::BTreeMap, num::NonZeroUsize, sync::Arc, time::Duration};
 
 use axum::Json;
 use clap::ValueEnum;
@@ -29,8 +29,9 @@ pub fn routes() -> Routes {
 #[serde(deny_unknown_fields)]
 pub struct QueryRequest {
     sql: String,
-    #[schema(minimum = 1)]
-    limit: Option<usize>,
+    #[schema(value_type = Option<usize>, minimum = 1)]
+    #[serde(default, deserialize_with = "crate::json::integer")]
+    limit: Option<NonZeroUsize>,
     after: Option<String>,
 }
 
@@ -47,7 +48,8 @@ async fn run_query(api: Api, Body(request): Body<QueryRequest>) -> Reply<Items<Q
     let query = with_index(&api, move |index| index.query(&sql)).await?;
     let stopping = api.stopping();
     let must_end = move || *stopping.borrow();
-    let run = tokio::task::spawn_blocking(move || query.run(skip, limit.unwrap_or(usize::MAX), QUERY_WITHIN, must_end));
+    let limit = limit.map_or(usize::MAX, NonZeroUsize::get);
+    let run = tokio::task::spawn_blocking(move || query.run(skip, limit, QUERY_WITHIN, must_end));
     let refuse =
         |error: rusqlite::Error| if *api.stopping().borrow() { NodeRefusal::Stopping {} } else { refusal(error) };
     let (rows, has_more) = run.await.map_err(|_| unexpected("query"))?.map_err(refuse)?;

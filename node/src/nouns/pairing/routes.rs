@@ -40,6 +40,7 @@ pub fn routes() -> Routes {
 #[serde(deny_unknown_fields)]
 pub struct InviteRequest {
     /// How long it is good, in seconds; 120 unless given.
+    #[serde(default, deserialize_with = "crate::json::integer")]
     expires_s: Option<u64>,
     /// The label of the customer's account, which they see before they confirm: 128 bytes at most.
     account: Option<String>,

@@ -115,6 +115,7 @@ pub struct Step {
 #[schema(as = LetterFound)]
 pub struct Found {
     pub files: Vec<AnswerFile>,
+    #[serde(default, deserialize_with = "crate::json::integer")]
     pub records: u64,
     /// The names of the fields of those records.
     pub things: Vec<String>,
@@ -129,6 +130,7 @@ pub struct AnswerFile {
     pub name: String,
     /// The record that holds its bytes; empty if it is too large to keep.
     pub kept: String,
+    #[serde(default, deserialize_with = "crate::json::integer")]
     pub records: u64,
     /// Records of it were left out, since a loan would have passed them on.
     #[serde(skip_serializing_if = "std::ops::Not::not")]

@@ -1,0 +1,162 @@
+//! The rules for what a request may hold, in JSON Schema. The readers in `input` and the engine enforce them.
+//!
+//! A name means the same in most requests, so each rule is stated once, by name.
+
+use allod_protocol::{
+    limits::{
+        INVITATION_LIFETIME_MAX, LEASE_MAX, LEASE_MIN, PETNAME_MAX_BYTES, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES,
+        TEXT_MAX_BYTES,
+    },
+    purpose::Purpose,
+    terms::sets,
+    value::Type,
+};
+use serde_json::{Value, json};
+
+use crate::{
+    daemon::limits::{PAGE_MAX, PASSPHRASE_MAX_BYTES},
+    import::Format,
+};
+
+const NAME: &str = "[a-z][a-z0-9_.-]{0,63}";
+const ID: &str = r"[^/*=\s\x00-\x1f\x7f-\x9f]{1,128}";
+const LABEL_END: &str = "([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
+const IN_EMAIL: &str = r"[\p{L}\p{N}._+'&=-]";
+const DAY: &str = "[0-9]{4}-[0-9]{2}-[0-9]{2}|[0-9]{1,2}[/.-][0-9]{1,2}[/.-][0-9]{4}";
+/// Any match of this spoils a petname: a space at either end, the look of an id or an option, or an invisible character.
+const NO_PETNAME: &str =
+    r"^[\s-]|\s$|^[acgiklnoprstv]-.|^(every|no)body$|[\xad\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff]";
+
+fn text(pattern: &str) -> Value {
+    json!({ "pattern": format!("^({pattern})$") })
+}
+
+fn list(least: usize, mut item: Value) -> Value {
+    item["type"] = "string".into();
+    json!({ "minItems": least, "items": item })
+}
+
+/// The rule for a member of the type `owner`, or for a parameter of the route `owner`.
+fn rule(owner: &str, name: &str) -> Value {
+    let (path, selector) = (format!("{NAME}/{ID}(/{NAME})?"), format!(r"{NAME}/(\*|{ID})/{NAME}"));
+    let words = json!({ "pattern": r"[\p{L}\p{N}]", "maxLength": 200 });
+    match (owner, name) {
+        ("/v1/search" | "/v1/latest" | "/v1/kinds/{kind}" | "QueryRequest", "limit")
+        | ("/v1/search" | "/v1/changes", "after")
+        | (_, "skip") => json!({ "format": "uint64", "maximum": u64::MAX }),
+        ("Sender", "mails" | "purchases" | "ads") => json!({ "format": "uint32", "maximum": u32::MAX }),
+        (_, "limit") => json!({ "minimum": 1, "maximum": PAGE_MAX }),
+        (_, "lease_s") => json!({ "minimum": LEASE_MIN.as_secs(), "maximum": LEASE_MAX.as_secs() }),
+        (_, "expires_s") => json!({ "minimum": 1, "maximum": INVITATION_LIFETIME_MAX.as_secs() }),
+        ("/v1/insights", "until" | "since") => json!({ "format": "date" }),
+        (_, "until" | "since") => json!({ "format": "date-time" }),
+        ("LetterStepRequest", "on" | "received") => text(&format!("({DAY})?")),
+
+        ("AskRequest", "mode") => json!({ "enum": ["follow", "once", "reference"] }),
+        (_, "mode") => json!({ "enum": ["follow", "once", "reference", "give"] }),
+        (_, "purpose") => json!({ "enum": Vec::from_iter(Purpose::all()) }),
+        (_, "purposes") => list(0, rule(owner, "purpose")),
+        (_, "for") => json!({ "enum": Vec::from_iter(Purpose::all().chain(sets::CLASSES).chain([sets::ALL])) }),
+        ("/v1/grants", "direction") => json!({ "enum": ["given", "held"] }),
+        (_, "direction") => json!({ "enum": ["in", "out"] }),
+        (_, "seen") => json!({ "enum": ["open", "comparing", "waiting", "paired", "ended"] }),
+        (_, "format") => json!({ "enum": Format::WORDS }),
+        ("/v1/insights", "by") => json!({ "enum": ["day", "month", "year"] }),
+        ("/v1/proposals", "state") => json!({ "enum": ["proposed", "countered"] }),
+        ("SetItemJson", "type") => json!({ "enum": Vec::from_iter(Type::ALL.iter().map(|each| each.as_str())) }),
+        ("LetterStepRequest", "what") => json!({ "not": { "enum": ["request", "escalation"] } }),
+
+        ("GrantRequest" | "PreviewRequest" | "AskRequest", "selectors" | "optional") => {
+            let mut rule = list(usize::from(owner != "AskRequest"), text(&selector));
+            (rule["maxItems"], rule["uniqueItems"]) = (SELECTORS_MAX.into(), true.into());
+            rule
+        }
+        ("BreachRequest", "selectors") | (_, "only") => list(1, text(&selector)),
+        (_, "selectors") => list(0, text(&selector)),
+        ("NewRightRequest", "paths") => list(0, text(&format!("{path}|{selector}"))),
+        ("RuleRequest", "what") => list(0, text(&format!(r"{NAME}(/(\*|{ID})(/{NAME})?)?"))),
+        ("/v1/fields", "path") => list(1, text(&path)),
+        ("/v1/history" | "/v1/access", "path") => text(&format!("{NAME}/{ID}/{NAME}")),
+        (_, "path") => text(&path),
+        (_, "prefix") => text(&format!("{NAME}(/{ID})?")),
+        ("/v1/import" | "/v1/export" | "/v1/search", "kind") => text(NAME),
+        ("/v1/records" | "/v1/export", "after") => text(&format!("{NAME}/{ID}")),
+        ("QueryRequest", "after") => text("[0-9]{1,19}"),
+        ("NewLetterRequest", "request") => text("r-[0-7][0-9a-hjkmnp-tv-z]{25}"),
+
+        ("/v1/fields", "reason") | (_, "account") => json!({ "maxLength": SHORT_TEXT_MAX_BYTES }),
+        (_, "reason" | "benefit") => json!({ "maxLength": TEXT_MAX_BYTES }),
+        (_, "q") | ("/v1/terms/{name}/letter", "who") => json!({ "minLength": 1 }),
+        ("BreachRequest", "text") | (_, "concluded" | "runs_at") => json!({ "pattern": r"[^\s\x85]" }),
+        ("SetItemJson", "bytes") => json!({ "format": "byte" }),
+        ("NewTermsRequest", "name") => json!({ "pattern": format!("^{ID}$"), "not": { "pattern": "^[tsa]-" } }),
+        (_, "clauses") => list(1, json!({ "minLength": 1 })),
+        ("CompanyRequest", "name") => words,
+        ("CompanyNoteRequest", "what") => list(0, words),
+        (_, "email") => text(&format!(r"\s*|{IN_EMAIL}+@{IN_EMAIL}*\.{IN_EMAIL}*")),
+        (_, "web") => text(r"\s*|(https?://)?[A-Za-z0-9-]*\.[A-Za-z0-9.-]*(:[0-9]{1,4})?(/[A-Za-z0-9/._~%?&=#+-]*)?"),
+        ("DirectoryRequest", "from") => json!({ "pattern": "^/|^https://[a-z0-9.-]+(/[!-~]*)?$" }),
+        (_, "sender") => json!({ "pattern": r"\." }),
+        (_, "domain") => text(&format!(r"(https://)?([A-Za-z0-9]{LABEL_END}\.)+[A-Za-z]{LABEL_END}[/.]*")),
+        ("RenameRequest", "to") | ("AcceptRequest" | "AgentRequest", "name") => json!({
+            "maxLength": PETNAME_MAX_BYTES,
+            "pattern": r"^[^/\x00-\x1f\x7f-\x9f]+$",
+            "not": { "type": "string", "pattern": NO_PETNAME },
+        }),
+        ("PassphraseRequest", "new") => json!({ "maxLength": PASSPHRASE_MAX_BYTES, "pattern": r"^[^\r\n]+$" }),
+        _ => json!({}),
+    }
+}
+
+/// Adds the rules that concern several members or parameters together.
+pub(super) fn combine(request: &mut Value, owner: &str) {
+    let with = |name: &str, rule: Value| json!({ "required": [name], "properties": { name: rule } });
+    let has = |name: &str| with(name, json!({ "not": { "type": "null" } }));
+    let is = |name: &str, word: Value| with(name, json!({ "const": word }));
+    let filled = |name: &str| with(name, json!({ "minItems": 1, "minLength": 1 }));
+    match owner {
+        "UnlockRequest" => request["not"] = json!({ "allOf": [has("passphrase"), has("phrase")] }),
+        "PassphraseRequest" => request["not"] = json!({ "allOf": [has("old"), has("phrase")] }),
+        "AskRequest" => request["anyOf"] = json!([filled("selectors"), filled("optional")]),
+        "/v1/access" => request["oneOf"] = json!([filled("path"), filled("peer")]),
+        "Sender" => request["required"] = json!(["sender"]),
+        "LetterStepRequest" => request["required"] = json!(["what"]),
+        "AnswerTermsRequest" => request["not"] = json!({ "oneOf": [is("answer", "counter".into()), has("terms")] }),
+        "RightAnswerRequest" => {
+            let keeps = json!({ "anyOf": [filled("keep"), has("until")] });
+            request["not"] = json!({ "allOf": [is("by_hand", true.into()), keeps] });
+            request["anyOf"] = json!([is("outcome", "done".into()), filled("ground"), filled("text")]);
+        }
+        "RuleRequest" => {
+            let refuses = |name| json!({ "allOf": [is("action", "refuse".into()), filled(name)] });
+            request["anyOf"] = json!([has("who"), refuses("purposes"), refuses("what")]);
+        }
+        "SetItemJson" => {
+            request["properties"]["text"] = json!({ "description": "Another name for `value`." });
+            request["not"] = json!({ "required": ["value", "text"] });
+            let contents = ["value", "text", "bytes"].map(has);
+            let writes = json!({ "oneOf": contents, "properties": { "path": rule("/v1/history", "path") } });
+            let only_about = json!({ "allOf": [has("about")], "not": { "anyOf": [{ "anyOf": contents }, has("type"), has("concluded")] } });
+            request["anyOf"] = json!([writes, only_about]);
+        }
+        _ => {}
+    }
+}
+
+/// Adds the rule for one member or parameter.
+pub(super) fn constrain(schema: &mut Value, owner: &str, name: &str) {
+    let Value::Object(rule) = rule(owner, name) else { return };
+    rule.into_iter().for_each(|(key, value)| schema[key] = value);
+    // An empty default would break the rule.
+    if ["what", "sender"].contains(&name)
+        && let Some(schema) = schema.as_object_mut()
+    {
+        schema.remove("default");
+    }
+    // A list of types means that `null` is one of them.
+    if schema["type"].is_array()
+        && let Some(Value::Array(words)) = schema.get_mut("enum")
+    {
+        words.push(Value::Null);
+    }
+}
