@@ -4,7 +4,7 @@ use allod_protocol::{
     limits::FIELDS_PER_RECORD_MAX,
     path::{FieldName, Kind, RecordPath},
     schema::Schema,
-    value::{Date, Decimal, Scalar, Type, Value},
+    value::{Date, Scalar, Type, Value},
 };
 use csv::StringRecord;
 
