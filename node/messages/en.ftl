@@ -177,7 +177,7 @@ cli-file-exists = { $path } already exists. It was not overwritten.
     .try = another name
 cli-no-space = The disk is full; { $path } was not written.
     .try = free some space, then again
-letter-font-lacks = The PDF has no shape for { $letters }, and shows a code in brackets instead. The email and the plain text are right.
+letter-font-lacks = The PDF cannot draw { $letters }, and shows a code in brackets instead. The email and the plain text are right.
 cli-file-failed = { $path } could not be read or written: { $why }.
     .try = another path
 cli-needs-yes = This command needs your yes, and cannot ask for it without a terminal.
@@ -199,7 +199,7 @@ cli-bad-cursor = "{ $cursor }" is not a place in this list.
 
 ## What the operating system says.
 
-system-not-there = it is not there
+system-not-there = it does not exist
 system-not-allowed = you may not open it
 system-is-folder = it is a folder
 system-no-folder = a part of its path is not a folder

@@ -25,7 +25,7 @@ page-place-data = My data
 page-place-companies = Companies
 page-place-settings = Settings
 page-lock = Lock
-page-go-on = Go on
+page-go-on = Continue
 page-keep = Keep it
 page-save = Save
 page-search = Search
@@ -48,8 +48,8 @@ page-trouble-stopped = Allod has stopped
 page-trouble-silent = Allod doesn’t answer
 page-trouble-gone = That isn’t here any more
 page-trouble-away = The company can’t be reached now
-page-trouble-damaged = Something in your data doesn’t fit together
-page-trouble-refused = That was not done
+page-trouble-damaged = Some of your data is damaged, or differs from the other side’s
+page-trouble-refused = Allod couldn’t do that
 page-trouble-safe = Everything is as it was before.
 
 page-kind-contact = Contacts
@@ -76,9 +76,9 @@ page-for-CustomerClaimsManagement = to handle your claim
 page-for-IdentityVerification = to check who you are
 page-for-AgeVerification = to check your age
 page-for-FraudPreventionAndDetection = to prevent fraud
-page-for-LegalCompliance = to keep to the law
+page-for-LegalCompliance = to comply with the law
 page-for-ServicePersonalisation = to fit its service to you
-page-for-PersonalisedBenefits = to offer you advantages
+page-for-PersonalisedBenefits = to offer you benefits
 page-for-ProvideProductRecommendations = to recommend products to you
 page-for-ServiceUsageAnalytics = to measure how its service is used
 page-for-DirectMarketing = to send you advertising
@@ -129,15 +129,15 @@ page-company-asks = { $peer } asks for { $count } { $count ->
     } about you
 page-ask-why-short = This is { $purpose }. { $needed ->
         [0] All of it is your choice.
-        [one] One thing is said to be needed.
-       *[other] { $needed } things are said to be needed.
+        [one] One thing is listed as needed.
+       *[other] { $needed } things are listed as needed.
     }
 page-ask-see = See what is asked
 page-asks-all = See all { $count }
 page-asks-title = { $count ->
-        [0] Nobody asks you for anything
-        [one] One company waits for your answer
-       *[other] { $count } questions wait for your answer
+        [0] Nobody is asking you for anything
+        [one] One company is waiting for your answer
+       *[other] { $count } requests are waiting for your answer
     }
 page-who-has-what = Who has what
 page-companies-none = No company has anything of yours.
@@ -180,10 +180,10 @@ page-happened-dropped = { $peer } says that it dropped its copy of { $things }.
 page-happened-asked = { $peer } asked for { $things } { $purpose }.
 page-happened-said-no = You said no to { $peer }.
 page-happened-refused = { $peer } said no to you.
-page-happened-withdrew = { $peer } no longer asks.
+page-happened-withdrew = { $peer } withdrew its request.
 page-happened-connected = You connected { $peer }.
-page-happened-ended = You ended it with { $peer }.
-page-happened-ended-there = { $peer } ended it with you.
+page-happened-ended = You disconnected from { $peer }.
+page-happened-ended-there = { $peer } disconnected from you.
 page-happened-too-old = { $peer } has to update Allod before it can read something you sent.
 page-happened-too-new = { $peer } sent something that needs a newer Allod. Update Allod to see it.
 page-happened-ignored = { $peer } received something you sent, but will not act on it.
@@ -244,7 +244,7 @@ page-saved-wait = { $count ->
         [one] { $peers } gets it when it is back.
        *[other] { $peers } get it when they are back.
     }
-page-not-kept = { $thing }: not kept
+page-not-kept = { $thing }: not saved
 page-write-integer = Write only a whole number, like 12.
 page-write-decimal = Write only a number, like 12.50.
 page-write-date = Write the day like this: 1991-04-17.
@@ -253,7 +253,7 @@ page-add = Add something
 page-add-what = What is it?
 page-add-line = Add a line
 page-add-lead = Leave out what you like. It stays on this computer.
-page-add-nothing = Nothing was written down yet.
+page-add-nothing = Fill in at least one line.
 page-add-address = An address
 page-add-contact = A person
 page-add-identity = A paper, such as a passport
@@ -263,7 +263,7 @@ page-write-down = Write it down
 page-remove = Remove
 page-remove-record = Remove all of this
 page-remove-title = Remove “{ $thing }”?
-page-remove-gone = It is gone for good, with everything that it was before.
+page-remove-gone = It is gone for good, with all its earlier versions.
 page-remove-told = { $count ->
         [one] { $peers } is told to drop its copy.
        *[other] { $peers } are told to drop their copies.
@@ -310,7 +310,7 @@ page-import-held = { $count ->
     }
 page-import-held-how = The file differs from what companies have. Until you choose, nothing changes.
 page-import-held-by = ({ $peer } has it)
-page-import-held-see = See what waits
+page-import-held-see = Compare them
 page-import-unnamed = a file
 page-held-title = This file would change what { $peers } { $count ->
         [one] has
@@ -332,7 +332,7 @@ page-held-kept = { $count ->
        *[other] The { $count } new values are kept, and companies have them.
     }
 page-undo-held = Companies have some of this
-page-undo-held-how = All else is undone. These stay as they are, unless you say that companies get the old values again.
+page-undo-held-how = Everything else is undone. If you undo these too, the companies get the old values again.
 page-undo-held-do = Undo these too
 page-import-pdf = Is it a bank statement? Get it from your bank as a CSV file.
 page-import-spending = See where your money goes
@@ -381,7 +381,7 @@ page-company-it-asks = { $count ->
     }
 page-company-away = <b>Can’t be reached { $since }.</b> What you change waits here and goes out when it is back.
 page-company-frozen = <b>Your data here is an older copy than the one { $peer } knows.</b> Nothing more is shared with it.
-page-company-paused = <b>What you lend to { $peer } is paused</b> since your data came back from a copy.
+page-company-paused = <b>What you lend to { $peer } is paused</b> because your data was restored from a copy.
 page-company-pending = <b>Not connected yet:</b> it has not said yes.
 page-resume = Lend it again
 page-doubt-paused = { $peer } says it restored its data from a copy. In case that copy was stolen, it gets nothing from you until { $at }. Before you say yes, ask { $peer } whether it did this.
@@ -413,7 +413,7 @@ page-gift-ended = Nothing more arrives.
 page-gift-see = See it in your data
 page-gift-remove = Remove
 page-gift-remove-title = Remove what { $peer } gave you?
-page-gift-remove-what = It goes from this computer for good. What you changed yourself stays.
+page-gift-remove-what = It is removed from this computer for good. What you changed yourself stays.
 page-refuse = Refuse
 page-refuse-title = Refuse what { $peer } gives you?
 page-refuse-what = The company is told, and no more of it arrives. You can keep what you already have, or remove it for good.
@@ -453,30 +453,30 @@ page-used-caption = Uses in { $month }
 page-used-what = What it used
 page-used-for = What for
 page-used-times = Times
-page-end-short = End it with { $peer }
+page-end-short = Disconnect from { $peer }
 page-end-what = { $count ->
         [0] It can’t ask you for anything again.
        *[other] You take everything back, and it can’t ask you for anything again.
-    } A contract with { $peer } goes on: end that with { $peer } itself.
-page-end-link = End it
-page-end-title = End it with { $peer }?
+    } This does not end a contract. For that, write to { $peer }.
+page-end-link = Disconnect
+page-end-title = Disconnect from { $peer }?
 page-end-takes = { $count ->
         [0] { $peer } has nothing of yours now.
         [one] You take back the one thing that { $peer } has. It must drop its copy.
        *[other] You take back all { $count } things that { $peer } has. It must drop its copies.
     }
-page-end-silence = { $peer } can’t ask you for anything again, unless you connect it anew.
-page-end-lent-you = What { $peer } told you goes too.
-page-end-do = End it with { $peer }
+page-end-silence = { $peer } can’t ask you for anything again, unless you connect it once more.
+page-end-lent-you = What { $peer } told you is removed too.
+page-end-do = Disconnect from { $peer }
 page-end-not = Stay connected
-page-ended = It is over with { $peer }.
+page-ended = You and { $peer } are no longer connected.
 
 page-take-back = Take back
 page-take-back-all = Take back everything
 page-take-back-title = Take back { $things } from { $peer }?
 page-take-back-nothing-new = From now on it gets nothing new.
 page-take-back-drop = It must drop its copy and say so. You see when it has.
-page-may-remember = What it has read before, it may remember.
+page-may-remember = It may remember what it has already read.
 page-take-back-keeps = { $peer } keeps { $things }.
 page-take-back-do = Take it back
 page-take-back-leave = Leave it lent
@@ -485,9 +485,9 @@ page-taken-title-all = It is taken back
 page-taken-you = You took it back
 page-taken-you-at = { $at }. It gets nothing new.
 page-taken-heard = { $peer } has been told
-page-taken-unheard = { $peer } has not heard it yet
+page-taken-unheard = { $peer } has not been told yet
 page-taken-away = { $peer } can’t be reached now. It hears of this when it is back.
-page-taken-waiting = Waiting: { $peer } says that it dropped its copy
+page-taken-waiting = Waiting for { $peer } to say that it dropped its copy
 page-taken-dropped = { $peer } says that it dropped its copy
 page-taken-until = Usually within minutes. If it doesn’t answer, it may read its copy until { $day }.
 
@@ -495,7 +495,7 @@ page-ask-title-plain = { $peer } asks
 page-ask-reason = Why: “{ $reason }”
 page-ask-purpose = It wants this { $purpose }.
 page-ask-words = You compared the six words with it on { $day }.
-page-ask-over = This question is answered already
+page-ask-over = This request no longer needs an answer
 page-ask-exactly = Exactly this would go to { $peer }
 page-ask-untick = Untick what you want to keep. Only what is <mark>marked</mark> goes.
 page-ask-delicate = This is delicate. It goes only if you tick it yourself.
@@ -511,13 +511,13 @@ page-ask-until-taken = Until I take it back
 page-ask-until-shorter = In 3 months. It can ask you again.
 page-ask-until-other = Another day
 page-ask-until-which = Which day
-page-ask-no-day = Choose the day until which you lend it.
+page-ask-no-day = Choose the last day of the loan.
 page-ask-follow = Keep it up to date
-page-ask-follow-how = When you change something of this here, { $peer } gets the new one.
+page-ask-follow-how = When you change any of this here, { $peer } gets the new version.
 page-ask-once = It gets this once, as it is now.
 page-ask-reference = It keeps no copy: each time it looks, it asks this computer.
 page-ask-cannot-undo = What you can’t undo
-page-ask-may-remember = You can take it back on any day. From then on { $peer } gets nothing new. What it has read before, it may remember.
+page-ask-may-remember = You can take it back at any time. From then on { $peer } gets nothing new. It may remember what it has already read.
 page-ask-lend = Lend what is marked
 page-ask-no = Say no
 page-ask-later = Decide later
@@ -556,7 +556,7 @@ page-connect-scan = Let the company scan this
 page-connect-until = One company can scan this until { $time }. Keep this page open.
 page-connect-code = Code for the company to scan
 page-connect-as-text = Send it as text
-page-connect-wrong = Ask the company for a new code, or try another way to bring it here.
+page-connect-wrong = Ask the company for a new code, or enter this one in another way.
 page-connect-no-code = There is no code in this picture.
 page-connect-no-answer = The company doesn’t answer. Is this computer online?
 page-connect-not-a-code = Allod can’t use this code. Part of it may be missing.
@@ -576,7 +576,7 @@ page-words-others = { $count ->
     } Compare the words with care.
 page-words-same = Yes, the same six words
 page-words-differ = No, they differ
-page-words-stopped = Not connected. You did right.
+page-words-stopped = Not connected. You were right to stop.
 page-words-stopped-why = <b>The words were different, so somebody may stand between you and the company.</b>
 page-waiting-title = Now { $peer } has to say yes
 page-waiting-how = The other side sees the same six words and confirms them there.
@@ -599,10 +599,10 @@ page-move-old = { $count ->
         [one] { $peers } keeps the old address: you don’t keep it up to date.
        *[other] { $peers } keep the old address: you don’t keep them up to date.
     }
-page-move-not-know = Should one of them not know?
+page-move-not-know = Don’t want one of them to know?
 page-move-take-back = Take your address back first
 page-move-do = Change my address
-page-move-whole = Write down street, postcode and city: half an address would be a wrong one.
+page-move-whole = Fill in the street, the postcode and the city, so that nobody gets half an address.
 page-moved-title = { $count ->
         [0] Your address is changed
         [one] { $have ->
@@ -633,7 +633,7 @@ page-checked-title = { $count ->
         [one] One thing needs a look
        *[other] { $count } things need a look
     }
-page-checked-well = well
+page-checked-well = fine
 page-checked-others = { $count } checks of your data, this computer and what you lend
 page-copy-title = A copy of your data
 page-copy-what = One file with everything. Your 24 words open it on any computer.
@@ -642,9 +642,9 @@ page-copy-days = The last copy of your data is { $count } days old.
 page-copy-never = There is no copy of your data yet. If this computer breaks, all of it is lost.
 page-passphrase = Passphrase
 page-passphrase-what = It opens Allod on this computer.
-page-passphrase-now = Passphrase now
+page-passphrase-now = Current passphrase
 page-passphrase-new = New passphrase
-page-passphrase-again = The same once more
+page-passphrase-again = Type it again
 page-passphrase-none = The passphrase is empty.
 page-passphrase-differs = The two are not the same. Type them once more.
 page-passphrase-changed = Your passphrase is changed.
@@ -652,7 +652,7 @@ page-words-word = Your 24 words
 page-words-what = They open Allod when you forget the passphrase or lose this computer. Keep the paper where you keep your passport.
 page-words-check = Check that you still have them
 page-words-right = All 24 words are right.
-page-lock-what = This page closes itself after 30 minutes; Allod goes on working. If you lock Allod, companies can’t reach you until you open it again.
+page-lock-what = This page closes itself after 30 minutes; Allod keeps running. If you lock Allod, companies can’t reach you until you open it again.
 page-lock-now = Lock now
 page-language-use = Use this language
 page-leaving = Leaving
@@ -661,31 +661,31 @@ page-export-contacts = Save your contacts for an address book (vCard)
 page-export-events = Save your events for a calendar (iCalendar)
 page-export-payments = Save your payments for a spreadsheet (CSV)
 page-export-energy = Save your meter readings for a spreadsheet (CSV)
-page-leaving-do = Take everything along
+page-leaving-do = Take everything with you
 
 page-open = Open
 page-locked-title = Allod is locked
 page-locked-lead = Your data is closed, and companies can’t reach you until you open it.
 page-closed-title = This page has closed
-page-closed-lead = Allod goes on working. Open the page to see your data again.
+page-closed-lead = Allod keeps running. Open the page to see your data again.
 page-locked-wrong = That passphrase doesn’t open it. Is Caps Lock on?
-page-locked-wrong-words = These words don’t open it. Look for letters that changed places.
+page-locked-wrong-words = These words don’t open it. Check their spelling and their order.
 page-forgotten = Forgotten? Use your 24 words
 
 page-first-what = Your data stays on this computer. You lend a company what it needs, and take it back. What a company has is always <mark>marked</mark>.
-page-first-language = Go on in English
+page-first-language = Continue in English
 page-first-before = Had Allod before?
 page-first-use-words = Use your 24 words
 page-first-language-word = Language
 page-first-your-name = Your name
 page-first-step = Step { $number } of 5
 page-first-name = What is your name?
-page-first-name-where = As it stands on your letters. A company sees it when you connect it.
-page-first-name-none = Write down a short name, without signs such as /.
+page-first-name-where = As it appears on your letters. A company sees it when you connect it.
+page-first-name-none = Write down a short name, without characters such as /.
 page-first-passphrase = Choose your passphrase
 page-first-passphrase-how = Four or five words that only you would put together. They open Allod on this computer.
 page-restart-title = When this computer restarts
-page-restart-what = Allod stays locked until you type your passphrase. Until then companies can’t reach you, and what they ask waits.
+page-restart-what = Allod stays locked until you type your passphrase. Until then companies can’t reach you, and their requests have to wait.
 page-keyring = Open Allod when I log in
 page-keyring-means = This computer then keeps your passphrase beside your other passwords. Whoever gets into your computer gets into Allod too. You can change this later.
 page-keyring-opens = Allod opens when you log in.
@@ -699,7 +699,7 @@ page-notice-ends-then = You don’t have to do anything. You may be asked again.
 page-first-words = Write these 24 words on paper
 page-first-words-why = They open Allod when you forget your passphrase or lose this computer.
 page-first-words-once = You can’t see them again later
-page-first-words-care = Allod shows them until you have typed three of them back, then it forgets them. Whoever reads them can open all that you have here, so no photo and no mail.
+page-first-words-care = Allod shows them until you have typed three of them back, then it forgets them. Whoever reads them can open all that you have here, so don’t photograph them or send them by email.
 page-first-words-done = I wrote them down
 page-first-words-again = See the words again
 page-first-check = What are words { $one }, { $two } and { $three }?

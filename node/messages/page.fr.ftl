@@ -35,7 +35,7 @@ page-check = Vérifier
 page-stop = Arrêter
 page-later = Plus tard
 page-not-now = Pas maintenant
-page-look-again = Regarder de nouveau
+page-look-again = Actualiser
 page-try-again = Réessayer
 page-back-today = Retour à Aujourd’hui
 page-back-company = Retour à { $peer }
@@ -48,8 +48,8 @@ page-trouble-stopped = Allod s’est arrêté
 page-trouble-silent = Allod ne répond pas
 page-trouble-gone = Ce n’est plus ici
 page-trouble-away = L’entreprise est injoignable pour l’instant
-page-trouble-damaged = Quelque chose ne va pas ensemble dans vos données
-page-trouble-refused = Cela n’a pas été fait
+page-trouble-damaged = Une partie de vos données est abîmée, ou diffère de celles d’en face
+page-trouble-refused = Allod n’a pas pu le faire
 page-trouble-safe = Tout est comme avant.
 
 page-kind-contact = Contacts
@@ -179,14 +179,14 @@ page-happened-dropped = { $peer } dit avoir supprimé sa copie de { $things }.
 page-happened-asked = { $peer } a demandé { $things } { $purpose }.
 page-happened-said-no = Vous avez dit non à { $peer }.
 page-happened-refused = { $peer } vous a dit non.
-page-happened-withdrew = { $peer } ne demande plus rien.
+page-happened-withdrew = { $peer } a retiré sa demande.
 page-happened-connected = Vous avez relié { $peer }.
 page-happened-too-old = { $peer } doit mettre Allod à jour pour lire un de vos messages.
 page-happened-too-new = { $peer } a envoyé un message qui demande un Allod plus récent. Mettez Allod à jour pour le voir.
 page-happened-ignored = { $peer } a reçu un de vos messages, mais n’y donnera pas suite.
 page-happened-breach = { $peer } signale une fuite de données : « { $text } »
-page-happened-ended = Vous avez mis fin au lien avec { $peer }.
-page-happened-ended-there = { $peer } a mis fin au lien avec vous.
+page-happened-ended = Vous avez mis fin à la relation avec { $peer }.
+page-happened-ended-there = { $peer } a mis fin à votre relation.
 
 page-data-records = Fiches
 page-data-import = Ajouter un fichier
@@ -252,7 +252,7 @@ page-add = Ajouter quelque chose
 page-add-what = Qu’est-ce que c’est ?
 page-add-line = Ajouter une ligne
 page-add-lead = Laissez vide ce que vous voulez. Cela reste sur cet ordinateur.
-page-add-nothing = Rien n’a été noté.
+page-add-nothing = Remplissez au moins une ligne.
 page-add-address = Une adresse
 page-add-contact = Une personne
 page-add-identity = Un papier, comme un passeport
@@ -262,7 +262,7 @@ page-write-down = Notez-le
 page-remove = Supprimer
 page-remove-record = Supprimer tout cela
 page-remove-title = Supprimer « { $thing } » ?
-page-remove-gone = C’est définitif, avec tout ce que c’était avant.
+page-remove-gone = C’est définitif, anciennes versions comprises.
 page-remove-told = { $count ->
         [one] { $peers } doit supprimer sa copie.
        *[other] { $peers } doivent supprimer leurs copies.
@@ -288,7 +288,7 @@ page-import-passed-over = { $count ->
        *[other] { $count } fichiers de l’archive ont été laissés de côté
     }
 page-import-brought = Ce que vous avez ajouté
-page-import-nothing = Rien n’a été pris de { $file }
+page-import-nothing = Rien n’a pu être lu dans { $file }
 page-import-new = { $count ->
         [0] Rien de nouveau dans ce fichier
         [one] Une nouvelle fiche
@@ -309,7 +309,7 @@ page-import-held = { $count ->
     }
 page-import-held-how = Le fichier ne dit pas la même chose que ce que des entreprises ont. Tant que vous n’avez pas choisi, rien ne change.
 page-import-held-by = ({ $peer } l’a)
-page-import-held-see = Voir ce qui attend
+page-import-held-see = Comparer
 page-import-unnamed = un fichier
 page-held-title = Ce fichier changerait ce que { $count ->
         [one] { $peers } a
@@ -331,7 +331,7 @@ page-held-kept = { $count ->
        *[other] Les { $count } nouvelles valeurs sont gardées, et les entreprises les ont.
     }
 page-undo-held = Des entreprises ont une partie de cela
-page-undo-held-how = Tout le reste est annulé. Ceci reste comme maintenant, sauf si vous dites que les entreprises reçoivent de nouveau les anciennes valeurs.
+page-undo-held-how = Tout le reste est annulé. Si vous annulez aussi ceci, les entreprises recevront les anciennes valeurs.
 page-undo-held-do = Annuler cela aussi
 page-import-pdf = C’est un relevé bancaire ? Récupérez-le au format CSV auprès de votre banque.
 page-import-spending = Voir où va votre argent
@@ -347,7 +347,7 @@ page-undo-new = { $count ->
        *[other] Les { $count } fiches qu’il a apportées quittent Mes données.
     }
 page-undo-changed = Ce qu’il a changé redevient comme avant.
-page-undo-by-hand = Ce que vous avez changé à la main depuis reste.
+page-undo-by-hand = Vos modifications faites depuis sont conservées.
 page-undo-file = Le fichier lui-même reste où il est. Vous pouvez l’ajouter de nouveau.
 page-undo-do = Annuler cet ajout
 page-undo-leave = Laisser
@@ -380,7 +380,7 @@ page-company-it-asks = { $count ->
     }
 page-company-away = <b>Injoignable { $since }.</b> Ce que vous changez attend ici et partira dès son retour.
 page-company-frozen = <b>Vos données ici sont une copie plus ancienne que celle que { $peer } connaît.</b> Plus rien n’est partagé avec elle.
-page-company-paused = <b>Ce que vous prêtez à { $peer } est en pause</b> depuis que vos données sont revenues d’une copie.
+page-company-paused = <b>Ce que vous prêtez à { $peer } est en pause</b> depuis que vos données ont été restaurées.
 page-company-pending = <b>Pas encore reliée :</b> elle n’a pas dit oui.
 page-resume = Prêter de nouveau
 page-doubt-paused = { $peer } dit avoir restauré ses données à partir d’une copie. Au cas où cette copie aurait été volée, vos prêts sont en pause jusqu’au { $at }. Avant de dire oui, vérifiez auprès de { $peer }.
@@ -449,33 +449,33 @@ page-used-caption = Utilisations en { $month }
 page-used-what = Information
 page-used-for = Pour quoi
 page-used-times = Fois
-page-end-short = En finir avec { $peer }
+page-end-short = Mettre fin à la relation avec { $peer }
 page-end-what = { $count ->
         [0] Elle ne peut plus rien vous demander.
        *[other] Vous reprenez tout, et elle ne peut plus rien vous demander.
     } Un contrat avec { $peer } continue : pour l’arrêter, adressez-vous à { $peer }.
-page-end-link = En finir
-page-end-title = En finir avec { $peer } ?
+page-end-link = Mettre fin à la relation
+page-end-title = Mettre fin à la relation avec { $peer } ?
 page-end-takes = { $count ->
         [0] { $peer } n’a rien sur vous maintenant.
         [one] Vous reprenez la seule information que { $peer } a. Elle doit supprimer sa copie.
        *[other] Vous reprenez les { $count } informations que { $peer } a. Elle doit supprimer ses copies.
     }
 page-end-silence = { $peer } ne peut plus rien vous demander, sauf si vous la reliez de nouveau.
-page-end-lent-you = Ce que { $peer } vous a dit part aussi.
-page-end-do = En finir avec { $peer }
-page-end-not = Garder le lien
-page-ended = C’est fini avec { $peer }.
+page-end-lent-you = Ce que { $peer } vous a dit disparaît aussi.
+page-end-do = Mettre fin à la relation avec { $peer }
+page-end-not = Rester en relation
+page-ended = Vous n’êtes plus en relation avec { $peer }.
 
 page-take-back = Reprendre
 page-take-back-all = Tout reprendre
 page-take-back-title = Reprendre { $things } à { $peer } ?
 page-take-back-nothing-new = Dès maintenant, elle ne reçoit plus rien de nouveau.
 page-take-back-drop = Elle doit supprimer sa copie et le dire. Vous voyez quand c’est fait.
-page-may-remember = Ce qu’elle a déjà lu, elle peut s’en souvenir.
+page-may-remember = Elle peut se souvenir de ce qu’elle a déjà lu.
 page-take-back-keeps = { $peer } garde { $things }.
 page-take-back-do = Reprendre
-page-take-back-leave = Laisser prêté
+page-take-back-leave = Continuer à prêter
 page-taken-title = Vous avez repris { $things }
 page-taken-title-all = C’est repris
 page-taken-you = Vous l’avez repris
@@ -483,7 +483,7 @@ page-taken-you-at = { $at }. Elle ne reçoit plus rien de nouveau.
 page-taken-heard = { $peer } le sait
 page-taken-unheard = { $peer } ne le sait pas encore
 page-taken-away = { $peer } est injoignable pour l’instant. Elle l’apprendra à son retour.
-page-taken-waiting = En attente : { $peer } dit avoir supprimé sa copie
+page-taken-waiting = { $peer } n’a pas encore dit avoir supprimé sa copie
 page-taken-dropped = { $peer } dit avoir supprimé sa copie
 page-taken-until = D’habitude en quelques minutes. Si elle ne répond pas, elle peut lire sa copie jusqu’au { $day }.
 
@@ -491,7 +491,7 @@ page-ask-title-plain = { $peer } demande
 page-ask-reason = Pourquoi : « { $reason } »
 page-ask-purpose = Elle demande cela { $purpose }.
 page-ask-words = Vous avez comparé les six mots avec elle le { $day }.
-page-ask-over = Vous avez déjà répondu à cette demande
+page-ask-over = Cette demande n’attend plus de réponse
 page-ask-exactly = Voici exactement ce qui irait à { $peer }
 page-ask-untick = Décochez ce que vous voulez garder. Seul ce qui est <mark>surligné</mark> part.
 page-ask-delicate = C’est une information sensible. Elle ne part que si vous la cochez vous-même.
@@ -502,18 +502,18 @@ page-ask-stays = <b>Reste chez vous</b> si vous ne le cochez pas.
 page-ask-benefit = En échange, { $peer } propose : « { $benefit } ».
 page-ask-missing = Ajouter { $things }, si vous voulez
 page-ask-until = Jusqu’à quand ?
-page-ask-until-asked = { $peer } demande ce jour.
+page-ask-until-asked = { $peer } demande cette date.
 page-ask-until-taken = Jusqu’à ce que je le reprenne
 page-ask-until-shorter = Dans 3 mois. Elle pourra vous redemander.
 page-ask-until-other = Un autre jour
 page-ask-until-which = Quel jour
-page-ask-no-day = Choisissez le jour jusqu’auquel vous prêtez.
+page-ask-no-day = Choisissez le dernier jour du prêt.
 page-ask-follow = Tenir à jour
 page-ask-follow-how = Quand vous changez cela ici, { $peer } reçoit la nouvelle version.
 page-ask-once = Elle le reçoit une fois, tel que c’est maintenant.
 page-ask-reference = Elle n’en garde pas de copie : à chaque lecture, elle demande à cet ordinateur.
-page-ask-cannot-undo = Ce qui ne se défait pas
-page-ask-may-remember = Vous pouvez tout reprendre n’importe quel jour. Dès lors, { $peer } ne reçoit plus rien de nouveau. Ce qu’elle a déjà lu, elle peut s’en souvenir.
+page-ask-cannot-undo = Ce qui est irréversible
+page-ask-may-remember = Vous pouvez tout reprendre à tout moment. Dès lors, { $peer } ne reçoit plus rien de nouveau. Elle peut se souvenir de ce qu’elle a déjà lu.
 page-ask-lend = Prêter ce qui est surligné
 page-ask-no = Dire non
 page-ask-later = Décider plus tard
@@ -544,7 +544,7 @@ page-connect-picture = Prenez-le en photo, ou choisissez une image
 page-connect-text = Ou collez son texte
 page-connect-link = Un lien sur le site de l’entreprise mène directement à l’étape suivante.
 page-connect-ours = Ou montrez-lui le vôtre
-page-connect-ours-how = Une entreprise peut le scanner, en deux minutes.
+page-connect-ours-how = Une entreprise peut le scanner dans les deux minutes.
 page-connect-reach = Laisser d’autres ordinateurs joindre celui-ci
 page-connect-reach-how = Votre code en a besoin, et cela reste activé. Ils ne reçoivent rien si vous ne prêtez rien.
 page-connect-show = Montrer mon code
@@ -552,7 +552,7 @@ page-connect-scan = Faites scanner ceci par l’entreprise
 page-connect-until = Une entreprise peut le scanner jusqu’à { $time }. Laissez cette page ouverte.
 page-connect-code = Code à scanner par l’entreprise
 page-connect-as-text = L’envoyer comme texte
-page-connect-wrong = Demandez un nouveau code à l’entreprise, ou apportez-le ici autrement.
+page-connect-wrong = Demandez un nouveau code à l’entreprise, ou saisissez celui-ci autrement.
 page-connect-no-code = Il n’y a pas de code dans cette image.
 page-connect-no-answer = L’entreprise ne répond pas. Cet ordinateur est-il en ligne ?
 page-connect-not-a-code = Allod ne peut pas utiliser ce code. Il en manque peut-être une partie.
@@ -598,7 +598,7 @@ page-move-old = { $count ->
 page-move-not-know = L’une d’elles ne doit pas la connaître ?
 page-move-take-back = Reprenez d’abord votre adresse
 page-move-do = Changer mon adresse
-page-move-whole = Notez la rue, le code postal et la ville : une demi-adresse serait fausse.
+page-move-whole = Notez la rue, le code postal et la ville : personne ne doit recevoir une adresse incomplète.
 page-moved-title = { $count ->
         [0] Votre adresse est changée
         [one] { $have ->
@@ -635,12 +635,12 @@ page-copy-title = Une copie de vos données
 page-copy-what = Un fichier avec tout. Vos 24 mots l’ouvrent sur n’importe quel ordinateur.
 page-copy-do = Enregistrer une copie
 page-copy-days = La dernière copie de vos données a { $count } jours.
-page-copy-never = Il n’y a pas encore de copie de vos données. Si cet ordinateur casse, tout est perdu.
+page-copy-never = Il n’y a pas encore de copie de vos données. Si cet ordinateur tombe en panne, tout est perdu.
 page-passphrase = Phrase de passe
 page-passphrase-what = Elle ouvre Allod sur cet ordinateur.
 page-passphrase-now = Phrase de passe actuelle
 page-passphrase-new = Nouvelle phrase de passe
-page-passphrase-again = La même, encore une fois
+page-passphrase-again = Retapez-la
 page-passphrase-none = La phrase de passe est vide.
 page-passphrase-differs = Les deux ne sont pas les mêmes. Tapez-les encore une fois.
 page-passphrase-changed = Votre phrase de passe est changée.
@@ -664,8 +664,8 @@ page-locked-title = Allod est verrouillé
 page-locked-lead = Vos données sont fermées, et les entreprises ne peuvent pas vous joindre tant que vous ne l’ouvrez pas.
 page-closed-title = Cette page s’est fermée
 page-closed-lead = Allod continue. Rouvrez la page pour revoir vos données.
-page-locked-wrong = Cette phrase de passe n’ouvre pas. Les majuscules sont-elles verrouillées ?
-page-locked-wrong-words = Ces mots n’ouvrent pas. Cherchez des lettres qui ont changé de place.
+page-locked-wrong = Ce n’est pas la bonne phrase de passe. Les majuscules sont-elles verrouillées ?
+page-locked-wrong-words = Ce ne sont pas les bons mots. Vérifiez leur orthographe et leur ordre.
 page-forgotten = Oubliée ? Utilisez vos 24 mots
 
 page-first-what = Vos données restent sur cet ordinateur. Vous les prêtez aux entreprises, puis vous les reprenez. Ce qu’une entreprise a est <mark>surligné</mark>.
@@ -699,8 +699,8 @@ page-first-words-care = Allod les montre jusqu’à ce que vous en ayez retapé 
 page-first-words-done = Je les ai recopiés
 page-first-words-again = Revoir les mots
 page-first-check = Quels sont les mots { $one }, { $two } et { $three } ?
-page-first-check-why = Pour savoir que votre papier est juste.
-page-first-check-wrong = <b>Les trois ne sont pas justes.</b> Regardez votre papier, ou revoyez les mots.
+page-first-check-why = Pour vérifier que vous les avez bien recopiés.
+page-first-check-wrong = <b>Au moins un des trois est faux.</b> Regardez votre papier, ou revoyez les mots.
 page-first-check-right = <span class="best">Les trois sont justes.</span> Gardez le papier là où vous gardez votre passeport.
 page-first-word = Mot { $number }
 page-first-details = Notez vos coordonnées une seule fois

@@ -236,7 +236,7 @@ fn add_form(guest: &Guest, sent: &Sent, wrong: &str) -> Response {
                 div.field { label for="address" { (speech.word("companies-thing-address")) } textarea #address name="address" autocomplete="off" { (sent.one("address")) } }
                 (field("web", "page-register-add-web", "text"))
             }
-            div.actions { button { (speech.word(if known.is_empty() { "page-register-add-do" } else { "page-save" })) } a href=(up) { (speech.word("page-register-not-now")) } }
+            div.actions { button { (speech.word(if known.is_empty() { "page-register-add-do" } else { "page-save" })) } a href=(up) { (speech.word("page-not-now")) } }
             input type="hidden" name="known" value=(known);
         }
     };

@@ -25,7 +25,7 @@ node-agent-where = Name the company that runs the assistant, in at most { $most 
 node-agent-keeps-passphrase = You need a passphrase for as long as an assistant is connected.
     .try = allod agent remove NAME
 node-vault-swapped = The file with your keys was replaced by another one while Allod was running.
-    .try = put your own file "vault" back, or use a backup: allod restore FILE
+    .try = put your own file "vault" back, or use a copy of your data: allod restore FILE
 
 ## Output.
 
@@ -83,7 +83,6 @@ agent-ready = Allod is ready
 agent-waiting = Waiting for { $peer }
 agent-connected = Connected
 agent-connected-then = Ask it something, and it asks you for what it needs.
-agent-look-again = Look again
 agent-asks = { $peer } asks for { $count } { $count ->
         [one] thing
        *[other] things
@@ -103,7 +102,7 @@ agent-hour = { $minutes ->
         [1] A minute
        *[other] { $minutes } minutes
     }, until { $until }
-agent-hour-then = Then it is over by itself.
+agent-hour-then = Then it ends by itself.
 agent-tonight = Until tonight
 agent-as-asked = Until { $until }, as it would like
 agent-tomorrow = { $clock } tomorrow
@@ -111,9 +110,9 @@ agent-longer-then = Allod asks you once more before it begins.
 agent-longer-do = Yes, lend for that long
 agent-any-time = You can take it back at any time.
 agent-keeps-here = It may keep what it has read.
-agent-keeps-there = What it has read, { $company } may keep.
-agent-passphrase-why = So that you say yes, and not a program. Saying no needs none.
-agent-go-on = It is lent. Tell your assistant to go on.
+agent-keeps-there = { $company } may keep what it has read.
+agent-passphrase-why = This shows that the yes comes from you, and not from a program. You don’t need it to say no.
+agent-go-on = It is lent. Tell your assistant to continue.
 agent-read = { $peer } read { $count ->
         [0] nothing
         [one] 1 thing
@@ -141,9 +140,9 @@ agent-did-read = It read { $things } ({ $count ->
        *[other] { $count } reads
     }).
 agent-was-refused = It asked for { $things }. You said no.
-agent-end = End it with { $peer }
-agent-end-means = It can’t ask for anything again, and what it has is over at once. Your talks with it stay where they are.
-agent-end-do = End it
+agent-end = Disconnect from { $peer }
+agent-end-means = It can’t ask for anything again, and its loans end at once. Your chats with it stay where they are.
+agent-end-do = Disconnect
 
 ## Help.
 

@@ -25,7 +25,7 @@ node-agent-where = Indiquez l’entreprise qui fait tourner l’assistant, en { 
 node-agent-keeps-passphrase = Il vous faut une phrase de passe tant qu’un assistant est connecté.
     .try = allod agent remove NOM
 node-vault-swapped = Le fichier de vos clés a été remplacé par un autre pendant qu’Allod tournait.
-    .try = remettez votre propre fichier « vault », ou prenez une sauvegarde : allod restore FICHIER
+    .try = remettez votre propre fichier « vault », ou prenez une copie de vos données : allod restore FICHIER
 
 ## Output.
 
@@ -83,7 +83,6 @@ agent-ready = Allod est prêt
 agent-waiting = En attente de { $peer }
 agent-connected = Connecté
 agent-connected-then = Posez-lui une question : il vous demandera ce qu’il lui faut.
-agent-look-again = Vérifier à nouveau
 agent-asks = { $peer } vous demande { $count } { $count ->
         [one] information
        *[other] informations
@@ -111,7 +110,7 @@ agent-longer-then = Allod vous redemande une fois avant de commencer.
 agent-longer-do = Oui, prêter pour cette durée
 agent-any-time = Vous pouvez tout reprendre à tout moment.
 agent-keeps-here = Il peut garder ce qu’il a lu.
-agent-keeps-there = Ce qu’il a lu, { $company } peut le garder.
+agent-keeps-there = { $company } peut garder ce qu’il a lu.
 agent-passphrase-why = Pour que ce soit vous qui disiez oui, et non un programme. Pour dire non, elle n’est pas nécessaire.
 agent-go-on = C’est prêté. Dites à votre assistant de continuer.
 agent-read = { $peer } { $count ->
@@ -140,9 +139,9 @@ agent-did-read = Il a lu { $things } ({ $count ->
        *[other] { $count } lectures
     }).
 agent-was-refused = Il a demandé { $things }. Vous avez dit non.
-agent-end = Arrêter avec { $peer }
+agent-end = Déconnecter { $peer }
 agent-end-means = Il ne pourra plus rien demander, et ses prêts s’arrêtent aussitôt. Vos conversations restent où elles sont.
-agent-end-do = Arrêter
+agent-end-do = Déconnecter
 
 ## Help.
 

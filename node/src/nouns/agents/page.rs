@@ -213,7 +213,7 @@ async fn lines(guest: Guest, Named(name): Named) -> Shown {
         }
         div.actions {
             @if agent.seen { a.button href=(path(&name, "")) { (speech.word("page-go-on")) } }
-            @else { a.button href=(path(&name, "/lines")) { (speech.word("agent-look-again")) } a href=(path(&name, "")) { (speech.word("page-not-now")) } }
+            @else { a.button href=(path(&name, "/lines")) { (speech.word("page-look-again")) } a href=(path(&name, "")) { (speech.word("page-not-now")) } }
         }
     };
     Ok(guest.question(Room::Companies, &speech.text("agent-lines", []), &content))

@@ -85,6 +85,6 @@ help-asks-outgoing = Only those that you sent
 help-asks-show = Shows a request, and exactly what you would lend
 help-answer = Lends what was asked for, or a part of it
 help-answer-only = Lend only this; can be repeated [default: what is needed, and what you say yes to]
-help-answer-until = Lend until another day than they asked for
+help-answer-until = Lend until a different day from the one they asked for
 help-answer-more = You see the values before they are sent. --yes without --only lends everything in the request, even what is your choice, but nothing delicate.
 help-decline = Says no to a request

@@ -194,7 +194,6 @@ page-register-add-has = What does it have?
 page-register-add-has-how = One thing on each line. Leave it out if you don’t know, and ask.
 page-register-add-web = A form on its web site
 page-register-add-do = Add it
-page-register-not-now = Not now
 page-register-new = { $name } is new among your companies
 page-register-news = { $count ->
     [one] A new company knows you
@@ -241,7 +240,7 @@ page-found-companies = { $count ->
 page-found-companies-lead = Your mail and your payments show it. No company learns that you looked.
 page-found-paid = Certain: you pay them
 page-found-writing = Likely: they only write to you
-page-found-untick = Untick what is no company.
+page-found-untick = Untick any that are not companies.
 page-found-keep = Keep these companies
 page-found-keep-none = Keep none
 page-found-kept = { $count ->
@@ -253,7 +252,7 @@ page-found-people = Not a company: { $count } { $count ->
     [one] person
    *[other] people
  }
-page-found-people-why = They write as people do, so Allod keeps them out.
+page-found-people-why = Their mail looks personal, so Allod leaves them out.
 page-found-people-add = One of them is a company
 page-directory-search = Search the public list of companies
 page-directory-known = <b>on your list</b>

@@ -194,7 +194,6 @@ page-register-add-has = Qu’a-t-elle ?
 page-register-add-has-how = Une information par ligne. Si vous ne savez pas, laissez vide et demandez-le-lui.
 page-register-add-web = Un formulaire sur son site
 page-register-add-do = L’ajouter
-page-register-not-now = Pas maintenant
 page-register-new = Une nouvelle entreprise vous connaît : { $name }
 page-register-news = { $count ->
     [one] Une nouvelle entreprise vous connaît

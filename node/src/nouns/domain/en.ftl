@@ -39,7 +39,7 @@ page-domain-again = Check again
 ## Help.
 
 help-domain = Proves your company's web site, or checks another's
-help-domain-prove = Prints the file to publish on your web site, and looks whether it is there
+help-domain-prove = Prints the file to publish on your web site, and checks that it is there
 help-domain-prove-name = The web site, such as shop.example
 help-domain-check = Checks a company's web site now; Allod also does so every week
 help-domain-check-who = The company's name

@@ -6,7 +6,7 @@ import-is-undone = You already undid this file on { $at }.
     .try = allod imports
 node-no-own-card = { $cards ->
     [0] There is no contact in this file.
-   *[other] None of the { $cards } contacts in this file has your name, e-mail address or phone number.
+   *[other] None of the { $cards } contacts in this file has your name, email address or phone number.
  }
     .try = allod import FILE --me, with a file that holds your own card alone
 node-several-own-cards = Several contacts in this file could be you: { $fits }.
@@ -395,7 +395,7 @@ import-how-calendar =
 import-from-orders = Get your orders from Amazon
 import-how-orders =
     Open Your Account, then Request Your Data. Choose Your Orders.
-    Confirm the e-mail that Amazon sends. The file is ready after some hours or days.
+    Confirm the email that Amazon sends. The file is ready after some hours or days.
     Download the archive. You do not need to unpack it.
 export-done = { $count } { $count ->
     [one] record

@@ -44,7 +44,7 @@ node-import-bad-map = Le fichier donné avec --map ne se lit pas : { $why }.
 node-import-broken = Le JSON est abîmé à la ligne { $line }, colonne { $column } : { $fault ->
     [cut] il s’arrête au milieu
     [value] il manque une valeur
-    [separator] il manque une virgule, deux points ou une parenthèse fermante
+    [separator] il manque une virgule, deux points ou un crochet fermant
     [trailing-comma] il y a une virgule, et rien derrière
     [name] il manque un nom entre guillemets
     [number] un nombre est mal écrit

@@ -145,7 +145,7 @@ page-company-it-asks-person = Cette personne vous demande { $count ->
    *[other] { $count } informations
  }.
 page-company-away-person = <b>Injoignable { $since }.</b> Ce que vous modifiez attend ici et partira à son retour.
-page-company-pending-person = <b>Pas encore de liaison :</b> cette personne n’a pas dit oui.
+page-company-pending-person = <b>Pas encore en relation :</b> cette personne n’a pas dit oui.
 page-company-told-person = Ce que cette personne vous a dit
 page-company-rename-person = Lui donner un autre nom
 page-company-call-person = Quel nom lui donnez-vous ?
@@ -159,13 +159,13 @@ page-used-title-person = Vos informations ont servi { $count ->
 page-used-what-person = Ce qui a servi
 page-used-counted-person = C’est { $peer } qui compte, et qui signe.
 page-end-what-person = Vous reprenez ce que vous prêtez, et { $peer } ne peut plus vous demander de prêt.
-page-end-silence-person = { $peer } ne peut plus vous demander de prêt, sauf si vous refaites la liaison.
+page-end-silence-person = { $peer } ne peut plus vous demander de prêt, sauf si vous vous reliez de nouveau.
 page-take-back-nothing-new-person = Dès maintenant, cette personne ne reçoit plus rien de nouveau.
 page-take-back-drop-person = Cette personne doit supprimer sa copie et le dire. Vous voyez quand c’est fait.
 page-may-remember-person = Cette personne peut se souvenir de ce qu’elle a déjà lu.
 page-taken-you-at-person = { $at }. Cette personne ne reçoit plus rien de nouveau.
 page-taken-away-person = { $peer } est injoignable pour l’instant, et l’apprendra à son retour.
-page-taken-waiting-person = En attente : { $peer } dit avoir supprimé sa copie
+page-taken-waiting-person = { $peer } n’a pas encore dit avoir supprimé sa copie
 page-taken-dropped-person = { $peer } dit avoir supprimé sa copie
 page-taken-until-person = D’habitude en quelques minutes. Sans réponse, sa copie reste lisible jusqu’au { $day }.
 page-ask-purpose-person = Cette personne demande cela { $purpose }.
@@ -174,7 +174,7 @@ page-ask-stays-needed-person = <b>Reste chez vous.</b> { $peer } dit en avoir be
 page-ask-until-shorter-person = Dans 3 mois. Cette personne pourra vous redemander.
 page-ask-once-person = Cette personne le reçoit une fois, tel que c’est maintenant.
 page-ask-reference-person = Cette personne n’en garde pas de copie : à chaque lecture, elle demande à cet ordinateur.
-page-ask-may-remember-person = Vous pouvez tout reprendre n’importe quel jour. Dès lors, { $peer } ne reçoit plus rien de nouveau, mais peut se souvenir de ses lectures.
+page-ask-may-remember-person = Vous pouvez tout reprendre à tout moment. Dès lors, { $peer } ne reçoit plus rien de nouveau, mais peut se souvenir de ses lectures.
 page-lent-waits-person = Cette personne le reçoit dès qu’on peut la joindre.
 page-lent-see-person = Vous voyez chaque utilisation dans <a href="/">Aujourd’hui</a>.
 page-lent-has-person = Cette personne a maintenant { $count ->

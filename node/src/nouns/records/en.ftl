@@ -119,8 +119,8 @@ event-field-changed = { $has-peer ->
 
 ## Help.
 
-help-me = Asks for your name, address, phone and e-mail, or shows them
-help-me-change = Ask again, also for what is there
+help-me = Asks for your name, address, phone and email, or shows them
+help-me-change = Ask again, even for what you have already filled in
 help-set = Saves one or more things
 help-set-concluded = For a company: you concluded these values about the customer, by these criteria
 help-set-about = For a company: the only customer who can get the record, or everybody, or nobody

@@ -119,7 +119,7 @@ event-field-changed = { $has-peer ->
 
 ## Aide.
 
-help-me = Demande votre nom, votre adresse, votre téléphone et votre courriel, ou les montre
+help-me = Demande votre nom, votre adresse, votre téléphone et votre e-mail, ou les montre
 help-me-change = Demander de nouveau, même ce qui est déjà là
 help-set = Enregistre une ou plusieurs informations
 help-set-concluded = Pour une entreprise : vous avez déduit ces valeurs sur le client, selon ces critères

@@ -154,7 +154,7 @@ page-answer-lend-done = You lent { $count ->
    *[other] { $count } things
  } to { $peer }.
 page-correct-title = What should { $peer } correct?
-page-correct-how = { $peer } gets what you tick, as it stands here.
+page-correct-how = { $peer } gets what you tick, as it is written here.
 page-correct-first = If it is wrong here too, change it first.
 page-correct-keeps = This is not a loan: { $peer } writes it into its own records.
 page-happened-you-requested = You sent { $peer } a request.

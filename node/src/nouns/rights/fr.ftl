@@ -29,7 +29,7 @@ rights-extended = Vous avez maintenant jusqu’au { $day } pour répondre à { $
 rights-answered = Vous avez répondu à { $peer }.
 rights-delivered = { $peer } a bien reçu votre message.
 rights-queued = { $peer } n’a pas encore reçu votre message. Allod continue d’essayer.
-rights-stuck = Rien ne parviendra à { $peer } tant que votre liaison n’est pas réparée.
+rights-stuck = Rien ne parviendra à { $peer } tant que votre relation n’est pas rétablie.
     .try = allod doctor
 rights-none = Il n’y a aucune demande.
 rights-no-receipt = { $peer } n’a pas accusé réception. En attendant, le mois court depuis le jour de votre demande.
@@ -124,7 +124,7 @@ help-rights-lend = Prête à une autre entreprise ce qu’une réponse a apport�
 help-rights-lend-paths = Seulement ce type, cette fiche ou cette information [sinon tout ce qui n’est pas sensible]
 page-kind-lent_copy = Copies de ce que vous avez prêté
 page-kind-former_value = Anciennes valeurs
-page-kind-company_log = Historique de la liaison
+page-kind-company_log = Historique de la relation
 page-answer-lent = (copies prêtées)
 page-answer-records = { $count ->
     [one] { $count } fiche

@@ -48,8 +48,8 @@ page-rules-title = { $no ->
         [one] and one says yes
        *[other] and { $yes } say yes
     }
-page-rules-lead = A rule answers without asking you. Everybody else comes to you.
-page-rules-today = When this happens it stands first on Today, and you can take it back there.
+page-rules-lead = A rule answers without asking you. You answer all other requests yourself.
+page-rules-today = Each such loan appears at the top of Today, and you can take it back there.
 page-rules-lend-first = Once you have lent a company something yourself, you can choose it here.
 page-rules-whoever = Whoever asks for { $wish }
 page-rules-when = { $peer }, when it asks for { $wish }
@@ -76,7 +76,7 @@ page-rules-by-thing = Whoever asks for
 page-rules-by-purpose = Whoever asks for something
 page-rules-refuse-do = Always refuse
 page-rules-lend = Choose a company
-page-rules-which = Which company gets again what it had?
+page-rules-which = Which company may get the same things again?
 page-rules-lend-do = Lend it again without asking me
 page-rules-added = Allod follows this rule from now on.
 page-rules-lent = Your rule lent to { $peer } again

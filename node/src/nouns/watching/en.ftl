@@ -7,8 +7,8 @@ watching-bad-breach = A report must say what leaked and what happened, and the l
 
 watching-touched = { $count ->
         [0] Nobody lent you these things in that time, so nobody was told.
-        [one] The leak touches one person.
-       *[other] The leak touches { $count } people.
+        [one] The leak affects one person.
+       *[other] The leak affects { $count } people.
     }
 watching-ask = { $count ->
         [one] Send “{ $text }” to one person?
@@ -21,7 +21,7 @@ watching-authority = Allod does not tell your data protection authority. You may
 watching-none = No company has reported a data leak.
 watching-reported = { $peer } reported a data leak ({ $when }): “{ $text }”
 watching-things = Somebody else may have { $things }.
-watching-loans = Loans that it touches: { $loans }
+watching-loans = Loans that it affects: { $loans }
 watching-since = The leak began on { $day }.
 watching-advice-messages = Be wary of calls and messages that seem to come from { $peer }. Give nobody a code or a password.
 watching-advice-bank = Tell your bank, and check your statements for payments that you don't know.
@@ -45,7 +45,7 @@ event-breach = { $peer } reports a data leak. To see what you can do: allod brea
 page-leak-title = { $peer } reports a data leak
 page-leak-see = See what you can do
 page-leak-wrote = Its report came on { $day }:
-page-leak-loans = The loans that it touches
+page-leak-loans = The loans that it affects
 page-leak-loan = Lent on { $day }, { $purpose }
 page-leak-do = What you can do
 page-leak-take-back = Take these things back.
@@ -60,11 +60,11 @@ page-why-send = Send the question
 
 ## Help.
 
-help-breach = Reports a data leak to everybody whose lent things it touches
+help-breach = Reports a data leak to everybody whose lent things it affects
 help-breach-selectors = What leaked, such as contact/me/email
 help-breach-since = When the leak began [else everybody who ever lent it is told]
 help-breach-text = What happened, what may follow, what you did about it, and whom to contact
-help-breach-dry-run = Only show whom it touches
+help-breach-dry-run = Only show who is affected
 help-breaches = Shows the data leaks that companies reported, and what you can do
 help-breaches-done = Says that you have dealt with a report
 help-breaches-done-id = The report's id

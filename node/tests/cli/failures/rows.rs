@@ -310,7 +310,7 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             6,
             "locked",
-            "The passphrase file missing cannot be read: it is not there.",
+            "The passphrase file missing cannot be read: it does not exist.",
             "--passphrase-file with a file that you may read",
         ),
         row(

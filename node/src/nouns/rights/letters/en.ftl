@@ -157,10 +157,10 @@ help-rights-sent = Notes that you sent the newest letter, which starts its clock
 help-rights-sent-on = The day on which you sent it [else today]
 help-rights-sent-received = The day on which it arrived, if you know
 help-rights-sent-by = email, post or form (on a web site)
-help-rights-remind = Writes a reminder when an answer is late or not whole
+help-rights-remind = Writes a reminder when an answer is late or incomplete
 help-rights-remind-text = What is missing, in your own words
 help-rights-remind-to = { help-rights-request-to }
-help-rights-complain = Writes a complaint to whom the law says
+help-rights-complain = Writes a complaint to the authority or company that the law names
 help-rights-complain-text = What went wrong, in your own words
 help-rights-complain-to = { help-rights-request-to }
 help-rights-complain-named = The company may be told who complains
@@ -173,7 +173,6 @@ help-rights-resume-on = The day on which you answered [else today]
 
 letter-company = The company's name
 letter-company-hint = Any company. It does not need Allod.
-letter-go-on = Go on
 letter-hint-access = And where you got it, and who else has it.
 letter-hint-rectify = Such as an old address or a wrong name. Say below what is right.
 letter-hint-erase = Your account there may stop working, for good. It may keep what the law makes it keep, such as bills.
@@ -210,9 +209,9 @@ letter-enclosed = { $count ->
    *[other] These { $count } papers go with it
  }
 letter-named = The company may be told who I am
-letter-named-hint = Without your name it can hardly be asked about your case.
+letter-named-hint = Without your name, it is hard to ask the company about your case.
 letter-update = Put this into the letter
-letter-how-out = How does it go out?
+letter-how-out = How will you send it?
 letter-get-ready = Get it ready
 letter-change = Change it
 letter-discard = I won't send this letter
@@ -227,7 +226,7 @@ letter-when = When did your letter go out?
 letter-when-why = Allod counts the days from its arrival, and tells you when the answer is due.
 letter-sent-on = You sent it on
 letter-came-on = It arrived on
-letter-came-on-hint = Only if you know. Else Allod counts { $post } days for the post.
+letter-came-on-hint = Only if you know. Otherwise Allod counts { $post } days for the post.
 letter-i-sent = I sent it
 letter-days-left = { $days ->
     [0] This is the last day

@@ -45,7 +45,7 @@ pub async fn new(guest: Guest, chosen: Sent) -> Shown {
         div.top { h1 { (speech.word("page-request-who")) } }
         form.part action="/requests/new" {
             (Field { name: "who", label: hinted(&guest, "letter-company"), kind: "text", complete: "off", value: "" })
-            div.actions { button { (speech.word("letter-go-on")) } }
+            div.actions { button { (speech.word("page-go-on")) } }
         }
         ul.ledger {
             @for name in guest.paged(companies).iter().map(|company| text(&company["company"])) {
