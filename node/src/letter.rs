@@ -166,6 +166,12 @@ pub fn attachment(name: &str, media: &str, bytes: Vec<u8>) -> Response {
         .into_response()
 }
 
+/// Whether this is one mail address, with nothing that could add a recipient or a header.
+pub fn is_email(text: &str) -> bool {
+    let is_plain = |part: &str| !part.is_empty() && part.chars().all(|c| c.is_alphanumeric() || ".-_+'&=".contains(c));
+    text.split_once('@').is_some_and(|(local, host)| is_plain(local) && is_plain(host) && host.contains('.'))
+}
+
 /// `1 February 2027`, `1er février 2027`.
 pub fn long_date(date: Date, lang: Lang) -> String {
     let months = Messages::of(lang).word("page-months");

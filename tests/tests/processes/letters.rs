@@ -179,3 +179,13 @@ fn a_refusal_that_came_over_allod_can_be_taken_to_the_authority() {
         page.get(&format!("/requests/{}/write?what=complaint&format=txt", notice["request"].as_str().unwrap()));
     has(&complaint.body, &["The consumer mediator of shop"]);
 }
+
+#[test]
+fn the_persons_email_goes_into_a_letter_only_if_it_is_one_address() {
+    let world = World::new(Engine::Sled);
+    let (ana, here) = (tenant(&world), world.place().display());
+    let write = |right| text_of(&ana.does(&format!("rights request Perrin {right} --to {here} --yes")));
+    has(&write("access"), &["ana@mail.example"]);
+    ana.does("set 'contact/me/email=ana@mail.example, password canary'");
+    assert!(!write("port").contains("canary"));
+}

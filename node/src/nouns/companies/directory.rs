@@ -21,6 +21,7 @@ use crate::{
     daemon::node::blocking,
     failure::{Failure, NodeRefusal},
     import::mail::key,
+    letter::is_email,
     messages::plain_lines,
     store::home::replace_file,
     web::{self, Reach},
@@ -149,12 +150,6 @@ fn read_file(path: &Path) -> Option<Vec<u8>> {
 
 fn filled(text: &str) -> Option<String> {
     Some(plain_lines(text.trim())).filter(|text| !text.is_empty())
-}
-
-/// Whether this is one mail address, with nothing that could add a recipient or a header.
-pub fn is_email(text: &str) -> bool {
-    let is_plain = |part: &str| !part.is_empty() && part.chars().all(|c| c.is_alphanumeric() || ".-_+'&=".contains(c));
-    text.split_once('@').is_some_and(|(local, host)| is_plain(local) && is_plain(host) && host.contains('.'))
 }
 
 /// A web address with its scheme, if the text is one.

@@ -11,10 +11,7 @@ use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{
-    directory::is_email,
-    register::{Stored, Turn},
-};
+use super::register::{Stored, Turn};
 use crate::{
     api::{
         Api, Body, Reply, Routes, bad_parameter,
@@ -23,6 +20,7 @@ use crate::{
     },
     failure::Failure,
     import::mail::{Sender, key, label},
+    letter::is_email,
     nouns::imports::routes::{ImportedJson, Writing, whole_id},
 };
 

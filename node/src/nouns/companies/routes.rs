@@ -24,6 +24,7 @@ use crate::{
     },
     failure::{Failure, NodeRefusal},
     import::mail::key,
+    letter::is_email,
     messages::{plain, plain_lines},
 };
 
@@ -140,7 +141,7 @@ async fn companies_add(api: Api, Body(request): Body<CompanyRequest>) -> Reply<C
         let text = plain_lines(text.replace("\r\n", "\n").trim());
         let checked = match what {
             _ if text.len() > DETAIL_MAX_BYTES => None,
-            "email" if !text.is_empty() => directory::is_email(&text).then_some(text),
+            "email" if !text.is_empty() => is_email(&text).then_some(text),
             "web" if !text.is_empty() => directory::web_address(&text),
             _ => Some(text),
         };

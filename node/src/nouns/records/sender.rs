@@ -10,6 +10,7 @@ use crate::{
     api::{Api, errors::unexpected, input::path},
     failure::Failure,
     json,
+    letter::is_email,
 };
 
 /// The path that makes a rectification a notice of moving house.
@@ -56,5 +57,7 @@ pub async fn sender(api: &Api) -> Result<Sender, Failure> {
     if address.iter().any(String::is_empty) {
         address.clear();
     }
-    Ok(Sender { name: own("name"), email: own("email"), address, postcode: own("postcode"), country: own("country") })
+    // Any other text in this field may be private, and gives the company no way to answer.
+    let email = Some(own("email").trim().to_owned()).filter(|email| is_email(email)).unwrap_or_default();
+    Ok(Sender { name: own("name"), email, address, postcode: own("postcode"), country: own("country") })
 }
