@@ -87,6 +87,9 @@ pub(crate) struct Place {
     keyring: bool,
     /// When the weekly notification was last sent, RFC 3339.
     pub(crate) reminded: Option<String>,
+    /// Checksums of the weekly notifications that must not be sent again.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) told: Vec<u16>,
 }
 
 impl Place {
@@ -103,6 +106,7 @@ impl Place {
             copied: None,
             keyring: false,
             reminded: None,
+            told: Vec::new(),
         }
     }
 

@@ -5,6 +5,7 @@
 use std::{
     collections::HashMap,
     hash::{BuildHasher, RandomState},
+    mem::take,
     time::{Duration, Instant},
 };
 
@@ -80,20 +81,26 @@ impl Page {
     }
 
     async fn tell_of_news(&self) {
-        let mut told = Told::default();
+        let mut told = Told { weekly: self.place().told.clone(), ..Told::default() };
         loop {
             let reader = Reader::unattended(self);
             let Ok(ending) = ending_loan(&reader).await else {
                 sleep(LOCKED_AGAIN).await;
                 continue;
             };
-            let items = join_all(sources(&reader)).await.into_iter().flatten().flatten().chain(ending).collect();
+            let answers = join_all(sources(&reader)).await;
+            let is_complete = answers.iter().all(Result::is_ok);
+            let items = answers.into_iter().flatten().flatten().chain(ending).collect();
             let (now, last) = (time_text::now(), self.place().reminded.as_deref().and_then(time_text::parse_rfc3339));
-            for item in told.choose(items, last.is_none_or(|last| now >= last.after(WEEK))) {
-                if !item.rank.is_pressing() {
-                    self.place().reminded = Some(time_text::rfc3339(now));
-                    self.settle();
-                }
+            let chosen = told.choose(items, is_complete, last.is_none_or(|last| now >= last.after(WEEK)));
+            if chosen.iter().any(|item| !item.rank.is_pressing()) {
+                self.place().reminded = Some(time_text::rfc3339(now));
+            }
+            if self.place().told != told.weekly {
+                self.place().told.clone_from(&told.weekly);
+                self.settle();
+            }
+            for item in chosen {
                 if let Some((title, line)) = item.notice {
                     self.notify(title, line, item.link);
                 }
@@ -152,28 +159,38 @@ async fn ending_loan(reader: &Reader) -> Result<Option<Item>, ClientError> {
     }))
 }
 
-/// The news that was notified while the node runs. It is hashed, so that no name stays in memory when the node is locked.
+/// The news that was notified and is still current.
 #[derive(Default)]
 struct Told {
     hasher: RandomState,
-    hashes: Vec<u64>,
+    /// Hashed, so that no name stays in memory when the node is locked.
+    pressing: Vec<u64>,
+    /// These are stored unencrypted, so they are checksums of the rank and the line alone, which name no company.
+    weekly: Vec<u16>,
 }
 
 impl Told {
     /// What to notify now: all that is pressing and new, and the best of the rest if a week has passed.
-    fn choose(&mut self, mut items: Vec<Item>, mut is_week_over: bool) -> Vec<Item> {
-        let before = std::mem::take(&mut self.hashes);
+    /// If a source failed, `items` is not complete, and weekly news that it lacks may still be current.
+    fn choose(&mut self, mut items: Vec<Item>, is_complete: bool, mut is_week_over: bool) -> Vec<Item> {
+        let (pressing, mut weekly) = (take(&mut self.pressing), take(&mut self.weekly));
         items.sort_by_key(|item| item.rank);
         items.retain(|item| {
-            let Some((title, _)) = &item.notice else { return false };
-            let hash = self.hasher.hash_one((item.rank as u8, &item.link, title));
-            let is_old = before.contains(&hash);
-            let is_chosen = !is_old && (item.rank.is_pressing() || std::mem::take(&mut is_week_over));
-            if is_old || is_chosen {
-                self.hashes.push(hash);
+            let Some((title, line)) = &item.notice else { return false };
+            if item.rank.is_pressing() {
+                let hash = self.hasher.hash_one((item.rank as u8, &item.link, title));
+                self.pressing.push(hash);
+                return !pressing.contains(&hash);
             }
+            let [high, low, ..] = allod_crypto::sha256(&[&[item.rank as u8], line.as_bytes()]);
+            let sum = u16::from_be_bytes([high, low]);
+            // Several items can have the same line, so each checksum stands for only one.
+            let old = weekly.iter().position(|old| *old == sum).map(|place| weekly.remove(place));
+            let is_chosen = old.is_none() && take(&mut is_week_over);
+            self.weekly.extend(old.or(is_chosen.then_some(sum)));
             is_chosen
         });
+        self.weekly.extend(weekly.into_iter().filter(|_| !is_complete));
         items
     }
 }
@@ -190,11 +207,23 @@ mod tests {
             let items =
                 [Rank::Dearer, Rank::Renews, Rank::Due].map(|rank| item(rank).notice(String::new(), String::new()));
             let items = items.into_iter().chain([item(Rank::Figure)]).collect();
-            told.choose(items, is_week_over).iter().map(|item| item.rank).collect::<Vec<_>>()
+            told.choose(items, true, is_week_over).iter().map(|item| item.rank).collect::<Vec<_>>()
         };
         assert_eq!(choose(true), [Rank::Due, Rank::Renews]);
         assert_eq!(choose(false), []);
         assert_eq!(choose(true), [Rank::Dearer]);
         assert_eq!(choose(true), []);
+    }
+
+    #[test]
+    fn weekly_news_is_not_repeated_after_a_restart_or_a_failed_source() {
+        let item = || Item::new(Rank::Dearer, Markup::default(), String::new(), Markup::default());
+        let mut stored = Vec::new();
+        for (current, is_complete, chosen) in [(1, true, 1), (0, false, 0), (1, true, 0), (2, true, 1), (2, true, 0)] {
+            let mut told = Told { weekly: stored, ..Told::default() };
+            let items = (0..current).map(|_| item().notice(String::new(), String::new())).collect();
+            assert_eq!(told.choose(items, is_complete, true).len(), chosen);
+            stored = told.weekly;
+        }
     }
 }
