@@ -160,7 +160,7 @@ pub fn write_new(path: &Path, bytes: &[u8]) -> Done<String> {
 }
 
 /// A file that a browser saves and does not show.
-pub fn attachment(name: &str, media: &str, bytes: Vec<u8>) -> Response {
+pub fn attachment(name: &str, media: &str, bytes: impl IntoResponse) -> Response {
     let name = name.replace(|letter: char| !letter.is_ascii_alphanumeric() && letter != '.', "-");
     ([(CONTENT_TYPE, media.to_owned()), (CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\""))], bytes)
         .into_response()
@@ -172,10 +172,14 @@ pub fn is_email(text: &str) -> bool {
     text.split_once('@').is_some_and(|(local, host)| is_plain(local) && is_plain(host) && host.contains('.'))
 }
 
+pub fn month_name(date: Date, lang: Lang) -> String {
+    let months = Messages::of(lang).word("page-months");
+    months.split('|').nth(usize::from(date.month().unsigned_abs()) - 1).unwrap_or_default().to_owned()
+}
+
 /// `1 February 2027`, `1er février 2027`.
 pub fn long_date(date: Date, lang: Lang) -> String {
-    let months = Messages::of(lang).word("page-months");
-    let month = months.split('|').nth(usize::from(date.month().unsigned_abs()) - 1).unwrap_or_default();
+    let month = month_name(date, lang);
     let first = if lang == Lang::French && date.day() == 1 { "er" } else { "" };
     format!("{}{first} {month} {}", date.day(), date.year())
 }

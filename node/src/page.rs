@@ -6,13 +6,15 @@
 //! else works with scripts off.
 //!
 //! Every web site and every program on this computer can reach a port of it. So the page has a name that nobody can guess and a port of its
-//! own, both kept in `page.toml`; who comes in has a link that `allod open` made, good once; and `door` looks at each request first.
+//! own, both kept in `page.toml`; a visitor needs a one-time link from `allod open`; and `door` checks each request first.
 
 mod caller;
+mod calls;
 pub(crate) mod concerns;
 pub(crate) mod document;
 pub(crate) mod door;
 pub(crate) mod first_visit;
+mod form;
 pub(crate) mod frame;
 pub(crate) mod happened;
 pub(crate) mod json;
@@ -23,6 +25,8 @@ pub(crate) mod overview;
 pub(crate) mod paging;
 pub(crate) mod places;
 pub(crate) mod records;
+mod route;
+mod sent;
 pub(crate) mod speech;
 pub(crate) mod things;
 pub(crate) mod upload;
@@ -36,7 +40,7 @@ use std::{
     time::Duration,
 };
 
-use axum::{Router, http::Extensions, middleware, routing::get};
+use axum::{Router, http::Extensions, middleware};
 use hyper::server::conn::http1;
 use hyper_util::{
     rt::{TokioIo, TokioTimer},
@@ -64,6 +68,22 @@ use crate::{
 };
 
 pub use self::first_visit::FirstVisit;
+pub(crate) use self::{
+    door::Guest,
+    form::{Choice, Field, search_form},
+    frame::{Room, Shown, Trouble, back, company, company_path, go, late, lent_row, nothing_there, tally},
+    happened::{mention, mention_own, mention_theirs},
+    json::{items, list, number, text, texts, time},
+    lent::{Holding, Lent, covers},
+    news::{Item, NEAR, Rank, Reader},
+    paging::LINES,
+    places::{company_places, data_places, record_path, take_back_path},
+    records::{beside, indexed, own_details},
+    route::{get, get_post, post},
+    sent::Sent,
+    speech::{Speech, bdi, marked},
+    upload::Upload,
+};
 
 /// Where the page is, in the home.
 const FILE: &str = "page.toml";
@@ -73,7 +93,7 @@ const CONNECTIONS_MAX: usize = 64;
 const HEADERS_WITHIN: Duration = Duration::from_secs(10);
 
 /// Where the page is, and how it speaks: the same at each start, so that a bookmark stays good.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Place {
     /// In front of `.localhost`. A browser keeps cookies apart by this name, but not by port.
     name: String,
@@ -99,15 +119,7 @@ impl Place {
     }
 
     fn new(lang: Lang) -> Self {
-        Self {
-            name: letters()[..20].to_owned(),
-            port: 0,
-            lang: lang.as_str().to_owned(),
-            copied: None,
-            keyring: false,
-            reminded: None,
-            told: Vec::new(),
-        }
+        Self { name: letters()[..20].to_owned(), lang: lang.as_str().to_owned(), ..Self::default() }
     }
 
     fn write(&self, home: &Path) -> io::Result<()> {
@@ -167,7 +179,7 @@ impl Page {
         self.0.client.attach(callers);
     }
 
-    /// Listens again where it did, if it was ever opened. A port that somebody else has is no reason not to run.
+    /// Listens on its former port, if the page was ever opened. The node runs even if that fails.
     pub async fn resume(&self) {
         if self.0.home.join(FILE).exists()
             && let Err(error) = self.listen().await
@@ -187,7 +199,7 @@ impl Page {
         Ok(format!("http://{}/in/{}", self.place().host(), self.0.door.ticket()))
     }
 
-    /// Writes down where it is, once there is a home to keep that in.
+    /// Saves `page.toml`. The home must exist.
     pub fn settle(&self) {
         let place = self.place().clone();
         if let Err(error) = place.write(&self.0.home) {
@@ -197,10 +209,10 @@ impl Page {
 
     /// Drops everything of the person that the page keeps in memory. The node calls it when it is locked.
     pub async fn forget(&self) {
-        self.0.kept.lock().unwrap_or_else(PoisonError::into_inner).clear();
+        locked(&self.0.kept).clear();
         self.0.door.forget_said();
         self.0.door.forget_proofs();
-        self.0.overview.clear().await;
+        *self.0.overview.lock().await = None;
     }
 
     /// Takes no more callers.
@@ -226,11 +238,11 @@ impl Page {
 
     /// What a screen keeps in memory until the node is locked, found by its type.
     pub(crate) fn kept<T: Default + Send + Sync + 'static>(&self) -> Arc<T> {
-        Arc::clone(self.0.kept.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert_default::<Arc<T>>())
+        Arc::clone(locked(&self.0.kept).get_or_insert_default::<Arc<T>>())
     }
 
     pub(crate) fn place(&self) -> MutexGuard<'_, Place> {
-        self.0.place.lock().unwrap_or_else(PoisonError::into_inner)
+        locked(&self.0.place)
     }
 
     /// The language that the person chose.
@@ -322,7 +334,7 @@ async fn bind(port: u16) -> io::Result<Vec<TcpListener>> {
         match TcpListener::bind(SocketAddr::from((Ipv6Addr::LOCALHOST, port))).await {
             Ok(six) => return Ok(vec![four, six]),
             Err(error) if error.kind() == io::ErrorKind::AddrInUse => taken = error,
-            // There is no such address here, for nobody.
+            // This computer has no IPv6 loopback, so nobody else can bind it either.
             Err(_) => return Ok(vec![four]),
         }
     }
@@ -356,16 +368,21 @@ async fn answer(stream: TcpStream, router: Router) {
         .timer(TokioTimer::new())
         .header_read_timeout(HEADERS_WITHIN)
         .serve_connection(TokioIo::new(stream), TowerToHyperService::new(router));
-    // Whoever breaks off has seen what there was to see.
+    // A browser may close the connection at any time.
     let _ = served.await;
 }
 
 fn router(page: Page) -> Router {
     (page.0.screens)()
-        .route("/in/{ticket}", get(door::enter))
+        .route("/in/{ticket}", axum::routing::get(door::enter))
         .fallback(frame::nothing_there)
         .layer(middleware::from_fn_with_state(page.clone(), door::guard))
         .with_state(page)
+}
+
+/// Locks state that stays valid even if a screen panicked while holding it.
+pub(crate) fn locked<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
+    Mutex::lock(state).unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Random letters, as many as 160 bits take.

@@ -3,6 +3,7 @@
 mod bring;
 mod companies;
 mod data;
+mod editing;
 mod finding;
 mod first;
 mod moving;
@@ -25,6 +26,7 @@ pub fn routes() -> Router<Page> {
         .merge(today::routes())
         .merge(happened::routes())
         .merge(data::routes())
+        .merge(editing::routes())
         .merge(bring::routes())
         .merge(companies::routes())
         .merge(finding::routes())

@@ -68,7 +68,7 @@ impl ErrorJson {
 }
 
 /// The HTTP status that goes with a code.
-const fn status(code: Code) -> StatusCode {
+pub const fn status(code: Code) -> StatusCode {
     match code {
         Code::Usage | Code::Invalid => StatusCode::BAD_REQUEST,
         Code::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,

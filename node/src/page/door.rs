@@ -1,4 +1,4 @@
-//! Who may come in, looked at before anything else is.
+//! Access control, which runs before any screen.
 //!
 //! A request must name our own host, which only a browser that was sent here knows; one that changes something must come from our own page
 //! and carry the token of the session. A session begins with a link that is good once, lives in a cookie that no script and no other site
@@ -7,12 +7,12 @@
 
 use std::{
     collections::VecDeque,
-    sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError},
+    sync::{Arc, Mutex, OnceLock},
     time::{Duration, Instant, SystemTime},
 };
 
 use axum::{
-    extract::{FromRequestParts, Path, Query, Request, State},
+    extract::{FromRequestParts, Path, Request, State},
     http::{
         HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri,
         header::{
@@ -25,20 +25,16 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 use maud::{Markup, html};
-use serde::Deserialize;
-use serde_json::Value;
 use subtle::ConstantTimeEq;
 
 use super::{
     Page,
     document::{bare, come_in_first},
-    letters,
+    letters, locked,
+    sent::Sent,
     speech::Speech,
 };
-use crate::{
-    client::{ClientError, Url},
-    daemon::gate::Gate,
-};
+use crate::{client::Url, daemon::gate::Gate};
 
 /// The form that connects an assistant.
 pub const ASSISTANTS: &str = "/assistants";
@@ -55,7 +51,7 @@ const COOKIE_NAME: &str = "allod";
 /// The script says so when it looks for news without a click.
 const BY_ITSELF: &str = "x-by-itself";
 
-/// Where the page stands that sent a request. No script can set it.
+/// Says whether a request comes from our own origin. No script can set it.
 const SEC_FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 
 const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src 'self'; \
@@ -91,7 +87,7 @@ impl Door {
     /// A ticket that is good once.
     pub fn ticket(&self) -> String {
         let ticket = letters();
-        let mut tickets = self.tickets.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut tickets = locked(&self.tickets);
         if tickets.len() == TICKETS_MAX {
             tickets.pop_front();
         }
@@ -100,17 +96,13 @@ impl Door {
     }
 
     fn take(&self, ticket: &str) -> bool {
-        let mut tickets = self.tickets.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut tickets = locked(&self.tickets);
         let Some(place) = tickets.iter().position(|(known, _)| same(known, ticket)) else { return false };
         tickets.remove(place).is_some_and(|(_, made)| made.elapsed() < TICKET_LIFETIME)
     }
 
-    fn sessions(&self) -> MutexGuard<'_, VecDeque<Session>> {
-        self.sessions.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     fn is_closed(&self) -> bool {
-        let clicked = *self.clicked.lock().unwrap_or_else(PoisonError::into_inner);
+        let clicked = *locked(&self.clicked);
         clicked.is_some_and(|(running, wall)| running.elapsed().max(wall.elapsed().unwrap_or_default()) > IDLE_MAX)
     }
 
@@ -125,22 +117,22 @@ impl Door {
 
     /// Every session has to give the passphrase again.
     pub fn forget_proofs(&self) {
-        self.sessions().iter_mut().for_each(|session| session.proved = false);
+        locked(&self.sessions).iter_mut().for_each(|session| session.proved = false);
     }
 
     fn click(&self) {
-        *self.clicked.lock().unwrap_or_else(PoisonError::into_inner) = Some((Instant::now(), SystemTime::now()));
+        *locked(&self.clicked) = Some((Instant::now(), SystemTime::now()));
     }
 
     /// Drops what the next pages would have said.
     pub fn forget_said(&self) {
-        self.sessions().iter_mut().for_each(|session| session.said = None);
+        locked(&self.sessions).iter_mut().for_each(|session| session.said = None);
     }
 
     fn begin(&self) -> String {
         let session = Session { id: letters(), token: letters(), proved: false, said: None };
         let id = session.id.clone();
-        let mut sessions = self.sessions();
+        let mut sessions = locked(&self.sessions);
         if sessions.len() == SESSIONS_MAX {
             sessions.pop_front();
         }
@@ -150,7 +142,7 @@ impl Door {
 
     fn with<T>(&self, headers: &HeaderMap, work: impl FnOnce(&mut Session) -> T) -> Option<T> {
         let id = cookie(headers)?;
-        self.sessions().iter_mut().find(|session| same(&session.id, id)).map(work)
+        locked(&self.sessions).iter_mut().find(|session| same(&session.id, id)).map(work)
     }
 }
 
@@ -160,7 +152,7 @@ fn cookie(headers: &HeaderMap) -> Option<&str> {
     pairs.find_map(|(name, value)| (name == COOKIE_NAME).then_some(value))
 }
 
-/// What a form sends along in its address.
+/// The token in a form's address.
 fn token_of(uri: &Uri) -> Option<&str> {
     uri.query()?.split('&').find_map(|pair| pair.strip_prefix("token="))
 }
@@ -199,12 +191,12 @@ fn judge(page: &Page, request: &Request) -> Verdict {
     }
     let token = page.0.door.with(request.headers(), |session| session.token.clone());
     let is_sent = token.zip(token_of(request.uri())).is_some_and(|(token, sent)| same(&token, sent));
-    // Under our own referrer policy a browser says `null` for the origin of a form, and says beside it where the form stands.
+    // Under our own referrer policy a browser says `null` for the origin of a form, so `Sec-Fetch-Site` decides.
     let is_ours = is(ORIGIN, &format!("http://{host}")) || is(ORIGIN, "null") && is(SEC_FETCH_SITE, "same-origin");
     if is_sent && is_ours { Verdict::Ours } else { Verdict::Foreign }
 }
 
-/// Looks at a request, and puts on each answer what a browser must keep to.
+/// Checks a request, and adds the security headers to each answer.
 pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Response {
     let verdict = judge(&page, &request);
     let mut response = match verdict {
@@ -240,36 +232,15 @@ async fn until_guarded(page: &Page, request: Request, next: Next) -> Response {
     }
 }
 
-/// Where to go afterwards.
-#[derive(Deserialize)]
-pub struct Then {
-    #[serde(default)]
-    then: String,
-    /// A company's `web+allod:` link.
-    link: Option<String>,
-    #[serde(default)]
-    launched: bool,
-}
-
-impl Then {
-    /// A page of ours, and never another site.
-    pub fn path(&self) -> String {
-        if let Some(link) = &self.link {
-            return Url::new("/connect").with("text", link).as_str().to_owned();
-        }
-        let is_plain = self.then.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'\\');
-        if is_plain && self.then.starts_with('/') && !self.then.starts_with("//") { &self.then } else { "/" }.to_owned()
-    }
-}
-
 /// A link from `allod open`: a session begins, and the address is left behind.
-pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, Query(then): Query<Then>) -> Response {
+pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, uri: Uri) -> Response {
     if !page.0.door.take(&ticket) {
         return come_in_first(&page);
     }
     let cookie = format!("{COOKIE_NAME}={}; Path=/; HttpOnly; SameSite=Strict", page.0.door.begin());
-    let path = then.path();
-    if !then.launched {
+    let query = Sent::of_query(&uri);
+    let path = query.then();
+    if query.one("launched") != "true" {
         return ([(SET_COOKIE, cookie)], Redirect::to(&path)).into_response();
     }
     // Some browsers hold a strict cookie back along redirects that began at another host, so a page of ours takes the last step.
@@ -289,6 +260,7 @@ pub struct Guest {
     headers: HeaderMap,
     /// The address of this screen; that of Today for a form.
     pub here: Uri,
+    pub query: Sent,
 }
 
 impl Guest {
@@ -303,8 +275,8 @@ impl Guest {
             door.click();
         }
         let here = if parts.method == Method::GET { parts.uri.clone() } else { Uri::default() };
-        let speech = Speech::new(page.lang());
-        Some((Self { page: page.clone(), speech, token, said, headers: headers.clone(), here }, asleep))
+        let (speech, query) = (Speech::new(page.lang()), Sent::of_query(&parts.uri));
+        Some((Self { page: page.clone(), speech, query, token, said, headers: headers.clone(), here }, asleep))
     }
 
     /// The screen that asks for the passphrase and then comes back here.
@@ -325,13 +297,6 @@ impl Guest {
         }
         door.with(&self.headers, |session| session.proved = door.is_guarded());
         door.click();
-    }
-
-    /// Asks the API for something that takes the passphrase each time.
-    pub async fn post_proved(&self, url: &Url, body: Value, passphrase: &str) -> Result<Value, ClientError> {
-        let client = self.page.0.client.clone();
-        client.prove(passphrase);
-        client.post(url, body).await
     }
 }
 
@@ -381,7 +346,7 @@ mod tests {
 
     #[test]
     fn nobody_is_sent_on_to_another_site() {
-        let path = |then: &str| Then { then: then.to_owned(), link: None, launched: false }.path();
+        let path = |then: &str| Sent::of(&[("then", then)]).then();
         assert_eq!(path("/asks/a-1?x=1"), "/asks/a-1?x=1");
         for other in ["", "//evil.example", "/\\evil.example", "/\t/evil.example", "http://evil.example"] {
             assert_eq!(path(other), "/", "{other}");

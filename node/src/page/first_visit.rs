@@ -2,7 +2,7 @@
 
 use std::{
     path::Path,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex, MutexGuard},
     time::Duration,
 };
 
@@ -13,7 +13,7 @@ use tokio::{
 };
 use zeroize::Zeroizing;
 
-use super::Page;
+use super::{Page, locked};
 use crate::{
     daemon::{Initialised, init::Unfinished},
     store::home::own_user,
@@ -55,7 +55,7 @@ impl FirstVisit {
     }
 
     pub(crate) fn stage(&self) -> MutexGuard<'_, Stage> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        locked(&self.0)
     }
 
     /// Hands out new links for as long as the visit lasts, so that a person who closed the browser goes on where they were.

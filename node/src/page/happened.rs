@@ -1,17 +1,19 @@
 //! What happened: the logs that both sides keep, told in sentences.
 
-use axum::{Router, extract::Query, routing::get};
-use maud::{Markup, html};
-use serde::Deserialize;
+use axum::Router;
+use maud::{Markup, Render, html};
 use serde_json::Value;
 
 use super::{
     Page,
     door::Guest,
-    frame::{self, Room, Shown, Trouble},
+    form::search_form,
+    frame::{Room, Shown, Trouble, back, company_path},
     json::{number, text, texts, time},
     overview::LATEST,
     paging::LINES,
+    route::get,
+    sent::Sent,
     speech::{Speech, bdi, marked},
     things, usual,
 };
@@ -30,9 +32,6 @@ pub struct Event {
 }
 
 /// The newest things that happened, newest first.
-///
-/// # Errors
-/// The page that says what went wrong.
 pub async fn of_late(guest: &Guest, peer: Option<&str>, most: usize) -> Result<Vec<Event>, Trouble> {
     let entries = match peer {
         Some(_) => guest.latest(peer, 0, LINES).await?,
@@ -48,7 +47,7 @@ pub async fn of_late(guest: &Guest, peer: Option<&str>, most: usize) -> Result<V
         if let Some(usual) = usual::exceeded(&used) {
             event.said = html! {
                 (event.said) br;
-                span.small { (speech.say("page-used-unusual", [("count", usual.into())])) " " a href={ (frame::company_path(&peer)) "#used" } { (speech.word("page-used-see")) } }
+                span.small { (speech.say("page-used-unusual", [("count", usual.into())])) " " a href={ (company_path(&peer)) "#used" } { (speech.word("page-used-see")) } }
             };
         }
         judged.push(peer);
@@ -57,13 +56,12 @@ pub async fn of_late(guest: &Guest, peer: Option<&str>, most: usize) -> Result<V
 }
 
 fn events(speech: &Speech, entries: &[std::sync::Arc<Value>]) -> impl Iterator<Item = Event> {
-    entries.iter().filter_map(|entry| Some(event(speech, entry, tell(speech, entry)?)))
-}
-
-fn event(speech: &Speech, entry: &Value, said: Markup) -> Event {
-    let when = time(&entry["at"]).map(|at| speech.moment(at)).unwrap_or_default();
-    let is_use = entry["summary_of"]["id"] == "log-used";
-    Event { at: text(&entry["at"]).to_owned(), when, said, used_by: is_use.then(|| text(&entry["peer"]).to_owned()) }
+    entries.iter().filter_map(|entry| {
+        let said = tell(speech, entry)?;
+        let when = time(&entry["at"]).map(|at| speech.moment(at)).unwrap_or_default();
+        let used_by = (entry["summary_of"]["id"] == "log-used").then(|| text(&entry["peer"]).to_owned());
+        Some(Event { at: text(&entry["at"]).to_owned(), when, said, used_by })
+    })
 }
 
 /// An entry as a sentence; nothing for what only machines say to each other.
@@ -119,17 +117,14 @@ fn tell(speech: &Speech, entry: &Value) -> Option<Markup> {
     let purpose = if speech.has(&purpose) { speech.text(&purpose, []) } else { String::new() };
     // A report counts each field, and one look at an address is one use.
     let count = (number(&facts["count"]) / selectors.len().max(1) as u64).max(1);
-    let peer = bdi(text(&entry["peer"]));
-    Some(speech.say(
-        id,
-        [
-            ("peer", peer.into()),
-            ("things", things.into()),
-            ("purpose", purpose.into()),
-            ("count", count.into()),
-            ("text", bdi(text(&facts["text"])).into()),
-        ],
-    ))
+    let parts = [
+        ("peer", text(&entry["peer"]).into()),
+        ("things", things.into()),
+        ("purpose", purpose.into()),
+        ("count", count.into()),
+        ("text", text(&facts["text"]).into()),
+    ];
+    Some(speech.say(id, parts))
 }
 
 /// "your address and your name", marked: a company has them.
@@ -148,23 +143,15 @@ pub fn mention_own(speech: &Speech, selectors: &[&str]) -> Markup {
 /// "Phone and Address", where they are the other side's.
 #[must_use]
 pub fn mention_theirs(speech: &Speech, selectors: &[&str]) -> Markup {
-    let things = things::gather(speech, selectors.iter().map(|selector| (*selector, None)));
+    let things = things::gather(speech, selectors.iter().map(|selector| (*selector, None)).collect());
     speech.some_of(&things.iter().map(|thing| bdi(&thing.label)).collect::<Vec<_>>())
 }
 
 fn named(speech: &Speech, selectors: &[&str]) -> Vec<Markup> {
-    let things = things::gather(speech, selectors.iter().map(|selector| (*selector, None)));
+    let things = things::gather(speech, selectors.iter().map(|selector| (*selector, None)).collect());
     let own = |thing: &things::Thing| thing.selectors.iter().all(|selector| things::is_mine(selector));
-    things
-        .iter()
-        .map(|thing| {
-            if own(thing) {
-                html! { (things::yours(speech, &thing.label)) }
-            } else {
-                bdi(&thing.label)
-            }
-        })
-        .collect()
+    let name = |thing| if own(thing) { things::yours(speech, &thing.label).render() } else { bdi(&thing.label) };
+    things.iter().map(name).collect()
 }
 
 /// The list of what happened.
@@ -177,18 +164,10 @@ pub fn list(events: &[Event]) -> Markup {
     }
 }
 
-#[derive(Deserialize)]
-struct Asked {
-    #[serde(default)]
-    peer: String,
-    #[serde(default)]
-    q: String,
-}
-
-async fn all(guest: Guest, Query(asked): Query<Asked>) -> Shown {
-    let peer = Some(asked.peer.as_str()).filter(|peer| !peer.is_empty());
+async fn all(guest: Guest, asked: Sent) -> Shown {
+    let peer = asked.some("peer");
     let (speech, skipped, overview) = (&guest.speech, guest.skipped(), guest.overview().await?);
-    let words = asked.q.trim().to_lowercase();
+    let words = asked.one("q").to_lowercase();
     let (shown, lines): (Vec<Event>, usize) = if !words.is_empty() {
         let escaped = html! { (words) }.0;
         let found: Vec<Event> =
@@ -204,11 +183,11 @@ async fn all(guest: Guest, Query(asked): Query<Asked>) -> Shown {
     let month =
         |event: &Event| crate::time_text::parse_rfc3339(&event.at).map(|at| speech.month(at)).unwrap_or_default();
     let content = html! {
-        (peer.map_or_else(|| frame::back("/", speech.word("page-place-today")), |peer| frame::back(&frame::company_path(peer), bdi(peer))))
+        (peer.map_or_else(|| back("/", speech.word("page-place-today")), |peer| back(&company_path(peer), bdi(peer))))
         div.top { h1 { (speech.word("page-happened-title")) } p.lead { (speech.word("page-happened-same")) } }
-        (frame::search_form(speech, "/happened", ["page-happened-search", "page-happened-search-for"], &asked.q))
+        (search_form(speech, "/happened", ["page-happened-search", "page-happened-search-for"], asked.exact("q")))
         @if shown.is_empty() && words.is_empty() { p { (speech.word("page-happened-nothing")) } }
-        @else if shown.is_empty() { p { (speech.say("page-found-title", [("count", 0_u64.into()), ("words", (&asked.q).into())])) } }
+        @else if shown.is_empty() { p { (speech.say("page-found-title", [("count", 0_u64.into()), ("words", asked.exact("q").into())])) } }
         @for of_month in shown.chunk_by(|one, next| month(one) == month(next)) {
             section.part { h2.sentence { (month(&of_month[0])) } (list(of_month)) }
         }

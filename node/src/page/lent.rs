@@ -14,7 +14,7 @@ use super::{
 
 /// What is lent to whom now.
 pub struct Lent {
-    grants: Vec<Arc<Value>>,
+    pub grants: Vec<Arc<Value>>,
 }
 
 /// What one company has.
@@ -27,27 +27,18 @@ pub struct Holding {
 
 impl Lent {
     /// All that is lent.
-    ///
-    /// # Errors
-    /// The page that says what went wrong.
     pub async fn all(guest: &Guest) -> Result<Self, Trouble> {
-        Self::read(guest, None).await
+        let overview = guest.overview().await?;
+        let grants = overview.companies.values().flat_map(|company| &company.grants);
+        let running = grants.filter(|grant| matches!(text(&grant["state"]), "active" | "suspended"));
+        Ok(Self { grants: running.cloned().collect() })
     }
 
     /// All that is lent to one company.
-    ///
-    /// # Errors
-    /// As [`Lent::all`].
     pub async fn to(guest: &Guest, peer: &str) -> Result<Self, Trouble> {
-        Self::read(guest, Some(peer)).await
-    }
-
-    async fn read(guest: &Guest, peer: Option<&str>) -> Result<Self, Trouble> {
-        let overview = guest.overview().await?;
-        let companies = overview.companies.iter().filter(|(name, _)| peer.is_none_or(|peer| peer == *name));
-        let mut grants: Vec<_> = companies.flat_map(|(_, company)| company.grants.iter().cloned()).collect();
-        grants.retain(|grant| matches!(text(&grant["state"]), "active" | "suspended"));
-        Ok(Self { grants })
+        let mut lent = Self::all(guest).await?;
+        lent.grants.retain(|grant| grant["peer"] == peer);
+        Ok(lent)
     }
 
     /// The part of it that is kept up to date: these companies get a new value, and the others keep the old one.
@@ -58,10 +49,11 @@ impl Lent {
         Self { grants: self.grants.iter().filter(follows).cloned().collect() }
     }
 
-    /// The grants themselves.
-    #[must_use]
-    pub fn grants(&self) -> &[Arc<Value>] {
-        &self.grants
+    /// The companies that have a selector of which this is true.
+    pub fn having(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<Holding> {
+        let mut holdings = self.by_company();
+        holdings.retain(|holding| holding.selectors.iter().any(|selector| is_wanted(selector)));
+        holdings
     }
 
     /// By company, in the order of their names.

@@ -7,7 +7,7 @@ use std::time::Duration;
 use maud::{Markup, Render, html};
 use serde_json::Value;
 
-use super::{Page, door::Guest, json::items, speech::Speech};
+use super::{Page, door::Guest, speech::Speech};
 use crate::client::{ClientError, Url};
 
 /// A deadline is near from this long before it.
@@ -96,7 +96,6 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// For a screen.
     pub fn of(guest: &Guest) -> Self {
         Self { speech: guest.speech.clone(), page: guest.page.clone(), token: guest.token.clone() }
     }
@@ -112,15 +111,7 @@ impl Reader {
 
     /// The items of all pages of a listing.
     pub async fn all(&self, url: &Url) -> Result<Vec<Value>, ClientError> {
-        let (mut found, mut after) = (Vec::new(), None::<String>);
-        loop {
-            let page = self.get(&url.clone().with("limit", "1000").with_some("after", after.as_deref())).await?;
-            found.extend_from_slice(items(&page));
-            after = page["next"].as_str().map(str::to_owned);
-            if after.is_none() {
-                return Ok(found);
-            }
-        }
+        super::calls::all(self.page.client(), url, usize::MAX).await
     }
 
     /// Where a form is sent, with its token.

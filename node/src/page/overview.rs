@@ -54,23 +54,12 @@ pub struct Overview {
 }
 
 /// The overview that was read last.
-#[derive(Default)]
-pub struct Cache(Mutex<Option<Arc<Overview>>>);
-
-impl Cache {
-    /// Drops it.
-    pub async fn clear(&self) {
-        *self.0.lock().await = None;
-    }
-}
+pub type Cache = Mutex<Option<Arc<Overview>>>;
 
 impl Guest {
     /// All companies as they are now.
-    ///
-    /// # Errors
-    /// The page that says what went wrong.
     pub async fn overview(&self) -> Result<Arc<Overview>, Trouble> {
-        let mut cached = self.page.0.overview.0.lock().await;
+        let mut cached = self.page.0.overview.lock().await;
         let after = cached.as_ref().map(|known| known.revision.to_string());
         let changes = self.get(&Url::new("/v1/changes").with_some("after", after.as_deref())).await?;
         let changed = texts(&changes["peers"]);
@@ -102,9 +91,6 @@ impl Guest {
     }
 
     /// The newest entries of all logs, or of one company's.
-    ///
-    /// # Errors
-    /// As [`Guest::overview`].
     pub async fn latest(&self, peer: Option<&str>, skip: usize, limit: usize) -> Result<Vec<Arc<Value>>, Trouble> {
         let url = Url::new("/v1/latest").with_some("peer", peer).with("skip", &skip.to_string());
         match self.get(&url.with("limit", &limit.to_string())).await?["items"].take() {
@@ -127,7 +113,7 @@ impl Overview {
         self.companies.retain(|_, company| !changed.contains(&company.id.as_str()));
         self.latest.retain(|entry| self.companies.contains_key(text(&entry["peer"])));
         for id in changed {
-            self.companies.extend([Company::of(&guest.get(&Url::new("/v1/peers").part(id)).await?)]);
+            self.companies.extend([Company::of(&guest.peer(id).await?)]);
             self.add(guest, Some(id)).await?;
         }
         // The sort is stable, so entries of one company with the same time keep their order.

@@ -8,13 +8,9 @@ use super::door::Guest;
 pub const LINES: usize = 50;
 
 impl Guest {
-    fn parameters(&self) -> impl Iterator<Item = &str> {
-        self.here.query().into_iter().flat_map(|query| query.split('&'))
-    }
-
     /// How many lines come before this page.
     pub fn skipped(&self) -> usize {
-        self.parameters().find_map(|pair| pair.strip_prefix("skip=")?.parse::<u32>().ok()).unwrap_or(0) as usize
+        self.query.one("skip").parse::<u32>().unwrap_or(0) as usize
     }
 
     /// The lines of this page.
@@ -26,8 +22,8 @@ impl Guest {
     /// Links to the pages before and after this one, in a list of at least so many lines.
     pub fn pager(&self, lines: usize) -> Markup {
         let skipped = self.skipped();
-        let others: String =
-            self.parameters().filter(|pair| !pair.starts_with("skip=")).flat_map(|pair| [pair, "&"]).collect();
+        let pairs = self.here.query().into_iter().flat_map(|query| query.split('&'));
+        let others: String = pairs.filter(|pair| !pair.starts_with("skip=")).flat_map(|pair| [pair, "&"]).collect();
         html! {
             @if skipped > 0 || lines > LINES {
                 p.actions {

@@ -5,13 +5,13 @@ use serde_json::Value;
 
 use super::{
     door::Guest,
-    frame::{self, Room, Trouble},
+    frame::{Room, Trouble},
     json::items,
     places::record_path,
     speech::Speech,
     things::{self, ME},
 };
-use crate::client::{ClientError, Url};
+use crate::client::Url;
 
 /// How long a page waits for the search index.
 const INDEX_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
@@ -38,10 +38,6 @@ pub fn beside(speech: &Speech, fields: &Value) -> String {
 }
 
 /// The person's own details, by field name; empty where there are none.
-pub async fn own_details(guest: &Guest) -> Result<Vec<Value>, frame::Trouble> {
-    match guest.page.0.client.get(&Url::new("/v1/fields").with("path", ME)).await {
-        Ok(answer) => Ok(super::things::in_order(items(&answer))),
-        Err(ClientError::Answered(error)) if error["code"] == "not_found" => Ok(Vec::new()),
-        Err(error) => Err(guest.trouble(&error)),
-    }
+pub async fn own_details(guest: &Guest) -> Result<Vec<Value>, Trouble> {
+    Ok(things::in_order(items(&guest.get_or_null(&Url::new("/v1/fields").with("path", ME)).await?)))
 }

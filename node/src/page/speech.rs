@@ -8,6 +8,7 @@ use jiff::{ZonedDateTime, civil::Date, tz::TimeZone};
 use maud::{Markup, PreEscaped, Render, html};
 
 use crate::{
+    letter::{long_date, month_name},
     messages::{Facts, Lang, Messages, plain},
     time_text,
 };
@@ -71,11 +72,7 @@ impl Speech {
     /// For a reader of this language, now and here.
     #[must_use]
     pub fn new(lang: Lang) -> Self {
-        Self::at(lang, ZonedDateTime::now())
-    }
-
-    fn at(lang: Lang, now: ZonedDateTime) -> Self {
-        Self { lang, now, of_person: false }
+        Self { lang, now: ZonedDateTime::now(), of_person: false }
     }
 
     /// The reader's language.
@@ -107,25 +104,35 @@ impl Speech {
     /// A sentence.
     #[must_use]
     pub fn say<const N: usize>(&self, id: &str, parts: [(&'static str, Part<'_>); N]) -> Markup {
-        let facts = parts.into_iter().fold(Facts::none(), |facts, (name, part)| match part {
-            Part::Number(number) => facts.number(name, number),
-            Part::Text(text) => facts.text(name, text.render().into_string()),
-            Part::Name(text) => facts.text(name, bdi(text).into_string()),
-            Part::Marked(markup) => facts.text(name, markup.into_string()),
-        });
-        PreEscaped(self.messages().text(&self.form(id), &facts))
+        PreEscaped(self.fill(&self.form(id), &parts, true))
     }
 
     /// A sentence as plain text: for titles, labels that are read aloud, and notifications.
     #[must_use]
     pub fn text<const N: usize>(&self, id: &str, parts: [(&'static str, Part<'_>); N]) -> String {
-        let facts = parts.into_iter().fold(Facts::none(), |facts, (name, part)| match part {
-            Part::Number(number) => facts.number(name, number),
-            Part::Text(text) => facts.text(name, text),
-            Part::Name(text) => facts.text(name, text),
-            Part::Marked(markup) => facts.text(name, markup.into_string()),
+        self.fill(id, &parts, false)
+    }
+
+    fn fill(&self, id: &str, parts: &[(&'static str, Part<'_>)], is_html: bool) -> String {
+        let facts = parts.iter().fold(Facts::none(), |facts, (name, part)| match part {
+            Part::Number(number) => facts.number(*name, *number),
+            Part::Text(text) if is_html => facts.text(*name, text.render()),
+            Part::Name(text) if is_html => facts.text(*name, bdi(text)),
+            Part::Text(text) | Part::Marked(PreEscaped(text)) => facts.text(*name, text),
+            Part::Name(text) => facts.text(*name, *text),
         });
         self.messages().text(id, &facts)
+    }
+
+    /// A sentence about one company.
+    pub fn about(&self, id: &str, peer: &str) -> Markup {
+        self.say(id, [("peer", Part::Name(peer))])
+    }
+
+    /// A sentence about several companies.
+    pub fn about_all(&self, id: &str, peers: &[&str]) -> Markup {
+        let names = self.some_of(&peers.iter().map(|peer| bdi(peer)).collect::<Vec<_>>());
+        self.say(id, [("peers", names.into()), ("count", peers.len().into())])
     }
 
     /// What the terminal says to this, in its own catalogue, as plain text.
@@ -176,9 +183,8 @@ impl Speech {
     #[must_use]
     pub fn month(&self, time: Timestamp) -> String {
         let Some(local) = self.local(time) else { return String::new() };
-        let months = self.messages().word("page-months");
-        let month = months.split('|').nth(usize::from(local.month().unsigned_abs()) - 1).unwrap_or_default();
-        if local.year() == self.now.year() { month.to_owned() } else { format!("{month} {}", local.year()) }
+        let month = month_name(local.date(), self.lang);
+        if local.year() == self.now.year() { month } else { format!("{month} {}", local.year()) }
     }
 
     /// `since 09:12 today`, `since 3 March`.
@@ -199,12 +205,10 @@ impl Speech {
     /// The name of a day without its year, or with it if that is another than this one and more than a year away.
     #[must_use]
     pub fn date_text(&self, date: Date) -> String {
-        let months = self.messages().word("page-months");
-        let month = months.split('|').nth(usize::from(date.month().unsigned_abs()) - 1).unwrap_or_default().to_owned();
-        let day = if self.lang == Lang::French && date.day() == 1 { "1er".to_owned() } else { date.day().to_string() };
+        let long = long_date(date, self.lang);
         let away = (date.duration_since(self.now.date()).as_hours() / 24).abs();
         let with_year = date.year() != self.now.year() && away > 300;
-        if with_year { format!("{day} {month} {}", date.year()) } else { format!("{day} {month}") }
+        if with_year { long } else { long.rsplit_once(' ').unwrap_or_default().0.to_owned() }
     }
 
     /// `3 March`, `3 March 2028`.
@@ -213,13 +217,15 @@ impl Speech {
         self.local(time).map_or_else(String::new, |time| self.date_text(time.date()))
     }
 
+    /// The same for a time in RFC 3339; empty if it is none.
+    pub fn day(&self, time: &str) -> String {
+        time_text::parse_rfc3339(time).map_or_else(String::new, |time| self.date(time))
+    }
+
     /// `09:12`, `9 h 12`.
     #[must_use]
     pub fn clock(&self, time: Timestamp) -> String {
-        self.local(time).map_or_else(String::new, |time| self.clock_of(&time))
-    }
-
-    fn clock_of(&self, time: &ZonedDateTime) -> String {
+        let Some(time) = self.local(time) else { return String::new() };
         match self.lang {
             Lang::English => format!("{:02}:{:02}", time.hour(), time.minute()),
             Lang::French => format!("{}\u{a0}h\u{a0}{:02}", time.hour(), time.minute()),
@@ -233,7 +239,7 @@ impl Speech {
         let days = self.now.date().duration_since(local.date()).as_hours() / 24;
         let words = self.messages();
         match days {
-            0 => format!("{}, {}", words.word("page-today-word"), self.clock_of(&local)),
+            0 => format!("{}, {}", words.word("page-today-word"), self.clock(time)),
             1 => words.word("page-yesterday-word"),
             2..=6 => self.weekday(&local),
             _ => self.date_text(local.date()),
@@ -307,7 +313,7 @@ mod tests {
     fn speech(lang: Lang) -> Speech {
         let zone = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
         let now: jiff::Timestamp = "2027-01-11T09:00:00Z".parse().unwrap();
-        Speech::at(lang, now.to_zoned_datetime(zone))
+        Speech { lang, now: now.to_zoned_datetime(zone), of_person: false }
     }
 
     fn time(text: &str) -> Timestamp {

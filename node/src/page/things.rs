@@ -4,7 +4,6 @@ use allod_protocol::{
     path::{FieldName, Kind, Selector},
     schema::Schema,
 };
-use jiff::civil::Date;
 use maud::Markup;
 use serde_json::Value;
 
@@ -12,7 +11,10 @@ use super::{
     json::{text, time},
     speech::{Speech, bdi},
 };
-use crate::messages::{Lang, plain};
+use crate::{
+    letter::long_date,
+    messages::{Lang, plain},
+};
 
 /// The record of the person's own details.
 pub const ME: &str = "contact/me";
@@ -50,7 +52,7 @@ pub fn is_mine(selector: &str) -> bool {
     selector.strip_prefix(ME).is_some_and(|rest| rest.starts_with('/'))
 }
 
-fn schema(kind: &str) -> Option<&'static Schema> {
+pub fn schema(kind: &str) -> Option<&'static Schema> {
     Schema::of(&Kind::parse(kind).ok()?)
 }
 
@@ -144,10 +146,9 @@ pub fn yours(speech: &Speech, label: &str) -> String {
 pub fn value(speech: &Speech, field: &Value) -> String {
     let value = &field["value"];
     match (text(&field["type"]), value) {
-        ("date", Value::String(written)) => match written.parse::<Date>() {
-            Ok(date) => full_date(speech, date),
-            Err(_) => written.clone(),
-        },
+        ("date", Value::String(written)) => {
+            written.parse().map_or_else(|_| written.clone(), |date| long_date(date, speech.lang()))
+        }
         ("decimal", _)
             if matches!(parts(text(&field["path"])), ("transaction" | "document", _, "amount" | "balance")) =>
         {
@@ -195,17 +196,9 @@ fn read(speech: &Speech, value: &Value) -> String {
     }
 }
 
-/// A day with its year, as a birthday needs it.
-fn full_date(speech: &Speech, date: Date) -> String {
-    let months = speech.text("page-months", []);
-    let month = months.split('|').nth(usize::from(date.month().unsigned_abs()) - 1).unwrap_or_default().to_owned();
-    let day = if speech.lang() == Lang::French && date.day() == 1 { "1er".to_owned() } else { date.day().to_string() };
-    format!("{day} {month} {}", date.year())
-}
-
 /// Things for a person out of selectors and their values. Fields of one address become one thing where there are several of them.
 #[must_use]
-pub fn gather<'a>(speech: &Speech, fields: impl IntoIterator<Item = (&'a str, Option<&'a Value>)>) -> Vec<Thing> {
+pub fn gather(speech: &Speech, fields: Vec<(&str, Option<&Value>)>) -> Vec<Thing> {
     type Parts = Vec<(usize, String)>;
     let mut things: Vec<(String, Thing, Parts)> = Vec::new();
     for (selector, field) in fields {
@@ -218,17 +211,24 @@ pub fn gather<'a>(speech: &Speech, fields: impl IntoIterator<Item = (&'a str, Op
             lines.extend(line.map(|line| (line, value)));
             continue;
         }
-        let thing = Thing {
-            label: selector_label(speech, selector),
-            selectors: vec![selector.to_owned()],
-            value: value.clone(),
-        };
-        things.push((group, thing, line.map(|line| (line, value)).into_iter().collect()));
+        let lines = line.map(|line| (line, value.clone())).into_iter().collect();
+        let thing = Thing { label: selector_label(speech, selector), selectors: vec![selector.to_owned()], value };
+        things.push((group, thing, lines));
     }
     things
         .into_iter()
         .map(|(group, thing, lines)| if lines.len() > 1 { address(speech, &group, thing, lines) } else { thing })
         .collect()
+}
+
+/// The things that these fields of the API make up.
+pub fn of_fields<'f>(speech: &Speech, fields: impl IntoIterator<Item = &'f Value>) -> Vec<Thing> {
+    gather(speech, fields.into_iter().map(|field| (text(&field["path"]), Some(field))).collect())
+}
+
+/// The selectors behind these things.
+pub fn selectors_of<'t>(things: impl IntoIterator<Item = &'t Thing>) -> Vec<&'t str> {
+    things.into_iter().flat_map(|thing| &thing.selectors).map(String::as_str).collect()
 }
 
 fn address(speech: &Speech, group: &str, thing: Thing, mut lines: Vec<(usize, String)>) -> Thing {
@@ -247,13 +247,10 @@ fn address(speech: &Speech, group: &str, thing: Thing, mut lines: Vec<(usize, St
         last = Some(*place);
     }
     let (kind, id, _) = parts(group);
-    let label = speech.text("page-thing-address", []);
-    let own = format!("{kind}/{id}") == ME || kind == "address";
-    let label = if own {
-        label
-    } else {
-        speech.text("page-thing-of", [("thing", label.into()), ("record", as_name(speech, kind, id).into())])
-    };
+    let mut label = speech.text("page-thing-address", []);
+    if format!("{kind}/{id}") != ME && kind != "address" {
+        label = speech.text("page-thing-of", [("thing", label.into()), ("record", as_name(speech, kind, id).into())]);
+    }
     Thing { label, value: written, ..thing }
 }
 
@@ -275,7 +272,7 @@ mod tests {
         let speech = Speech::new(Lang::English);
         let value = |text: &str| json!({ "value": text, "type": "text" });
         let (street, postcode, city, phone) = (value("8 rue des Glycines"), value("69003"), value("Lyon"), value("06"));
-        let fields = [
+        let fields = vec![
             ("contact/me/city", Some(&city)),
             ("contact/me/phone", Some(&phone)),
             ("contact/me/street", Some(&street)),
@@ -285,7 +282,7 @@ mod tests {
         let said: Vec<_> = things.iter().map(|thing| (thing.label.as_str(), thing.value.as_str())).collect();
         assert_eq!(said, [("Address", "8 rue des Glycines, 69003 Lyon"), ("Phone", "06")]);
         assert_eq!(things[0].selectors.len(), 3);
-        assert_eq!(gather(&speech, [("contact/me/city", Some(&city))])[0].label, "City");
+        assert_eq!(gather(&speech, vec![("contact/me/city", Some(&city))])[0].label, "City");
     }
 
     #[test]

@@ -1,45 +1,34 @@
 //! Bringing in files: chosen or dropped, read by the node, and what came of each.
 
-use std::{
-    collections::BTreeSet,
-    sync::{Mutex, MutexGuard, PoisonError},
-};
+use std::{collections::BTreeSet, sync::Mutex};
 
 use axum::{
     Router,
     body::Bytes,
-    extract::{DefaultBodyLimit, Path, Request},
-    response::{IntoResponse, Redirect},
-    routing::{get, post},
+    extract::{DefaultBodyLimit, Request},
 };
 use http_body_util::{BodyExt, Full};
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
 use crate::{
-    client::{Body, ClientError, Url},
+    client::{Body, ClientError, IMPORT_DEADLINE, Url},
     import::{EXPORTS, Member},
-    messages::{Facts, Messages},
+    messages::Facts,
     nouns::imports::{batch::send_survey, table_map::WHICH_DAY},
     page::{
-        Page,
-        door::Guest,
-        frame::{Room, Sent, Shown, back},
-        json::{items, list, number, text, texts, time},
-        places::data_places,
-        speech::{Speech, bdi, marked},
-        things,
-        upload::Upload,
+        Guest, Page, Room, Sent, Shown, Speech, Upload, back, bdi, data_places, get, get_post, go, items, list, locked,
+        marked, number, post, text, texts, things, time,
     },
 };
 
-/// Imports among which one to undo is looked for: all, for people.
+/// How many imports are searched for the one to undo. A person has far fewer.
 const IMPORTS_MAX: usize = 10_000;
 /// Left-out parts of a file that are shown.
 const SKIPPED_SHOWN: usize = 20;
 /// Left-out files of archives that are named.
 const FILES_SHOWN: usize = 200;
-/// Kinds that a file can be about which does not say so itself.
+/// The kinds that are offered for a file that Allod does not recognise.
 const KINDS: [&str; 5] = ["transaction", "contact", "consumption", "measurement", "document"];
 
 pub fn routes() -> Router<Page> {
@@ -48,19 +37,16 @@ pub fn routes() -> Router<Page> {
         .route("/import/done", get(done))
         .route("/import/days", post(choose_days))
         .route("/import/how/{export}", get(how))
-        .route("/import/held", get(held).post(choose_values))
-        .route("/import/{id}/undo", get(undo_first).post(undo))
+        .route("/import/held", get_post(held, choose_values))
+        .route("/import/{id}/undo", get_post(undo_first, undo))
 }
 
 /// What came of the files that were brought in last, until the page was seen.
 #[derive(Default)]
-pub struct Brought(Mutex<Vec<Outcome>>, Mutex<BTreeSet<String>>);
-
-impl Brought {
+pub struct Brought {
+    outcomes: Mutex<Vec<Outcome>>,
     /// The private senders of the mail among them.
-    pub fn people(&self) -> MutexGuard<'_, BTreeSet<String>> {
-        self.1.lock().unwrap_or_else(PoisonError::into_inner)
-    }
+    pub people: Mutex<BTreeSet<String>>,
 }
 
 /// A file, and what came of it.
@@ -114,9 +100,9 @@ async fn choose(guest: Guest) -> Shown {
 }
 
 /// How to get one export, step by step.
-async fn how(guest: Guest, Path(export): Path<String>) -> Shown {
+async fn how(guest: Guest, export: String) -> Shown {
     if !EXPORTS.contains(&export.as_str()) {
-        return Ok(Redirect::to("/import").into_response());
+        return Ok(go("/import"));
     }
     let speech = &guest.speech;
     let (title, steps) =
@@ -153,10 +139,10 @@ fn file_form(guest: &Guest) -> Markup {
 async fn read(guest: Guest, form: Request) -> Shown {
     let outcomes = bring_all(&guest, Upload::read(form).await).await.map_err(|error| guest.trouble(&error))?;
     if outcomes.is_empty() {
-        return Ok(Redirect::to("/import").into_response());
+        return Ok(go("/import"));
     }
-    *guest.page.kept::<Brought>().0.lock().unwrap_or_else(PoisonError::into_inner) = outcomes;
-    Ok(Redirect::to("/import/done").into_response())
+    *locked(&guest.page.kept::<Brought>().outcomes) = outcomes;
+    Ok(go("/import/done"))
 }
 
 /// The files of one form are one import, and are undone together.
@@ -184,7 +170,7 @@ async fn bring_all(guest: &Guest, upload: Upload) -> Result<Vec<Outcome>, Client
     if let Some((name, survey)) = upload.mail {
         let read = Ok(json!(send_survey(guest.page.client(), &name, &survey, import_of(&outcomes), false).await?));
         outcomes.push(Outcome { name, read, is_packed: false, waiting: None });
-        *guest.page.kept::<Brought>().people() = survey.people;
+        *locked(&guest.page.kept::<Brought>().people) = survey.people;
     }
     Ok(outcomes)
 }
@@ -192,7 +178,7 @@ async fn bring_all(guest: &Guest, upload: Upload) -> Result<Vec<Outcome>, Client
 async fn bring(guest: &Guest, url: Url, name: String, bytes: Bytes, kind: &str) -> Result<Outcome, ClientError> {
     let url = url.with("name", &name).with_some("kind", Some(kind).filter(|kind| !kind.is_empty()));
     let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
-    let (read, waiting) = match guest.call(hyper::Method::POST, &url, body).await {
+    let (read, waiting) = match guest.page.client().call(hyper::Method::POST, &url, body, IMPORT_DEADLINE).await {
         Ok(answer) => (Ok(answer), None),
         Err(ClientError::Answered(error)) if error["code"] != "locked" => {
             (Err(guest.reason(&error)), (error["id"] == WHICH_DAY).then(|| (bytes, kind.to_owned())))
@@ -204,7 +190,7 @@ async fn bring(guest: &Guest, url: Url, name: String, bytes: Bytes, kind: &str) 
 
 /// Reads a file again, now that the person said whether its dates begin with the day.
 async fn choose_days(guest: Guest, sent: Sent) -> Shown {
-    let mut outcomes = guest.outcomes();
+    let mut outcomes = last_outcomes(&guest);
     let url = next_of(&outcomes).with("map", &format!("days = {:?}", sent.one("days")));
     if let Some(outcome) =
         outcomes.iter_mut().find(|outcome| outcome.waiting.is_some() && outcome.name == sent.one("file"))
@@ -212,9 +198,9 @@ async fn choose_days(guest: Guest, sent: Sent) -> Shown {
     {
         *outcome =
             bring(&guest, url, outcome.name.clone(), bytes, &kind).await.map_err(|error| guest.trouble(&error))?;
-        *guest.page.kept::<Brought>().0.lock().unwrap_or_else(PoisonError::into_inner) = outcomes;
+        *locked(&guest.page.kept::<Brought>().outcomes) = outcomes;
     }
-    Ok(Redirect::to("/import/done").into_response())
+    Ok(go("/import/done"))
 }
 
 /// The names of an import's files.
@@ -256,33 +242,26 @@ fn waiting(outcomes: &[Outcome]) -> Vec<Held<'_>> {
     all
 }
 
-impl Guest {
-    fn outcomes(&self) -> Vec<Outcome> {
-        self.page.kept::<Brought>().0.lock().unwrap_or_else(PoisonError::into_inner).clone()
-    }
+fn last_outcomes(guest: &Guest) -> Vec<Outcome> {
+    locked(&guest.page.kept::<Brought>().outcomes).clone()
 }
 
 async fn held(guest: Guest) -> Shown {
-    let outcomes = guest.outcomes();
+    let outcomes = last_outcomes(&guest);
     let (all, speech) = (waiting(&outcomes), &guest.speech);
-    let Some(first) = all.first() else { return Ok(Redirect::to("/import").into_response()) };
+    let Some(first) = all.first() else { return Ok(go("/import")) };
     let mut peers: Vec<&str> = all.iter().flat_map(|held| &held.peers).copied().collect();
     peers.sort_unstable();
     peers.dedup();
-    let have = |peers: &[&str]| {
-        let names = speech.some_of(&peers.iter().map(|peer| bdi(peer)).collect::<Vec<_>>());
-        [("count", peers.len().into()), ("peers", names.into())]
-    };
     let content = html! {
         (back("/import/done", speech.word("page-import-title")))
-        div.top { h1 { (speech.say("page-held-title", have(&peers))) } p.lead { (speech.say("page-held-lead", [("file", bdi(first.file).into())])) } }
+        div.top { h1 { (speech.about_all("page-held-title", &peers)) } p.lead { (speech.say("page-held-lead", [("file", first.file.into())])) } }
         form.stack method="post" action=(guest.to("/import/held")) {
             @for (place, held) in all.iter().enumerate() {
                 fieldset.part {
                     legend { (things::selector_label(speech, held.path)) }
                     div.asked {
-                        (choice(speech, held.path, &format!("a{place}"), (true, held.now), &speech.word("page-held-now"), &speech.say("page-held-have", have(&held.peers))))
-                        (choice(speech, held.path, &format!("b{place}"), (false, held.then), &speech.say("page-held-file", [("file", bdi(held.file).into())]), &speech.say("page-held-get", have(&held.peers))))
+                        (choice(speech, held, &format!("a{place}"), true)) (choice(speech, held, &format!("b{place}"), false))
                     }
                 }
             }
@@ -295,31 +274,29 @@ async fn held(guest: Guest) -> Shown {
     Ok(guest.question(Room::Data, &speech.text("page-import-title", []), &content))
 }
 
-/// One of two values to choose from. What is there now is chosen unless the person says else.
-fn choice(
-    speech: &Speech,
-    path: &str,
-    id: &str,
-    (is_now, value): (bool, &Value),
-    what: &Markup,
-    who: &Markup,
-) -> Markup {
+/// One of two values to choose from. The current one is preselected.
+fn choice(speech: &Speech, held: &Held<'_>, id: &str, is_now: bool) -> Markup {
+    let (value, what, who) = if is_now {
+        (held.now, "page-held-now", "page-held-have")
+    } else {
+        (held.then, "page-held-file", "page-held-get")
+    };
     let shown = things::value(speech, &json!({ "value": value }));
     html! {
         div.item {
-            input type="radio" id=(id) name=(path) value=(if is_now { "now" } else { "then" }) checked[is_now];
+            input type="radio" id=(id) name=(held.path) value=(if is_now { "now" } else { "then" }) checked[is_now];
             label for=(id) {
-                span.what { span { (what) } } " "
+                span.what { span { (speech.say(what, [("file", held.file.into())])) } } " "
                 span.value { @if shown.is_empty() { span.soft { (speech.word("page-value-none")) } } @else { (marked(&shown)) } } " "
-                span.small { (who) }
+                span.small { (speech.about_all(who, &held.peers)) }
             }
         }
     }
 }
 
-/// A value that was chosen from a file is the person's own word from then on; all others stay as they are.
+/// A value that was chosen from a file counts as typed by the person; all others stay as they are.
 async fn choose_values(guest: Guest, sent: Sent) -> Shown {
-    let outcomes = guest.outcomes();
+    let outcomes = last_outcomes(&guest);
     let chosen: Vec<Held<'_>> = waiting(&outcomes).into_iter().filter(|held| sent.one(held.path) == "then").collect();
     let (gone, new): (Vec<&Held<'_>>, Vec<&Held<'_>>) = chosen.iter().partition(|held| held.then.is_null());
     if !new.is_empty() {
@@ -329,19 +306,18 @@ async fn choose_values(guest: Guest, sent: Sent) -> Shown {
     for held in gone {
         guest.post(&Url::new("/v1/remove"), json!({ "path": held.path })).await?;
     }
-    for outcome in guest.page.kept::<Brought>().0.lock().unwrap_or_else(PoisonError::into_inner).iter_mut() {
+    for outcome in locked(&guest.page.kept::<Brought>().outcomes).iter_mut() {
         if let Ok(answer) = &mut outcome.read {
             answer["held_back"] = json!([]);
         }
     }
-    guest.say_next(guest.speech.say("page-held-kept", [("count", chosen.len().into())]));
-    Ok(Redirect::to("/import/done").into_response())
+    Ok(guest.tell("/import/done", guest.speech.say("page-held-kept", [("count", chosen.len().into())])))
 }
 
 async fn done(guest: Guest) -> Shown {
-    let outcomes = guest.outcomes();
+    let outcomes = last_outcomes(&guest);
     if outcomes.is_empty() {
-        return Ok(Redirect::to("/import").into_response());
+        return Ok(go("/import"));
     }
     let speech = &guest.speech;
     let read = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count();
@@ -447,55 +423,51 @@ fn file(speech: &Speech, answer: &Value) -> Markup {
 /// Where and why, in the reader's language.
 fn left_out(speech: &Speech, part: &Value) -> String {
     let id = text(&part["id"]);
-    if speech.has(id) && Messages::of(speech.lang()).has(id) {
+    if speech.has(id) {
         let [place, why] = crate::import::said(speech.lang(), id, &Facts::of_json(&part["facts"])).into();
         return format!("{place}: {why}");
     }
     format!("{}: {}", text(&part["where"]), text(&part["why"]))
 }
 
-async fn undo_first(guest: Guest, Path(id): Path<String>) -> Shown {
+async fn undo_first(guest: Guest, id: String) -> Shown {
     let imports = guest.all(&Url::new("/v1/imports"), IMPORTS_MAX).await?;
     let import = imports.into_iter().find(|import| text(&import["import"]) == id);
     let Some(import) = import.filter(|import| import["undone"].is_null()) else {
-        return Ok(Redirect::to("/import").into_response());
+        return Ok(go("/import"));
     };
     let speech = &guest.speech;
     let when = time(&import["at"]).map(|at| speech.moment(at)).unwrap_or_default();
     let content = html! {
         (back("/import", speech.word("page-import-title")))
-        div.top { h1 { (speech.say("page-undo-title", [("file", bdi(&files_of(speech, &import)).into())])) } p.lead { (speech.say("page-undo-when", [("when", when.into())])) } }
+        div.top { h1 { (speech.say("page-undo-title", [("file", (&files_of(speech, &import)).into())])) } p.lead { (speech.say("page-undo-when", [("when", when.into())])) } }
         ul.terms {
             li { span { (speech.say("page-undo-new", [("count", number(&import["new"]).into())])) } }
             @if number(&import["changed"]) > 0 { li { span { (speech.word("page-undo-changed")) } } }
             li { span { (speech.word("page-undo-by-hand")) } }
         }
         p { (speech.word("page-undo-file")) }
-        form.actions method="post" action=(guest.to(&format!("/import/{id}/undo"))) { button { (speech.word("page-undo-do")) } a href="/import" { (speech.word("page-undo-leave")) } }
+        (guest.confirm(&format!("/import/{id}/undo"), &[], speech.word("page-undo-do"), "/import", "page-undo-leave"))
     };
     Ok(guest.question(Room::Data, &speech.text("page-undo", []), &content))
 }
 
-async fn undo(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
+async fn undo(guest: Guest, id: String, sent: Sent) -> Shown {
     let url = Url::new("/v1/imports").part(&id).word("undo");
     let answer = guest.post(&url, json!({ "yes": sent.one("yes") == "yes" })).await?;
     let (held, speech) = (list(&answer["held_back"]), &guest.speech);
     if held.is_empty() {
-        guest.say_next(html! { span.best { (speech.word("page-undone-now")) } });
-        return Ok(Redirect::to("/import").into_response());
+        return Ok(guest.done("/import", speech.word("page-undone-now")));
     }
     let content = html! {
         (back("/import", speech.word("page-import-title")))
         div.top { h1 { (speech.word("page-undo-held")) } p.lead { (speech.word("page-undo-held-how")) } }
         ul.tight {
             @for each in held { li {
-                (marked(things::selector_label(speech, text(&each["path"])))) " " (speech.say("page-import-held-by", [("peer", bdi(text(&each["peer"])).into())]))
+                (marked(things::selector_label(speech, text(&each["path"])))) " " (speech.about("page-import-held-by", text(&each["peer"])))
             } }
         }
-        form.actions method="post" action=(guest.to(&format!("/import/{id}/undo"))) {
-            input type="hidden" name="yes" value="yes";
-            button { (speech.word("page-undo-held-do")) } a href="/import" { (speech.word("page-undo-leave")) }
-        }
+        (guest.confirm(&format!("/import/{id}/undo"), &[("yes", "yes")], speech.word("page-undo-held-do"), "/import", "page-undo-leave"))
     };
     Ok(guest.question(Room::Data, &speech.text("page-undo", []), &content))
 }

@@ -2,34 +2,23 @@
 
 use std::collections::BTreeMap;
 
-use axum::{
-    Router,
-    extract::Query,
-    response::{IntoResponse, Redirect},
-    routing::{get, post},
-};
-use maud::{Markup, html};
+use axum::Router;
+use maud::{Markup, Render, html};
 use serde_json::{Value, json};
 
 use crate::{
-    client::{ClientError, Url},
+    client::Url,
     import::mail::key,
     nouns::{
         agents::page as assistants, asks::page::needs, companies::page as register, grants::page::values,
         peers::page::views,
     },
     page::{
-        Page,
-        door::Guest,
-        frame::{self, Field, Named, Room, Sent, Shown, back, company, company_path, tally},
-        happened,
-        json::{items, number, text, texts, time},
-        lent::{Holding, Lent},
-        paging::LINES,
-        places::{company_places, take_back_path},
-        speech::{Speech, bdi, marked},
-        things::{self, gather},
-        usual,
+        Field, Guest, Holding, LINES, Lent, Page, Room, Sent, Shown, Speech, back, bdi, company, company_path,
+        company_places, covers, get, get_post, go, happened, items, marked, number, post, search_form, take_back_path,
+        tally, text, texts,
+        things::{self, gather, of_fields},
+        time, usual,
     },
 };
 
@@ -42,32 +31,26 @@ pub fn routes() -> Router<Page> {
         .route("/companies/{peer}", get(one))
         .route("/companies/{peer}/name", post(rename))
         .route("/companies/{peer}/resume", post(resume))
-        .route("/companies/{peer}/end", get(end_first).post(end))
+        .route("/companies/{peer}/end", get_post(end_first, end))
 }
 
-/// How many things, and "4 things until 3 March".
-#[must_use]
-pub fn things_until(speech: &Speech, holding: &Holding) -> (usize, Markup) {
-    let selectors = holding.selectors.iter().map(|selector| (selector.as_str(), None));
-    let count = gather(speech, selectors).len();
-    (count, speech.say("page-things-until", [("count", count.into()), ("until", speech.until(holding.until).into())]))
+fn count_things(speech: &Speech, holding: &Holding) -> usize {
+    gather(speech, holding.selectors.iter().map(|selector| (selector.as_str(), None)).collect()).len()
 }
 
-#[derive(serde::Deserialize)]
-struct Wanted {
-    /// Part of a name.
-    #[serde(default)]
-    q: String,
-    /// A thing that they have: a word like `address`, or a path.
-    has: Option<String>,
+/// A tally, and "4 things until 3 March".
+pub fn things_until(speech: &Speech, holding: &Holding) -> Markup {
+    let count = count_things(speech, holding);
+    html! { (tally(count)) (speech.say("page-things-until", [("count", count.into()), ("until", speech.until(holding.until).into())])) }
 }
 
-async fn all(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
-    if let Some(what) = wanted.has.as_deref().filter(|what| !what.is_empty()) {
+/// `q` is part of a name. `has` is a thing that they have: a word like `address`, or a path.
+async fn all(guest: Guest, wanted: Sent) -> Shown {
+    if let Some(what) = wanted.some("has") {
         return register::having(&guest, what).await;
     }
     let (overview, lent) = (guest.overview().await?, Lent::all(&guest).await?);
-    let (asks, words) = (&overview.asks, wanted.q.trim().to_lowercase());
+    let (asks, words) = (&overview.asks, wanted.one("q").to_lowercase());
     let speech = &guest.speech;
     let holdings: BTreeMap<String, Holding> =
         lent.by_company().into_iter().map(|holding| (holding.peer.clone(), holding)).collect();
@@ -80,17 +63,15 @@ async fn all(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
     let mut others = register::without_allod(&guest).await?;
     let known = names.len() + others.len();
     others.retain(|other| key(&other.who.company).contains(&key(&words)));
-    let without_allod = register::section(&guest, &others, wanted.q.trim()).await?;
+    let without_allod = register::section(&guest, &others, wanted.one("q")).await?;
     names.retain(|name| name.to_lowercase().contains(&words));
     names.sort_by_cached_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
     let peers = views(&guest, guest.paged(&names)).await?;
     let last_use =
         |name: &str| overview.companies.get(name)?.grants.iter().filter_map(|grant| time(&grant["last_use"])).max();
     let title = if !words.is_empty() {
-        speech.say(
-            "page-companies-found",
-            [("count", (names.len() + others.len()).into()), ("words", (&wanted.q).into())],
-        )
+        let count = names.len() + others.len();
+        speech.say("page-companies-found", [("count", count.into()), ("words", wanted.exact("q").into())])
     } else if names.is_empty() && !others.is_empty() {
         speech.say("page-register-count", [("count", others.len().into())])
     } else {
@@ -100,7 +81,7 @@ async fn all(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
         div.top {
             h1 { (title) }
             (company_places(speech, "/companies"))
-            @if known > LINES || !words.is_empty() { (frame::search_form(speech, "/companies", ["page-companies-search"; 2], &wanted.q)) }
+            @if known > LINES || !words.is_empty() { (search_form(speech, "/companies", ["page-companies-search"; 2], wanted.exact("q"))) }
             @else if known == 0 {
                 p.lead { (speech.word("page-companies-empty")) }
                 div.actions { a.button href="/connect" { (speech.word("page-connect-title")) } }
@@ -112,12 +93,7 @@ async fn all(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
                 li {
                     div.row {
                         h2.name { (company(name)) }
-                        p.end.until {
-                            @match holdings.get(name) {
-                                Some(holding) => { (tally(things_until(speech, holding).0)) (things_until(speech, holding).1) }
-                                None => (speech.word("page-has-nothing")),
-                            }
-                        }
+                        p.end.until { (holdings.get(name).map_or_else(|| speech.word("page-has-nothing"), |holding| things_until(speech, holding))) }
                     }
                     @for ask in asks.iter().filter(|ask| text(&ask["peer"]) == name).take(1) {
                         p { b { (speech.say("page-company-it-asks", [("count", crate::nouns::asks::page::things(speech, ask, &[]).len().into())])) } " " a href={ "/asks/" (text(&ask["ask"])) } { (speech.word("page-ask-see")) } }
@@ -137,33 +113,30 @@ async fn all(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
 
 /// What is out of the ordinary with a company; nothing if nothing is.
 fn standing(speech: &Speech, peer: &Value) -> Option<Markup> {
-    let name = bdi(text(&peer["peer"]));
+    let name = text(&peer["peer"]);
     match text(&peer["state"]) {
         "frozen" if peer["doubts"].is_array() => None,
-        "frozen" => Some(speech.say("page-company-frozen", [("peer", name.into())])),
-        "restored" => Some(speech.say("page-company-paused", [("peer", name.into())])),
-        "closed" => Some(speech.say("page-ended", [("peer", name.into())])),
+        "frozen" => Some(speech.about("page-company-frozen", name)),
+        "restored" => Some(speech.about("page-company-paused", name)),
+        "closed" => Some(speech.about("page-ended", name)),
         "pending" => Some(speech.word("page-company-pending")),
         _ if peer["online"] == true => crate::page::concerns::about(speech, peer),
         _ => {
-            let since = time(&peer["last_seen"])
-                .or_else(|| time(&peer["since"]))
-                .map(|at| speech.since(at))
-                .unwrap_or_default();
-            Some(speech.say("page-company-away", [("since", since.into())]))
+            let since = time(&peer["last_seen"]).or_else(|| time(&peer["since"])).map(|at| speech.since(at));
+            Some(speech.say("page-company-away", [("since", since.unwrap_or_default().into())]))
         }
     }
 }
 
-async fn one(guest: Guest, Named(name): Named) -> Shown {
+async fn one(guest: Guest, name: String) -> Shown {
     let guest = guest.about(&name).await;
     if assistants::all(&guest).await?.iter().any(|agent| agent.agent == name) {
-        return Ok(Redirect::to(&crate::nouns::agents::shown::path(&name, "")).into_response());
+        return Ok(go(&crate::nouns::agents::shown::path(&name, "")));
     }
-    let peer = match guest.page.client().get(&Url::new("/v1/peers").part(&name)).await {
-        Err(ClientError::Answered(error)) if error["code"] == "not_found" => return register::one(&guest, &name).await,
-        peer => peer.map_err(|error| guest.trouble(&error))?,
-    };
+    let peer = guest.get_or_null(&Url::new("/v1/peers").part(&name)).await?;
+    if peer.is_null() {
+        return register::one(&guest, &name).await;
+    }
     let besides = register::besides_loans(&guest, &name).await?;
     let lent = Lent::to(&guest, &name).await?;
     let events = happened::of_late(&guest, Some(&name), 8).await?;
@@ -171,25 +144,28 @@ async fn one(guest: Guest, Named(name): Named) -> Shown {
     let mut used = guest.all(&Url::new("/v1/used").with("peer", &name), usize::MAX).await?;
     used.retain(|used| used["direction"] == "given");
     let held = guest.all(&Url::new("/v1/grants").with("direction", "held").with("peer", &name), 1_000).await?;
-    let told = told_us(&guest, &name, &held).await?;
+    let told = told_us(&guest, &name, &held).await;
     let holding = lent.by_company().pop();
     let values = values(&guest, &lent).await?;
     let speech = &guest.speech;
-    let shown = bdi(&name);
-    let count = gather(speech, values.iter().map(|(selector, value)| (selector.as_str(), value.as_ref()))).len();
+    let values = gather(speech, values.iter().map(|(selector, value)| (selector.as_str(), value.as_ref())).collect());
+    let count = values.len();
     let heard = time(&peer["last_seen"]).map(|at| speech.moment(at)).unwrap_or_default();
-    let since = time(&peer["since"]).map(|at| speech.date(at)).unwrap_or_default();
+    let since = speech.day(text(&peer["since"]));
     let content = html! {
         (back("/companies", speech.word("page-place-companies")))
         div.top {
-            h1 { (speech.say("page-company-title", [("peer", shown.clone().into()), ("count", count.into())])) }
+            h1 { (speech.say("page-company-title", [("peer", (&name).into()), ("count", count.into())])) }
             @if let Some(holding) = &holding { p.lead.sentence { (why(speech, &lent, holding)) } }
             p.soft {
                 (speech.say("page-company-since", [("since", since.into()), ("heard", heard.into())]))
                 " " (crate::nouns::domain::page::identity(speech, &peer))
             }
             (crate::nouns::peers::page::notes(&guest, &peer))
-            @if let Some(state) = standing(speech, &peer) { div.note { p { (state) } @if peer["state"] == "restored" { (resume_form(&guest, &name)) } } }
+            @if let Some(state) = standing(speech, &peer) { div.note {
+                p { (state) }
+                @if peer["state"] == "restored" { form.actions method="post" action=(guest.to(&format!("{}/resume", company_path(&name)))) { button { (speech.word("page-resume")) } } }
+            } }
         }
         @if !asks.is_empty() { (needs(speech, &asks)) }
         @if count > 0 {
@@ -218,16 +194,11 @@ async fn one(guest: Guest, Named(name): Named) -> Shown {
                 p { a href=(Url::new("/happened").with("peer", &name).as_str()) { (speech.word("page-happened-title")) } }
             }
         }
-        details {
-            summary.button.second { (speech.word("page-company-rename")) }
-            form.opened method="post" action=(guest.to(&format!("{}/name", company_path(&name)))) {
-                (Field { name: "name", label: speech.word("page-company-call"), kind: "text", complete: "off", value: &name })
-                div.actions { button { (speech.word("page-save")) } }
-            }
-        }
+        @let new_name = Field::text("name", speech.word("page-company-call"), &name).render();
+        (guest.drawer(speech.word("page-company-rename"), &format!("{}/name", company_path(&name)), "page-save", new_name))
         section.note {
-            h2 { (speech.say("page-end-short", [("peer", shown.clone().into())])) }
-            p { (speech.say("page-end-what", [("peer", shown.into()), ("count", count.into())])) }
+            h2 { (speech.about("page-end-short", &name)) }
+            p { (speech.say("page-end-what", [("peer", (&name).into()), ("count", count.into())])) }
             p { a href={ (company_path(&name)) "/end" } { (speech.word("page-end-link")) } }
         }
     };
@@ -237,28 +208,23 @@ async fn one(guest: Guest, Named(name): Named) -> Shown {
 /// Until when and for what.
 fn why(speech: &Speech, lent: &Lent, holding: &Holding) -> Markup {
     let mut purposes: Vec<Markup> = Vec::new();
-    for grant in lent.grants() {
-        let id = format!("page-for-{}", text(&grant["purpose"]));
-        let purpose = if speech.has(&id) { speech.word(&id) } else { bdi(text(&grant["purpose"])) };
+    for purpose in lent.grants.iter().map(|grant| things::purpose(speech, grant)) {
         if !purposes.iter().any(|known| known.0 == purpose.0) {
             purposes.push(purpose);
         }
     }
-    speech.say(
-        "page-company-why",
-        [("until", speech.until(holding.until).into()), ("purposes", speech.list(&purposes).into())],
-    )
+    let until = speech.until(holding.until);
+    speech.say("page-company-why", [("until", until.into()), ("purposes", speech.list(&purposes).into())])
 }
 
-fn values_list(speech: &Speech, peer: &str, values: &[(String, Option<Value>)], used: &[Value]) -> Markup {
-    let things = gather(speech, values.iter().map(|(selector, value)| (selector.as_str(), value.as_ref())));
+fn values_list(speech: &Speech, peer: &str, things: &[things::Thing], used: &[Value]) -> Markup {
     let month = crate::time_text::rfc3339(crate::time_text::now());
     html! {
         dl.record {
             @for thing in things.iter().take(VALUES_SHOWN) {
                 // The lines of an address are used together, and count once.
                 @let times = thing.selectors.iter().map(|selector| used.iter()
-                    .filter(|used| text(&used["at"]).get(..7) == month.get(..7) && crate::page::lent::covers(selector, text(&used["path"])))
+                    .filter(|used| text(&used["at"]).get(..7) == month.get(..7) && covers(selector, text(&used["path"])))
                     .map(|used| number(&used["count"])).fold(0, u64::saturating_add)).max().unwrap_or(0);
                 div {
                     dt { (bdi(&thing.label)) }
@@ -278,23 +244,20 @@ fn values_list(speech: &Speech, peer: &str, values: &[(String, Option<Value>)], 
 /// How often it used what it has, month by month, and this month's uses in a table.
 fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
     let months = usual::by_month(used);
-    let Some((newest, times)) = months.iter().next_back().map(|(month, times)| ((*month).to_owned(), *times)) else {
+    let Some((&newest, &times)) = months.last_key_value() else {
         return html! {};
     };
     let mut rows: BTreeMap<(&str, &str, &str), u64> = BTreeMap::new();
-    for use_of in used.iter().filter(|used| text(&used["at"]).starts_with(&newest)) {
+    for use_of in used.iter().filter(|used| text(&used["at"]).starts_with(newest)) {
         *rows.entry((text(&use_of["path"]), text(&use_of["purpose"]), text(&use_of["reason"]))).or_default() +=
             usual::count(use_of);
     }
-    let names = speech.text("page-months", []);
-    let month_name = |month: &str| {
-        let number = month.get(5..7).and_then(|number| number.parse::<usize>().ok()).unwrap_or(1);
-        names.split('|').nth(number.saturating_sub(1)).unwrap_or_default().to_owned()
-    };
+    let month_name =
+        |month: &str| crate::letter::month_name(format!("{month}-01").parse().unwrap_or_default(), speech.lang());
     let shown: Vec<(&str, u64)> = months.iter().rev().take(11).map(|(month, times)| (*month, *times)).collect();
     let most = shown.iter().map(|(_, times)| *times).max().unwrap_or(1).max(1);
     let step = 100.0 / 11.0;
-    let title = speech.say("page-used-title", [("count", times.into()), ("month", month_name(&newest).into())]);
+    let title = speech.say("page-used-title", [("count", times.into()), ("month", month_name(newest).into())]);
     html! {
         section.part #used {
             h2 { (title) }
@@ -311,14 +274,14 @@ fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
                         }
                         line.axis x1="0" x2="100%" y1="126" y2="126" {}
                     }
-                    figcaption.soft.small { (speech.say("page-used-counted", [("peer", bdi(peer).into())])) }
+                    figcaption.soft.small { (speech.about("page-used-counted", peer)) }
                 }
             }
             details {
                 summary { (speech.word("page-used-see")) }
                 div.opened.scroll {
                     table {
-                        caption { (speech.say("page-used-caption", [("month", month_name(&newest).into())])) }
+                        caption { (speech.say("page-used-caption", [("month", month_name(newest).into())])) }
                         thead { tr { th scope="col" { (speech.word("page-used-what")) } th scope="col" { (speech.word("page-used-for")) } th.number scope="col" { (speech.word("page-used-times")) } } }
                         tbody {
                             @for ((path, purpose, reason), times) in &rows {
@@ -337,71 +300,53 @@ fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
 }
 
 /// What the company lends us.
-async fn told_us(guest: &Guest, peer: &str, held: &[Value]) -> Result<Vec<things::Thing>, frame::Trouble> {
+async fn told_us(guest: &Guest, peer: &str, held: &[Value]) -> Vec<things::Thing> {
     let active =
         held.iter().filter(|grant| grant["state"] == "active" && matches!(text(&grant["mode"]), "follow" | "once"));
     let records = active.flat_map(|grant| texts(&grant["selectors"])).filter(|selector| !selector.contains("/*/"));
     let paths: Vec<&str> = records.take(50).collect();
     let mut told = Vec::new();
     for path in paths {
-        // One that has not come yet is no reason to show nothing.
-        if let Ok(answer) = guest.page.client().get(&Url::new("/v1/fields").with("path", path).with("from", peer)).await
-        {
-            let fields = items(&answer).iter().map(|field| (text(&field["path"]), Some(field)));
-            told.extend(gather(&guest.speech, fields));
-        }
+        // A value that has not arrived yet is left out.
+        let answer = guest.try_get(&Url::new("/v1/fields").with("path", path).with("from", peer)).await;
+        told.extend(of_fields(&guest.speech, items(&answer.unwrap_or_default())));
     }
-    Ok(told)
+    told
 }
 
-async fn rename(guest: Guest, Named(name): Named, sent: Sent) -> Shown {
+async fn rename(guest: Guest, name: String, sent: Sent) -> Shown {
     let to = sent.one("name");
     if to == name {
-        return Ok(Redirect::to(&company_path(&name)).into_response());
+        return Ok(go(&company_path(&name)));
     }
     guest.post(&Url::new("/v1/peers").part(&name).word("rename"), json!({ "to": to })).await?;
-    guest.say_next(html! { span.best { (guest.speech.say("page-renamed", [("peer", to.into())])) } });
-    Ok(Redirect::to(&company_path(to)).into_response())
+    Ok(guest.done(&company_path(to), guest.speech.about("page-renamed", to)))
 }
 
-fn resume_form(guest: &Guest, name: &str) -> Markup {
-    html! {
-        form.actions method="post" action=(guest.to(&format!("{}/resume", company_path(name)))) {
-            button { (guest.speech.word("page-resume")) }
-        }
-    }
+async fn resume(guest: Guest, name: String) -> Shown {
+    guest.post(&Url::new("/v1/peers").part(&name).word("resume"), json!({})).await?;
+    Ok(guest.done(&company_path(&name), guest.speech.about("page-resumed", &name)))
 }
 
-async fn resume(guest: Guest, Named(name): Named) -> Shown {
-    guest.post(&Url::new("/v1/peers").part(&name).word("resume"), frame::nothing()).await?;
-    guest.say_next(html! { span.best { (guest.speech.say("page-resumed", [("peer", bdi(&name).into())])) } });
-    Ok(Redirect::to(&company_path(&name)).into_response())
-}
-
-async fn end_first(guest: Guest, Named(name): Named) -> Shown {
+async fn end_first(guest: Guest, name: String) -> Shown {
     let guest = guest.about(&name).await;
     let (lent, speech) = (Lent::to(&guest, &name).await?, &guest.speech);
-    let count = lent.by_company().first().map_or(0, |holding| things_until(speech, holding).0);
-    let shown = bdi(&name);
+    let count = lent.by_company().first().map_or(0, |holding| count_things(speech, holding));
     let content = html! {
-        (back(&company_path(&name), &shown))
-        div.top { h1 { (speech.say("page-end-title", [("peer", shown.clone().into())])) } }
+        (back(&company_path(&name), bdi(&name)))
+        div.top { h1 { (speech.about("page-end-title", &name)) } }
         ul.terms {
-            li { span { (speech.say("page-end-takes", [("peer", shown.clone().into()), ("count", count.into())])) } }
-            li { span { (speech.say("page-end-silence", [("peer", shown.clone().into())])) } }
-            li { span { (speech.say("page-end-lent-you", [("peer", shown.clone().into())])) } }
+            li { span { (speech.say("page-end-takes", [("peer", (&name).into()), ("count", count.into())])) } }
+            li { span { (speech.about("page-end-silence", &name)) } }
+            li { span { (speech.about("page-end-lent-you", &name)) } }
             li { span { (speech.word("page-may-remember")) } }
         }
-        form.actions method="post" action=(guest.to(&format!("{}/end", company_path(&name)))) {
-            button { span { (speech.say("page-end-do", [("peer", shown.into())])) } }
-            a href=(company_path(&name)) { (speech.word("page-end-not")) }
-        }
+        (guest.confirm(&format!("{}/end", company_path(&name)), &[], html! { span { (speech.about("page-end-do", &name)) } }, &company_path(&name), "page-end-not"))
     };
     Ok(guest.question(Room::Companies, &speech.text("page-end-title", [("peer", (&name).into())]), &content))
 }
 
-async fn end(guest: Guest, Named(name): Named) -> Shown {
-    guest.post(&Url::new("/v1/peers").part(&name).word("forget"), frame::nothing()).await?;
-    guest.say_next(html! { span.best { (guest.speech.say("page-ended", [("peer", bdi(&name).into())])) } });
-    Ok(Redirect::to("/companies").into_response())
+async fn end(guest: Guest, name: String) -> Shown {
+    guest.post(&Url::new("/v1/peers").part(&name).word("forget"), json!({})).await?;
+    Ok(guest.done("/companies", guest.speech.about("page-ended", &name)))
 }

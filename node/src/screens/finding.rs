@@ -2,12 +2,10 @@
 
 use axum::{
     Router,
-    extract::{DefaultBodyLimit, Query, Request},
-    response::{IntoResponse, Redirect, Response},
-    routing::get,
+    extract::{DefaultBodyLimit, Request},
+    response::Response,
 };
 use maud::{Markup, html};
-use serde::Deserialize;
 use serde_json::json;
 
 use super::{bring::Brought, data::hits};
@@ -15,12 +13,8 @@ use crate::{
     client::{ClientError, Url},
     nouns::{companies::page as register, imports::batch::send_survey},
     page::{
-        Page,
-        door::Guest,
-        frame::{self, Field, Room, Sent, Shown, back, company_path},
-        json::{items, number, text, time},
-        speech::bdi,
-        upload::Upload,
+        Choice, Field, Guest, Page, Room, Sent, Shown, Upload, back, bdi, company_path, get, get_post, go, items, late,
+        locked, number, text,
     },
 };
 
@@ -30,9 +24,9 @@ const PAID_SHOWN: usize = 8;
 pub fn routes() -> Router<Page> {
     Router::new()
         .route("/companies/find", get(find).post(read_mail).layer(DefaultBodyLimit::disable()))
-        .route("/companies/found", get(found).post(keep))
-        .route("/companies/search", get(search).post(update))
-        .route("/companies/add", get(add_first).post(add))
+        .route("/companies/found", get_post(found, keep))
+        .route("/companies/search", get_post(search, update))
+        .route("/companies/add", get_post(add_first, add))
 }
 
 async fn find(guest: Guest) -> Shown {
@@ -63,12 +57,11 @@ async fn read_mail(guest: Guest, form: Request) -> Shown {
     if let Some((name, survey)) = mail {
         send_survey(guest.page.client(), &name, &survey, None, false).await.map_err(|error| guest.trouble(&error))?;
         guest.say_next(guest.speech.say("companies-mail-read", [("count", survey.mails.into())]));
-        *guest.page.kept::<Brought>().people() = survey.people;
+        *locked(&guest.page.kept::<Brought>().people) = survey.people;
     } else if !files.is_empty() {
-        guest.say_next(html! { span.late { (guest.speech.word("page-find-no-mail")) } });
-        return Ok(Redirect::to("/companies/find").into_response());
+        return Ok(guest.tell("/companies/find", late(guest.speech.word("page-find-no-mail"))));
     }
-    Ok(Redirect::to("/companies/found").into_response())
+    Ok(go("/companies/found"))
 }
 
 async fn found(guest: Guest) -> Shown {
@@ -80,7 +73,7 @@ async fn found(guest: Guest) -> Shown {
     // A company with a note of the person is certain, and unticking it would remove the note.
     writing.retain(|one| one.known_by == ["mail"]);
     writing.sort_by_key(|one| std::cmp::Reverse(one.mails()));
-    let people: Vec<Markup> = guest.page.kept::<Brought>().people().iter().map(|name| bdi(name)).collect();
+    let people: Vec<Markup> = locked(&guest.page.kept::<Brought>().people).iter().map(|name| bdi(name)).collect();
     let title = speech.text("page-found-companies", [("count", count.into())]);
     let content = html! {
         (back("/companies", speech.word("page-place-companies")))
@@ -97,10 +90,9 @@ async fn found(guest: Guest) -> Shown {
                 fieldset.part {
                     legend { (speech.word("page-found-writing")) }
                     p { (speech.word("page-found-untick")) }
-                    div.choices { @for (place, one) in guest.paged(&writing).iter().enumerate() { div.choice {
-                        input type="checkbox" id={ "c" (place) } name="kept" value=(one.who.company) checked;
-                        label for={ "c" (place) } { b { (bdi(&one.who.company)) } " " span.hint { (register::summary(speech, one)) } }
-                    } } }
+                    div.choices { @for (place, one) in guest.paged(&writing).iter().enumerate() {
+                        (Choice::new("checkbox", "kept", &format!("c{place}"), &one.who.company).checked(true).titled(bdi(&one.who.company), register::summary(speech, one)))
+                    } }
                 }
                 @for one in guest.paged(&writing) { input type="hidden" name="shown" value=(one.who.company); }
                 @if guest.skipped() + guest.paged(&writing).len() < writing.len() { input type="hidden" name="skipped" value=(guest.skipped()); }
@@ -124,89 +116,76 @@ async fn found(guest: Guest) -> Shown {
 async fn keep(guest: Guest, sent: Sent) -> Shown {
     let kept = if sent.one("none").is_empty() { sent.all("kept") } else { Vec::new() };
     for name in sent.all("shown").into_iter().filter(|name| !kept.contains(name)) {
-        guest.post(&Url::new("/v1/companies").part(name).word("remove"), frame::nothing()).await?;
+        guest.post(&Url::new("/v1/companies").part(name).word("remove"), json!({})).await?;
     }
     guest.say_next(html! { span.best { (guest.speech.say("page-found-kept", [("count", kept.len().into())])) } });
-    let next = sent
-        .one("skipped")
-        .parse::<u32>()
-        .map(|skipped| format!("/companies/found?skip={}", skipped as usize + kept.len()));
-    Ok(Redirect::to(next.as_deref().unwrap_or("/companies")).into_response())
+    let Ok(skipped) = sent.one("skipped").parse::<u32>() else { return Ok(go("/companies")) };
+    Ok(go(&format!("/companies/found?skip={}", skipped as usize + kept.len())))
 }
 
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct Wanted {
-    /// What is searched in the public list.
-    q: String,
-    /// The place of the chosen company among the results.
-    pick: Option<usize>,
-    /// The company of the register whose address is looked for.
-    name: String,
+/// Passes on `q`, which is searched in the public list, and `name`, the company of the register whose address is looked for.
+fn with_search(guest: &Guest, path: &str) -> Url {
+    Url::new(path).with("q", guest.query.exact("q")).with("name", guest.query.exact("name"))
 }
 
-impl Wanted {
-    fn at(&self, path: &str) -> Url {
-        Url::new(path).with("q", &self.q).with("name", &self.name)
-    }
-}
-
-async fn search(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
-    let list = guest.get(&Url::new("/v1/directory").with("q", &wanted.q)).await?;
+async fn search(guest: Guest, wanted: Sent) -> Shown {
+    let (words, name) = (wanted.exact("q"), wanted.exact("name"));
+    let list = guest.get(&Url::new("/v1/directory").with("q", words)).await?;
     let (speech, listed) = (&guest.speech, number(&list["companies"]));
-    let title = match listed == 0 || wanted.q.trim().is_empty() {
+    let title = match listed == 0 || words.trim().is_empty() {
         true => speech.text("page-directory-search", []),
-        false => speech
-            .text("page-companies-found", [("count", number(&list["found"]).into()), ("words", (&wanted.q).into())]),
+        false => {
+            speech.text("page-companies-found", [("count", number(&list["found"]).into()), ("words", words.into())])
+        }
     };
-    let day = time(&list["date"]).map(|at| speech.date(at)).unwrap_or_default();
+    let day = speech.day(text(&list["date"]));
     let content = html! {
         (back("/companies", speech.word("page-place-companies")))
         div.top { h1 { (title) } }
         @if listed > 0 {
             form.search role="search" {
-                input type="search" name="q" value=(wanted.q) aria-label=(speech.text("page-companies-search", []));
+                input type="search" name="q" value=(words) aria-label=(speech.text("page-companies-search", []));
                 button { (speech.word("page-search")) }
-                input type="hidden" name="name" value=(wanted.name);
+                input type="hidden" name="name" value=(name);
             }
         }
         @if !items(&list).is_empty() { ul.ledger { @for (place, one) in (guest.skipped()..).zip(guest.paged(items(&list))) {
             @let known = one["known_as"].as_str();
-            @let pick = wanted.at("/companies/add").with("pick", &place.to_string()).as_str().to_owned();
+            @let pick = with_search(&guest, "/companies/add").with("pick", &place.to_string()).as_str().to_owned();
             li {
                 div.row {
-                    a href=(known.filter(|_| wanted.name.is_empty()).map_or(pick, company_path)) { bdi { (hits(text(&one["company"]), &wanted.q)) } }
+                    a href=(known.filter(|_| name.is_empty()).map_or(pick, company_path)) { bdi { (hits(text(&one["company"]), words)) } }
                     p.end.until { (speech.word(if known.is_some() { "page-directory-known" } else { "page-directory-unknown" })) }
                 }
                 p.small.soft { (bdi(&["domain", "email", "address"].iter().filter_map(|part| one[part].as_str()).collect::<Vec<_>>().join(" · ").replace('\n', ", "))) }
             }
         } } }
         (guest.pager(items(&list).len()))
-        form.part method="post" action=(guest.to(wanted.at("/companies/search").as_str())) {
+        form.part method="post" action=(guest.to(with_search(&guest, "/companies/search").as_str())) {
             @if listed == 0 { p { (speech.word("page-directory-none")) } } @else { p.soft { (speech.say("companies-updated", [("count", listed.into()), ("day", day.into())])) } }
             div.actions { button.second[listed > 0] { (speech.word(if listed == 0 { "page-directory-fetch" } else { "page-directory-newest" })) } }
         }
-        p { a href=(wanted.at("/companies/add").as_str()) { (speech.word("page-directory-by-hand")) } }
+        p { a href=(with_search(&guest, "/companies/add").as_str()) { (speech.word("page-directory-by-hand")) } }
     };
     Ok(guest.screen(Room::Companies, &title, &content))
 }
 
-async fn update(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
-    guest.post_or_say(&Url::new("/v1/directory"), frame::nothing()).await?;
-    Ok(Redirect::to(wanted.at("/companies/search").as_str()).into_response())
+async fn update(guest: Guest) -> Shown {
+    let back = with_search(&guest, "/companies/search");
+    let fetched = guest.try_post(&Url::new("/v1/directory"), json!({})).await;
+    fetched.map_err(|error| guest.refused(back.as_str(), &error))?;
+    Ok(go(back.as_str()))
 }
 
-async fn add_first(guest: Guest, Query(wanted): Query<Wanted>) -> Shown {
-    let mut known = match wanted.pick {
-        Some(place) => guest.get(&Url::new("/v1/directory").with("q", &wanted.q)).await?["items"][place].clone(),
-        None if wanted.name.is_empty() => json!({ "company": wanted.q }),
-        None => json!(register::read(&guest, &wanted.name).await?.who),
+async fn add_first(guest: Guest, wanted: Sent) -> Shown {
+    let (words, name) = (wanted.exact("q"), wanted.exact("name"));
+    let known = match wanted.one("pick").parse::<usize>().ok() {
+        Some(place) => guest.get(&Url::new("/v1/directory").with("q", words)).await?["items"][place].clone(),
+        None if name.is_empty() => json!({ "company": words }),
+        None => json!(register::read(&guest, name).await?.who),
     };
-    known["name"] = known["company"].take();
-    known["known"] = wanted.name.into();
-    let pairs =
-        ["known", "name", "email", "address", "web"].map(|name| (name.to_owned(), text(&known[name]).to_owned()));
-    Ok(add_form(&guest, &pairs.to_vec().into(), ""))
+    let [email, address, web] = ["email", "address", "web"].map(|way| (way, text(&known[way])));
+    Ok(add_form(&guest, &Sent::of(&[("known", name), ("name", text(&known["company"])), email, address, web]), ""))
 }
 
 /// The form for a new company, or for the address of the one in `known`.
@@ -258,11 +237,10 @@ async fn add(mut guest: Guest, sent: Sent) -> Shown {
     match added {
         Ok(added) => {
             let (name, id) = (text(&added["company"]), if is_new { "companies-added" } else { "companies-noted" });
-            guest.say_next(html! { span.best { (guest.speech.say(id, [("name", name.into())])) } });
-            Ok(Redirect::to(&company_path(name)).into_response())
+            Ok(guest.done(&company_path(name), guest.speech.say(id, [("name", name.into())])))
         }
         Err(ClientError::Answered(error)) if error["code"] == "usage" => {
-            guest.said = Some(html! { span.late { (guest.reason(&error)) } });
+            guest.said = Some(late(guest.reason(&error)));
             Ok(add_form(&guest, &sent, text(&error["facts"]["what"])))
         }
         Err(error) => Err(guest.trouble(&error)),

@@ -9,10 +9,9 @@ use std::{path::Path, time::Duration};
 use allod_protocol::command::NodeKind;
 use axum::{
     Router,
-    extract::Multipart,
+    extract::{DefaultBodyLimit, Multipart},
     http::StatusCode,
-    response::{IntoResponse, Redirect, Response},
-    routing::get,
+    response::Response,
 };
 use maud::{Markup, html};
 use rand_core::Rng;
@@ -25,12 +24,10 @@ use crate::{
     failure::Failure,
     messages::{Facts, Lang, Messages},
     page::{
-        Page,
+        Field, Guest, Page, Sent, Shown, Speech, back,
         document::bare,
-        door::Guest,
         first_visit::{FirstVisit, START_WITHIN, Stage},
-        frame::{Field, Sent, Shown, back},
-        speech::Speech,
+        get, get_post, go, late,
     },
     store::EngineName,
 };
@@ -40,23 +37,16 @@ const BACKUP_MAX_BYTES: usize = 512 * 1024 * 1024;
 
 pub fn routes() -> Router<Page> {
     Router::new()
-        .route("/first", get(language).post(speak))
-        .route("/first/name", get(name).post(named))
-        .route("/first/passphrase", get(passphrase).post(chosen))
+        .route("/first", get_post(language, speak))
+        .route("/first/name", get_post(name, named))
+        .route("/first/passphrase", get_post(passphrase, chosen))
         .route("/first/words", get(words))
-        .route("/first/check", get(check).post(checked))
+        .route("/first/check", get_post(check, checked))
         .route("/first/details", get(details))
-        .route(
-            "/first/restore",
-            get(restore_first).post(restore).layer(axum::extract::DefaultBodyLimit::max(BACKUP_MAX_BYTES)),
-        )
+        .route("/first/restore", get(restore_first).post(restore).layer(DefaultBodyLimit::max(BACKUP_MAX_BYTES)))
 }
 
 impl Guest {
-    fn first(&self) -> &FirstVisit {
-        self.page.first()
-    }
-
     fn step(&self, title: &str, content: &Markup) -> Response {
         bare(&self.speech, StatusCode::OK, title, content)
     }
@@ -66,9 +56,9 @@ impl Guest {
         html! { @if let Some(said) = &self.said { p.said #said role="status" { (said) } } }
     }
 
-    fn refused(&self, failure: &Failure) -> Markup {
+    fn failed(&self, failure: &Failure) -> Markup {
         let facts: Facts = failure.facts.clone().into();
-        html! { span.late { (Messages::of(self.speech.lang()).two_lines(failure.id, &facts).0) } }
+        late(Messages::of(self.speech.lang()).two_lines(failure.id, &facts).0)
     }
 }
 
@@ -76,13 +66,9 @@ fn step(speech: &Speech, number: u64) -> Markup {
     html! { p.soft { (speech.say("page-first-step", [("number", number.into())])) } }
 }
 
-fn to(path: &str) -> Response {
-    Redirect::to(path).into_response()
-}
-
 async fn language(guest: Guest) -> Response {
-    if !matches!(*guest.first().stage(), Stage::Asking { .. }) {
-        return to("/first/words");
+    if !matches!(*guest.page.first().stage(), Stage::Asking { .. }) {
+        return go("/first/words");
     }
     let part = |lang: Lang| {
         let speech = Speech::new(lang);
@@ -110,14 +96,14 @@ async fn language(guest: Guest) -> Response {
 
 async fn speak(guest: Guest, sent: Sent) -> Response {
     guest.page.speak(if sent.one("lang") == "fr" { Lang::French } else { Lang::English });
-    to(if sent.one("restore").is_empty() { "/first/name" } else { "/first/restore" })
+    go(if sent.one("restore").is_empty() { "/first/name" } else { "/first/restore" })
 }
 
 async fn name(guest: Guest) -> Response {
-    let known = match &*guest.first().stage() {
+    let known = match &*guest.page.first().stage() {
         Stage::Asking { name, .. } => name.clone(),
-        Stage::Words { .. } => return to("/first/words"),
-        Stage::Over => return to("/"),
+        Stage::Words { .. } => return go("/first/words"),
+        Stage::Over => return go("/"),
     };
     let speech = &guest.speech;
     let content = html! {
@@ -136,31 +122,26 @@ async fn name(guest: Guest) -> Response {
 
 async fn named(guest: Guest, sent: Sent) -> Response {
     let typed = crate::config::own_name(sent.one("name")).filter(|name| allod_protocol::petname::is_own_name(name));
-    match (&mut *guest.first().stage(), typed) {
+    match (&mut *guest.page.first().stage(), typed) {
         (Stage::Asking { name, .. }, Some(typed)) => *name = typed,
-        (Stage::Asking { .. }, None) => {
-            guest.say_next(guest.speech.word("page-first-name-none"));
-            return to("/first/name");
-        }
+        (Stage::Asking { .. }, None) => return guest.tell("/first/name", guest.speech.word("page-first-name-none")),
         _ => {}
     }
-    to("/first/passphrase")
+    go("/first/passphrase")
 }
 
 async fn passphrase(guest: Guest) -> Response {
-    if !matches!(*guest.first().stage(), Stage::Asking { .. }) {
-        return to("/first/words");
+    if !matches!(*guest.page.first().stage(), Stage::Asking { .. }) {
+        return go("/first/words");
     }
     let speech = &guest.speech;
-    let field =
-        |name, id| Field { name, label: speech.word(id), kind: "password", complete: "new-password", value: "" };
     let content = html! {
         (back("/first/name", speech.word("page-first-your-name")))
         (guest.said_first())
         form.stack method="post" action=(guest.to("/first/passphrase")) {
             div.part {
                 div.top { (step(speech, 2)) h1 { (speech.word("page-first-passphrase")) } p.lead { (speech.word("page-first-passphrase-how")) } }
-                (field("p1", "page-passphrase").checked(guest.said.is_some())) (field("p2", "page-passphrase-again"))
+                (Field::new_passphrase(speech, "page-passphrase", guest.said.is_some()))
             }
             section.part { h2 { (speech.word("page-restart-title")) } p { (speech.word("page-restart-what")) } (crate::screens::restart::choice(speech, false)) }
             div.actions { button { (speech.word("page-go-on")) } }
@@ -172,33 +153,23 @@ async fn passphrase(guest: Guest) -> Response {
 async fn chosen(guest: Guest, sent: Sent) -> Response {
     let typed = match sent.new_passphrase() {
         Ok(typed) => Zeroizing::new(typed.to_owned()),
-        Err(wrong) => {
-            guest.say_next(guest.speech.word(wrong));
-            return to("/first/passphrase");
-        }
+        Err(wrong) => return guest.tell("/first/passphrase", guest.speech.word(wrong)),
     };
-    let (home, visit) = (guest.page.home().to_owned(), guest.first().clone());
+    let (home, visit) = (guest.page.home().to_owned(), guest.page.first().clone());
     let made = tokio::task::spawn_blocking(move || make(&visit, &home, typed, sent.one("auto") == "yes")).await;
     match made {
-        Ok(Ok(())) => to("/first/words"),
-        Ok(Err(failure)) => {
-            guest.say_next(guest.refused(&failure));
-            to("/first/passphrase")
-        }
-        Err(_) => to("/first/passphrase"),
+        Ok(Ok(())) => go("/first/words"),
+        Ok(Err(failure)) => guest.tell("/first/passphrase", guest.failed(&failure)),
+        Err(_) => go("/first/passphrase"),
     }
 }
 
-/// Makes the home but for its mark. Whoever sends the form twice gets the same home.
+/// Creates the home, still marked as unfinished. Sending the form twice creates only one.
 fn make(visit: &FirstVisit, home: &Path, passphrase: Zeroizing<String>, keyring: bool) -> Result<(), Failure> {
     let mut stage = visit.stage();
     let Stage::Asking { name, .. } = &*stage else { return Ok(()) };
-    let options = InitOptions {
-        home: home.to_owned(),
-        name: name.clone(),
-        kind: NodeKind::Person,
-        passphrase: Some(passphrase.clone()),
-    };
+    let (home, name) = (home.to_owned(), name.clone());
+    let options = InitOptions { home, name, kind: NodeKind::Person, passphrase: Some(passphrase.clone()) };
     let (unfinished, shown) = init::begin(options)?;
     if let Stage::Asking { made, .. } = std::mem::take(&mut *stage) {
         *stage = Stage::Words { asked: three_of_24(), keyring, home: unfinished, shown, passphrase, made };
@@ -217,10 +188,10 @@ fn three_of_24() -> [usize; 3] {
 }
 
 async fn words(guest: Guest) -> Response {
-    let words: Zeroizing<String> = match &*guest.first().stage() {
+    let words: Zeroizing<String> = match &*guest.page.first().stage() {
         Stage::Words { shown, .. } => shown.phrase.clone(),
-        Stage::Asking { .. } => return to("/first"),
-        Stage::Over => return to("/"),
+        Stage::Asking { .. } => return go("/first"),
+        Stage::Over => return go("/"),
     };
     let speech = &guest.speech;
     let content = html! {
@@ -233,10 +204,10 @@ async fn words(guest: Guest) -> Response {
 }
 
 async fn check(guest: Guest) -> Response {
-    let asked = match &*guest.first().stage() {
+    let asked = match &*guest.page.first().stage() {
         Stage::Words { asked, .. } => *asked,
-        Stage::Asking { .. } => return to("/first"),
-        Stage::Over => return to("/"),
+        Stage::Asking { .. } => return go("/first"),
+        Stage::Over => return go("/"),
     };
     let speech = &guest.speech;
     let [one, two, three] = asked.map(|place| (place as u64 + 1).into());
@@ -259,23 +230,22 @@ async fn check(guest: Guest) -> Response {
 
 async fn checked(guest: Guest, sent: Sent) -> Response {
     let passed = {
-        let mut stage = guest.first().stage();
-        let Stage::Words { asked, shown, .. } = &*stage else { return to("/") };
+        let mut stage = guest.page.first().stage();
+        let Stage::Words { asked, shown, .. } = &*stage else { return go("/") };
         let words: Vec<&str> = shown.phrase.split(' ').collect();
         let right = asked.iter().all(|place| sent.one(&format!("w{}", place + 1)).eq_ignore_ascii_case(words[*place]));
         right.then(|| std::mem::take(&mut *stage))
     };
     let Some(Stage::Words { home, passphrase, made, keyring, .. }) = passed else {
-        guest.say_next(guest.speech.word("page-first-check-wrong"));
-        return to("/first/check");
+        return guest.tell("/first/check", guest.speech.word("page-first-check-wrong"));
     };
     if let Err(failure) = home.finish() {
-        return guest.step("Allod", &guest.refused(&failure));
+        return guest.step("Allod", &guest.failed(&failure));
     }
     start(&guest, made, Some(passphrase.clone())).await;
     let failed = keyring && !guest.page.set_keyring(Some(passphrase)).await;
     guest.say_next(html! { (guest.speech.word("page-first-check-right")) @if failed { " " span.late { (guest.speech.word("page-keyring-failed")) } } });
-    to("/first/details")
+    go("/first/details")
 }
 
 /// Hands the passphrase to the process that waits for it, and waits for the node.
@@ -284,7 +254,7 @@ async fn start(guest: &Guest, made: oneshot::Sender<Option<Zeroizing<String>>>, 
     guest.page.start_at_login().await;
     let _ = made.send(passphrase);
     let begun = std::time::Instant::now();
-    while begun.elapsed() < START_WITHIN && guest.page.client().get(&Url::new("/v1/status")).await.is_err() {
+    while begun.elapsed() < START_WITHIN && guest.try_get(&Url::new("/v1/status")).await.is_err() {
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
 }
@@ -310,11 +280,10 @@ async fn details(guest: Guest) -> Shown {
 }
 
 async fn restore_first(guest: Guest) -> Response {
-    if !guest.first().is_under_way() {
-        return to("/");
+    if !guest.page.first().is_under_way() {
+        return go("/");
     }
     let speech = &guest.speech;
-    let field = |name, id, complete| Field { name, label: speech.word(id), kind: "password", complete, value: "" };
     let content = html! {
         (back("/first", speech.word("page-first-language-word")))
         (guest.said_first())
@@ -323,7 +292,7 @@ async fn restore_first(guest: Guest) -> Response {
                 div.top { h1 { (speech.word("page-restore-title")) } p.lead { (speech.word("page-restore-lead")) } }
                 div.field { label for="file" { (speech.word("page-restore-file")) } input #file type="file" name="file" required; }
                 div.field { label for="words" { (speech.word("page-restore-words")) } textarea #words name="words" autocomplete="off" autocapitalize="none" spellcheck="false" lang="en" required {} }
-                (field("p1", "page-restore-passphrase", "new-password")) (field("p2", "page-passphrase-again", "new-password"))
+                (Field::new_passphrase(speech, "page-restore-passphrase", false))
             }
             div.actions { button { (speech.word("page-restore-do")) } }
         }
@@ -331,53 +300,27 @@ async fn restore_first(guest: Guest) -> Response {
     guest.step(&speech.text("page-restore-title", []), &content)
 }
 
-async fn restore(guest: Guest, mut form: Multipart) -> Response {
-    let (mut file, mut name) = (Vec::new(), String::new());
-    let [mut words, mut p1, mut p2] = [const { String::new() }; 3];
-    while let Ok(Some(field)) = form.next_field().await {
-        match field.name() {
-            Some("file") => {
-                name = field.file_name().unwrap_or_default().to_owned();
-                file = field.bytes().await.map(Vec::from).unwrap_or_default();
-            }
-            Some("words") => words = field.text().await.unwrap_or_default(),
-            Some("p1") => p1 = field.text().await.unwrap_or_default(),
-            Some("p2") => p2 = field.text().await.unwrap_or_default(),
-            _ => {}
-        }
-    }
-    let (words, p1, p2) = (Zeroizing::new(words), Zeroizing::new(p1), Zeroizing::new(p2));
-    let wrong =
-        if p1.is_empty() { Some("page-passphrase-none") } else { (p1 != p2).then_some("page-passphrase-differs") };
-    if let Some(wrong) = wrong {
-        guest.say_next(guest.speech.word(wrong));
-        return to("/first/restore");
-    }
-    let (home, passphrase) = (guest.page.home().to_owned(), p1.clone());
+async fn restore(guest: Guest, form: Multipart) -> Response {
+    let (sent, mut files) = Sent::with_files(form).await.unwrap_or_default();
+    let typed = match sent.new_passphrase() {
+        Ok(typed) => Zeroizing::new(typed.to_owned()),
+        Err(wrong) => return guest.tell("/first/restore", guest.speech.word(wrong)),
+    };
+    let (home, passphrase) = (guest.page.home().to_owned(), Some(typed.clone()));
     let work = move || {
-        let backup = read_backup(std::io::Cursor::new(file), &name)?;
-        let options = RestoreOptions {
-            home,
-            engine: EngineName::default(),
-            path: name,
-            phrase: words,
-            passphrase: Some(passphrase),
-        };
-        daemon::restore(backup, options)
+        let ((path, file), phrase) = (files.pop().unwrap_or_default(), Zeroizing::new(sent.exact("words").to_owned()));
+        let backup = read_backup(std::io::Cursor::new(file), &path)?;
+        daemon::restore(backup, RestoreOptions { home, engine: EngineName::default(), path, phrase, passphrase })
     };
     match tokio::task::spawn_blocking(work).await {
         Ok(Ok(_)) => {
-            let stage = std::mem::take(&mut *guest.first().stage());
+            let stage = std::mem::take(&mut *guest.page.first().stage());
             if let Stage::Asking { made, .. } = stage {
-                start(&guest, made, Some(p1)).await;
+                start(&guest, made, Some(typed)).await;
             }
-            guest.say_next(guest.speech.word("page-restored"));
-            to("/")
+            guest.tell("/", guest.speech.word("page-restored"))
         }
-        Ok(Err(failure)) => {
-            guest.say_next(guest.refused(&failure));
-            to("/first/restore")
-        }
-        Err(_) => to("/first/restore"),
+        Ok(Err(failure)) => guest.tell("/first/restore", guest.failed(&failure)),
+        Err(_) => go("/first/restore"),
     }
 }

@@ -1,27 +1,18 @@
 //! Moving house: one change, who gets it, and who has it now.
 
-use axum::{
-    Router,
-    response::{IntoResponse, Redirect},
-    routing::get,
-};
+use axum::Router;
 use maud::{Markup, html};
 use serde_json::Value;
 
-use super::{data::write, today::address_fields};
+use super::{editing::write, today::address_fields};
 use crate::{
     client::Url,
     nouns::rights::{letters::page::moving as letters, shown::correct_path},
     page::{
-        Page,
-        door::Guest,
-        frame::{Room, Sent, Shown, back, company},
-        json::{items, text, time},
-        lent::{Holding, Lent},
-        places::take_back_path,
-        records::own_details,
-        speech::bdi,
-        things::{self, ME},
+        Guest, Holding, Lent, Page, Room, Sent, Shown, back, bdi, company, covers, get, get_post, go, items,
+        own_details, take_back_path, text,
+        things::{self, ME, of_fields},
+        time,
     },
 };
 
@@ -29,7 +20,7 @@ use crate::{
 const FIELDS: [&str; 3] = ["street", "postcode", "city"];
 
 pub fn routes() -> Router<Page> {
-    Router::new().route("/move", get(first).post(change)).route("/move/sent", get(sent))
+    Router::new().route("/move", get_post(first, change)).route("/move/sent", get(sent))
 }
 
 fn paths() -> [String; 3] {
@@ -38,7 +29,7 @@ fn paths() -> [String; 3] {
 
 /// The fields that a move changes: the person's own, and those of `address/home` while that is the same address.
 async fn moved(guest: &Guest, mine: &[Value]) -> Vec<String> {
-    let home = guest.page.client().get(&Url::new("/v1/fields").with("path", "address/home")).await.unwrap_or_default();
+    let home = guest.try_get(&Url::new("/v1/fields").with("path", "address/home")).await.unwrap_or_default();
     let name = |field: &Value| things::parts(text(&field["path"])).2.to_owned();
     let lines = items(&home).iter().filter(|line| FIELDS.contains(&name(line).as_str()));
     let is_same =
@@ -49,14 +40,12 @@ async fn moved(guest: &Guest, mine: &[Value]) -> Vec<String> {
 /// The address as one line.
 fn address(guest: &Guest, mine: &[Value]) -> String {
     let fields = mine.iter().filter(|field| paths().iter().any(|path| path == text(&field["path"])));
-    let things = things::gather(&guest.speech, fields.map(|field| (text(&field["path"]), Some(field))));
-    things.into_iter().map(|thing| thing.value).next().unwrap_or_default()
+    of_fields(&guest.speech, fields).into_iter().map(|thing| thing.value).next().unwrap_or_default()
 }
 
 /// The companies that have some of the address.
 fn holders(lent: &Lent, paths: &[String]) -> Vec<Holding> {
-    let is_held = |selector: &String| paths.iter().any(|path| crate::page::lent::covers(selector, path));
-    lent.by_company().into_iter().filter(|holding| holding.selectors.iter().any(is_held)).collect()
+    lent.having(|selector| paths.iter().any(|path| covers(selector, path)))
 }
 
 /// Says which companies have the address and are not kept up to date.
@@ -110,7 +99,7 @@ async fn change(mut guest: Guest, sent: Sent) -> Shown {
     }
     write(&guest, &fields, "/move/sent").await?;
     letters::write(&guest, &sent.all("letter")).await?;
-    Ok(Redirect::to("/move/sent").into_response())
+    Ok(go("/move/sent"))
 }
 
 async fn sent(guest: Guest) -> Shown {
@@ -121,8 +110,7 @@ async fn sent(guest: Guest) -> Shown {
     let holders = holders(&lent.following(), &paths);
     let names: Vec<&str> = guest.paged(&holders).iter().map(|holding| holding.peer.as_str()).collect();
     let peers = crate::nouns::peers::page::views(&guest, &names).await?;
-    let views: std::collections::HashMap<&str, &Value> = peers.iter().map(|peer| (text(&peer["peer"]), peer)).collect();
-    let view = |name: &str| views.get(name);
+    let view = |name: &str| peers.iter().find(|peer| peer["peer"] == name);
     let has_it = |name: &str| view(name).is_some_and(|peer| peer["due"] == 0 && peer["queued"] == 0);
     let old = keep_the_old(&guest, &lent, &paths, &holders);
     let changed =
@@ -130,10 +118,8 @@ async fn sent(guest: Guest) -> Shown {
     let by_letter = letters::rows(&guest, changed.max().unwrap_or_default()).await?;
 
     // No event tells that a company has taken a value.
-    let is_on_its_way = holders
-        .iter()
-        .any(|holding| !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| peer["online"] == true));
-    let have = holders.iter().filter(|holding| has_it(&holding.peer)).count();
+    let is_on_its_way = names.iter().any(|name| !has_it(name) && view(name).is_some_and(|peer| peer["online"] == true));
+    let have = names.iter().filter(|name| has_it(name)).count();
     let content = html! {
         div.top {
             @if holders.is_empty() && !by_letter.is_empty() { h1 { (speech.say("letter-move-title", [("count", by_letter.len().into())])) } }
@@ -154,7 +140,7 @@ async fn sent(guest: Guest) -> Shown {
         }
         (guest.pager(holders.len())) (old)
         @for Holding { peer, .. } in self::holders(&lent, &paths).iter().filter(|one| holders.binary_search_by(|other| other.peer.cmp(&one.peer)).is_err()) {
-            p { a href=(correct_path(peer, ME)) { (speech.say("letter-send-details", [("peer", bdi(peer).into())])) } }
+            p { a href=(correct_path(peer, ME)) { (speech.about("letter-send-details", peer)) } }
         }
         div.actions { a.button href="/" { (speech.word("page-back-today")) } @if have < names.len() { a href="/move/sent" { (speech.word("page-look-again")) } } }
     };

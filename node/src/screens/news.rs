@@ -5,7 +5,7 @@ use futures::{FutureExt, future::BoxFuture};
 use crate::{
     client::ClientError,
     nouns,
-    page::news::{Item, Reader},
+    page::{Item, Reader},
 };
 
 /// Each source's items, still to be awaited.

@@ -18,13 +18,7 @@ use super::news::sources;
 use crate::{
     client::{ClientError, Url},
     desktop::{self, notification::Notification},
-    page::{
-        Page,
-        frame::company_path,
-        json::{text, time},
-        news::{Item, NEAR, Rank, Reader},
-        speech::Speech,
-    },
+    page::{Item, NEAR, Page, Rank, Reader, Speech, company_path, text, time},
     time_text,
 };
 
@@ -69,11 +63,8 @@ impl Page {
             let status = self.client().get(&Url::new("/v1/status")).await.unwrap_or_default();
             if status["vault"] == "sealed" && !self.open_by_keyring().await && unattended {
                 let speech = Speech::new(self.lang());
-                self.notify(
-                    speech.text("page-locked-title", []),
-                    speech.text("page-notice-locked", []),
-                    "/".to_owned(),
-                );
+                let [title, line] = ["page-locked-title", "page-notice-locked"].map(|id| speech.text(id, []));
+                self.notify(title, line, "/".to_owned());
             }
             self.tell_of_news().await;
         };

@@ -1,22 +1,13 @@
 //! When the computer restarts: Allod stays locked, unless the person chose that the keyring opens it.
 
-use axum::{
-    Router,
-    response::{IntoResponse, Redirect},
-    routing::post,
-};
+use axum::Router;
 use maud::{Markup, html};
 use serde_json::json;
 use zeroize::Zeroizing;
 
 use crate::{
     client::{ClientError, Url},
-    page::{
-        Page,
-        door::Guest,
-        frame::{Field, Sent, Shown},
-        speech::Speech,
-    },
+    page::{Choice, Field, Guest, Page, Sent, Shown, Speech, post},
 };
 
 pub fn routes() -> Router<Page> {
@@ -25,12 +16,8 @@ pub fn routes() -> Router<Page> {
 
 /// The box, with what it means beside it.
 pub fn choice(speech: &Speech, ticked: bool) -> Markup {
-    html! {
-        div.choice {
-            input #auto type="checkbox" name="auto" value="yes" checked[ticked];
-            label for="auto" { b { (speech.word("page-keyring")) } " " span.hint { (speech.word("page-keyring-means")) " " (speech.word("agent-keyring-means")) } }
-        }
-    }
+    let hint = html! { (speech.word("page-keyring-means")) " " (speech.word("agent-keyring-means")) };
+    Choice::new("checkbox", "auto", "auto", "yes").checked(ticked).titled(speech.word("page-keyring"), hint)
 }
 
 /// Its line in Settings.
@@ -68,6 +55,5 @@ async fn change(guest: Guest, sent: Sent) -> Shown {
     } else {
         (!page.set_keyring(None).await).then_some("page-keyring-stays")
     };
-    guest.say_next(html! { span.late[wrong.is_some()].best[wrong.is_none()] { (guest.speech.word(wrong.unwrap_or("page-saved"))) } });
-    Ok(Redirect::to("/settings").into_response())
+    Ok(guest.tell("/settings", html! { span.late[wrong.is_some()].best[wrong.is_none()] { (guest.speech.word(wrong.unwrap_or("page-saved"))) } }))
 }

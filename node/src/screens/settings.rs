@@ -3,25 +3,22 @@
 use axum::{
     Router,
     body::Body,
-    extract::Query,
-    http::header::{CONTENT_DISPOSITION, CONTENT_TYPE},
-    response::{IntoResponse, Redirect, Response},
-    routing::{get, post},
+    http::StatusCode,
+    response::{IntoResponse, Response},
+    routing,
 };
 use futures::stream;
 use maud::{Markup, html};
-use serde_json::{Value, json};
+use serde::Deserialize;
+use serde_json::json;
 
 use crate::{
     client::{ClientError, Url},
     export::{Document, ExportFormat},
     messages::{Facts, Lang},
     page::{
-        Page,
-        document::bare,
-        door::{Guest, Sleeper, Then},
-        frame::{self, Field, Room, Sent, Shown},
-        json::{items, list, number, text},
+        Field, Guest, Page, Room, Sent, Shown, back, document::bare, door::Sleeper, get, go, items, late, list, number,
+        post, text,
     },
     time_text,
 };
@@ -39,7 +36,7 @@ pub fn routes() -> Router<Page> {
         .route("/settings/words", post(words))
         .route("/settings/language", post(language))
         .route("/lock", post(lock))
-        .route("/open", get(locked).post(open))
+        .route("/open", routing::get(ask_first).post(open))
 }
 
 async fn settings(guest: Guest) -> Shown {
@@ -115,33 +112,23 @@ async fn settings(guest: Guest) -> Shown {
 }
 
 fn passphrase_form(guest: &Guest) -> Markup {
-    let field =
-        |name, id, complete| Field { name, label: guest.speech.word(id), kind: "password", complete, value: "" };
     html! {
         form.opened method="post" action=(guest.to("/settings/passphrase")) {
-            (field("old", "page-passphrase-now", "current-password"))
-            (field("p1", "page-passphrase-new", "new-password"))
-            (field("p2", "page-passphrase-again", "new-password"))
+            (Field { name: "old", label: guest.speech.word("page-passphrase-now"), kind: "password", complete: "current-password", value: "" })
+            (Field::new_passphrase(&guest.speech, "page-passphrase-new", false))
             div.actions { button { (guest.speech.word("page-change-it")) } }
         }
     }
 }
 
 async fn passphrase(guest: Guest, sent: Sent) -> Shown {
-    let speech = &guest.speech;
-    let new = sent.exact("p1");
-    let said = if let Err(wrong) = sent.new_passphrase() {
-        html! { span.late { (speech.word(wrong)) } }
-    } else {
-        let old = Some(sent.exact("old")).filter(|old| !old.is_empty());
-        match guest.try_post(&Url::new("/v1/passphrase"), json!({ "old": old, "new": new })).await {
-            Ok(_) => html! { span.best { (speech.word("page-passphrase-changed")) } },
-            Err(ClientError::Answered(error)) => html! { span.late { (guest.reason(&error)) } },
-            Err(error) => return Err(guest.trouble(&error)),
-        }
-    };
-    guest.say_next(said);
-    Ok(Redirect::to("/settings").into_response())
+    let new = sent.new_passphrase().map_err(|wrong| guest.tell("/settings", late(guest.speech.word(wrong))))?;
+    let old = Some(sent.exact("old")).filter(|old| !old.is_empty());
+    match guest.try_post(&Url::new("/v1/passphrase"), json!({ "old": old, "new": new })).await {
+        Ok(_) => Ok(guest.done("/settings", guest.speech.word("page-passphrase-changed"))),
+        Err(ClientError::Answered(error)) => Ok(guest.tell("/settings", late(guest.reason(&error)))),
+        Err(error) => Err(guest.trouble(&error)),
+    }
 }
 
 fn words_field(guest: &Guest, typed: &str, is_wrong: bool) -> Markup {
@@ -157,15 +144,15 @@ fn words_field(guest: &Guest, typed: &str, is_wrong: bool) -> Markup {
 async fn words(guest: Guest, sent: Sent) -> Shown {
     guest.say_next(match guest.try_post(&Url::new("/v1/unlock"), json!({ "phrase": sent.one("words") })).await {
         Ok(_) => html! { span.best { (guest.speech.word("page-words-right")) } },
-        Err(ClientError::Answered(_)) => html! { span.late { (guest.speech.word("page-locked-wrong-words")) } },
+        Err(ClientError::Answered(_)) => late(guest.speech.word("page-locked-wrong-words")),
         Err(error) => return Err(guest.trouble(&error)),
     });
-    Ok(Redirect::to("/settings").into_response())
+    Ok(go("/settings"))
 }
 
 async fn language(guest: Guest, sent: Sent) -> Response {
     guest.page.speak(if sent.one("lang") == "fr" { Lang::French } else { Lang::English });
-    Redirect::to("/settings").into_response()
+    go("/settings")
 }
 
 /// Reads through everything, which takes a while where there is much.
@@ -175,7 +162,7 @@ async fn check(guest: Guest) -> Shown {
     let checks = list(&answer["checks"]);
     let bad = checks.iter().filter(|check| check["ok"] != true).count();
     let content = html! {
-        (frame::back("/settings", speech.word("page-place-settings")))
+        (back("/settings", speech.word("page-place-settings")))
         div.top data-still { h1 { (speech.say("page-checked-title", [("count", bad.into())])) } }
         ul.ledger {
             @for check in checks.iter().filter(|check| check["ok"] != true) {
@@ -193,8 +180,7 @@ async fn check(guest: Guest) -> Shown {
 
 fn attached(name: &str, kind: &'static str, body: Body) -> Response {
     let day = time_text::rfc3339(time_text::now()).get(..10).unwrap_or_default().to_owned();
-    let shown = format!("attachment; filename=\"allod-{day}.{name}\"");
-    ([(CONTENT_TYPE, kind.to_owned()), (CONTENT_DISPOSITION, shown)], body).into_response()
+    crate::letter::attachment(&format!("allod-{day}.{name}"), kind, body)
 }
 
 /// A backup, which the 24 words open.
@@ -211,20 +197,14 @@ async fn copy(guest: Guest) -> Shown {
     Ok(attached("backup", "application/octet-stream", Body::from_stream(pieces)))
 }
 
-#[derive(serde::Deserialize)]
-struct Wanted {
-    #[serde(default)]
-    format: ExportFormat,
-    kind: Option<String>,
-}
-
 /// All records, or those of one kind, as one document for other programs.
-async fn everything(guest: Guest, Query(Wanted { format, kind }): Query<Wanted>) -> Shown {
-    let url = || Url::new("/v1/export").with("limit", "500").with_some("kind", kind.as_deref().or(format.kind()));
-    let first: Value = guest.get(&url()).await?;
+async fn everything(guest: Guest, wanted: Sent) -> Shown {
+    let format = ExportFormat::deserialize(json!(wanted.some("format").unwrap_or("json")));
+    let format = format.map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
+    let url = || Url::new("/v1/export").with("limit", "500").with_some("kind", wanted.some("kind").or(format.kind()));
+    let mut page = guest.get(&url()).await?;
     let broken = |_| guest.trouble(&ClientError::Broken(String::new()));
-    let mut document = Document::begin(Vec::new(), format, text(&first["exported"])).map_err(broken)?;
-    let mut page = first;
+    let mut document = Document::begin(Vec::new(), format, text(&page["exported"])).map_err(broken)?;
     loop {
         for record in items(&page) {
             document.add(record).map_err(broken)?;
@@ -238,8 +218,8 @@ async fn everything(guest: Guest, Query(Wanted { format, kind }): Query<Wanted>)
 }
 
 async fn lock(guest: Guest) -> Shown {
-    guest.post(&Url::new("/v1/lock"), frame::nothing()).await?;
-    Ok(Redirect::to("/open").into_response())
+    guest.post(&Url::new("/v1/lock"), json!({})).await?;
+    Ok(go("/open"))
 }
 
 impl Guest {
@@ -250,26 +230,26 @@ impl Guest {
     }
 }
 
-async fn locked(Sleeper(guest): Sleeper, Query(then): Query<Then>) -> Shown {
+async fn ask_first(Sleeper(guest): Sleeper) -> Shown {
     if guest.page.first().is_under_way() {
-        return Ok(Redirect::to("/first").into_response());
+        return Ok(go("/first"));
     }
-    Ok(ask(&guest, &then, "", None).await)
+    Ok(ask(&guest, "", None).await)
 }
 
 /// The passphrase, or the 24 words. Locked or only closed: the title says which.
-async fn ask(guest: &Guest, then: &Then, words: &str, wrong: Option<&str>) -> Response {
+async fn ask(guest: &Guest, words: &str, wrong: Option<&str>) -> Response {
     let speech = &guest.speech;
-    let status = guest.page.client().get(&Url::new("/v1/status")).await.unwrap_or_default();
+    let status = guest.try_get(&Url::new("/v1/status")).await.unwrap_or_default();
     let sealed = status["vault"] != "open";
     let (title, lead) = match (sealed, guest.page.door().is_guarded()) {
         (true, _) => ("page-locked-title", "page-locked-lead"),
         (false, true) => ("agent-door", "agent-door-why"),
         (false, false) => ("page-closed-title", "page-closed-lead"),
     };
-    let (action, by_words) = (guest.to(Url::new("/open").with("then", &then.path()).as_str()), !words.is_empty());
+    let (action, by_words) =
+        (guest.to(Url::new("/open").with("then", &guest.query.then()).as_str()), !words.is_empty());
     let wrong_pass = wrong.filter(|_| !by_words);
-    let new = |name, id| Field { name, label: speech.word(id), kind: "password", complete: "new-password", value: "" };
     let is_protected = guest.is_protected();
     let content = html! {
         div.top { h1 { (speech.word(title)) } p.lead { (speech.word(lead)) } }
@@ -289,26 +269,26 @@ async fn ask(guest: &Guest, then: &Then, words: &str, wrong: Option<&str>) -> Re
                 form.opened method="post" action=(action) {
                     @if let Some(wrong) = wrong.filter(|_| by_words) { p.late #said { (speech.word(wrong)) } }
                     (words_field(guest, words, by_words))
-                    (new("p1", "page-passphrase-new")) (new("p2", "page-passphrase-again"))
+                    (Field::new_passphrase(speech, "page-passphrase-new", false))
                     div.actions { button.second { (speech.word("page-open")) } }
                 }
             }
         }
     };
-    bare(speech, axum::http::StatusCode::OK, &speech.text(title, []), &content)
+    bare(speech, StatusCode::OK, &speech.text(title, []), &content)
 }
 
-async fn open(Sleeper(guest): Sleeper, Query(then): Query<Then>, sent: Sent) -> Shown {
+async fn open(Sleeper(guest): Sleeper, sent: Sent) -> Shown {
     let (pass, words) = (Some(sent.exact("pass")).filter(|pass| !pass.is_empty()), sent.one("words"));
     let (body, wrong) = match sent.new_passphrase() {
         _ if words.is_empty() => (json!({ "passphrase": pass }), "page-locked-wrong"),
         Ok(_) => (json!({ "phrase": words }), "page-locked-wrong-words"),
-        Err(wrong) => return Ok(ask(&guest, &then, words, Some(wrong)).await),
+        Err(wrong) => return Ok(ask(&guest, words, Some(wrong)).await),
     };
     match guest.try_post(&Url::new("/v1/unlock"), body).await {
         Ok(_) => guest.wake(),
         Err(ClientError::Answered(error)) if matches!(text(&error["code"]), "locked" | "invalid" | "usage") => {
-            return Ok(ask(&guest, &then, words, Some(wrong)).await);
+            return Ok(ask(&guest, words, Some(wrong)).await);
         }
         Err(error) => return Err(guest.trouble(&error)),
     }
@@ -316,5 +296,5 @@ async fn open(Sleeper(guest): Sleeper, Query(then): Query<Then>, sent: Sent) -> 
         guest.post(&Url::new("/v1/passphrase"), json!({ "phrase": words, "new": sent.exact("p1") })).await?;
         guest.say_next(html! { span.best { (guest.speech.word("page-passphrase-changed")) } });
     }
-    Ok(Redirect::to(&then.path()).into_response())
+    Ok(go(&guest.query.then()))
 }

@@ -1,6 +1,6 @@
 //! Today: what needs the person, what happened, and who has what.
 
-use axum::{Router, response::Response, routing::get};
+use axum::{Router, response::Response, routing};
 use futures::future::join_all;
 use maud::{Markup, html};
 use serde_json::Value;
@@ -8,18 +8,10 @@ use serde_json::Value;
 use super::{companies::things_until, news::sources};
 use crate::{
     client::Url,
-    nouns::asks::page::{NEEDS_SHOWN, all_asks, ask_items, open_asks},
+    nouns::asks::page::{NEEDS_SHOWN, all_asks, ask_items},
     page::{
-        Page,
-        door::Guest,
-        frame::{self, Field, Room, Shown, company, tally},
-        happened,
-        json::text,
-        lent::Lent,
-        news::{Item, Reader},
-        records::own_details,
-        speech::{Speech, bdi},
-        things::ME,
+        Field, Guest, Item, Lent, Page, Reader, Room, Shown, Speech, bdi, company, frame, get, happened, own_details,
+        text, things::ME,
     },
 };
 
@@ -31,9 +23,9 @@ const HOLDERS_SHOWN: usize = 8;
 pub fn routes() -> Router<Page> {
     Router::new()
         .route("/", get(today))
-        .route("/style.css", get(frame::asset))
-        .route("/page.js", get(frame::asset))
-        .route("/icon.svg", get(frame::asset))
+        .route("/style.css", routing::get(frame::asset))
+        .route("/page.js", routing::get(frame::asset))
+        .route("/icon.svg", routing::get(frame::asset))
 }
 
 async fn today(guest: Guest) -> Shown {
@@ -42,7 +34,7 @@ async fn today(guest: Guest) -> Shown {
     let name = find("given_name").or_else(|| find("name")).map(|field| text(&field["value"])).unwrap_or_default();
     let status = if name.is_empty() { guest.get(&Url::new("/v1/status")).await? } else { Value::Null };
     let first_name = status["name"].as_str().unwrap_or(name).split_whitespace().next().unwrap_or_default().to_owned();
-    let asks = open_asks(&guest).await?;
+    let asks = guest.overview().await?.asks.clone();
     let lent = Lent::all(&guest).await?;
     let events = happened::of_late(&guest, None, HAPPENED_SHOWN).await?;
     let doubts = crate::nouns::peers::page::of_all(&guest).await?;
@@ -51,21 +43,18 @@ async fn today(guest: Guest) -> Shown {
     let pressing = asks.len() + news.iter().filter(|item| item.rank.is_pressing()).count();
     news.extend(ask_items(&guest.speech, &asks));
     news.sort_by_key(|item| item.rank);
-    let is_alone = lent.grants().is_empty() && events.is_empty();
+    let is_alone = lent.grants.is_empty() && events.is_empty();
     if is_alone && doubts.0.is_empty() && news.is_empty() && is_complete {
         return Ok(if has_address { what_now(&guest, &first_name) } else { begin(&guest, &first_name) });
     }
     let speech = &guest.speech;
-    let greeting = speech.say(
-        "page-today-title",
-        [
-            ("part", speech.part_of_day().to_owned().into()),
-            ("name", bdi(&first_name).into()),
-            ("named", u64::from(!first_name.is_empty()).into()),
-            ("count", pressing.into()),
-            ("news", news.len().into()),
-        ],
-    );
+    let greeting = [
+        ("part", speech.part_of_day().to_owned().into()),
+        ("name", bdi(&first_name).into()),
+        ("named", u64::from(!first_name.is_empty()).into()),
+        ("count", pressing.into()),
+        ("news", news.len().into()),
+    ];
     let holdings = lent.by_company();
     let (shown, rest) = news.split_at(news.len().min(NEEDS_SHOWN));
     let first = html! {
@@ -78,7 +67,7 @@ async fn today(guest: Guest) -> Shown {
         @if !is_complete { p.soft { (speech.word("page-today-incomplete")) " " a href="/" { (speech.word("page-look-again")) } } }
     };
     let content = html! {
-        div.top { p.soft { (speech.today()) } h1 { (greeting) } }
+        div.top { p.soft { (speech.today()) } h1 { (speech.say("page-today-title", greeting)) } }
         @if is_alone {
             (first)
             @if is_complete { p.soft { (speech.word("page-today-nothing-else")) } }
@@ -98,7 +87,7 @@ async fn today(guest: Guest) -> Shown {
                 @if holdings.is_empty() { p { (speech.word("page-companies-none")) } }
                 ul.ledger {
                     @for holding in holdings.iter().take(HOLDERS_SHOWN) {
-                        li { (company(&holding.peer)) span.small.soft { (tally(things_until(speech, holding).0)) (things_until(speech, holding).1) } }
+                        li { (company(&holding.peer)) span.small.soft { (things_until(speech, holding)) } }
                     }
                 }
                 @if holdings.len() > HOLDERS_SHOWN { p { a href="/companies" { (speech.say("page-all-companies", [("count", holdings.len().into())])) } } }
@@ -127,7 +116,7 @@ fn begin(guest: &Guest, name: &str) -> Response {
     let content = html! {
         div.top {
             p.soft { (speech.today()) }
-            h1 { (speech.say("page-begin-title", [("name", bdi(name).into()), ("named", u64::from(!name.is_empty()).into())])) }
+            h1 { (speech.say("page-begin-title", [("name", name.into()), ("named", u64::from(!name.is_empty()).into())])) }
             p.lead { (speech.word("page-begin-lead")) }
         }
         form.part method="post" action=(guest.to("/me")) {
@@ -159,7 +148,7 @@ pub fn address_fields(speech: &Speech, [street, postcode, city]: [&str; 3]) -> M
 fn what_now(guest: &Guest, name: &str) -> Response {
     let speech = &guest.speech;
     let content = html! {
-        div.top { h1 { (speech.say("page-now-title", [("name", bdi(name).into()), ("named", u64::from(!name.is_empty()).into())])) } }
+        div.top { h1 { (speech.say("page-now-title", [("name", name.into()), ("named", u64::from(!name.is_empty()).into())])) } }
         (ways(speech))
         p.soft { (speech.word("page-now-no-hurry")) }
     };

@@ -14,7 +14,7 @@ use allod_tests::process::{Engine, Node, World, has_tool, http::Http, pair, root
 fn routes() -> Vec<String> {
     let found = Command::new("grep")
         .args(["-rhzoP", r#"\.route\(\s*"\K[^"]+"#])
-        .args(["page", "nouns"].map(|folder| root().join("node/src").join(folder)))
+        .args(["page", "nouns", "screens"].map(|folder| root().join("node/src").join(folder)))
         .output();
     let found = String::from_utf8(found.unwrap().stdout).unwrap().replace("{kind}", "contact").replace("{id}", "me");
     let routes: Vec<String> = found.split_terminator('\0').map(|route| route.replace(['{', '}'], "")).collect();
@@ -386,4 +386,13 @@ fn a_delicate_thing_is_not_preselected_and_goes_only_when_it_is_named() {
     assert_eq!(alice.does(&format!("answer {first} --yes"))["selectors"].to_string(), r#"["contact/me/name"]"#);
     let named = alice.does(&format!("answer {} --only contact/me/iban --yes", ask()));
     assert_eq!(named["selectors"].to_string(), r#"["contact/me/iban"]"#);
+}
+
+#[test]
+fn a_refusal_has_the_status_that_the_api_gave_it() {
+    let world = World::new(Engine::Sled);
+    let alice = world.person("alice");
+    let mut page = enter(&alice);
+    assert_eq!(page.submit("/", "/remove", "path=No/Such/Path/!").status, 400);
+    assert_eq!(page.submit("/", "/remove", "path=contact/nobody").status, 404);
 }

@@ -6,11 +6,7 @@ use std::{
 };
 
 use allod_protocol::time::Timestamp;
-use axum::{
-    Router,
-    response::{IntoResponse, Redirect, Response},
-    routing::{get, post},
-};
+use axum::{Router, response::Response};
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
@@ -23,13 +19,8 @@ use super::{
 use crate::{
     client::Url,
     page::{
-        Page,
-        door::{ASSISTANTS, Guest},
-        frame::{Field, Named, Room, Sent, Shown, Trouble, back, company_path, nothing},
-        happened::mention_own,
-        json::{items, list, text, texts, time},
-        speech::{Speech, bdi, marked},
-        things::selector_label,
+        Choice, Field, Guest, Page, Room, Sent, Shown, Speech, Trouble, back, bdi, company_path, door::ASSISTANTS, get,
+        get_post, go, list, marked, mention_own, post, text, texts, things::selector_label, time,
     },
     time_text,
 };
@@ -38,7 +29,7 @@ const WEEK: Duration = Duration::from_secs(7 * 86_400);
 
 pub fn routes() -> Router<Page> {
     Router::new()
-        .route(ASSISTANTS, get(new).post(add))
+        .route(ASSISTANTS, get_post(new, add))
         .route("/assistants/{name}", get(one))
         .route("/assistants/{name}/lines", get(lines))
         .route("/assistants/{name}/take-back", post(take_back))
@@ -53,7 +44,7 @@ pub async fn all(guest: &Guest) -> Result<Vec<AgentJson>, Trouble> {
 /// One that was removed keeps its history under Companies.
 async fn named(guest: &Guest, name: &str) -> Result<AgentJson, Trouble> {
     let found = all(guest).await?.into_iter().find(|agent| agent.agent == name);
-    found.ok_or_else(|| Redirect::to(&company_path(name)).into_response().into())
+    found.ok_or_else(|| go(&company_path(name)).into())
 }
 
 /// What an assistant has now, and what it read in the last seven days. The reads are those of `allod used NAME --since 7d`.
@@ -87,28 +78,19 @@ impl Week {
         let mut by_grant: BTreeMap<&str, Vec<&Value>> = BTreeMap::new();
         self.reads.iter().for_each(|read| by_grant.entry(text(&read["grant"])).or_default().push(read));
         let line = |ask: &Value| {
-            let (id, at, count, paths): (_, _, _, BTreeSet<&str>) = match by_grant.get(text(&ask["grant"])) {
-                Some(reads) => (
-                    "agent-did-read",
-                    &reads.last()?["at"],
-                    reads.len(),
-                    reads.iter().map(|read| text(&read["path"])).collect(),
-                ),
-                None if ask["state"] == "declined" => (
-                    "agent-was-refused",
-                    &ask["at"],
-                    0,
-                    list(&ask["selectors"]).iter().map(|each| text(&each["selector"])).collect(),
-                ),
+            let (id, at, count, named, key) = match by_grant.get(text(&ask["grant"])) {
+                Some(reads) => ("agent-did-read", &reads.last()?["at"], reads.len(), reads.clone(), "path"),
+                None if ask["state"] == "declined" => {
+                    ("agent-was-refused", &ask["at"], 0, list(&ask["selectors"]).iter().collect(), "selector")
+                }
                 None => return None,
             };
+            let paths = BTreeSet::from_iter(named.into_iter().map(|one| text(&one[key])));
             let things = Vec::from_iter(paths.into_iter().map(|path| mention_own(speech, &[path])));
             let said = speech.say(id, [("things", speech.list(&things).into()), ("count", count.into())]);
             let reason = speech.say("agent-quoted", [("reason", text(&ask["reason"]).into())]);
-            Some((
-                time(at).filter(|at| at.after(WEEK) >= time_text::now())?,
-                html! { (said) " " span.soft { (reason) } },
-            ))
+            let at = time(at).filter(|at| at.after(WEEK) >= time_text::now())?;
+            Some((at, html! { (said) " " span.soft { (reason) } }))
         };
         let mut days = Vec::from_iter(asks.iter().filter_map(line));
         days.sort_by_key(|(at, _)| std::cmp::Reverse(*at));
@@ -143,7 +125,7 @@ async fn new(guest: Guest) -> Shown {
     // Without the passphrase this connects nothing, and tells whether this home can have an assistant.
     let tried = guest.try_post(&Url::new("/v1/agents"), json!({ "name": name, "runs_at": HERE })).await;
     let Some(error) = tried.err().filter(|error| !wants_passphrase(error)) else {
-        return Ok(form(&guest, &vec![("name".to_owned(), name)].into(), None));
+        return Ok(form(&guest, &Sent::of(&[("name", &name)]), None));
     };
     let content = html! {
         (back("/companies", speech.word("page-place-companies")))
@@ -155,7 +137,7 @@ async fn new(guest: Guest) -> Shown {
 
 fn form(guest: &Guest, sent: &Sent, mistake: Option<Markup>) -> Response {
     let speech = &guest.speech;
-    let field = |name, label| Field { name, label, kind: "text", complete: "off", value: sent.one(name) };
+    let field = |name, label| Field::text(name, label, sent.one(name));
     let content = html! {
         (back("/companies", speech.word("page-place-companies")))
         form.stack data-still method="post" action=(guest.to(ASSISTANTS)) {
@@ -167,10 +149,7 @@ fn form(guest: &Guest, sent: &Sent, mistake: Option<Markup>) -> Response {
                 legend { (speech.word("agent-where")) }
                 div.choices {
                     @for (place, title, hint) in [("here", "agent-here", "agent-here-means"), ("there", "agent-there", "agent-there-means")] {
-                        div.choice {
-                            input type="radio" name="where" id=(place) value=(place) required checked[sent.one("where") == place];
-                            label for=(place) { b { (speech.word(title)) } " " span.hint { (speech.word(hint)) } }
-                        }
+                        (Choice::new("radio", "where", place, place).required(true).checked(sent.one("where") == place).titled(speech.word(title), speech.word(hint)))
                     }
                 }
                 (field("whose", html! { (speech.word("agent-whose")) " " span.hint { (speech.word("agent-whose-why")) } }))
@@ -187,13 +166,13 @@ async fn add(guest: Guest, sent: Sent) -> Shown {
     match guest.post_proved(&Url::new("/v1/agents"), request, sent.exact("pass")).await {
         Ok(added) => {
             guest.wake();
-            Ok(Redirect::to(&path(text(&added["agent"]), "/lines")).into_response())
+            Ok(go(&path(text(&added["agent"]), "/lines")))
         }
         Err(error) => Ok(form(&guest, &sent, Some(wrong(&guest, &error)?))),
     }
 }
 
-async fn lines(guest: Guest, Named(name): Named) -> Shown {
+async fn lines(guest: Guest, name: String) -> Shown {
     let (agent, speech) = (named(&guest, &name).await?, &guest.speech);
     let [file, code, claude, codex] = agent.lines();
     let block = |lines: &str| html! { pre.code tabindex="0" { (lines) } };
@@ -208,7 +187,7 @@ async fn lines(guest: Guest, Named(name): Named) -> Shown {
         }
         ol.way aria-live="polite" {
             li { b { (speech.word("agent-ready")) } span.soft { (time_text::parse_rfc3339(&agent.since).map(|at| speech.moment(at)).unwrap_or_default()) } }
-            @if !agent.seen { li.now data-wait { b { (speech.say("agent-waiting", [("peer", (&name).into())])) } span.soft { (speech.word("agent-lines-restart")) } } }
+            @if !agent.seen { li.now data-wait { b { (speech.about("agent-waiting", &name)) } span.soft { (speech.word("agent-lines-restart")) } } }
             li.ahead[!agent.seen] { b { (speech.word("agent-connected")) } span.soft { (speech.word("agent-connected-then")) } }
         }
         div.actions {
@@ -219,13 +198,13 @@ async fn lines(guest: Guest, Named(name): Named) -> Shown {
     Ok(guest.question(Room::Companies, &speech.text("agent-lines", []), &content))
 }
 
-async fn one(guest: Guest, Named(name): Named) -> Shown {
+async fn one(guest: Guest, name: String) -> Shown {
     let (agent, speech) = (named(&guest, &name).await?, &guest.speech);
     let week = Week::of(&guest, &agent).await?;
     let mut asks = guest.all(&Url::new("/v1/asks").with("direction", "in"), usize::MAX).await?;
     asks.retain(|ask| ask["peer"] == name);
-    let preview = json!({ "peer": agent.id, "selectors": week.has, "skip_missing": true });
-    let values = if week.has.is_empty() { Value::Null } else { guest.post(&Url::new("/v1/preview"), preview).await? };
+    let has = Vec::from_iter(week.has.iter().map(String::as_str));
+    let values = if has.is_empty() { Vec::new() } else { guest.preview(&agent.id, &has).await? };
     let days = week.days(speech, &asks);
     let content = html! {
         (back("/companies", speech.word("page-place-companies")))
@@ -240,7 +219,7 @@ async fn one(guest: Guest, Named(name): Named) -> Shown {
         @if !week.has.is_empty() {
             section.part {
                 dl.record {
-                    @for value in items(&values) {
+                    @for value in &values {
                         @let reads = Vec::from_iter(week.reads.iter().filter(|read| read["path"] == value["path"]).filter_map(|read| time(&read["at"])));
                         @let last = reads.last().map(|at| speech.moment(*at)).unwrap_or_default();
                         div {
@@ -261,7 +240,7 @@ async fn one(guest: Guest, Named(name): Named) -> Shown {
         }
         p { a href=(path(&name, "/lines")) { (speech.word("agent-lines-again")) } }
         section.note {
-            h2 { (speech.say("agent-end", [("peer", (&name).into())])) }
+            h2 { (speech.about("agent-end", &name)) }
             p { (speech.word("agent-end-means")) " " (may_keep(speech, &agent.runs_at)) }
             form method="post" action=(guest.to(&path(&name, "/end"))) { button.second { (speech.word("agent-end-do")) } }
         }
@@ -269,14 +248,12 @@ async fn one(guest: Guest, Named(name): Named) -> Shown {
     Ok(guest.screen(Room::Companies, &name, &content))
 }
 
-async fn take_back(guest: Guest, Named(name): Named) -> Shown {
+async fn take_back(guest: Guest, name: String) -> Shown {
     guest.post(&Url::new("/v1/peers").part(&name).word("revoke"), json!({ "selectors": [] })).await?;
-    guest.say_next(html! { span.best { (guest.speech.word("agent-taken-back")) } });
-    Ok(Redirect::to(&path(&name, "")).into_response())
+    Ok(guest.done(&path(&name, ""), guest.speech.word("agent-taken-back")))
 }
 
-async fn end(guest: Guest, Named(name): Named) -> Shown {
-    guest.post(&Url::new("/v1/agents").part(&name).word("remove"), nothing()).await?;
-    guest.say_next(html! { span.best { (guest.speech.say("agent-removed", [("peer", (&name).into())])) } });
-    Ok(Redirect::to("/companies").into_response())
+async fn end(guest: Guest, name: String) -> Shown {
+    guest.post(&Url::new("/v1/agents").part(&name).word("remove"), json!({})).await?;
+    Ok(guest.done("/companies", guest.speech.about("agent-removed", &name)))
 }

@@ -6,10 +6,7 @@ use allod_protocol::{
     limits::{AGENT_LOAN, AGENT_LOAN_MAX},
     time::Timestamp,
 };
-use axum::{
-    extract::Path,
-    response::{IntoResponse, Redirect, Response},
-};
+use axum::response::Response;
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
@@ -17,11 +14,9 @@ use super::shown::{goes_to, may_keep, passphrase, when, wrong};
 use crate::{
     client::Url,
     page::{
-        door::Guest,
-        frame::{Room, Sent, Shown, back},
-        json::{list, number, text, time},
-        speech::{Speech, bdi, marked},
+        Choice, Guest, Room, Sent, Shown, Speech, back, bdi, go, lent_row, list, marked, number, text,
         things::{purpose, selector_label},
+        time,
     },
     time_text,
 };
@@ -85,21 +80,11 @@ pub fn screen(guest: &Guest, ask: &Value, sent: Option<(&Sent, Markup)>) -> Resp
             fieldset.part {
                 legend { (speech.word("agent-how-long")) }
                 div.choices {
-                    div.choice {
-                        input #u1 type="radio" name="span" value="" checked;
-                        label for="u1" {
-                            b { (speech.say("agent-hour", [minutes(), ("until", speech.clock(time_text::now().after(span)).into())])) }
-                            " " span.hint { (speech.word("agent-hour-then")) }
-                        }
-                    }
+                    @let hour = speech.say("agent-hour", [minutes(), ("until", speech.clock(time_text::now().after(span)).into())]);
+                    (Choice::new("radio", "span", "u1", "").checked(true).titled(hour, speech.word("agent-hour-then")))
                     @if let Some(end) = longer(speech, ask) {
-                        div.choice {
-                            input #u2 type="radio" name="span" value="longer";
-                            label for="u2" {
-                                b { (speech.say(if wished(ask) > AGENT_LOAN { "agent-as-asked" } else { "agent-tonight" }, [("until", when(speech, end).into())])) }
-                                " " span.hint { (speech.word("agent-longer-then")) }
-                            }
-                        }
+                        @let until = speech.say(if wished(ask) > AGENT_LOAN { "agent-as-asked" } else { "agent-tonight" }, [("until", when(speech, end).into())]);
+                        (Choice::new("radio", "span", "u2", "longer").titled(until, speech.word("agent-longer-then")))
                     }
                 }
             }
@@ -124,9 +109,7 @@ fn once_more(guest: &Guest, ask: &Value, sent: &Sent, end: Timestamp, mistake: O
     let content = html! {
         (back(&format!("/asks/{id}"), speech.word("agent-back")))
         div.top { h1 { (speech.say("agent-longer-ask", title())) } p.lead { (goes_to(speech, text(&ask["agent"]["runs_at"]))) } }
-        dl.record {
-            @for path in sent.all("lend") { div { dt { (bdi(&selector_label(speech, path))) } dd.value { (marked(value(ask, path).unwrap_or_default())) } } }
-        }
+        dl.record { @for path in sent.all("lend") { (lent_row(&selector_label(speech, path), value(ask, path).unwrap_or_default())) } }
         form.part method="post" action=(guest.to(&format!("/assistant-asks/{id}"))) {
             @for path in sent.all("lend") { input type="hidden" name="lend" value=(path); }
             input type="hidden" name="until" value=(time_text::rfc3339(end));
@@ -137,11 +120,11 @@ fn once_more(guest: &Guest, ask: &Value, sent: &Sent, end: Timestamp, mistake: O
     guest.question(Room::Companies, &speech.text("agent-longer-ask", title()), &content)
 }
 
-pub async fn lend(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
+pub async fn lend(guest: Guest, id: String, sent: Sent) -> Shown {
     let url = Url::new("/v1/asks").part(&id);
     let ask = guest.get(&url).await?;
     if ask["state"] != "open" || ask["agent"].is_null() {
-        return Ok(Redirect::to(Url::new("/asks").part(&id).as_str()).into_response());
+        return Ok(go(Url::new("/asks").part(&id).as_str()));
     }
     if sent.all("lend").is_empty() {
         return Ok(screen(&guest, &ask, Some((&sent, guest.speech.word("page-ask-nothing-ticked")))));
@@ -152,10 +135,7 @@ pub async fn lend(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
     let until = time_text::parse_rfc3339(sent.one("until"));
     let answer = json!({ "only": sent.all("lend"), "until": until.map(time_text::rfc3339) });
     Ok(match (guest.post_proved(&url.word("answer"), answer, sent.exact("pass")).await, until) {
-        (Ok(_), _) => {
-            guest.say_next(html! { span.best { (guest.speech.word("agent-go-on")) } });
-            Redirect::to(&super::shown::path(text(&ask["peer"]), "")).into_response()
-        }
+        (Ok(_), _) => guest.done(&super::shown::path(text(&ask["peer"]), ""), guest.speech.word("agent-go-on")),
         (Err(error), Some(end)) => once_more(&guest, &ask, &sent, end, Some(wrong(&guest, &error)?)),
         (Err(error), None) => screen(&guest, &ask, Some((&sent, wrong(&guest, &error)?))),
     })

@@ -6,11 +6,7 @@ use maud::{Markup, html};
 use super::routes::HERE;
 use crate::{
     client::ClientError,
-    page::{
-        door::{ASSISTANTS, Guest},
-        frame::{Field, Trouble, company_path},
-        speech::{Speech, bdi},
-    },
+    page::{Field, Guest, Speech, Trouble, bdi, company_path, door::ASSISTANTS},
     time_text,
 };
 
@@ -20,10 +16,8 @@ pub fn path(name: &str, below: &str) -> String {
 }
 
 pub fn goes_to(speech: &Speech, runs_at: &str) -> Markup {
-    speech.say(
-        if runs_at == HERE { "agent-runs-here" } else { "agent-runs-there" },
-        [("company", html! { b { (bdi(runs_at)) } }.into())],
-    )
+    let id = if runs_at == HERE { "agent-runs-here" } else { "agent-runs-there" };
+    speech.say(id, [("company", html! { b { (bdi(runs_at)) } }.into())])
 }
 
 pub fn may_keep(speech: &Speech, runs_at: &str) -> Markup {
@@ -52,7 +46,6 @@ pub fn passphrase(speech: &Speech, hint: Option<&str>, mistake: Option<Markup>) 
 pub fn wrong(guest: &Guest, error: &ClientError) -> Result<Markup, Trouble> {
     match error {
         ClientError::Answered(error) if error["id"] == "node-wrong-passphrase" => Ok(guest.speech.word("agent-wrong")),
-        ClientError::Answered(error) if error["code"] != "locked" => Ok(bdi(&guest.reason(error))),
-        error => Err(guest.trouble(error)),
+        error => Ok(bdi(&guest.refusal(error)?)),
     }
 }

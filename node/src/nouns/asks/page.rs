@@ -1,28 +1,17 @@
 //! A company asks: exactly what would go, lent in part or not at all.
 
-use axum::{
-    Router,
-    extract::Path,
-    response::{IntoResponse, Redirect},
-    routing::{get, post},
-};
-use maud::{Markup, html};
+use axum::Router;
+use maud::{Markup, Render, html};
 use serde_json::{Value, json};
 
 use crate::{
     client::Url,
     nouns::terms,
     page::{
-        Page,
-        door::Guest,
-        frame::{self, Field, Room, Sent, Shown, back, company_path, tally},
-        happened::mention_own,
-        json::{list, text, time},
-        news::{Item, Rank},
-        places::take_back_path,
-        records::own_details,
-        speech::{Speech, bdi, marked},
-        things::{Thing, gather, parts, purpose},
+        Choice, Field, Guest, Item, Page, Rank, Room, Sent, Shown, Speech, back, bdi, company_path, get, get_post, go,
+        lent_row, list, marked, mention_own, own_details, post, take_back_path, tally, text, texts,
+        things::{Thing, gather, parts, purpose, selectors_of},
+        time,
     },
 };
 
@@ -35,8 +24,8 @@ const SHORTER_DAYS: i64 = 90;
 pub fn routes() -> Router<Page> {
     Router::new()
         .route("/asks", get(all))
-        .route("/asks/{id}", get(one).post(lend))
-        .route("/asks/{id}/no", get(no_done).post(say_no))
+        .route("/asks/{id}", get_post(one, lend))
+        .route("/asks/{id}/no", get_post(ask_why, say_no))
         .route("/asks/{id}/why", post(say_why))
         .route("/asks/{id}/lent", get(lent))
 }
@@ -44,37 +33,29 @@ pub fn routes() -> Router<Page> {
 /// What is asked for, with the values that would go. What is needed and what is not are never one thing.
 #[must_use]
 pub fn things(speech: &Speech, ask: &Value, values: &[Value]) -> Vec<(Thing, bool)> {
+    let value = |selector: &str| {
+        let mut found = values.iter().filter(|value| value["selector"] == selector || value["path"] == selector);
+        if !selector.contains("/*/") {
+            return found.next().cloned();
+        }
+        let count = found.count();
+        let id =
+            if count < allod_protocol::limits::PREVIEW_MAX_VALUES { "page-column-values" } else { "page-column-many" };
+        (count > 0).then(|| json!({ "value": speech.text(id, [("count", count.into())]), "type": "text" }))
+    };
     let mut things = Vec::new();
     for needed in [true, false] {
         let asked = list(&ask["selectors"]).iter().filter(|each| (each["required"] == true) == needed);
-        let with_values: Vec<(&str, Option<Value>)> = asked
-            .map(|each| {
-                let selector = text(&each["selector"]);
-                let mut found = values
-                    .iter()
-                    .filter(|value| text(&value["selector"]) == selector || text(&value["path"]) == selector);
-                let value = if selector.contains("/*/") {
-                    let count = found.count();
-                    let id = if count < allod_protocol::limits::PREVIEW_MAX_VALUES {
-                        "page-column-values"
-                    } else {
-                        "page-column-many"
-                    };
-                    (count > 0).then(|| json!({ "value": speech.text(id, [("count", count.into())]), "type": "text" }))
-                } else {
-                    found.next().cloned()
-                };
-                (selector, value)
-            })
-            .collect();
-        let gathered = gather(speech, with_values.iter().map(|(selector, value)| (*selector, value.as_ref())));
+        let asked: Vec<&str> = asked.map(|each| text(&each["selector"])).collect();
+        let values: Vec<_> = asked.iter().copied().map(value).collect();
+        let gathered = gather(speech, asked.into_iter().zip(values.iter().map(Option::as_ref)).collect());
         things.extend(gathered.into_iter().map(|thing| (thing, needed)));
     }
     things
 }
 
 async fn all(guest: Guest) -> Shown {
-    let (asks, speech) = (open_asks(&guest).await?, &guest.speech);
+    let (asks, speech) = (guest.overview().await?.asks.clone(), &guest.speech);
     let content = html! {
         (back("/", speech.word("page-place-today")))
         div.top { h1 { (speech.say("page-asks-title", [("count", asks.len().into())])) } }
@@ -91,15 +72,15 @@ async fn all(guest: Guest) -> Shown {
     Ok(guest.screen(Room::Companies, &speech.text("page-asks-title", [("count", asks.len().into())]), &content))
 }
 
-async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
+async fn one(guest: Guest, id: String) -> Shown {
     let ask = guest.get(&Url::new("/v1/asks").part(&id)).await?;
-    let peer = text(&ask["peer"]).to_owned();
-    let view = guest.get(&Url::new("/v1/peers").part(&peer)).await?;
-    let guest = guest.about(&peer).await;
+    let peer = text(&ask["peer"]);
+    let view = guest.peer(peer).await?;
+    let guest = guest.about(peer).await;
     let speech = &guest.speech;
     if ask["state"] != "open" {
         let content = html! {
-            (back(&company_path(&peer), bdi(&peer)))
+            (back(&company_path(peer), bdi(peer)))
             div.top { h1 { (speech.word("page-ask-over")) } }
             div.actions { a.button href="/" { (speech.word("page-back-today")) } }
         };
@@ -112,11 +93,9 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
         return Ok(terms_first);
     }
     let things = things(speech, &ask, list(&ask["values"]));
-    let shown = bdi(&peer);
-    let missing: Vec<&Thing> =
-        things.iter().filter(|(thing, _)| thing.value.is_empty()).map(|(thing, _)| thing).collect();
+    let missing = selectors_of(things.iter().map(|(thing, _)| thing).filter(|thing| thing.value.is_empty()));
     let mine = own_details(&guest).await?;
-    let connected = time(&view["since"]).map(|at| speech.date(at)).unwrap_or_default();
+    let connected = speech.day(text(&view["since"]));
     let content = html! {
         (back("/", speech.word("page-place-today")))
         div.top {
@@ -130,18 +109,18 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
             p.soft { (crate::nouns::domain::page::identity(speech, &view)) " " (speech.say("page-ask-words", [("day", connected.into())])) }
         }
         (crate::nouns::rules::page::flags(speech, &ask))
-        @if !missing.is_empty() { (write_down(&guest, &id, &missing, &ask, &mine)) }
+        (write_down(&guest, &id, missing, &ask, &mine))
         form.stack method="post" action=(guest.to(&format!("/asks/{id}"))) {
             fieldset.part {
-                legend { (speech.say("page-ask-exactly", [("peer", shown.clone().into())])) }
+                legend { (speech.about("page-ask-exactly", peer)) }
                 p { (speech.word("page-ask-untick")) }
                 div.asked {
-                    @for (place, (thing, needed)) in things.iter().enumerate() { (item(speech, &ask, &peer, place, thing, *needed)) }
+                    @for (place, (thing, needed)) in things.iter().enumerate() { (item(speech, &ask, peer, place, thing, *needed)) }
                 }
             }
-            (until(speech, &ask, &peer))
+            (until(speech, &ask, peer))
             (terms::page::in_ask(speech, &ask))
-            section.note { h2 { (speech.word("page-ask-cannot-undo")) } p { (speech.say("page-ask-may-remember", [("peer", shown.into())])) } }
+            section.note { h2 { (speech.word("page-ask-cannot-undo")) } p { (speech.about("page-ask-may-remember", peer)) } }
             div.actions {
                 button.counts { (speech.word("page-ask-lend")) }
                 button.second formnovalidate formaction=(guest.to(&format!("/asks/{id}/no"))) { (speech.word("page-ask-no")) }
@@ -149,7 +128,7 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
             }
         }
     };
-    Ok(guest.question(Room::Companies, &speech.text("page-ask-title-plain", [("peer", (&peer).into())]), &content))
+    Ok(guest.question(Room::Companies, &speech.text("page-ask-title-plain", [("peer", peer.into())]), &content))
 }
 
 /// A thing that is asked for. What is needed and there is ticked; what is delicate or not needed is left to the person.
@@ -162,10 +141,10 @@ fn item(speech: &Speech, ask: &Value, peer: &str, place: usize, thing: &Thing, n
                 span.what { (bdi(&thing.label)) " " @if needed { b { (speech.word("page-ask-needed")) } } @else { span { (speech.word("page-ask-choice")) } } }
                 " " span.value { @if thing.value.is_empty() { span.soft { (speech.word("page-value-none")) } } @else { (marked(&thing.value)) } }
                 " " span.stays {
-                    @if needed { (speech.say("page-ask-stays-needed", [("peer", bdi(peer).into())])) } @else { (speech.word("page-ask-stays")) }
+                    @if needed { (speech.about("page-ask-stays-needed", peer)) } @else { (speech.word("page-ask-stays")) }
                     @if thing.is_delicate() { " " (speech.word("page-ask-delicate")) }
                     @if let Some(benefit) = ask["benefit"].as_str().filter(|benefit| !needed && !benefit.is_empty()) {
-                        " " (speech.say("page-ask-benefit", [("peer", bdi(peer).into()), ("benefit", benefit.into())]))
+                        " " (speech.say("page-ask-benefit", [("peer", peer.into()), ("benefit", benefit.into())]))
                     }
                 }
             }
@@ -175,15 +154,14 @@ fn item(speech: &Speech, ask: &Value, peer: &str, place: usize, thing: &Thing, n
 
 /// What is asked for and not there yet can be written down here: it stays at home until it is lent. Where something like it
 /// is kept under another name, that is filled in.
-fn write_down(guest: &Guest, id: &str, missing: &[&Thing], ask: &Value, mine: &[Value]) -> Markup {
+fn write_down(guest: &Guest, id: &str, mut fields: Vec<&str>, ask: &Value, mine: &[Value]) -> Markup {
     let speech = &guest.speech;
-    let fields = missing.iter().flat_map(|thing| &thing.selectors).filter(|selector| !selector.contains("/*/"));
-    let fields: Vec<&String> = fields.collect();
+    fields.retain(|selector| !selector.contains("/*/"));
     if fields.is_empty() {
         return html! {};
     }
-    let is_needed = |field: &&String| {
-        list(&ask["selectors"]).iter().any(|asked| asked["selector"] == **field && asked["required"] == true)
+    let is_needed = |field: &&str| {
+        list(&ask["selectors"]).iter().any(|asked| asked["selector"] == *field && asked["required"] == true)
     };
     let like = |field: &str| {
         let (kind, _, name) = parts(field);
@@ -192,11 +170,11 @@ fn write_down(guest: &Guest, id: &str, missing: &[&Thing], ask: &Value, mine: &[
     };
     html! {
         details open[fields.iter().any(is_needed)] {
-            summary { span { (speech.say("page-ask-missing", [("things", mention_own(speech, &fields.iter().map(|field| field.as_str()).collect::<Vec<_>>()).into())])) } }
+            summary { span { (speech.say("page-ask-missing", [("things", mention_own(speech, &fields).into())])) } }
             form.opened method="post" action=(guest.to(&format!("/set/again?then=/asks/{id}"))) {
                 @for field in fields {
                     @let value = like(field).map_or("", |like| text(&like["value"]));
-                    (Field { name: field, label: bdi(&crate::page::things::selector_label(speech, field)), kind: "text", complete: "off", value })
+                    (Field::text(field, bdi(&crate::page::things::selector_label(speech, field)), value))
                 }
                 div.actions { button { (speech.word("page-keep")) } }
             }
@@ -208,24 +186,15 @@ fn until(speech: &Speech, ask: &Value, peer: &str) -> Markup {
     let asked = time(&ask["until"]);
     let shorter = speech.day_ahead(SHORTER_DAYS).to_string();
     let shorter_at = speech.end_of_day(&shorter).and_then(|end| time(&json!(end)));
-    let offers_shorter = asked.is_none_or(|asked| shorter_at.is_some_and(|shorter| shorter < asked));
-    let name = bdi(peer);
     html! {
         fieldset.part {
             legend { (speech.word("page-ask-until")) }
             div.choices {
-                div.choice {
-                    input type="radio" name="until" id="u1" value="" checked;
-                    label for="u1" {
-                        @if let Some(asked) = asked { b { (speech.date(asked)) } " " span.hint { (speech.say("page-ask-until-asked", [("peer", name.clone().into())])) } }
-                        @else { b { (speech.word("page-ask-until-taken")) } }
-                    }
-                }
-                @if offers_shorter {
-                    div.choice {
-                        input type="radio" name="until" id="u2" value=(shorter);
-                        label for="u2" { b { (shorter_at.map(|at| speech.date(at)).unwrap_or_default()) } " " span.hint { (speech.word("page-ask-until-shorter")) } }
-                    }
+                @let usual = Choice::new("radio", "until", "u1", "").checked(true);
+                @if let Some(asked) = asked { (usual.titled(speech.date(asked).render(), speech.about("page-ask-until-asked", peer))) }
+                @else { (usual.label(html! { b { (speech.word("page-ask-until-taken")) } })) }
+                @if let Some(at) = shorter_at.filter(|shorter| asked.is_none_or(|asked| *shorter < asked)) {
+                    (Choice::new("radio", "until", "u2", &shorter).titled(speech.date(at).render(), speech.word("page-ask-until-shorter")))
                 }
                 div.choice {
                     input type="radio" name="until" id="u3" value="day";
@@ -233,31 +202,27 @@ fn until(speech: &Speech, ask: &Value, peer: &str) -> Markup {
                 }
             }
             @if ask["mode"] == "follow" {
-                div.choice {
-                    input type="checkbox" id="follow" name="follow" value="yes" checked;
-                    label for="follow" { b { (speech.word("page-ask-follow")) } " " span.hint { (speech.say("page-ask-follow-how", [("peer", name.into())])) } }
-                }
+                (Choice::new("checkbox", "follow", "follow", "yes").checked(true).titled(speech.word("page-ask-follow"), speech.about("page-ask-follow-how", peer)))
             } @else if ask["mode"] == "once" { p.soft { (speech.word("page-ask-once")) } }
             @else { p.soft { (speech.word("page-ask-reference")) } }
         }
     }
 }
 
-async fn lend(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
+async fn lend(guest: Guest, id: String, sent: Sent) -> Shown {
     let only: Vec<&str> = sent.all("lend").into_iter().flat_map(|selectors| selectors.split(' ')).collect();
     if only.is_empty() {
-        guest.say_next(guest.speech.word("page-ask-nothing-ticked"));
-        return Ok(Redirect::to(&format!("/asks/{id}")).into_response());
+        return Ok(guest.tell(&format!("/asks/{id}"), guest.speech.word("page-ask-nothing-ticked")));
     }
-    let ask = guest.get(&Url::new("/v1/asks").part(&id)).await?;
+    let url = Url::new("/v1/asks").part(&id);
+    let ask = guest.get(&url).await?;
     let mut answer = json!({ "only": only });
     // A day that was typed counts, also if its radio button was forgotten.
-    let day = if sent.one("day").is_empty() { sent.one("until") } else { sent.one("day") };
+    let day = sent.some("day").unwrap_or(sent.one("until"));
     if let Some(until) = guest.speech.end_of_day(day) {
         answer["until"] = until.into();
     } else if sent.one("until") == "day" {
-        guest.say_next(guest.speech.word("page-ask-no-day"));
-        return Ok(Redirect::to(&format!("/asks/{id}")).into_response());
+        return Ok(guest.tell(&format!("/asks/{id}"), guest.speech.word("page-ask-no-day")));
     }
     if ask["mode"] == "follow" && sent.one("follow").is_empty() {
         answer["mode"] = "once".into();
@@ -265,91 +230,66 @@ async fn lend(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
     if !sent.one("terms").is_empty() {
         answer["terms"] = sent.one("terms").into();
     }
-    if let Err(trouble) = guest.post(&Url::new("/v1/asks").part(&id).word("answer"), answer).await {
-        if !sent.one("terms").is_empty() || !terms::page::holds_back(&guest.get(&Url::new("/v1/asks").part(&id)).await?)
-        {
+    if let Err(trouble) = guest.post(&url.clone().word("answer"), answer).await {
+        if !sent.one("terms").is_empty() || !terms::page::holds_back(&guest.get(&url).await?) {
             return Err(trouble);
         }
-        guest.say_next(guest.speech.say("terms-page-held", [("peer", bdi(text(&ask["peer"])).into())]));
-        return Ok(Redirect::to(&format!("/asks/{id}")).into_response());
+        return Ok(guest.tell(&format!("/asks/{id}"), guest.speech.about("terms-page-held", text(&ask["peer"]))));
     }
-    Ok(Redirect::to(&format!("/asks/{id}/lent")).into_response())
+    Ok(go(&format!("/asks/{id}/lent")))
 }
 
-async fn lent(guest: Guest, Path(id): Path<String>) -> Shown {
+async fn lent(guest: Guest, id: String) -> Shown {
     let ask = guest.get(&Url::new("/v1/asks").part(&id)).await?;
-    let Some(grant) = ask["grant"].as_str() else { return Ok(Redirect::to(&format!("/asks/{id}")).into_response()) };
+    let Some(grant) = ask["grant"].as_str() else { return Ok(go(&format!("/asks/{id}"))) };
     let grant = guest.get(&Url::new("/v1/grants").part(grant)).await?;
-    let selectors = crate::page::json::texts(&grant["selectors"]);
-    let preview = guest
-        .post(&Url::new("/v1/preview"), json!({ "peer": ask["peer"], "selectors": selectors, "skip_missing": true }))
-        .await?;
+    let selectors = texts(&grant["selectors"]);
     let peer = text(&ask["peer"]);
-    let guest = guest.about(text(&ask["peer"])).await;
-    let (speech, shown) = (&guest.speech, bdi(peer));
-    let (all, values) = (things(speech, &ask, crate::page::json::items(&preview)), crate::page::json::items(&preview));
+    let values = guest.preview(peer, &selectors).await?;
+    let guest = guest.about(peer).await;
+    let speech = &guest.speech;
     let is_lent = |thing: &Thing| thing.selectors.iter().any(|selector| selectors.contains(&selector.as_str()));
-    let stayed: Vec<&str> = all
-        .iter()
-        .filter(|(thing, _)| !is_lent(thing))
-        .flat_map(|(thing, _)| &thing.selectors)
-        .map(String::as_str)
-        .collect();
-    let has_it = !grant["last_delivery"].is_null();
-    let count = all.iter().filter(|(thing, _)| is_lent(thing)).count();
+    let (lent, stayed): (Vec<_>, Vec<_>) =
+        things(speech, &ask, &values).into_iter().map(|(thing, _)| thing).partition(is_lent);
+    let (stayed, count, has_it) = (selectors_of(&stayed), lent.len(), !grant["last_delivery"].is_null());
     let content = html! {
         div.top {
-            h1 { (speech.say("page-lent-title", [("peer", shown.clone().into()), ("until", speech.until(time(&grant["until"])).into())])) }
-            p.lead aria-live="polite" { (speech.say(if has_it { "page-lent-has" } else { "page-lent-waits" }, [("peer", shown.into()), ("count", count.into())])) }
+            h1 { (speech.say("page-lent-title", [("peer", peer.into()), ("until", speech.until(time(&grant["until"])).into())])) }
+            p.lead aria-live="polite" { (speech.say(if has_it { "page-lent-has" } else { "page-lent-waits" }, [("peer", peer.into()), ("count", count.into())])) }
         }
-        dl.record {
-            @for (thing, _) in things(speech, &ask, values).iter().filter(|(thing, _)| is_lent(thing)) {
-                div { dt { (bdi(&thing.label)) } dd.value { (marked(&thing.value)) } }
-            }
-        }
+        dl.record { @for thing in &lent { (lent_row(&thing.label, &thing.value)) } }
         p { @if !stayed.is_empty() { (speech.say("page-lent-stayed", [("things", mention_own(speech, &stayed).into())])) " " } (speech.word("page-lent-see")) }
         div.actions { a.button href="/" { (speech.word("page-back-today")) } a href=(take_back_path(peer, &[])) { (speech.word("page-lent-take-back")) } }
     };
     Ok(guest.question(Room::Companies, peer, &content))
 }
 
-async fn say_no(_guest: Guest, Path(id): Path<String>) -> Shown {
-    Ok(Redirect::to(&format!("/asks/{id}/no")).into_response())
+async fn say_no(_guest: Guest, id: String) -> Shown {
+    Ok(go(&format!("/asks/{id}/no")))
 }
 
-/// Before it is said: why, if the person likes to say so.
-async fn no_done(guest: Guest, Path(id): Path<String>) -> Shown {
+/// Before declining, the person may give a reason.
+async fn ask_why(guest: Guest, id: String) -> Shown {
     let ask = guest.get(&Url::new("/v1/asks").part(&id)).await?;
     let (speech, peer) = (&guest.speech, text(&ask["peer"]));
-    let shown = bdi(peer);
     let content = html! {
         (back(&format!("/asks/{id}"), speech.word("page-ask-back")))
         div.top {
-            h1 { (speech.say("page-no-title", [("peer", shown.clone().into())])) }
-            p.lead { (speech.say("page-no-learns", [("peer", shown.clone().into())])) }
+            h1 { (speech.about("page-no-title", peer)) }
+            p.lead { (speech.about("page-no-learns", peer)) }
         }
         form.part method="post" action=(guest.to(&format!("/asks/{id}/why"))) {
-            div.field { label for="why" { (speech.word("page-no-why")) " " span.hint { (speech.say("page-no-why-how", [("peer", shown.into())])) } } textarea #why name="why" maxlength="1000" {} }
+            div.field { label for="why" { (speech.word("page-no-why")) " " span.hint { (speech.about("page-no-why-how", peer)) } } textarea #why name="why" maxlength="1000" {} }
             div.actions { button { (speech.word("page-ask-no")) } a href={ "/asks/" (id) } { (speech.word("page-ask-later")) } }
         }
     };
     Ok(guest.question(Room::Companies, &speech.text("page-ask-no", []), &content))
 }
 
-async fn say_why(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
-    let why = sent.one("why");
-    let body = if why.is_empty() { json!({}) } else { json!({ "reason": why }) };
+async fn say_why(guest: Guest, id: String, sent: Sent) -> Shown {
+    let body = sent.some("why").map_or_else(|| json!({}), |why| json!({ "reason": why }));
     guest.post(&Url::new("/v1/asks").part(&id).word("decline"), body).await?;
-    guest.say_next(html! { span.best { (guest.speech.word("page-no-done")) } });
-    Ok(Redirect::to("/").into_response())
-}
-
-/// Asks that wait for an answer.
-///
-/// # Errors
-/// The page that says what went wrong.
-pub async fn open_asks(guest: &Guest) -> Result<std::sync::Arc<[Value]>, frame::Trouble> {
-    Ok(guest.overview().await?.asks.clone())
+    Ok(guest.done("/", guest.speech.word("page-no-done")))
 }
 
 /// The first asks, and a link to all of them.

@@ -2,23 +2,14 @@
 
 use std::path::PathBuf;
 
-use axum::{
-    Router,
-    response::{IntoResponse, Redirect},
-    routing::post,
-};
+use axum::Router;
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
 use crate::{
     client::{ClientError, Url},
     page::{
-        Page,
-        door::Guest,
-        frame::{Field, Sent, Shown, Trouble},
-        json::{items, list, number, text, time},
-        news::{Item, Rank, Reader},
-        speech::{Speech, bdi},
+        Field, Guest, Item, Page, Rank, Reader, Sent, Shown, Speech, Trouble, bdi, go, items, list, number, post, text,
     },
 };
 
@@ -62,7 +53,7 @@ pub async fn section(guest: &Guest) -> Result<Markup, Trouble> {
                     form.end method="post" action=(guest.to("/collect/remove")) { button.plain name="folder" value=(path) { (speech.word("page-collect-stop")) span.unseen { " " (path) } } }
                 }
                 @if folder["readable"] == false { p.late { (speech.say("collect-unreadable", [("folder", path.into())])) } }
-                p.soft { (speech.say("page-collect-brought", [("count", number(&folder["records"]).into()), ("day", time(&folder["last"]).map(|at| speech.date(at)).unwrap_or_default().into())])) }
+                p.soft { (speech.say("page-collect-brought", [("count", number(&folder["records"]).into()), ("day", speech.day(text(&folder["last"])).into())])) }
                 @for waiting in list(&folder["waiting"]) { p { b { (why(speech, waiting)) } " " (speech.word("page-collect-by-hand")) } }
             } } } }
             details {
@@ -70,7 +61,7 @@ pub async fn section(guest: &Guest) -> Result<Markup, Trouble> {
                 div.opened {
                     @for (path, id) in offered { form.actions method="post" action=(guest.to("/collect")) { button.second name="folder" value=(path) { (speech.word(id)) } span.soft.small { "~/" (path) } } }
                     form.part method="post" action=(guest.to("/collect")) {
-                        (Field { name: "folder", label: speech.word("page-collect-which"), kind: "text", complete: "off", value: "" })
+                        (Field::text("folder", speech.word("page-collect-which"), ""))
                         div.actions { button { (speech.word("page-collect-do")) } }
                     }
                 }
@@ -89,10 +80,12 @@ async fn remove(guest: Guest, sent: Sent) -> Shown {
 
 async fn change(guest: &Guest, sent: &Sent, route: &str, done: &str) -> Shown {
     let folder = absolute(sent.one("folder")).display().to_string();
-    if !sent.one("folder").is_empty() && guest.post_or_say(&Url::new(route), json!({ "folder": folder })).await? {
+    if !sent.one("folder").is_empty() {
+        let changed = guest.try_post(&Url::new(route), json!({ "folder": folder })).await;
+        changed.map_err(|error| guest.refused("/import", &error))?;
         guest.say_next(html! { span.best { (guest.speech.say(done, [("folder", folder.into())])) } });
     }
-    Ok(Redirect::to("/import").into_response())
+    Ok(go("/import"))
 }
 
 /// The files that wait. A stray file is not worth a notification.
@@ -100,7 +93,6 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (folders, speech) = (reader.get(&Url::new("/v1/collect")).await?, &reader.speech);
     let waiting: Vec<_> = items(&folders).iter().flat_map(|folder| list(&folder["waiting"])).collect();
     let title = speech.say("page-collect-waits", [("count", waiting.len().into())]);
-    Ok(Vec::from_iter(
-        waiting.first().map(|first| Item::new(Rank::Waits, title, "/import#folders".to_owned(), why(speech, first))),
-    ))
+    let item = |first| Item::new(Rank::Waits, title, "/import#folders".to_owned(), why(speech, first));
+    Ok(Vec::from_iter(waiting.first().copied().map(item)))
 }

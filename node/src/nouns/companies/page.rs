@@ -2,12 +2,8 @@
 
 use std::time::Duration;
 
-use axum::{
-    Router,
-    response::{IntoResponse, Redirect},
-    routing::post,
-};
-use maud::{Markup, html};
+use axum::Router;
+use maud::{Markup, Render, html};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -19,14 +15,10 @@ use crate::{
     client::{ClientError, Url},
     import::mail::key,
     page::{
-        Page,
-        door::Guest,
-        frame::{self, Field, Named, Room, Sent, Shown, Trouble, back, company, company_path},
-        json::{items, text, time},
-        lent::Lent,
-        news::{Item, Rank, Reader},
-        speech::{Speech, bdi, marked},
-        things::{ME, gather, is_mine, selector_label, yours},
+        Field, Guest, Item, Lent, Page, Rank, Reader, Room, Sent, Shown, Speech, Trouble, back, bdi, company,
+        company_path, go, items, marked, own_details, post, text,
+        things::{is_mine, of_fields, selector_label, yours},
+        time,
     },
     time_text::{self, parse_rfc3339},
 };
@@ -62,11 +54,7 @@ fn due(speech: &Speech, request: &Value) -> Markup {
     // The deadline is a day, whatever the reader's time zone makes of its last second.
     let noon = format!("{}T12:00:00Z", text(&request["due"]).get(..10).unwrap_or_default());
     let id = if request["state"] == "overdue" { "page-register-late" } else { "page-register-due" };
-    speech.say(id, [("day", day(speech, &noon).into())])
-}
-
-fn day(speech: &Speech, time: &str) -> String {
-    parse_rfc3339(time).map(|at| speech.date(at)).unwrap_or_default()
+    speech.say(id, [("day", speech.day(&noon).into())])
 }
 
 /// "your address".
@@ -148,10 +136,8 @@ pub async fn section(guest: &Guest, list: &[CompanyJson], searched: &str) -> Res
 pub async fn having(guest: &Guest, what: &str) -> Shown {
     let all = companies(&guest.get(&Url::new("/v1/companies").with("has", what)).await?);
     // People and assistants borrow too, and are not in the register.
-    let mut others = Lent::all(guest).await?.by_company();
-    others.retain(|other| {
-        other.selectors.iter().any(|lent| answers(lent, what)) && all.iter().all(|one| one.who.company != other.peer)
-    });
+    let mut others = Lent::all(guest).await?.having(|lent| answers(lent, what));
+    others.retain(|other| all.iter().all(|one| one.who.company != other.peer));
     let others: Vec<_> = others.iter().map(|other| company(&other.peer)).collect();
     let is_sure = |one: &CompanyJson| one.holds.iter().any(|hold| hold.sure);
     let (sure, maybe) = guest.paged(&all).split_at(guest.paged(&all).partition_point(is_sure));
@@ -193,7 +179,7 @@ pub async fn read(guest: &Guest, name: &str) -> Result<CompanyJson, Trouble> {
 pub async fn one(guest: &Guest, name: &str) -> Shown {
     let one = read(guest, name).await?;
     if let Some(peer) = one.who.peer.as_deref().filter(|peer| *peer != name) {
-        return Ok(Redirect::to(&company_path(peer)).into_response());
+        return Ok(go(&company_path(peer)));
     }
     let (speech, who, name) = (&guest.speech, &one.who, &one.who.company);
     let mut requests = open_requests(guest).await?;
@@ -259,22 +245,20 @@ pub async fn besides_loans(guest: &Guest, name: &str) -> Result<Markup, Trouble>
 /// Each thing with the person's value for it, how Allod knows, and a way to say yes or no.
 async fn holdings(guest: &Guest, one: &CompanyJson) -> Markup {
     // Without own details there are no values to show.
-    let mine = guest.page.client().get(&Url::new("/v1/fields").with("path", ME)).await.unwrap_or_default();
+    let mine = own_details(guest).await.unwrap_or_default();
     let (speech, name) = (&guest.speech, &one.who.company);
     let value = |hold: &HoldJson| match one.mail.first() {
         Some(mail) if hold.by == "mail" && hold.what == "email" => mail.to.clone(),
         _ => {
-            let fields = crate::page::things::in_order(items(&mine));
-            let fields = fields.iter().map(|field| (text(&field["path"]), Some(field)));
+            let fields = mine.iter().filter(|field| answers(&hold.what, text(&field["path"])));
             // A value that was written after the note may not be the one that the company has.
             let known_at = hold.since.as_deref().and_then(parse_rfc3339);
-            let fields: Vec<_> = fields.filter(|(path, _)| answers(&hold.what, path)).collect();
-            let is_newer =
-                fields.iter().flat_map(|field| field.1).any(|field| hold.sure && time(&field["at"]) > known_at);
-            gather(speech, fields).into_iter().next().filter(|_| !is_newer).map(|thing| thing.value).unwrap_or_default()
+            let is_newer = hold.sure && fields.clone().any(|field| time(&field["at"]) > known_at);
+            let thing = of_fields(speech, fields).into_iter().next().filter(|_| !is_newer);
+            thing.map(|thing| thing.value).unwrap_or_default()
         }
     };
-    let action = guest.to(&format!("{}/note", company_path(name)));
+    let action = format!("{}/note", company_path(name));
     html! {
         @if !one.holds.is_empty() { dl.record { @for hold in &one.holds {
             @let value = Some(value(hold)).filter(|value| !value.is_empty()).unwrap_or_else(|| in_sentence(speech, &hold.what));
@@ -284,7 +268,7 @@ async fn holdings(guest: &Guest, one: &CompanyJson) -> Markup {
                 dd.value { @if hold.sure { (marked(bdi(&value))) } @else { (bdi(&value)) } }
                 dd.small.soft { (evidence(speech, one, hold)) }
                 @if !hold.sure || hold.by == "typed" {
-                    dd.small { form.actions method="post" action=(action) {
+                    dd.small { form.actions method="post" action=(guest.to(&action)) {
                         input type="hidden" name="what" value=(hold.what);
                         @if !hold.sure { button.plain { (speech.word("page-register-yes")) span.unseen { " " (label) } } }
                         button.plain name="not" value="true" { (speech.word("page-register-no")) span.unseen { " " (label) } }
@@ -292,13 +276,8 @@ async fn holdings(guest: &Guest, one: &CompanyJson) -> Markup {
                 }
             }
         } } }
-        details {
-            summary.button.second { (speech.word("page-register-note")) }
-            form.opened method="post" action=(action) {
-                (Field { name: "what", label: speech.say("page-register-note-what", [("name", name.into())]), kind: "text", complete: "off", value: "" })
-                div.actions { button { (speech.word("page-register-note-do")) } }
-            }
-        }
+        @let what = Field::text("what", speech.say("page-register-note-what", [("name", name.into())]), "");
+        (guest.drawer(speech.word("page-register-note"), &action, "page-register-note-do", what.render()))
     }
 }
 
@@ -308,13 +287,13 @@ fn evidence(speech: &Speech, one: &CompanyJson, hold: &HoldJson) -> Markup {
             ("mail", _) if hold.what == "email" => {
                 @for mail in one.mail.iter().take(3) {
                     (speech.say("page-register-mails", [("count", u64::from(mail.mails).into()), ("sender", (&mail.sender).into()), ("bills", u64::from(mail.purchases).into())])) " "
-                    @if !mail.last.is_empty() { (speech.say("page-register-last", [("day", day(speech, &mail.last).into())])) " " }
+                    @if !mail.last.is_empty() { (speech.say("page-register-last", [("day", speech.day(&mail.last).into())])) " " }
                     @if !mail.proven { (speech.word("page-register-unproven")) " " }
                 }
             }
             ("bank", Some(paid)) if hold.sure => {
                 (speech.say("companies-by-bank", [("count", paid.payments.into())])) ". "
-                (speech.say("page-register-last", [("day", day(speech, &paid.last).into())])) " "
+                (speech.say("page-register-last", [("day", speech.day(&paid.last).into())])) " "
                 a href=(Url::new("/insights").part(&paid.name).as_str()) { (speech.word("page-register-charges")) }
             }
             _ => (speech.word(if hold.sure { "page-register-you-noted" } else { "page-register-maybe" })),
@@ -322,19 +301,18 @@ fn evidence(speech: &Speech, one: &CompanyJson, hold: &HoldJson) -> Markup {
     }
 }
 
-async fn note(guest: Guest, Named(name): Named, sent: Sent) -> Shown {
+async fn note(guest: Guest, name: String, sent: Sent) -> Shown {
     if !sent.one("what").is_empty() {
         let note = json!({ "what": [sent.one("what")], "not": sent.one("not") == "true" });
         guest.post(&Url::new("/v1/companies").part(&name).word("note"), note).await?;
         guest.say_next(html! { span.best { (guest.speech.say("companies-noted", [("name", (&name).into())])) } });
     }
-    Ok(Redirect::to(&company_path(&name)).into_response())
+    Ok(go(&company_path(&name)))
 }
 
-async fn remove(guest: Guest, Named(name): Named) -> Shown {
-    guest.post(&Url::new("/v1/companies").part(&name).word("remove"), frame::nothing()).await?;
-    guest.say_next(guest.speech.say("companies-removed", [("name", (&name).into())]));
-    Ok(Redirect::to("/companies").into_response())
+async fn remove(guest: Guest, name: String) -> Shown {
+    guest.post(&Url::new("/v1/companies").part(&name).word("remove"), json!({})).await?;
+    Ok(guest.tell("/companies", guest.speech.say("companies-removed", [("name", (&name).into())])))
 }
 
 /// The companies whose first mail or payment is recent.
@@ -353,12 +331,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         _ if new.is_empty() || new.len() == all.len() => {
             let title = speech.say("page-found-companies", [("count", all.len().into())]);
             let names: Vec<_> = all.iter().map(|one| bdi(&one.who.company)).collect();
-            return Ok(vec![Item::new(
-                Rank::Figure,
-                title,
-                "/companies/found".to_owned(),
-                html! { (speech.some_of(&names)) "." },
-            )]);
+            let line = html! { (speech.some_of(&names)) "." };
+            return Ok(vec![Item::new(Rank::Figure, title, "/companies/found".to_owned(), line)]);
         }
         [one] => {
             let title = speech.say("page-register-new", [("name", (&one.who.company).into())]);

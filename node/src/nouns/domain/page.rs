@@ -1,11 +1,7 @@
 //! What the page says about who a company is.
 
 use allod_protocol::petname::unadorned;
-use axum::{
-    Router,
-    response::{IntoResponse, Redirect},
-    routing::post,
-};
+use axum::Router;
 use maud::{Markup, html};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -14,14 +10,7 @@ use super::routes::LostDomainJson;
 use crate::{
     client::{ClientError, Url},
     nouns::peers::domain::DomainJson,
-    page::{
-        Page,
-        door::Guest,
-        frame::{Named, Shown, Trouble, company_path},
-        json::{items, text},
-        news::{Item, Rank, Reader},
-        speech::Speech,
-    },
+    page::{Guest, Item, Page, Rank, Reader, Shown, Speech, Trouble, company_path, go, items, post, text},
     time_text,
 };
 
@@ -53,9 +42,9 @@ pub async fn checked(guest: &Guest, name: &str) -> Result<Value, Trouble> {
     if peer["domain"]["state"] == "checking" { guest.post(&url.word("check"), json!({})).await } else { Ok(peer) }
 }
 
-async fn check(guest: Guest, Named(name): Named) -> Shown {
+async fn check(guest: Guest, name: String) -> Shown {
     guest.post(&Url::new("/v1/peers").part(&name).word("check"), json!({})).await?;
-    Ok(Redirect::to(&company_path(&name)).into_response())
+    Ok(go(&company_path(&name)))
 }
 
 /// Tells of each company whose proof is gone.
@@ -66,7 +55,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let again = html! {
             form method="post" action=(reader.to(&format!("{path}/check"))) { button.second { (speech.word("page-domain-again")) } }
         };
-        let title = speech.say("page-domain-lost", [("peer", (&peer).into())]);
+        let title = speech.about("page-domain-lost", &peer);
         Item::new(Rank::Waits, title, path, sentence(speech, &domain).unwrap_or_default())
             .actions(again)
             .notice(speech.text("page-domain-lost", [("peer", (&peer).into())]), speech.text("page-domain-notice", []))

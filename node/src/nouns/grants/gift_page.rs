@@ -2,30 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use axum::{
-    Router,
-    extract::Path,
-    response::{IntoResponse, Redirect},
-    routing::get,
-};
+use axum::Router;
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
 use crate::{
     client::Url,
     page::{
-        Page,
-        door::Guest,
-        frame::{Room, Sent, Shown, back, company_path},
-        happened::mention_theirs,
-        json::{text, texts},
-        speech::{Speech, bdi},
+        Guest, Page, Room, Sent, Shown, Speech, back, bdi, company_path, get_post, go, mention_theirs, text, texts,
         things::parts,
     },
 };
 
 pub fn routes() -> Router<Page> {
-    Router::new().route("/give-back/{grant}", get(first).post(give_back))
+    Router::new().route("/give-back/{grant}", get_post(first, give_back))
 }
 
 /// The part of a company's page that lists its gifts and its running loans.
@@ -56,7 +46,7 @@ pub fn held(speech: &Speech, grants: &[Value]) -> Markup {
     }
 }
 
-async fn first(guest: Guest, Path(id): Path<String>) -> Shown {
+async fn first(guest: Guest, id: String) -> Shown {
     let grant = guest.get(&Url::new("/v1/grants").part(&id)).await?;
     let guest = guest.about(text(&grant["peer"])).await;
     let (speech, peer, (_, action)) = (&guest.speech, text(&grant["peer"]), words(&grant));
@@ -68,7 +58,7 @@ async fn first(guest: Guest, Path(id): Path<String>) -> Shown {
     let content = html! {
         (back(&company_path(peer), bdi(peer)))
         div.top {
-            h1 { (speech.say(title, [("peer", bdi(peer).into())])) }
+            h1 { (speech.about(title, peer)) }
             p.lead { (mention_theirs(speech, &texts(&grant["selectors"]))) }
         }
         p { (speech.word(outcome)) }
@@ -87,11 +77,11 @@ async fn first(guest: Guest, Path(id): Path<String>) -> Shown {
     Ok(guest.question(Room::Companies, &speech.text(action, []), &content))
 }
 
-async fn give_back(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
+async fn give_back(guest: Guest, id: String, sent: Sent) -> Shown {
     let url = || Url::new("/v1/grants").part(&id);
     guest.post(&url().word("give-back"), json!({ "remove": sent.one("remove") == "yes" })).await?;
     let grant = guest.get(&url()).await?;
-    Ok(Redirect::to(&company_path(text(&grant["peer"]))).into_response())
+    Ok(go(&company_path(text(&grant["peer"]))))
 }
 
 /// The message ids of a grant's state, and of what can be done about it.

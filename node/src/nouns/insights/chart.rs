@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use rust_decimal::Decimal;
 
 use super::figures::share;
-use crate::page::speech::Speech;
+use crate::page::Speech;
 
 /// Pixels from the top to the axis, and the height of the tallest bar.
 const AXIS: usize = 166;

@@ -9,7 +9,7 @@ use super::routes::{ContractJson, MeterJson, SumJson};
 use crate::{
     books::days_between,
     messages::{Lang, plain},
-    page::speech::Speech,
+    page::Speech,
 };
 
 pub fn number(text: &str) -> Decimal {

@@ -9,11 +9,7 @@ use super::{
 };
 use crate::{
     client::{ClientError, Url},
-    page::{
-        json::items,
-        news::{Item, Rank, Reader},
-        speech::Speech,
-    },
+    page::{Item, Rank, Reader, Speech, items},
 };
 
 /// A renewal is shown this many days ahead, since many contracts ask for a month's notice.

@@ -2,13 +2,8 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use axum::{
-    Router,
-    extract::Path,
-    response::{IntoResponse, Redirect},
-    routing::get,
-};
-use maud::{Markup, html};
+use axum::Router;
+use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
 use serde::Deserialize;
 use serde_json::json;
@@ -22,13 +17,8 @@ use super::{
 use crate::{
     client::Url,
     page::{
-        Page,
-        door::Guest,
-        frame::{Room, Sent, Shown, Trouble, back, company_path},
-        json::items,
-        places::data_places,
-        records::indexed,
-        speech::{Speech, bdi},
+        Guest, Page, Room, Sent, Shown, Speech, Trouble, back, bdi, company_path, data_places, get, get_post, indexed,
+        items,
     },
 };
 
@@ -39,7 +29,7 @@ const BACK: i64 = 365;
 pub fn routes() -> Router<Page> {
     Router::new()
         .route("/insights", get(year))
-        .route("/insights/renews", get(renews).post(keep))
+        .route("/insights/renews", get_post(renews, keep))
         .route("/insights/energy", get(energy))
         .route("/insights/{name}", get(charges))
 }
@@ -106,10 +96,8 @@ fn spending(speech: &Speech, series: &Series<'_>) -> Markup {
         (earlier.len() > 1).then(|| (earlier.iter().sum::<Decimal>() / Decimal::from(earlier.len())).round_dp(2));
     let latest: BTreeMap<_, _> = series.groups(last).into_iter().collect();
     let row = |(group, total)| {
-        (
-            html! { (group_name(speech, group)) },
-            vec![written(latest.get(group).copied().unwrap_or_default()), written(total)],
-        )
+        let amounts = vec![written(latest.get(group).copied().unwrap_or_default()), written(total)];
+        (group_name(speech, group).render(), amounts)
     };
     let rows = series.groups(months_before(last, 11)).into_iter().map(row).collect();
     let span = speech.text("insights-column-months", [("count", columns.len().into())]);
@@ -205,11 +193,10 @@ async fn keep(guest: Guest, sent: Sent) -> Shown {
     let fields = [("name", "text", name), ("date", "date", date)]
         .map(|(field, of, text)| json!({ "path": format!("{record}/{field}"), "type": of, "text": text }));
     guest.post(&Url::new("/v1/set"), json!({ "items": fields })).await?;
-    guest.say_next(guest.speech.say("insights-kept", [("name", name.into())]));
-    Ok(Redirect::to("/").into_response())
+    Ok(guest.tell("/", guest.speech.say("insights-kept", [("name", name.into())])))
 }
 
-async fn charges(guest: Guest, Path(name): Path<String>) -> Shown {
+async fn charges(guest: Guest, name: String) -> Shown {
     let mut contracts = overview(&guest).await?.contracts;
     let paid = sums(&guest, &name, By::Year).await?;
     contracts.retain(|contract| paid.iter().any(|sum| sum.group == contract.group));

@@ -15,7 +15,7 @@ use crate::{
     client::Url,
     messages::Facts,
     nouns::records::search::FoundJson,
-    page::{records::beside, speech::Speech},
+    page::{Speech, beside},
     time_text::Meaning,
 };
 

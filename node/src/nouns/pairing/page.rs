@@ -2,60 +2,52 @@
 
 use axum::{
     Router,
-    extract::{DefaultBodyLimit, Multipart, Path, Query, State},
-    http::StatusCode,
-    response::{IntoResponse, Redirect, Response},
-    routing::{get, post},
+    body::Bytes,
+    extract::{DefaultBodyLimit, Multipart, State},
+    http::{StatusCode, Uri},
+    response::{IntoResponse, Response},
+    routing,
 };
 use maud::{Markup, PreEscaped, html};
-use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::{
-    client::{ClientError, Url},
+    client::{ANSWER_DEADLINE, ClientError, Url},
     page::{
-        Page,
-        document::bare,
-        door::Guest,
-        frame::{self, Field, Room, Sent, Shown, Trouble, back, company_path},
-        json::{number, text, texts, time},
-        places::company_places,
-        speech::{Speech, bdi},
+        Choice, Field, Guest, Page, Room, Sent, Shown, Speech, Trouble, back, company_path, company_places,
+        document::bare, get, go, locked, number, post, text, texts, time,
     },
     qr,
 };
+
+/// Codes of ours that can be shown at once.
+const CODES_MAX: usize = 8;
 
 pub fn routes() -> Router<Page> {
     Router::new()
         .route("/connect", get(choose).post(read))
         .route("/connect/show", post(show))
         .route("/connect/stop", post(stop))
-        .route("/connect/frame", post(camera))
+        .route("/connect/frame", routing::post(camera))
         .route("/connect/{id}", get(stage))
         .route("/connect/{id}/code", get(shown))
         .route("/connect/{id}/words", post(words))
-        .route("/link", get(link))
+        .route("/link", routing::get(link))
         .layer(DefaultBodyLimit::max(qr::PICTURE_SIZE_MAX_BYTES))
 }
 
-#[derive(Default, Deserialize)]
-struct Given {
-    #[serde(default)]
-    text: String,
-}
-
-async fn choose(guest: Guest, Query(given): Query<Given>) -> Shown {
+async fn choose(guest: Guest, given: Sent) -> Shown {
     // A locked node refuses this, so the passphrase is asked for before a code is scanned.
     guest.get(&Url::new("/v1/invitations")).await?;
-    choose_page(&guest, StatusCode::OK, given.text.trim_start_matches("web+allod:"), None).await
+    choose_page(&guest, given.exact("text").trim_start_matches("web+allod:"), None).await
 }
 
-async fn choose_page(guest: &Guest, status: StatusCode, typed: &str, wrong: Option<String>) -> Shown {
+async fn choose_page(guest: &Guest, typed: &str, wrong: Option<String>) -> Shown {
     let is_reachable = guest.get(&Url::new("/v1/status")).await?["reachable"] == true;
     let speech = &guest.speech;
     let content = html! {
         div.top { h1 { (speech.word("page-connect-title")) } (company_places(speech, "/connect")) p.lead { (speech.word("page-connect-lead")) } }
-        @if let Some(wrong) = wrong { div.note.bad role="alert" { p { b { (wrong) } } p { (speech.word("page-connect-wrong")) } } }
+        @if let Some(wrong) = &wrong { div.note.bad role="alert" { p { b { (wrong) } } p { (speech.word("page-connect-wrong")) } } }
         div.sides.even data-still {
             section.part {
                 h2 { (speech.word("page-connect-theirs")) }
@@ -71,37 +63,28 @@ async fn choose_page(guest: &Guest, status: StatusCode, typed: &str, wrong: Opti
                 h2 { (speech.word("page-connect-ours")) }
                 p { (speech.word("page-connect-ours-how")) }
                 form.part method="post" action=(guest.to("/connect/show")) {
-                    @if !is_reachable { div.choice { input #reach type="checkbox" name="reach" value="yes" required; label for="reach" { b { (speech.word("page-connect-reach")) } " " span.hint { (speech.word("page-connect-reach-how")) } } } }
+                    @if !is_reachable { (Choice::new("checkbox", "reach", "reach", "yes").required(true).titled(speech.word("page-connect-reach"), speech.word("page-connect-reach-how"))) }
                     div.actions { button.second { (speech.word("page-connect-show")) } }
                 }
             }
         }
     };
-    let mut page = guest.screen(Room::Companies, &speech.text("page-connect-title", []), &content);
-    *page.status_mut() = status;
-    Ok(page)
+    let status = if wrong.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };
+    Ok((status, guest.screen(Room::Companies, &speech.text("page-connect-title", []), &content)).into_response())
 }
 
 /// A picture of a code, or its text.
-async fn read(guest: Guest, mut form: Multipart) -> Shown {
-    let (mut typed, mut picture) = (String::new(), Vec::new());
-    while let Ok(Some(field)) = form.next_field().await {
-        match field.name() {
-            Some("text") => typed = field.text().await.unwrap_or_default(),
-            Some("photo") => picture = field.bytes().await.map(Vec::from).unwrap_or_default(),
-            _ => {}
-        }
+async fn read(guest: Guest, form: Multipart) -> Shown {
+    let (sent, mut files) = Sent::with_files(form).await.unwrap_or_default();
+    let Some((_, picture)) = files.pop() else { return accept(&guest, sent.exact("text")).await };
+    match scan(picture).await {
+        Some(found) => accept(&guest, &found).await,
+        None => choose_page(&guest, sent.exact("text"), Some(guest.speech.text("page-connect-no-code", []))).await,
     }
-    if !picture.is_empty() {
-        match tokio::task::spawn_blocking(move || qr::read(&picture)).await {
-            Ok(Ok(found)) => typed = found.to_string(),
-            _ => {
-                let wrong = guest.speech.text("page-connect-no-code", []);
-                return choose_page(&guest, StatusCode::BAD_REQUEST, &typed, Some(wrong)).await;
-            }
-        }
-    }
-    accept(&guest, &typed).await
+}
+
+async fn scan(picture: Bytes) -> Option<String> {
+    Some(tokio::task::spawn_blocking(move || qr::read(&picture)).await.ok()?.ok()?.to_string())
 }
 
 async fn accept(guest: &Guest, typed: &str) -> Shown {
@@ -109,82 +92,64 @@ async fn accept(guest: &Guest, typed: &str) -> Shown {
     let text: String =
         typed.trim_start_matches("web+allod:").chars().filter(|letter| !letter.is_whitespace()).collect();
     match guest.try_post(&Url::new("/v1/accept"), json!({ "text": text })).await {
-        Ok(view) => Ok(Redirect::to(&format!("/connect/{}", self::text(&view["id"]))).into_response()),
+        Ok(view) => Ok(go(&format!("/connect/{}", self::text(&view["id"])))),
         Err(ClientError::Answered(error)) if error["code"] != "locked" => {
             let why = match self::text(&error["code"]) {
                 "usage" | "invalid" => guest.speech.text("page-connect-not-a-code", []),
                 "unreachable" => guest.speech.text("page-connect-no-answer", []),
                 _ => guest.reason(&error),
             };
-            choose_page(guest, StatusCode::BAD_REQUEST, typed, Some(why)).await
+            choose_page(guest, typed, Some(why)).await
         }
         Err(error) => Err(guest.trouble(&error)),
     }
 }
 
 /// A picture of the camera's: the code in it, if there is one.
-async fn camera(_guest: Guest, picture: axum::body::Bytes) -> Response {
-    match tokio::task::spawn_blocking(move || qr::read(&picture)).await {
-        Ok(Ok(found)) => found.to_string().into_response(),
-        _ => StatusCode::NO_CONTENT.into_response(),
-    }
+async fn camera(_guest: Guest, picture: Bytes) -> Response {
+    scan(picture).await.ok_or(StatusCode::NO_CONTENT).into_response()
 }
 
 /// Shows a code of ours.
 async fn show(guest: Guest, sent: Sent) -> Shown {
     if sent.one("reach") == "yes" {
-        guest.post(&Url::new("/v1/reachable"), frame::nothing()).await?;
+        guest.post(&Url::new("/v1/reachable"), json!({})).await?;
     }
     let invited = guest.post(&Url::new("/v1/invitations"), json!({})).await?;
     let id = text(&invited["id"]);
-    guest.page.kept::<Codes>().keep(id, text(&invited["invitation"]), text(&invited["expires"]));
-    Ok(Redirect::to(&format!("/connect/{id}/code")).into_response())
+    let codes = guest.page.kept::<Codes>();
+    let mut codes = locked(&codes.0);
+    codes.truncate(CODES_MAX - 1);
+    codes.insert(0, invited.clone());
+    Ok(go(&format!("/connect/{id}/code")))
 }
 
 /// A code that is no longer shown no longer works.
 async fn stop(guest: Guest) -> Shown {
-    let cancelled = guest.call(hyper::Method::DELETE, &Url::new("/v1/invitations"), crate::client::Body::None).await;
+    let url = Url::new("/v1/invitations");
+    let cancelled =
+        guest.page.client().call(hyper::Method::DELETE, &url, crate::client::Body::None, ANSWER_DEADLINE).await;
     cancelled.map_err(|error| guest.trouble(&error))?;
-    guest.page.kept::<Codes>().clear();
-    Ok(Redirect::to("/connect").into_response())
+    locked(&guest.page.kept::<Codes>().0).clear();
+    Ok(go("/connect"))
 }
 
 /// Codes of ours that are shown, with their ends. They are secrets while they last, and live in memory.
 #[derive(Default)]
-pub struct Codes(std::sync::Mutex<std::collections::VecDeque<[String; 3]>>);
+struct Codes(std::sync::Mutex<Vec<Value>>);
 
-impl Codes {
-    /// Drops them all.
-    pub fn clear(&self) {
-        self.0.lock().unwrap_or_else(std::sync::PoisonError::into_inner).clear();
-    }
-
-    fn keep(&self, id: &str, invitation: &str, expires: &str) {
-        let mut codes = self.0.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
-        if codes.len() == 8 {
-            codes.pop_front();
-        }
-        codes.push_back([id, invitation, expires].map(str::to_owned));
-    }
-
-    fn find(&self, id: &str) -> Option<[String; 3]> {
-        self.0.lock().unwrap_or_else(std::sync::PoisonError::into_inner).iter().find(|code| code[0] == id).cloned()
-    }
-}
-
-async fn shown(guest: Guest, Path(id): Path<String>) -> Shown {
-    let Some([_, invitation, expires]) = guest.page.kept::<Codes>().find(&id) else {
-        return Ok(Redirect::to("/connect").into_response());
-    };
+async fn shown(guest: Guest, id: String) -> Shown {
+    let invited = locked(&guest.page.kept::<Codes>().0).iter().find(|code| code["id"] == id).cloned();
+    let Some(invited) = invited else { return Ok(go("/connect")) };
     let view = poll(&guest, &id, None).await?;
     if view["stage"] != "open" {
-        return Ok(Redirect::to(&format!("/connect/{id}")).into_response());
+        return Ok(go(&format!("/connect/{id}")));
     }
-    let speech = &guest.speech;
-    let code = qr::Code::of(&invitation).map(|code| code.svg()).unwrap_or_default();
-    // The picture is one of ours; what a browser needs in front of it is not part of a page.
+    let (speech, invitation) = (&guest.speech, text(&invited["invitation"]));
+    let code = qr::Code::of(invitation).map(|code| code.svg()).unwrap_or_default();
+    // We drew this SVG ourselves, so it is not escaped. Its XML declaration does not belong in HTML.
     let code = code.find("<svg").map(|start| code[start..].to_owned()).unwrap_or_default();
-    let until = time(&json!(expires)).map(|at| speech.clock(at)).unwrap_or_default();
+    let until = time(&invited["expires"]).map(|at| speech.clock(at)).unwrap_or_default();
     let content = html! {
         (back("/connect", speech.word("page-connect-title")))
         div.top { h1 { (speech.word("page-connect-scan")) } p.lead { (speech.say("page-connect-until", [("time", until.into())])) } }
@@ -195,23 +160,15 @@ async fn shown(guest: Guest, Path(id): Path<String>) -> Shown {
     Ok(guest.question(Room::Companies, &speech.text("page-connect-title", []), &content))
 }
 
-/// How far a pairing is. It is asked for the next stage at most a moment, since a person waits for the page.
+/// How far a pairing is. The long poll is cut short, since a person is waiting for the page.
 async fn poll(guest: &Guest, id: &str, seen: Option<&str>) -> Result<Value, Trouble> {
     let url = Url::new("/v1/pairings").part(id).with_some("seen", seen);
-    let asked = tokio::time::timeout(std::time::Duration::from_millis(400), guest.page.client().get(&url));
-    match asked.await {
-        Ok(view) => view.map_err(|error| guest.trouble(&error)),
-        Err(_) => Ok(json!({ "stage": seen.unwrap_or("open") })),
-    }
+    let asked = tokio::time::timeout(std::time::Duration::from_millis(400), guest.get(&url));
+    asked.await.unwrap_or_else(|_| Ok(json!({ "stage": seen.unwrap_or("open") })))
 }
 
-/// The name that the person gave the company. A pairing only knows the one that it began with.
-#[derive(Deserialize)]
-struct Renamed {
-    name: Option<String>,
-}
-
-async fn stage(guest: Guest, Path(id): Path<String>, Query(renamed): Query<Renamed>) -> Shown {
+/// `name` is the one that the person gave the company. A pairing only knows the one that it began with.
+async fn stage(guest: Guest, id: String, renamed: Sent) -> Shown {
     let mut view = poll(&guest, &id, None).await?;
     if view["stage"] == "waiting" {
         view = match poll(&guest, &id, Some("waiting")).await? {
@@ -220,30 +177,20 @@ async fn stage(guest: Guest, Path(id): Path<String>, Query(renamed): Query<Renam
         };
     }
     let speech = &guest.speech;
-    let peer = renamed.name.as_deref().unwrap_or_else(|| text(&view["peer"]));
-    let title = speech.text("page-connect-title", []);
-    Ok(match text(&view["stage"]) {
+    let peer = renamed.some("name").unwrap_or_else(|| text(&view["peer"]));
+    let content = match text(&view["stage"]) {
         "comparing" => {
-            let company = crate::nouns::domain::page::checked(&guest, text(&view["peer"])).await?;
-            guest.question(Room::Companies, &title, &compare(&guest, &id, &view, &company))
+            compare(&guest, &id, &view, &crate::nouns::domain::page::checked(&guest, text(&view["peer"])).await?)
         }
-        "waiting" => guest.question(Room::Companies, &title, &waiting(speech, &guest.here.to_string(), peer)),
-        "paired" => {
-            guest.say_next(html! { span.best { (speech.say("page-connected", [("peer", peer.into())])) } });
-            Redirect::to(&company_path(peer)).into_response()
-        }
-        "ended" => {
-            let why = guest.reason(&view["error"]);
-            guest.question(Room::Companies, &title, &stopped(speech, "page-connect-failed", &html! { b { (why) } }))
-        }
-        _ => {
-            let content = html! {
-                div.top { h1 { (speech.word("page-connect-calling")) } p.lead { (speech.word("page-connect-calling-how")) } }
-                div.actions data-wait { a.button href={ "/connect/" (id) } { (speech.word("page-look-again")) } a href="/connect" { (speech.word("page-stop")) } }
-            };
-            guest.question(Room::Companies, &title, &content)
-        }
-    })
+        "waiting" => waiting(speech, &guest.here.to_string(), peer),
+        "paired" => return Ok(guest.done(&company_path(peer), speech.about("page-connected", peer))),
+        "ended" => stopped(speech, "page-connect-failed", &html! { b { (guest.reason(&view["error"])) } }),
+        _ => html! {
+            div.top { h1 { (speech.word("page-connect-calling")) } p.lead { (speech.word("page-connect-calling-how")) } }
+            div.actions data-wait { a.button href={ "/connect/" (id) } { (speech.word("page-look-again")) } a href="/connect" { (speech.word("page-stop")) } }
+        },
+    };
+    Ok(guest.question(Room::Companies, &speech.text("page-connect-title", []), &content))
 }
 
 fn compare(guest: &Guest, id: &str, view: &Value, company: &Value) -> Markup {
@@ -251,19 +198,19 @@ fn compare(guest: &Guest, id: &str, view: &Value, company: &Value) -> Markup {
     let others = number(&view["others_tried"]);
     html! {
         (back("/connect", speech.word("page-connect-title")))
-        div.top { h1 { (speech.say("page-words-title", [("peer", peer.into())])) } p.lead { (speech.word("page-words-how")) } }
+        div.top { h1 { (speech.about("page-words-title", peer)) } p.lead { (speech.word("page-words-how")) } }
         @if let Some(account) = view["account"].as_str() { div.note { p { (speech.say("page-words-account", [("account", account.into())])) } } }
         ol.words lang="en" { @for word in texts(&view["words"]) { li { (word) } } }
         @if others > 0 { div.note.bad role="alert" { p { (speech.say("page-words-others", [("count", others.into())])) } } }
         form.part method="post" action=(guest.to(&format!("/connect/{id}/words"))) {
             input type="hidden" name="peer" value=(peer);
-            (Field { name: "name", label: html! { (speech.word("page-company-call")) " " span.hint { (crate::nouns::domain::page::identity(speech, company)) } }, kind: "text", complete: "off", value: peer })
+            (Field::text("name", html! { (speech.word("page-company-call")) " " span.hint { (crate::nouns::domain::page::identity(speech, company)) } }, peer))
             div.actions { button name="same" value="yes" { (speech.word("page-words-same")) } button.second name="same" value="no" { (speech.word("page-words-differ")) } }
         }
     }
 }
 
-async fn words(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
+async fn words(guest: Guest, id: String, sent: Sent) -> Shown {
     let same = sent.one("same") == "yes";
     let url = Url::new("/v1/pairings").part(&id).word("confirm");
     let answer = guest.try_post(&url, json!({ "same": same })).await;
@@ -274,20 +221,18 @@ async fn words(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
     }
     let view = answer.map_err(|error| guest.trouble(&error))?;
     let (known, wanted) = (text(&view["peer"]), sent.one("name"));
-    // A name that can't be had is no reason not to be connected: it can be changed on the company's page.
+    // A refused name does not stop the pairing: it can be changed on the company's page.
     let rename = Url::new("/v1/peers").part(known).word("rename");
     let is_renamed = wanted != known && guest.try_post(&rename, json!({ "to": wanted })).await.is_ok();
-    Ok(Redirect::to(Url::new("/connect").part(&id).with_some("name", is_renamed.then_some(wanted)).as_str())
-        .into_response())
+    Ok(go(Url::new("/connect").part(&id).with_some("name", is_renamed.then_some(wanted)).as_str()))
 }
 
 fn waiting(speech: &Speech, here: &str, peer: &str) -> Markup {
-    let shown = bdi(peer);
     html! {
-        div.top { h1 { (speech.say("page-waiting-title", [("peer", shown.clone().into())])) } p.lead { (speech.word("page-waiting-how")) } }
+        div.top { h1 { (speech.about("page-waiting-title", peer)) } p.lead { (speech.word("page-waiting-how")) } }
         ol.way aria-live="polite" data-wait {
             li { b { (speech.word("page-waiting-you")) } }
-            li.now { b { (speech.say("page-waiting-them", [("peer", shown.into())])) } span.soft { (speech.word("page-waiting-open")) } }
+            li.now { b { (speech.about("page-waiting-them", peer)) } span.soft { (speech.word("page-waiting-open")) } }
             li.ahead { b { (speech.word("page-waiting-then")) } span.soft { (speech.word("page-waiting-nothing")) } }
         }
         div.actions { a.button href=(here) { (speech.word("page-look-again")) } a href="/companies" { (speech.word("page-later")) } }
@@ -303,17 +248,11 @@ fn stopped(speech: &Speech, title: &str, why: &Markup) -> Markup {
     }
 }
 
-#[derive(Deserialize)]
-struct Linked {
-    #[serde(default)]
-    to: String,
-}
-
 /// Where a link of a company's web site lands. The browser sends no cookie along from there: nothing of the person is shown, nothing is
-/// changed, and a button goes on.
-async fn link(State(page): State<Page>, Query(linked): Query<Linked>) -> Response {
-    let speech = Speech::new(page.lang());
-    let to = linked.to.trim_start_matches("web+allod:");
+/// changed, and a button leads to the real screen.
+async fn link(State(page): State<Page>, uri: Uri) -> Response {
+    let (speech, query) = (Speech::new(page.lang()), Sent::of_query(&uri));
+    let to = query.exact("to").trim_start_matches("web+allod:");
     let content = html! {
         div.top { h1 { (speech.word("page-link-title")) } p.lead { (speech.word("page-connect-lead")) } }
         form.actions method="get" action="/connect" { input type="hidden" name="text" value=(to); button { (speech.word("page-go-on")) } }

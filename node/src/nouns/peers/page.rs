@@ -1,23 +1,13 @@
 //! What the page says and offers when somebody restored a backup, and it is not certain who.
 
-use axum::{
-    Router,
-    response::{IntoResponse, Redirect},
-    routing::post,
-};
+use axum::Router;
 use maud::{Markup, html};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::doubts::{BACKUP_WAITS, PAUSED};
 use crate::{
     client::Url,
-    page::{
-        Page,
-        door::Guest,
-        frame::{self, Named, Shown, company_path},
-        json::{list, text, time},
-        speech::{Speech, bdi},
-    },
+    page::{Guest, Page, Shown, Speech, Trouble, company_path, list, post, text},
 };
 
 pub fn routes() -> Router<Page> {
@@ -30,8 +20,8 @@ pub fn first(speech: &Speech, peer: &Value) -> Option<Markup> {
 }
 
 fn sentence(speech: &Speech, name: &str, doubt: &Value) -> Markup {
-    let at = time(&doubt["at"]).map(|at| speech.date(at)).unwrap_or_default();
-    speech.say(&format!("page-{}", text(&doubt["id"])), [("peer", bdi(name).into()), ("at", at.into())])
+    let at = speech.day(text(&doubt["at"]));
+    speech.say(&format!("page-{}", text(&doubt["id"])), [("peer", name.into()), ("at", at.into())])
 }
 
 /// A note for each doubt, with what the person can do about it.
@@ -41,7 +31,7 @@ pub fn notes(guest: &Guest, peer: &Value) -> Markup {
     let yes = |action: &str| {
         html! {
             form.actions method="post" action=(guest.to(&path(action))) {
-                button.second { span { (speech.say("page-doubt-yes", [("peer", bdi(name).into())])) } }
+                button.second { span { (speech.about("page-doubt-yes", name)) } }
             }
         }
     };
@@ -61,7 +51,7 @@ pub fn notes(guest: &Guest, peer: &Value) -> Markup {
 }
 
 /// The notes for the first screen.
-pub async fn of_all(guest: &Guest) -> Result<Markup, frame::Trouble> {
+pub async fn of_all(guest: &Guest) -> Result<Markup, Trouble> {
     const SHOWN: usize = 3;
     let overview = guest.overview().await?;
     let doubted = overview.companies.iter().filter(|(_, company)| company.is_doubted);
@@ -70,14 +60,13 @@ pub async fn of_all(guest: &Guest) -> Result<Markup, frame::Trouble> {
     Ok(html! { @for peer in &peers { (notes(guest, peer)) } })
 }
 
-async fn accept_backup(guest: Guest, Named(name): Named) -> Shown {
-    guest.post(&Url::new("/v1/peers").part(&name).word("accept-backup"), frame::nothing()).await?;
-    guest.say_next(html! { span.best { (guest.speech.say("page-doubt-accepted", [("peer", bdi(&name).into())])) } });
-    Ok(Redirect::to(&company_path(&name)).into_response())
+async fn accept_backup(guest: Guest, name: String) -> Shown {
+    guest.post(&Url::new("/v1/peers").part(&name).word("accept-backup"), json!({})).await?;
+    Ok(guest.done(&company_path(&name), guest.speech.about("page-doubt-accepted", &name)))
 }
 
 /// How these companies are doing now.
-pub async fn views(guest: &Guest, names: &[&str]) -> Result<Vec<Value>, frame::Trouble> {
+pub async fn views(guest: &Guest, names: &[&str]) -> Result<Vec<Value>, Trouble> {
     /// Requests at once; the control socket has other callers too.
     const AT_ONCE: usize = 10;
     let mut views = Vec::new();

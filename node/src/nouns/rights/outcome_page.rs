@@ -7,12 +7,7 @@ use allod_protocol::{
     path::Selector,
     rights::{CONCLUDED, LENT_COPY},
 };
-use axum::{
-    Router,
-    extract::{Path, Query},
-    response::{IntoResponse, Redirect},
-    routing::get,
-};
+use axum::Router;
 use maud::{Markup, html};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -26,15 +21,10 @@ use crate::{
     client::Url,
     nouns::{domain::page::identity, records::routes::FieldJson},
     page::{
-        Page,
-        door::Guest,
-        frame::{Room, Sent, Shown, Trouble, back, company_path},
-        json::{items, text},
-        places::record_path,
-        speech::{Speech, bdi, marked},
-        things::{self, ME, field_label, kind_label, parts},
+        Choice, Guest, Page, Room, Sent, Shown, Speech, Trouble, back, bdi, company_path, get_post, go, items, marked,
+        record_path, text,
+        things::{self, ME, field_label, kind_label, of_fields, parts},
     },
-    time_text::parse_rfc3339,
 };
 
 /// The purposes that are offered for lending an answer on.
@@ -46,13 +36,8 @@ const LENT_DAYS: i64 = 90;
 
 pub fn routes() -> Router<Page> {
     Router::new()
-        .route("/requests/correct", get(choose_corrections).post(correct))
-        .route("/requests/{id}/lend", get(choose_loan).post(lend))
-}
-
-/// What the records of a tally are called.
-fn tally_name(speech: &Speech, tally: &RightTallyJson) -> Markup {
-    html! { (bdi(&kind_label(speech, &tally.kind))) @if tally.lent { " " (speech.word("page-answer-lent")) } }
+        .route("/requests/correct", get_post(choose_corrections, correct))
+        .route("/requests/{id}/lend", get_post(choose_loan, lend))
 }
 
 /// A list of what was given, erased, corrected or kept.
@@ -66,7 +51,7 @@ pub fn tallies(speech: &Speech, heading: &str, tallies: &[RightTallyJson]) -> Ma
                         @let fields = tally.fields.iter().filter(|field| !field.ends_with(CONCLUDED));
                         @let labels: Vec<String> = fields.map(|field| field_label(speech, &tally.kind, field)).collect();
                         li {
-                            div.row { b { (tally_name(speech, tally)) } span.end { (speech.say("page-answer-records", [("count", tally.records.into())])) } }
+                            div.row { b { (bdi(&kind_label(speech, &tally.kind))) @if tally.lent { " " (speech.word("page-answer-lent")) } } span.end { (speech.say("page-answer-records", [("count", tally.records.into())])) } }
                             @if !is_annex(&tally.kind) { p.soft { (bdi(&labels.join(", "))) } }
                         }
                     }
@@ -79,10 +64,8 @@ pub fn tallies(speech: &Speech, heading: &str, tallies: &[RightTallyJson]) -> Ma
 /// What the answer to a request did, and on the person's side what it brought.
 pub async fn outcome(guest: &Guest, request: &RequestJson) -> Result<Markup, Trouble> {
     let (speech, outcome, is_ours) = (&guest.speech, &request.outcome, request.direction == "out");
-    let say = |id| speech.say(id, [("peer", bdi(&request.who).into())]);
-    let until = |id, at: &str| {
-        speech.say(id, [("until", parse_rfc3339(at).map(|at| speech.date(at)).unwrap_or_default().into())])
-    };
+    let say = |id| speech.about(id, &request.who);
+    let until = |id, at: &str| speech.say(id, [("until", speech.day(at).into())]);
     let values = if is_ours && outcome.given.is_some() { values(guest, &request.request).await? } else { Vec::new() };
     let mut lists = outcome.lists();
     // The values themselves say more than their count.
@@ -124,7 +107,7 @@ fn record_of(field: &FieldJson) -> &str {
 
 fn brought(guest: &Guest, request: &RequestJson, values: &[FieldJson]) -> Markup {
     let speech = &guest.speech;
-    let say = |id| speech.say(id, [("peer", bdi(&request.who).into())]);
+    let say = |id| speech.about(id, &request.who);
     let by_path: BTreeMap<&str, &FieldJson> = values.iter().map(|one| (one.path.as_str(), one)).collect();
     let concluded: Vec<_> =
         values.iter().filter_map(|why| Some((*by_path.get(why.path.strip_suffix(CONCLUDED)?)?, why))).collect();
@@ -193,7 +176,7 @@ fn tick(speech: &Speech, value: &str, label: &str, shown: &str, is_ticked: bool)
     }
 }
 
-async fn choose_loan(guest: Guest, Path(id): Path<String>) -> Shown {
+async fn choose_loan(guest: Guest, id: String) -> Shown {
     let (request, peers) =
         (guest.get(&Url::new("/v1/rights").part(&id)).await?, guest.get(&Url::new("/v1/peers")).await?);
     let (speech, here) = (&guest.speech, Url::new("/requests").part(&id));
@@ -206,20 +189,14 @@ async fn choose_loan(guest: Guest, Path(id): Path<String>) -> Shown {
     }
     let content = html! {
         (back(here.as_str(), speech.word("page-answer-back")))
-        div.top { h1 { (speech.say("page-answer-lend-title", [("peer", text(&request["who"]).into())])) } }
+        div.top { h1 { (speech.about("page-answer-lend-title", text(&request["who"]))) } }
         @if others.is_empty() { p { a href="/connect" { (speech.word("page-answer-lend-nobody")) } } } @else {
             form.stack method="post" action=(guest.to(&format!("{}/lend", here.as_str()))) {
                 fieldset.part {
                     legend { (speech.word("page-answer-lend-to")) }
                     div.choices {
                         @for peer in others {
-                            div.choice {
-                                input type="radio" name="peer" id=(text(&peer["id"])) value=(text(&peer["peer"])) required;
-                                label for=(text(&peer["id"])) {
-                                    b { (bdi(text(&peer["peer"]))) }
-                                    " " span.hint { (identity(speech, peer)) }
-                                }
-                            }
+                            (Choice::new("radio", "peer", text(&peer["id"]), text(&peer["peer"])).required(true).titled(bdi(text(&peer["peer"])), identity(speech, peer)))
                         }
                     }
                 }
@@ -241,10 +218,7 @@ async fn choose_loan(guest: Guest, Path(id): Path<String>) -> Shown {
                     legend { (speech.word("page-answer-lend-for")) }
                     div.choices {
                         @for purpose in PURPOSES {
-                            div.choice {
-                                input type="radio" name="purpose" id=(purpose) value=(purpose) checked[purpose == PURPOSES[0]];
-                                label for=(purpose) { b { (speech.word(&format!("purpose-{purpose}"))) } }
-                            }
+                            (Choice::new("radio", "purpose", purpose, purpose).checked(purpose == PURPOSES[0]).label(html! { b { (speech.word(&format!("purpose-{purpose}"))) } }))
                         }
                     }
                 }
@@ -260,47 +234,41 @@ async fn choose_loan(guest: Guest, Path(id): Path<String>) -> Shown {
     Ok(guest.question(Room::Companies, &speech.text("page-answer-lend", []), &content))
 }
 
-async fn lend(mut guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
+async fn lend(mut guest: Guest, id: String, sent: Sent) -> Shown {
     let (all, ticked, peer) = (lendable(values(&guest, &id).await?), sent.all("what"), sent.one("peer"));
     let paths: Vec<&str> =
         all.iter().filter(|one| ticked.contains(&column_of(one).as_str())).map(|one| one.path.as_str()).collect();
     let Some(until) = guest.speech.end_of_day(sent.one("day")).filter(|_| !paths.is_empty()) else {
         guest.said = Some(guest.speech.word(if paths.is_empty() { "page-answer-tick-one" } else { "page-ask-no-day" }));
-        return choose_loan(guest, Path(id)).await;
+        return choose_loan(guest, id).await;
     };
     for selectors in paths.chunks(SELECTORS_MAX) {
         let grant = json!({ "peer": peer, "selectors": selectors, "purpose": sent.one("purpose"), "until": until, "mode": "once" });
         guest.post(&Url::new("/v1/grants"), grant).await?;
     }
-    guest.say_next(guest.speech.say("page-answer-lend-done", [("peer", peer.into()), ("count", paths.len().into())]));
-    Ok(Redirect::to(&company_path(peer)).into_response())
+    let said = guest.speech.say("page-answer-lend-done", [("peer", peer.into()), ("count", paths.len().into())]);
+    Ok(guest.tell(&company_path(peer), said))
 }
 
-#[derive(Deserialize)]
-struct Correcting {
-    who: String,
-    record: Option<String>,
-}
-
-async fn choose_corrections(guest: Guest, Query(Correcting { who, record }): Query<Correcting>) -> Shown {
-    let (speech, record) = (&guest.speech, record.as_deref().unwrap_or(ME));
-    let peer = guest.get(&Url::new("/v1/peers").part(&who)).await?;
+async fn choose_corrections(guest: Guest, sent: Sent) -> Shown {
+    let (speech, who, record) = (&guest.speech, sent.one("who"), sent.some("record").unwrap_or(ME));
+    let peer = guest.peer(who).await?;
     let mut fields = things::in_order(items(&guest.get(&Url::new("/v1/fields").with("path", record)).await?));
     fields.retain(|field| !["/their_id", CONCLUDED].iter().any(|end| text(&field["path"]).ends_with(end)));
-    let all = things::gather(speech, fields.iter().map(|field| (text(&field["path"]), Some(field))));
+    let all = of_fields(speech, &fields);
     let content = html! {
         (back("/requests", speech.word("page-requests")))
         form.stack method="post" action=(guest.to("/requests/correct")) {
             input type="hidden" name="who" value=(who);
             input type="hidden" name="record" value=(record);
             fieldset.part {
-                legend { h1 { (speech.say("page-correct-title", [("peer", (&who).into())])) } }
+                legend { h1 { (speech.about("page-correct-title", who)) } }
                 p.soft { (identity(speech, &peer)) }
-                p { (speech.say("page-correct-how", [("peer", (&who).into())])) " " a href=(record_path(record)) { (speech.word("page-correct-first")) } }
+                p { (speech.about("page-correct-how", who)) " " a href=(record_path(record)) { (speech.word("page-correct-first")) } }
                 div.asked { @for thing in &all { (tick(speech, &thing.selectors.join(" "), &thing.label, &thing.value, false)) } }
             }
             div.field { label for="text" { (speech.word("page-request-text")) } input #text type="text" name="text" maxlength="500"; }
-            section.note { h2 { (speech.word("page-ask-cannot-undo")) } p { (speech.say("page-correct-keeps", [("peer", (&who).into())])) } }
+            section.note { h2 { (speech.word("page-ask-cannot-undo")) } p { (speech.about("page-correct-keeps", who)) } }
             div.actions { button { (speech.word("page-request-send")) } a href="/requests" { (speech.word("page-not-now")) } }
         }
     };
@@ -310,17 +278,17 @@ async fn choose_corrections(guest: Guest, Query(Correcting { who, record }): Que
 async fn correct(guest: Guest, sent: Sent) -> Shown {
     let paths: Vec<&str> = sent.all("what").into_iter().flat_map(|paths| paths.split(' ')).collect();
     if paths.is_empty() && sent.one("text").is_empty() {
-        guest.say_next(guest.speech.word("page-answer-tick-one"));
-        return Ok(Redirect::to(&correct_path(sent.one("who"), sent.one("record"))).into_response());
+        let form = correct_path(sent.one("who"), sent.one("record"));
+        return Ok(guest.tell(&form, guest.speech.word("page-answer-tick-one")));
     }
     let mut new = json!({ "who": sent.one("who"), "right": "rectify", "paths": paths, "text": sent.one("text") });
     let answer = match guest.try_post(&Url::new("/v1/rights"), new.clone()).await {
         Err(crate::client::ClientError::Answered(error)) if error["id"] == "peer-too-old" => {
-            guest.say_next(guest.speech.say("letter-too-old", [("peer", sent.one("who").into())]));
+            guest.say_next(guest.speech.about("letter-too-old", sent.one("who")));
             new["lang"] = guest.speech.lang().as_str().into();
             guest.post(&Url::new("/v1/letters"), new).await?
         }
         other => other.map_err(|error| guest.trouble(&error))?,
     };
-    Ok(Redirect::to(Url::new("/requests").part(text(&answer["request"])).as_str()).into_response())
+    Ok(go(&super::shown::path(text(&answer["request"]))))
 }

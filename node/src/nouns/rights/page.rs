@@ -1,11 +1,6 @@
 //! A person's requests on the page: all of them, a new one, and how far one has come.
 
-use axum::{
-    Router,
-    extract::Path,
-    response::{IntoResponse, Redirect},
-    routing::{get, post},
-};
+use axum::Router;
 use maud::{Markup, html};
 use serde::Deserialize;
 use serde_json::json;
@@ -18,15 +13,10 @@ use super::{
 use crate::{
     client::Url,
     page::{
-        Page,
-        door::Guest,
-        frame::{Room, Shown, back, nothing_there},
-        happened::mention_own,
-        places::company_places,
-        speech::{Speech, bdi},
+        Guest, Page, Room, Shown, Speech, back, bdi, company_places, get, get_post, go, mention_own, nothing_there,
+        post,
         things::{kind_label, parts},
     },
-    time_text::parse_rfc3339,
 };
 
 /// Requests that the list looks at.
@@ -34,7 +24,7 @@ const LISTED_MAX: usize = 10_000;
 
 pub fn routes() -> Router<Page> {
     letters::routes()
-        .route("/requests", get(all).post(choosing::send))
+        .route("/requests", get_post(all, choosing::send))
         .route("/requests/new", get(choosing::new))
         .route("/requests/{id}", get(one))
         .route("/requests/{id}/withdraw", post(withdraw))
@@ -77,7 +67,7 @@ async fn all(guest: Guest) -> Shown {
     Ok(guest.screen(Room::Companies, &speech.text("page-requests", []), &content))
 }
 
-async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
+async fn one(guest: Guest, id: String) -> Shown {
     let found = RequestJson::deserialize(guest.get(&Url::new("/v1/rights").part(&id)).await?);
     let Ok(request) = found else { return Ok(nothing_there(guest).await) };
     if request.direction == "in" {
@@ -87,8 +77,8 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
         return Ok(letters::one(&guest, letter));
     }
     let (speech, is_open) = (&guest.speech, request.next.is_some());
-    let say = |id| speech.say(id, [("peer", bdi(&request.who).into()), ("day", last_day(speech, &request).into())]);
-    let day = |at: &str| html! { span.soft { (parse_rfc3339(at).map(|at| speech.date(at)).unwrap_or_default()) } };
+    let say = |id| speech.say(id, [("peer", (&request.who).into()), ("day", last_day(speech, &request).into())]);
+    let day = |at: &str| html! { span.soft { (speech.day(at)) } };
     let quoted = |words: &str| html! { @if !words.is_empty() { p { q { (bdi(words)) } } } };
     let explained = |one: &ExplanationJson| {
         html! {
@@ -120,13 +110,8 @@ async fn one(guest: Guest, Path(id): Path<String>) -> Shown {
         (super::outcome_page::outcome(&guest, &request).await?)
         @if ["overdue", "refused", "partly"].contains(&request.state.as_str()) { (letters::follow_ups(&guest, &request.request, false)) }
         @if is_open {
-            details {
-                summary.button.second { (say("page-request-withdraw")) }
-                form.opened method="post" action=(guest.to(&format!("{}/withdraw", path(&request.request)))) {
-                    p { (say("page-request-withdraw-what")) }
-                    div.actions { button { (say("page-request-withdraw-do")) } }
-                }
-            }
+            @let what = html! { p { (say("page-request-withdraw-what")) } };
+            (guest.drawer(say("page-request-withdraw"), &format!("{}/withdraw", path(&request.request)), "page-request-withdraw-do", what))
         }
     };
     Ok(guest.screen(Room::Companies, &speech.text(&request.right.message("right"), []), &content))
@@ -142,7 +127,7 @@ fn in_words(speech: &Speech, paths: &[String]) -> Markup {
     speech.list(&named.collect::<Vec<_>>())
 }
 
-async fn withdraw(guest: Guest, Path(id): Path<String>) -> Shown {
+async fn withdraw(guest: Guest, id: String) -> Shown {
     guest.post(&Url::new("/v1/rights").part(&id).word("withdraw"), json!({})).await?;
-    Ok(Redirect::to(&path(&id)).into_response())
+    Ok(go(&path(&id)))
 }

@@ -1,11 +1,6 @@
 //! A company's side on the page: the queue of its customers' requests, and the answer to one.
 
-use axum::{
-    Router,
-    extract::Path,
-    response::{IntoResponse, Redirect},
-    routing::{get, post},
-};
+use axum::Router;
 use maud::{Markup, html};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -20,11 +15,8 @@ use super::{
 use crate::{
     client::{ClientError, Url},
     page::{
-        Page,
-        door::Guest,
-        frame::{Field, Room, Sent, Shown, Trouble, back},
-        news::{Item, NEAR, Rank, Reader},
-        speech::{Speech, bdi},
+        Choice, Field, Guest, Item, NEAR, Page, Rank, Reader, Room, Sent, Shown, Speech, Trouble, back, bdi, get, go,
+        post,
         things::{self, kind_label},
     },
     time_text,
@@ -80,10 +72,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 
 fn standing(speech: &Speech, request: &RequestJson) -> Markup {
     let state = if request.state == "extended" { "waiting" } else { &request.state };
-    speech.say(
-        &format!("page-queue-is-{state}"),
-        [("peer", (&request.who).into()), ("day", last_day(speech, request).into())],
-    )
+    let parts = [("peer", (&request.who).into()), ("day", last_day(speech, request).into())];
+    speech.say(&format!("page-queue-is-{state}"), parts)
 }
 
 async fn queue(guest: Guest) -> Shown {
@@ -119,7 +109,7 @@ pub async fn one(guest: &Guest, request: &RequestJson, typed: Option<&Sent>) -> 
             @if !request.paths.is_empty() && preview.corrections.is_empty() { p { (speech.say("rights-only", [("paths", request.paths.join(", ").into())])) } }
             @if !request.text.is_empty() { p { q { (bdi(&request.text)) } } }
         }
-        @if is_open && request.in_doubt { section.note { p { (speech.say("rights-in-doubt", [("peer", (&request.who).into())])) } } }
+        @if is_open && request.in_doubt { section.note { p { (speech.about("rights-in-doubt", &request.who)) } } }
         @for said in request.extension.iter().chain(&request.answer) {
             @for (label, words) in [("rights-column-ground", &said.ground), ("rights-column-text", &said.text), ("rights-column-passed", &said.passed_to.join(", "))] {
                 @if !words.is_empty() { p { b { (speech.word(label)) } br; (bdi(words)) } }
@@ -154,12 +144,8 @@ fn form(guest: &Guest, request: &RequestJson, preview: &RightPreviewJson, typed:
     };
     let choice = |kind: &str, name: &str, value: &str, label: Markup| {
         let is_checked = typed.is_some_and(|sent| sent.all(name).contains(&value));
-        html! {
-            div.choice {
-                input type=(kind) name=(name) id={ (name) "-" (value) } value=(value) required[kind == "radio"] checked[is_checked];
-                label for={ (name) "-" (value) } { (label) }
-            }
-        }
+        let id = format!("{name}-{value}");
+        Choice::new(kind, name, &id, value).required(kind == "radio").checked(is_checked).label(label)
     };
     let can_extend = request.state == "waiting" && !matches!(request.right, RightWord::Cancel | RightWord::Undo);
     let outcomes = ["done", "partly", "refuse"].into_iter().chain(can_extend.then_some("extend"));
@@ -189,7 +175,7 @@ fn form(guest: &Guest, request: &RequestJson, preview: &RightPreviewJson, typed:
     }
 }
 
-async fn reply(mut guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
+async fn reply(mut guest: Guest, id: String, sent: Sent) -> Shown {
     let told: Vec<&str> = sent.one("told").split(',').map(str::trim).filter(|name| !name.is_empty()).collect();
     let answer = json!({
         "outcome": sent.one("outcome"), "ground": sent.one("ground"), "text": sent.one("text"), "told": told,
@@ -197,7 +183,7 @@ async fn reply(mut guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
     });
     let url = || Url::new("/v1/rights").part(&id);
     let Err(error) = guest.try_post(&url().word("answer"), answer).await else {
-        return Ok(Redirect::to(Url::new("/requests").part(&id).as_str()).into_response());
+        return Ok(go(Url::new("/requests").part(&id).as_str()));
     };
     match (&error, RequestJson::deserialize(guest.get(&url()).await?)) {
         (ClientError::Answered(error), Ok(request)) => {

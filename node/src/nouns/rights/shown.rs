@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::json::RequestJson;
-use crate::{client::Url, page::speech::Speech, time_text::parse_rfc3339};
+use crate::{client::Url, page::Speech, time_text::parse_rfc3339};
 
 /// The state of a request in one line.
 pub fn standing(speech: &Speech, request: &RequestJson) -> String {

@@ -1,12 +1,7 @@
 //! Rules on the page: their screen, their loans on Today, and the flags above an ask.
 
 use allod_protocol::purpose::Purpose;
-use axum::{
-    Router,
-    extract::Path,
-    response::{IntoResponse, Redirect},
-    routing::{get, post},
-};
+use axum::Router;
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
@@ -14,15 +9,10 @@ use crate::{
     client::{ClientError, Url},
     nouns::domain::page::identity,
     page::{
-        Page,
-        door::Guest,
-        frame::{Room, Sent, Shown, company_path},
-        happened::{mention, mention_own},
-        json::{items, list, number, text, texts, time},
-        news::{Item, Rank, Reader},
-        places::{company_places, take_back_path},
-        speech::{Speech, bdi},
+        Choice, Guest, Item, Page, Rank, Reader, Room, Sent, Shown, Speech, bdi, company_path, company_places,
+        get_post, items, list, mention, mention_own, number, post, take_back_path, text, texts,
         things::{kind_label, purpose},
+        time,
     },
 };
 
@@ -34,7 +24,7 @@ const ADS: [&str; 2] = ["DirectMarketing", "TargetedAdvertising"];
 
 pub fn routes() -> Router<Page> {
     Router::new()
-        .route("/rules", get(all).post(add))
+        .route("/rules", get_post(all, add))
         .route("/rules/{id}/end", post(end))
         .route("/rules/keep/{id}", post(keep))
 }
@@ -45,11 +35,10 @@ async fn all(guest: Guest) -> Shown {
         items(&rules).iter().partition(|rule| rule["action"] == "lend");
     let (peers, candidates) =
         (guest.get(&Url::new("/v1/peers")).await?, guest.get(&Url::new("/v1/rules/candidates")).await?);
-    let offered: Vec<(&Value, &Value)> = items(&candidates)
-        .iter()
-        .filter(|one| items(&rules).iter().all(|rule| rule["who"] != one["who"]))
-        .filter_map(|one| Some((items(&peers).iter().find(|peer| peer["peer"] == one["who"])?, &one["selectors"])))
-        .collect();
+    let without_rule =
+        items(&candidates).iter().filter(|one| items(&rules).iter().all(|rule| rule["who"] != one["who"]));
+    let peer_of = |one: &Value| items(&peers).iter().find(|peer| peer["peer"] == one["who"]);
+    let offered: Vec<_> = without_rule.filter_map(|one| Some((peer_of(one)?, &one["selectors"]))).collect();
     let title = match (refusing.len(), lending.len()) {
         (0, 0) => speech.word("rules-none"),
         (no, yes) => speech.say("page-rules-title", [("no", no.into()), ("yes", yes.into())]),
@@ -109,7 +98,7 @@ fn ledger(guest: &Guest, rules: &[&Value]) -> Markup {
     let speech = &guest.speech;
     let line = |rule: &Value| {
         let (name, lends) = (name(speech, rule), texts(&rule["selectors"]));
-        let day = time(&rule["last"]).map(|at| speech.date(at)).unwrap_or_default();
+        let day = speech.day(text(&rule["last"]));
         html! {
             div.row {
                 h3.name { (name) }
@@ -129,58 +118,43 @@ fn ledger(guest: &Guest, rules: &[&Value]) -> Markup {
 
 fn refuse_form(guest: &Guest, peers: &[Value]) -> Markup {
     let speech = &guest.speech;
-    html! {
-        details {
-            summary.button.second { (speech.word("page-rules-refuse")) }
-            form.opened method="post" action=(guest.to("/rules")) {
-                div.field {
-                    label for="no" { (speech.word("page-rules-who")) " " span.hint { (speech.word("page-rules-who-hint")) } }
-                    select #no name="no" required {
-                        option value="" { (speech.word("page-rules-choose")) }
-                        @for peer in peers.iter().filter(|peer| peer["state"] != "closed" && peer["kind"] != "agent") {
-                            option value={ "who " (text(&peer["id"])) } { (text(&peer["peer"])) }
-                        }
-                        optgroup label=(speech.text("page-rules-by-thing", [])) {
-                            @for what in THINGS { option value={ "what " (what) } { (thing(speech, what)) } }
-                        }
-                        optgroup label=(speech.text("page-rules-by-purpose", [])) {
-                            option value={ "for " (ADS.join(" ")) } { (purposes(speech, &ADS)) }
-                            @for term in Purpose::all().filter(|term| !ADS.contains(term)) { option value={ "for " (term) } { (purposes(speech, &[term])) } }
-                        }
-                    }
+    let fields = html! {
+        div.field {
+            label for="no" { (speech.word("page-rules-who")) " " span.hint { (speech.word("page-rules-who-hint")) } }
+            select #no name="no" required {
+                option value="" { (speech.word("page-rules-choose")) }
+                @for peer in peers.iter().filter(|peer| peer["state"] != "closed" && peer["kind"] != "agent") {
+                    option value={ "who " (text(&peer["id"])) } { (text(&peer["peer"])) }
                 }
-                div.actions { button { (speech.word("page-rules-refuse-do")) } }
+                optgroup label=(speech.text("page-rules-by-thing", [])) {
+                    @for what in THINGS { option value={ "what " (what) } { (thing(speech, what)) } }
+                }
+                optgroup label=(speech.text("page-rules-by-purpose", [])) {
+                    option value={ "for " (ADS.join(" ")) } { (purposes(speech, &ADS)) }
+                    @for term in Purpose::all().filter(|term| !ADS.contains(term)) { option value={ "for " (term) } { (purposes(speech, &[term])) } }
+                }
             }
         }
-    }
+    };
+    guest.drawer(speech.word("page-rules-refuse"), "/rules", "page-rules-refuse-do", fields)
 }
 
 fn lend_form(guest: &Guest, offered: &[(&Value, &Value)]) -> Markup {
     let speech = &guest.speech;
-    html! {
-        details {
-            summary.button.second { (speech.word("page-rules-lend")) }
-            form.opened method="post" action=(guest.to("/rules")) {
-                fieldset.part {
-                    legend { (speech.word("page-rules-which")) }
-                    p { (speech.word("rules-limits")) }
-                    div.choices {
-                        @for (peer, selectors) in offered {
-                            @let id = text(&peer["id"]);
-                            div.choice {
-                                input type="radio" name="again" id=(id) value=(id) required;
-                                label for=(id) {
-                                    b { (bdi(text(&peer["peer"]))) } " "
-                                    span.hint { (speech.say("page-rules-gets", [("things", mention(speech, &texts(selectors)).into())])) " " (identity(speech, peer)) }
-                                }
-                            }
-                        }
-                    }
+    let fields = html! {
+        fieldset.part {
+            legend { (speech.word("page-rules-which")) }
+            p { (speech.word("rules-limits")) }
+            div.choices {
+                @for (peer, selectors) in offered {
+                    @let id = text(&peer["id"]);
+                    @let hint = html! { (speech.say("page-rules-gets", [("things", mention(speech, &texts(selectors)).into())])) " " (identity(speech, peer)) };
+                    (Choice::new("radio", "again", id, id).required(true).titled(bdi(text(&peer["peer"])), hint))
                 }
-                div.actions { button { (speech.word("page-rules-lend-do")) } }
             }
         }
-    }
+    };
+    guest.drawer(speech.word("page-rules-lend"), "/rules", "page-rules-lend-do", fields)
 }
 
 async fn add(guest: Guest, sent: Sent) -> Shown {
@@ -193,18 +167,17 @@ async fn add(guest: Guest, sent: Sent) -> Shown {
     act(&guest, &Url::new("/v1/rules"), new, "page-rules-added", "/rules").await
 }
 
-async fn end(guest: Guest, Path(id): Path<String>) -> Shown {
+async fn end(guest: Guest, id: String) -> Shown {
     act(&guest, &Url::new("/v1/rules").part(&id).word("remove"), json!({}), "rules-ended", "/rules").await
 }
 
-async fn keep(guest: Guest, Path(id): Path<String>) -> Shown {
+async fn keep(guest: Guest, id: String) -> Shown {
     act(&guest, &Url::new("/v1/grants").part(&id).word("keep"), json!({}), "rules-kept", "/").await
 }
 
 async fn act(guest: &Guest, url: &Url, body: Value, done: &str, then: &str) -> Shown {
     guest.post(url, body).await?;
-    guest.say_next(html! { span.best { (guest.speech.word(done)) } });
-    Ok(Redirect::to(then).into_response())
+    Ok(guest.done(then, guest.speech.word(done)))
 }
 
 /// What rules lent, until the person keeps it or takes it back.
@@ -212,12 +185,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (loans, speech) = (reader.get(&Url::new("/v1/rules/loans")).await?, &reader.speech);
     let item = |loan: &Value| {
         let (peer, selectors, grant) = (text(&loan["peer"]), texts(&loan["selectors"]), text(&loan["grant"]));
-        let day = time(&loan["at"]).map(|at| speech.date(at)).unwrap_or_default();
-        let parts = [
-            ("things", mention(speech, &selectors).into()),
-            ("purpose", purpose(speech, loan).into()),
-            ("day", day.into()),
-        ];
+        let (things, day) = (mention(speech, &selectors), speech.day(text(&loan["at"])));
+        let parts = [("things", things.into()), ("purpose", purpose(speech, loan).into()), ("day", day.into())];
         let line = speech.say("page-rules-lent-what", parts);
         let actions = html! {
             @if loan["active"] == true {
@@ -226,16 +195,13 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             form method="post" action=(reader.to(&format!("/rules/keep/{grant}"))) { button.second { (speech.word("page-rules-keep")) } }
             a href="/rules" { (speech.word("page-rules")) }
         };
+        let end =
+            if loan["active"] == true { speech.until(time(&loan["until"])) } else { speech.word("rules-loan-over") };
         // Each loan has a link of its own, so that each is notified.
-        Item::new(
-            Rank::ByRule,
-            speech.say("page-rules-lent", [("peer", peer.into())]),
-            format!("{}#{grant}", company_path(peer)),
-            line,
-        )
-        .end(if loan["active"] == true { speech.until(time(&loan["until"])) } else { speech.word("rules-loan-over") })
-        .actions(actions)
-        .notice(speech.text("page-rules-lent", [("peer", peer.into())]), speech.text("page-rules-notice", []))
+        Item::new(Rank::ByRule, speech.about("page-rules-lent", peer), format!("{}#{grant}", company_path(peer)), line)
+            .end(end)
+            .actions(actions)
+            .notice(speech.text("page-rules-lent", [("peer", peer.into())]), speech.text("page-rules-notice", []))
     };
     Ok(items(&loans).iter().map(item).collect())
 }

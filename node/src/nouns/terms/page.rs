@@ -4,12 +4,7 @@ use allod_protocol::{
     id::AskId,
     terms::{clauses::Ready, sets},
 };
-use axum::{
-    Router,
-    extract::{Path, Query},
-    response::{IntoResponse, Redirect, Response},
-    routing::{get, post},
-};
+use axum::{Router, response::Response};
 use maud::{Markup, html};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -19,21 +14,13 @@ use super::{
     letter, receipt,
 };
 use crate::{
-    client::{Body, ClientError, Url},
+    client::{ClientError, Url},
     letter::Letter,
     nouns::domain::page::identity,
     page::{
-        Page,
-        door::Guest,
-        frame::{Room, Sent, Shown, Trouble, back, nothing_there},
-        happened::mention_own,
-        json::{items, list, text, texts},
-        news::{Item, Rank, Reader},
-        places::company_places,
-        speech::{Speech, bdi, marked},
-        things::purpose,
+        Choice, Guest, Item, Page, Rank, Reader, Room, Sent, Shown, Speech, Trouble, back, bdi, company_places, get,
+        get_post, go, items, list, marked, mention_own, nothing_there, post, text, texts, things::purpose,
     },
-    time_text::parse_rfc3339,
 };
 
 /// Proposals or loans that a screen looks at.
@@ -46,19 +33,15 @@ const EXTRAS: [&str; 4] = ["no-ads", "drop-after-90-days", "no-ai-training", "hu
 pub fn routes() -> Router<Page> {
     Router::new()
         .route("/terms", get(mine))
-        .route("/terms/choose", get(choose).post(keep))
+        .route("/terms/choose", get_post(choose, keep))
         .route("/terms/propose", post(propose))
         .route("/terms/letter", get(by_letter))
-        .route("/terms/{id}", get(one).post(answer))
+        .route("/terms/{id}", get_post(one, answer))
         .route("/receipts/{id}", get(download_receipt))
 }
 
 fn path(id: &str) -> String {
     Url::new("/terms").part(id).as_str().to_owned()
-}
-
-fn go(to: &str) -> Response {
-    Redirect::to(to).into_response()
 }
 
 /// Own words stand in quotation marks, since a company may have written them.
@@ -72,20 +55,11 @@ fn numbered(speech: &Speech, clauses: &[ClauseJson]) -> Markup {
 }
 
 fn standing(speech: &Speech, one: &ProposalJson) -> Markup {
-    speech.say(&one.standing(), [("peer", bdi(&one.who).into())])
-}
-
-fn day(speech: &Speech, at: &str) -> String {
-    parse_rfc3339(at).map(|at| speech.date(at)).unwrap_or_default()
+    speech.about(&one.standing(), &one.who)
 }
 
 fn choice(kind: &str, name: &str, value: &str, is_checked: bool, label: Markup, hint: Markup) -> Markup {
-    html! {
-        div.choice {
-            input type=(kind) name=(name) id=(value) value=(value) checked[is_checked] required[kind == "radio"];
-            label for=(value) { b { (label) } " " span.hint { (hint) } }
-        }
-    }
+    Choice::new(kind, name, value, value).checked(is_checked).required(kind == "radio").titled(label, hint)
 }
 
 async fn all_sets(guest: &Guest) -> Result<Vec<TermsJson>, Trouble> {
@@ -137,7 +111,7 @@ async fn mine(guest: Guest) -> Shown {
             @if proposals.is_empty() { p { (speech.word("terms-no-agreements")) } } @else {
                 ul.ledger {
                     @for one in guest.paged(&proposals) {
-                        li { div.row { a href=(path(&one.proposal)) { (standing(speech, one)) } span.end.until { b { (day(speech, &one.at)) } } } }
+                        li { div.row { a href=(path(&one.proposal)) { (standing(speech, one)) } span.end.until { b { (speech.day(&one.at)) } } } }
                     }
                 }
                 (guest.pager(proposals.len()))
@@ -229,16 +203,13 @@ async fn keep(guest: Guest, sent: Sent) -> Shown {
         CHOSEN
     };
     guest.post(&Url::new("/v1/terms").part(name).word("default"), json!({})).await?;
-    guest.say_next(guest.speech.word(if name == sets::BUILT_IN { "terms-chosen-built-in" } else { "terms-chosen" }));
-    Ok(go("/terms"))
+    let said = if name == sets::BUILT_IN { "terms-chosen-built-in" } else { "terms-chosen" };
+    Ok(guest.tell("/terms", guest.speech.word(said)))
 }
 
 async fn propose(guest: Guest, sent: Sent) -> Shown {
     let (who, terms) = (sent.one("who"), sent.one("terms"));
-    match guest
-        .call(hyper::Method::POST, &Url::new("/v1/proposals"), Body::Json(json!({ "who": who, "terms": terms })))
-        .await
-    {
+    match guest.try_post(&Url::new("/v1/proposals"), json!({ "who": who, "terms": terms })).await {
         Ok(answer) => Ok(go(&path(text(&answer["proposal"])))),
         Err(ClientError::Answered(error)) if letter::is_needed(&error) => {
             Ok(go(Url::new("/terms/letter").with("who", who).with("terms", terms).as_str()))
@@ -247,27 +218,17 @@ async fn propose(guest: Guest, sent: Sent) -> Shown {
     }
 }
 
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct Wanted {
-    who: String,
-    terms: String,
-    format: String,
-    /// The ask to return to.
-    ask: String,
-}
-
-async fn by_letter(guest: Guest, Query(Wanted { who, terms, format, .. }): Query<Wanted>) -> Shown {
-    let speech = &guest.speech;
-    let url = Url::new("/v1/terms").part(&terms).word("letter").with("who", &who).with("lang", speech.lang().as_str());
+async fn by_letter(guest: Guest, wanted: Sent) -> Shown {
+    let (speech, who, terms) = (&guest.speech, wanted.one("who"), wanted.one("terms"));
+    let url = Url::new("/v1/terms").part(terms).word("letter").with("who", who).with("lang", speech.lang().as_str());
     let letter = Letter::deserialize(guest.get(&url).await?).unwrap_or_default();
-    if !format.is_empty() {
-        return Ok(letter.download(&letter::stem(&who), &format, &[]));
+    if let Some(format) = wanted.some("format") {
+        return Ok(letter.download(&letter::stem(who), format, &[]));
     }
-    let file = |format| Url::new("/terms/letter").with("who", &who).with("terms", &terms).with("format", format);
+    let file = |format| Url::new("/terms/letter").with("who", who).with("terms", terms).with("format", format);
     let content = html! {
         (back("/terms", speech.word("terms-page")))
-        div.top { h1 { (speech.say("terms-page-letter", [("peer", bdi(&who).into())])) } p.lead { (speech.word("terms-page-letter-lead")) } }
+        div.top { h1 { (speech.about("terms-page-letter", who)) } p.lead { (speech.word("terms-page-letter-lead")) } }
         (letter.markup())
         div.actions {
             a.button href=(file("eml").as_str()) { (speech.word("terms-page-letter-mail")) }
@@ -277,7 +238,7 @@ async fn by_letter(guest: Guest, Query(Wanted { who, terms, format, .. }): Query
     Ok(guest.question(Room::Companies, &speech.text("terms-page", []), &content))
 }
 
-async fn one(guest: Guest, Path(id): Path<String>, Query(wanted): Query<Wanted>) -> Shown {
+async fn one(guest: Guest, id: String, wanted: Sent) -> Shown {
     if id.starts_with(AskId::PREFIX) {
         let ask = guest.get(&Url::new("/v1/asks").part(&id)).await?;
         return Ok(match choice_of(&ask).filter(|choice| choice.state == "differs") {
@@ -289,10 +250,9 @@ async fn one(guest: Guest, Path(id): Path<String>, Query(wanted): Query<Wanted>)
         return Ok(nothing_there(guest).await);
     };
     if one.direction == "out" && !one.answers.is_empty() {
-        let ask = if wanted.ask.is_empty() {
-            Value::Null
-        } else {
-            guest.get(&Url::new("/v1/asks").part(&wanted.ask)).await?
+        let ask = match wanted.some("ask") {
+            Some(ask) => guest.get(&Url::new("/v1/asks").part(ask)).await?,
+            None => Value::Null,
         };
         return question(&guest, &id, &one.who, &one.changes, &ask).await;
     }
@@ -301,9 +261,9 @@ async fn one(guest: Guest, Path(id): Path<String>, Query(wanted): Query<Wanted>)
     let speech = &guest.speech;
     let content = html! {
         (back("/terms", speech.word("terms-page")))
-        div.top { h1 { (standing(speech, &one)) } p.lead { (day(speech, &one.at)) } }
+        div.top { h1 { (standing(speech, &one)) } p.lead { (speech.day(&one.at)) } }
         (numbered(speech, &one.clauses))
-        @if let Some(until) = &one.until { p { (speech.say("terms-until", [("day", day(speech, until).into())])) } }
+        @if let Some(until) = &one.until { p { (speech.say("terms-until", [("day", speech.day(until).into())])) } }
         (machine_lines(speech, one.clauses.iter().collect()))
         @if !one.answers.is_empty() {
             form.actions method="post" action=(guest.to(&path(&id))) {
@@ -319,7 +279,7 @@ async fn one(guest: Guest, Path(id): Path<String>, Query(wanted): Query<Wanted>)
                     @for loan in guest.paged(&loans) {
                         @let file = format!("/receipts/{}", text(&loan["grant"]));
                         li { div.row {
-                            a href=(file) { (speech.say("terms-page-receipt", [("day", day(speech, text(&loan["from"])).into()), ("things", mention_own(speech, &texts(&loan["selectors"])).into())])) }
+                            a href=(file) { (speech.say("terms-page-receipt", [("day", speech.day(text(&loan["from"])).into()), ("things", mention_own(speech, &texts(&loan["selectors"])).into())])) }
                             a.end href={ (file) "?format=iso27560" } { (speech.word("terms-page-receipt-data")) }
                         } }
                     }
@@ -344,9 +304,9 @@ fn machine_lines(speech: &Speech, clauses: Vec<&ClauseJson>) -> Markup {
 
 /// Shows how a company's terms differ, and asks what the person answers. `ask` is null if no ask waits for it.
 async fn question(guest: &Guest, id: &str, peer: &str, changes: &[TermsChangeJson], ask: &Value) -> Shown {
-    let known = guest.get(&Url::new("/v1/peers").part(peer)).await?;
+    let known = guest.peer(peer).await?;
     let speech = &guest.speech;
-    let say = |id: &str| speech.say(id, [("peer", bdi(peer).into()), ("count", changes.len().into())]);
+    let say = |id: &str| speech.say(id, [("peer", peer.into()), ("count", changes.len().into())]);
     let side = |clause: &Option<ClauseJson>| match clause {
         Some(clause) => sentence(speech, clause),
         None => html! { span.soft { (speech.word("terms-says-nothing")) } },
@@ -396,7 +356,7 @@ async fn question(guest: &Guest, id: &str, peer: &str, changes: &[TermsChangeJso
     Ok(guest.question(Room::Companies, &speech.text("terms-is-countered-out", [("peer", peer.into())]), &content))
 }
 
-async fn answer(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
+async fn answer(guest: Guest, id: String, sent: Sent) -> Shown {
     let ask = Url::new("/asks").part(sent.one("ask"));
     if sent.one("answer") == "no" {
         return Ok(go(ask.word("no").as_str()));
@@ -406,14 +366,13 @@ async fn answer(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
     Ok(if sent.one("ask").is_empty() { go(&path(text(&proposal["proposal"]))) } else { go(ask.as_str()) })
 }
 
-async fn download_receipt(guest: Guest, Path(id): Path<String>, Query(wanted): Query<Wanted>) -> Shown {
+async fn download_receipt(guest: Guest, id: String, wanted: Sent) -> Shown {
     let data = guest.get(&Url::new("/v1/grants").part(&id).word("receipt")).await?;
-    let (kind, extension, body) = match wanted.format.as_str() {
+    let (kind, extension, body) = match wanted.one("format") {
         "iso27560" => ("application/ld+json", "jsonld", format!("{data:#}\n")),
         _ => ("text/plain; charset=utf-8", "txt", receipt::as_text(&data, guest.speech.lang())),
     };
-    let name = format!("attachment; filename=\"{}.{extension}\"", text(&data["dct:identifier"]));
-    Ok(([("content-type", kind), ("content-disposition", &name)], body).into_response())
+    Ok(crate::letter::attachment(&format!("{}.{extension}", text(&data["dct:identifier"])), kind, body))
 }
 
 fn choice_of(ask: &Value) -> Option<TermsChoiceJson> {
@@ -435,7 +394,7 @@ pub fn holds_back(ask: &Value) -> bool {
 /// The part of an ask's form that shows the terms.
 pub fn in_ask(speech: &Speech, ask: &Value) -> Markup {
     let Some(under) = choice_of(ask) else { return html! {} };
-    let say = |id: &str| speech.say(id, [("peer", bdi(text(&ask["peer"])).into())]);
+    let say = |id: &str| speech.about(id, text(&ask["peer"]));
     html! {
         section.part {
             h2 { (speech.word("terms-page-go-with")) }

@@ -7,10 +7,10 @@ mod writing;
 use axum::{
     Router,
     extract::{DefaultBodyLimit, Multipart, Path},
-    response::{IntoResponse, Redirect, Response},
-    routing::{get, post},
+    response::Response,
+    routing,
 };
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 use serde::Deserialize;
 use serde_json::json;
 
@@ -20,15 +20,10 @@ use super::{
     proceeding::{Found, LetterJson, LetterStepRequest, Step, What},
 };
 use crate::{
-    client::{ClientError, Url},
+    client::Url,
     letter::attachment,
     nouns::rights::shown::path,
-    page::{
-        Page,
-        door::Guest,
-        frame::{Field, Room, Sent, Shown, Trouble, back, nothing_there},
-        speech::bdi,
-    },
+    page::{Choice, Field, Guest, Page, Room, Sent, Shown, Trouble, back, bdi, get, go, late, nothing_there, post},
 };
 
 /// All files of one answer. Bytes.
@@ -37,25 +32,14 @@ const FILES_MAX_BYTES: usize = 256 * 1024 * 1024;
 pub fn routes() -> Router<Page> {
     writing::routes()
         .route("/requests/{id}/step", post(step))
-        .route("/requests/{id}/answer", post(file_answer).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)))
+        .route("/requests/{id}/answer", routing::post(file_answer).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)))
         .route("/requests/{id}/calendar", get(calendar))
         .route("/requests/file/{id}", get(kept_file))
 }
 
 async fn load(guest: &Guest, id: &str) -> Result<LetterJson, Trouble> {
     let request = guest.get(&Url::new("/v1/rights").part(id)).await?;
-    LetterJson::deserialize(&request["letter"]).map_err(|_| Redirect::to(&path(id)).into_response().into())
-}
-
-/// Goes back to a screen, which says why the step was refused.
-fn refused(guest: &Guest, error: &ClientError, screen: &str) -> Trouble {
-    match error {
-        ClientError::Answered(error) if error["code"] != "locked" => {
-            guest.say_next(html! { span.late { (guest.reason(error)) } });
-            Redirect::to(screen).into_response().into()
-        }
-        _ => guest.trouble(error),
-    }
+    LetterJson::deserialize(&request["letter"]).map_err(|_| go(&path(id)).into())
 }
 
 /// The step that a form describes.
@@ -75,42 +59,33 @@ fn step_of(guest: &Guest, sent: &Sent) -> LetterStepRequest {
     }
 }
 
-async fn step(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
+async fn step(guest: Guest, id: String, sent: Sent) -> Shown {
     let (step, home) = (step_of(&guest, &sent), path(&id));
     let sending = Url::new(&home).word("sent").with("by", sent.one("by"));
     let before = if step.what == What::Sent { sending.as_str() } else { &home };
-    guest.try_post(&steps_url(&id), json!(step)).await.map_err(|error| refused(&guest, &error, before))?;
-    Ok(Redirect::to(if step.what.is_letter() { sending.as_str() } else { &home }).into_response())
+    guest.try_post(&steps_url(&id), json!(step)).await.map_err(|error| guest.refused(before, &error))?;
+    Ok(go(if step.what.is_letter() { sending.as_str() } else { &home }))
 }
 
-async fn file_answer(guest: Guest, Path(id): Path<String>, mut form: Multipart) -> Shown {
-    let (view, mut files, mut pairs) = (load(&guest, &id).await?, Vec::new(), Vec::new());
-    let broken = |_| {
-        guest.say_next(html! { span.late { (guest.speech.word("letter-upload-failed")) } });
-        Redirect::to(&path(&id)).into_response()
-    };
-    while let Some(field) = form.next_field().await.map_err(broken)? {
-        let (name, file) = (field.name().unwrap_or_default().to_owned(), field.file_name().map(str::to_owned));
-        match file.filter(|file| !file.is_empty()) {
-            Some(file) => files.push((file, field.bytes().await.map_err(broken)?)),
-            None => pairs.push((name, field.text().await.map_err(broken)?)),
-        }
-    }
-    let step = step_of(&guest, &pairs.into());
-    let filed = answer::file(guest.client(), &view.proceeding, step, files).await;
-    filed.map_err(|error| refused(&guest, &error, &path(&id)))?;
-    Ok(Redirect::to(&path(&id)).into_response())
+async fn file_answer(guest: Guest, Path(id): Path<String>, form: Multipart) -> Shown {
+    let view = load(&guest, &id).await?;
+    let broken = |_| guest.tell(&path(&id), late(guest.speech.word("letter-upload-failed")));
+    let (sent, files) = Sent::with_files(form).await.map_err(broken)?;
+    let step = step_of(&guest, &sent);
+    let filed = answer::file(guest.page.client(), &view.proceeding, step, files).await;
+    filed.map_err(|error| guest.refused(&path(&id), &error))?;
+    Ok(go(&path(&id)))
 }
 
-async fn calendar(guest: Guest, Path(id): Path<String>) -> Shown {
+async fn calendar(guest: Guest, id: String) -> Shown {
     let view = load(&guest, &id).await?;
     let Some(event) = view.ics(guest.speech.lang()) else { return Ok(nothing_there(guest).await) };
     Ok(attachment(&format!("{}.ics", view.proceeding.reference()), "text/calendar; charset=utf-8", event))
 }
 
 /// A company wrote the file, so the browser must never show it as one of our screens.
-async fn kept_file(guest: Guest, Path(id): Path<String>) -> Shown {
-    let kept = answer::kept(guest.client(), &format!("{}/{id}", answer::KEPT)).await;
+async fn kept_file(guest: Guest, id: String) -> Shown {
+    let kept = answer::kept(guest.page.client(), &format!("{}/{id}", answer::KEPT)).await;
     let (name, bytes) = kept.map_err(|error| guest.trouble(&error))?;
     Ok(attachment(&name, "application/octet-stream", bytes))
 }
@@ -137,10 +112,8 @@ pub fn one(guest: &Guest, view: &LetterJson) -> Response {
     let is_running = ["waiting", "extended"].contains(&state);
     let found = asked.len() - standing.missing.len();
     let title = if is_compared && found > 0 && asked.len() > 1 {
-        speech.text(
-            "letter-compared",
-            [("peer", (&proceeding.who).into()), ("found", found.into()), ("count", asked.len().into())],
-        )
+        let parts = [("peer", (&proceeding.who).into()), ("found", found.into()), ("count", asked.len().into())];
+        speech.text("letter-compared", parts)
     } else {
         view.title(lang)
     };
@@ -231,10 +204,7 @@ fn compared(guest: &Guest, view: &LetterJson) -> Markup {
                     p { (speech.word("letter-correct-why")) }
                     div.choices {
                         @for (place, one) in asked.iter().enumerate() {
-                            div.choice {
-                                input type="checkbox" id={ "q" (place) } name="covers" value=(one) checked[!missing.contains(one)];
-                                label for={ "q" (place) } { (question(speech.lang(), one)) }
-                            }
+                            (Choice::new("checkbox", "covers", &format!("q{place}"), one).checked(!missing.contains(one)).label(question(speech.lang(), one).render()))
                         }
                     }
                 }
@@ -258,7 +228,7 @@ fn answer_form(guest: &Guest, view: &LetterJson) -> Markup {
         form.part method="post" enctype="multipart/form-data" action=(guest.to(&format!("{}/answer", path(&view.proceeding.request)))) {
             div.field { label for="file" { (hinted(guest, "letter-answer-file")) } input type="file" id="file" name="file" multiple; }
             (Field { name: "on", label: speech.word("letter-answer-on"), kind: "date", complete: "off", value: &today })
-            (Field { name: "ground", label: hinted(guest, "letter-answer-ground"), kind: "text", complete: "off", value: "" })
+            (Field::text("ground", hinted(guest, "letter-answer-ground"), ""))
             div.actions { @for what in outcomes { button.second name="what" value=(what) { (speech.word(&format!("letter-it-{what}"))) } } }
         }
     }

@@ -1,7 +1,6 @@
 //! A new request: which company, and what the person wants from it. It goes over Allod where it can, and else becomes a letter.
 
 use allod_protocol::rights::Right;
-use axum::response::{IntoResponse, Redirect};
 use clap::ValueEnum;
 use maud::{Markup, html};
 use serde_json::{Value, json};
@@ -16,12 +15,7 @@ use crate::{
             shown::{correct_path, path},
         },
     },
-    page::{
-        door::Guest,
-        frame::{Field, Room, Sent, Shown, back},
-        json::{items, text},
-        speech::bdi,
-    },
+    page::{Choice, Field, Guest, Room, Sent, Shown, back, bdi, go, items, late, own_details, text},
 };
 
 /// Requests that are not about data, so that the GDPR's month does not apply.
@@ -30,10 +24,10 @@ const ABOUT_CONTRACT: [&str; 2] = ["cancel", "undo"];
 pub async fn new(guest: Guest, chosen: Sent) -> Shown {
     if !chosen.one("draft").is_empty() {
         let draft = load(&guest, chosen.one("draft")).await?.proceeding;
-        let mut pairs = vec![("draft", draft.request), ("who", draft.who), ("text", draft.text), ("lang", draft.lang)];
-        pairs.extend([("right", Right::from(draft.right).word().to_owned()), ("law", draft.law.word().to_owned())]);
-        let chosen: Vec<_> = pairs.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
-        return form(&guest, &chosen.into()).await;
+        let (right, law) = (("right", Right::from(draft.right).word()), ("law", draft.law.word()));
+        let pairs =
+            [right, law, ("draft", &draft.request), ("who", &draft.who), ("text", &draft.text), ("lang", &draft.lang)];
+        return form(&guest, &Sent::of(&pairs)).await;
     }
     if !chosen.one("who").is_empty() {
         return form(&guest, &chosen).await;
@@ -44,7 +38,7 @@ pub async fn new(guest: Guest, chosen: Sent) -> Shown {
         (back("/requests", speech.word("page-requests")))
         div.top { h1 { (speech.word("page-request-who")) } }
         form.part action="/requests/new" {
-            (Field { name: "who", label: hinted(&guest, "letter-company"), kind: "text", complete: "off", value: "" })
+            (Field::text("who", hinted(&guest, "letter-company"), ""))
             div.actions { button { (speech.word("page-go-on")) } }
         }
         ul.ledger {
@@ -57,36 +51,24 @@ pub async fn new(guest: Guest, chosen: Sent) -> Shown {
     Ok(guest.question(Room::Companies, &speech.text("page-request-new", []), &content))
 }
 
-/// What the API has at an address; null if that is nothing.
-async fn known(guest: &Guest, url: &Url) -> Result<Value, ClientError> {
-    match guest.client().get(url).await {
-        Err(ClientError::Answered(error)) if error["code"] == "not_found" => Ok(Value::Null),
-        other => other,
-    }
-}
-
 /// Only the form for a letter has a law.
 fn goes_over_allod(company: &Value, chosen: &Sent) -> bool {
     company["peer"].is_string() && chosen.one("law").is_empty()
 }
 
 async fn form(guest: &Guest, chosen: &Sent) -> Shown {
-    let (speech, who, trouble) = (&guest.speech, chosen.one("who"), |error| guest.trouble(&error));
-    let company = known(guest, &Url::new("/v1/companies").part(who)).await.map_err(trouble)?;
-    let card = known(guest, &Url::new("/v1/fields").with("path", "contact/me")).await.map_err(trouble)?;
+    let (speech, who) = (&guest.speech, chosen.one("who"));
+    let (company, card) = (guest.get_or_null(&Url::new("/v1/companies").part(who)).await?, own_details(guest).await?);
     let is_direct = goes_over_allod(&company, chosen);
-    let peer =
-        if is_direct { guest.get(&Url::new("/v1/peers").part(text(&company["peer"]))).await? } else { Value::Null };
+    let peer = if is_direct { guest.peer(text(&company["peer"])).await? } else { Value::Null };
     let is_too_old = peer["needs_letters"] == true;
     let is_direct = is_direct && !is_too_old;
     let choices = |rights: &[&str]| {
         html! {
             div.choices {
                 @for right in rights {
-                    div.choice {
-                        input type="radio" name="right" id=(right) value=(right) checked[*right == or(chosen, "right", "access")];
-                        label for=(right) { b { (speech.word(&format!("right-{right}"))) } " " span.hint { (speech.word(&format!("letter-hint-{right}"))) } }
-                    }
+                    @let choice = Choice::new("radio", "right", right, right).checked(*right == chosen.some("right").unwrap_or("access"));
+                    (choice.titled(speech.word(&format!("right-{right}")), speech.word(&format!("letter-hint-{right}"))))
                 }
             }
         }
@@ -96,19 +78,19 @@ async fn form(guest: &Guest, chosen: &Sent) -> Shown {
         form.stack method="post" action=(guest.to("/requests")) data-still {
             @for name in ["who", "draft"] { input type="hidden" name=(name) value=(chosen.one(name)); }
             fieldset.part {
-                legend { h1 { (speech.say("page-request-what", [("peer", bdi(who).into())])) } }
+                legend { h1 { (speech.about("page-request-what", who)) } }
                 @if !ABOUT_CONTRACT.contains(&chosen.one("right")) { p { (speech.word("page-request-law")) } }
                 (choices(&["access", "rectify", "erase", "object", "restrict", "port", "review"]))
             }
             fieldset.part { legend { (speech.word("letter-or-contract")) } (choices(&ABOUT_CONTRACT)) }
             div.field { label for="text" { (hinted(guest, "letter-own-words")) } textarea #text name="text" maxlength="1000" { (chosen.one("text")) } }
-            @if is_too_old { p { (speech.say("letter-too-old", [("peer", bdi(who).into())])) } }
+            @if is_too_old { p { (speech.about("letter-too-old", who)) } }
             @if is_direct {
                 p { (identity(speech, &peer)) }
-                p { (speech.say("letter-direct", [("peer", bdi(who).into())])) }
-                p { a href=(correct_path(who, "contact/me")) { (speech.say("letter-send-details", [("peer", bdi(who).into())])) } }
+                p { (speech.about("letter-direct", who)) }
+                p { a href=(correct_path(who, "contact/me")) { (speech.about("letter-send-details", who)) } }
             }
-            @else { (letter_fields(guest, chosen, &company, items(&card))) }
+            @else { (letter_fields(guest, chosen, &company, &card)) }
             div.actions {
                 button { (speech.word(if is_direct { "page-request-send" } else { "letter-show" })) }
                 a href="/requests/new" { (speech.word("page-request-other")) }
@@ -118,24 +100,17 @@ async fn form(guest: &Guest, chosen: &Sent) -> Shown {
     Ok(guest.question(Room::Companies, &speech.text("page-request-new", []), &content))
 }
 
-fn or<'c>(chosen: &'c Sent, name: &str, usual: &'c str) -> &'c str {
-    Some(chosen.one(name)).filter(|typed| !typed.is_empty()).unwrap_or(usual)
-}
-
 fn letter_fields(guest: &Guest, chosen: &Sent, company: &Value, card: &[Value]) -> Markup {
     let speech = &guest.speech;
-    let own = |name| {
-        card.iter()
-            .find(|field| field["path"] == format!("contact/me/{name}"))
-            .map_or("", |field| text(&field["value"]))
-    };
-    let law = or(chosen, "law", Law::of(own("country"), own("postcode"), speech.lang()).word());
+    let field = |name| card.iter().find(|field| field["path"] == format!("contact/me/{name}"));
+    let own = |name| field(name).map_or("", |field| text(&field["value"]));
+    let law = chosen.some("law").unwrap_or(Law::of(own("country"), own("postcode"), speech.lang()).word());
     html! {
         fieldset.part {
             legend { (speech.word("letter-where")) }
-            @if company["guessed"] == true { p { (speech.say("letter-guessed", [("peer", bdi(chosen.one("who")).into())])) } }
-            (Field { name: "email", label: hinted(guest, "letter-their-email"), kind: "email", complete: "off", value: or(chosen, "email", text(&company["email"])) })
-            div.field { label for="address" { (speech.word("letter-their-address")) } textarea #address name="address" { (or(chosen, "address", text(&company["address"]))) } }
+            @if company["guessed"] == true { p { (speech.about("letter-guessed", chosen.one("who"))) } }
+            (Field { name: "email", label: hinted(guest, "letter-their-email"), kind: "email", complete: "off", value: chosen.some("email").unwrap_or(text(&company["email"])) })
+            div.field { label for="address" { (speech.word("letter-their-address")) } textarea #address name="address" { (chosen.some("address").unwrap_or(text(&company["address"]))) } }
             @if own("name").is_empty() { (Field { name: "name", label: speech.word("letter-your-name"), kind: "text", complete: "name", value: chosen.one("name") }) }
             div.field {
                 label for="law" { (speech.word("letter-where-you-live")) }
@@ -146,7 +121,7 @@ fn letter_fields(guest: &Guest, chosen: &Sent, company: &Value, card: &[Value]) 
             div.field {
                 label for="lang" { (speech.word("letter-language")) }
                 select #lang name="lang" {
-                    @for (tag, name) in [("en", "English"), ("fr", "Français")] { option value=(tag) lang=(tag) selected[tag == or(chosen, "lang", speech.lang().as_str())] { (name) } }
+                    @for (tag, name) in [("en", "English"), ("fr", "Français")] { option value=(tag) lang=(tag) selected[tag == chosen.some("lang").unwrap_or(speech.lang().as_str())] { (name) } }
                 }
             }
         }
@@ -155,24 +130,23 @@ fn letter_fields(guest: &Guest, chosen: &Sent, company: &Value, card: &[Value]) 
 
 pub async fn send(mut guest: Guest, sent: Sent) -> Shown {
     match request(&guest, &sent).await {
-        Ok(made) => Ok(Redirect::to(&path(text(&made["request"]))).into_response()),
-        Err(ClientError::Answered(error)) if error["code"] != "locked" => {
-            guest.said = Some(html! { span.late { (guest.reason(&error)) } });
+        Ok(made) => Ok(go(&path(text(&made["request"])))),
+        Err(error) => {
+            guest.said = Some(late(guest.refusal(&error)?));
             form(&guest, &sent).await
         }
-        Err(error) => Err(guest.trouble(&error)),
     }
 }
 
 async fn request(guest: &Guest, sent: &Sent) -> Result<Value, ClientError> {
     let who = sent.one("who");
-    let company = known(guest, &Url::new("/v1/companies").part(who)).await?;
+    let company = guest.try_get_or_null(&Url::new("/v1/companies").part(who)).await?;
     let mut new =
         json!({ "who": company["peer"].as_str().unwrap_or(who), "right": sent.one("right"), "text": sent.one("text") });
     if goes_over_allod(&company, sent) {
         match guest.try_post(&Url::new("/v1/rights"), new.clone()).await {
             Err(ClientError::Answered(error)) if error["id"] == "peer-too-old" => {
-                guest.say_next(guest.speech.say("letter-too-old", [("peer", bdi(who).into())]));
+                guest.say_next(guest.speech.about("letter-too-old", who));
             }
             other => return other,
         }
@@ -190,13 +164,13 @@ async fn request(guest: &Guest, sent: &Sent) -> Result<Value, ClientError> {
     }
     let former = match sent.one("draft") {
         "" => Value::Null,
-        draft => known(guest, &Url::new("/v1/rights").part(draft)).await?,
+        draft => guest.try_get_or_null(&Url::new("/v1/rights").part(draft)).await?,
     };
     if former["right"] == new["right"] {
         new["paths"] = former["paths"].clone();
     }
-    new["lang"] = or(sent, "lang", guest.speech.lang().as_str()).into();
-    new["law"] = Some(sent.one("law")).filter(|law| !law.is_empty()).into();
+    new["lang"] = sent.some("lang").unwrap_or(guest.speech.lang().as_str()).into();
+    new["law"] = sent.some("law").into();
     let made = guest.try_post(&Url::new("/v1/letters"), new).await?;
     if former["state"] == "draft" {
         guest.try_post(&steps_url(sent.one("draft")), json!({ "what": "withdrawn" })).await?;

@@ -6,12 +6,7 @@ use serde_json::json;
 use crate::{
     client::Url,
     nouns::{records::sender::ADDRESS, rights::shown::path},
-    page::{
-        door::Guest,
-        frame::{Trouble, company},
-        json::{items, list, text},
-        speech::bdi,
-    },
+    page::{Choice, Guest, Trouble, bdi, company, items, list, text},
 };
 
 const LISTED_MAX: usize = 10_000;
@@ -29,11 +24,9 @@ pub async fn choices(guest: &Guest, following: &[&str]) -> Result<Markup, Troubl
                 div.choices {
                     @for (place, company) in companies.iter().enumerate() {
                         @let (name, is_sure) = (text(&company["company"]), list(&company["holds"]).iter().any(|hold| hold["sure"] == true));
-                        div.choice {
-                            // A connected company that does not follow the address was left out by the person's own choice.
-                            input type="checkbox" id={ "letter" (place) } name="letter" value=(name) checked[is_sure && company["peer"].is_null()];
-                            label for={ "letter" (place) } { b { (bdi(name)) } " " span.hint { (speech.word(if is_sure { "letter-move-has" } else { "letter-move-may-have" })) } }
-                        }
+                        @let hint = speech.word(if is_sure { "letter-move-has" } else { "letter-move-may-have" });
+                        // A connected company that does not follow the address was left out by the person's own choice.
+                        (Choice::new("checkbox", "letter", &format!("letter{place}"), name).checked(is_sure && company["peer"].is_null()).titled(bdi(name), hint))
                     }
                 }
             }
@@ -46,7 +39,7 @@ pub async fn write(guest: &Guest, companies: &[&str]) -> Result<(), Trouble> {
     for who in companies {
         let new = json!({ "who": who, "right": "rectify", "paths": [ADDRESS], "lang": guest.speech.lang().as_str() });
         let written = guest.try_post(&Url::new("/v1/letters"), new).await;
-        written.map_err(|error| super::refused(guest, &error, "/move/sent"))?;
+        written.map_err(|error| guest.refused("/move/sent", &error))?;
     }
     Ok(())
 }

@@ -1,16 +1,11 @@
 //! Reading a letter, choosing how it goes out, and saying when it went.
 
-use axum::{
-    Router,
-    extract::{Path, Query},
-    response::Response,
-    routing::get,
-};
-use maud::{Markup, html};
+use axum::{Router, response::Response};
+use maud::{Markup, Render, html};
 use serde::Deserialize;
 use serde_json::json;
 
-use super::{hinted, load, refused, step_of};
+use super::{hinted, load, step_of};
 use crate::{
     letter::FORMATS,
     nouns::rights::{
@@ -21,24 +16,14 @@ use crate::{
         },
         shown::path,
     },
-    page::{
-        Page,
-        door::Guest,
-        frame::{Field, Room, Sent, Shown, back, nothing_there},
-        speech::bdi,
-    },
+    page::{Choice, Field, Guest, Page, Room, Sent, Shown, back, bdi, get, get_post, nothing_there},
 };
 
 pub fn routes() -> Router<Page> {
     Router::new()
         .route("/requests/{id}/letter/{place}", get(read))
-        .route("/requests/{id}/write", get(preview).post(preview))
+        .route("/requests/{id}/write", get_post(preview, preview))
         .route("/requests/{id}/sent", get(sending))
-}
-
-#[derive(Deserialize)]
-struct Wanted {
-    format: Option<String>,
 }
 
 fn download(proceeding: &Proceeding, place: usize, format: &str) -> Response {
@@ -46,11 +31,12 @@ fn download(proceeding: &Proceeding, place: usize, format: &str) -> Response {
     letter.download(&proceeding.stem(place), format, &proceeding.enclosed(place))
 }
 
-async fn read(guest: Guest, Path((id, place)): Path<(String, String)>, Query(wanted): Query<Wanted>) -> Shown {
-    let view = load(&guest, &id).await?;
+async fn read(guest: Guest, named: String, wanted: Sent) -> Shown {
+    let (id, place) = named.rsplit_once('/').unwrap_or_default();
+    let view = load(&guest, id).await?;
     let is_letter = |place: &usize| view.proceeding.steps.get(*place).is_some_and(|step| step.letter.is_some());
-    Ok(match (place.parse().ok().filter(is_letter), wanted.format) {
-        (Some(place), Some(format)) => download(&view.proceeding, place, &format),
+    Ok(match (place.parse().ok().filter(is_letter), wanted.some("format")) {
+        (Some(place), Some(format)) => download(&view.proceeding, place, format),
         (Some(place), None) => stored(&guest, &view, place),
         (None, _) => nothing_there(guest).await,
     })
@@ -82,9 +68,9 @@ pub fn stored(guest: &Guest, view: &LetterJson, place: usize) -> Response {
 }
 
 /// A reminder or a complaint as it would be. Nothing is stored until the person gets it ready.
-async fn preview(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
+async fn preview(guest: Guest, id: String, sent: Sent) -> Shown {
     let (asked, home) = (LetterStepRequest { dry_run: true, ..step_of(&guest, &sent) }, path(&id));
-    let draft = guest.try_post(&steps_url(&id), json!(asked)).await.map_err(|error| refused(&guest, &error, &home))?;
+    let draft = guest.try_post(&steps_url(&id), json!(asked)).await.map_err(|error| guest.refused(&home, &error))?;
     let Some(view) = LetterJson::deserialize(&draft["letter"]).ok().filter(|_| asked.what.is_letter()) else {
         return Ok(nothing_there(guest).await);
     };
@@ -160,13 +146,8 @@ fn ways(guest: &Guest, view: &LetterJson, step: &Step) -> Markup {
             legend { (speech.word("letter-how-out")) }
             div.choices {
                 @for (place, (by, to)) in ways.iter().enumerate() {
-                    div.choice {
-                        input type="radio" name="by" id=(by) value=(by) checked[place == 0];
-                        label for=(by) {
-                            b { (speech.text(&format!("letter-by-{by}"), [("to", to.replace('\n', ", ").into())])) }
-                            " " span.hint { (speech.word(&format!("letter-by-{by}-hint"))) }
-                        }
-                    }
+                    @let title = speech.text(&format!("letter-by-{by}"), [("to", to.replace('\n', ", ").into())]);
+                    (Choice::new("radio", "by", by, by).checked(place == 0).titled(title.render(), speech.word(&format!("letter-by-{by}-hint"))))
                 }
             }
         }
@@ -188,7 +169,7 @@ fn downloads(guest: &Guest, proceeding: &Proceeding, place: usize, best: &str) -
 }
 
 /// Hands the newest letter over in the chosen form, and asks when it went out.
-async fn sending(guest: Guest, Path(id): Path<String>, sent: Sent) -> Shown {
+async fn sending(guest: Guest, id: String, sent: Sent) -> Shown {
     let view = load(&guest, &id).await?;
     let (proceeding, speech, home) = (&view.proceeding, &guest.speech, path(&id));
     let place = proceeding.newest();

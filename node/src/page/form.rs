@@ -1,0 +1,114 @@
+//! The parts that forms are made of.
+
+use maud::{Markup, Render, html};
+
+use super::{door::Guest, speech::Speech};
+
+/// A form that searches the list at `path`.
+pub fn search_form(speech: &Speech, path: &str, [label, example]: [&str; 2], value: &str) -> Markup {
+    html! {
+        form.search role="search" action=(path) {
+            input type="search" name="q" value=(value) aria-label=(speech.text(label, [])) placeholder=(speech.text(example, []));
+            button { (speech.word("page-search")) }
+        }
+    }
+}
+
+/// A field to type into.
+pub struct Field<'f> {
+    pub name: &'f str,
+    pub label: Markup,
+    pub kind: &'f str,
+    pub complete: &'f str,
+    pub value: &'f str,
+}
+
+impl<'f> Field<'f> {
+    /// A line of text that the browser does not complete.
+    pub fn text(name: &'f str, label: Markup, value: &'f str) -> Self {
+        Self { name, label, kind: "text", complete: "off", value }
+    }
+
+    /// `p1` and `p2`, which [`Sent::new_passphrase`](super::Sent::new_passphrase) reads.
+    pub fn new_passphrase(speech: &Speech, label: &str, is_wrong: bool) -> Markup {
+        let field =
+            |name, id| Field { name, label: speech.word(id), kind: "password", complete: "new-password", value: "" };
+        html! { (field("p1", label).checked(is_wrong)) (field("p2", "page-passphrase-again")) }
+    }
+
+    /// The field; if it is wrong, with the focus and tied to the sentence `#said` that says why.
+    pub fn checked(&self, is_wrong: bool) -> Markup {
+        html! {
+            div.field {
+                label for=(self.name) { (self.label) }
+                input type=(self.kind) id=(self.name) name=(self.name) autocomplete=(self.complete) value=(self.value)
+                    autofocus[is_wrong] aria-invalid=[is_wrong.then_some("true")] aria-describedby=[is_wrong.then_some("said")];
+            }
+        }
+    }
+}
+
+impl Render for Field<'_> {
+    fn render(&self) -> Markup {
+        self.checked(false)
+    }
+}
+
+/// A radio button or a checkbox.
+pub struct Choice<'c> {
+    kind: &'c str,
+    name: &'c str,
+    id: &'c str,
+    value: &'c str,
+    is_checked: bool,
+    is_required: bool,
+}
+
+impl<'c> Choice<'c> {
+    pub fn new(kind: &'c str, name: &'c str, id: &'c str, value: &'c str) -> Self {
+        Self { kind, name, id, value, is_checked: false, is_required: false }
+    }
+
+    pub fn checked(self, is_checked: bool) -> Self {
+        Self { is_checked, ..self }
+    }
+
+    pub fn required(self, is_required: bool) -> Self {
+        Self { is_required, ..self }
+    }
+
+    pub fn label(self, label: Markup) -> Markup {
+        html! {
+            div.choice {
+                input type=(self.kind) id=(self.id) name=(self.name) value=(self.value) checked[self.is_checked] required[self.is_required];
+                label for=(self.id) { (label) }
+            }
+        }
+    }
+
+    pub fn titled(self, title: Markup, hint: Markup) -> Markup {
+        self.label(html! { b { (title) } " " span.hint { (hint) } })
+    }
+}
+
+impl Guest {
+    /// A button that unfolds a form. `button` is the id of the text that sends it.
+    pub fn drawer(&self, summary: Markup, action: &str, button: &str, fields: Markup) -> Markup {
+        html! {
+            details {
+                summary.button.second { (summary) }
+                form.opened method="post" action=(self.to(action)) { (fields) div.actions { button { (self.speech.word(button)) } } }
+            }
+        }
+    }
+
+    /// The end of a confirmation: a button that sends `hidden`, and a link to `back` whose text has the id `no`.
+    pub fn confirm(&self, action: &str, hidden: &[(&str, &str)], yes: Markup, back: &str, no: &str) -> Markup {
+        html! {
+            form.actions method="post" action=(self.to(action)) {
+                @for (name, value) in hidden { input type="hidden" name=(name) value=(value); }
+                button { (yes) } a href=(back) { (self.speech.word(no)) }
+            }
+        }
+    }
+}

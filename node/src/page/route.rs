@@ -1,0 +1,60 @@
+//! Makes a route of a screen's function. All share one axum handler, because axum compiles a tower of services for each.
+//!
+//! The function takes a [`Guest`], then optionally a `String` with the path's parameters joined by `/`, then optionally a [`Sent`].
+
+use std::sync::Arc;
+
+use axum::{
+    extract::RawPathParams,
+    response::{IntoResponse, Response},
+    routing::{MethodFilter, MethodRouter, on},
+};
+use futures::{FutureExt, future::BoxFuture};
+
+use super::{Page, door::Guest, sent::Sent};
+
+type Erased = Arc<dyn Fn(Guest, String, Sent) -> BoxFuture<'static, Response> + Send + Sync>;
+
+pub trait Screen<Arguments> {
+    fn erase(self) -> Erased;
+}
+
+macro_rules! screen {
+    (|$named:pat_param, $sent:pat_param| $($argument:ident: $type:ty),*) => {
+        impl<F, R> Screen<($($type,)*)> for F
+        where
+            F: Fn(Guest, $($type),*) -> R + Send + Sync + 'static,
+            R: Future<Output: IntoResponse> + Send + 'static,
+        {
+            fn erase(self) -> Erased {
+                Arc::new(move |guest, $named, $sent| self(guest, $($argument),*).map(IntoResponse::into_response).boxed())
+            }
+        }
+    };
+}
+
+screen!(|_, _|);
+screen!(|named, _| named: String);
+screen!(|_, sent| sent: Sent);
+screen!(|named, sent| named: String, sent: Sent);
+
+pub fn get<A>(screen: impl Screen<A>) -> MethodRouter<Page> {
+    route(MethodFilter::GET, screen.erase())
+}
+
+pub fn post<A>(screen: impl Screen<A>) -> MethodRouter<Page> {
+    route(MethodFilter::POST, screen.erase())
+}
+
+/// A screen with a form, and the function that receives that form.
+pub fn get_post<A, B>(shown: impl Screen<A>, sent: impl Screen<B>) -> MethodRouter<Page> {
+    get(shown).merge(post(sent))
+}
+
+fn route(method: MethodFilter, screen: Erased) -> MethodRouter<Page> {
+    on(method, move |guest: Guest, path: RawPathParams, sent: Sent| {
+        // `company_path` puts a space before some names.
+        let named: Vec<&str> = path.iter().map(|(_, part)| part.trim_start()).collect();
+        screen(guest, named.join("/"), sent)
+    })
+}
