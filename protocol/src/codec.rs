@@ -4,12 +4,17 @@
 //! decoding (length bombs), trailing bytes are refused, what was decoded is encoded again and must come out the same (over-long integers
 //! otherwise pass), and each message begins with a `u16` version. Wire types hold no maps, floats, `usize` or recursion.
 
+use std::{borrow::BorrowMut, fmt};
+
 use bincode::{
     config::{Configuration, Limit, LittleEndian, Varint},
     enc::write::{SizeWriter, Writer},
     error::EncodeError,
 };
-use serde::{Serialize, de::DeserializeOwned};
+use serde::{
+    Deserializer, Serialize,
+    de::{DeserializeOwned, Error, SeqAccess, Visitor},
+};
 
 use crate::limits::MESSAGE_MAX_BYTES;
 
@@ -100,15 +105,45 @@ pub(crate) fn append<T: Serialize>(value: &T, bytes: &mut Vec<u8>) {
 }
 
 /// Reads a stored row. A row grows at its end, and fields that an older program did not write read as zero: none, false or empty.
+///
+/// Its seal shows that we encoded it ourselves, so it is not encoded again for comparison.
 pub(crate) fn decode_row<T: Coded>(plain: &[u8]) -> Result<T, DecodeError> {
     /// More fields than any row has gained.
     const ZEROS: [u8; 64] = [0; 64];
-    T::decode(plain).or_else(|error| {
-        let fields = plain.strip_prefix(&T::VERSION.to_le_bytes()).ok_or(error)?;
-        let filled = allod_crypto::Zeroizing::new([fields, &ZEROS].concat());
-        let mut rest = filled.as_slice();
-        take(&mut rest).ok().filter(|_| rest.len() < ZEROS.len()).ok_or(error)
-    })
+    let fields = plain.strip_prefix(&T::VERSION.to_le_bytes()).ok_or(DecodeError::Malformed)?;
+    let (row, read) = bincode::serde::decode_from_slice(fields, CONFIG)
+        .or_else(|_| {
+            bincode::serde::decode_from_slice(&allod_crypto::Zeroizing::new([fields, &ZEROS].concat()), CONFIG)
+        })
+        .map_err(|_| DecodeError::Malformed)?;
+    if read < fields.len() { Err(DecodeError::Malformed) } else { Ok(row) }
+}
+
+/// Reads a byte array in a loop. serde's own visitor makes a call for each byte, and the busiest rows are mostly keys, ids and hashes.
+pub(crate) fn array<'de, D: Deserializer<'de>, A: Default + BorrowMut<[u8; N]>, const N: usize>(
+    from: D,
+) -> Result<A, D::Error> {
+    struct Filling<'a>(&'a mut [u8]);
+
+    impl<'de> Visitor<'de> for Filling<'_> {
+        type Value = ();
+
+        fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+            f.write_str("an array of bytes")
+        }
+
+        #[inline]
+        fn visit_seq<S: SeqAccess<'de>>(self, mut bytes: S) -> Result<(), S::Error> {
+            for byte in self.0 {
+                *byte = bytes.next_element()?.ok_or_else(|| Error::custom("too few bytes"))?;
+            }
+            Ok(())
+        }
+    }
+
+    let mut array = A::default();
+    from.deserialize_tuple(N, Filling(array.borrow_mut()))?;
+    Ok(array)
 }
 
 fn write<T: Serialize>(value: &T, to: &mut impl Writer) {

@@ -265,7 +265,7 @@ fn cut_versions(
         }
         tx.delete(&key);
         names_removed |= row.gone.is_some();
-        let place = u16::from_be_bytes([key.as_bytes()[17], key.as_bytes()[18]]);
+        let place = key.selector();
         let lent = grant.lent(place).filter(|lent| lent.taken_back.is_none());
         if lent.is_some() {
             cut.one(tx, relationship, grant, place, &row.record, row.gone)?;
@@ -299,10 +299,7 @@ fn cut_versions(
 
 /// The next due marks. Marks of revoked selectors yield no cell, so this reads on until it finds a live one.
 fn next_due(tx: &Tx<'_>, grant: &Grant) -> Result<Vec<(Key, DueRow)>, StoreFault> {
-    let is_lent = |key: &Key| {
-        let place = u16::from_be_bytes([key.as_bytes()[17], key.as_bytes()[18]]);
-        grant.lent(place).is_some_and(|lent| lent.taken_back.is_none())
-    };
+    let is_lent = |key: &Key| grant.lent(key.selector()).is_some_and(|lent| lent.taken_back.is_none());
     let mut due: Vec<(Key, DueRow)> = Vec::new();
     loop {
         let after = due.last().map(|(key, _)| key.clone());
@@ -489,7 +486,7 @@ impl Cut {
         let epoch = lent.epoch;
         let pseudonym = pseudonym(relationship, &lent.selector, record);
         if matches!(lent.selector, Selector::Field(_)) {
-            crate::field_keys::destroy_keys(tx, grant.scoped(), place)?;
+            crate::field_keys::destroy_keys(tx, grant.scoped(), &[place])?;
         }
         self.refs.push(CellRef { selector: place, record: pseudonym, epoch, version, gone: true });
         Ok(())

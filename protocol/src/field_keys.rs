@@ -13,7 +13,7 @@ use crate::{
     relationship::Relationship,
     secret::StoredKey,
     store::StoreFault,
-    table::Key,
+    table::{Key, Table},
     tx::{Stop, Tx},
     wire::body::{KeysChanged, KeysPayload},
 };
@@ -58,8 +58,8 @@ pub(crate) fn send_keys(
 /// Begins the next epoch of a grant's live selectors, and sends their fresh keys in one entry. Returns the selectors.
 pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<Vec<u16>, Stop> {
     let places = grant.live_selectors();
+    destroy_keys(tx, grant.scoped(), &places)?;
     for place in &places {
-        destroy_keys(tx, grant.scoped(), *place)?;
         let lent = &mut grant.selectors[usize::from(*place)];
         lent.begin_epoch();
         let key = SecretKey::random(&mut *tx.rng);
@@ -72,9 +72,18 @@ pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &m
     Ok(places)
 }
 
-/// Destroys all keys of one selector.
-pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, place: u16) -> Result<(), StoreFault> {
-    tx.delete_all(&Key::field_keys_of(grant, place))
+/// Destroys all keys of these selectors. One scan finds them.
+pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, places: &[u16]) -> Result<(), StoreFault> {
+    let prefix = match places {
+        [place] => Key::field_keys_of(grant, *place),
+        _ => Key::table(Table::FieldKeys).and(grant.as_bytes()),
+    };
+    for (key, _) in tx.scan_raw(&prefix, None, usize::MAX)? {
+        if places.contains(&key.selector()) {
+            tx.delete(&key);
+        }
+    }
+    Ok(())
 }
 
 pub(crate) fn field_key(

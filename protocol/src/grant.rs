@@ -42,6 +42,7 @@ pub struct Grant {
     pub not_after: Option<Timestamp>,
     pub lease_ms: Option<u64>,
     pub reads_per_hour: u32,
+    #[serde(deserialize_with = "crate::codec::array")]
     pub agreement: Hash,
     pub ended: Option<Ended>,
     pub purge: Purge,

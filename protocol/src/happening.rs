@@ -23,7 +23,7 @@ pub(crate) fn of_selectors(
     places: &BTreeSet<usize>,
     at: Timestamp,
 ) {
-    let selectors = places.iter().filter_map(|place| Some(grant.selectors.get(*place)?.selector.to_string())).collect();
+    let selectors = places.iter().filter_map(|place| Some(grant.selectors.get(*place)?.selector.text())).collect();
     let (peer, grant) = (Some(peer.petname.clone()), Some(grant.shown.to_string()));
     tx.happened(Happening { peer, grant, selectors, ..Happening::new(event, at) });
 }

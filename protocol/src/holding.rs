@@ -131,7 +131,7 @@ pub fn cells(
             if held.is_some_and(|held| held <= age) {
                 tx.delete(&key);
                 if cell.record.is_none() {
-                    destroy_keys(tx, grant.scoped(), cell.selector)?;
+                    destroy_keys(tx, grant.scoped(), &[cell.selector])?;
                     keys.retain(|(selector, _), _| *selector != cell.selector);
                 }
                 gone.push(cell.clone());
@@ -221,9 +221,9 @@ fn drop_selectors(
     at: Timestamp,
     announce: Announce,
 ) -> Result<(), StoreFault> {
+    destroy_keys(tx, grant.scoped(), places)?;
     for place in places {
         grant.selectors[usize::from(*place)].taken_back = Some(at);
-        destroy_keys(tx, grant.scoped(), *place)?;
         // A single field's cell goes at once; columns go in steps.
         tx.delete(&Key::cell(grant.scoped(), *place, None));
     }

@@ -24,7 +24,7 @@ macro_rules! id {
     ($(#[$doc:meta])* $name:ident, $letter:literal) => {
         $(#[$doc])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
-        pub struct $name([u8; 16]);
+        pub struct $name(#[serde(deserialize_with = "crate::codec::array")] [u8; 16]);
 
         impl $name {
             /// What its short form begins with.

@@ -111,12 +111,9 @@ pub(crate) fn stop_lending(
 ) -> Result<RevokedGrant, Stop> {
     let at = tx.wall();
     for place in places {
-        let lent = &mut grant.selectors[usize::from(*place)];
-        lent.taken_back = Some(at);
-        let selector = lent.selector.clone();
-        destroy_keys(tx, grant.scoped(), *place)?;
-        tx.delete(&Key::follower(tx.selector_tag(&selector), grant.id));
+        grant.selectors[usize::from(*place)].taken_back = Some(at);
     }
+    drop_keys_and_followers(tx, grant, places)?;
     grant.backfill.retain(|(place, _)| !places.contains(place));
     let remaining = grant.live_selectors();
     withdraw_flights(tx, relationship, grant, places)?;
@@ -124,7 +121,7 @@ pub(crate) fn stop_lending(
     if remaining.is_empty() {
         grant.ended = Some(Ended::Revoked { at });
         forget_end(tx, grant);
-        drop_due(tx, grant.id)?;
+        drop_due(tx, grant)?;
     }
     grant.save(tx);
     Ok(RevokedGrant {
@@ -134,6 +131,13 @@ pub(crate) fn stop_lending(
         at,
         delivered_through: grant.delivered_through,
     })
+}
+
+fn drop_keys_and_followers(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> Result<(), StoreFault> {
+    for place in places {
+        tx.delete(&Key::follower(tx.selector_tag(&grant.selectors[usize::from(*place)].selector), grant.id));
+    }
+    destroy_keys(tx, grant.scoped(), places)
 }
 
 /// Drops this grant's unacknowledged payloads. Cells of other selectors in them become due again, and keys in them are destroyed, so that the
@@ -154,12 +158,10 @@ fn withdraw_flights(
                 delivery::due_again(tx, grant, cell)?;
             }
         } else if wire.kind == Granted::KIND {
-            for place in grant.live_selectors() {
-                destroy_keys(tx, grant.scoped(), place)?;
-            }
+            destroy_keys(tx, grant.scoped(), &grant.live_selectors())?;
         } else if let Some(keys) = wire.read::<KeysChanged>() {
             for (place, _) in keys.keys {
-                destroy_keys(tx, grant.scoped(), place)?;
+                destroy_keys(tx, grant.scoped(), &[place])?;
             }
         }
     }
@@ -167,11 +169,13 @@ fn withdraw_flights(
 }
 
 /// Deletes the due marks of an ended grant.
-fn drop_due(tx: &mut Tx<'_>, grant: GrantId) -> Result<(), StoreFault> {
-    tx.delete(&Key::lent_once(grant));
-    tx.delete_all(&Key::once_versions_of(grant))?;
-    if !tx.scan_raw(&Key::due_of(grant), None, 1)?.is_empty() {
-        Job::DropDue { grant }.start(tx);
+fn drop_due(tx: &mut Tx<'_>, grant: &Grant) -> Result<(), StoreFault> {
+    if grant.mode == Mode::Once {
+        tx.delete(&Key::lent_once(grant.id));
+        tx.delete_all(&Key::once_versions_of(grant.id))?;
+    }
+    if !tx.scan_raw(&Key::due_of(grant.id), None, 1)?.is_empty() {
+        Job::DropDue { grant: grant.id }.start(tx);
     }
     Ok(())
 }
@@ -207,14 +211,10 @@ pub(crate) fn close_expired(
     let places = grant.live_selectors();
     grant.ended = Some(Ended::Expired { at: end });
     withdraw_flights(tx, relationship, grant, &places)?;
-    for place in places {
-        destroy_keys(tx, grant.scoped(), place)?;
-        let selector = grant.selectors[usize::from(place)].selector.clone();
-        tx.delete(&Key::follower(tx.selector_tag(&selector), grant.id));
-    }
+    drop_keys_and_followers(tx, grant, &places)?;
     grant.backfill.clear();
     grant.purge = Purge::Awaited;
-    drop_due(tx, grant.id)?;
+    drop_due(tx, grant)?;
     // The holder may have sent its only `Purged` already.
     grant.purged(tx, &[]);
     Ok(())

@@ -36,6 +36,7 @@ pub struct OwnLog {
     pub log: LogId,
     /// The sequence of the next entry.
     pub next: u64,
+    #[serde(deserialize_with = "crate::codec::array")]
     pub last: Hash,
     chain: StoredKey,
     /// The peer has verified everything up to here, durably.
@@ -48,6 +49,7 @@ pub struct TheirLog {
     pub log: LogId,
     /// The sequence of the next entry that we can take.
     pub next: u64,
+    #[serde(deserialize_with = "crate::codec::array")]
     pub last: Hash,
     chain: StoredKey,
     /// The newest head that we rely on. It never goes back.

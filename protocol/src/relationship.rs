@@ -94,6 +94,7 @@ pub struct Relationship {
     /// Drawn once: the mailbox that we name to this peer.
     pub mailbox: u8,
     /// The hash of the pairing handshake: names this relationship in every AAD, on both sides.
+    #[serde(deserialize_with = "crate::codec::array")]
     pub tag: Hash,
     /// One, or two while a change of keys is being taken up: oldest first.
     pub key_sets: Vec<KeySet>,
@@ -108,7 +109,9 @@ pub struct Relationship {
     pub their_log: LogId,
     signing_seed: StoredKey,
     static_seed: StoredKey,
+    #[serde(deserialize_with = "crate::codec::array")]
     their_verify: [u8; 32],
+    #[serde(deserialize_with = "crate::codec::array")]
     pub their_static: [u8; 32],
     pub(crate) rekey_key: StoredKey,
     pub(crate) hint_key: StoredKey,

@@ -6,7 +6,7 @@ use zeroize::Zeroize;
 
 /// Thirty-two secret bytes. They are boxed, so that moving a row or growing a list leaves no copy behind.
 #[derive(Serialize, Deserialize, PartialEq, Eq)]
-pub struct StoredKey(Box<[u8; 32]>);
+pub struct StoredKey(#[serde(deserialize_with = "crate::codec::array")] Box<[u8; 32]>);
 
 impl StoredKey {
     /// Keeps a key for a row.

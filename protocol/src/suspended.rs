@@ -101,9 +101,8 @@ pub(crate) fn end(
     grant: &Grant,
     wanted: impl Fn(&Selector) -> bool,
 ) -> Result<Option<RevokedGrant>, StoreFault> {
-    let (Some(Ended::Revoked { at }), Some(SuspendedRow(selectors))) = (grant.ended, tx.get(&key(grant))?) else {
-        return Ok(None);
-    };
+    let Some(Ended::Revoked { at }) = grant.ended else { return Ok(None) };
+    let Some(SuspendedRow(selectors)) = tx.get(&key(grant))? else { return Ok(None) };
     let (selectors, left): (Vec<Selector>, Vec<Selector>) = selectors.into_iter().partition(wanted);
     if left.is_empty() {
         tx.delete(&key(grant));

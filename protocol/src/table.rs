@@ -202,7 +202,8 @@ impl Key {
     }
 
     fn of(table: Table, parts: &[&[u8]]) -> Self {
-        let mut bytes = vec![table.byte()];
+        let mut bytes = Vec::with_capacity(1 + parts.iter().map(|part| part.len()).sum::<usize>());
+        bytes.push(table.byte());
         for part in parts {
             bytes.extend_from_slice(part);
         }
@@ -254,6 +255,11 @@ impl Key {
             bytes.copy_from_slice(found);
         }
         bytes
+    }
+
+    /// The selector's place in the key of a field key or of a due field.
+    pub(crate) fn selector(&self) -> u16 {
+        u16::from_be_bytes([self.0[17], self.0[18]])
     }
 
     /// The number in the eight bytes that start at `offset` behind the table byte.

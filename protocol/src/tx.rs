@@ -6,6 +6,7 @@
 use std::{
     cell::{OnceCell, RefCell},
     collections::{BTreeMap, BTreeSet},
+    rc::Rc,
 };
 
 use allod_crypto::{Domain, Padding, Vault, Zeroizing, hmac16, open, seal_behind};
@@ -123,22 +124,24 @@ pub struct Tx<'a> {
 
 /// Rows that a step read or wrote, opened: it looks at the same few again and again. They are wiped with the step.
 #[derive(Default)]
-struct InClear(RefCell<BTreeMap<Vec<u8>, Zeroizing<Vec<u8>>>>);
+struct InClear(RefCell<BTreeMap<Vec<u8>, Plain>>);
+
+type Plain = Rc<Zeroizing<Vec<u8>>>;
 
 impl InClear {
     /// Of long steps the first ones are kept.
     const ROWS_MAX: usize = 32;
 
-    fn read<T: Coded>(&self, key: &Key) -> Option<Result<T, StoreFault>> {
-        self.0.borrow().get(key.as_bytes()).map(|plain| decode(key.as_bytes(), plain))
+    fn read(&self, key: &Key) -> Option<Plain> {
+        self.0.borrow().get(key.as_bytes()).cloned()
     }
 
-    fn keep(&self, key: &Key, plain: Zeroizing<Vec<u8>>) {
+    fn keep(&self, key: &Key, plain: Plain) {
         let mut rows = self.0.borrow_mut();
-        if rows.len() < Self::ROWS_MAX {
-            rows.insert(key.as_bytes().to_vec(), plain);
-        } else if let Some(former) = rows.get_mut(key.as_bytes()) {
+        if let Some(former) = rows.get_mut(key.as_bytes()) {
             *former = plain;
+        } else if rows.len() < Self::ROWS_MAX {
+            rows.insert(key.as_bytes().to_vec(), plain);
         }
     }
 
@@ -259,10 +262,14 @@ impl<'a> Tx<'a> {
     /// # Errors
     /// [`StoreFault`], also if the row does not open.
     pub fn get<T: Coded>(&self, key: &Key) -> Result<Option<T>, StoreFault> {
+        self.opened(key)?.map(|plain| decode(key.as_bytes(), &plain)).transpose()
+    }
+
+    fn opened(&self, key: &Key) -> Result<Option<Plain>, StoreFault> {
         match self.batch.written(key.as_bytes()) {
-            None => self.before(key),
+            None => self.opened_before(key),
             Some(None) => Ok(None),
-            Some(Some(stored)) => self.wrote.read(key).unwrap_or_else(|| self.unseal(key.as_bytes(), stored)).map(Some),
+            Some(Some(stored)) => self.wrote.read(key).map_or_else(|| self.open(key, stored), Ok).map(Some),
         }
     }
 
@@ -271,14 +278,17 @@ impl<'a> Tx<'a> {
     /// # Errors
     /// [`StoreFault`], also if the row does not open.
     pub fn before<T: Coded>(&self, key: &Key) -> Result<Option<T>, StoreFault> {
-        if let Some(row) = self.stood.read(key) {
-            return row.map(Some);
+        self.opened_before(key)?.map(|plain| decode(key.as_bytes(), &plain)).transpose()
+    }
+
+    fn opened_before(&self, key: &Key) -> Result<Option<Plain>, StoreFault> {
+        if let Some(plain) = self.stood.read(key) {
+            return Ok(Some(plain));
         }
         let Some(stored) = self.view.get(key.as_bytes())? else { return Ok(None) };
-        let (_, plain) = open_row(self.vault, key.as_bytes(), &stored)?;
-        let row = decode(key.as_bytes(), &plain)?;
-        self.stood.keep(key, plain);
-        Ok(Some(row))
+        let plain = self.open(key, &stored)?;
+        self.stood.keep(key, Rc::clone(&plain));
+        Ok(Some(plain))
     }
 
     /// The keys that this step writes, each with whether a row is put there.
@@ -300,7 +310,7 @@ impl<'a> Tx<'a> {
     pub fn put<T: Coded>(&mut self, key: &Key, row: &T) {
         let plain = Zeroizing::new(row.encode());
         self.seal(key, &plain);
-        self.wrote.keep(key, plain);
+        self.wrote.keep(key, Rc::new(plain));
     }
 
     fn seal(&mut self, key: &Key, plain: &[u8]) {
@@ -332,7 +342,7 @@ impl<'a> Tx<'a> {
     pub fn scan<T: Coded>(&self, prefix: &Key, after: Option<&Key>, limit: usize) -> Result<Vec<(Key, T)>, StoreFault> {
         self.scan_raw(prefix, after, limit)?
             .into_iter()
-            .map(|(key, stored)| self.unseal(key.as_bytes(), &stored).map(|row| (key, row)))
+            .map(|(key, stored)| unseal(self.vault, key.as_bytes(), &stored).map(|row| (key, row)))
             .collect()
     }
 
@@ -342,8 +352,8 @@ impl<'a> Tx<'a> {
         Ok(rows.into_iter().map(|(key, stored)| (Key::from_stored(key), stored)).collect())
     }
 
-    fn unseal<T: Coded>(&self, key: &[u8], stored: &[u8]) -> Result<T, StoreFault> {
-        unseal(self.vault, key, stored)
+    fn open(&self, key: &Key, stored: &[u8]) -> Result<Plain, StoreFault> {
+        open_row(self.vault, key.as_bytes(), stored).map(|(_, plain)| Rc::new(plain))
     }
 
     /// Seals a row again under its bucket's newest key, whatever it holds; `false` if it is under it already.

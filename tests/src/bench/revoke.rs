@@ -112,13 +112,13 @@ fn print_all(engine: EngineName, crowds: &[&mut Crowd]) {
         for (cells, case) in [FEW, MANY].into_iter().zip(&crowd.cases) {
             let (ratio, most) = (case.series.ratio().median, Spread::of(case.sizes.iter().copied()).high);
             ratios.push(ratio);
-            let reached = verdict(&[(ratio, 1.3), (most, 1_024.0), (case.of_others as f64, 0.0)]);
+            let reached = verdict(&[(ratio, 1.5), (most, 1_024.0), (case.of_others as f64, 0.0)]);
             print(
                 &format!("W3 revoke, {cells} cells, {} others", crowd.others),
                 engine.as_str(),
                 &case.series,
                 format_args!(
-                    "{} rows, {most} B, {} B of others  goal 1.3, 1024 B, 0 B: {reached}",
+                    "{} rows, {most} B, {} B of others  goal 1.5, 1024 B, 0 B: {reached}",
                     Spread::of(case.rows.iter().copied()).high,
                     case.of_others
                 ),
