@@ -28,7 +28,7 @@ fn with_routes() -> Routes {
         .version(env!("CARGO_PKG_VERSION"))
         .description(Some("HTTP/1.1 over the Unix socket `control.sock` in the node's home. Times are RFC 3339, UTC. \
              `Content-Type` is ignored, so `curl -d` works. \
-            Limits on length count bytes of UTF-8, and purposes may also be spelled as on the command line. \
+            Limits on length count bytes of UTF-8, and purposes and days may also be spelled as on the command line. \
             While an assistant is connected, requests need the header `allod-passphrase` with the passphrase in Base64, \
              except to see the status, stop, lock, decline and revoke."))
         .build();

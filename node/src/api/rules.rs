@@ -22,7 +22,6 @@ const NAME: &str = "[a-z][a-z0-9_.-]{0,63}";
 const ID: &str = r"[^/*=\s\x00-\x1f\x7f-\x9f]{1,128}";
 const LABEL_END: &str = "([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
 const IN_EMAIL: &str = r"[\p{L}\p{N}._+'&=-]";
-const DAY: &str = "[0-9]{4}-[0-9]{2}-[0-9]{2}|[0-9]{1,2}[/.-][0-9]{1,2}[/.-][0-9]{4}";
 /// Any match of this spoils a petname: a space at either end, the look of an id or an option, or an invisible character.
 const NO_PETNAME: &str =
     r"^[\s-]|\s$|^[acgiklnoprstv]-.|^(every|no)body$|[\xad\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff]";
@@ -50,7 +49,7 @@ fn rule(owner: &str, name: &str) -> Value {
         (_, "expires_s") => json!({ "minimum": 1, "maximum": INVITATION_LIFETIME_MAX.as_secs() }),
         ("/v1/insights", "until" | "since") => json!({ "format": "date" }),
         (_, "until" | "since") => json!({ "format": "date-time" }),
-        ("LetterStepRequest", "on" | "received") => text(&format!("({DAY})?")),
+        ("LetterStepRequest", "on" | "received") => json!({ "anyOf": [{ "format": "date" }, { "const": "" }] }),
 
         ("AskRequest", "mode") => json!({ "enum": ["follow", "once", "reference"] }),
         (_, "mode") => json!({ "enum": ["follow", "once", "reference", "give"] }),
@@ -81,7 +80,7 @@ fn rule(owner: &str, name: &str) -> Value {
         (_, "prefix") => text(&format!("{NAME}(/{ID})?")),
         ("/v1/import" | "/v1/export" | "/v1/search", "kind") => text(NAME),
         ("/v1/records" | "/v1/export", "after") => text(&format!("{NAME}/{ID}")),
-        ("QueryRequest", "after") => text("[0-9]{1,19}"),
+        ("/v1/history" | "QueryRequest", "after") => text("[0-9]{1,19}"),
         ("NewLetterRequest", "request") => text("r-[0-7][0-9a-hjkmnp-tv-z]{25}"),
 
         ("/v1/fields", "reason") | (_, "account") => json!({ "maxLength": SHORT_TEXT_MAX_BYTES }),
@@ -93,8 +92,10 @@ fn rule(owner: &str, name: &str) -> Value {
         (_, "clauses") => list(1, json!({ "minLength": 1 })),
         ("CompanyRequest", "name") => words,
         ("CompanyNoteRequest", "what") => list(0, words),
-        (_, "email") => text(&format!(r"\s*|{IN_EMAIL}+@{IN_EMAIL}*\.{IN_EMAIL}*")),
-        (_, "web") => text(r"\s*|(https?://)?[A-Za-z0-9-]*\.[A-Za-z0-9.-]*(:[0-9]{1,4})?(/[A-Za-z0-9/._~%?&=#+-]*)?"),
+        (_, "email") => text(&format!(r"[\s\x00-\x1f\x7f-\x9f]*|{IN_EMAIL}+@{IN_EMAIL}*\.{IN_EMAIL}*")),
+        (_, "web") => text(
+            r"[\s\x00-\x1f\x7f-\x9f]*|(https?://)?[A-Za-z0-9-]*\.[A-Za-z0-9.-]*(:[0-9]{1,4})?(/[A-Za-z0-9/._~%?&=#+-]*)?",
+        ),
         ("DirectoryRequest", "from") => json!({ "pattern": "^/|^https://[a-z0-9.-]+(/[!-~]*)?$" }),
         (_, "sender") => json!({ "pattern": r"\." }),
         (_, "domain") => text(&format!(r"(https://)?([A-Za-z0-9]{LABEL_END}\.)+[A-Za-z]{LABEL_END}[/.]*")),

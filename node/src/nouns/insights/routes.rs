@@ -130,8 +130,8 @@ async fn insights_sums(api: Api, parameters: Parameters) -> Reply<Items<SumJson>
     let of = parameters.one("of")?.unwrap_or_else(|| "spend".to_owned());
     let by = parameters.one("by")?.map_or(Ok(By::Month), |by| By::from_str(&by, false));
     let by = by.map_err(|_| bad_parameter("by", "is not day, month or year"))?;
-    let since = parameters.read("since", "a date")?.unwrap_or(Date::MIN);
-    let until = parameters.read("until", "a date")?.unwrap_or(Date::MAX);
+    let day = |name| parameters.one(name)?.map_or(Ok(None), |_| parameters.read::<Date>(name, "a date"));
+    let (since, until) = (day("since")?.unwrap_or(Date::MIN), day("until")?.unwrap_or(Date::MAX));
     let books = books(&api).await?;
     type Group<'a> = ((Date, Date), &'a str, &'a str);
     let mut sums: BTreeMap<Group<'_>, (Decimal, u64)> = BTreeMap::new();

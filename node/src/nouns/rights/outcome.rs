@@ -11,12 +11,11 @@ use utoipa::ToSchema;
 
 use super::json::{OutcomeWord, RequestJson, RightAnswerRequest, RightTallyJson, tallies};
 use crate::{
-    api::{Api, Items, PathPart, Reply, Routes, bad_parameter, routes},
+    api::{Api, Items, PathPart, Reply, Routes, bad_parameter, read_time, routes},
     failure::Failure,
     json,
     nouns::records::routes::FieldJson,
     page::things::parts,
-    time_text::parse_rfc3339,
 };
 
 pub fn routes() -> Routes {
@@ -87,8 +86,7 @@ pub async fn answer(api: &Api, request: String, answer: RightAnswerRequest) -> R
         }
         return api.run(reply).await;
     }
-    let until =
-        answer.until.map(|until| parse_rfc3339(&until).ok_or_else(|| bad_parameter("until", "is not RFC 3339")));
+    let until = answer.until.as_deref().map(read_time);
     let ((view, changed), told) =
         api.run(fulfil::Fulfil { reply, keep: answer.keep, until: until.transpose()? }).await?;
     api.changed(changed.iter().map(ToString::to_string)).await;
