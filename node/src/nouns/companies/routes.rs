@@ -138,7 +138,7 @@ async fn companies_add(api: Api, Body(request): Body<CompanyRequest>) -> Reply<C
     let (name, mut fields) = (words(&request.name, "name")?, Vec::new());
     for (what, text) in [("email", request.email), ("address", request.address), ("web", request.web)] {
         let Some(text) = text else { continue };
-        let text = plain_lines(text.replace("\r\n", "\n").trim());
+        let text = plain_lines(&text).trim().to_owned();
         let checked = match what {
             _ if text.len() > DETAIL_MAX_BYTES => None,
             "email" if !text.is_empty() => is_email(&text).then_some(text),
