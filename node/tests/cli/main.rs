@@ -1,8 +1,10 @@
-//! The command line as a process, against a node that answers from a script: what it asks, what it prints, how it ends.
+//! The program as a process. Most tests run the command line against a node that answers from a script.
 
 mod asking;
+mod daemon;
 mod failures;
 mod fake;
 mod goldens;
+mod second_implementation;
 mod service;
 mod streams;

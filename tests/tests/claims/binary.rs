@@ -1,13 +1,12 @@
-//! The release binary, built if need be, and two of its nodes that are paired.
+//! Two paired nodes of the release binary.
 
 use std::{
-    path::{Path, PathBuf},
-    sync::OnceLock,
+    path::Path,
     time::{Duration, Instant},
 };
 
 use allod_tests::{
-    process::cargo,
+    process::binary,
     real::{
         api::Api,
         pairing::{Pair, pair},
@@ -18,22 +17,6 @@ use serde_json::{Value, json};
 
 /// Longer than any step of two nodes on a busy machine took, by far.
 const PATIENCE: Duration = Duration::from_secs(60);
-
-/// Where it is.
-pub fn binary() -> &'static Path {
-    static BUILT: OnceLock<PathBuf> = OnceLock::new();
-    BUILT.get_or_init(|| {
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the tests lie in the project");
-        let status = cargo()
-            .args(["build", "--release", "--bin", "allod", "--quiet"])
-            .current_dir(root)
-            .status()
-            .expect("cargo runs");
-        assert!(status.success(), "the binary does not build");
-        let us = std::env::current_exe().expect("a test has a path");
-        us.ancestors().nth(2).expect("target/release/deps").join("allod")
-    })
-}
 
 /// A person and a vendor.
 pub struct Two {

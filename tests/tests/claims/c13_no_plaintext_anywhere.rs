@@ -17,7 +17,7 @@ use allod_tests::{
 };
 use serde_json::json;
 
-use super::binary::{Two, binary, until};
+use super::binary::{Two, until};
 
 /// No word of any program or format, and no longer than the shortest name that a key could hold in clear.
 const CANARY: &str = "cnryq7x4";
@@ -230,7 +230,7 @@ fn another_user_gets_nothing_and_not_even_root_is_taken_for_the_owner() {
     let place = tempfile::tempdir().expect("a directory");
     fs::set_permissions(place.path(), fs::Permissions::from_mode(0o755)).expect("a mode can be set");
     let exe = place.path().join("allod");
-    fs::copy(binary(), &exe).expect("a copy that others may run");
+    fs::copy(allod_tests::process::binary(), &exe).expect("a copy that others may run");
     let mut node = Node::made(&exe, &place.path().join("home"), "ana", "sled");
     let home = node.home.clone();
     for path in canary::files(&home).into_iter().map(|(path, _)| path).chain([

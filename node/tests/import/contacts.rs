@@ -6,6 +6,8 @@ use allod_protocol::{
     value::{Type, Value},
 };
 
+use crate::{holds, paths};
+
 use Type::{Date, Text};
 
 fn cards(bytes: &[u8]) -> Imported {
@@ -20,20 +22,8 @@ fn card(body: &str) -> String {
     format!("BEGIN:VCARD\r\nVERSION:3.0\r\n{}\r\nEND:VCARD\r\n", body.replace('\n', "\r\n"))
 }
 
-fn paths(imported: &Imported) -> Vec<String> {
-    imported.records.iter().map(|record| record.record.to_string()).collect()
-}
-
 fn found<'r>(record: &'r ImportItem, field: &str) -> Option<&'r Value> {
     record.fields.iter().find(|(name, _)| name.as_str() == field).map(|(_, value)| value)
-}
-
-#[track_caller]
-fn holds(record: &ImportItem, expected: &[(&str, Type, &str)]) {
-    for (field, value_type, text) in expected {
-        let value = found(record, field).unwrap_or_else(|| panic!("no {field} in {:?}", record.fields));
-        assert_eq!((value.kind_of(), value.to_string().as_str()), (*value_type, *text), "{field}");
-    }
 }
 
 fn skips(imported: &Imported) -> Vec<String> {

@@ -13,32 +13,9 @@ use allod_protocol::{
 };
 use proptest::prelude::*;
 
+use crate::{holds, kind, lacks, paths, value};
+
 use Type::{Bytes, Decimal, Integer, Text};
-
-fn kind(word: &str) -> Kind {
-    Kind::parse(word).unwrap()
-}
-
-fn paths(imported: &Imported) -> Vec<String> {
-    imported.records.iter().map(|record| record.record.to_string()).collect()
-}
-
-fn value<'r>(record: &'r ImportItem, field: &str) -> &'r Value {
-    let found = record.fields.iter().find(|(name, _)| name.as_str() == field);
-    &found.unwrap_or_else(|| panic!("{} has no {field}", record.record)).1
-}
-
-#[track_caller]
-fn holds(record: &ImportItem, expected: &[(&str, Type, &str)]) {
-    for (field, value_type, text) in expected {
-        let value = value(record, field);
-        assert_eq!((value.kind_of(), value.to_string().as_str()), (*value_type, *text), "{field}");
-    }
-}
-
-fn lacks(record: &ImportItem, field: &str) -> bool {
-    record.fields.iter().all(|(name, _)| name.as_str() != field)
-}
 
 fn skips(imported: &Imported) -> Vec<String> {
     said(imported, Lang::English)
@@ -389,7 +366,7 @@ fn of_an_export_only_the_kind_that_is_asked_for_comes_in() {
 
 #[test]
 fn the_export_that_is_described_can_be_read() {
-    let page = include_str!("../../docs/EXPORT.md");
+    let page = include_str!("../../../docs/EXPORT.md");
     let example = page.split("```json\n").nth(1).unwrap().split("```").next().unwrap();
     let imported = import::read(example.as_bytes(), Hints::of("", None, None)).unwrap();
     assert_eq!((imported.format, skips(&imported)), (Format::Allod, vec![]));

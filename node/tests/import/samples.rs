@@ -8,39 +8,16 @@ use allod_protocol::{
     value::{Type, Value},
 };
 
+use crate::{holds, kind, lacks, paths, value};
+
 fn sample(name: &str) -> Vec<u8> {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../tests/samples").join(name);
     fs::read(&path).unwrap_or_else(|missing| panic!("{}: {missing}", path.display()))
 }
 
-fn kind(word: &str) -> Kind {
-    Kind::parse(word).unwrap()
-}
-
 /// Reads a sample without being told its format.
 fn read(name: &str, word: &str) -> Imported {
     import::read(&sample(name), Hints::of(name, None, Some(&kind(word)))).unwrap()
-}
-
-fn paths(imported: &Imported) -> Vec<String> {
-    imported.records.iter().map(|record| record.record.to_string()).collect()
-}
-
-fn value<'r>(record: &'r ImportItem, field: &str) -> &'r Value {
-    let found = record.fields.iter().find(|(name, _)| name.as_str() == field);
-    &found.unwrap_or_else(|| panic!("{} has no {field}", record.record)).1
-}
-
-#[track_caller]
-fn holds(record: &ImportItem, expected: &[(&str, Type, &str)]) {
-    for (field, value_type, text) in expected {
-        let value = value(record, field);
-        assert_eq!((value.kind_of(), value.to_string().as_str()), (*value_type, *text), "{field}");
-    }
-}
-
-fn lacks(record: &ImportItem, field: &str) -> bool {
-    record.fields.iter().all(|(name, _)| name.as_str() != field)
 }
 
 use Type::{Boolean, Bytes, Date, Decimal, Instant, Integer, List, Text};
