@@ -17,6 +17,14 @@ use ureq::{
 
 const REDIRECTS_MAX: usize = 3;
 
+/// The part of a host's name that somebody registered, by the Public Suffix List: `example.co.uk` of `www.example.co.uk`.
+// The list is 700 KB of inlined code, which would be compiled again for each caller.
+#[inline(never)]
+#[must_use]
+pub fn registered_domain(host: &str) -> Option<&str> {
+    psl::domain_str(host)
+}
+
 /// Where a request may go.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reach {

@@ -42,7 +42,7 @@ pub fn read<T: Answer>(answer: &Value) -> Done<T> {
     T::deserialize(answer).or_else(|_| {
         let (mut answer, (schema, named)) = (answer.clone(), schema_of::<T>());
         fill(&mut answer, &schema, &named);
-        T::deserialize(answer).map_err(Ending::internal)
+        T::deserialize(&answer).map_err(Ending::internal)
     })
 }
 

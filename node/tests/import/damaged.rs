@@ -4,13 +4,10 @@ use std::{collections::HashSet, fs, path::PathBuf};
 
 use allod_node::{
     failure::Failure,
-    import::{self, Format, Hints, ImportError, ImportItem, Imported, JsonFault, LooksLike, Reason},
+    import::{self, Format, Hints, ImportError, Imported, JsonFault, LooksLike, Reason},
     messages::{Lang, Messages},
 };
-use allod_protocol::{
-    path::Kind,
-    value::{Type, Value},
-};
+use allod_protocol::{path::Kind, value::Type};
 use proptest::prelude::*;
 
 use crate::{holds, kind, lacks, paths, value};

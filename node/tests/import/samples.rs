@@ -2,11 +2,8 @@
 
 use std::{fs, path::PathBuf};
 
-use allod_node::import::{self, Format, Hints, ImportItem, Imported};
-use allod_protocol::{
-    path::Kind,
-    value::{Type, Value},
-};
+use allod_node::import::{self, Format, Hints, Imported};
+use allod_protocol::value::Type;
 
 use crate::{holds, kind, lacks, paths, value};
 

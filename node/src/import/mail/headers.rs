@@ -144,7 +144,7 @@ pub(super) fn author(mail: &[u8]) -> Option<Author> {
 fn judge(head: &Head<'_>) -> Option<Author> {
     let SingleInfo { addr: from, display_name } = head.mailbox("from")?;
     let (local, host) = from.rsplit_once('@')?;
-    let (local, domain) = (key(local), psl::domain_str(host)?);
+    let (local, domain) = (key(local), crate::web::registered_domain(host)?);
     let is_aside = |label: &str| matches!(label.trim(), "spam" | "sent" | "drafts" | "envoyé" | "messages envoyés");
     if matches!(local.as_str(), "mailerdaemon" | "postmaster")
         || head.text("x-spam-flag") == "yes"
@@ -214,7 +214,7 @@ fn is_proven(results: &str, domain: &str) -> Option<bool> {
     for result in bare.split(';') {
         let is_aligned = |property: &str| {
             let value = result.split_whitespace().find_map(|word| word.strip_prefix(property))?;
-            Some(psl::domain_str(value.rsplit('@').next()?) == Some(domain))
+            Some(crate::web::registered_domain(value.rsplit('@').next()?) == Some(domain))
         };
         match result.split_whitespace().next() {
             Some("dmarc=pass") if is_aligned("header.from=") != Some(false) => return Some(true),

@@ -162,7 +162,7 @@ pub fn web_address(text: &str) -> Option<String> {
 /// The domain of a site, unless the site is only a part of it: aws.amazon.com does not answer for amazon.com.
 fn domain_of(site: &str) -> Option<String> {
     let host = web_address(site)?.parse::<hyper::Uri>().ok()?.host()?.to_ascii_lowercase();
-    psl::domain_str(&host).filter(|domain| *domain == host.trim_start_matches("www.")).map(str::to_owned)
+    crate::web::registered_domain(&host).filter(|domain| *domain == host.trim_start_matches("www.")).map(str::to_owned)
 }
 
 fn datenanfragen(bytes: &[u8]) -> Option<(String, Vec<ListedJson>)> {

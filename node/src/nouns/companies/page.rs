@@ -172,7 +172,7 @@ pub fn holders(list: &[CompanyJson], path: &str) -> (usize, usize) {
 
 pub async fn read(guest: &Guest, name: &str) -> Result<CompanyJson, Trouble> {
     let answer = guest.get(&Url::new("/v1/companies").part(name)).await?;
-    CompanyJson::deserialize(answer).map_err(|error| guest.trouble(&ClientError::Broken(error.to_string())))
+    CompanyJson::deserialize(&answer).map_err(|error| guest.trouble(&ClientError::Broken(error.to_string())))
 }
 
 /// The page of a company without Allod.

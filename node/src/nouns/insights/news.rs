@@ -22,7 +22,8 @@ const STALE_DAYS: i64 = 14;
 pub const KEPT: &str = "renewal";
 
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let overview = InsightsJson::deserialize(reader.get(&Url::new("/v1/insights/overview")).await?).unwrap_or_default();
+    let overview =
+        InsightsJson::deserialize(&reader.get(&Url::new("/v1/insights/overview")).await?).unwrap_or_default();
     let kept = reader.get(&Url::new("/v1/kinds").part(KEPT).with("limit", "1000")).await?;
     let is_kept = |contract: &ContractJson| {
         let mut all = items(&kept).iter().map(|record| &record["fields"]);

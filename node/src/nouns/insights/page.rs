@@ -35,7 +35,7 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn overview(guest: &Guest) -> Result<InsightsJson, Trouble> {
-    Ok(InsightsJson::deserialize(indexed(guest, &Url::new("/v1/insights/overview")).await?).unwrap_or_default())
+    Ok(InsightsJson::deserialize(&indexed(guest, &Url::new("/v1/insights/overview")).await?).unwrap_or_default())
 }
 
 async fn sums(guest: &Guest, of: &str, by: By) -> Result<Vec<SumJson>, Trouble> {

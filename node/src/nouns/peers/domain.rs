@@ -44,7 +44,7 @@ impl From<Standing> for DomainJson {
 impl DomainJson {
     /// The registered domain comes first, so that `bank.example.thief.example` does not read as the bank's.
     pub fn site(&self) -> String {
-        match psl::domain_str(&self.name).filter(|registered| *registered != self.name) {
+        match crate::web::registered_domain(&self.name).filter(|registered| *registered != self.name) {
             Some(registered) => format!("{registered} ({})", self.name),
             None => self.name.clone(),
         }

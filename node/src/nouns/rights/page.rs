@@ -68,7 +68,7 @@ async fn all(guest: Guest) -> Shown {
 }
 
 async fn one(guest: Guest, id: String) -> Shown {
-    let found = RequestJson::deserialize(guest.get(&Url::new("/v1/rights").part(&id)).await?);
+    let found = RequestJson::deserialize(&guest.get(&Url::new("/v1/rights").part(&id)).await?);
     let Ok(request) = found else { return Ok(nothing_there(guest).await) };
     if request.direction == "in" {
         return super::queue_page::one(&guest, &request, None).await;

@@ -99,7 +99,7 @@ pub async fn one(guest: &Guest, request: &RequestJson, typed: Option<&Sent>) -> 
     let (speech, is_open) = (&guest.speech, request.next.is_some());
     let preview = guest.get(&Url::new("/v1/rights").part(&request.request).word("preview")).await?;
     let (preview, outcome) =
-        (RightPreviewJson::deserialize(preview).unwrap_or_default(), outcome(guest, request).await?);
+        (RightPreviewJson::deserialize(&preview).unwrap_or_default(), outcome(guest, request).await?);
     let value = |value: &Value| bdi(&things::shortened(&things::value(speech, &json!({ "value": value }))));
     let content = html! {
         (back(QUEUE, speech.word("page-queue")))
@@ -185,7 +185,7 @@ async fn reply(mut guest: Guest, id: String, sent: Sent) -> Shown {
     let Err(error) = guest.try_post(&url().word("answer"), answer).await else {
         return Ok(go(Url::new("/requests").part(&id).as_str()));
     };
-    match (&error, RequestJson::deserialize(guest.get(&url()).await?)) {
+    match (&error, RequestJson::deserialize(&guest.get(&url()).await?)) {
         (ClientError::Answered(error), Ok(request)) => {
             guest.said = Some(html! { (guest.reason(error)) });
             one(&guest, &request, Some(&sent)).await

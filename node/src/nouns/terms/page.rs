@@ -221,7 +221,7 @@ async fn propose(guest: Guest, sent: Sent) -> Shown {
 async fn by_letter(guest: Guest, wanted: Sent) -> Shown {
     let (speech, who, terms) = (&guest.speech, wanted.one("who"), wanted.one("terms"));
     let url = Url::new("/v1/terms").part(terms).word("letter").with("who", who).with("lang", speech.lang().as_str());
-    let letter = Letter::deserialize(guest.get(&url).await?).unwrap_or_default();
+    let letter = Letter::deserialize(&guest.get(&url).await?).unwrap_or_default();
     if let Some(format) = wanted.some("format") {
         return Ok(letter.download(&letter::stem(who), format, &[]));
     }
@@ -246,7 +246,7 @@ async fn one(guest: Guest, id: String, wanted: Sent) -> Shown {
             None => go(Url::new("/asks").part(&id).as_str()),
         });
     }
-    let Ok(one) = ProposalJson::deserialize(guest.get(&Url::new("/v1/proposals").part(&id)).await?) else {
+    let Ok(one) = ProposalJson::deserialize(&guest.get(&Url::new("/v1/proposals").part(&id)).await?) else {
         return Ok(nothing_there(guest).await);
     };
     if one.direction == "out" && !one.answers.is_empty() {
