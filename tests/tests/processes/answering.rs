@@ -44,7 +44,7 @@ fn what_one_company_gave_is_lent_to_another_in_one_step() {
     }
     alice.does("forget shop --yes");
     let id = asks(&alice, &shop, "access");
-    let records = shop.does(&format!("rights answer {id} done --yes"))["records"].clone();
+    let records = shop.does(&format!("rights answer {id} done"))["records"].clone();
     assert_eq!(awaits(&alice, &id, "transfer", "complete")["records"], records);
     assert!(
         alice.types(&format!("rights show {id}")).said().contains("risk = high. Its criteria: “<b>two late payments”")
@@ -54,7 +54,7 @@ fn what_one_company_gave_is_lent_to_another_in_one_step() {
     has_only_the_lamp(&rival);
 
     let id = asks(&alice, &shop, "erase");
-    shop.does(&format!("rights answer {id} partly --yes --keep order/7/iban --ground bills --until 10y"));
+    shop.does(&format!("rights answer {id} partly --keep order/7/iban --ground bills --until 10y"));
     let kept = json!([{ "kind": "order", "lent": false, "records": 1, "fields": ["iban"] }]);
     assert_eq!(awaits(&alice, &id, "state", "partly")["kept"], kept);
     assert!(!Tab::of(&shop).finds_the_lamp());

@@ -103,7 +103,8 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
             if letters::file_answer(session, &request, &answer, &filing).await? {
                 return Ok(());
             }
-            if matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly) && !yes {
+            if matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly) && !yes && crate::cli::asking::has_terminal()
+            {
                 outcome_verbs::confirm(session, &request, &answer).await?;
             }
             let done = if outcome == OutcomeWord::Extend { "rights-extended" } else { "rights-answered" };

@@ -35,7 +35,7 @@ pub async fn breach(session: &Session, args: BreachArgs) -> Done {
         session.call(Method::POST, &Url::new("/v1/breaches"), Body::Json(new), IMPORT_DEADLINE).await
     };
     let consent = asking::consent(args.yes || args.dry_run);
-    if consent != Consent::Given {
+    if consent == Consent::Asked {
         let touched = answers::read::<BreachToldJson>(&report(true).await?)?.untold.len();
         let facts = Facts::none().number("count", touched as u64).text("text", &args.text);
         asking::confirm_or_end(session, consent, "watching-ask", &facts).await?;
