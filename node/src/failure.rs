@@ -119,9 +119,9 @@ allod_protocol::refusals! {
     /// `skip` is empty, or the reason why the first item was left out. Its facts are added to these.
     ImportNothing { looks_like: Text, skip: Text } = "node-import-nothing", Invalid;
     /// A company's file names its own records, or holds a reserved kind.
-    ImportForeignExport { } = "letter-foreign-export", Invalid;
+    ImportForeignExport { } = "node-import-foreign-export", Invalid;
     /// A company's file holds records that a loan would pass on.
-    ImportWouldLeave { } = "letter-would-leave", Invalid;
+    ImportWouldLeave { } = "node-import-would-leave", Invalid;
     NoOwnCard { cards: Number } = "node-no-own-card", Invalid;
     SeveralOwnCards { fits: Text } = "node-several-own-cards", Invalid;
     NoFolder { folder: Text } = "node-no-folder", NotFound;

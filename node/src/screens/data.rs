@@ -294,7 +294,7 @@ fn one_field(
                         ul.tight {
                             @if holders.len() > HOLDERS_SHOWN { li { a href=(Url::new("/companies").with("has", path).as_str()) { (speech.say("page-all-companies", [("count", holders.len().into())])) } } }
                             @for (peer, until) in holders.iter().take(HOLDERS_SHOWN) {
-                                li.row { (company(peer)) span.end.until { (speech.until(*until)) " " a href=(take_back_path(peer, &[path.to_owned()])) { (speech.word("page-take-back")) span.unseen { " " (speech.about("page-from", *peer)) } } } }
+                                li.row { (company(peer)) span.end.until { (speech.until(*until)) " " a href=(take_back_path(peer, &[path.to_owned()])) { (speech.word("page-take-back")) span.unseen { " " (speech.about("page-from", peer)) } } } }
                             }
                         }
                     }

@@ -315,11 +315,13 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn a_locked_node_forgets_the_words_that_it_showed() {
-        use crate::{daemon::rig::TestHome, nouns::node::routes::lock};
+        use crate::{daemon::rig::TestHome, nouns::node::routes::lock, page::Page};
 
         let home = TestHome::new(None);
         let daemon = home.start(&Default::default(), None).await;
         let api = Api::new(Arc::clone(daemon.node()), String::new());
+        api.kept::<std::sync::OnceLock<Page>>()
+            .get_or_init(|| Page::of(&home.dir(), Default::default(), axum::Router::new));
         let id = InvitationId::from_bytes([1; 16]);
         let mut view = api.shown().last(id, &PairingStage::Comparing);
         view.words = vec!["abaca".to_owned()];

@@ -121,7 +121,7 @@ impl Filing<'_> {
         let imported = match imported {
             // A letter or a picture is an answer too. The person is told that no record came of it.
             Err(ClientError::Answered(error)) if error["code"] == "invalid" => {
-                self.would_leave |= error["id"] == "letter-would-leave";
+                self.would_leave |= error["id"] == "node-import-would-leave";
                 return Ok(());
             }
             other => other?,

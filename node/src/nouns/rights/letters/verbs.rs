@@ -233,7 +233,7 @@ pub fn show(screen: &Screen, view: &LetterJson) -> Done {
         }
         for file in &step.found.files {
             more.push(screen.text("letter-file", &file.facts()));
-            more.extend(file.would_leave.then(|| screen.text("letter-would-leave", &Facts::none())));
+            more.extend(file.would_leave.then(|| screen.text("node-import-would-leave", &Facts::none())));
         }
         if !step.found.things.is_empty() {
             more.push(screen.text("letter-things", &Facts::none().text("things", step.found.things.join(", "))));
