@@ -13,13 +13,21 @@
 use std::{
     collections::BTreeSet,
     fs,
-    io::Read,
+    io::{Read, Write},
     path::{Path, PathBuf},
     process::{Command, ExitCode, Stdio},
     time::{Duration, Instant},
 };
 
 use allod_tests::planted::{Planted, Sources};
+
+/// Cargo's settings for the copy. A bug changes a few lines, so an incremental build is many times faster.
+const INCREMENTAL: &str = "
+[profile.release.package]
+allod-protocol = { incremental = true, codegen-units = 256 }
+allod-node = { incremental = true, codegen-units = 256 }
+allod-tests = { incremental = true, codegen-units = 256 }
+";
 
 /// Longer than any suite runs, several times over.
 const SUITE_WITHIN: Duration = Duration::from_secs(900);
@@ -62,6 +70,8 @@ impl Ground {
         for stale in ground.files_of(&ground.tree)?.iter().filter(|path| !names.contains(path.to_str().unwrap_or(""))) {
             fs::remove_file(ground.tree.join(stale)).map_err(|error| error.to_string())?;
         }
+        let config = fs::OpenOptions::new().append(true).open(ground.tree.join(".cargo/config.toml"));
+        config.and_then(|mut file| file.write_all(INCREMENTAL.as_bytes())).map_err(|error| error.to_string())?;
         Ok(ground)
     }
 
