@@ -175,8 +175,8 @@ impl Vault {
         Ok(())
     }
 
-    /// Drops the bucket's old key and changes the vault key, so the next vault file opens neither old vault files nor old rows. It is
-    /// idempotent.
+    /// Drops the bucket's old key and changes the vault key, so the next vault file opens neither old vault files nor old rows. Calling
+    /// it twice is harmless.
     pub fn finish_rotation(&mut self, bucket: u8, rng: &mut dyn CryptoRng) {
         self.buckets[usize::from(bucket)].previous = None;
         self.vault_key = SecretKey::random(rng);

@@ -3,6 +3,7 @@
 //! bincode 2.0.1 with its standard configuration, and four rules on top, each for a hazard that was measured: the input is capped before
 //! decoding (length bombs), trailing bytes are refused, what was decoded is encoded again and must come out the same (over-long integers
 //! otherwise pass), and each message begins with a `u16` version. Wire types hold no maps, floats, `usize` or recursion.
+//! Stored rows skip the comparison: see `decode_row`.
 
 use std::{borrow::BorrowMut, fmt};
 

@@ -8,7 +8,7 @@
 //! ```
 //! The home may have signed more after the backup, so a restored log is never appended to. Each side begins a new log with its own id and chain,
 //! and the two chains yield the next keys. Its first entry, `Resumed`, lists the cases that its writer knows to be open. A grant that the other
-//! side has dropped ends, so neither side has to be trusted.
+//! side no longer lists ends. Nothing more is taken on trust.
 
 pub(crate) mod claim;
 pub(crate) mod former_keys;

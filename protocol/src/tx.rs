@@ -459,7 +459,8 @@ fn padding_of(key: &[u8]) -> Padding {
     }
 }
 
-fn open_row(vault: &Vault, key: &[u8], stored: &[u8]) -> Result<(u32, Zeroizing<Vec<u8>>), StoreFault> {
+/// Opens a stored row without decoding it: the generation of its key, and its plaintext.
+pub fn open_row(vault: &Vault, key: &[u8], stored: &[u8]) -> Result<(u32, Zeroizing<Vec<u8>>), StoreFault> {
     let damaged = || StoreFault::Damaged { detail: format!("a row of table {} does not open", Table::letter(key)) };
     let (generation, sealed) = stored.split_first_chunk::<4>().ok_or_else(damaged)?;
     let generation = u32::from_le_bytes(*generation);

@@ -55,7 +55,8 @@ async fn only_known(
     Parameters(given): Parameters,
     request: Request,
 ) -> Result<Request, Failure> {
-    match given.iter().find(|(name, _)| !known.contains(&format!("{} {}?{name}", request.method(), route.as_str()))) {
+    let method = if request.method() == "HEAD" { "GET" } else { request.method().as_str() };
+    match given.iter().find(|(name, _)| !known.contains(&format!("{method} {}?{name}", route.as_str()))) {
         Some((name, _)) => Err(bad_parameter(name, "is none of this route's")),
         None => Ok(request),
     }

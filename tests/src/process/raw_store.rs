@@ -2,13 +2,7 @@
 
 use allod_crypto::Vault;
 use allod_node::store::{self, EngineName};
-use allod_protocol::{
-    codec::{Coded, DecodeError},
-    store::Row,
-    table::Table,
-    tx::unseal,
-};
-use serde::{Deserialize, Serialize};
+use allod_protocol::{store::Row, table::Table, tx::open_row};
 
 use super::{Engine, Node};
 
@@ -30,20 +24,6 @@ fn stored(node: &Node, engine: Engine, table: Table) -> Vec<Row> {
     opened.scan(&[table.byte()], None, 100_000).expect("it reads")
 }
 
-/// A row, whatever it holds.
-#[derive(Serialize, Deserialize)]
-struct Plain(Vec<u8>);
-
-impl Coded for Plain {
-    fn encode(&self) -> Vec<u8> {
-        self.0.clone()
-    }
-
-    fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
-        Ok(Self(bytes.to_vec()))
-    }
-}
-
 /// The rows of a table as its node reads them, behind the two bytes of their version.
 ///
 /// # Panics
@@ -51,5 +31,5 @@ impl Coded for Plain {
 #[must_use]
 pub fn opened(node: &Node, engine: Engine, vault: &Vault, table: Table) -> Vec<Vec<u8>> {
     let rows = stored(node, engine, table);
-    rows.iter().map(|(key, row)| unseal::<Plain>(vault, key, row).expect("it opens").0[2..].to_vec()).collect()
+    rows.iter().map(|(key, row)| open_row(vault, key, row).expect("it opens").1[2..].to_vec()).collect()
 }

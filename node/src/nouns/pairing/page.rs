@@ -76,7 +76,9 @@ async fn choose_page(guest: &Guest, typed: &str, wrong: Option<String>) -> Shown
 /// A picture of a code, or its text.
 async fn read(guest: Guest, form: Multipart) -> Shown {
     let (sent, mut files) = Sent::with_files(form).await.unwrap_or_default();
-    let Some((_, picture)) = files.pop() else { return accept(&guest, sent.exact("text")).await };
+    let Some((_, picture)) = files.pop().filter(|(_, bytes)| !bytes.is_empty()) else {
+        return accept(&guest, sent.exact("text")).await;
+    };
     match scan(picture).await {
         Some(found) => accept(&guest, &found).await,
         None => choose_page(&guest, sent.exact("text"), Some(guest.speech.text("page-connect-no-code", []))).await,
