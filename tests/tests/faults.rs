@@ -37,6 +37,7 @@ fn finds_nothing(family: &str) {
 }
 
 #[test]
+#[ignore = "slow: .ci/long slow"]
 fn a_node_killed_at_any_moment_has_whatever_it_acknowledged() {
     finds_nothing("kill");
 }
@@ -53,6 +54,7 @@ fn after_a_power_cut_a_node_has_whatever_it_acknowledged() {
 }
 
 #[test]
+#[ignore = "slow: .ci/long slow"]
 fn damage_is_said_in_plain_words_or_did_no_harm() {
     finds_nothing("damage");
 }
@@ -75,6 +77,7 @@ fn bad_networks_deliver_everything_once() {
 }
 
 #[test]
+#[ignore = "slow: .ci/long slow"]
 fn what_a_relay_changes_and_says_again_is_never_taken_in() {
     finds_nothing("relay");
 }
