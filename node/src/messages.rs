@@ -426,6 +426,7 @@ mod tests {
 
     #[test]
     fn each_id_that_the_program_names_stands_in_the_catalogues() {
+        let known = facts_used(Lang::English).into_keys().collect();
         let mut named = BTreeSet::new();
         let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
         let mut folders = vec![root];
@@ -436,7 +437,7 @@ mod tests {
                     folders.push(path);
                 } else if path.extension().is_some_and(|extension| extension == "rs") {
                     let text = std::fs::read_to_string(&path).unwrap();
-                    named.extend(ids_in(&text));
+                    named.extend(ids_in(&text, &known));
                 }
             }
         }
@@ -447,21 +448,23 @@ mod tests {
         }
     }
 
-    /// String literals that look like ids of the catalogue: those of the command line, of the node, and of columns.
-    fn ids_in(text: &str) -> Vec<String> {
-        let text = text.split("#[cfg(test)]").next().unwrap();
-        let literals = text.split('"').skip(1).step_by(2);
-        let is_id = |word: &&str| {
-            [
-                "cli-", "node-", "column-", "ask-", "grant-", "status-", "pairing-", "revoke-", "doctor-", "demo-",
-                "import-", "page-", "letter-",
-            ]
-            .iter()
-            .any(|family| word.starts_with(family) && word.len() > family.len())
-                && word.bytes().all(|b| b.is_ascii_lowercase() || b == b'-' || b.is_ascii_digit())
-                && !["ask-state", "ask-direction", "grant-state", "import-skip-"].contains(word)
+    /// String literals that begin with the same word as some id of the catalogues, unless they are the stem of one.
+    fn ids_in(text: &str, known: &BTreeSet<String>) -> Vec<String> {
+        // These also begin HTTP headers, options and codes.
+        const COMMON: [&str; 5] = ["accept", "no", "not", "too", "unknown"];
+        let is_stem = |word: &str| {
+            let stem = format!("{}-", word.trim_end_matches('-'));
+            known.range(stem.clone()..).next().is_some_and(|id| id.starts_with(&stem))
         };
-        literals.filter(is_id).map(str::to_owned).collect()
+        let is_id = |word: &&str| {
+            word.bytes().all(|b| b.is_ascii_lowercase() || b == b'-' || b.is_ascii_digit())
+                && word
+                    .split_once('-')
+                    .is_some_and(|(first, _)| !first.is_empty() && !COMMON.contains(&first) && is_stem(first))
+                && !is_stem(word)
+        };
+        let text = text.split("#[cfg(test)]").next().unwrap();
+        text.split('"').skip(1).step_by(2).filter(is_id).map(str::to_owned).collect()
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! The store engines: sled, redb, and one in memory.
 //!
-//! [`open`] returns one of them behind the protocol's trait. The caller knows from the vault whether a store must exist. If it must, a
+//! [`open()`] returns one of them behind the protocol's trait. The caller knows from the vault whether a store must exist. If it must, a
 //! missing, empty or torn file is reported as damage and never replaced by a new store. Panics in an engine are caught and become faults.
 //! After a fault, every call returns that same fault.
 

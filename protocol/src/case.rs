@@ -17,8 +17,12 @@ use crate::{
     wire::statement::Open,
 };
 
+/// Implemented by the table in `cases.rs` alone. A case that is missing there would lose its deadlines, and be left out of a restore.
+#[diagnostic::on_unimplemented(message = "add `{Self}` to the table in protocol/src/cases.rs")]
+pub trait Listed {}
+
 /// The row that each side keeps of one case.
-pub trait Case: Coded {
+pub trait Case: Coded + Listed {
     type Id: ShortId;
     /// The number of its type in the statement after a restore.
     const TYPE: u16;

@@ -23,6 +23,14 @@ use crate::{
 macro_rules! cases {
     ($($case:ty,)*) => {
         const CASES: &[(u16, &dyn CaseType)] = &[$( (<$case>::TYPE, &PhantomData::<$case>), )*];
+
+        $( impl crate::case::Listed for $case {} )*
+
+        #[deny(unreachable_patterns, reason = "two cases with the same TYPE would share their rows")]
+        const _: fn(u16) = |number| match number {
+            $( <$case>::TYPE => (), )*
+            _ => (),
+        };
     };
 }
 
