@@ -197,6 +197,8 @@ mod tests {
         body.extend((0..80).map(|number| format!("Paragraph {number}.")));
         let letter = Letter { body, ..Letter::default() };
         assert_eq!(letter.missing(), "中");
+        let backwards = Letter { body: vec!["\u{5d0}\u{628}".to_owned()], ..Letter::default() };
+        assert_eq!(backwards.missing(), "\u{5d0}\u{628}");
         let mut file = tempfile::NamedTempFile::new().unwrap();
         file.write_all(&letter.file("pdf", &[])).unwrap();
         let Ok(read) = std::process::Command::new("pdftotext").arg(file.path()).arg("-").output() else {

@@ -11,14 +11,15 @@ use pdf_writer::{
     Content, Filter, Name, Pdf, Rect, Ref, Str, TextStr,
     types::{CidFontType, FontFlags, SystemInfo, TextRenderingMode, UnicodeCmap},
 };
-use ttf_parser::Face;
+use subsetter::GlyphRemapper;
+use ttf_parser::{Face, GlyphId};
 use unicode_normalization::UnicodeNormalization;
 
 use super::Letter;
 use crate::messages::plain;
 
-static FONT: &[u8] = include_bytes!("../../letters/font/DejaVuSans.ttf");
-static FACE: LazyLock<Face<'static>> = LazyLock::new(|| Face::parse(FONT, 0).expect("the font is built in"));
+static FACE: LazyLock<Face<'static>> =
+    LazyLock::new(|| Face::parse(dejavu::sans::regular(), 0).expect("the font is built in"));
 const FONT_NAME: Name<'static> = Name(b"ALLODA+DejaVuSans");
 const IDENTITY: SystemInfo<'static> = SystemInfo { registry: Str(b"Adobe"), ordering: Str(b"Identity"), supplement: 0 };
 
@@ -30,14 +31,20 @@ const LINE: f32 = 13.0;
 /// The recipient shows through an envelope's right-hand window, 110 mm from the left and 52 mm from the top.
 const WINDOW: (f32, f32) = (312.0, HEIGHT - 148.0);
 
-/// The characters of a text that the font lacks.
+/// The glyph of a character. Right-to-left scripts get none, since this layout would print their words backwards.
+fn glyph(letter: char) -> Option<GlyphId> {
+    let is_right_to_left = matches!(letter, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefe}');
+    FACE.glyph_index(letter).filter(|_| !is_right_to_left)
+}
+
+/// The characters of a text that can't be printed.
 pub fn missing(text: &str) -> String {
-    let lacked = text.nfc().filter(|letter| !letter.is_whitespace() && FACE.glyph_index(*letter).is_none());
+    let lacked = text.nfc().filter(|letter| !letter.is_whitespace() && glyph(*letter).is_none());
     lacked.collect::<BTreeSet<_>>().into_iter().collect()
 }
 
 fn printable(text: &str) -> String {
-    let shown = |letter: char| match FACE.glyph_index(letter) {
+    let shown = |letter: char| match glyph(letter) {
         Some(_) => letter.to_string(),
         None if letter.is_whitespace() => " ".to_owned(),
         None => format!("[U+{:04X}]", u32::from(letter)),
@@ -51,7 +58,7 @@ fn scaled(units: impl Into<f32>) -> f32 {
 }
 
 fn advance(letter: char) -> f32 {
-    scaled(FACE.glyph_index(letter).and_then(|glyph| FACE.glyph_hor_advance(glyph)).unwrap_or_default())
+    scaled(glyph(letter).and_then(|glyph| FACE.glyph_hor_advance(glyph)).unwrap_or_default())
 }
 
 /// Splits off what fits into one line: at a space, or inside a word that is longer than the line.
@@ -72,7 +79,9 @@ struct Sheets {
     pages: Vec<Content>,
     /// The height of the next line.
     y: f32,
-    /// The character of each glyph that was used.
+    /// Numbers the glyphs that were used, for the part of the font that goes into the file.
+    subset: GlyphRemapper,
+    /// The character behind each of these numbers.
     glyphs: BTreeMap<u16, char>,
 }
 
@@ -117,9 +126,9 @@ impl Sheets {
             let (line, after) = first_line(rest, WIDTH - MARGIN - x);
             let mut codes = Vec::new();
             for letter in line.chars() {
-                let glyph = FACE.glyph_index(letter).unwrap_or_default().0;
-                self.glyphs.insert(glyph, letter);
-                codes.extend(glyph.to_be_bytes());
+                let code = self.subset.remap(glyph(letter).unwrap_or_default().0);
+                self.glyphs.insert(code, letter);
+                codes.extend(code.to_be_bytes());
             }
             let page = self.pages.last_mut().expect("a letter begins with a page");
             page.set_line_width(0.35).begin_text().set_font(Name(b"F"), SIZE).set_text_rendering_mode(mode);
@@ -134,7 +143,7 @@ pub fn write(letters: &[&Letter]) -> Vec<u8> {
     let mut sheets = Sheets::default();
     letters.iter().for_each(|letter| sheets.letter(letter));
     let (mut pdf, mut next) = (Pdf::new(), Ref::new(1));
-    let (tree, font) = (next.bump(), embed_font(&mut pdf, &mut next, &sheets.glyphs));
+    let (tree, font) = (next.bump(), embed_font(&mut pdf, &mut next, &sheets));
     let (lang, title) = letters.first().map(|first| (first.lang.as_str(), first.subject.as_str())).unwrap_or_default();
     pdf.catalog(next.bump()).pages(tree).lang(TextStr(lang));
     pdf.document_info(next.bump()).title(TextStr(title));
@@ -152,7 +161,7 @@ pub fn write(letters: &[&Letter]) -> Vec<u8> {
 }
 
 /// The table from glyphs back to characters is what lets a reader copy and search the text.
-fn embed_font(pdf: &mut Pdf, next: &mut Ref, glyphs: &BTreeMap<u16, char>) -> Ref {
+fn embed_font(pdf: &mut Pdf, next: &mut Ref, sheets: &Sheets) -> Ref {
     let [font, descendant, descriptor, file, table] = [(); 5].map(|()| next.bump());
     pdf.type0_font(font)
         .base_font(FONT_NAME)
@@ -164,7 +173,7 @@ fn embed_font(pdf: &mut Pdf, next: &mut Ref, glyphs: &BTreeMap<u16, char>) -> Re
         let mut descendant = pdf.cid_font(descendant);
         descendant.subtype(CidFontType::Type2).base_font(FONT_NAME).system_info(IDENTITY).font_descriptor(descriptor);
         let mut widths = descendant.cid_to_gid_map_predefined(Name(b"Identity")).widths();
-        for (glyph, letter) in glyphs {
+        for (glyph, letter) in &sheets.glyphs {
             widths.consecutive(*glyph, [advance(*letter)]);
             characters.pair(*glyph, *letter);
         }
@@ -181,7 +190,8 @@ fn embed_font(pdf: &mut Pdf, next: &mut Ref, glyphs: &BTreeMap<u16, char>) -> Re
         .cap_height(scaled(FACE.capital_height().unwrap_or(FACE.ascender())))
         .stem_v(80.0)
         .font_file2(file);
-    pdf.stream(file, &deflated(FONT)).filter(Filter::FlateDecode).pair(Name(b"Length1"), FONT.len() as i32);
+    let used = subsetter::subset(dejavu::sans::regular(), 0, &sheets.subset).expect("the glyphs are this font's own");
+    pdf.stream(file, &deflated(&used)).filter(Filter::FlateDecode).pair(Name(b"Length1"), used.len() as i32);
     font
 }
 
