@@ -41,6 +41,7 @@ use allod_protocol::{
     path::{FieldName, Kind},
     value::Value,
 };
+use serde::{Deserialize, Serialize};
 
 use self::limits::{COLUMNS_MAX, FILE_MAX_BYTES, JSON_ITEM_MAX_BYTES, RECORDS_MAX, SKIPS_MAX};
 use crate::failure::{Failure, NodeRefusal};
@@ -53,9 +54,11 @@ pub use self::formats::{EXPORTS, Format};
 pub use self::reasons::{JsonFault, LooksLike, Position, Reason, Skipped, said};
 
 /// The result of reading a file.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Imported {
     pub format: Format,
+    /// They are too many for one message, and travel apart.
+    #[serde(skip)]
     pub records: Vec<ImportItem>,
     pub skipped: Vec<Skipped>,
     pub notes: Notes,
@@ -64,7 +67,7 @@ pub struct Imported {
 }
 
 /// Information about a file besides its bytes.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct Hints<'h> {
     /// The file's name, which helps to detect the format.
     pub name: &'h str,
@@ -87,11 +90,39 @@ impl<'h> Hints<'h> {
     }
 }
 
+/// [`Hints`] as they are deserialised. The two have the same fields.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct OwnedHints {
+    name: String,
+    format: Option<Format>,
+    kind: Option<Kind>,
+    map: Option<TableMap>,
+    maps: Option<TableMaps>,
+    about: Option<String>,
+}
+
+impl OwnedHints {
+    /// The hints that readers take.
+    #[must_use]
+    pub fn as_hints(&self) -> Hints<'_> {
+        Hints {
+            name: &self.name,
+            format: self.format,
+            kind: self.kind.as_ref(),
+            map: self.map.as_ref(),
+            maps: self.maps.as_ref(),
+            about: self.about.as_deref(),
+        }
+    }
+}
+
 /// How the file was understood, for a person to check.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Notes {
     /// The character encoding.
-    pub encoding: &'static str,
+    #[serde(deserialize_with = "text::encoding_name")]
+    pub encoding: text::EncodingName,
     /// The cell separator of a table.
     pub separator: Option<char>,
     /// Each column of a table and the field that it became.
@@ -99,7 +130,7 @@ pub struct Notes {
 }
 
 /// Why a file gives no records. The texts are in the message catalogues.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ImportError {
     /// Too big to be read.
     TooLarge { bytes: usize },
@@ -120,7 +151,7 @@ pub enum ImportError {
     /// A number whose mark could be a decimal point or a thousands separator.
     WhichPoint { column: String, cell: String },
     /// A table of payments in which no column, or more than one, could be this field.
-    WhichColumn { field: &'static str },
+    WhichColumn { field: String },
     /// A column that a person named and the table does not have.
     NoColumn { column: String },
     /// Invalid JSON. Nothing of the file is imported.
@@ -151,7 +182,7 @@ impl From<ImportError> for Failure {
             ImportError::NoHeader { line, cell } => NodeRefusal::ImportNoHeader { line, cell },
             ImportError::WhichDay { column, cell } => NodeRefusal::ImportWhichDay { column, cell },
             ImportError::WhichPoint { column, cell } => NodeRefusal::ImportWhichPoint { column, cell },
-            ImportError::WhichColumn { field } => NodeRefusal::ImportWhichColumn { field: field.to_owned() },
+            ImportError::WhichColumn { field } => NodeRefusal::ImportWhichColumn { field },
             ImportError::NoColumn { column } => NodeRefusal::ImportNoColumn { column },
             ImportError::Broken { line, column, fault } => {
                 NodeRefusal::ImportBroken { line: line as u64, column: column as u64, fault: fault.as_str().to_owned() }

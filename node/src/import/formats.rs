@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use serde::{Deserialize, Serialize};
+
 use super::{
     Hints, ImportError, Imported, amazon, calendar, camt, csv, edf, enedis, google_contacts, green_button, json, mt940,
     ofx, qif, vcard, xlsx,
@@ -11,7 +13,7 @@ use super::{
 macro_rules! formats {
     ($( $(#[$doc:meta])* $name:ident = $word:literal, $recognises:expr, $read:expr, $export:expr; )*) => {
         /// A file format.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum Format { $( $(#[$doc])* $name, )* }
 
         impl Format {

@@ -3,6 +3,7 @@
 //! These are ids with facts. The sentences are in the message catalogues.
 
 use allod_protocol::refusal::Fact;
+use serde::{Deserialize, Serialize};
 
 use crate::messages::{Facts, Lang, Messages};
 
@@ -10,7 +11,7 @@ use crate::messages::{Facts, Lang, Messages};
 const WHERE: &str = "import-where";
 
 /// A position in a file.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Position {
     Line(u64),
     /// An item of a format without lines.
@@ -55,6 +56,7 @@ impl Position {
 
 allod_protocol::refusals! {
     /// Why something was left out.
+    #[derive(Serialize, Deserialize)]
     Reason:
 
     /// A line above the one that names the columns.
@@ -158,7 +160,7 @@ allod_protocol::refusals! {
 }
 
 /// Something that was left out.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Skipped {
     pub place: Position,
     pub reason: Reason,
@@ -196,7 +198,7 @@ pub fn said(lang: Lang, id: &str, facts: &Facts) -> (String, String) {
 macro_rules! words {
     ($(#[$of:meta])* $type:ident { $( $(#[$doc:meta])* $name:ident = $word:literal, )* }) => {
         $(#[$of])*
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum $type { $( $(#[$doc])* $name, )* }
 
         impl $type {

@@ -7,11 +7,20 @@ use std::borrow::Cow;
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use serde::{Deserialize, Deserializer};
 
 use super::limits::ENCODING_SAMPLE_MAX_BYTES;
 
 /// `€ ‘ ’ “ ” – —`, the no-break space and `£ § °` in Windows-1252. The detector goes by language, so it can't judge these alone.
 const SIGNS: [u8; 11] = [0x80, 0x91, 0x92, 0x93, 0x94, 0x96, 0x97, 0xA0, 0xA3, 0xA7, 0xB0];
+
+/// The name of an encoding in the WHATWG standard, or empty.
+pub type EncodingName = &'static str;
+
+/// Deserialises such a name. One that the standard does not have becomes empty.
+pub(super) fn encoding_name<'de, D: Deserializer<'de>>(from: D) -> Result<EncodingName, D::Error> {
+    Ok(Encoding::for_label(String::deserialize(from)?.as_bytes()).map_or("", Encoding::name))
+}
 
 /// The encoding of `bytes`, and how many bytes of mark come before the text.
 pub(super) fn encoding(bytes: &[u8]) -> (&'static Encoding, usize) {

@@ -119,7 +119,7 @@ fn what_only_a_person_knows_is_asked_once() {
         refused("Date;Details;Amount\n2024-03-04;Chemist;1.230\n"),
         ImportError::WhichPoint { column: "Amount".into(), cell: "1.230".into() }
     );
-    assert_eq!(refused("Date,Open,Close\n2024-03-04,1.5,1.7\n"), ImportError::WhichColumn { field: "amount" });
+    assert_eq!(refused("Date,Open,Close\n2024-03-04,1.5,1.7\n"), ImportError::WhichColumn { field: "amount".into() });
 
     let map = TableMap::parse("days = \"day-first\"\nkind = \"transaction\"").unwrap();
     let hints = Hints { map: Some(&map), ..Hints::of("x.csv", None, None) };

@@ -284,7 +284,7 @@ impl Columns {
     /// Infers a payment's date, amount and currency from the cells if no title names them. Fails unless date and amount are unambiguous.
     pub(super) fn infer_money(&mut self, schema: &Schema, are_apart: bool) -> Result<(), ImportError> {
         if !self.have_days() && !self.infer(schema, "date", Seen::are_days) && !self.trust_title(schema, "date") {
-            return Err(ImportError::WhichColumn { field: "date" });
+            return Err(ImportError::WhichColumn { field: "date".into() });
         }
         let rows = self.0.iter().map(|column| column.seen.filled + column.seen.blank).max().unwrap_or_default();
         let amounts = |seen: &Seen| seen.are_numbers() && !seen.are_days() && seen.filled * 2 >= rows;
@@ -294,7 +294,7 @@ impl Columns {
             || self.infer(schema, "amount", amounts)
             || self.trust_title(schema, "amount");
         if !inferred {
-            return Err(ImportError::WhichColumn { field: "amount" });
+            return Err(ImportError::WhichColumn { field: "amount".into() });
         }
         if self.of("currency").is_none() {
             self.infer(schema, "currency", |seen| seen.filled > 0 && seen.currencies == seen.filled);
