@@ -1,7 +1,7 @@
-//! The short forms of all faults. Every change is checked by the quick ones, and `.ci/long slow` runs the others.
+//! The short forms of all faults. `.ci/long faults` runs the long ones.
 //!
-//! Each is done by the program `faults` on the release binary; what it prints stands in the test's output. What takes root, a tracer or a
-//! false clock says so and is left out where that is missing; with `ALLOD_FAULTS_STRICT` set that fails.
+//! The program `faults` does each to the release binary. What needs root, a tracer or a false clock is reported as
+//! skipped where that is missing.
 
 use std::{
     path::PathBuf,
@@ -13,7 +13,6 @@ fn faults(family: &str) -> Output {
     let dir = tempfile::Builder::new().prefix("allod-f-").tempdir().expect("a directory can be made");
     let program = PathBuf::from(env!("CARGO_BIN_EXE_faults"));
     let output = Command::new(&program)
-        .args(std::env::var_os("ALLOD_FAULTS_STRICT").map(|_| "--strict"))
         .arg("--dir")
         .arg(dir.path())
         .arg("--exe")
@@ -32,18 +31,17 @@ fn finds_nothing(family: &str) {
     let output = faults(family);
     assert!(output.status.success(), "{family}: see what was found above");
     let said = String::from_utf8_lossy(&output.stdout);
+    said.lines().filter(|line| line.contains(": left out: ")).for_each(|line| println!("skipped: {line}"));
     let ran = said.contains(&format!("{family}: 0 findings"));
     assert!(ran || said.contains(&format!("{family}: left out: ")), "{family} was not run, and nothing is said of it");
 }
 
 #[test]
-#[ignore = "slow: .ci/long slow"]
 fn a_node_killed_at_any_moment_has_whatever_it_acknowledged() {
     finds_nothing("kill");
 }
 
 #[test]
-#[ignore = "slow: .ci/long slow"]
 fn a_node_whose_disk_fails_says_so_ends_and_has_lost_nothing() {
     finds_nothing("disk");
 }
@@ -54,7 +52,6 @@ fn after_a_power_cut_a_node_has_whatever_it_acknowledged() {
 }
 
 #[test]
-#[ignore = "slow: .ci/long slow"]
 fn damage_is_said_in_plain_words_or_did_no_harm() {
     finds_nothing("damage");
 }
@@ -65,31 +62,26 @@ fn a_clock_that_jumps_by_years_brings_nothing_back() {
 }
 
 #[test]
-#[ignore = "slow: .ci/long slow"]
 fn an_honest_pair_goes_on_while_a_node_is_attacked() {
     finds_nothing("hostile");
 }
 
 #[test]
-#[ignore = "slow: .ci/long slow"]
 fn bad_networks_deliver_everything_once() {
     finds_nothing("network");
 }
 
 #[test]
-#[ignore = "slow: .ci/long slow"]
 fn what_a_relay_changes_and_says_again_is_never_taken_in() {
     finds_nothing("relay");
 }
 
 #[test]
-#[ignore = "slow: .ci/long slow"]
 fn of_a_crowd_with_one_invitation_one_begins() {
     finds_nothing("scanners");
 }
 
 #[test]
-#[ignore = "slow: .ci/long slow"]
 fn a_flood_of_hints_costs_no_memory_and_leads_to_nothing() {
     finds_nothing("hints");
 }

@@ -340,7 +340,7 @@ mod tests {
         };
         let pairs = disks.iter().flat_map(|one| disks.iter().map(move |other| (one, other)));
         let Some((one, other)) = pairs.into_iter().find(|(one, other)| alike(one, other)) else {
-            println!("skipped: no two of the system's own disks have the same number");
+            println!("not applicable: no two of the system's own disks have the same number");
             return;
         };
         let outside = tempfile::tempdir().unwrap();

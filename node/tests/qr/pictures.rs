@@ -166,7 +166,6 @@ fn a_picture_of_one_pixel_holds_nothing() {
 }
 
 #[test]
-#[ignore = "slow: .ci/long slow"]
 fn cut_off_files_give_the_right_text_or_an_error() {
     for (name, file) in pictures_named(|name| ["angle-15-120.png", "blur-160.jpg"].contains(&name)) {
         for end in (0..file.len()).step_by(97) {
@@ -208,7 +207,6 @@ fn random_bytes_never_panic() {
 }
 
 #[test]
-#[ignore = "slow: .ci/long slow"]
 fn codes_with_random_damage_give_the_right_text_or_none() {
     // Whole modules are turned over, so that the decoder goes past its finder patterns and into its error correction.
     let mut number = numbers(0x0a11_0d03);

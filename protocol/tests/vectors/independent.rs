@@ -57,7 +57,6 @@ fn with_one_digit_changed(text: &str) -> String {
 }
 
 #[test]
-#[ignore = "slow: .ci/long slow"]
 fn another_program_sees_one_changed_digit_in_any_file() {
     let copies = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("changed-vectors-{}", std::process::id()));
     let mut files = 0;

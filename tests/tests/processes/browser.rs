@@ -64,7 +64,6 @@ fn the_main_job_and_all_other_screens_in_english() {
 }
 
 #[test]
-#[ignore = "slow: .ci/long browser"]
 fn the_main_job_and_all_other_screens_in_french() {
     main_job(RUNS[1], Code::Text, true);
 }
@@ -75,31 +74,27 @@ fn the_main_job_with_a_picture_of_the_code() {
 }
 
 #[test]
-#[ignore = "slow: .ci/long browser"]
 fn the_main_job_with_a_link_that_the_desktop_opens() {
     main_job(RUNS[3], Code::DesktopLink, false);
 }
 
 #[test]
-#[ignore = "slow: .ci/long browser"]
 fn the_main_job_with_pasted_text() {
     main_job(RUNS[4], Code::Text, false);
 }
 
 #[test]
-#[ignore = "slow: .ci/long browser"]
 fn the_main_job_with_a_link_that_the_browser_opens() {
     main_job(RUNS[5], Code::BrowserLink, false);
 }
 
 #[test]
-#[ignore = "the long form"]
+#[ignore = "the long form of the tests above: .ci/long browser"]
 fn all_screens_with_every_combination_of_habits() {
     (0..32).for_each(|bits| main_job(bits, Code::Text, true));
 }
 
 #[test]
-#[ignore = "the long form"]
 fn the_screens_of_money_and_energy() {
     for habits in &RUNS[..2] {
         let world = World::new(Engine::Sled);
@@ -323,7 +318,7 @@ fn hostile_names_break_no_screen() {
 }
 
 #[test]
-#[ignore = "the long form"]
+#[ignore = "the long form of the tests above: .ci/long browser"]
 fn a_thousand_hostile_names_break_no_screen() {
     hostile_names(1_000);
 }

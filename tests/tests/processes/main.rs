@@ -7,7 +7,7 @@ macro_rules! on_both_engines {
             $( #[test] fn $story() { super::$story(allod_tests::process::Engine::Sled); } )*
         }
         mod on_redb {
-            $( #[test] #[ignore = "the second store: .ci/long slow"] fn $story() { super::$story(allod_tests::process::Engine::Redb); } )*
+            $( #[test] fn $story() { super::$story(allod_tests::process::Engine::Redb); } )*
         }
     };
 }

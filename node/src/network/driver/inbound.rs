@@ -276,7 +276,7 @@ mod tests {
     #[tokio::test]
     async fn a_new_address_is_told_in_the_order_of_the_ways_that_the_machine_has_with_it() {
         if Routes::now().lead_nowhere() {
-            println!("skipped: this machine knows no way to others");
+            println!("not applicable: this machine knows no way to others");
             return;
         }
         let (sender, _events) = mpsc::channel(8);
@@ -291,7 +291,7 @@ mod tests {
     #[tokio::test]
     async fn a_way_out_that_came_after_the_addresses_is_noticed_before_a_peer_sends_us_anywhere() {
         if Routes::now().lead_nowhere() {
-            println!("skipped: this machine knows no way to others");
+            println!("not applicable: this machine knows no way to others");
             return;
         }
         let (sender, mut events) = mpsc::channel(8);

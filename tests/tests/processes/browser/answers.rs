@@ -9,7 +9,6 @@ use super::BUTTON;
 use crate::answering::{asks, awaits, three};
 
 #[test]
-#[ignore = "slow: .ci/long browser"]
 fn requests_and_gifts_on_both_sides() {
     let world = World::new(Engine::Sled);
     let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };

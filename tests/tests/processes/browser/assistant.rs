@@ -9,7 +9,6 @@ use super::BUTTON;
 use crate::agents::{Assistant, CITY, NEW, PASSPHRASE, PHONE, ana};
 
 #[test]
-#[ignore = "the long form"]
 fn an_assistants_screens_in_both_languages() {
     for habits in [0b00000, 0b01110].map(Habits::of) {
         let world = World::new(Engine::Sled);

@@ -8,7 +8,6 @@ use allod_tests::process::{
 use crate::letters::{RENT, tenant};
 
 #[test]
-#[ignore = "a browser: .ci/long browser"]
 fn a_letter_is_written_reminded_and_answered_in_a_browser() {
     let world = World::new(Engine::Sled);
     let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };

@@ -8,7 +8,6 @@ use allod_tests::process::{
 use crate::register::{BANK, inbox, public_list, put};
 
 #[test]
-#[ignore = "slow: .ci/long browser"]
 fn dropped_mail_leads_to_a_company_and_its_address() {
     let world = World::new(Engine::Sled);
     let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };

@@ -7,7 +7,6 @@ use allod_tests::process::{
 };
 
 #[test]
-#[ignore = "the long form"]
 fn rules_and_breaches_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);

@@ -9,7 +9,6 @@ use allod_tests::process::{
 use super::BUTTON;
 
 #[test]
-#[ignore = "slow: .ci/long browser"]
 fn a_person_chooses_terms_insists_on_them_and_lends() {
     for habits in [super::RUNS[0], super::RUNS[1]] {
         let world = World::new(Engine::Sled);
