@@ -38,7 +38,7 @@ mod throttle;
 pub use allod_protocol::effect::Channel;
 pub use allod_protocol::id::{Errand, Exchange, Link};
 pub use codec::Received;
-pub use reach::only_here;
+pub use reach::{any_public, only_here};
 
 /// The largest message that a channel carries.
 const fn frame_max_bytes(channel: Channel) -> usize {

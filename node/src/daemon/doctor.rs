@@ -15,7 +15,7 @@ use allod_protocol::{
 use super::{hygiene, node::Node, rng, room::Space, vault_file};
 use crate::{
     config::{self, KindWord},
-    network::{only_here, ports},
+    network::{any_public, only_here, ports},
     store::home::{HomeError, confirm_private},
 };
 
@@ -225,7 +225,11 @@ fn listening(addresses: &[String], kind: KindWord) -> Check {
             KindWord::Vendor => Check::bad(NAME, "doctor-listen-local").number("port", free()),
         };
     }
-    Check::ok(NAME, "doctor-listen-ok").number("addresses", addresses.len() as u64)
+    match kind {
+        _ if any_public(addresses) => Check::ok(NAME, "doctor-listen-public"),
+        KindWord::Person => Check::ok(NAME, "doctor-listen-nearby"),
+        KindWord::Vendor => Check::bad(NAME, "doctor-listen-private"),
+    }
 }
 
 fn reached(peers: Option<&[PeerView]>) -> Check {
@@ -363,7 +367,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_that_only_this_machine_reaches_is_told() {
+    fn a_node_that_only_this_machine_or_its_network_reaches_is_told() {
         let looked_at = |list: &[&str], kind| {
             let check = listening(&list.iter().map(|text| (*text).to_owned()).collect::<Vec<_>>(), kind);
             (check.ok, check.id)
@@ -371,7 +375,15 @@ mod tests {
         let unseen = ["/ip4/127.0.0.1/tcp/1", "/ip6/::1/tcp/1", "/ip6/fe80::1/tcp/1"];
         for kind in [KindWord::Person, KindWord::Vendor] {
             assert_eq!(looked_at(&[], kind), (false, "doctor-listen-none"));
-            assert!(looked_at(&["/ip4/127.0.0.1/tcp/1", "/ip4/192.168.1.2/tcp/1"], kind).0);
+            let public = ["/ip4/192.168.1.2/tcp/1", "/ip4/203.0.113.7/tcp/1"];
+            assert_eq!(looked_at(&public, kind), (true, "doctor-listen-public"));
+        }
+        for private in
+            ["/ip4/192.168.1.2/tcp/1", "/ip4/172.17.0.2/tcp/1", "/ip4/100.64.0.2/tcp/1", "/ip6/fd00::2/tcp/1"]
+        {
+            let addresses = [unseen[0], private];
+            assert_eq!(looked_at(&addresses, KindWord::Vendor), (false, "doctor-listen-private"));
+            assert_eq!(looked_at(&addresses, KindWord::Person), (true, "doctor-listen-nearby"));
         }
         assert_eq!(looked_at(&unseen, KindWord::Vendor), (false, "doctor-listen-local"));
         assert_eq!(looked_at(&unseen, KindWord::Person), (true, "doctor-listen-here"));

@@ -64,9 +64,18 @@ pub(super) fn is_local(address: &Multiaddr) -> bool {
 /// Whether nobody on another machine can dial any of these addresses.
 #[must_use]
 pub fn only_here(addresses: &[String]) -> bool {
-    let reach = |address: &String| address.parse().ok().and_then(|address| ip(&address)).map(Reach::of);
     // A link-local address is useless without the name of an interface.
-    addresses.iter().all(|address| matches!(reach(address), None | Some(Reach::Nobody | Reach::Machine | Reach::Line)))
+    !reaches(addresses).any(|reach| matches!(reach, Reach::Network | Reach::World))
+}
+
+/// Whether any of these addresses is routed on the internet. A firewall may still block it.
+#[must_use]
+pub fn any_public(addresses: &[String]) -> bool {
+    reaches(addresses).any(|reach| reach == Reach::World)
+}
+
+fn reaches(addresses: &[String]) -> impl Iterator<Item = Reach> {
+    addresses.iter().filter_map(|address| ip(&address.parse().ok()?)).map(Reach::of)
 }
 
 /// Whether we may dial an address that a peer gave us. It must be unicast. Loopback is allowed only if `we_are_local`, so that a peer can't

@@ -119,10 +119,10 @@ doctor-clock-early = The clock shows a time before this program was made.
     .try = set the clock
 doctor-clock-back = The clock is { $seconds } seconds behind Allod's newest file.
     .try = set the clock
-doctor-listen-ok = listening at { $addresses } { $addresses ->
-    [one] address
-   *[other] addresses
- }
+doctor-listen-public = Allod listens at a public address. It has not checked whether a firewall lets others in.
+doctor-listen-nearby = Only computers in your own network can reach you, but you can reach others.
+doctor-listen-private = Only computers in your own network can reach you, since all your addresses are private. Customers elsewhere can't connect, and what they take back does not arrive.
+    .try = run Allod on a computer with a public address
 doctor-listen-local = Nobody can reach you from another computer.
     .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-listen-here = Nobody can reach you from another computer, but you can reach others. To let them reach you: allod invite

@@ -119,10 +119,10 @@ doctor-clock-early = L’horloge indique une date antérieure à ce programme.
     .try = mettre l’horloge à l’heure
 doctor-clock-back = L’horloge a { $seconds } secondes de retard sur le fichier le plus récent d’Allod.
     .try = mettre l’horloge à l’heure
-doctor-listen-ok = à l’écoute sur { $addresses } { $addresses ->
-    [one] adresse
-   *[other] adresses
- }
+doctor-listen-public = Allod écoute à une adresse publique. Il n’a pas vérifié qu’un pare-feu laisse entrer les autres.
+doctor-listen-nearby = Seuls les ordinateurs de votre réseau peuvent vous joindre, mais vous pouvez joindre les autres.
+doctor-listen-private = Seuls les ordinateurs de votre réseau peuvent vous joindre, car toutes vos adresses sont privées. Depuis ailleurs, vos clients ne peuvent ni se relier à vous, ni vous faire savoir qu’ils reprennent une information.
+    .try = faire tourner Allod sur un ordinateur qui a une adresse publique
 doctor-listen-local = Personne ne peut vous joindre depuis un autre ordinateur.
     .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-listen-here = Personne ne peut vous joindre depuis un autre ordinateur, mais vous pouvez joindre les autres. Pour qu’on puisse vous joindre : allod invite

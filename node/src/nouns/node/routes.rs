@@ -39,7 +39,7 @@ pub struct StatusJson {
     pub version: String,
     pub uptime_s: u64,
     pub listen: Vec<String>,
-    /// Whether others can reach this node from their machines.
+    /// Whether it listens beyond this machine. The address may be a private one: `doctor` tells.
     pub reachable: bool,
     /// Absent while the vault is sealed, as all counts are.
     #[serde(skip_serializing_if = "Option::is_none")]
