@@ -75,6 +75,12 @@ fn sealing_keeps_to_its_vectors() {
         ("largest body of one piece", Domain::EntryBody, place.clone(), pattern(65_536), Padding::None),
         ("smallest body in chunks", Domain::EntryBody, place.clone(), pattern(65_537), Padding::None),
         ("three chunks, padded", Domain::EntryPayload, place.clone(), pattern(150_000), Padding::Padme),
+        ("empty, in the first step", Domain::SessionMessage, place.clone(), Vec::new(), Padding::Steps),
+        ("fills the first step", Domain::SessionMessage, place.clone(), pattern(4_092), Padding::Steps),
+        ("one byte over the first step", Domain::SessionMessage, place.clone(), pattern(4_093), Padding::Steps),
+        ("one byte over the second step", Domain::SessionMessage, place.clone(), pattern(16_381), Padding::Steps),
+        ("one byte over the third step", Domain::SessionMessage, place.clone(), pattern(57_341), Padding::Steps),
+        ("one byte over the last step", Domain::SessionMessage, place.clone(), pattern(262_141), Padding::Steps),
     ];
     let mut vectors = Vec::new();
     for (number, (name, domain, aad, plaintext, padding)) in (1_u8..).zip(&cases) {
@@ -87,7 +93,7 @@ fn sealing_keeps_to_its_vectors() {
             "dice": hex(&rng), "plaintext_length": plaintext.len(),
         });
         let fields = vector.as_object_mut().unwrap();
-        if plaintext.len() <= 300 {
+        if plaintext.len() <= 300 && *padding != Padding::Steps {
             fields.insert("plaintext".into(), hex(plaintext).into());
             fields.insert("sealed".into(), hex(&sealed).into());
         } else {
@@ -164,12 +170,32 @@ fn sealing_keeps_to_its_vectors() {
     refuse("body below the least size", key, Domain::Cell, &place, &padded(3, 255, None));
     refuse("body larger than its length asks for", key, Domain::Cell, &place, &padded(3, 272, None));
     refuse("a byte in the padding", key, Domain::Cell, &place, &padded(3, 256, Some(255)));
+    let stepped = |name: &str, sealed: Vec<u8>| {
+        json!({
+            "name": name, "key": hex(&key), "domain": Domain::Cell.as_str(), "aad": hex(&place), "padding": "steps",
+            "sealed": hex(&sealed),
+        })
+    };
+    let opens = |sealed: &[u8]| open(&SecretKey::from_bytes(key), Domain::Cell, &place, sealed, Padding::Steps).ok();
+    let mut opened = Vec::new();
+    for (name, sealed) in [("steps: no zeros", padded(3, 7, None)), ("steps: other zeros", padded(3, 40, None))] {
+        let plaintext = hex(&opens(&sealed).expect(name));
+        opened.push(stepped(name, sealed));
+        opened.last_mut().unwrap()["plaintext"] = plaintext.into();
+    }
+    let broken = [("steps: length beyond the body", padded(4, 7, None)), ("steps: a byte", padded(3, 40, Some(39)))];
+    for (name, sealed) in broken {
+        assert!(opens(&sealed).is_none(), "{name}");
+        refused.push(stepped(name, sealed));
+        refused.last_mut().unwrap()["refusal"] = "OpenError".into();
+    }
 
     check(
         "seal.json",
         json!({
-            "about": "Sealing. `dice` are the 32 bytes drawn for the nonce. A plaintext that is not written out has byte i = i mod 251.",
+            "about": "Sealing. `dice` are the 32 bytes drawn for the nonce. A plaintext that is not written out has byte i = i mod 251. `opened` are read, and never written.",
             "vectors": vectors,
+            "opened": opened,
             "refused": refused,
         }),
     );

@@ -92,6 +92,9 @@ def crypto_seal(check, file, _):
             check.same(case["name"], len(sealed), case["sealed_length"])
             check.same(case["name"], sha256(sealed), case["sealed_sha256"])
         check.same(case["name"], unseal(*parts, sealed, case["padding"]), plain.hex())
+    for case in file["opened"]:
+        parts = un(case["key"]), case["domain"], un(case["aad"])
+        check.same(case["name"], unseal(*parts, un(case["sealed"]), case["padding"]), case["plaintext"])
     for case in file["refused"]:
         check.refused(case["name"], "forged", unseal, un(case["key"]), case["domain"], un(case["aad"]), un(case["sealed"]),
                       case["padding"])
@@ -341,6 +344,8 @@ def protocol_rights(check, file, _):
     for case in file["requests"]:
         check.same(case["body"]["right"], write_body(15, case["body"]), case["bytes"])
         check.same(case["body"]["right"], write_body(15, *read_body(15, un(case["bytes"]))), case["bytes"])
+    for case in file["refused"]:
+        check.refused(case["right"], case["refusal"], read_body, 15, un(case["bytes"]))
     part = file["part"]
     ciphertext, sealed = un(part["sealed"])[:1120], un(part["sealed"])[1120:]
     shared = xwing_decapsulate(un(part["seed"]), ciphertext)

@@ -2,6 +2,7 @@
 
 use allod_crypto::XWingSecret;
 use allod_protocol::{
+    codec::DecodeError,
     kinds::Body,
     rights::{AnswerKey, Contents, Item, Place, Requested, Right},
     value::Value,
@@ -23,25 +24,32 @@ fn requests_and_a_sealed_part_keep_to_their_vectors() {
     {
         assert_eq!(Contents::open(&sealed, secret(), elsewhere), None);
     }
-    let requests = Right::ALL.map(|right| {
-        let body = Requested {
-            request,
-            right,
-            paths: Vec::new(),
-            text: String::new(),
-            asked: at(1),
-            received: None,
-            extended: false,
-        };
-        json!({ "body": shown(&body), "bytes": hex(&Body::RightRequested(body).encode()) })
+    let bodies = Right::ALL.map(|right| Requested {
+        request,
+        right,
+        paths: Vec::new(),
+        text: String::new(),
+        asked: at(1),
+        received: None,
+        extended: false,
     });
+    let (mut requests, mut refused) = (Vec::new(), Vec::new());
+    for body in bodies {
+        let (shown, body) = (shown(&body), Body::RightRequested(body));
+        let mut bytes = body.encode();
+        requests.push(json!({ "body": shown, "bytes": hex(&bytes) }));
+        // Versions 1 and 2 change places.
+        bytes[0] = 3 - bytes[0];
+        assert_eq!(Body::decode(body.kind(), &bytes), Err(DecodeError::Malformed));
+        refused.push(json!({ "right": shown["right"], "bytes": hex(&bytes), "refusal": "malformed" }));
+    }
     let part = json!({
         "tag": hex(&tag()), "seed": hex(&seed), "request": hex(&bytes16("request")), "part": 1,
         "contents": shown(&contents), "sealed": hex(&sealed),
     });
     check(
         "rights.json",
-        "A request for each right, and a sealed part of an answer.",
-        json!({ "requests": requests, "part": part }),
+        "A request for each right, a sealed part of an answer, and each request under the wrong version.",
+        json!({ "requests": requests, "part": part, "refused": refused }),
     );
 }
