@@ -16,9 +16,11 @@ use serde_json::Value;
 
 use crate::messages::{Facts, Messages};
 
-/// The imported contact, a real export from Outlook.
-const CONTACT: &[u8] = include_bytes!("../../tests/samples/vcard/v21-outlook-2003.vcf");
-const CONTACT_NAME: &str = "v21-outlook-2003.vcf";
+/// The card that Ana imports. Its phone number is one that France reserves for fiction.
+const CONTACT: &str = "BEGIN:VCARD\r\nVERSION:3.0\r\nFN:Ana Martin\r\nN:Martin;Ana;;;\r\n\
+                       ADR;TYPE=HOME:;;12 rue des Lilas;Paris;;75019;France\r\nEMAIL:ana@example.org\r\n\
+                       TEL;TYPE=CELL:+33 6 39 98 12 34\r\nEND:VCARD\r\n";
+const CONTACT_NAME: &str = "ana.vcf";
 /// How long a step waits for its result.
 const PATIENCE: Duration = Duration::from_secs(20);
 

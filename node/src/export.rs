@@ -205,7 +205,11 @@ mod tests {
 
     #[test]
     fn real_contacts_and_events_come_back_with_every_field_of_their_schema() {
-        let samples = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/samples")).unwrap();
+        let own = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/samples")).unwrap();
+        let public = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../shared/samples"));
+        let public =
+            public.inspect_err(|_| println!("skipped: the files of other programs, as ../shared/samples is absent"));
+        let samples = own.chain(public.into_iter().flatten());
         let files = samples.flat_map(|folder| std::fs::read_dir(folder.unwrap().path())).flatten();
         let files: Vec<_> = files.map(|file| file.unwrap().path()).collect();
         let known = |(record, fields): &(RecordPath, Vec<(FieldName, Value)>)| {

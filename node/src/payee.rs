@@ -119,12 +119,12 @@ mod tests {
             ("AMAZON*MK4TZ", "Amazon"),
             ("CARD PAYMENT TO MARKS & SPENCER ON 03-01-2027", "Marks & Spencer"),
             ("DIRECT DEBIT O2 REF 77", "O2"),
-            ("MCDONALD'S #112", "Mcdonald's"),
-            ("Drillisch Online AG", "Drillisch Online"),
+            ("LOON'S #14", "Loon's"),
+            ("Funkfeld Online AG", "Funkfeld Online"),
             ("CARTE 03/01 LA POSTE", "La Poste"),
             ("PRELEVEMENT AUTOMATIQUE MAIF", "Maif"),
             ("PAIEMENT SANS CONTACT BOULANGERIE PAUL", "Boulangerie Paul"),
-            ("GIRO 428428 KPN - DIGITENNE", "KPN"),
+            ("GIRO 700100 NWB - KABEL", "NWB"),
         ] {
             assert_eq!(of("", label).map(|payee| payee.name).as_deref(), Some(name), "{label}");
         }
@@ -135,7 +135,7 @@ mod tests {
 
     #[test]
     fn a_banks_own_words_are_no_company() {
-        assert_eq!(of("AUTOMATIC WITHDRAWAL, ELECTRIC BILL", ""), None);
+        assert_eq!(of("AUTOMATIC WITHDRAWAL, WATER", ""), None);
         let labels = ["FRAIS TENUE DE COMPTE", "ECHEANCE PRET 00123", "CB GRAND FRAIS"];
         assert_eq!(labels.map(|label| of("", label).unwrap().is_company()), [false, false, true]);
     }

@@ -55,12 +55,12 @@ fn tags(text: &str) -> Vec<(u64, &str, Vec<&str>)> {
     tags
 }
 
-/// `C110522EUR3236,28`.
+/// `C260608EUR820,15`.
 fn balance(text: &str) -> Option<Decimal> {
     plain_number(text.get(10..)?).map(|size| if text.starts_with('D') { size.negated() } else { size })
 }
 
-/// Reads `1105210523D11,59N426NONREF` (value date, booking day, direction, amount, type, references), and returns the amount.
+/// Reads `2606060609D7,40NTRFNONREF` (value date, booking day, direction, amount, type, references), and returns the amount.
 fn movement(text: &str, entry: &mut Entry) -> Option<Decimal> {
     let (days, rest) = text.split_at(text.find(|letter: char| !letter.is_ascii_digit())?);
     let value_date = compact_day(&format!("20{}", days.get(..6)?));

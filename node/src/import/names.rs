@@ -64,7 +64,7 @@ pub(super) fn digits_of(name: &str) -> String {
     Digest::of([name]).short()
 }
 
-/// A readable id for a name: `Dr. Max Möhrke` gives `dr-max-möhrke`.
+/// A readable id for a name: `Dr. Ida Köhnlein` gives `dr-ida-köhnlein`.
 pub(super) fn slug(name: &str) -> Option<String> {
     let mut slug = String::new();
     for letter in name.chars().flat_map(char::to_lowercase).nfc() {
@@ -265,7 +265,7 @@ mod tests {
 
     #[test]
     fn a_slug_is_a_word_in_any_script() {
-        assert_eq!(slug("Dr. Max Möhrke").as_deref(), Some("dr-max-möhrke"));
+        assert_eq!(slug("Dr. Ida Köhnlein").as_deref(), Some("dr-ida-köhnlein"));
         assert_eq!(slug("山田 太郎").as_deref(), Some("山田-太郎"));
         assert_eq!(slug(" ../* "), None);
     }

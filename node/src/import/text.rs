@@ -90,6 +90,6 @@ mod tests {
         assert_eq!(decode("Größe".as_bytes()).1, UTF_8);
         let (text, encoding) = decode(b"Umsatz f\xFCr M\xE4rz, Gr\xF6\xDFe und Stra\xDFe");
         assert_eq!((&*text, encoding.name()), ("Umsatz für März, Größe und Straße", "windows-1252"));
-        assert_eq!(decode(b"Tea,\xA367.40\nBus,\xA38.99\n").0, "Tea,£67.40\nBus,£8.99\n");
+        assert_eq!(decode(b"Tea,\xA32.40\nBus,\xA31.75\n").0, "Tea,£2.40\nBus,£1.75\n");
     }
 }

@@ -342,14 +342,14 @@ fn named_parts(names: &[&str], parts: Vec<String>) -> Vec<(String, Value)> {
     filled.map(|(name, part)| ((*name).to_owned(), Value::text(part))).collect()
 }
 
-/// A whole day: `1980-03-21`, `19800321`, or with a midnight behind it.
+/// A whole day: `1977-11-09`, `19771109`, or with a midnight behind it.
 fn date_of(text: &str) -> Option<allod_protocol::value::Date> {
     let (day, clock) = text.trim().split_once('T').unwrap_or((text.trim(), ""));
     let midnight = clock.chars().all(|letter| matches!(letter, '0' | ':' | 'Z'));
     if midnight { Days::default().date(day, None) } else { None }
 }
 
-/// A moment, also in the short form `20190602T115709Z`.
+/// A moment, also in the short form `20260203T101500Z`.
 fn moment_of(text: &str) -> Option<Moment> {
     let text = text.trim();
     if let Some(moment) = Moment::parse(text) {

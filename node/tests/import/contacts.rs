@@ -60,9 +60,9 @@ fn namesakes_keep_their_ids_in_any_order() {
 fn a_card_is_known_by_its_uid_and_by_what_stands_beside_the_name() {
     let identity = |body: &str| cards(card(body).as_bytes()).records.remove(0).identity;
     let uid = identity(
-        "UID:urn:uuid:44A91276-ED88-4FC8-B496-EE14854276F8\nFN:Mira Olsen\nEMAIL:Mira@x.y\nTEL:+47 22 11 11 11",
+        "UID:urn:uuid:C81F0A37-5E92-4D6B-8A44-19B3D7E0F2A5\nFN:Mira Olsen\nEMAIL:Mira@x.y\nTEL:+47 22 11 11 11",
     );
-    assert_eq!(uid.given.as_deref(), Some("uid:44a91276-ed88-4fc8-b496-ee14854276f8"));
+    assert_eq!(uid.given.as_deref(), Some("uid:c81f0a37-5e92-4d6b-8a44-19b3d7e0f2a5"));
     let written_otherwise = identity("N:Olsen;Mira;;;\nTEL:tel:22111111;ext=2\nTEL:112\nEMAIL:mira@x.y");
     assert_eq!(written_otherwise.given, None);
     assert!(uid.likely.iter().all(|likely| written_otherwise.likely.contains(likely)), "{uid:?} {written_otherwise:?}");
@@ -202,8 +202,8 @@ fn a_list_may_be_larger_than_a_record() {
 #[test]
 fn an_item_is_known_by_its_identifier_if_that_is_plainly_one() {
     let identity = |text: &str| items(text, "login").records.remove(0).identity;
-    let long = identity(r#"{"id":1169246717864136700,"id_str":"1169246717864136705","name":"a"}"#);
-    assert_eq!(long.given.as_deref(), Some("uid:1169246717864136705"));
+    let long = identity(r#"{"id":2048123456789012300,"id_str":"2048123456789012305","name":"a"}"#);
+    assert_eq!(long.given.as_deref(), Some("uid:2048123456789012305"));
     // Another service counts from 1 too.
     let (short, other) = (identity(r#"{"id":1,"name":"Library"}"#), identity(r#"{"id":1,"name":"Railway"}"#));
     assert!(short.given.is_none() && short.likely != other.likely, "{short:?} {other:?}");

@@ -130,8 +130,8 @@ fn cards_that_are_broken_are_named_by_their_line() {
 #[test]
 fn a_birthday_with_an_hour_keeps_it() {
     for (written, field, value_type, read) in [
-        ("19800321T000000Z", "birthday", Type::Date, "1980-03-21"),
-        ("19800321T093000", "birthday_text", Text, "19800321T093000"),
+        ("19771109T000000Z", "birthday", Type::Date, "1977-11-09"),
+        ("19771109T093000", "birthday_text", Text, "19771109T093000"),
     ] {
         let imported = cards(format!("BEGIN:VCARD\nFN:Ana\nBDAY:{written}\nEND:VCARD\n").as_bytes());
         holds(&imported.records[0], &[(field, value_type, read)]);
@@ -427,10 +427,10 @@ proptest! {
 
     #[test]
     fn damaged_samples_never_make_it_stumble(
-        which in 0..15usize,
+        which in any::<prop::sample::Index>(),
         damage in proptest::collection::vec((any::<prop::sample::Index>(), any::<u8>(), 0u8..4), 1..8),
     ) {
-        let mut bytes = samples().swap_remove(which);
+        let mut bytes = which.get(&samples()).clone();
         for (at, byte, how) in damage {
             let at = at.index(bytes.len() + 1);
             match how {

@@ -19,7 +19,7 @@ fn read(bytes: impl AsRef<[u8]>) -> Imported {
 }
 
 /// These fields of each record, joined by `|`.
-fn rows(imported: &Imported, fields: &str) -> Vec<String> {
+pub(crate) fn rows(imported: &Imported, fields: &str) -> Vec<String> {
     let row = |record: &import::ImportItem| {
         let value =
             |wanted| record.fields.iter().find(|(name, _)| name.as_str() == wanted).map(|(_, value)| value.to_string());
@@ -28,7 +28,7 @@ fn rows(imported: &Imported, fields: &str) -> Vec<String> {
     imported.records.iter().map(row).collect()
 }
 
-fn reasons(imported: &Imported) -> Vec<Reason> {
+pub(crate) fn reasons(imported: &Imported) -> Vec<Reason> {
     imported.skipped.iter().map(|skipped| skipped.reason.clone()).collect()
 }
 
@@ -42,27 +42,26 @@ fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
 }
 
 #[test]
-fn real_files_hold_what_an_independent_reader_found() {
+fn each_format_is_recognised_and_gives_its_rows() {
     let paid = "date amount currency counterparty";
     for (sample, count, fields, first) in [
-        ("ofx/bank_medium.ofx", 3, paid, "2009-04-01|-6.6|CAD|MCDONALD'S #112"),
-        ("ofx/checking.ofx", 3, "account fitid amount", "1452687~7|0000486|0.01"),
-        ("ofx/suncorp.ofx", 1, paid, "2013-12-15|-16.85|AUD|EFTPOS WDL HANDYWAY ALDI STORE"),
-        ("qif/uk-dmy.qif", 4, paid, "2017-12-22|1000||Income For January"),
-        ("qif/splits-short-year.qif", 1, "date amount split_1.amount split_2.amount", "2000-01-01|-10|-9|-1"),
-        ("mt940/abnamro.sta", 10, "account date amount", "517852257|2011-05-24|-9"),
-        ("mt940/binary-character.sta", 4, paid, "2010-03-19|27|EUR|PAYPAL"),
-        ("mt940/german-bank.sta", 16, paid, "2013-10-17|-6800|DEM|"),
-        ("camt053/camt053.v8.xml", 1, paid, "2014-12-31|8.85|EUR|NAME NAME"),
-        ("camt053/camt053.v2.minimal.xml", 1, "account amount", "NL26VAYB8060476890|8.85"),
-        ("camt053/camt053.v2.multi.statement.xml", 2, "amount", "8.85"),
-        ("espi/test_usage_data_01.xml", 96, "to amount unit cost", "2012-03-01T05:15:00Z|0.282|kWh|0.00974"),
-        ("ical/alarm_google_future.ics", 1, "title from", "event with alarms|2024-10-04T18:15:00Z"),
-        ("ical/broken_ical.ics", 1, "uid date from", "abc|2014-04-09|"),
-        ("ical/multiple_calendar_components.ics", 3, "title date", "Christmas Day|2003-12-25"),
-        ("ical/radicale-0827.ics", 3, "from place", "2017-10-09T18:30:00Z|Some place, Some where"),
-        ("ical/rfc_7529.ics", 4, "title date", "Chinese New Year|2013-02-10"),
-        ("csv/gls-latin1-de.csv", 1, "date amount", "2017-10-10|-98.76"),
+        ("ofx/sgml-one-line.ofx", 3, paid, "2026-05-04|-8.15|CAD|LOON'S DINER #4"),
+        ("ofx/sgml-indented.ofx", 2, "account fitid amount", "88120~3|00031|0.07"),
+        ("ofx/xml-cdata.ofx", 1, paid, "2026-11-08|-22.4|AUD|WOMBAT FRUIT & VEG"),
+        ("qif/day-first.qif", 3, paid, "2026-08-28|1450||Wages for August"),
+        ("qif/splits-short-year.qif", 1, "date amount split_1.amount split_2.amount", "2004-03-03|-48|-41.5|-6.5"),
+        ("qif/several-sections.qif", 2, "date amount reference", "2026-04-17|-1208|311"),
+        ("mt940/free-text.sta", 3, "account date amount", "400500600|2026-06-09|-35"),
+        ("mt940/numbered-parts.sta", 2, paid, "2026-07-14|86|EUR|Hausverwaltung Lindner"),
+        ("mt940/no-booking-day.sta", 2, paid, "2001-02-27|-750|DEM|"),
+        ("camt053/v8.xml", 1, paid, "2026-09-30|-13.95|EUR|Kaas & Co"),
+        ("camt053/v2-two-statements.xml", 2, "account amount counterparty", "NL00TEST0000000001|42.5|Z. Terpstra"),
+        ("espi/quarter-hours.xml", 4, "to amount unit cost", "2026-03-01T05:15:00Z|0.142|kWh|0.0213"),
+        ("ical/alarms.ics", 1, "title from reminder_2", "Ferry to the island|2026-06-12T05:45:00Z|-PT45M"),
+        ("ical/broken-lines.ics", 1, "uid date from", "fair|2026-03-07|"),
+        ("ical/two-calendars.ics", 2, "title date", "Glass is collected|2026-01-14"),
+        ("ical/series-with-exceptions.ics", 3, "from place", "2026-09-15T17:30:00Z|Parish hall, side door"),
+        ("csv/german-latin1.csv", 1, "date amount", "2026-09-23|-41.3"),
     ] {
         let bytes = bytes_of(sample);
         let rows = rows(&import::read(&bytes, Hints::default()).expect(sample), fields);
@@ -70,21 +69,27 @@ fn real_files_hold_what_an_independent_reader_found() {
     }
 }
 
+/// Checks that each beginning of a statement gives only payments of the whole.
+pub(crate) fn invents_nothing_when_cut_off(name: &str, bytes: &[u8]) {
+    let fields = "date amount description counterparty";
+    let whole = rows(&read(bytes), fields);
+    for end in (0..bytes.len()).step_by(7) {
+        let Ok(cut) = import::read(&bytes[..end], Hints::default()) else { continue };
+        assert!(whole.starts_with(&rows(&cut, fields)), "{name} up to {end}");
+    }
+}
+
 #[test]
 fn a_statement_that_is_cut_off_anywhere_invents_no_payment() {
-    for sample in ["ofx/bank_medium.ofx", "qif/uk-dmy.qif", "mt940/abnamro.sta", "camt053/camt053.v8.xml"] {
-        let (bytes, fields) = (bytes_of(sample), "date amount description counterparty");
-        let whole = rows(&read(&bytes), fields);
-        for end in (0..bytes.len()).step_by(7) {
-            let Ok(cut) = import::read(&bytes[..end], Hints::default()) else { continue };
-            assert!(whole.starts_with(&rows(&cut, fields)), "{sample} up to {end}");
-        }
+    for sample in ["ofx/sgml-one-line.ofx", "qif/day-first.qif", "mt940/free-text.sta", "camt053/v2-two-statements.xml"]
+    {
+        invents_nothing_when_cut_off(sample, &bytes_of(sample));
     }
 }
 
 #[test]
 fn payments_without_a_day_and_balances_that_do_not_add_up_are_named() {
-    for (sample, count) in [("ofx/broken-date-missing.ofx", 3), ("camt053/broken-camt053.v2.wrong.xml", 0)] {
+    for (sample, count) in [("ofx/broken-no-days.ofx", 3), ("camt053/broken-no-statement.xml", 0)] {
         let refused = import::read(&bytes_of(sample), Hints::default());
         assert!(
             matches!(refused, Err(ImportError::NothingFound { skipped, .. }) if skipped.len() == count),

@@ -3,6 +3,7 @@
 mod contacts;
 mod damaged;
 mod exports;
+mod public;
 mod samples;
 mod tables;
 

@@ -1,11 +1,11 @@
-//! The importers over files that nobody in this project wrote: `tests/samples`, with their licences.
+//! The importers over the cards, tables and JSON files of `tests/samples`.
 
 use std::{fs, path::PathBuf};
 
 use allod_node::import::{self, Format, Hints, Imported};
 use allod_protocol::value::Type;
 
-use crate::{holds, kind, lacks, paths, value};
+use crate::{holds, kind, lacks, paths};
 
 fn sample(name: &str) -> Vec<u8> {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../tests/samples").join(name);
@@ -20,21 +20,21 @@ fn read(name: &str, word: &str) -> Imported {
 use Type::{Boolean, Bytes, Date, Decimal, Instant, Integer, List, Text};
 
 const SAMPLES: [(&str, &str); 15] = [
-    ("vcard/v21-outlook-2003.vcf", "contact"),
-    ("vcard/v30-gmail.vcf", "contact"),
-    ("vcard/v30-whatsapp.vcf", "contact"),
-    ("vcard/v40-all.vcf", "contact"),
-    ("vcard/v40-fullcontact.vcf", "contact"),
-    ("vcard/v40-ical4j.vcf", "contact"),
-    ("csv/bunq-quoted.csv", "transaction"),
-    ("csv/german-semicolon.csv", "transaction"),
-    ("csv/latin1-semicolon.csv", "transaction"),
-    ("csv/monzo-comma.csv", "transaction"),
-    ("csv/semicolon-masked.csv", "transaction"),
-    ("csv/utf8-japanese.csv", "measurement"),
-    ("json/github-releases.json", "document"),
-    ("json/jscontact-card.json", "contact"),
-    ("json/swarm-checkin.json", "checkin"),
+    ("vcard/v21-office.vcf", "contact"),
+    ("vcard/v21-windows-1252.vcf", "contact"),
+    ("vcard/v30-groups.vcf", "contact"),
+    ("vcard/v30-messenger.vcf", "contact"),
+    ("vcard/v40-two-cards.vcf", "contact"),
+    ("vcard/v40-own-properties.vcf", "contact"),
+    ("vcard/v40-addresses-as-values.vcf", "contact"),
+    ("csv/quoted-decimal-comma.csv", "transaction"),
+    ("csv/german-quoted.csv", "transaction"),
+    ("csv/czech-1250.csv", "transaction"),
+    ("csv/app-with-ids.csv", "transaction"),
+    ("csv/japanese.csv", "measurement"),
+    ("json/minutes.json", "document"),
+    ("json/card-with-depth.json", "contact"),
+    ("json/visit.json", "checkin"),
 ];
 
 #[test]
@@ -48,7 +48,7 @@ fn nothing_of_a_sample_is_skipped_and_a_second_reading_is_the_same() {
             imported.records.len()
         })
         .collect();
-    assert_eq!(counts, [1, 1, 1, 2, 1, 1, 7, 1, 1, 1, 1, 3, 5, 1, 1]);
+    assert_eq!(counts, [1, 1, 1, 1, 2, 1, 1, 3, 1, 1, 1, 3, 2, 1, 1]);
     let files = ["vcard", "json"].map(|folder| {
         let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../tests/samples").join(folder);
         fs::read_dir(folder).unwrap().count()
@@ -58,233 +58,228 @@ fn nothing_of_a_sample_is_skipped_and_a_second_reading_is_the_same() {
 }
 
 #[test]
-fn outlook_2003_writes_version_2_1() {
-    let imported = read("vcard/v21-outlook-2003.vcf", "contact");
+fn version_2_1_has_quoted_printable_bare_types_and_old_encodings() {
+    let imported = read("vcard/v21-office.vcf", "contact");
     assert_eq!((imported.format, imported.notes.encoding), (Format::VCard, "UTF-8"));
-    assert_eq!(paths(&imported), ["contact/john-doe-iii"]);
+    assert_eq!(paths(&imported), ["contact/maëlle-quillon"]);
     holds(
         &imported.records[0],
         &[
-            ("name", Text, "John Doe III"),
-            ("organisation", Text, "Company, The"),
-            ("department", Text, "TheDepartment"),
-            ("note", Text, "This is the note field!!\nSecond line\n\nThird line is empty\n"),
-            ("phone_4", Text, "BusinessFaxPhone"),
-            ("phone_4.label", Text, "work, fax"),
-            ("city", Text, "Austin"),
-            ("label", Text, "TheOffice\n123 Main St\nAustin, TX 12345\nUnited States of America"),
-            ("birthday", Date, "1980-03-21"),
-            ("key", Bytes, "(805 bytes)"),
+            ("name", Text, "Maëlle Quillon"),
+            ("organisation", Text, "Fenwick, Oar & Daughters"),
+            ("department", Text, "Sails"),
+            ("note", Text, "Met at the regatta.\nOwes me a rope.\n\nCall before noon.\n"),
+            ("phone_2", Text, "ask at the desk"),
+            ("phone_2.label", Text, "work, fax"),
+            ("city", Text, "Douarnenez"),
+            ("label", Text, "Shed 4\n9 quai des Mouettes\n29100 Douarnenez"),
+            ("birthday", Date, "1977-11-09"),
+            ("key", Bytes, "(120 bytes)"),
             ("key.media_type", Text, "x509"),
-            ("email", Text, "jdoe@hotmail.com"),
-            ("revised", Instant, "2012-10-12T21:05:25Z"),
+            ("email", Text, "maelle@fenwick.example"),
+            ("revised", Instant, "2025-08-17T06:45:00Z"),
         ],
     );
+    let old = read("vcard/v21-windows-1252.vcf", "contact");
+    assert_eq!(old.notes.encoding, "windows-1252");
+    holds(&old.records[0], &[("name", Text, "Jürgen Größl"), ("street", Text, "Am Mühlenfließ 2")]);
 }
 
 #[test]
-fn gmail_groups_its_own_properties() {
-    let imported = read("vcard/v30-gmail.vcf", "contact");
-    assert_eq!(paths(&imported), ["contact/vcard-test"]);
+fn a_group_gives_a_property_its_label() {
+    let imported = read("vcard/v30-groups.vcf", "contact");
+    assert_eq!(paths(&imported), ["contact/tobias-wrenfield"]);
     let card = &imported.records[0];
     holds(
         card,
         &[
-            ("email_5", Text, "customcategory@example.com"),
-            ("email_5.label", Text, "CustomEmailCategory"),
-            ("x-abrelatednames_16", Text, "Name16"),
-            ("x-phonetic-first-name", Text, "ThePhoneticFirstName"),
-            ("phone_11", Text, "5555551121"),
-            ("street_5", Text, "115 Main St"),
-            ("birthday", Date, "1912-06-23"),
-            ("url", Text, "http://www.example1.com"),
-            ("note", Text, "note line 1\nnote line 2\nCustomField: field value"),
+            ("email_2", Text, "choir@example.org"),
+            ("email_2.label", Text, "Choir"),
+            ("x-abrelatednames_2", Text, "Pim"),
+            ("x-abrelatednames_2.label", Text, "Child"),
+            ("x-phonetic-last-name", Text, "Renfeeld"),
+            ("phone_3", Text, "07700 900103"),
+            ("street_2", Text, "The Old Maltings"),
+            ("birthday", Date, "1931-04-30"),
+            ("url", Text, "https://wrenfield.example"),
+            ("note", Text, "Sings bass.\nKeeps bees, and sells the honey."),
         ],
     );
     assert!(lacks(card, "phone.label"), "a bare TEL says nothing more");
 }
 
 #[test]
-fn whatsapp_and_thunderbird_and_ical4j() {
-    let whatsapp = read("vcard/v30-whatsapp.vcf", "contact");
-    assert_eq!(paths(&whatsapp), ["contact/zzmad-perla-45"]);
-    holds(&whatsapp.records[0], &[("phone_2.label", Text, "whatsapp"), ("note", Text, "PERLA\nmadrid")]);
+fn odd_types_impossible_days_and_values_that_are_addresses_are_kept() {
+    let messenger = read("vcard/v30-messenger.vcf", "contact");
+    assert_eq!(paths(&messenger), ["contact/fontanero-iker-24h"]);
+    holds(&messenger.records[0], &[("phone_2.label", Text, "signal"), ("note", Text, "Calderas\nbaños")]);
 
-    let thunderbird = read("vcard/v40-all.vcf", "contact");
-    assert_eq!(paths(&thunderbird), ["contact/möhrke-gerda", "contact/dr-max-horst-mustermann-jr-maxl-sed"]);
+    let two = read("vcard/v40-two-cards.vcf", "contact");
+    assert_eq!(paths(&two), ["contact/öztürk-selin", "contact/prof-lutz-ähnlich-chor"]);
+    holds(&two.records[0], &[("uid", Text, "0b7d52e6-31c4-4a0f-9d18-6e2f7a3c5b90")]);
     holds(
-        &thunderbird.records[1],
+        &two.records[1],
         &[
-            ("uid", Text, "44a91276-ed88-4fc8-b496-ee14854276f8"),
-            ("birthday_text", Text, "19723101"),
-            ("role", Text, "Generalsekretär"),
-            ("street_2", Text, "Geschäftsadresse 32"),
-            ("x-abdate.label", Text, "Hochzeitstag"),
+            ("birthday_text", Text, "19652802"),
+            ("role", Text, "Kassenprüfer"),
+            ("street_2", Text, "Gießereiweg 14"),
+            ("x-abdate.label", Text, "Chorgründung"),
         ],
     );
-    assert!(lacks(&thunderbird.records[1], "birthday"), "there is no 31st month");
+    assert!(lacks(&two.records[1], "birthday"), "there is no 28th month");
 
-    let ical4j = read("vcard/v40-ical4j.vcf", "contact");
-    assert_eq!(paths(&ical4j), ["contact/simon-perreault"]);
+    let addresses = read("vcard/v40-addresses-as-values.vcf", "contact");
+    assert_eq!(paths(&addresses), ["contact/noor-vandekerk"]);
     holds(
-        &ical4j.records[0],
+        &addresses.records[0],
         &[
-            ("name_suffix", Text, "ing. jr., M.Sc."),
-            ("street", Text, "2600 boul. Laurier, suite 625"),
-            ("postcode", Text, "G1V 4W1"),
-            ("phone", Text, "+1-418-656-9254;ext=102"),
+            ("name_suffix", Text, "arch., Ph.D."),
+            ("street", Text, "Lindelaan 7, bus 2"),
+            ("postcode", Text, "2500"),
+            ("phone", Text, "+32-3-000-00-00;ext=7"),
             ("phone.label", Text, "pref"),
-            ("geo", Text, "46.772673,-71.282945"),
-            ("key", Text, "http://www.viagenie.ca/simon.perreault/simon.asc"),
+            ("geo", Text, "geo:51.13,4.57"),
+            ("key", Text, "https://vandekerk.example/noor.asc"),
         ],
     );
 }
 
 #[test]
-fn fullcontact_has_properties_of_its_own() {
-    let imported = read("vcard/v40-fullcontact.vcf", "contact");
-    assert_eq!(paths(&imported), ["contact/prefix-firstname-middlename-lastname-suffix"]);
+fn a_program_may_have_properties_of_its_own() {
+    let imported = read("vcard/v40-own-properties.vcf", "contact");
+    assert_eq!(paths(&imported), ["contact/ilse-marrow"]);
     let card = &imported.records[0];
     holds(
         card,
         &[
-            ("given_name", Text, "FirstName"),
-            ("email", Text, "home@example.com"),
-            ("email_5.label", Text, "customtype"),
-            ("city_4", Text, "CustomCity"),
-            ("organisation_2", Text, "Organization2"),
-            ("department_2", Text, "Department2"),
-            ("birthday", Date, "2016-08-01"),
+            ("given_name", Text, "Ilse"),
+            ("email", Text, "ilse@example.org"),
+            ("email_2.label", Text, "boathouse"),
+            ("organisation_2", Text, "Marrow Joinery"),
+            ("department_2", Text, "Stairs"),
+            ("birthday", Date, "2001-09-05"),
             ("birthday_2.property", Text, "BDAY;ALTID=1"),
-            ("x-gender", Text, "male"),
-            ("impp_7", Text, "customtype:custom"),
-            ("categories", List, "Tag"),
-            ("prodid", Text, "ez-vcard 0.9.14-fc"),
+            ("photo_url", Text, "https://example.org/members/ilse/portraits/summer/the-one-with-the-oars.jpg"),
+            ("x-seat", Text, "bow"),
+            ("impp_2", Text, "pigeon:loft-9"),
+            ("categories", List, "Rowing"),
+            ("prodid", Text, "Club Register 3"),
         ],
     );
-    assert!(
-        value(card, "photo_url_3").to_string().ends_with("7b95e8377238")
-            || value(card, "photo_url_3").to_string().ends_with("7f5f7a95e8377238")
-    );
-    let assistant = "X-FCENCODED-582D46432D52656C617465644E616D65733A417373697374616E74";
-    let named = card.fields.iter().find(|(_, value)| value.to_string() == assistant).expect("the long name is kept");
+    let north = "X-CLUBENCODED-6D656D626572736869703A726F77696E672D73656374696F6E2D6E6F727468";
+    let named = card.fields.iter().find(|(_, value)| value.to_string() == north).expect("the long name is kept");
     let base = named.0.as_str().strip_suffix(".property").unwrap();
-    holds(card, &[(base, Text, "Assistant")]);
-    assert_eq!(card.fields.iter().filter(|(name, _)| name.as_str().starts_with("x-fcencoded-")).count(), 34);
+    holds(card, &[(base, Text, "Captain")]);
+    assert_eq!(card.fields.iter().filter(|(name, _)| name.as_str().starts_with("x-clubencoded-")).count(), 4);
 }
 
 #[test]
 fn bank_tables_become_transactions() {
-    let bunq = read("csv/bunq-quoted.csv", "transaction");
-    assert_eq!((bunq.format, bunq.notes.separator, bunq.notes.encoding), (Format::Csv, Some(','), "UTF-8"));
-    assert_eq!(paths(&bunq)[..2], ["transaction/2018-12-06-fac82e2aafd4", "transaction/2018-12-07-c10a48ce1211"]);
+    let dutch = read("csv/quoted-decimal-comma.csv", "transaction");
+    assert_eq!((dutch.format, dutch.notes.separator, dutch.notes.encoding), (Format::Csv, Some(','), "UTF-8"));
+    assert_eq!(paths(&dutch)[..2], ["transaction/2026-02-11-e900a218bb46", "transaction/2026-02-12-ea04bcb49b20"]);
     holds(
-        &bunq.records[0],
-        &[("date", Date, "2018-12-06"), ("amount", Decimal, "-8.78"), ("name", Text, "CLOUDFLARE")],
+        &dutch.records[0],
+        &[("date", Date, "2026-02-11"), ("amount", Decimal, "-4.62"), ("name", Text, "LANTERN HOSTING")],
     );
 
-    let german = read("csv/german-semicolon.csv", "transaction");
-    assert_eq!(paths(&german), ["transaction/2018-02-22-f3ce40194cfa"]);
-    assert_eq!(german.notes.columns[8].0, "Betrag");
+    let german = read("csv/german-quoted.csv", "transaction");
+    assert_eq!(paths(&german), ["transaction/2026-03-16-2d1c82172ab7"]);
+    assert_eq!(german.notes.columns[6].0, "Betrag");
     holds(
         &german.records[0],
         &[
-            ("amount", Decimal, "-36.99"),
-            ("date", Date, "2018-02-22"),
-            ("counterparty", Text, "Vodafone Kabel DeutschlandGmbH"),
+            ("amount", Decimal, "-27.5"),
+            ("date", Date, "2026-03-16"),
+            ("counterparty", Text, "Turnverein Aue"),
             ("info", Text, "Umsatz gebucht"),
         ],
     );
 
-    let czech = read("csv/latin1-semicolon.csv", "transaction");
+    let czech = read("csv/czech-1250.csv", "transaction");
     assert_eq!((czech.notes.separator, czech.notes.encoding), (Some(';'), "windows-1250"));
-    assert_eq!(paths(&czech), ["transaction/2018-05-27-e409b2f647d4"]);
-    assert_eq!(czech.notes.columns[7].0, "Typ transakce");
+    assert_eq!(paths(&czech), ["transaction/2026-06-19-9b22ecc8ba67"]);
+    assert_eq!(czech.notes.columns[4].0, "Typ transakce");
     holds(
         &czech.records[0],
         &[
-            ("booking_text", Text, "Jednorázová platba"),
-            ("amount", Decimal, "-1"),
-            ("nazev_uctu", Text, "Name Surname"),
-            ("id_transakce", Text, "3228446118"),
+            ("booking_text", Text, "Trvalý příkaz"),
+            ("amount", Decimal, "-240"),
+            ("nazev_uctu", Text, "Běžný účet"),
+            ("id_transakce", Text, "7700441902"),
         ],
     );
 
-    let monzo = read("csv/monzo-comma.csv", "transaction");
-    assert_eq!(paths(&monzo), ["transaction/2018-02-25-eeb9b43d4a0a"]);
+    let app = read("csv/app-with-ids.csv", "transaction");
+    assert_eq!(paths(&app), ["transaction/2026-04-18-6e611c9bbfb4"]);
     holds(
-        &monzo.records[0],
+        &app.records[0],
         &[
-            ("source_id", Text, "tx_00009TziTeST1NG1ZWIPGS"),
-            ("at", Instant, "2018-02-25T12:34:56Z"),
-            ("amount", Decimal, "-10"),
+            ("source_id", Text, "pay_7Hq2Lm9Xc4Rv8Bn1"),
+            ("at", Instant, "2026-04-18T09:05:41Z"),
+            ("amount", Decimal, "-6"),
         ],
     );
-
-    let masked = read("csv/semicolon-masked.csv", "transaction");
-    assert_eq!(paths(&masked), ["transaction/1111-11-11-84e9cbdb7891"]);
-    holds(&masked.records[0], &[("amount", Decimal, "-111.11"), ("variable_symbol_1", Text, "11111111")]);
 }
 
 #[test]
 fn a_table_of_a_kind_without_a_schema_stays_text() {
-    let imported = read("csv/utf8-japanese.csv", "measurement");
-    assert_eq!(paths(&imported)[0], "measurement/2017-01-01-a1b3215f2c70");
-    let row = &imported.records[2];
+    let imported = read("csv/japanese.csv", "measurement");
+    assert_eq!(paths(&imported)[0], "measurement/2026-04-01-798bf4945337");
     holds(
-        row,
+        &imported.records[2],
         &[
-            ("source_id", Text, "00000000000003"),
-            ("date", Text, "2017-01-01"),
-            ("val1", Text, "きちんと節分近くには咲いてる。自然の力ってすごいな～"),
-            ("val15", Text, "v15"),
+            ("source_id", Text, "000000000073"),
+            ("date", Text, "2026-04-03"),
+            ("memo", Text, "風が強くて洗濯物が飛んだ～"),
+            ("place", Text, "屋上"),
         ],
     );
 }
 
 #[test]
 fn json_is_flattened_and_keeps_what_is_deeper() {
-    let releases = read("json/github-releases.json", "document");
-    assert_eq!(releases.format, Format::Json);
-    assert_eq!(paths(&releases)[0], "document/2019-10-13-a83bff0c6088");
+    let minutes = read("json/minutes.json", "document");
+    assert_eq!(minutes.format, Format::Json);
+    assert_eq!(paths(&minutes)[0], "document/2026-03-21-6287b63162eb");
     holds(
-        &releases.records[0],
+        &minutes.records[0],
         &[
-            ("source_id", Integer, "20663605"),
-            ("author.login", Text, "simonw"),
+            ("source_id", Integer, "48100273"),
+            ("author.login", Text, "secretary"),
             ("draft", Boolean, "false"),
-            ("created_at", Instant, "2019-10-13T05:28:24Z"),
-            ("assets", List, ""),
+            ("created_at", Instant, "2026-03-21T18:40:00Z"),
+            ("attachments", List, ""),
         ],
     );
 
-    let card = read("json/jscontact-card.json", "contact");
-    assert_eq!(paths(&card), ["contact/john-q-public-esq"]);
+    let card = read("json/card-with-depth.json", "contact");
+    assert_eq!(paths(&card), ["contact/hana-morikawa"]);
     holds(
         &card.records[0],
         &[
-            ("name", Text, "John Q. Public, Esq."),
-            ("localizations.yue.name_components_2_phonetic", Text, "man4"),
-            ("speak_to_as.pronouns.k2.pref", Integer, "1"),
+            ("name", Text, "Hana Morikawa"),
+            ("localizations.ja.name_components_0_phonetic", Text, "もりかわ"),
+            ("preferred_languages.l1.pref", Integer, "1"),
         ],
     );
 
-    let checkin = read("json/swarm-checkin.json", "checkin");
-    assert_eq!(paths(&checkin), ["checkin/39bc62a727e8"]);
+    let visit = read("json/visit.json", "checkin");
+    assert_eq!(paths(&visit), ["checkin/a950e44a284b"]);
     holds(
-        &checkin.records[0],
+        &visit.records[0],
         &[
-            ("venue.location.lat", Decimal, "38.456"),
-            ("venue.location.formatted_address", List, "Address (at cross street), City, State, Zip, Country"),
-            ("entities", Text, r#"[{"id":"900","indices":[31,38],"type":"user"}]"#),
-            ("sticker.image.sizes", List, "60, 94, 150, 300"),
+            ("place.position.lat", Decimal, "48.093"),
+            ("place.position.address_lines", List, "1 jetée Nord, Douarnenez"),
+            ("with", Text, r#"[{"id":"31","seats":[4,5]}]"#),
+            ("badge.picture.sizes", List, "32, 64"),
         ],
     );
 }
 
 #[test]
 fn ids_are_never_made_from_what_somebody_assigned() {
-    let assigned = ["9e49143d", "44a91276", "NL26BUNQ", "1000594757", "3228446118", "tx_00009", "20663605", "592b2cfe"];
+    let assigned = ["0b7d52e6", "c81f0a37", "NL00TEST", "5550003334", "7700441902", "pay_7Hq2", "48100273", "6f20c9d1"];
     for (name, word) in SAMPLES {
         for path in paths(&read(name, word)) {
             assert!(assigned.iter().all(|id| !path.to_lowercase().contains(&id.to_lowercase())), "{path}");

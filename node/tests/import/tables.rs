@@ -152,10 +152,10 @@ fn a_map_names_the_columns_of_an_odd_table() {
     assert_eq!(column(&imported, "date amount currency counterparty kurs"), ["2024-04-13 -2.2 EUR Kiosk 1,10"]);
     assert_eq!(read(odd, "columns.amount = \"Total\""), Err(ImportError::NoColumn { column: "Total".into() }));
 
-    let bare = "18.09.2017\tHOFER\t18.09.2017\t\t33,87\n19.09.2017\tLIDL\t19.09.2017\t\t24,11\n";
+    let bare = "21.08.2026\tKIOSK\t21.08.2026\t\t4,85\n24.08.2026\tMARKT\t24.08.2026\t\t19,95\n";
     assert!(matches!(refused(bare), ImportError::NoHeader { line: 1, .. }));
     let imported = read(bare, "columns = { date = 1, description = 2, debit = 5 }").unwrap();
-    assert_eq!(column(&imported, "date description amount"), ["2017-09-18 HOFER -33.87", "2017-09-19 LIDL -24.11"]);
+    assert_eq!(column(&imported, "date description amount"), ["2026-08-21 KIOSK -4.85", "2026-08-24 MARKT -19.95"]);
     assert!(TableMap::parse("columns.Datum = \"x\"").is_err() && TableMap::parse("days = \"first\"").is_err());
 }
 
@@ -319,30 +319,26 @@ fn a_column_says_whom_each_row_is_about() {
     assert_eq!(about("Client"), Err(ImportError::NoColumn { column: "Client".into() }));
 }
 
-const SAMPLES: [(&str, &str, usize); 23] = [
-    ("boi.csv", "transaction", 27),
-    ("bom.csv", "price", 251),
-    ("bunq-2018.csv", "transaction", 3),
-    ("bunq-quoted.csv", "transaction", 7),
-    ("capitalone-us.csv", "transaction", 2),
-    ("creditunion-cr-only.csv", "transaction", 8),
-    ("german-semicolon.csv", "transaction", 1),
-    ("gls-latin1-de.csv", "transaction", 1),
-    ("ing-spain.csv", "transaction", 10),
-    ("jane-smith.csv", "transaction", 13),
-    ("kbc-semicolon-be.csv", "transaction", 1),
-    ("latin1-crlf-nl.csv", "transaction", 3),
-    ("latin1-semicolon-de.csv", "transaction", 1),
-    ("latin1-semicolon.csv", "transaction", 1),
-    ("mint-cr-only.csv", "transaction", 4),
-    ("monzo-comma.csv", "transaction", 1),
-    ("n26-french.csv", "transaction", 2),
-    ("outbank-de.csv", "transaction", 4),
-    ("schwab-us.csv", "transaction", 4),
-    ("semicolon-masked.csv", "transaction", 1),
-    ("ubs-swiss-french.csv", "transaction", 3),
-    ("utf8-japanese.csv", "measurement", 3),
-    ("utf8-semicolon-de.csv", "transaction", 1),
+const SAMPLES: [(&str, &str, usize); 19] = [
+    ("app-with-ids.csv", "transaction", 1),
+    ("belgian-padded.csv", "transaction", 1),
+    ("card-debit-credit.csv", "transaction", 2),
+    ("card-latin1-de.csv", "transaction", 1),
+    ("cr-only-types.csv", "transaction", 3),
+    ("czech-1250.csv", "transaction", 1),
+    ("debit-credit-gaps.csv", "transaction", 4),
+    ("dollars.csv", "transaction", 3),
+    ("dutch-latin1-mixed-ends.csv", "transaction", 2),
+    ("euro-in-title.csv", "transaction", 2),
+    ("german-latin1.csv", "transaction", 1),
+    ("german-quoted.csv", "transaction", 1),
+    ("japanese.csv", "measurement", 3),
+    ("month-first-decimal-comma.csv", "transaction", 3),
+    ("pounds-bom.csv", "transaction", 3),
+    ("prices-bom.csv", "price", 3),
+    ("quoted-decimal-comma.csv", "transaction", 3),
+    ("spanish-points.csv", "transaction", 3),
+    ("swiss-apostrophes.csv", "transaction", 2),
 ];
 
 fn sample(name: &str) -> Vec<u8> {
@@ -351,7 +347,7 @@ fn sample(name: &str) -> Vec<u8> {
 }
 
 #[test]
-fn files_of_banks_that_nobody_here_wrote_come_in_whole() {
+fn tables_of_many_banks_come_in_whole() {
     for (name, word, records) in SAMPLES {
         let imported = read(&sample(name), word);
         assert_eq!(imported.records.len(), records, "{name}: {:?}", said(&imported));
@@ -361,21 +357,21 @@ fn files_of_banks_that_nobody_here_wrote_come_in_whole() {
         }
     }
     for (name, row, fields, expected) in [
-        ("capitalone-us.csv", 0, "amount", "-1000"),
-        ("capitalone-us.csv", 1, "amount", "1000"),
-        ("gls-latin1-de.csv", 0, "date amount balance currency", "2017-10-10 -98.76 1234.56 EUR"),
-        ("ing-spain.csv", 0, "date amount", "2022-03-24 2.83"),
-        ("ing-spain.csv", 9, "balance", "-126.19"),
-        ("jane-smith.csv", 0, "date amount currency", "Pending -67.4 GBP"),
-        ("latin1-crlf-nl.csv", 0, "amount balance account", "-337.49 5257.28 NL77RABO0311467415"),
-        ("latin1-semicolon-de.csv", 0, "date amount local_amount", "2018-02-20 -5 -5"),
-        ("mint-cr-only.csv", 0, "date amount", "2015-06-12 -1000"),
-        ("monzo-comma.csv", 0, "date amount currency", "2018-02-25 -10 GBP"),
-        ("n26-french.csv", 1, "date amount currency", "2020-03-07 -328 EUR"),
-        ("outbank-de.csv", 3, "date amount", "2019-01-05 -25"),
-        ("schwab-us.csv", 3, "amount balance", "-57.27 1036.47"),
-        ("ubs-swiss-french.csv", 0, "amount balance currency", "-10 11373.94 CHF"),
-        ("utf8-semicolon-de.csv", 0, "date amount account", "2018-03-02 -17.22 DE44200400000538917600"),
+        ("app-with-ids.csv", 0, "date amount currency", "2026-04-18 -6 GBP"),
+        ("belgian-padded.csv", 0, "date amount balance", "2026-04-27 -7.25 904.1"),
+        ("card-debit-credit.csv", 0, "amount", "-212.4"),
+        ("card-debit-credit.csv", 1, "amount", "212.4"),
+        ("card-latin1-de.csv", 0, "date amount local_amount", "2026-05-19 -12.06 -90"),
+        ("cr-only-types.csv", 0, "date amount", "2026-03-14 -2340"),
+        ("dollars.csv", 1, "amount balance", "-1150 1894.15"),
+        ("dutch-latin1-mixed-ends.csv", 0, "amount balance account", "-61.2 1438.8 NL00TEST0000000001"),
+        ("euro-in-title.csv", 1, "date amount currency", "2026-07-03 -260 EUR"),
+        ("german-latin1.csv", 0, "date amount balance currency", "2026-09-23 -41.3 2958.7 EUR"),
+        ("month-first-decimal-comma.csv", 2, "date amount", "2026-05-07 35"),
+        ("pounds-bom.csv", 0, "date amount currency", "Pending -23.1 GBP"),
+        ("spanish-points.csv", 0, "balance", "-12.4"),
+        ("spanish-points.csv", 2, "date amount", "2026-05-02 25"),
+        ("swiss-apostrophes.csv", 0, "amount balance currency", "-1480 20115.35 CHF"),
     ] {
         assert_eq!(column(&read(&sample(name), "transaction"), fields)[row], expected, "{name}");
     }
@@ -385,14 +381,14 @@ fn files_of_banks_that_nobody_here_wrote_come_in_whole() {
 fn damaged_samples_are_named_by_line() {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../tests/samples/csv");
     assert_eq!(fs::read_dir(folder).unwrap().count(), SAMPLES.len() + 4, "a sample without a test");
-    let weather = read(&sample("broken-malformed.tsv"), "measurement");
-    let said = said(&weather);
-    for line in ["line 3: has 9 cells", "line 6: has 7 cells"] {
+    let hives = read(&sample("broken-widths.tsv"), "measurement");
+    let said = said(&hives);
+    for line in ["line 3: has 5 cells", "line 6: has 3 cells"] {
         assert!(said.iter().any(|said| said.starts_with(line)), "{line}: {said:?}");
     }
-    let remarks = read(&sample("quotes-csv85.csv"), "measurement");
-    assert_eq!(remarks.records.len() + remarks.skipped.len(), 7, "{:?}", remarks.skipped);
-    for (name, word) in [("latin1-tab.csv", "transaction"), ("broken-quotes-141.csv", "measurement")] {
+    let remarks = read(&sample("remarks.csv"), "measurement");
+    assert_eq!(remarks.records.len() + remarks.skipped.len(), 5, "{:?}", remarks.skipped);
+    for (name, word) in [("no-header-latin1.tsv", "transaction"), ("broken-quotes.csv", "measurement")] {
         let refused = import::read(&sample(name), Hints::of(name, None, Some(&kind(word))));
         assert!(matches!(refused, Err(ImportError::NoHeader { line: 1, .. })), "{name}: {refused:?}");
     }
@@ -431,22 +427,27 @@ fn rewritten(bytes: &[u8], seed: usize) -> Vec<u8> {
     }
 }
 
+/// Checks that fifty rewritings of a table give the same records under the same ids.
+pub(crate) fn is_the_same_when_rewritten(name: &str, original: &[u8], word: &str) {
+    let records = |bytes: &[u8], told: &str| -> BTreeMap<String, (Option<String>, BTreeMap<String, String>)> {
+        let one = |record: ImportItem| {
+            let fields = record.fields.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect();
+            (record.record.to_string(), (record.identity.given, fields))
+        };
+        let imported = import::read(bytes, Hints::of("x.csv", None, Some(&kind(word))));
+        imported.unwrap_or_else(|why| panic!("{told}: {why:?}")).records.into_iter().map(one).collect()
+    };
+    let expected = records(original, name);
+    for seed in 1..=50 {
+        let told = format!("{name}, {seed}");
+        assert_eq!(records(&rewritten(original, seed), &told), expected, "{told}");
+    }
+}
+
 #[test]
 fn neither_order_nor_encoding_nor_line_ends_change_a_record() {
-    for (name, word, _) in SAMPLES.into_iter().filter(|(name, ..)| *name != "latin1-semicolon.csv") {
-        let records = |bytes: &[u8], told: &str| -> BTreeMap<String, (Option<String>, BTreeMap<String, String>)> {
-            let one = |record: ImportItem| {
-                let fields = record.fields.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect();
-                (record.record.to_string(), (record.identity.given, fields))
-            };
-            let imported = import::read(bytes, Hints::of("x.csv", None, Some(&kind(word))));
-            imported.unwrap_or_else(|why| panic!("{told}: {why:?}")).records.into_iter().map(one).collect()
-        };
-        let (original, expected) = (sample(name), records(&sample(name), name));
-        for seed in 1..=50 {
-            let told = format!("{name}, {seed}");
-            assert_eq!(records(&rewritten(&original, seed), &told), expected, "{told}");
-        }
+    for (name, word, _) in SAMPLES.into_iter().filter(|(name, ..)| *name != "czech-1250.csv") {
+        is_the_same_when_rewritten(name, &sample(name), word);
     }
 }
 

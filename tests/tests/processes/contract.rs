@@ -55,7 +55,7 @@ fn each_answer_has_the_keys_that_the_contract_names(engine: Engine) {
     check("list", &alice.items("list")[0], "id kind fields at");
     assert_eq!(alice.items("list")[0]["id"], "contact/me");
     check("history", &alice.items("history contact/me/city")[0], "value source at");
-    let file = allod_tests::process::root().join("tests/samples/vcard/v30-gmail.vcf");
+    let file = allod_tests::process::root().join("tests/samples/vcard/v30-groups.vcf");
     check(
         "import",
         &alice.does(&format!("import {} --dry-run", file.display())),

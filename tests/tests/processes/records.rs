@@ -130,7 +130,7 @@ fn samples() -> Vec<(PathBuf, &'static str)> {
         }
     }
     // Tables without titles: a person names their columns.
-    samples.retain(|(file, _)| !["latin1-tab.csv", "broken-quotes-141.csv"].iter().any(|name| file.ends_with(name)));
+    samples.retain(|(file, _)| !["no-header-latin1.tsv", "broken-quotes.csv"].iter().any(|name| file.ends_with(name)));
     samples.sort();
     assert!(samples.len() >= 15, "{samples:?}");
     samples
@@ -307,7 +307,7 @@ fn records_survive_a_kill_after_each_answer(engine: Engine) {
         }
         assert_eq!(alice.get("thing/last/a"), format!("value-{round}").as_str());
     }
-    let file = root().join("tests/samples/vcard/v40-all.vcf");
+    let file = root().join("tests/samples/vcard/v40-two-cards.vcf");
     let came = alice.does(&format!("import {}", file.display()));
     alice.crash();
     let again = alice.does(&format!("import {}", file.display()));

@@ -76,7 +76,7 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
     shop.awaits(&fields[0], &names.inviter, "canary-value-new");
     alice.does(&format!("revoke {grant}"));
     until("the purge is confirmed", 20, || alice.does(&format!("grants show {grant}"))["purge"] == "confirmed");
-    let sample = root().join("tests/samples/vcard/v40-all.vcf");
+    let sample = root().join("tests/samples/vcard/v40-two-cards.vcf");
     alice.does(&format!("import {}", sample.display()));
     canaries.extend(["canary-reason-for-all", "canary-value-new", "TEL;TYPE", "BEGIN:VCARD"].map(str::to_owned));
     let words: Vec<String> =

@@ -347,15 +347,15 @@ mod tests {
     #[test]
     fn old_cards_are_read_in_the_charset_that_they_are_in() {
         for (raw, shown) in [
-            (&b"FN;CHARSET=UTF-8;ENCODING=QUOTED-PRINTABLE:M=C3=B6hrke"[..], "Möhrke"),
-            (b"FN;ENCODING=QUOTED-PRINTABLE:M=C3=B6hrke", "Möhrke"),
-            (b"FN;quoted-printable:M=C3=B6hrke", "Möhrke"),
-            (b"FN;encoding=\"Quoted-Printable\":M=c3=b6hrke", "Möhrke"),
-            (b"FN;ENCODING=QUOTED-PRINTABLE:M=F6hrke", "Möhrke"),
-            (b"FN;CHARSET=ISO-8859-1:M\xF6hrke", "Möhrke"),
-            (b"FN:M\xF6hrke", "Möhrke"),
-            (b"FN;CHARSET=ISO-8859-1:M\xC3\xB6hrke", "Möhrke"),
-            (b"LABEL;CHARSET=Windows-1251;QUOTED-PRINTABLE:=CA=E8=BF=E2", "Київ"),
+            (&b"FN;CHARSET=UTF-8;ENCODING=QUOTED-PRINTABLE:K=C3=B6hnlein"[..], "Köhnlein"),
+            (b"FN;ENCODING=QUOTED-PRINTABLE:K=C3=B6hnlein", "Köhnlein"),
+            (b"FN;quoted-printable:K=C3=B6hnlein", "Köhnlein"),
+            (b"FN;encoding=\"Quoted-Printable\":K=c3=b6hnlein", "Köhnlein"),
+            (b"FN;ENCODING=QUOTED-PRINTABLE:K=F6hnlein", "Köhnlein"),
+            (b"FN;CHARSET=ISO-8859-1:K\xF6hnlein", "Köhnlein"),
+            (b"FN:K\xF6hnlein", "Köhnlein"),
+            (b"FN;CHARSET=ISO-8859-1:K\xC3\xB6hnlein", "Köhnlein"),
+            (b"LABEL;CHARSET=Windows-1251;QUOTED-PRINTABLE:=CB=FC=E2=B3=E2", "Львів"),
             (b"FN;CHARSET=SHIFT_JIS;ENCODING=QUOTED-PRINTABLE:=8ER=93c=91=BE=98Y", "山田太郎"),
             (b"FN;CHARSET=SHIFT_JIS;ENCODING=QUOTED-PRINTABLE:=95\\=8E=A6", "表示"),
             (b"NOTE;ENCODING=QUOTED-PRINTABLE:a=0D=0A=\nb", "a\nb"),
@@ -385,11 +385,14 @@ mod tests {
     #[test]
     fn escapes_folds_and_parts_are_undone() {
         assert_eq!(text(b"NOTE:a\\nb\\, c\r\n  d", "3.0"), "a\nb, c d");
-        assert_eq!(text(b"WORK.ADR:;;1 rue\\, A;\r\n Quebec;QC;G1V;Canada", "4.0"), "||1 rue, A|Quebec|QC|G1V|Canada");
+        assert_eq!(
+            text(b"HOME.ADR:;;1 rue\\, A;\r\n Namur;WAL;5000;Belgique", "4.0"),
+            "||1 rue, A|Namur|WAL|5000|Belgique"
+        );
         assert_eq!(text(b"CATEGORIES:a,b\\,c", "4.0"), "a|b,c");
         assert_eq!(text(b"PHOTO;ENCODING=b:AAEC", "3.0"), "[0, 1, 2]");
         assert_eq!(text(b"PHOTO:data:image/png;base64,AAEC/w==", "4.0"), "[0, 1, 2, 255]");
-        assert_eq!(text(b"GEO:46.77,-71.28", "3.0"), "46.77,-71.28");
+        assert_eq!(text(b"GEO:48.09,-4.32", "3.0"), "48.09,-4.32");
     }
 
     #[test]
