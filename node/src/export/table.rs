@@ -28,9 +28,9 @@ impl Table {
             let next = self.columns.len();
             let place = *self.columns.entry(name.clone()).or_insert(next);
             row.resize(row.len().max(place + 1), String::new());
-            row[place] = no_formula(texts(field).join("; "));
+            row[place] = no_formula(&texts(field).join("; "));
         }
-        self.rows.push((no_formula(id.to_owned()), row));
+        self.rows.push((no_formula(id), row));
     }
 
     pub(super) fn write(&self, out: &mut impl Write) -> io::Result<()> {
@@ -49,8 +49,46 @@ impl Table {
     }
 }
 
-/// Anybody who pays a cent chooses a text in a bank statement, and a spreadsheet would run it as a formula. Amounts and phone numbers stay.
-fn no_formula(cell: String) -> String {
-    let may_run = cell.trim_start().starts_with(['=', '+', '-', '@']) && cell.chars().any(char::is_alphabetic);
-    if may_run { format!("'{cell}") } else { cell }
+/// Where a spreadsheet may begin a new cell or row: French ones split at semicolons, and then heed none of our quotes.
+const SEPARATORS: [char; 4] = [';', '\t', '\n', '\r'];
+
+/// Anybody who pays a cent chooses a text in a bank statement, and a spreadsheet would run it as a formula. So `'`
+/// goes before each part that could be one. Amounts and phone numbers stay.
+fn no_formula(cell: &str) -> String {
+    let mut safe = String::with_capacity(cell.len());
+    for part in cell.split_inclusive(SEPARATORS) {
+        let may_run = match part.trim_start_matches(|c: char| c.is_whitespace() || c == '"').chars().next() {
+            Some('=' | '@' | '＝' | '＠') => true,
+            // Right behind a separator, even a plain number would run on into the next cells of the line.
+            Some('+' | '-' | '＋' | '－') => {
+                part.chars().any(char::is_alphabetic) || !(safe.is_empty() || part.starts_with(' '))
+            }
+            _ => false,
+        };
+        safe.extend(may_run.then_some('\''));
+        safe.push_str(part);
+    }
+    safe
+}
+
+#[cfg(test)]
+mod tests {
+    use super::no_formula;
+
+    #[test]
+    fn no_formula_begins_behind_a_separator_either() {
+        for (cell, safe) in [
+            ("x;=SUM(A1:A9);", "x;'=SUM(A1:A9);"),
+            ("x\t@A1\r\n-A1\r+A1", "x\t'@A1\r\n'-A1\r'+A1"),
+            ("x;\"=A1\"; =A1", "x;'\"=A1\";' =A1"),
+            ("x;+1", "x;'+1"),
+            ("=1+1", "'=1+1"),
+            ("\t=A1", "\t'=A1"),
+        ] {
+            assert_eq!(no_formula(cell), safe);
+        }
+        for plain in ["-12.50", "+33 1; +33 2", "a;b", "a@b.example", ""] {
+            assert_eq!(no_formula(plain), plain);
+        }
+    }
 }
