@@ -9,7 +9,7 @@ use crate::{
     give_back,
     grant::Grant,
     log,
-    path::{FieldName, FieldPath, Kind, RecordPath, Selector},
+    path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
     record::{self, SOURCE_TYPED},
     refusal::Refusal,
     relationship::Relationship,
@@ -69,7 +69,9 @@ impl Plan {
                 loans.into_iter().for_each(|(grant, copies)| plan.erase_loan(grant, &copies, paths, keep));
             }
             Right::Rectify => {
-                let Contents(items) = tx.get(&Slot::Corrections.key(request.key(), 0))?.unwrap_or_default();
+                let Contents(mut items) = tx.get(&Slot::Corrections.key(request.key(), 0))?.unwrap_or_default();
+                // The company decides by the request's paths, so the values that came with it may not go beyond them.
+                items.retain(|item| paths.iter().any(|path| is_exactly(path, &item.path)));
                 plan.correct(&own, items, keep);
             }
             right => {
@@ -251,6 +253,15 @@ impl Task for Fulfil {
         log::append_with(tx, &peer, &body, &Extras::of(request.outcome.as_ref()), None)?;
         request.take(tx, body)?;
         Ok((view(tx, request)?, changed))
+    }
+}
+
+/// Whether a path is this field or its record. A kind or a `*` names no value to correct.
+fn is_exactly(path: &str, field: &FieldPath) -> bool {
+    match path.parse() {
+        Ok(Path::Field(named)) => named == *field,
+        Ok(Path::Record(record)) => record == field.record,
+        Err(_) => false,
     }
 }
 

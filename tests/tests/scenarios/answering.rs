@@ -365,3 +365,21 @@ fn every_right_is_answered_and_a_request_is_withdrawn_from_a_company_that_no_lon
     world.task(alice, answer(id, Step::Withdrawn, &[]).reply).unwrap();
     assert!(world.inspect(alice, |tx| Request::all_open(tx).unwrap().is_empty()));
 }
+
+#[test]
+fn a_correction_changes_only_what_its_request_names() {
+    let (mut world, alice, shop) = paired(2_211);
+    let paths = ["contact/17/city", "contact/17/vip", "wallet/me/credit"];
+    paths.iter().for_each(|path| world.set_about(shop, path, "old", "alice"));
+    world.set(alice, "contact/me/city", "Lyon");
+    let honest = ask(&mut world, alice, "shop", Right::Rectify, &["contact/me/city"]);
+    let request = RequestId::from_bytes([1; 16]);
+    let body = Requested { request, ..show(&mut world, alice, honest).request.body };
+    let item = |path: &str| Item { path: path.parse().unwrap(), pseudonym: None, value: Value::text("new") };
+    let contents = Contents(["contact/me/city", "contact/me/vip", "wallet/me/credit"].map(item).into());
+    let mut evil = Evil::takes_over(&mut world, alice, shop);
+    evil.tells(&mut world, &Body::RightRequested(body), None);
+    evil.tells(&mut world, &Body::RightPart(Part { request, part: 0, gone: false }), Some(&contents.encode()));
+    world.task(shop, answer(request, Step::Done, &[])).unwrap();
+    assert_eq!(paths.map(|path| world.own(shop, path)), ["new", "old", "old"]);
+}
