@@ -41,7 +41,7 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
         &["usually needs: your birthday", "did before"],
     );
 
-    assert_eq!(shop.does("breach contact/me/email --text '<b>Copied'")["told"][0]["peer"], "ana");
+    assert_eq!(shop.does("breach contact/me/email --text '<b>Copied' --yes")["told"][0]["peer"], "ana");
     until("the notice arrives", 60, || !ana.items("breaches").is_empty());
     let leak = format!("/leaks/{}", ana.items("breaches")[0]["breach"].as_str().unwrap());
     in_order(&page.get("/").body, &["Your rule lent", &leak]);

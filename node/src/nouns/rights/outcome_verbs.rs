@@ -118,14 +118,14 @@ async fn preview(session: &Session, request: &RequestJson) -> Done<Option<String
     Ok(Some(screen.draw(table)))
 }
 
-/// Shows what an answer would do, and asks.
+/// Shows what an answer would do, and asks. Without a terminal it fails.
 pub async fn confirm(session: &Session, id: &str, answer: &RightAnswerRequest) -> Done {
     let request: RequestJson = session.fetch(&Url::new("/v1/rights").part(id)).await?;
     // The node refuses an answer to these, and says why.
     if request.direction != "in" || request.next.is_none() {
         return Ok(());
     }
-    let screen = &session.screen;
+    let (screen, consent) = (&session.screen, asking::consent(false).required()?);
     let facts = Facts::none().text("peer", &request.who).text("paths", answer.keep.join(", "));
     screen.note(&shown::about(screen, &session.fetch(&Url::new("/v1/peers").part(&request.who)).await?));
     if !answer.by_hand
@@ -138,7 +138,7 @@ pub async fn confirm(session: &Session, id: &str, answer: &RightAnswerRequest) -
             screen.note(&screen.word("rights-answer-keeps-own"));
         }
     }
-    asking::confirm_or_end(session, Consent::Asked, "rights-answer-ask", &facts).await
+    asking::confirm_or_end(session, consent, "rights-answer-ask", &facts).await
 }
 
 /// Shows the values that leave with a rectification.

@@ -103,8 +103,7 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
             if letters::file_answer(session, &request, &answer, &filing).await? {
                 return Ok(());
             }
-            if matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly) && !yes && crate::cli::asking::has_terminal()
-            {
+            if matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly) && !yes {
                 outcome_verbs::confirm(session, &request, &answer).await?;
             }
             let done = if outcome == OutcomeWord::Extend { "rights-extended" } else { "rights-answered" };

@@ -34,7 +34,7 @@ pub async fn breach(session: &Session, args: BreachArgs) -> Done {
         // Telling many customers takes as long as a large import.
         session.call(Method::POST, &Url::new("/v1/breaches"), Body::Json(new), IMPORT_DEADLINE).await
     };
-    let consent = asking::consent(args.yes || args.dry_run);
+    let consent = asking::consent(args.yes || args.dry_run).required_by_node(session).await?;
     if consent == Consent::Asked {
         let touched = answers::read::<BreachToldJson>(&report(true).await?)?.untold.len();
         let facts = Facts::none().number("count", touched as u64).text("text", &args.text);

@@ -30,7 +30,7 @@ fn rules_and_breaches_in_both_languages() {
             shop.does(&format!("ask ana contact/me/{asked} --purpose delivery"));
         }
         until("the rule lends", 60, || ana.items("grants").len() == 2);
-        shop.does("breach contact/me/email --since 7d --text 'Our mailing list was copied.'");
+        shop.does("breach contact/me/email --since 7d --text 'Our mailing list was copied.' --yes");
         until("the notice arrives", 60, || !ana.items("breaches").is_empty());
         for screen in ["rules", "asks", "leaks"] {
             browser.go("/");
