@@ -154,6 +154,7 @@ mod contract {
             "get /v1/peers",
             "get /v1/peers/{name}",
             "post /v1/peers/{name}/rename",
+            "post /v1/peers/{name}/account",
             "post /v1/sync",
             "post /v1/peers/{name}/forget",
             "post /v1/peers/{name}/resume",

@@ -7,15 +7,17 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    chosen::Chosen,
     codec::Coded,
     command::{PeerState, Whose},
-    id::RelationshipId,
+    id::{self, RelationshipId, SHOWN_LETTERS},
     path::{FieldPath, RecordPath},
     petname::{EVERYBODY, NOBODY},
     refusal::Refusal,
-    relationship::Relationship,
+    relationship::{PeerRef, Relationship},
     store::StoreFault,
     table::Key,
+    task::Task,
     time::Timestamp,
     tx::{Stop, Tx},
 };
@@ -63,13 +65,23 @@ pub fn whose(tx: &Tx<'_>, record: &RecordPath) -> Result<Whose, StoreFault> {
     Ok(row.map_or(Whose::Nobody, |row| row.0.map_or(Whose::Everybody, Whose::Peer)))
 }
 
-/// Whom a record is about, as people write it: a peer's name, or `everybody`.
+/// Whom a record is about, in a word that [`read`] takes: a typed name, an account, an id, or `everybody`.
 pub fn named(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<String>, StoreFault> {
     Ok(match whose(tx, record)? {
         Whose::Ours | Whose::Nobody => None,
         Whose::Everybody => Some(EVERYBODY.to_owned()),
-        Whose::Peer(peer) => Some(Relationship::load(tx, peer)?.petname),
+        Whose::Peer(peer) => Some(word_for(tx, peer)?),
     })
+}
+
+/// The first word that means this peer and no other.
+pub(crate) fn word_for(tx: &Tx<'_>, peer: RelationshipId) -> Result<String, StoreFault> {
+    for word in Chosen::of(tx, peer)?.words() {
+        if Chosen::holders(tx, word)? == [peer] {
+            return Ok(word.to_owned());
+        }
+    }
+    Ok(peer.long())
 }
 
 /// Refuses a field whose record is about another peer.
@@ -83,24 +95,73 @@ pub fn refuse_another(tx: &Tx<'_>, peer: Option<RelationshipId>, path: &FieldPat
     }
 }
 
-/// Resolves a peer's name, `everybody` or `nobody`.
+/// Where a word comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    Typed,
+    /// In a file, `c-17` is the number of a customer who has not paired. It must not pass for the beginning of an id.
+    File,
+}
+
+/// Resolves a word that the company chose: an account, a name that it typed, an id, `everybody` or `nobody`. A closed
+/// relationship counts, since its customer keeps their rights.
 ///
 /// # Errors
-/// [`Refusal::AboutUs`] in a person's home, [`Refusal::NoPeer`] or [`Refusal::PeerPending`].
-pub fn read(tx: &Tx<'_>, name: &str) -> Result<Whose, Stop> {
+/// [`Refusal::AboutUs`] in a person's home, [`Refusal::AboutUnknown`], [`Refusal::AboutNotChosen`],
+/// [`Refusal::AboutSeveral`] or [`Refusal::PeerPending`].
+pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> Result<Whose, Stop> {
     if !is_companys(tx)? {
         return Err(Refusal::AboutUs {}.into());
     }
-    match name {
-        EVERYBODY => Ok(Whose::Everybody),
-        NOBODY => Ok(Whose::Nobody),
-        name => {
-            let peer = Relationship::named(tx, name)?;
-            if peer.state == PeerState::Pending {
-                return Err(Refusal::PeerPending { peer: name.to_owned() }.into());
-            }
-            Ok(Whose::Peer(peer.id))
+    match word {
+        EVERYBODY => return Ok(Whose::Everybody),
+        NOBODY => return Ok(Whose::Nobody),
+        _ => {}
+    }
+    let mut fitting = Relationship::chosen_as(tx, word)?;
+    let letters_min = if origin == Origin::File { SHOWN_LETTERS } else { 1 };
+    if fitting.is_empty() && word.len() >= RelationshipId::PREFIX.len() + letters_min {
+        fitting = Relationship::beginning_with(tx, word)?;
+    }
+    let is_pending = !fitting.is_empty();
+    fitting.retain(|peer| peer.state != PeerState::Pending);
+    fitting.sort_by_key(|peer| peer.since);
+    let name = word.to_owned();
+    Err(match fitting.as_slice() {
+        [only] => return Ok(Whose::Peer(only.id)),
+        [] if is_pending => Refusal::PeerPending { peer: name },
+        [] => match tx.get(&Key::petname(tx.petname_tag(word)))? {
+            Some(PeerRef(id)) => Refusal::AboutNotChosen {
+                name,
+                id: id.long(),
+                account: Chosen::of(tx, id)?.account.unwrap_or_default(),
+            },
+            None => Refusal::AboutUnknown { name },
+        },
+        [oldest, ..] => {
+            let fits = id::told_apart(fitting.iter().map(|peer| peer.id.long()));
+            Refusal::AboutSeveral { name, fits, id: oldest.id.long() }
         }
+    }
+    .into())
+}
+
+/// Finds those of a file's words that no record can be about, each with the reason. A person's home refuses it.
+#[derive(Debug)]
+pub struct Unusable(pub Vec<String>);
+
+impl Task for Unusable {
+    type Output = Vec<(String, Refusal)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let mut unusable = Vec::new();
+        for word in self.0 {
+            match read(tx, &word, Origin::File) {
+                Err(Stop::Refused(why)) if !matches!(why, Refusal::AboutUs {}) => unusable.push((word, why)),
+                other => drop(other?),
+            }
+        }
+        Ok(unusable)
     }
 }
 

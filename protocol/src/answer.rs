@@ -32,7 +32,6 @@ pub enum Answer {
     Imported(ImportedView),
     Imports(Listing<ImportView>),
     Undone(UndoneView),
-    Unknown(Vec<String>),
     Fields(Vec<FieldView>),
     Records(Listing<RecordView>),
     Versions(Listing<FieldView>),

@@ -163,14 +163,10 @@ pub enum Command {
     Agent(AgentCommand),
     Status,
     // Records.
-    /// Writes fields, and says whom records are about: a peer's name, `everybody` or `nobody`. All of it or nothing.
+    /// Writes fields, and says whom records are about, as [`crate::about::read`] takes it. All of it or nothing.
     Set {
         items: Vec<SetItem>,
         about: Vec<(RecordPath, String)>,
-    },
-    /// Returns those of the names that no record could be about.
-    Unknown {
-        names: Vec<String>,
     },
     Import(ImportPage),
     /// What each import brought, newest first.

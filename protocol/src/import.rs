@@ -2,7 +2,7 @@
 //!
 //! An import must never send a peer a wrong value. `who` matches each item to a record, and `places` matches each value to a field. A value that
 //! the last import brought too does not undo the person's edits (`record::brought`). A change to a lent field waits for the person's consent
-//! (`holders`).
+//! (`holders`). On a company's node a row never writes to a record about somebody else, and no consent changes that.
 
 mod holders;
 mod places;
@@ -14,14 +14,17 @@ mod who;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
+    about,
     command::{
-        BroughtView, Consent, HeldBackView, ImportItem, ImportPage, ImportSoFar, ImportedView, Removed, Written,
+        AboutOtherView, BroughtView, Consent, HeldBackView, ImportItem, ImportPage, ImportSoFar, ImportedView, Removed,
+        Whose, Written,
     },
     id::ImportId,
     limits::{HELD_BACK_MAX, SOURCE_MAX_BYTES},
     path::{FieldName, Kind, RecordId, RecordPath},
+    petname::{EVERYBODY, NOBODY},
     record::{
-        Counts, SOURCE_TYPED,
+        self, Counts, RecordRow, SOURCE_TYPED,
         brought::Brought,
         writing::{Graves, Writing, add},
     },
@@ -65,6 +68,8 @@ pub struct Imported {
     pub written: Vec<Written>,
     /// The fields that a newer card no longer has.
     pub gone: Vec<Removed>,
+    /// Whom the records are about that were about nobody, or did not exist.
+    pub about: Vec<(RecordPath, Whose)>,
 }
 
 /// Where the store keeps these records, as keys to sort them by.
@@ -94,6 +99,8 @@ pub struct Import {
     holders: Holders,
     added: Counts,
     wrote: Vec<Wrote>,
+    /// Whom this step has made records about. The store learns it only when the step ends.
+    assigned: BTreeMap<[u8; 16], Whose>,
     done: Imported,
 }
 
@@ -114,10 +121,24 @@ impl Import {
         let me =
             RecordPath { kind: Kind::parse("contact").expect("a name"), id: RecordId::parse("me").expect("an id") };
         let view = ImportedView { so_far: ImportSoFar { import, ..so_far }, ..ImportedView::default() };
-        let done = Imported { view, written: Vec::new(), gone: Vec::new() };
+        let done = Imported { view, written: Vec::new(), gone: Vec::new(), about: Vec::new() };
         let (holders, added, wrote) = (Holders::of(tx)?, Counts::default(), Vec::new());
         let me_tag = tx.record_tag(&me);
-        Ok(Self { import, source, dry_run, consent, me, me_tag, is_me, graves, holders, added, wrote, done })
+        Ok(Self {
+            import,
+            source,
+            dry_run,
+            consent,
+            me,
+            me_tag,
+            is_me,
+            graves,
+            holders,
+            added,
+            wrote,
+            assigned: BTreeMap::new(),
+            done,
+        })
     }
 
     /// Takes in one record as an importer read it. Fields that it does not name stay as they are, unless it is a newer card of somebody.
@@ -125,15 +146,36 @@ impl Import {
     /// # Errors
     /// [`Stop::Refused`] if a value or the number of fields is beyond the limits.
     pub fn take(&mut self, tx: &mut Tx<'_>, item: ImportItem) -> Result<Taken, Stop> {
+        let said = item.about.as_ref().map(|word| about::read(tx, word, about::Origin::File)).transpose()?;
+        let unsaid = if about::is_companys(tx)? { Whose::Nobody } else { Whose::Ours };
         let taken = &self.done.view.so_far.taken;
         let around = Circumstances {
             me: &self.me,
             me_tag: self.me_tag,
             is_me: self.is_me,
+            said,
+            assigned: &self.assigned,
             is_taken: &|record| taken.contains(&short(record)),
             some_were_removed: self.graves == Graves::Some,
         };
         let mut who = Who::of(tx, &item, &around)?;
+        let before = if who.row.is_some() { around.whose(tx, &who.record)? } else { unsaid };
+        let whose = said.unwrap_or(unsaid);
+        if let Some(row) = who.row.as_ref().filter(|_| before != whose && !self.is_me) {
+            // A row that names nobody and brings nothing new leaves the record as it is, and needs no mention.
+            let is_idle = said.is_none() && holds_all(tx, row, &item)?;
+            if is_idle || before != Whose::Nobody || !who::reveals_nothing(tx, row, &item)? {
+                if !is_idle {
+                    let about = match before {
+                        Whose::Peer(peer) => about::word_for(tx, peer)?,
+                        Whose::Everybody => EVERYBODY.to_owned(),
+                        Whose::Ours | Whose::Nobody => NOBODY.to_owned(),
+                    };
+                    self.done.view.about_others.push(AboutOtherView { record: who.record.clone(), about });
+                }
+                return Ok(Taken { record: who.record, outcome: ImportOutcome::Unchanged, name: None });
+            }
+        }
         // A card is complete, so a missing field was removed. A table's row holds only some fields.
         let is_card = item.identity.given.as_ref().is_some_and(|given| given.starts_with("uid:"));
         let is_whole = who.is_known_by_identifier && is_card;
@@ -184,13 +226,18 @@ impl Import {
                 self.change(tx, &mut writing, Vec::new(), gone, &mut changes)?;
             }
         }
-        let outcome = match (writing.is_new, changes.any) {
+        let is_assigned = said.is_some() && before != whose && (changes.any || !writing.is_new);
+        if is_assigned && !self.dry_run {
+            self.assigned.insert(who.tag, whose);
+            self.done.about.push((record.clone(), whose));
+        }
+        let outcome = match (writing.is_new, changes.any || is_assigned) {
             (_, false) => ImportOutcome::Unchanged,
             (true, true) => ImportOutcome::New,
             (false, true) => ImportOutcome::Changed,
         };
         if !self.dry_run {
-            if outcome != ImportOutcome::Unchanged {
+            if changes.any {
                 let kind = tx.kind_tag(&record.kind);
                 self.wrote.push(Wrote { kind, record: who.tag, made: writing.is_new, fields: changes.fields });
             }
@@ -283,6 +330,16 @@ impl Import {
 struct FieldChanges {
     any: bool,
     fields: Vec<FieldChange>,
+}
+
+/// Whether a record has every value of an item already.
+fn holds_all(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
+    for (name, value) in &item.fields {
+        if record::present_in(tx, row, name)?.is_none_or(|present| present.value != *value) {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }
 
 /// Lists held-back changes up to the limit, and counts the rest.

@@ -15,6 +15,7 @@ pub mod breach;
 pub mod case;
 pub mod cases;
 pub mod cell;
+pub mod chosen;
 pub mod clauses;
 pub mod codec;
 pub mod command;
@@ -51,6 +52,7 @@ mod live_read;
 pub mod log;
 #[cfg(test)]
 mod made_up;
+pub mod naming;
 pub mod pairing;
 pub mod path;
 mod peer_entries;

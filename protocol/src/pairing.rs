@@ -27,10 +27,12 @@ use allod_crypto::{
 };
 
 use crate::{
+    chosen::Chosen,
     command::{Answer, EmojiView, PairingStage, PairingView, PeerState, Ticket},
     effect::Effect,
     id::{Errand, InvitationId, Link, LogId, RelationshipId, RouteId},
     limits::PENDING_LIFETIME,
+    naming,
     pairing::invitation::{InvitationRow, cancel},
     petname::free_petname,
     refusal::Refusal,
@@ -167,8 +169,19 @@ impl Pairings {
         paired: PairedRest,
         (their_profile, extras): (Profile, Extras),
     ) -> Result<(), StoreFault> {
+        // Up to here a pairing has an account only if our own invitation named it.
+        let ours = &self.pairings[&id];
+        let chosen =
+            Chosen { account: ours.account.clone().map(|account| account.0), name: ours.wished_petname.clone() };
+        for word in chosen.words() {
+            if let Some(other) = naming::make_way(tx, word)?
+                && let Some(its) = self.of(other.id).and_then(|its| self.pairings.get_mut(&its))
+            {
+                its.peer = Some(other.petname);
+            }
+        }
         let pairing = self.pairings.get_mut(&id).expect("the caller holds this pairing");
-        let wished = pairing.wished_petname.clone().unwrap_or_else(|| their_profile.name.clone());
+        let wished = chosen.name.clone().unwrap_or_else(|| their_profile.name.clone());
         let petname = free_petname(tx, &wished)?;
         let new = NewRelationship {
             side: Side::of(paired.role),
@@ -186,6 +199,7 @@ impl Pairings {
             keys,
         };
         let mut relationship = Relationship::create(tx, new, tx.wall().after(PENDING_LIFETIME))?;
+        chosen.save(tx, relationship.id)?;
         relationship.describe(their_profile, &extras);
         crate::domain::plan_check(tx, &relationship)?;
         relationship.save(tx);

@@ -2,7 +2,7 @@
 
 use unicode_normalization::{UnicodeNormalization, is_nfc};
 
-use crate::{limits::PETNAME_MAX_BYTES, store::StoreFault, table::Key, tx::Tx};
+use crate::{chosen::Chosen, limits::PETNAME_MAX_BYTES, store::StoreFault, table::Key, tx::Tx};
 
 /// The words for all peers and for none. No peer can have these names.
 pub const EVERYBODY: &str = "everybody";
@@ -78,7 +78,7 @@ pub fn unadorned(name: &str) -> String {
     rest
 }
 
-/// A petname from what a peer calls itself: cleaned, and numbered if it is taken.
+/// A petname from what a peer calls itself: cleaned, and numbered if it is taken or was chosen for another.
 pub fn free_petname(tx: &Tx<'_>, wished: &str) -> Result<String, StoreFault> {
     let is_seen = |c: &char| !c.is_control() && !is_unseen(*c);
     let clean: String = unadorned(wished).chars().filter(is_seen).nfc().collect();
@@ -93,7 +93,7 @@ pub fn free_petname(tx: &Tx<'_>, wished: &str) -> Result<String, StoreFault> {
     }
     let mut name = base.clone();
     let mut number = 2u64;
-    while tx.has(&Key::petname(tx.petname_tag(&name)))? {
+    while tx.has(&Key::petname(tx.petname_tag(&name)))? || !Chosen::holders(tx, &name)?.is_empty() {
         name = numbered(&base, number);
         number += 1;
     }

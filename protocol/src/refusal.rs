@@ -129,6 +129,16 @@ refusals! {
     NoField { record: Text, field: Text, nearest: Text } = "no-field", NotFound;
     /// A company's record is about another peer than the one who would get it.
     AboutAnother { path: Text, about: Text } = "about-another", Declined;
+    /// No customer has this word as an account, a typed name or an id.
+    AboutUnknown { name: Text } = "about-unknown", NotFound;
+    /// The word is a petname that the company is not known to have chosen. `account` is that peer's, or empty.
+    AboutNotChosen { name: Text, id: Text, account: Text } = "about-not-chosen", NotFound;
+    /// The company chose the word for several relationships, and `id` is the oldest of them.
+    AboutSeveral { name: Text, fits: Text, id: Text } = "about-several", Usage;
+    /// The account reads as all customers or none.
+    BadAccount { account: Text } = "bad-account", Usage;
+    /// A person's peers have no accounts.
+    OnlyCompaniesHaveAccounts { } = "only-companies-accounts", Usage;
     /// In a person's home all records are about that person.
     AboutUs { } = "about-us", Usage;
     /// No relationship has that name; `nearest` is one that there is, or empty.

@@ -2,6 +2,7 @@
 
 use crate::{
     about,
+    chosen::Chosen,
     command::PeerState,
     deadline::{Deadline, PAIRING},
     relationship::{NewRelationship, PeerRef, Relationship},
@@ -47,6 +48,7 @@ impl Relationship {
         }
         crate::log::erase(tx, self)?;
         about::forget(tx, self.id)?;
+        Chosen::default().save(tx, self.id)?;
         crate::domain::erase(tx, self.id);
         self.forget_hint_keys(tx);
         tx.delete(&Key::waiting(self.id));

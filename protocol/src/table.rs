@@ -70,6 +70,8 @@ tables! {
     Incarnations = b'i', Tight;
     /// Petname to relationship.
     Petnames = b'Y', Tight;
+    /// The account and the name that our side chose for a relationship, and the way back from each of these words.
+    Chosen = b'=', Tight;
     /// Route to relationship.
     Routes = b'N', Tight;
     /// Where our own log to a peer stands.
@@ -329,6 +331,7 @@ keys! {
     former_keys(id: RelationshipId) = FormerKeys[id.as_bytes()];
     incarnation(id: RelationshipId) = Incarnations[id.as_bytes()];
     petname(tag: [u8; 16]) = Petnames[&tag];
+    chosen(id: RelationshipId) = Chosen[id.as_bytes()];
     route(id: RouteId) = Routes[id.as_bytes()];
     own_log(id: RelationshipId) = OwnLogs[id.as_bytes()];
     their_log(id: RelationshipId) = TheirLogs[id.as_bytes()];

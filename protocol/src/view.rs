@@ -91,7 +91,10 @@ pub fn peer(
     let lease_until = held.filter_map(|grant| grant.lease_until(heard)).min();
     let given: Vec<Grant> = grants.iter().filter(|grant| grant.direction == Direction::Given).cloned().collect();
     let confirmed = relationship.state != PeerState::Pending;
+    let chosen = crate::chosen::Chosen::of(tx, relationship.id)?;
     Ok(PeerView {
+        self_named: about::is_companys(tx)? && chosen.words().all(|word| word != relationship.petname),
+        account: chosen.account,
         id: relationship.id,
         peer: relationship.petname.clone(),
         kind: confirmed.then_some(relationship.their_profile.kind),

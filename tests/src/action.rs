@@ -299,7 +299,7 @@ impl Actors<'_> {
             (_, Some(peer)) => peer,
         };
         self.say(|world| format!("{} says that {} records are about {whom}", world.name(vendor), records.len()));
-        let about = records.iter().map(|record| (record.clone(), whom.clone())).collect();
+        let about = records.iter().map(|record| (record.clone(), self.world.id_of(vendor, &whom))).collect();
         let done = self.command(vendor, Command::Set { items: Vec::new(), about });
         for record in &records {
             self.model.abouts.look(self.world, vendor, record, done.span);
@@ -315,7 +315,8 @@ impl Actors<'_> {
                 let text = self.text();
                 let path: FieldPath = format!("transaction/r{record}/amount").parse().expect("a field path");
                 wrote.push((path.clone(), text.clone()));
-                ImportItem::new(path.record, vec![(path.field, Value::text(text))])
+                let about = self.world.about(node, &path.record);
+                ImportItem { about, ..ImportItem::new(path.record, vec![(path.field, Value::text(text))]) }
             })
             .collect();
         self.say(|world| format!("{} imports {count} records", world.name(node)));

@@ -188,6 +188,20 @@ impl World {
         })
     }
 
+    /// The id of the peer with this petname, which a company may always say a record is about. Other words stay.
+    #[must_use]
+    pub fn id_of(&self, id: NodeId, petname: &str) -> String {
+        self.inspect(id, |tx| {
+            Relationship::named(tx, petname).map_or_else(|_| petname.to_owned(), |peer| peer.id.long())
+        })
+    }
+
+    /// What a row must say to write to this record.
+    #[must_use]
+    pub fn about(&self, id: NodeId, record: &RecordPath) -> Option<String> {
+        self.inspect(id, |tx| intact(about::named(tx, record)))
+    }
+
     /// Whom a record of a company is about.
     #[must_use]
     pub fn whom(&self, id: NodeId, record: &RecordPath) -> Whom {

@@ -186,13 +186,18 @@ impl World {
     /// Writes a text of a company's record, and says whom the record is about: a peer's name, `everybody` or `nobody`.
     pub fn set_about(&mut self, node: NodeId, path: &str, text: &str, whom: &str) {
         let Command::Set { items, .. } = set(path, text) else { panic!("a command that writes") };
-        let about = vec![(items[0].path.record.clone(), whom.to_owned())];
+        let about = vec![(items[0].path.record.clone(), self.id_of(node, whom))];
         self.done(node, Command::Set { items, about });
+    }
+
+    /// Types a peer's present name, so that records can be about that name.
+    pub fn confirm_name(&mut self, node: NodeId, name: &str) {
+        self.done(node, Command::Rename { old: name.to_owned(), new: name.to_owned() });
     }
 
     /// Says whom a company's record is about, and writes nothing else of it.
     pub fn is_about(&mut self, node: NodeId, record: &str, whom: &str) {
-        let about = vec![(record.parse().expect("a record"), whom.to_owned())];
+        let about = vec![(record.parse().expect("a record"), self.id_of(node, whom))];
         self.done(node, Command::Set { items: Vec::new(), about });
     }
 

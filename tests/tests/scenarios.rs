@@ -9,6 +9,7 @@ mod scenarios {
     mod companies;
     mod corpus;
     mod crashing;
+    mod customers;
     mod giving;
     mod giving_back;
     mod going_on;

@@ -227,6 +227,8 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         peer: name.to_owned(),
         kind: None,
         calls_itself: name.to_owned(),
+        account: None,
+        self_named: false,
         domain: None,
         since: Timestamp::from_millis(0),
         online: true,

@@ -31,6 +31,8 @@ pub enum Position {
     About {
         name: String,
     },
+    /// The row that matches a stored record.
+    RowOf(String),
     /// The rest of the file, after the last listed skip.
     FurtherOn,
 }
@@ -43,6 +45,7 @@ impl Position {
             Self::Record(item) => ("record", Some(("item", *item)), None),
             Self::RecordField { item, field } => ("record-field", Some(("item", *item)), Some(field.clone())),
             Self::About { name } => ("about", None, Some(name.clone())),
+            Self::RowOf(record) => ("row-of", None, Some(record.clone())),
             Self::List(name) => ("list", None, Some(name.clone())),
             Self::Sheet(name) => ("sheet", None, Some(name.clone())),
             Self::FurtherOn => ("further-on", None, None),
@@ -143,6 +146,12 @@ allod_protocol::refusals! {
     RecordFull { property: Text, most: Number } = "import-skip-record-full";
     /// Records about somebody who is no peer.
     NoPeer { records: Number } = "import-skip-no-peer";
+    /// Rows about a name that the company is not known to have chosen. The peer `id` has it.
+    NotChosen { records: Number, id: Text } = "import-skip-not-chosen";
+    /// Rows about a word that several relationships have.
+    SeveralPeers { records: Number, fits: Text } = "import-skip-several-peers";
+    /// A row whose record is about somebody else.
+    AboutOther { record: Text, about: Text } = "import-skip-about-other";
     /// Rules, terms, companies or requests in a file that the user did not declare as their own.
     Reserved { kind: Text } = "import-skip-reserved";
     /// A payment that is not booked yet, and could not be matched once it is.

@@ -223,11 +223,16 @@ struct Held<'v> {
     file: &'v str,
 }
 
+/// What a yes would change. A record about another customer is not among it.
+fn held_for_a_yes(answer: &Value) -> impl Iterator<Item = &Value> {
+    list(&answer["held_back"]).iter().filter(|held| held["about_other"] != true)
+}
+
 /// What waits for a choice, each field once.
 fn waiting(outcomes: &[Outcome]) -> Vec<Held<'_>> {
     let mut all: Vec<Held<'_>> = Vec::new();
     for outcome in outcomes {
-        for one in outcome.read.iter().flat_map(|answer| list(&answer["held_back"])) {
+        for one in outcome.read.iter().flat_map(held_for_a_yes) {
             let (path, peer) = (text(&one["path"]), text(&one["peer"]));
             match all.iter_mut().find(|known| known.path == path) {
                 Some(known) if known.peers.contains(&peer) => {}
@@ -376,7 +381,7 @@ fn is_pdf(name: &str) -> bool {
 /// What came of a file that was read.
 fn file(speech: &Speech, answer: &Value) -> Markup {
     let skipped = list(&answer["skipped"]);
-    let held = list(&answer["held_back"]).iter().map(|held| text(&held["path"])).collect::<BTreeSet<_>>().len();
+    let held = held_for_a_yes(answer).map(|held| text(&held["path"])).collect::<BTreeSet<_>>().len();
     let names = |state: &str, count: u64| {
         let brought = list(&answer["brought"]).iter().filter(|record| record["state"] == state);
         let mut names: Vec<Markup> =

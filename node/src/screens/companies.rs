@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use axum::Router;
-use maud::{Markup, Render, html};
+use maud::{Markup, html};
 use serde_json::{Value, json};
 
 use crate::{
@@ -14,9 +14,9 @@ use crate::{
         peers::page::views,
     },
     page::{
-        Field, Guest, Holding, LINES, Lent, Page, Room, Sent, Shown, Speech, back, bdi, company, company_path,
-        company_places, covers, get, get_post, go, happened, items, marked, number, post, search_form, take_back_path,
-        tally, text, texts,
+        Guest, Holding, LINES, Lent, Page, Room, Sent, Shown, Speech, back, bdi, company, company_path, company_places,
+        covers, get, get_post, go, happened, items, marked, number, post, search_form, take_back_path, tally, text,
+        texts,
         things::{self, gather, of_fields},
         time, usual,
     },
@@ -194,7 +194,7 @@ async fn one(guest: Guest, name: String) -> Shown {
                 p { a href=(Url::new("/happened").with("peer", &name).as_str()) { (speech.word("page-happened-title")) } }
             }
         }
-        @let new_name = Field::text("name", speech.word("page-company-call"), &name).render();
+        @let new_name = crate::nouns::peers::page::name_field(speech, &peer);
         (guest.drawer(speech.word("page-company-rename"), &format!("{}/name", company_path(&name)), "page-save", new_name))
         section.note {
             h2 { (speech.about("page-end-short", &name)) }
@@ -315,8 +315,9 @@ async fn told_us(guest: &Guest, peer: &str, held: &[Value]) -> Vec<things::Thing
 }
 
 async fn rename(guest: Guest, name: String, sent: Sent) -> Shown {
-    let to = sent.one("name");
-    if to == name {
+    // The field `chosen` starts empty, so even the present name in it was typed. The field `name` starts filled in.
+    let to = sent.some("chosen").unwrap_or_else(|| sent.one("name"));
+    if to.is_empty() || sent.one("name") == name {
         return Ok(go(&company_path(&name)));
     }
     guest.post(&Url::new("/v1/peers").part(&name).word("rename"), json!({ "to": to })).await?;

@@ -114,6 +114,10 @@ pub struct PeerView {
     pub peer: String,
     pub kind: Option<NodeKind>,
     pub calls_itself: String,
+    /// The account that our side gave it.
+    pub account: Option<String>,
+    /// This is a company's node, and the company is not known to have chosen the petname.
+    pub self_named: bool,
     pub domain: Option<DomainView>,
     pub since: Timestamp,
     pub online: bool,

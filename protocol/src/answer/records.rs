@@ -99,6 +99,8 @@ pub struct ImportedView {
     pub held_back: Vec<HeldBackView>,
     /// Things held back that are not listed.
     pub held_back_more: u64,
+    /// Rows that were held back because their record is about somebody else. They count as unchanged.
+    pub about_others: Vec<AboutOtherView>,
     pub so_far: ImportSoFar,
 }
 
@@ -120,6 +122,14 @@ pub struct HeldBackView {
     pub now: Option<Value>,
     /// None: it would be gone.
     pub then: Option<Value>,
+}
+
+/// A record that a row matches, although the row is about somebody else. No consent lets an import write it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AboutOtherView {
+    pub record: RecordPath,
+    /// Whom the record is about: a word for a peer, `everybody` or `nobody`.
+    pub about: String,
 }
 
 /// What an import brought.
@@ -163,7 +173,7 @@ pub struct FieldView {
     pub grant: Option<String>,
     /// Under which rule it would leave, in previews: the selector.
     pub selector: Option<Selector>,
-    /// Whom a company's record is about, if anybody: a peer's name, or `everybody`.
+    /// Whom a company's record is about, if anybody: a typed name, an account, an id, or `everybody`.
     pub about: Option<String>,
 }
 

@@ -6,7 +6,6 @@ mod revoking;
 
 use super::{Live, waits::Telling};
 use crate::{
-    about,
     ask::{self, Ask},
     case::Case,
     command::{
@@ -22,7 +21,7 @@ use crate::{
     import, incarnation,
     lending::give,
     limits::INVITATION_LIFETIME_MAX,
-    log,
+    log, naming,
     path::{Path, Selector},
     purpose::Purpose,
     reading, record,
@@ -47,7 +46,6 @@ impl Live {
             Command::Agent(_) => return Err(Refusal::TooManyAgents { most: 0 }.into()),
             Command::Status => self.status(tx)?,
             Command::Set { items, about } => return self.set(tx, ticket, &items, about),
-            Command::Unknown { names } => Answer::Unknown(unknown(tx, names)?),
             Command::Import(page) => self.import(tx, page)?,
             Command::Imports { page } => Answer::Imports(import::list(tx, &page)?),
             Command::UndoImport { import, consent, after } => self.undo_import(tx, &import, consent, after)?,
@@ -98,7 +96,7 @@ impl Live {
                 Answer::Peer(Box::new(view::peer(tx, &relationship, &self.sessions, &self.dialler)?))
             }
             Command::Rename { old, new } => {
-                Relationship::named(tx, &old)?.rename(tx, &new)?;
+                naming::rename(tx, &old, &new)?;
                 Answer::Done
             }
             Command::Sync { peer } => self.sync_now(tx, peer.as_deref())?,
@@ -422,18 +420,6 @@ impl Live {
         happening::of_grant(tx, relationship, "granted", &row, tx.wall());
         Ok(row)
     }
-}
-
-/// The names that belong to no confirmed peer. A person's home refuses the question.
-fn unknown(tx: &Tx<'_>, names: Vec<String>) -> Result<Vec<String>, Stop> {
-    let mut unknown = Vec::new();
-    for name in names {
-        match about::read(tx, &name) {
-            Err(Stop::Refused(Refusal::NoPeer { .. } | Refusal::PeerPending { .. })) => unknown.push(name),
-            other => drop(other?),
-        }
-    }
-    Ok(unknown)
 }
 
 fn own_fields(tx: &Tx<'_>, paths: &[Path]) -> Result<Vec<FieldView>, Stop> {

@@ -399,6 +399,9 @@ fn imports_are_undone_in_turn_and_listed_newest_first() {
 #[test]
 fn rows_about_two_customers_are_never_exchanged() {
     let (mut ours, _) = Ours::with(Side::Inviter, &["ana", "bo"], PeerState::Paired);
+    for name in ["ana", "bo"] {
+        ours.does(Command::Rename { old: name.to_owned(), new: name.to_owned() }).unwrap();
+    }
     let row = |id: &str, about: &str| {
         let mut item = ImportItem::new(format!("transaction/{id}").parse().unwrap(), vec![field("amount", "9.99")]);
         item.identity.likely = vec!["2026-01-01 9.99 1".to_owned()];

@@ -2,19 +2,22 @@
 //!
 //! It matches by the source's identifier first and by natural keys second, never by position in the file. It matches by name alone only if the
 //! file uses our own paths. Identities are stored blinded, each with its records.
+//!
+//! On a company's node each customer has identities of their own, since invoice numbers may restart for each branch.
 
-use std::cmp::Reverse;
+use std::{cmp::Reverse, collections::BTreeMap};
 
 use serde::{Deserialize, Serialize};
 
 use super::places::Place;
 use crate::{
+    about,
     codec::Coded,
-    command::{Identity, ImportItem},
+    command::{Identity, ImportItem, Whose},
     grant::hex,
     path::{RecordId, RecordPath},
+    petname::{EVERYBODY, NOBODY},
     record::{RecordRow, brought::Brought, load, row_of},
-    relationship::Relationship,
     schema::Schema,
     store::StoreFault,
     table::Key,
@@ -67,9 +70,29 @@ pub(super) struct Circumstances<'i> {
     pub(super) me: &'i RecordPath,
     pub(super) me_tag: [u8; 16],
     pub(super) is_me: bool,
+    /// Whom the item says that it is about.
+    pub(super) said: Option<Whose>,
+    /// Whom the records are about that this step has assigned.
+    pub(super) assigned: &'i BTreeMap<[u8; 16], Whose>,
     /// Whether a record was taken by another item of the same import.
     pub(super) is_taken: &'i dyn Fn([u8; 16]) -> bool,
     pub(super) some_were_removed: bool,
+}
+
+impl Circumstances<'_> {
+    /// Whom a record is about at this point of the step.
+    pub(super) fn whose(&self, tx: &Tx<'_>, record: &RecordPath) -> Result<Whose, StoreFault> {
+        match self.assigned.get(&tx.record_tag(record)) {
+            Some(whose) => Ok(*whose),
+            None => about::whose(tx, record),
+        }
+    }
+
+    /// Whether the item names somebody, and the record is about somebody else.
+    fn is_anothers(&self, tx: &Tx<'_>, record: &RecordPath) -> Result<bool, StoreFault> {
+        let Some(said) = self.said else { return Ok(false) };
+        Ok(![said, Whose::Nobody].contains(&self.whose(tx, record)?))
+    }
 }
 
 impl Who {
@@ -83,13 +106,14 @@ impl Who {
         } else {
             &item.identity
         };
-        let within = within(tx, item)?;
+        let within = within(around.said);
         let given = identity.given.as_ref().map(|given| Given {
             sort: tx.identity_tag(kind, b"sort", sort_of(given)),
             whole: tx.identity_tag(kind, b"", given),
         });
         let likely = identity.likely.iter().map(|text| tx.identity_tag(kind, &within, text));
-        let marks: Vec<[u8; 16]> = given.iter().map(|given| given.whole).chain(likely).collect();
+        let scoped = identity.given.as_ref().map(|given| tx.identity_tag(kind, &within, given));
+        let marks: Vec<[u8; 16]> = scoped.into_iter().chain(likely).collect();
         let me = around.me_tag;
         let found = |record, is_known_by_identifier| -> Result<Self, StoreFault> {
             let row: Option<RecordRow> = tx.get(&Key::record(tx.kind_tag(kind), record))?;
@@ -114,8 +138,22 @@ impl Who {
 
         let mut other_people = Vec::new();
         let mut candidates = Vec::new();
-        if let Some(given) = given {
-            candidates.extend(rows(&given.whole)?.iter().map(|known| (known.record, true)));
+        if let Some(scoped) = scoped {
+            candidates.extend(rows(&scoped)?.iter().map(|known| (known.record, true)));
+        }
+        if let Some(given) = given.filter(|_| candidates.is_empty() && around.said.is_some()) {
+            // Older programs stored identifiers without a scope, and so does an import that names nobody.
+            for known in rows(&given.whole)? {
+                let who = found(known.record, true)?;
+                let is_it = match &who.row {
+                    None => is_no_news(tx, known.record, item)?,
+                    Some(row) => match around.whose(tx, &who.record)? {
+                        Whose::Nobody => reveals_nothing(tx, row, item)?,
+                        whose => Some(whose) == around.said,
+                    },
+                };
+                candidates.extend(is_it.then_some((known.record, true)));
+            }
         }
         if candidates.is_empty() {
             let mut common: Vec<([u8; 16], usize)> = Vec::new();
@@ -163,7 +201,9 @@ impl Who {
                     true
                 }
                 Some(_) if is_path => true,
-                Some(row) => item.about.is_none() && !other_people.contains(&tag) && could_be(tx, row, item)?,
+                Some(row) => {
+                    !around.is_anothers(tx, &who.record)? && !other_people.contains(&tag) && could_be(tx, row, item)?
+                }
             };
             if is_it {
                 return Ok(who);
@@ -202,14 +242,27 @@ fn differ(one: Option<Given>, other: Option<Given>) -> bool {
     matches!((one, other), (Some(one), Some(other)) if one.sort == other.sort && one.whole != other.whole)
 }
 
-/// The scope of an item's natural keys, so that equal rows about two people stay two records.
-fn within(tx: &Tx<'_>, item: &ImportItem) -> Result<Vec<u8>, Stop> {
-    let Some(about) = &item.about else { return Ok(Vec::new()) };
-    match Relationship::named(tx, about) {
-        Ok(peer) => Ok(peer.id.as_bytes().to_vec()),
-        Err(Stop::Refused(_)) => Ok(about.clone().into_bytes()),
-        Err(other) => Err(other),
+/// The scope of an item's identities, so that equal rows about two people stay two records.
+fn within(said: Option<Whose>) -> Vec<u8> {
+    match said {
+        None | Some(Whose::Ours) => Vec::new(),
+        Some(Whose::Peer(peer)) => peer.as_bytes().to_vec(),
+        Some(Whose::Everybody) => EVERYBODY.into(),
+        Some(Whose::Nobody) => NOBODY.into(),
     }
+}
+
+/// Whether the item repeats all that a record holds, and the record has no past. A record about nobody may belong to a
+/// customer who has not paired, so only then does an import make it somebody's.
+pub(super) fn reveals_nothing(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
+    let path = row.path();
+    for field in &row.fields {
+        let value = load(tx, &path.field(field.name.clone()), field)?;
+        if !item.fields.iter().any(|(name, other)| *name == field.name && *other == value) {
+            return Ok(false);
+        }
+    }
+    Ok(tx.scan_raw(&Key::all_versions_of(tx.record_tag(&path)), None, 1)?.is_empty())
 }
 
 fn content(tx: &Tx<'_>, item: &ImportItem) -> String {

@@ -14,7 +14,8 @@ use crate::{
     command::{InvitationView, PairingStage},
     domain,
     id::{InvitationId, Link},
-    limits::{INVITATIONS_MAX, PENDING_MAX, SHORT_TEXT_MAX_BYTES},
+    limits::{INVITATIONS_MAX, PENDING_MAX},
+    naming,
     pairing::invitation::{InvitationRow, InvitationState, cancel},
     refusal::Refusal,
     store::StoreFault,
@@ -37,7 +38,7 @@ impl Pairings {
         lifetime: Duration,
         account: Option<String>,
     ) -> Result<(InvitationId, String, Timestamp), Stop> {
-        Refusal::check_length("account", account.as_deref().unwrap_or_default(), SHORT_TEXT_MAX_BYTES)?;
+        naming::check_account(account.as_deref().unwrap_or_default())?;
         let account = account.map(Account);
         self.forget_old(tx)?;
         let known = tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)?;

@@ -24,8 +24,8 @@ impl Actors<'_> {
         let Some((peer, petname)) = self.peer(vendor) else { return };
         let record: RecordPath = format!("invoice/r{}", self.rng.below(4)).parse().expect("a record");
         self.write(vendor, &format!("{record}/total"));
-        let done =
-            self.command(vendor, Command::Set { items: Vec::new(), about: vec![(record.clone(), petname.clone())] });
+        let about = vec![(record.clone(), self.world.id_of(vendor, &petname))];
+        let done = self.command(vendor, Command::Set { items: Vec::new(), about });
         self.model.abouts.look(self.world, vendor, &record, done.span);
         let selector = match self.rng.below(4) {
             0 => format!("{record}/total"),

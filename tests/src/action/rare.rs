@@ -102,11 +102,13 @@ impl Actors<'_> {
             .zip(texts)
             .map(|(record, text)| (format!("consumption/r{record}/amount").parse().expect("a field path"), text))
             .collect();
-        let item = |(path, text): &(FieldPath, String)| {
-            ImportItem::new(path.record.clone(), vec![(path.field.clone(), Value::text(text.clone()))])
+        let item = |(path, text): &(FieldPath, String)| ImportItem {
+            about: self.world.about(node, &path.record),
+            ..ImportItem::new(path.record.clone(), vec![(path.field.clone(), Value::text(text.clone()))])
         };
+        let items: Vec<ImportItem> = wrote.iter().map(item).collect();
         let import = |dry_run| {
-            let items = wrote.iter().map(item).collect();
+            let items = items.clone();
             let source = "meter.csv".to_owned();
             Command::Import(ImportPage { items, source, dry_run, consent: Consent::Given, ..ImportPage::default() })
         };

@@ -14,7 +14,7 @@ pub struct Paired {
     pub invitation: String,
 }
 
-/// Pairs two nodes by the text of an invitation.
+/// Pairs two nodes by the text of an invitation. A company types the name of the other side, so `--about` takes it.
 ///
 /// # Panics
 /// When they do not pair, or their words differ.
@@ -31,5 +31,10 @@ pub fn pair(inviter: &Node, scanner: &Node) -> Paired {
     }
     assert_eq!((&accepted["words"], &accepted["emoji"]), (&shown["words"], &shown["emoji"]));
     let peer = |side: &Value| side["peer"].as_str().expect("a name").to_owned();
+    for (node, name) in [(inviter, peer(&shown)), (scanner, peer(&accepted))] {
+        if std::fs::read_to_string(node.home.join("config.toml")).is_ok_and(|text| text.contains("kind = \"vendor\"")) {
+            super::Outcome::of(&mut node.command(&["peers", "rename", &name, &name]), b"").good();
+        }
+    }
     Paired { scanner: peer(&shown), inviter: peer(&accepted), invitation }
 }

@@ -44,7 +44,7 @@ fn what_one_company_gave_is_lent_to_another_in_one_step() {
     }
     alice.does("forget shop --yes");
     let id = asks(&alice, &shop, "access");
-    let records = shop.does(&format!("rights answer {id} done"))["records"].clone();
+    let records = shop.does(&format!("rights answer {id} done --yes"))["records"].clone();
     assert_eq!(awaits(&alice, &id, "transfer", "complete")["records"], records);
     assert!(
         alice.types(&format!("rights show {id}")).said().contains("risk = high. Its criteria: “<b>two late payments”")
@@ -54,22 +54,22 @@ fn what_one_company_gave_is_lent_to_another_in_one_step() {
     has_only_the_lamp(&rival);
 
     let id = asks(&alice, &shop, "erase");
-    shop.does(&format!("rights answer {id} partly --keep order/7/iban --ground bills --until 10y"));
+    shop.does(&format!("rights answer {id} partly --keep order/7/iban --ground bills --until 10y --yes"));
     let kept = json!([{ "kind": "order", "lent": false, "records": 1, "fields": ["iban"] }]);
     assert_eq!(awaits(&alice, &id, "state", "partly")["kept"], kept);
     assert!(!Tab::of(&shop).finds_the_lamp());
 }
 
-struct Tab(Door, String);
+pub struct Tab(Door, String);
 
 impl Tab {
-    fn of(node: &Node) -> Self {
+    pub fn of(node: &Node) -> Self {
         let door = Door::of(node);
         let (cookie, _) = door.enter();
         Self(door, cookie)
     }
 
-    fn get(&self, path: &str) -> String {
+    pub fn get(&self, path: &str) -> String {
         self.0.get(&self.0.host, path, &self.1)
     }
 
@@ -77,7 +77,7 @@ impl Tab {
         self.get("/data?q=lamp").contains("/data/order/")
     }
 
-    fn post(&self, path: &str, form: &str) -> String {
+    pub fn post(&self, path: &str, form: &str) -> String {
         let headers = format!("{}Origin: http://{}\r\n", self.1, self.0.host);
         self.0.post(&format!("{path}?token={}", token(&self.get("/move"))), &headers, form)
     }

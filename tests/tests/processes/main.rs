@@ -17,6 +17,7 @@ mod answering;
 mod backup;
 mod browser;
 mod contract;
+mod customers;
 mod denied;
 mod desktop;
 mod domain;

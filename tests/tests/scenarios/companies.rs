@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use allod_protocol::{
+    about::Unusable,
     command::{Answer, Command, FieldView, GrantState, ImportItem, Missing, Mode, NodeKind, PeerState, Purge},
     path::{FieldName, Selector},
     refusal::{Code, Refusal},
@@ -28,6 +29,7 @@ fn shop<const N: usize>(seed: u64, customers: [&str; N]) -> (World, NodeId, [Nod
     let customers = customers.map(|name| {
         let customer = world.person(name);
         world.pair(customer, shop);
+        world.confirm_name(shop, name);
         customer
     });
     (world, shop, customers)
@@ -64,6 +66,7 @@ fn a_shop_with_fifty_customers_lends_a_column_and_each_sees_their_own_rows() {
         .map(|number| {
             let customer = world.person(&format!("customer {number}"));
             world.pair(customer, shop);
+            world.confirm_name(shop, &format!("customer {number}"));
             customer
         })
         .collect();
@@ -323,14 +326,11 @@ fn only_a_company_says_whom_a_record_is_about_and_only_of_those_whom_it_knows() 
     };
     assert_eq!(refusal(&mut world, ana, set("shop")), Refusal::AboutUs {});
     world.set(shop, "transaction/1/amount", "1");
-    assert_eq!(
-        refusal(&mut world, shop, set("Bob")),
-        Refusal::NoPeer { name: "Bob".to_owned(), nearest: String::new() }
-    );
+    let unknown = Refusal::AboutUnknown { name: "Bob".to_owned() };
+    assert_eq!(refusal(&mut world, shop, set("Bob")), unknown);
     let names = ["ana", "Bob", "everybody", "nobody"].map(str::to_owned).to_vec();
-    let Answer::Unknown(unknown) = world.done(shop, Command::Unknown { names: names.clone() }) else { panic!("names") };
-    assert_eq!(unknown, ["Bob"]);
-    assert_eq!(refusal(&mut world, ana, Command::Unknown { names }), Refusal::AboutUs {});
+    assert_eq!(world.task(shop, Unusable(names.clone())), Ok(vec![("Bob".to_owned(), unknown)]));
+    assert_eq!(world.task(ana, Unusable(names)), Err(Refusal::AboutUs {}));
 }
 
 #[test]

@@ -177,6 +177,7 @@ fn what_is_resent_undoes_no_removal_and_no_correction() {
 #[test]
 fn a_refused_gift_can_be_removed_whole_and_nothing_else_goes_with_it() {
     let (mut world, alice, shop) = invoiced(1_727);
+    world.confirm_name(shop, "alice");
     let item = |number| {
         let fields = vec![(FieldName::parse("text").unwrap(), Value::text(format!("buy {number}")))];
         ImportItem {

@@ -264,6 +264,7 @@ import-where = { $place ->
     [record] record { $item }
     [record-field] record { $item }, { $field }
     [about] about { $field }
+    [row-of] the row for { $field }
     [list] the list "{ $field }"
     [sheet] the sheet "{ $field }"
    *[further-on] further on
@@ -350,10 +351,19 @@ import-skip-property-too-large = the property has { $bytes } bytes; the limit is
 import-skip-no-colon = has no colon, so it is not a property
 import-skip-unreadable = the value of { $property } cannot be read
 import-skip-record-full = { $property }: a record holds at most { $most } things
+import-skip-not-chosen = { $records } { $records ->
+    [one] record
+   *[other] records
+ } left out: a customer ({ $id }) may have chosen this name themselves; make sure who they are, give them their account with allod peers account, then bring in the file again
+import-skip-several-peers = { $records } { $records ->
+    [one] record
+   *[other] records
+ } left out: this fits several customers ({ $fits }); keep it for one of them with allod peers account or allod peers rename, then bring in the file again
+import-skip-about-other = held back: that record is about { $about }, and the row does not say the same; if the record is wrong, use allod set { SHELL($record) } --about, then bring in the file again
 import-skip-no-peer = { $records } { $records ->
     [one] record
    *[other] records
- } left out: you are connected with nobody of that name; connect first, then bring in the file again
+ } left out: no customer has this account or name; connect with allod invite --account, then bring in the file again
 import-skip-more = { $count } more { $count ->
     [one] was
    *[other] were
@@ -422,7 +432,7 @@ help-import-format = Read it in this format, such as csv or ofx [default: detect
 help-import-how = Say where to get such files: bank, contacts, energy, calendar or orders
 help-import-kind = Make records of this kind
 help-import-map = Read what the columns mean from this file, and remember it for similar tables
-help-import-about = The column that names the customer of each row
+help-import-about = The column with the customer of each row: their account, a name that you typed, or their id
 help-export = Exports your own records, without what is lent to you
 help-export-format = json holds everything, vcard contacts, ics events, csv one kind [default: by the name of the file, else json]
 help-export-to = Write to this new file, which only you can read [default: stdout]

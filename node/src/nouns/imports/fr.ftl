@@ -264,6 +264,7 @@ import-where = { $place ->
     [record] fiche { $item }
     [record-field] fiche { $item }, { $field }
     [about] à propos de { $field }
+    [row-of] la ligne de { $field }
     [list] la liste « { $field } »
     [sheet] la feuille « { $field } »
    *[further-on] plus loin
@@ -350,10 +351,23 @@ import-skip-property-too-large = la propriété a { $bytes } octets ; le maximum
 import-skip-no-colon = n’a pas de deux-points ; ce n’est pas une propriété
 import-skip-unreadable = la valeur de { $property } ne se lit pas
 import-skip-record-full = { $property } : une fiche a { $most } informations au plus
+import-skip-not-chosen = { $records } { $records ->
+    [one] fiche laissée
+   *[other] fiches laissées
+ } de côté : un client ({ $id }) a pu choisir ce nom lui-même ; vérifiez qui il est, attribuez-lui son compte avec allod peers account, puis ajoutez de nouveau le fichier
+import-skip-several-peers = { $records } { $records ->
+    [one] fiche laissée
+   *[other] fiches laissées
+ } de côté : cela désigne plusieurs clients ({ $fits }) ; ne le laissez qu’à l’un d’eux avec allod peers account ou allod peers rename, puis ajoutez de nouveau le fichier
+import-skip-about-other = retenue : { $about ->
+    [nobody] cette fiche ne concerne personne
+    [everybody] cette fiche concerne tout le monde
+   *[other] cette fiche concerne { $about }
+ }, et la ligne ne dit pas la même chose ; si la fiche a tort, corrigez-la avec allod set { SHELL($record) } --about, puis ajoutez de nouveau le fichier
 import-skip-no-peer = { $records } { $records ->
     [one] fiche laissée
    *[other] fiches laissées
- } de côté : aucune relation ne porte ce nom ; reliez-vous d’abord, puis ajoutez de nouveau le fichier
+ } de côté : aucun client n’a ce compte ou ce nom ; reliez-vous avec allod invite --account, puis ajoutez de nouveau le fichier
 import-skip-more = { $count } de plus { $count ->
     [one] a été laissée
    *[other] ont été laissées
@@ -422,7 +436,7 @@ help-import-format = Le lire dans ce format, par exemple csv ou ofx [par défaut
 help-import-how = Dire où trouver ces fichiers : bank, contacts, energy, calendar ou orders
 help-import-kind = Créer des fiches de cette catégorie
 help-import-map = Lire le sens des colonnes dans ce fichier, et le retenir pour les tableaux semblables
-help-import-about = La colonne qui donne le client de chaque ligne
+help-import-about = La colonne qui désigne le client de chaque ligne : son compte, un nom saisi par vous ou son identifiant
 help-export = Exporte vos fiches, sans ce qu’on vous prête
 help-export-format = json contient tout, vcard les contacts, ics l’agenda, csv une sorte de fiches [par défaut : selon le nom du fichier, sinon json]
 help-export-to = Écrire dans ce nouveau fichier, que personne d’autre ne pourra lire [par défaut : la sortie standard]

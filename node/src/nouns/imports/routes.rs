@@ -11,8 +11,8 @@ use std::collections::{BTreeSet, HashMap};
 use allod_protocol::{
     codec::Coded,
     command::{
-        Answer, BroughtView, Command, Consent, GrantState, HeldBackView, ImportCounts, ImportItem, ImportPage,
-        ImportSoFar, ImportView, ImportedView, Mode,
+        AboutOtherView, Answer, BroughtView, Command, Consent, GrantState, HeldBackView, ImportCounts, ImportItem,
+        ImportPage, ImportSoFar, ImportView, ImportedView, Mode,
     },
     id::ImportId,
     path::Selector,
@@ -67,7 +67,7 @@ pub struct ImportedJson {
     pub stay_removed: u64,
     /// The new and the changed ones, a hundred at most.
     pub brought: Vec<BroughtJson>,
-    /// What stays as it was, since others have it: the same request with `yes` changes it.
+    /// What stays as it was. Where others have it, the same request with `yes` changes it.
     pub held_back: Vec<HeldBackJson>,
     /// How much more is held back than listed.
     pub held_back_more: u64,
@@ -126,7 +126,7 @@ impl From<BroughtView> for BroughtJson {
     }
 }
 
-/// A field that would change for a peer who has it.
+/// A field that would change for a peer who has it, or a record that is about somebody else than its row.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct HeldBackJson {
     pub path: String,
@@ -135,12 +135,35 @@ pub struct HeldBackJson {
     pub now: Value,
     /// What it would be, `null` if it would be gone.
     pub then: Value,
+    /// `path` is a record about `peer`, and the row is not. No `yes` changes it, and `skipped` says what to do.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub about_other: bool,
+}
+
+impl From<&AboutOtherView> for HeldBackJson {
+    fn from(other: &AboutOtherView) -> Self {
+        let (path, peer) = (other.record.to_string(), other.about.clone());
+        Self { path, peer, now: Value::Null, then: Value::Null, about_other: true }
+    }
+}
+
+impl From<&AboutOtherView> for SkippedJson {
+    fn from(other: &AboutOtherView) -> Self {
+        let (record, about) = (other.record.to_string(), other.about.clone());
+        Skipped { place: Position::RowOf(record.clone()), reason: Reason::AboutOther { record, about } }.into()
+    }
 }
 
 impl From<HeldBackView> for HeldBackJson {
     fn from(held: HeldBackView) -> Self {
         let value = |value: Option<Kept>| value.as_ref().map_or(Value::Null, json::to_json);
-        Self { path: held.path.to_string(), peer: held.peer, now: value(held.now), then: value(held.then) }
+        Self {
+            path: held.path.to_string(),
+            peer: held.peer,
+            now: value(held.now),
+            then: value(held.then),
+            about_other: false,
+        }
     }
 }
 
@@ -230,7 +253,7 @@ impl From<Skipped> for SkippedJson {
         ("format" = Option<String>, Query, description = "A word of `allod import --format`, such as `csv`; found out unless given"),
         ("kind" = Option<String>, Query, description = "What the records are, where the format does not say"),
         ("map" = Option<String>, Query, description = "TOML that says what the columns of a table are; kept for others of its shape"),
-        ("about" = Option<String>, Query, description = "The column that says whom each record is about"),
+        ("about" = Option<String>, Query, description = "The column that says whom each record is about, as `about` of `/v1/set` does"),
         ("me" = Option<bool>, Query, description = "One card is the person's own: it goes to `contact/me`, where no other one goes"),
         ("yes" = Option<bool>, Query, description = "Also changes what others have, which else is held back"),
         ("import" = Option<String>, Query, description = "The whole id of an import that this file belongs to"),
@@ -281,7 +304,8 @@ async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Re
         false => None,
     };
     let imported = writing.write(&api, format.as_str(), mine, records).await?;
-    Ok(Json(ImportedJson { skipped: skipped.into_iter().map(SkippedJson::from).collect(), ..imported }))
+    let skipped = skipped.into_iter().map(SkippedJson::from).chain(imported.skipped).collect();
+    Ok(Json(ImportedJson { skipped, ..imported }))
 }
 
 /// Any file may be a stranger's export under another name, made to change a rule or the address to which a letter goes.
@@ -356,7 +380,7 @@ impl Writing {
             add(&mut all, page);
         }
         let _ = tokio::task::spawn_blocking(hygiene::give_back_memory).await;
-        let ImportCounts { records, new, changed, unchanged } = all.counts;
+        let (ImportCounts { records, new, changed, unchanged }, others) = (all.counts, all.about_others);
         Ok(ImportedJson {
             import: all.so_far.import.map(|import| import.long()),
             format: format.to_owned(),
@@ -366,8 +390,9 @@ impl Writing {
             unchanged: unchanged + superseded,
             stay_removed: all.stay_removed,
             brought: all.brought.into_iter().map(BroughtJson::from).collect(),
-            held_back: all.held_back.into_iter().map(HeldBackJson::from).collect(),
+            held_back: all.held_back.into_iter().map(HeldBackJson::from).chain(others.iter().map(Into::into)).collect(),
             held_back_more: all.held_back_more,
+            skipped: others.iter().map(SkippedJson::from).collect(),
             ..ImportedJson::default()
         })
     }
@@ -385,6 +410,7 @@ fn add(all: &mut ImportedView, page: ImportedView) {
     all.stay_removed += page.stay_removed;
     all.brought.extend(page.brought.into_iter().take(BROUGHT_MAX - all.brought.len()));
     hold_back(&mut all.held_back, &mut all.held_back_more, page.held_back, page.held_back_more);
+    all.about_others.extend(page.about_others);
     all.so_far = page.so_far;
 }
 
@@ -404,17 +430,18 @@ async fn own_details(api: &Api) -> Result<Vec<allod_protocol::command::FieldView
     }
 }
 
-/// Two entries of one identifier are one record, and the last says how it is: a payment that was pending further up.
+/// Two entries of one identifier and one customer are one record, and the last says how it is: a payment that was pending further up.
 fn newest(mut records: Vec<ImportItem>) -> Vec<ImportItem> {
     let mut last = HashMap::new();
     for (place, item) in records.iter().enumerate() {
         if let Some(given) = &item.identity.given {
-            last.insert((item.record.kind.clone(), given.clone()), place);
+            last.insert((item.record.kind.clone(), item.about.clone(), given.clone()), place);
         }
     }
     let mut place = 0;
     records.retain(|item| {
-        let given = item.identity.given.as_ref().map(|given| (item.record.kind.clone(), given.clone()));
+        let given =
+            item.identity.given.as_ref().map(|given| (item.record.kind.clone(), item.about.clone(), given.clone()));
         place += 1;
         given.is_none_or(|given| last[&given] == place - 1)
     });

@@ -39,10 +39,12 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
     let Some(mut all) = all else {
         return failed.unwrap_or_else(|| Err(Ending::failed(Code::Invalid, "cli-import-no-file", Facts::none())));
     };
-    let is_asked = !args.yes && !args.dry_run && asking::has_terminal() && !all.held_back.is_empty();
     if !screen.is_json() {
         show(screen, &args, &all)?;
     }
+    // No yes lets these in, so nobody is asked. They were shown among what was left out.
+    let about_others: Vec<HeldBackJson> = all.held_back.extract_if(.., |held| held.about_other).collect();
+    let is_asked = !args.yes && !args.dry_run && asking::has_terminal() && !all.held_back.is_empty();
     if is_asked && !agrees(session, &all.held_back, all.held_back_more, "import-would-reach").await? {
         screen.note(&screen.word("import-not-released"));
     } else if is_asked {
@@ -56,6 +58,7 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
         let id = if args.dry_run { "import-would-reach" } else { "import-held-back" };
         screen.print(&reach(screen, &all.held_back, all.held_back_more, id, &typed_again(&args)))?;
     }
+    all.held_back.extend(about_others);
     if screen.is_json() {
         screen.json(&json!(all))?;
     }

@@ -76,6 +76,24 @@ unproven = It calls itself { $name }; nobody has checked this.
 about-peer = This is about { $peer }.
 online = online
 never-seen = not seen yet
+bad-account = An account cannot be called "{ $account }": --about uses that word for all customers, or for none.
+    .try = the same command with the customer’s number
+only-companies-accounts = Only a company gives accounts to its customers.
+    .try = allod peers rename OLD NEW
+peer-account-set = { $has-account ->
+    [yes] { $peer } now has the account { $account }.
+   *[no] { $peer } has no account now.
+ }
+peer-self-named = { $peer } may be a name that they chose themselves, so --about does not take it. Make sure who they are, and give them their account.
+    .try = allod peers account { $id } ACCOUNT
+peer-column-account = Account
+peer-column-id = Id
+page-company-account = Their account with you is { $account }.
+page-company-self-named = They may have chosen their present name themselves. Records are filed only under an account, or under a name that you typed.
+help-peers-account = For a company: sets a customer’s account, which --about takes
+help-peers-account-peer = The customer’s name or id
+help-peers-account-account = The account, as your files write it
+help-peers-account-remove = Take the account away; their records stay theirs
 peer-renamed = { $old } is now called { $new } on this computer.
 sync-started = { $has-peer ->
     [yes] Contacting { $peer }.

@@ -76,6 +76,24 @@ unproven = Son nom déclaré est { $name } ; personne ne l’a vérifié.
 about-peer = Ceci concerne { $peer }.
 online = en ligne
 never-seen = pas encore vu
+bad-account = Un compte ne peut pas s’appeler « { $account } » : pour --about, ce mot désigne tous les clients, ou aucun.
+    .try = la même commande avec le numéro du client
+only-companies-accounts = Seule une entreprise attribue des comptes à ses clients.
+    .try = allod peers rename ANCIEN NOUVEAU
+peer-account-set = { $has-account ->
+    [yes] { $peer } a désormais le compte { $account }.
+   *[no] { $peer } n’a plus de compte.
+ }
+peer-self-named = Ce client a pu choisir lui-même le nom { $peer } : --about ne l’accepte donc pas. Vérifiez qui il est, puis attribuez-lui son compte.
+    .try = allod peers account { $id } COMPTE
+peer-column-account = Compte
+peer-column-id = Identifiant
+page-company-account = Son compte chez vous est { $account }.
+page-company-self-named = Son nom actuel vient peut-être de son propre choix. Les fiches ne sont classées que sous un compte, ou sous un nom saisi par vous.
+help-peers-account = Pour une entreprise : attribue à un client son compte, que --about accepte
+help-peers-account-peer = Le nom ou l’identifiant du client
+help-peers-account-account = Le compte, tel que vos fichiers l’écrivent
+help-peers-account-remove = Retirer le compte ; ses fiches restent les siennes
 peer-renamed = { $old } s’appelle désormais { $new } chez vous.
 sync-started = { $has-peer ->
     [yes] Allod contacte { $peer }.

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::doubts::{BACKUP_WAITS, PAUSED};
 use crate::{
     client::Url,
-    page::{Guest, Page, Shown, Speech, Trouble, company_path, list, post, text},
+    page::{Field, Guest, Page, Shown, Speech, Trouble, company_path, list, post, text},
 };
 
 pub fn routes() -> Router<Page> {
@@ -75,4 +75,19 @@ pub async fn views(guest: &Guest, names: &[&str]) -> Result<Vec<Value>, Trouble>
         views.extend(futures::future::try_join_all(urls.iter().map(|url| guest.get(url))).await?);
     }
     Ok(views)
+}
+
+/// The field for a peer's name. On a company's node it never starts with a name that the peer chose.
+pub fn name_field(speech: &Speech, peer: &Value) -> Markup {
+    let label = speech.word("page-company-call");
+    html! {
+        @if let Some(account) = peer["account"].as_str() {
+            p { (speech.say("page-company-account", [("account", account.into())])) }
+        }
+        @if peer["self_named"] == true {
+            (Field::text("chosen", html! { (label) " " span.hint { (speech.word("page-company-self-named")) } }, ""))
+        } @else {
+            (Field::text("name", label, text(&peer["peer"])))
+        }
+    }
 }

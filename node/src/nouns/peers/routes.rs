@@ -1,6 +1,9 @@
 //! `/v1/peers` and `/v1/sync`: who is paired with us, and how it stands with them.
 
-use allod_protocol::command::{Answer, Command, Direction, GrantView, Page, PeerView};
+use allod_protocol::{
+    command::{Answer, Command, Direction, GrantView, Page, PeerView},
+    naming::SetAccount,
+};
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -16,7 +19,7 @@ use crate::{
 };
 
 pub fn routes() -> Routes {
-    routes!("peers", [peers, changes, peer, rename, sync])
+    routes!("peers", [peers, changes, peer, rename, peer_account, sync])
 }
 
 /// One relationship.
@@ -30,6 +33,12 @@ pub struct PeerJson {
     pub kind: Option<String>,
     /// Its own name for itself, which nothing proves.
     pub calls_itself: String,
+    /// The account that our invitation named, or that was set here since.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub account: Option<String>,
+    /// On a company's node: the company is not known to have chosen `peer`, so `about` does not take that name.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub self_named: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub domain: Option<DomainJson>,
     pub since: String,
@@ -104,6 +113,8 @@ impl From<PeerView> for PeerJson {
             peer: peer.peer,
             kind: peer.kind.map(|kind| kind.as_str()).map(Into::into),
             calls_itself: peer.calls_itself,
+            account: peer.account,
+            self_named: peer.self_named,
             domain: peer.domain.map(Into::into),
             since: known_time(peer.since),
             online: peer.online,
@@ -129,6 +140,14 @@ impl From<PeerView> for PeerJson {
 #[serde(deny_unknown_fields)]
 pub struct RenameRequest {
     to: String,
+}
+
+/// What `POST /v1/peers/{name}/account` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PeerAccountRequest {
+    /// 128 bytes at most, and neither `everybody` nor `nobody`. Without it the peer has no account.
+    account: Option<String>,
 }
 
 /// What `POST /v1/sync` takes.
@@ -180,6 +199,14 @@ async fn peer(api: Api, PathPart(name): PathPart) -> Reply<PeerJson> {
 async fn rename(api: Api, PathPart(name): PathPart, Body(request): Body<RenameRequest>) -> Reply<DoneJson> {
     api.ask(Command::Rename { old: name, new: request.to }).await?;
     Ok(Json(DoneJson::done()))
+}
+
+/// On a company's node: sets or removes the account of a customer. Records stay about whom they are.
+#[utoipa::path(post, path = "/v1/peers/{name}/account", request_body = PeerAccountRequest,
+    responses((status = 200, body = PeerJson)))]
+async fn peer_account(api: Api, PathPart(name): PathPart, Body(request): Body<PeerAccountRequest>) -> Reply<PeerJson> {
+    let id = api.run(SetAccount { peer: name, account: request.account }).await?.0;
+    peer(api, PathPart(id.long())).await
 }
 
 /// Tries to reach a peer, or all of them, at once. Answers with how it stands then.

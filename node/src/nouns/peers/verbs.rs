@@ -20,8 +20,20 @@ pub struct PeersArgs {
 
 #[derive(Subcommand, Debug)]
 pub enum PeersAction {
-    Show { peer: String },
-    Rename { old: String, new: String },
+    Show {
+        peer: String,
+    },
+    Rename {
+        old: String,
+        new: String,
+    },
+    Account {
+        peer: String,
+        #[arg(required_unless_present = "remove")]
+        account: Option<String>,
+        #[arg(long, conflicts_with = "account")]
+        remove: bool,
+    },
 }
 
 pub async fn peers(session: &Session, args: PeersArgs) -> Done {
@@ -32,6 +44,13 @@ pub async fn peers(session: &Session, args: PeersArgs) -> Done {
             let url = Url::new("/v1/peers").part(&old).word("rename");
             let answer = session.post(&url, json!({ "to": new })).await?;
             session.screen.json_or_say(&answer, "peer-renamed", &Facts::none().text("old", old).text("new", new))
+        }
+        Some(PeersAction::Account { peer, account, .. }) => {
+            let url = Url::new("/v1/peers").part(&peer).word("account");
+            let answer = session.post(&url, forms::without_nulls(json!({ "account": account }))).await?;
+            let Some(now) = session.screen.json_or::<PeerJson>(&answer)? else { return Ok(()) };
+            let facts = Facts::none().text("peer", now.peer).text("account", now.account.unwrap_or_default());
+            session.screen.say("peer-account-set", &facts)
         }
     }
 }
@@ -53,6 +72,7 @@ pub fn row(screen: &Screen, peer: &PeerJson) -> Row {
     let queued = peer.queued + peer.due;
     vec![
         ("column-peer", forms::text(&peer.peer)),
+        ("peer-column-account", forms::text(&peer.account)),
         ("column-kind", screen.term("kind", &forms::text(&peer.kind))),
         ("column-calls-itself", shown::calls_itself(screen, peer)),
         ("column-state", state(screen, peer)),
@@ -72,6 +92,8 @@ async fn show(session: &Session, name: &str) -> Done {
     let Some(peer) = screen.json_or::<PeerJson>(&peer)? else { return Ok(()) };
     screen.properties(&[
         ("column-peer", forms::text(&peer.peer)),
+        ("peer-column-id", forms::short(&peer.id)),
+        ("peer-column-account", forms::text(&peer.account)),
         ("column-calls-itself", shown::calls_itself(screen, &peer)),
         ("column-kind", screen.term("kind", &forms::text(&peer.kind))),
         ("column-state", state(screen, &peer)),
@@ -84,6 +106,10 @@ async fn show(session: &Session, name: &str) -> Done {
         ("column-addresses", forms::texts(&peer.addresses)),
         ("column-last-problem", shown::last_problem(screen, peer.last_problem.as_ref())),
     ])?;
+    if peer.self_named && peer.account.is_none() {
+        let facts = Facts::none().text("peer", &peer.peer).text("id", forms::short(&peer.id));
+        forms::say_with_try(screen, "peer-self-named", &facts)?;
+    }
     doubts::say(screen, name, &peer.doubts)?;
     for concern in &peer.concerns {
         let facts = Facts::none().number("count", concern.count).text("peer", &peer.peer);

@@ -46,6 +46,15 @@ no-field = { $record } has nothing called "{ $field }".
     }
 about-another = { $path } is about { $about }: nobody else can get it.
     .try = allod grant { $about } { $path } --purpose PURPOSE
+about-unknown = No customer has "{ $name }" as an account, or as a name that you typed.
+    .try = allod peers
+about-not-chosen = "{ $name }" may be a name that the customer chose, so it does not say who they are.{ $has-account ->
+    [yes] {" "}Their account is { $account }.
+   *[no] {""}
+ } Use their account or their id, { $id }. Or make sure who they are, and give them their account.
+    .try = allod peers account { $id } ACCOUNT
+about-several = "{ $name }" fits several customers, counting those who left: { $fits }. Use an id, or keep the account or name for one of them only.
+    .try = allod peers show { $id }
 about-us = --about is for companies. All your records are about you.
     .try = the same command without --about
 cli-too-much-at-once = These values are too large for one command. The limit is { $most } bytes.
@@ -123,7 +132,7 @@ help-me = Asks for your name, address, phone and email, or shows them
 help-me-change = Ask again, even for what you have already filled in
 help-set = Saves one or more things
 help-set-concluded = For a company: you concluded these values about the customer, by these criteria
-help-set-about = For a company: the only customer who can get the record, or everybody, or nobody
+help-set-about = For a company: the only customer who can get the record (their account, a name that you typed, or their id), or everybody, or nobody
 help-set-fields = PATH[:TYPE]=VALUE, PATH=@FILE, or PATH alone (asks for the value, or reads stdin)
 help-set-more = Either all values are saved, or none. A value in an argument shows in the process list and in the shell's history: give PATH alone and type the value, or send it on stdin. One PATH takes all of stdin, several take a line each; one last line end is dropped. A value that begins with @ is written with two. TYPE is text, integer, decimal, boolean, date, instant, bytes, list or map; without it Allod takes the usual type for that path, then the type of its current value, then text.
 help-get = Shows your own things, or those lent to you

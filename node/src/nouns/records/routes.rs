@@ -54,7 +54,8 @@ pub struct SetItemJson {
     value: Option<serde_json::Value>,
     /// Base64.
     bytes: Option<String>,
-    /// On a company's node: whom the record is about, by a peer's name, `everybody` or `nobody`. It stays as it is unless given.
+    /// On a company's node: whom the record is about, by an account, a name that the company typed, a `c-` id,
+    /// `everybody` or `nobody`. It stays as it is unless given.
     about: Option<String>,
     /// On a company's node: the value is a conclusion about that peer, drawn by these criteria. They are written to `FIELD.concluded`.
     concluded: Option<String>,
@@ -98,7 +99,7 @@ pub struct FieldJson {
     /// Under which selector it would leave, where that is the question.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub selector: Option<String>,
-    /// On a company's node: whom the record is about, by a peer's name or `everybody`. No other peer can get it.
+    /// On a company's node: whom the record is about, in a word that `/v1/set` takes. No other peer can get it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub about: Option<String>,
 }

@@ -29,7 +29,7 @@ impl Live {
         items: &[SetItem],
         about: Vec<(RecordPath, String)>,
     ) -> Result<(), Stop> {
-        let about = about.into_iter().map(|(record, name)| Ok((record, about::read(tx, &name)?)));
+        let about = about.into_iter().map(|(record, name)| Ok((record, about::read(tx, &name, about::Origin::Typed)?)));
         let about = about.collect::<Result<Vec<_>, Stop>>()?;
         let written = record::set(tx, items)?;
         let telling = self.tell_changes(tx, &written, &about)?;
@@ -40,21 +40,12 @@ impl Live {
 
     pub(super) fn import(&mut self, tx: &mut Tx<'_>, mut page: ImportPage) -> Result<Answer, Stop> {
         let items = std::mem::take(&mut page.items);
-        let dry_run = page.dry_run;
-        let mut about = Vec::new();
         let mut import = import::Import::begin(tx, page)?;
         for item in items {
-            let whose = item.about.as_ref().map(|name| about::read(tx, name)).transpose()?;
-            let mut taken = import.take(tx, item)?;
-            if let Some(whose) = whose {
-                if taken.outcome == import::ImportOutcome::Unchanged && about::whose(tx, &taken.record)? != whose {
-                    taken.outcome = import::ImportOutcome::Changed;
-                }
-                about.extend((!dry_run).then(|| (taken.record.clone(), whose)));
-            }
+            let taken = import.take(tx, item)?;
             import.count(taken);
         }
-        let import::Imported { view, written, gone } = import.finish(tx)?;
+        let import::Imported { view, written, gone, about } = import.finish(tx)?;
         self.tell_changes(tx, &written, &about)?;
         self.tell_gone(tx, &gone)?;
         Ok(Answer::Imported(view))

@@ -1,15 +1,18 @@
 //! Rows about somebody whom this company's node does not know: they are left out and named, and all others come in. Once that customer is
 //! paired, the same file again brings what was left out.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use allod_protocol::command::{Answer, Command, ImportItem};
+use allod_protocol::{about::Unusable, command::ImportItem, refusal::Refusal};
 
 use crate::{
-    api::{Api, answered},
+    api::Api,
     failure::Failure,
     import::{Position, Reason, Skipped},
 };
+
+/// Words that the engine resolves in one step, which must stay short. Count.
+const WORDS_PER_STEP: usize = 1_000;
 
 /// Leaves them out of `records`. Returns one reason for each unknown name.
 ///
@@ -23,13 +26,19 @@ pub(super) async fn leave_out(api: &Api, records: &mut Vec<ImportItem>) -> Resul
     if counts.is_empty() {
         return Ok(Vec::new());
     }
-    let names = counts.keys().cloned().collect();
-    answered!(Answer::Unknown(unknown) = api.ask(Command::Unknown { names }).await?);
-    let unknown: BTreeSet<String> = unknown.into_iter().collect();
-    records.retain(|record| record.about.as_ref().is_none_or(|name| !unknown.contains(name)));
-    let skipped = |name: String| {
-        let records = counts[&name];
-        Skipped { place: Position::About { name }, reason: Reason::NoPeer { records } }
-    };
-    Ok(unknown.into_iter().map(skipped).collect())
+    let mut skipped = Vec::new();
+    let words: Vec<String> = counts.keys().cloned().collect();
+    for some in words.chunks(WORDS_PER_STEP) {
+        for (name, why) in api.run(Unusable(some.to_vec())).await?.0 {
+            let records = counts.remove(&name).unwrap_or_default();
+            let reason = match why {
+                Refusal::AboutNotChosen { id, .. } => Reason::NotChosen { records, id },
+                Refusal::AboutSeveral { fits, .. } => Reason::SeveralPeers { records, fits },
+                _ => Reason::NoPeer { records },
+            };
+            skipped.push(Skipped { place: Position::About { name }, reason });
+        }
+    }
+    records.retain(|record| record.about.as_ref().is_none_or(|name| counts.contains_key(name)));
+    Ok(skipped)
 }

@@ -1,0 +1,104 @@
+//! A shop's files and its customers, between real nodes: nobody gets what is another's.
+
+use allod_tests::process::{Engine, Node, World};
+
+use super::answering::{Tab, asks, awaits};
+
+/// The shop invites somebody, and types no name for them.
+fn invites(shop: &Node, customer: &Node, options: &str) {
+    let mut waiting = shop.begins(&format!("invite --yes --json {options}"));
+    customer.does(&format!("accept {} --yes", waiting.next_json()["invitation"].as_str().unwrap()));
+    assert_eq!(waiting.end().0, 0);
+}
+
+fn file(world: &World, name: &str, text: &str) -> String {
+    let path = world.place().join(name);
+    std::fs::write(&path, text).unwrap();
+    path.display().to_string()
+}
+
+/// All that a customer has after the shop has answered their request for access.
+fn accessed(customer: &Node, shop: &Node) -> String {
+    let id = asks(customer, shop, "access");
+    shop.does(&format!("rights answer {id} done --yes"));
+    awaits(customer, &id, "transfer", "complete");
+    customer.types("export").good().said()
+}
+
+#[test]
+fn who_names_herself_like_a_customer_who_has_not_paired_gets_nothing_of_his() {
+    let world = World::new(Engine::Sled);
+    let (shop, eve, ben) = (world.vendor("shop"), world.person("10042"), world.person("Ben"));
+    invites(&shop, &eve, "--account 10077");
+    let orders = file(&world, "orders.csv", "customer,item\n10042,his lamp\n10077,her chair\n10099,a desk\n");
+    let import = format!("import {orders} --kind purchase --about customer --yes");
+    let first = shop.does(&import);
+    let skipped: Vec<_> = first["skipped"].as_array().unwrap().iter().map(|one| one["id"].clone()).collect();
+    assert_eq!(skipped, ["import-skip-not-chosen", "import-skip-no-peer"]);
+    assert!(shop.refused("set purchase/9/item=x --about 10042").message.contains("Their account is 10077"));
+    invites(&shop, &ben, "--account 10042");
+    assert_eq!(shop.does(&import)["new"], 1);
+    let (hers, his) = (accessed(&eve, &shop), accessed(&ben, &shop));
+    assert!(hers.contains("her chair") && !hers.contains("his lamp"), "{hers}");
+    assert!(his.contains("his lamp") && !his.contains("her chair"), "{his}");
+}
+
+#[test]
+fn two_customers_rows_with_one_id_stay_two_records_and_an_export_moves_none() {
+    let world = World::new(Engine::Sled);
+    let (shop, ana, ben) = (world.vendor("shop"), world.person("Ana"), world.person("Ben"));
+    invites(&shop, &ana, "--account A1");
+    invites(&shop, &ben, "--account B2");
+    let import = |rows: &str| {
+        let text = format!("Date,Amount,Description,Transaction ID,customer,door_code\n{rows}");
+        shop.does(&format!("import {} --kind transaction --about customer --yes", file(&world, "till.csv", &text)))
+    };
+    assert_eq!(import("2026-01-15,-10.00,Lamp,INV-00000001,A1,her door\n")["new"], 1);
+    assert_eq!(import("2026-01-15,-20.00,Desk,INV-00000001,B2,\n")["new"], 1);
+    let both = "2026-02-15,-1.00,Pen,INV-00000002,A1,\n2026-02-16,-2.00,Ink,INV-00000002,B2,\n";
+    assert_eq!([import(both)["new"].clone(), import(both)["unchanged"].clone()], [2, 2]);
+
+    let export = shop.types("export").good().said().replace("\"about\":\"A1\"", "\"about\":\"B2\"");
+    let import = format!("import {} --yes", file(&world, "all.json", &export));
+    let moved = shop.does(&import);
+    assert_eq!((&moved["changed"], moved["held_back"].as_array().unwrap().len()), (&0.into(), 2));
+    let said = shop.types(&import).good().said();
+    assert!(said.contains("held back") && !said.contains("--yes"), "{said}");
+    assert_eq!(shop.refused(&format!("{import} --strict")).exit, 1);
+    let his = accessed(&ben, &shop);
+    assert!(his.contains("Desk") && !his.contains("her door"), "{his}");
+}
+
+#[test]
+fn a_form_that_is_sent_as_it_came_does_not_make_a_strangers_name_the_companys() {
+    let world = World::new(Engine::Sled);
+    let (shop, eve) = (world.vendor("shop"), world.person("10042"));
+    invites(&shop, &eve, "");
+    let (tab, set) = (Tab::of(&shop), "set order/1/item=lamp --about 10042");
+    assert!(tab.get("/companies/10042").contains("name=\"chosen\" autocomplete=\"off\" value=\"\""));
+    for form in ["chosen=", "name=10042"] {
+        tab.post("/companies/10042/name", form);
+        assert_eq!(shop.refused(set).code, "not_found");
+    }
+    tab.post("/companies/10042/name", "chosen=10042");
+    shop.does(set);
+    assert_eq!(shop.does("peers account 10042 K7")["account"], "K7");
+    shop.does("set order/1/item=lamp --about K7");
+    assert!(shop.does("peers account K7 --remove")["account"].is_null());
+}
+
+#[test]
+fn a_script_erases_nothing_and_reports_no_breach_without_a_yes() {
+    let world = World::new(Engine::Sled);
+    let (shop, ana) = (world.vendor("shop"), world.person("Ana"));
+    invites(&shop, &ana, "--account 1");
+    shop.does("set order/1/item=lamp --about 1");
+    let id = asks(&ana, &shop, "erase");
+    for answer in ["done", "partly --ground bills", "done --by-hand"] {
+        assert_eq!(shop.refused(&format!("rights answer {id} {answer}")).exit, 2, "{answer}");
+    }
+    assert_eq!(shop.refused("breach contact/me/city --text stolen").exit, 2);
+    assert_eq!(shop.get("order/1/item"), "lamp");
+    shop.does(&format!("rights answer {id} done --yes"));
+    assert_eq!(shop.refused("get order/1/item").code, "not_found");
+}
