@@ -139,7 +139,7 @@ pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> Result<Whose, Stop> {
             None => Refusal::AboutUnknown { name },
         },
         [oldest, ..] => {
-            let fits = id::told_apart(fitting.iter().map(|peer| peer.id.long()));
+            let fits = id::some_of(fitting.iter().map(|peer| peer.id.long()));
             Refusal::AboutSeveral { name, fits, id: oldest.id.long() }
         }
     }

@@ -143,7 +143,7 @@ pub trait Case: Coded + Listed {
             0 => Err(Self::not_found(beginning).into()),
             1 => Ok(fitting.remove(0).1),
             _ => {
-                let fits = id::told_apart(fitting.into_iter().map(|(shown, _)| shown));
+                let fits = id::some_of(fitting.into_iter().map(|(shown, _)| shown));
                 Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
             }
         }

@@ -1,7 +1,7 @@
 //! Ids: sixteen random bytes each, and a type each, so that a grant id cannot stand where a log id belongs.
 //!
-//! People see a short form, `g-` and eight letters of lower-case Crockford Base32; the whole id is 26 letters, and any unambiguous beginning
-//! is accepted.
+//! An id is written as a prefix such as `g-` and 26 letters of lower-case Crockford Base32. Programs always get all of
+//! them. People see the first eight ([`abridged`]), and any unambiguous beginning is accepted.
 
 use std::marker::PhantomData;
 
@@ -60,6 +60,12 @@ macro_rules! id {
             pub fn long(&self) -> String {
                 $crate::id::long($letter, &self.0)
             }
+
+            /// Its beginning, as people see it.
+            #[must_use]
+            pub fn short(&self) -> String {
+                self.long()[..$letter.len() + $crate::id::SHOWN_LETTERS].to_owned()
+            }
         }
 
         impl $crate::id::ShortId for $name {
@@ -80,7 +86,7 @@ macro_rules! id {
 
         impl std::fmt::Display for $name {
             fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-                f.write_str(&self.long()[..$letter.len() + $crate::id::SHOWN_LETTERS])
+                f.write_str(&self.long())
             }
         }
     };
@@ -183,16 +189,38 @@ pub(crate) fn long(prefix: &str, bytes: &[u8; 16]) -> String {
     text
 }
 
-/// A few of these ids, each as long as it takes to tell it from the others.
-pub(crate) fn told_apart(long: impl Iterator<Item = String>) -> String {
+/// A few of these ids, in order.
+pub(crate) fn some_of(long: impl Iterator<Item = String>) -> String {
     const NAMED_MAX: usize = 5;
     let mut long: Vec<String> = long.collect();
     long.sort();
-    let alike = |two: &[String]| two[0].bytes().zip(two[1].bytes()).take_while(|(one, other)| one == other).count();
-    let letters = long.windows(2).map(alike).max().unwrap_or(0) + 1;
-    let shown = letters.max("g-".len() + SHOWN_LETTERS);
-    let named = long.iter().take(NAMED_MAX).map(|id| &id[..shown.min(id.len())]);
-    named.collect::<Vec<_>>().join(", ")
+    long.truncate(NAMED_MAX);
+    long.join(", ")
+}
+
+/// A text for people: each whole id in it is cut to its beginning. An id stays whole if it is part of a path, or if
+/// another one in the text begins alike.
+#[must_use]
+pub fn abridged(text: &str) -> String {
+    const SHOWN: usize = "g-".len() + SHOWN_LETTERS;
+    let is_gap = |c: char| !c.is_alphanumeric() && !"-_/.".contains(c);
+    let ids: Vec<&str> = text.split(is_gap).filter_map(whole_id).collect();
+    let mut shown = String::with_capacity(text.len());
+    for piece in text.split_inclusive(is_gap) {
+        let is_distinct = |id: &&str| ids.iter().all(|other| other == id || other[..SHOWN] != id[..SHOWN]);
+        match whole_id(piece.trim_end_matches(is_gap)).filter(is_distinct) {
+            Some(id) => shown.extend([&id[..SHOWN], &piece[id.len()..]]),
+            None => shown.push_str(piece),
+        }
+    }
+    shown
+}
+
+/// The word without a full stop behind it, if it is a whole id. A pseudonym is the name of a record, and does not count.
+fn whole_id(word: &str) -> Option<&str> {
+    let id = word.trim_end_matches('.');
+    let (prefix, letters) = id.split_once('-')?;
+    (prefix.len() == 1 && prefix != "p" && whole_bytes(letters)?.len() == 16).then_some(id)
 }
 
 const NO_DIGIT: u8 = u8::MAX;
@@ -260,8 +288,22 @@ mod tests {
         other[15] = 0xfe;
         let other = GrantId::from_bytes(other);
         assert_ne!(one.long(), other.long());
-        assert!(one.long().starts_with(&one.to_string()));
-        assert_eq!(one.to_string().len(), 2 + SHOWN_LETTERS);
-        assert_eq!(one.long(), "g-7zzzzzzzzzzzzzzzzzzzzzzzzz");
+        assert!(one.long().starts_with(&one.short()));
+        assert_eq!(one.short().len(), 2 + SHOWN_LETTERS);
+        assert_eq!(one.to_string(), "g-7zzzzzzzzzzzzzzzzzzzzzzzzz");
+    }
+
+    #[test]
+    fn people_see_the_beginning_of_an_id_unless_they_need_all_of_it() {
+        let id = "g-7zzzzzzzzzzzzzzzzzzzzzzzzz";
+        assert_eq!(
+            abridged(&format!("«\u{a0}{id}\u{a0}», ({id}) {id}.")),
+            "«\u{a0}g-7zzzzzzz\u{a0}», (g-7zzzzzzz) g-7zzzzzzz."
+        );
+        for whole in
+            [format!("copy/{id}/x"), format!("{id}.pdf"), format!("{id}, {}y", &id[..27]), id.replace('g', "p")]
+        {
+            assert_eq!(abridged(&whole), whole);
+        }
     }
 }

@@ -316,7 +316,7 @@ impl Relationship {
         tx.get(&Key::relationship(id))
     }
 
-    /// The relationship of a petname, of an id or its beginning, or else of an account, in any state.
+    /// The relationship of a petname, of an account, or of an id or its beginning, in any state.
     pub fn named(tx: &Tx<'_>, petname: &str) -> Result<Self, Stop> {
         match tx.get(&Key::petname(tx.petname_tag(petname)))? {
             Some(PeerRef(id)) => Ok(Self::load(tx, id)?),
@@ -336,11 +336,11 @@ impl Relationship {
         Chosen::holders(tx, word)?.into_iter().map(|id| Self::load(tx, id)).collect()
     }
 
-    /// No petname begins like an id.
+    /// No petname begins like an id, but an account may, and it comes first.
     fn identified(tx: &Tx<'_>, beginning: &str) -> Result<Self, Stop> {
-        let mut fitting = Self::beginning_with(tx, beginning)?;
+        let mut fitting = Self::chosen_as(tx, beginning)?;
         if fitting.is_empty() {
-            fitting = Self::chosen_as(tx, beginning)?;
+            fitting = Self::beginning_with(tx, beginning)?;
         }
         match fitting.len() {
             0 => {
@@ -350,7 +350,7 @@ impl Relationship {
             }
             1 => Ok(fitting.remove(0)),
             _ => {
-                let fits = id::told_apart(fitting.iter().map(|relationship| relationship.id.long()));
+                let fits = id::some_of(fitting.iter().map(|relationship| relationship.id.long()));
                 Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
             }
         }

@@ -20,6 +20,12 @@ pub trait Text {
     fn as_text(&self) -> &str;
 }
 
+impl Text for str {
+    fn as_text(&self) -> &str {
+        self
+    }
+}
+
 impl Text for String {
     fn as_text(&self) -> &str {
         self

@@ -6,7 +6,10 @@
 
 use std::{io, path::Path};
 
-use allod_protocol::refusal::{Code, Refusal};
+use allod_protocol::{
+    id::abridged,
+    refusal::{Code, Refusal},
+};
 use serde_json::{Value, json};
 
 use crate::{
@@ -74,9 +77,14 @@ impl Failure {
         self.code
     }
 
-    /// Both lines in that language; in English where the catalogue lacks what a newer node says.
+    /// Both lines for people, in that language; in English where the catalogue lacks what a newer node says.
     #[must_use]
     pub fn two_lines(&self, lang: Lang) -> (String, String) {
+        let (what, attempt) = self.with_whole_ids(lang);
+        (abridged(&what), abridged(&attempt))
+    }
+
+    fn with_whole_ids(&self, lang: Lang) -> (String, String) {
         match &self.sent {
             Some(sent) if lang == Lang::English || !Messages::of(lang).has(&self.id) => sent.clone(),
             _ => Messages::of(lang).two_lines(&self.id, &self.facts),
@@ -86,7 +94,7 @@ impl Failure {
     /// The object for programs.
     #[must_use]
     pub fn json(&self) -> Value {
-        let (message, attempt) = self.two_lines(Lang::English);
+        let (message, attempt) = self.with_whole_ids(Lang::English);
         json!({ "error": { "code": self.code.as_str(), "message": message, "try": attempt } })
     }
 }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    id::SHOWN_LETTERS,
+    id::abridged,
     path::{FieldPath, Path},
     petname::EVERYBODY,
     purpose::Purpose,
@@ -61,7 +61,7 @@ pub fn texts(list: &[String]) -> String {
 
 /// Whom a company's record is about; empty for nobody.
 pub fn about(screen: &Screen, about: &impl Text) -> String {
-    if about.as_text() == EVERYBODY { screen.word("about-everybody") } else { text(about) }
+    if about.as_text() == EVERYBODY { screen.word("about-everybody") } else { short(about) }
 }
 
 /// What is lent, as the reader says it: `your city and your name`. What has no such words is named by its path.
@@ -137,8 +137,8 @@ pub fn without_nulls(mut request: Value) -> Value {
 }
 
 /// The beginning of an id, as people see it.
-pub fn short(id: &str) -> String {
-    plain(id).chars().take("g-".len() + SHOWN_LETTERS).collect()
+pub fn short(id: &(impl Text + ?Sized)) -> String {
+    abridged(&plain(id.as_text()))
 }
 
 /// As much of a text as the cell of a table shows.

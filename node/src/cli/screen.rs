@@ -6,7 +6,7 @@
 
 use std::io::{self, IsTerminal, Write};
 
-use allod_protocol::{purpose::Purpose, time::Timestamp};
+use allod_protocol::{id::abridged, purpose::Purpose, time::Timestamp};
 use comfy_table::{Attribute, Cell, ColumnConstraint, ContentArrangement, Table as Drawn, Width, presets};
 use jiff::tz::TimeZone;
 use serde_json::Value;
@@ -160,16 +160,17 @@ impl Screen {
         &self.zone
     }
 
-    /// A sentence in the reader's language.
+    /// A sentence in the reader's language. Of an id it shows the beginning.
     #[must_use]
     pub fn text(&self, id: &str, facts: &Facts) -> String {
-        self.messages.text(id, facts)
+        abridged(&self.messages.text(id, facts))
     }
 
     /// What happened and what to try, in the reader's language.
     #[must_use]
     pub fn two_lines(&self, id: &str, facts: &Facts) -> (String, String) {
-        self.messages.two_lines(id, facts)
+        let (what, attempt) = self.messages.two_lines(id, facts);
+        (abridged(&what), abridged(&attempt))
     }
 
     /// A word or a sentence without facts.
@@ -268,7 +269,10 @@ impl Screen {
     /// Says how to read on, if a listing has more.
     pub fn note_more(&self, cursor: Option<String>) {
         if let Some(cursor) = cursor {
-            self.remark("more-follow", &Facts::none().text("cursor", cursor));
+            // A cursor may be an id, and works only whole.
+            if !self.is_json() {
+                self.note(&self.messages.text("more-follow", &Facts::none().text("cursor", cursor)));
+            }
         }
     }
 

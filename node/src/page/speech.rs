@@ -116,7 +116,7 @@ impl Speech {
     fn fill(&self, id: &str, parts: &[(&'static str, Part<'_>)], is_html: bool) -> String {
         let facts = parts.iter().fold(Facts::none(), |facts, (name, part)| match part {
             Part::Number(number) => facts.number(*name, *number),
-            Part::Text(text) if is_html => facts.text(*name, text.render()),
+            Part::Text(text) if is_html => facts.text(*name, allod_protocol::id::abridged(text).render()),
             Part::Name(text) if is_html => facts.text(*name, bdi(text)),
             Part::Text(text) | Part::Marked(PreEscaped(text)) => facts.text(*name, text),
             Part::Name(text) => facts.text(*name, *text),
@@ -138,7 +138,7 @@ impl Speech {
     /// What the terminal says to this, in its own catalogue, as plain text.
     #[must_use]
     pub fn terminal(&self, id: &str, facts: &Facts) -> Option<String> {
-        self.has(id).then(|| self.messages().two_lines(id, facts).0)
+        self.has(id).then(|| allod_protocol::id::abridged(&self.messages().two_lines(id, facts).0))
     }
 
     /// Several in one sentence: "a, b and c".

@@ -13,7 +13,7 @@ use crate::{
     command::{
         Consent, Gone, HeldBackView, ImportCounts, ImportView, ImportedView, Listing, Page, UndoneView, Written,
     },
-    id::{ImportId, told_apart},
+    id::{ImportId, some_of},
     limits::{HELD_BACK_MAX, IMPORT_SOURCES_MAX},
     path::{FieldName, RecordPath},
     record::{
@@ -133,7 +133,7 @@ fn named(tx: &Tx<'_>, beginning: &str) -> Result<(ImportId, ImportRow), Stop> {
     let mut fitting = tx.scan::<ImportRow>(&Key::imports(&bytes), None, usize::MAX)?;
     fitting.retain(|(key, _)| ImportId::from_bytes(key.sixteen(0)).long().starts_with(beginning));
     if fitting.len() > 1 {
-        let fits = told_apart(fitting.iter().map(|(key, _)| ImportId::from_bytes(key.sixteen(0)).long()));
+        let fits = some_of(fitting.iter().map(|(key, _)| ImportId::from_bytes(key.sixteen(0)).long()));
         return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into());
     }
     let (key, row) = fitting.pop().ok_or_else(unknown)?;

@@ -42,7 +42,7 @@ impl Proposal {
         let long = |one: &Self| one.agreement.map(|hash| AgreementId::of(&hash).long());
         all.retain(|one| long(one).is_some_and(|id| id.starts_with(beginning)));
         if all.len() > 1 {
-            let fits = id::told_apart(all.iter().filter_map(long));
+            let fits = id::some_of(all.iter().filter_map(long));
             return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits });
         }
         all.pop().ok_or_else(|| Refusal::NoSuchCase { id: beginning.to_owned(), verb: "agreements".to_owned() })

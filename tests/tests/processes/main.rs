@@ -23,6 +23,7 @@ mod desktop;
 mod domain;
 mod faults;
 mod home;
+mod ids;
 mod insights;
 mod ledger;
 mod lending;

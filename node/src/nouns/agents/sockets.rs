@@ -32,7 +32,7 @@ struct Served(Mutex<BTreeMap<AgentId, AbortHandle>>);
 
 /// Where an assistant's socket is.
 pub fn path(home: &Path, id: AgentId) -> PathBuf {
-    home.join(id.to_string()).join(SOCKET)
+    home.join(id.short()).join(SOCKET)
 }
 
 /// The assistants' folders in a home.
@@ -66,12 +66,12 @@ pub fn update(api: &Api) -> Result<(), Failure> {
     let mut served = served.0.lock().unwrap_or_else(PoisonError::into_inner);
     let agents = api.node().gate().agents.borrow().clone();
     served.extract_if(.., |id, _| !agents.contains(id) || !path(home, *id).exists()).for_each(|(_, task)| task.abort());
-    for folder in folders(home).filter(|folder| agents.iter().all(|id| !folder.ends_with(id.to_string()))) {
+    for folder in folders(home).filter(|folder| agents.iter().all(|id| !folder.ends_with(id.short()))) {
         let _ = fs::remove_file(folder.join(SOCKET));
         let _ = fs::remove_dir(folder);
     }
     for id in Vec::from_iter(agents.into_iter().filter(|id| !served.contains_key(id))) {
-        let folder = home.join(id.to_string());
+        let folder = home.join(id.short());
         DirBuilder::new().recursive(true).mode(0o700).create(&folder).map_err(|error| Failure::io(&folder, &error))?;
         let (socket, tools) = (Socket::bind(&path(home, id))?, super::tools::router(api.clone(), id));
         let pace = Pace { connections_max: CONNECTIONS_MAX, file_max_bytes: 0, ..Pace::default() };

@@ -235,8 +235,10 @@ impl Caller {
     async fn give_back(&self, give_back: GiveBack) -> Result<Value, Denied> {
         let (mut asks, loans) = self.borrowed().await?;
         if let Some(id) = give_back.ask.filter(|id| !id.is_empty()) {
-            asks.retain(|ask| ask.ask == id);
-            if asks.is_empty() {
+            asks.retain(|ask| ask.ask.starts_with(&id));
+            if asks.len() > 1 {
+                return Err(Denied(Code::Usage, "Several of your asks begin so.", "Give the whole id."));
+            } else if asks.is_empty() {
                 return Err(Denied(Code::NotFound, "You made no such ask.", "Call lent to see your asks."));
             }
         }

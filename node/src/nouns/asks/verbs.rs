@@ -126,7 +126,7 @@ fn row(screen: &Screen, ask: &AskJson) -> Row {
 
 fn properties(screen: &Screen, ask: &AskJson) -> Row {
     vec![
-        ("column-ask", forms::text(&ask.ask)),
+        ("column-ask", forms::short(&ask.ask)),
         ("column-peer", forms::text(&ask.peer)),
         ("column-direction", screen.term("ask-direction", &ask.direction)),
         ("column-selectors", selectors(screen, ask)),
@@ -138,7 +138,7 @@ fn properties(screen: &Screen, ask: &AskJson) -> Row {
         ("column-at", screen.time(&ask.at)),
         ("column-state", screen.term("ask-state", &ask.state)),
         ("column-declined-because", forms::text(&ask.declined_because)),
-        ("column-grant", forms::text(&ask.grant)),
+        ("column-grant", forms::short(&ask.grant)),
     ]
 }
 

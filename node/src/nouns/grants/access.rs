@@ -80,7 +80,7 @@ async fn of_peer(session: &Session, args: AccessArgs) -> Done {
             ("column-purge", verbs::copy(screen, grant)),
             ("column-last-delivery", screen.time(&grant.last_delivery)),
             ("column-last-use", screen.time(&grant.last_use)),
-            ("column-grant", forms::text(&grant.grant)),
+            ("column-grant", forms::short(&grant.grant)),
         ]
     };
     if !session.screen.is_json() {

@@ -143,7 +143,7 @@ pub fn say_granted(session: &Session, answer: &Value) -> Done {
 
 pub fn row(screen: &Screen, grant: &GrantJson) -> Row {
     vec![
-        ("column-grant", forms::text(&grant.grant)),
+        ("column-grant", forms::short(&grant.grant)),
         ("column-peer", forms::text(&grant.peer)),
         ("column-direction", direction(screen, grant)),
         ("column-selectors", forms::texts(&grant.selectors)),
@@ -230,7 +230,7 @@ async fn show(session: &Session, id: &str) -> Done {
     let grant = session.get(&Url::new("/v1/grants").part(id)).await?;
     let Some(GrantDetailJson { grant, entries, used }) = screen.json_or(&grant)? else { return Ok(()) };
     screen.properties(&[
-        ("column-grant", forms::text(&grant.grant)),
+        ("column-grant", forms::short(&grant.grant)),
         ("column-peer", forms::text(&grant.peer)),
         ("column-direction", direction(screen, &grant)),
         ("column-selectors", forms::texts(&grant.selectors)),

@@ -142,7 +142,7 @@ fn skipped_row(screen: &Screen, item: &SkippedJson) -> Row {
     };
     vec![
         ("column-where", item.file.as_ref().map_or(place.clone(), |file| format!("{}, {place}", plain(file)))),
-        ("column-why", why),
+        ("column-why", forms::short(&why)),
     ]
 }
 

@@ -62,7 +62,7 @@ pub fn row(screen: &Screen, entry: &EntryJson) -> Row {
 
 /// What an entry did, in a few words. The node's own English summary serves where the catalogue has none.
 fn summary(screen: &Screen, entry: &EntryJson) -> String {
-    let sent = forms::text(&entry.summary);
+    let sent = forms::short(&entry.summary);
     if screen.lang() == Lang::English && !sent.is_empty() {
         return sent;
     }
@@ -120,7 +120,7 @@ async fn verify(session: &Session, peer: Option<&str>) -> Done {
     } else {
         for (place, gap) in answer.gaps.iter().enumerate() {
             let known = answer.gaps_of.get(place).and_then(|gap| line(screen, gap));
-            screen.print(&known.unwrap_or_else(|| forms::text(gap)))?;
+            screen.print(&known.unwrap_or_else(|| forms::short(gap)))?;
         }
     }
     if whole { Ok(()) } else { Err(Ending::failed(Code::Damaged, "cli-log-not-whole", Facts::none())) }

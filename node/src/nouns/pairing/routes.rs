@@ -278,7 +278,7 @@ mod tests {
         let id = InvitationId::from_bytes([0xa7; 16]);
         let long = id.long();
         assert_eq!(read_id(&long), Some(id));
-        for text in [&long[..long.len() - 1], &format!("{long}0"), &long.to_uppercase(), "v-", "", &id.to_string()] {
+        for text in [&long[..long.len() - 1], &format!("{long}0"), &long.to_uppercase(), "v-", "", &id.short()] {
             assert_eq!(read_id(text), None, "{text}");
         }
     }

@@ -42,7 +42,7 @@ async fn one(guest: Guest, id: String) -> Shown {
     let peer = guest.peer(name).await?;
     let mut loans =
         guest.all(&Url::new("/v1/grants").with("direction", "given").with("peer", name), usize::MAX).await?;
-    loans.retain(|loan| texts(&breach["grants"]).iter().any(|id| id.starts_with(text(&loan["grant"]))));
+    loans.retain(|loan| texts(&breach["grants"]).contains(&text(&loan["grant"])));
     let still_lent: Vec<String> = texts(&breach["still_lent"]).into_iter().map(str::to_owned).collect();
     let say = |id| speech.about(id, name);
     let day = |at: &Value| speech.day(text(at));

@@ -86,7 +86,7 @@ fn show(screen: &Screen, breach: &BreachJson) -> Done {
         .text("when", screen.time(&breach.at))
         .text("day", screen.time(&breach.since))
         .text("things", forms::things(screen, &breach.selectors))
-        .text("loans", breach.grants.iter().filter_map(|id| id.get(..10)).collect::<Vec<_>>().join(", "))
+        .text("loans", breach.grants.join(", "))
         .text("line", revoke_line(&breach.peer, &breach.still_lent))
         .text("id", &breach.breach);
     screen.say("watching-reported", &facts)?;

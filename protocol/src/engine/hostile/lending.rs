@@ -170,8 +170,8 @@ fn a_grant_is_taken_back_by_its_id_whatever_ids_others_choose() {
     bytes[15] ^= 1;
     let theirs = GrantId::from_bytes(bytes);
     is_lent(&mut ours, &mut peer, theirs, "contact/me/street");
-    let short = mine.to_string();
-    assert_eq!(short, theirs.to_string());
+    let short = mine.short();
+    assert_eq!(short, theirs.short());
 
     let shown = ours.sees(|tx| Grant::find(tx, peer.ours, theirs).unwrap().unwrap().shown.to_string());
     for (typed, meant) in [(&short, mine), (&shown, theirs)] {

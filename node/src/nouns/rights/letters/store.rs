@@ -66,7 +66,7 @@ pub async fn all(api: &Api, beginning: &str) -> Result<Vec<Proceeding>, Failure>
 pub async fn named(api: &Api, beginning: &str) -> Result<Option<Proceeding>, Failure> {
     let mut found = all(api, beginning).await?;
     if found.len() > 1 {
-        let fits = found.iter().map(Proceeding::reference).collect::<Vec<_>>().join(", ");
+        let fits = found.iter().map(|one| one.request.as_str()).collect::<Vec<_>>().join(", ");
         return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into());
     }
     Ok(found.pop())
