@@ -134,6 +134,7 @@ mod contract {
             "get /v1/collect",
             "post /v1/collect",
             "post /v1/collect/remove",
+            "post /v1/collect/retry",
             "get /v1/companies",
             "post /v1/companies",
             "get /v1/companies/{who}",

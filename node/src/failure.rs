@@ -122,10 +122,15 @@ allod_protocol::refusals! {
     ImportForeignExport { } = "node-import-foreign-export", Invalid;
     /// A company's file holds records that a loan would pass on.
     ImportWouldLeave { } = "node-import-would-leave", Invalid;
+    /// `cause` is a word of [`crate::sandbox::Stopped`]. `file` may be empty.
+    FileStopped { file: Text, cause: Text } = "node-file-stopped", Invalid;
+    /// The system would not start or confine the process that reads files.
+    ReaderNotStarted { } = "node-reader-not-started", Failed;
     NoOwnCard { cards: Number } = "node-no-own-card", Invalid;
     SeveralOwnCards { fits: Text } = "node-several-own-cards", Invalid;
     NoFolder { folder: Text } = "node-no-folder", NotFound;
     NotCollected { folder: Text } = "node-not-collected", NotFound;
+    NotGivenUp { file: Text } = "node-not-given-up", NotFound;
     TooManyFolders { most: Number } = "node-too-many-folders", Conflict;
 
     // The register of companies.

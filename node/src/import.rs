@@ -9,8 +9,10 @@
 
 mod amazon;
 mod archive;
+mod budget;
 mod calendar;
 mod camt;
+pub mod confined;
 mod csv;
 mod detect;
 mod digest;
@@ -27,6 +29,7 @@ mod markup;
 mod mt940;
 mod names;
 mod ofx;
+pub mod opening;
 mod power;
 mod qif;
 mod reasons;
@@ -39,16 +42,21 @@ mod xlsx;
 use allod_protocol::{
     limits::FIELDS_PER_RECORD_MAX,
     path::{FieldName, Kind},
+    refusal::Fact,
     value::Value,
 };
 use serde::{Deserialize, Serialize};
 
-use self::limits::{COLUMNS_MAX, FILE_MAX_BYTES, JSON_ITEM_MAX_BYTES, RECORDS_MAX, SKIPS_MAX};
-use crate::failure::{Failure, NodeRefusal};
+use self::budget::{Budget, TOO_MUCH};
+use self::limits::{COLUMNS_MAX, FILE_MAX_BYTES, JSON_ITEM_MAX_BYTES, RECORDS_MAX, SKIPS_MAX, SKIPS_MAX_BYTES};
+use crate::{
+    failure::{Failure, NodeRefusal},
+    sandbox::Stopped,
+};
 
 pub use allod_protocol::command::{Identity, ImportItem};
 
-pub use self::archive::{Archive, Member, UnpackBudget, unreadable};
+pub use self::archive::{Archive, Member, ZIP_ENTRY};
 pub use self::csv::map::{TableMap, TableMaps};
 pub use self::formats::{EXPORTS, Format};
 pub use self::reasons::{JsonFault, LooksLike, Position, Reason, Skipped, said};
@@ -136,6 +144,8 @@ pub enum ImportError {
     TooLarge { bytes: usize },
     /// Too many records for one import.
     TooManyRecords,
+    /// The file was given up. A reader says so only of its own budget, and leaves the name to its caller.
+    Stopped { file: String, why: Stopped },
     /// One object of a JSON file that is too big to be a record.
     ItemTooLarge { item: u64 },
     /// A table that is too wide.
@@ -169,6 +179,7 @@ impl From<ImportError> for Failure {
                 NodeRefusal::ImportTooLarge { bytes: bytes as u64, most: FILE_MAX_BYTES as u64 }
             }
             ImportError::TooManyRecords => NodeRefusal::ImportTooManyRecords { most: RECORDS_MAX as u64 },
+            ImportError::Stopped { file, why } => return why.failure(&file),
             ImportError::ItemTooLarge { item } => {
                 NodeRefusal::ImportItemTooLarge { item, most: JSON_ITEM_MAX_BYTES as u64 }
             }
@@ -214,7 +225,7 @@ pub fn record_name(words: &str) -> String {
     names::slug(words).unwrap_or_else(|| "new".to_owned())
 }
 
-/// Reads a file.
+/// Reads a file in this process. The node calls [`confined::read`] instead.
 pub fn read(bytes: &[u8], hints: Hints<'_>) -> Result<Imported, ImportError> {
     if bytes.len() > FILE_MAX_BYTES {
         return Err(ImportError::TooLarge { bytes: bytes.len() });
@@ -248,17 +259,27 @@ fn too_large(what: &str) -> Reason {
 }
 
 /// Records and skips while a file is read.
-#[derive(Default)]
 struct Collected {
     records: Vec<ImportItem>,
     skipped: Vec<Skipped>,
     skipped_more: u64,
+    /// The texts that the listed skips quote.
+    skipped_bytes: usize,
+    budget: Budget,
 }
 
 impl Collected {
+    fn of(file: &[u8]) -> Self {
+        let budget = Budget::of(file.len());
+        Self { records: Vec::new(), skipped: Vec::new(), skipped_more: 0, skipped_bytes: 0, budget }
+    }
+
     fn skip(&mut self, place: Position, reason: Reason) {
-        if self.skipped.len() < SKIPS_MAX {
-            self.skipped.push(Skipped { place, reason });
+        if self.skipped.len() < SKIPS_MAX && self.skipped_bytes < SKIPS_MAX_BYTES {
+            let skipped = Skipped { place, reason };
+            let quoted = |(_, fact): &(&str, Fact)| if let Fact::Text(text) = fact { text.len() } else { 0 };
+            self.skipped_bytes += skipped.facts().iter().map(quoted).sum::<usize>();
+            self.skipped.push(skipped);
         } else {
             self.skipped_more += 1;
         }
@@ -269,6 +290,9 @@ impl Collected {
         if self.records.len() >= RECORDS_MAX {
             return Err(ImportError::TooManyRecords);
         }
+        if !self.budget.takes_record(&record) {
+            return Err(TOO_MUCH);
+        }
         match record.fields.len() {
             0 => self.skip(place, Reason::NoValue {}),
             1..=FIELDS_PER_RECORD_MAX => self.records.push(record),
@@ -278,8 +302,14 @@ impl Collected {
     }
 
     /// Returns the value if it is within the limits, and records a skip otherwise.
+    ///
+    /// Beyond the budget no value is kept, so drafts stop growing, and [`Self::take`] refuses the file.
     fn checked(&mut self, value: Value, place: &Position, what: &str) -> Option<Value> {
-        value.checked().inspect_err(|_| self.skip(place.clone(), too_large(what))).ok()
+        value
+            .checked()
+            .inspect_err(|_| self.skip(place.clone(), too_large(what)))
+            .ok()
+            .filter(|value| self.budget.takes_value(value))
     }
 
     fn finish(mut self, format: Format, notes: Notes) -> Imported {

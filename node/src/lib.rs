@@ -25,6 +25,7 @@ pub mod payee;
 pub mod program;
 pub mod qr;
 pub mod run;
+pub mod sandbox;
 mod screens;
 pub mod store;
 pub mod time_text;

@@ -31,7 +31,17 @@ use crate::{
         },
     },
     run::RunOptions,
+    sandbox::{self, Job},
 };
+
+/// All that parses a stranger's file.
+pub(crate) static JOBS: [&Job; 5] = [
+    &crate::import::confined::RECORDS,
+    &crate::import::opening::OPEN,
+    &crate::qr::PICTURE,
+    &nouns::companies::directory::LIST,
+    &nouns::rights::letters::answer::WORDS,
+];
 
 #[derive(Parser, Debug)]
 #[command(name = "allod", version, disable_help_subcommand = true, arg_required_else_help = true)]
@@ -71,7 +81,13 @@ enum Verb {
 /// The program.
 #[must_use]
 pub fn main() -> ExitCode {
+    if let [verb, job] = &std::env::args_os().skip(1).collect::<Vec<_>>()[..]
+        && verb == sandbox::VERB
+    {
+        sandbox::serve(&JOBS, &job.to_string_lossy());
+    }
     daemon::hygiene::survive_file_limits();
+    daemon::hygiene::fit_address_space();
     let mut typed = usage::with_help_as_option(std::env::args_os().collect());
     // A start without arguments on a desktop opens the page.
     if typed.len() == 1 && crate::desktop::has_display() {
@@ -149,7 +165,11 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
     match verb {
         // The daemon watches for signals itself.
         nouns::Verb::node(node::Verb::Run(args)) => {
-            match threads()?.block_on(crate::run::run(run_options(&session, args)))? {
+            let threads = threads()?;
+            let farewell = threads.block_on(crate::run::run(run_options(&session, args)));
+            // The runtime waits for its threads, and one of them may be waiting for a reader.
+            sandbox::stop_all();
+            match farewell? {
                 Farewell::Interrupted => Err(Ending::Interrupted),
                 Farewell::Asked | Farewell::Terminated => Ok(()),
             }

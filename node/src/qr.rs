@@ -4,9 +4,11 @@
 //! invitation is judged where invitations are parsed. Text of upper-case letters, digits and `:` (as `ALLOD:` and
 //! Base32 are) gives the smallest code.
 
+mod confined;
 mod detect;
 mod read;
 mod render;
 
+pub use confined::{PICTURE, scan};
 pub use read::{PICTURE_PIXELS_MAX, PICTURE_SIZE_MAX_BYTES, ReadError, read};
 pub use render::{Code, Margin, Paint, TooLong};

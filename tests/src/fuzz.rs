@@ -6,13 +6,14 @@
 
 pub mod engines;
 pub mod files;
+pub mod frames;
 pub mod wire;
 
 /// One target.
 pub type Target = fn(&[u8]);
 
 /// All of them, by the names of their corpora.
-pub const TARGETS: [(&str, Target); 14] = [
+pub const TARGETS: [(&str, Target); 15] = [
     ("invitation", wire::invitation),
     ("pairing", wire::pairing),
     ("session", wire::session),
@@ -26,5 +27,6 @@ pub const TARGETS: [(&str, Target); 14] = [
     ("vcard", files::vcard),
     ("csv", files::csv),
     ("json", files::json),
+    ("frames", frames::frames),
     ("engines", engines::engines),
 ];

@@ -74,6 +74,21 @@ fn map_large_buffers() {
     }
 }
 
+/// Keeps the allocator within a limit on the address space (`ulimit -v`). Call it before any thread starts.
+///
+/// glibc reserves 64 MiB for each thread's arena, so an idle node would use up 1 GiB and abort at the next import.
+pub fn fit_address_space() {
+    let mut limit = libc::rlimit { rlim_cur: 0, rlim_max: 0 };
+    // SAFETY: writes to `limit`, which outlives the call.
+    if unsafe { libc::getrlimit(libc::RLIMIT_AS, &raw mut limit) } == 0 && limit.rlim_cur != libc::RLIM_INFINITY {
+        // SAFETY: sets a limit of the allocator, and changes nothing that Rust sees.
+        #[cfg(target_env = "gnu")]
+        unsafe {
+            libc::mallopt(libc::M_ARENA_MAX, 2);
+        }
+    }
+}
+
 /// Locks all pages in memory, but only if locking is unlimited. Otherwise allocations would fail at the limit.
 fn lock_memory() {
     let mut limit = libc::rlimit { rlim_cur: 0, rlim_max: 0 };

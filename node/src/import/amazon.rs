@@ -18,7 +18,7 @@ pub(super) fn recognises(text: &str) -> bool {
 }
 
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
-    let mut entries = Entries::of("order", &["number", "asin"]);
+    let mut entries = Entries::of(bytes, "order", &["number", "asin"]);
     let (titles, rows) = csv::titled_rows(bytes, &mut entries);
     for (line, cells) in rows {
         let mut entry = Entry::on(line);

@@ -1,5 +1,7 @@
 //! The files inside a ZIP archive, one in memory at a time. Nothing is written to disk, so their names are only shown.
 
+pub(super) mod arriving;
+
 use std::io::{Read, Seek};
 
 use zip::ZipArchive;
@@ -11,6 +13,8 @@ use super::{
     mail::Survey,
 };
 
+/// How a ZIP file, and each of its entries, begins.
+pub const ZIP_ENTRY: &[u8] = b"PK\x03\x04";
 /// Members that mark a ZIP file as an office document.
 const OFFICE: [&str; 3] = [WORKBOOK, "[Content_Types].xml", "mimetype"];
 
@@ -86,7 +90,7 @@ impl<R: Read + Seek> Archive<R> {
     /// Opens `file`, which has `size_bytes`, if it is an archive.
     pub fn open(mut file: R, size_bytes: u64) -> Option<Self> {
         let mut magic = [0; 4];
-        file.read_exact(&mut magic).ok().filter(|()| &magic == b"PK\x03\x04")?;
+        file.read_exact(&mut magic).ok().filter(|()| magic == ZIP_ENTRY)?;
         let zip = ZipArchive::new(file).ok()?;
         let room = UnpackBudget::of(size_bytes);
         OFFICE.iter().all(|part| zip.index_for_name(part).is_none()).then_some(Self { zip, next: 0, room })

@@ -16,7 +16,7 @@ pub(super) fn recognises(text: &str) -> bool {
 
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
     let document = Document::parse(&decode(bytes).0)?;
-    let mut entries = Entries::of_payments();
+    let mut entries = Entries::of_payments(bytes);
     for statement in document.root().all(&["Stmt", "Rpt"]) {
         let (account, balances) = (statement.text("Acct/Id"), statement.all(&["Bal"]));
         let balance = |codes: &[&str]| balances.iter().copied().find(|balance| codes.contains(&balance.text("Tp")));

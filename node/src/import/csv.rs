@@ -89,7 +89,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
         .or(by_titles)
         .ok_or(ImportError::NeedsKind { format: Format::Csv })?;
     let rows = || Rows::new(text, separator).starting_on(first_line);
-    let mut collected = Collected::default();
+    let mut collected = Collected::of(bytes);
     let notes = Notes { encoding: encoding.name(), separator: Some(separator), ..Notes::default() };
     let Some(first) = rows().next() else { return Ok(collected.finish(Format::Csv, notes)) };
 

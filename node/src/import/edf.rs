@@ -18,7 +18,7 @@ pub(super) fn recognises(text: &str) -> bool {
 }
 
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
-    let (mut entries, mut clock) = (Entries::of_readings(), FrenchClock::new());
+    let (mut entries, mut clock) = (Entries::of_readings(bytes), FrenchClock::new());
     let (mut day, mut is_first) = (None, false);
     for (line, cells) in csv::sound_rows(bytes, ';', &mut entries) {
         let cell = |at: usize| cells.get(at).unwrap_or_default().trim();

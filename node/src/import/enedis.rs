@@ -24,7 +24,7 @@ pub(super) fn recognises(text: &str) -> bool {
 }
 
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
-    let mut entries = Entries::of_readings();
+    let mut entries = Entries::of_readings(bytes);
     let rows = csv::sound_rows(bytes, ';', &mut entries);
     let rows =
         rows.iter().map(|(line, cells)| (*line, cells.iter().map(str::trim).filter(|cell| !cell.is_empty()).collect()));

@@ -25,7 +25,7 @@ pub(super) fn recognises(text: &str) -> bool {
 }
 
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
-    let mut entries = Entries::of("contact", &[]);
+    let mut entries = Entries::of(bytes, "contact", &[]);
     let (titles, rows) = csv::titled_rows(bytes, &mut entries);
     let fields = Naming::new(Kind::parse("contact").ok().and_then(|kind| Schema::of(&kind))).assign(&titles);
     for (line, cells) in rows {

@@ -30,7 +30,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError>
     let meters = Linked::of(&feed, "UsagePoint", "related");
     let series = Linked::of(&feed, "MeterReading", "related");
     let types = Linked::of(&feed, "ReadingType", "self");
-    let mut entries = Entries::of_readings();
+    let mut entries = Entries::of_readings(bytes);
     for block in feed.iter().copied().filter(|entry| holds(*entry, "IntervalReading")) {
         let series = series.follow(block, "up");
         let (meter, reading_type) = (meters.follow(series, "up"), types.follow(series, "related"));

@@ -61,7 +61,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
         schema,
         naming: Naming::new(schema),
         drafts: kind.map(Drafts::of),
-        collected: Collected::default(),
+        collected: Collected::of(bytes),
         items: 0,
         is_export: false,
     };

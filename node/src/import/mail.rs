@@ -1,7 +1,7 @@
 //! Mail archives: who wrote, how often and when. Only headers are read, and neither a subject nor a text is kept.
 //!
-//! An mbox can have gigabytes, so it is not sent to the node like other files. The client streams it through [`Survey::read`] and sends one
-//! [`Sender`] for each company.
+//! An mbox can have gigabytes, so it is not sent to the node like other files. A child process streams it through
+//! [`Survey::read`], and the node gets one [`Sender`] for each company.
 
 mod headers;
 #[cfg(test)]

@@ -15,7 +15,7 @@ pub(super) fn recognises(text: &str) -> bool {
 
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
     let text = decode(bytes).0;
-    let mut entries = Entries::of_payments();
+    let mut entries = Entries::of_payments(bytes);
     let (mut account, mut currency, mut sum) = ("", "", None);
     let mut tags = tags(&text).into_iter().peekable();
     while let Some((line, tag, lines)) = tags.next() {

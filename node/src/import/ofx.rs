@@ -20,7 +20,7 @@ pub(super) fn recognises(text: &str) -> bool {
 
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
     let document = Document::parse(&decode(bytes).0)?;
-    let (mut entries, mut payments) = (Entries::of_payments(), Vec::new());
+    let (mut entries, mut payments) = (Entries::of_payments(bytes), Vec::new());
     let (mut account, mut currency) = ("", "");
     for part in document.root().all(&["CURDEF", "ACCTID", "STMTTRN", "INVTRAN"]) {
         let text = part.leaves().next().map_or("", |leaf| &leaf.text);

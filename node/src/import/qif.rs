@@ -23,7 +23,7 @@ pub(super) fn recognises(text: &str) -> bool {
 
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
     let text = decode(bytes).0;
-    let mut entries = Entries::of_payments();
+    let mut entries = Entries::of_payments(bytes);
     let payments = payments(&text, &mut entries);
     let (mut days, mut numbers) = (Days::default(), Numbers::default());
     for payment in &payments {

@@ -76,7 +76,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
         &with_feeds
     };
     let kind = kind.cloned().unwrap_or_else(|| Kind::parse("contact").expect("a name"));
-    let mut collected = Collected::default();
+    let mut collected = Collected::of(bytes);
     let mut drafts = Drafts::of(&kind);
     for piece in Cards::new(body) {
         match piece {

@@ -32,6 +32,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
             (Err(question @ (ImportError::WhichDay { .. } | ImportError::WhichPoint { .. })), _) => {
                 return Err(question);
             }
+            (Err(stopped @ ImportError::Stopped { .. }), _) => return Err(stopped),
             (Err(error), _) => left_out.push((table.len(), name, error)),
         }
     }

@@ -2,6 +2,7 @@
 
 mod disk;
 mod folders;
+mod given_up;
 pub mod page;
 pub mod routes;
 pub mod verbs;

@@ -1,6 +1,6 @@
 //! The register of companies: who has something of the person, how that is known, and where a letter goes.
 
-mod directory;
+pub mod directory;
 pub mod mail;
 pub mod page;
 mod register;

@@ -141,6 +141,13 @@ impl Speech {
         self.has(id).then(|| allod_protocol::id::abridged(&self.messages().two_lines(id, facts).0))
     }
 
+    /// Why a file was given up, and what to try, as plain text.
+    #[must_use]
+    pub fn stopped(&self, file: &str, why: crate::sandbox::Stopped) -> (String, String) {
+        let failure = why.failure(file);
+        self.messages().two_lines(failure.id, &failure.facts.into())
+    }
+
     /// Several in one sentence: "a, b and c".
     #[must_use]
     pub fn list(&self, parts: &[Markup]) -> Markup {

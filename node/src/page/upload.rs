@@ -1,29 +1,31 @@
 //! The files of a form, read as they arrive. Mail and large archives pass through and are never whole in memory or on disk.
 
-use std::io::{self, BufRead, BufReader, Read};
+use std::io::{self, Cursor, Read, Seek};
 
 use axum::{
     body::{Body, BodyDataStream, Bytes},
     extract::{FromRequest, Multipart, Request, multipart::Field},
 };
-use flate2::{CrcReader, bufread::DeflateDecoder};
 use futures::{StreamExt, stream};
 use tokio::runtime::Handle;
 
-use crate::import::{
-    Archive, LooksLike, Member, UnpackBudget,
-    mail::{self, Survey},
+use crate::{
+    import::{
+        LooksLike, Member, ZIP_ENTRY,
+        mail::Survey,
+        opening::{Inside, Opener},
+    },
+    sandbox::{Forward, Stopped},
 };
 
 /// All that is kept of the files of one form. Bytes.
 const KEPT_MAX_BYTES: usize = 512 * 1024 * 1024;
 /// An archive up to this size is kept and read by its table of contents, which works for every ZIP file. Bytes.
 const WHOLE_ARCHIVE_MAX_BYTES: usize = 32 * 1024 * 1024;
-/// The beginning by which mail is recognised. Bytes.
-const BEGINNING_BYTES: usize = 64 * 1024;
+/// What is kept of any other file while it is looked at: more than [`Opener::open`] reads of a plain one. Bytes.
+const BEGINNING_BYTES: usize = 256 * 1024;
 /// Files of one form, those inside large archives included. Count.
 const FILES_MAX: usize = 1_000_000;
-const ZIP_ENTRY: &[u8] = b"PK\x03\x04";
 
 /// What a form with files sent.
 #[derive(Default)]
@@ -32,6 +34,8 @@ pub struct Upload {
     pub files: Vec<(Member, bool)>,
     /// All mail together, under the name of its first file.
     pub mail: Option<(String, Survey)>,
+    /// The files that were given up while they were looked at.
+    pub stopped: Vec<(String, Stopped)>,
     pub kind: String,
     kept_bytes: usize,
 }
@@ -48,13 +52,13 @@ impl Upload {
         let Ok(mut form) = Multipart::from_request(request, &()).await else { return Self::default() };
         let runtime = Handle::current();
         let read = move || {
-            let mut upload = Self::default();
+            let (mut upload, opener) = (Self::default(), Opener::default());
             while let Ok(Some(field)) = runtime.block_on(form.next_field()) {
                 let (is_kind, name) = (field.name() == Some("kind"), field.file_name().unwrap_or_default().to_owned());
                 let mut body = Arriving { field, runtime: &runtime, piece: Bytes::new() };
                 if is_kind {
                     upload.kind = io::read_to_string(body.take(256)).unwrap_or_default();
-                } else if upload.file(&name, &mut body).is_err() {
+                } else if upload.file(&opener, &name, &mut body).is_err() {
                     upload.add(Member::left_out(name, LooksLike::Damaged), false);
                 }
             }
@@ -63,25 +67,57 @@ impl Upload {
         tokio::task::spawn_blocking(read).await.unwrap_or_default()
     }
 
-    fn file(&mut self, name: &str, body: &mut dyn Read) -> io::Result<()> {
+    /// Adds one file of the form. A large archive is unpacked as it arrives.
+    fn file(&mut self, opener: &Opener, name: &str, body: &mut dyn Read) -> io::Result<()> {
         let mut bytes = Vec::new();
         body.take(BEGINNING_BYTES as u64).read_to_end(&mut bytes)?;
-        if mail::recognises(&bytes) {
-            self.add_mail(name.to_owned(), Survey::read(&mut bytes.chain(body))?);
+        let most = if bytes.starts_with(ZIP_ENTRY) { WHOLE_ARCHIVE_MAX_BYTES } else { BEGINNING_BYTES };
+        body.take((most - bytes.len()) as u64).read_to_end(&mut bytes)?;
+        if name.is_empty() && bytes.is_empty() {
             return Ok(());
         }
-        let is_zip = bytes.starts_with(ZIP_ENTRY) && memchr::memmem::find(&bytes, b"[Content_Types].xml").is_none();
-        let most = if is_zip { WHOLE_ARCHIVE_MAX_BYTES } else { KEPT_MAX_BYTES - self.kept_bytes };
-        body.take(most as u64).read_to_end(&mut bytes)?;
-        if is_zip && bytes.len() > most {
-            return self.stream_archive(&mut BufReader::with_capacity(BEGINNING_BYTES, bytes.chain(body)));
-        }
-        if let Some(archive) = Archive::open(io::Cursor::new(&bytes), bytes.len() as u64) {
-            archive.for_each(|member| self.add(member, true));
-        } else if !(name.is_empty() && bytes.is_empty()) {
-            self.add(Member { name: name.to_owned(), content: Ok(bytes), mail: None }, false);
+        let unpacked = if bytes.len() < most {
+            self.unpack(name, opener.open(name, Cursor::new(&bytes), Some(bytes.len() as u64), 0))
+        } else {
+            self.unpack(name, opener.open(name, Forward(bytes.chain(&mut *body)), None, 0))
+        };
+        match unpacked {
+            Ok(true) => {}
+            Ok(false) => {
+                body.take((KEPT_MAX_BYTES - self.kept_bytes) as u64).read_to_end(&mut bytes)?;
+                self.add(Member { name: name.to_owned(), content: Ok(bytes), mail: None }, false);
+            }
+            Err(why) => self.stopped.push((name.to_owned(), why)),
         }
         Ok(())
+    }
+
+    /// Adds the content of mail or of an archive, and returns whether the file was either. A failed one adds nothing.
+    fn unpack(&mut self, name: &str, inside: Result<Inside<impl Read + Seek>, Stopped>) -> Result<bool, Stopped> {
+        match inside? {
+            Inside::Plain(Some(LooksLike::Damaged)) => {
+                self.add(Member::left_out(name.to_owned(), LooksLike::Damaged), false);
+            }
+            Inside::Plain(_) => return Ok(false),
+            Inside::Mail(survey) => self.add_mail(name.to_owned(), survey),
+            Inside::Archive(members) => {
+                let before = (self.files.len(), self.mail.clone(), self.kept_bytes);
+                for member in members {
+                    let member = match member {
+                        Ok(member) => member,
+                        Err(why) => {
+                            self.files.truncate(before.0);
+                            (_, self.mail, self.kept_bytes) = before;
+                            return Err(why);
+                        }
+                    };
+                    // An archive that breaks off is named in its own place.
+                    let is_packed = member.name != name;
+                    self.add(member, is_packed);
+                }
+            }
+        }
+        Ok(true)
     }
 
     fn add_mail(&mut self, name: String, survey: Survey) {
@@ -101,67 +137,6 @@ impl Upload {
                 self.files.push((member, is_packed));
             }
         }
-    }
-
-    /// Reads a ZIP file from front to back by its local headers (APPNOTE 4.3.7). Takeout writes each size after its data, where
-    /// only the end of the deflate stream says where an entry ends.
-    fn stream_archive(&mut self, zip: &mut dyn BufRead) -> io::Result<()> {
-        const SIZES_FOLLOW: u64 = 1 << 3;
-        const DEFLATE: u64 = 8;
-        let mut signature = take(zip, 4)?;
-        while signature == ZIP_ENTRY {
-            let header = take(zip, 26)?;
-            let [flags, method, mut crc, stored_bytes, name_bytes, extra_bytes] =
-                [2..4, 4..6, 10..14, 14..18, 22..24, 24..26].map(|range| number(&header[range]));
-            let name = String::from_utf8_lossy(&take(zip, name_bytes)?).chars().take(256).collect();
-            take(zip, extra_bytes)?;
-            let mut entry: CrcReader<Box<dyn Read + '_>> = CrcReader::new(match method {
-                DEFLATE => Box::new(Inflating(DeflateDecoder::new(&mut *zip))),
-                _ => Box::new(zip.take(stored_bytes)),
-            });
-            let member = UnpackBudget::of(u64::MAX).unpack(&mut entry, name, 0);
-            io::copy(&mut entry, &mut io::sink())?;
-            let sum = entry.crc().sum();
-            drop(entry);
-            if flags & SIZES_FOLLOW != 0 {
-                let first = take(zip, 4)?;
-                crc = number(&if first == b"PK\x07\x08" { take(zip, 4)? } else { first });
-                take(zip, 8)?;
-            }
-            if crc != u64::from(sum) {
-                return Err(io::ErrorKind::InvalidData.into());
-            }
-            signature = take(zip, 4)?;
-            // The sizes were those of ZIP64, which are twice as long.
-            if flags & SIZES_FOLLOW != 0 && signature != ZIP_ENTRY && signature != b"PK\x01\x02" {
-                signature = take(zip, 8)?.split_off(4);
-            }
-            if !member.name.ends_with('/') && !member.name.starts_with("__MACOSX/") {
-                self.add(member, true);
-            }
-        }
-        if signature == b"PK\x01\x02" { Ok(()) } else { Err(io::ErrorKind::InvalidData.into()) }
-    }
-}
-
-fn take(file: &mut dyn BufRead, count: u64) -> io::Result<Vec<u8>> {
-    let mut bytes = vec![0; count as usize];
-    file.read_exact(&mut bytes).map(|()| bytes)
-}
-
-fn number(little_endian: &[u8]) -> u64 {
-    little_endian.iter().rev().fold(0, |number, byte| number << 8 | u64::from(*byte))
-}
-
-/// A deflate stream that fails once it has unpacked to far more than an export does.
-struct Inflating<R>(DeflateDecoder<R>);
-
-impl<R: BufRead> Read for Inflating<R> {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        if !UnpackBudget::of(self.0.total_in() + BEGINNING_BYTES as u64).allows(self.0.total_out()) {
-            return Err(io::ErrorKind::FileTooLarge.into());
-        }
-        self.0.read(buffer)
     }
 }
 
@@ -205,27 +180,54 @@ mod tests {
         bytes
     }
 
+    fn whole(bytes: &[u8]) -> Upload {
+        let mut upload = Upload::default();
+        upload.file(&Opener::default(), "file", &mut &bytes[..]).unwrap();
+        upload
+    }
+
+    fn streamed(bytes: &[u8]) -> Upload {
+        let mut upload = Upload::default();
+        let unpacked = upload.unpack("file", Opener::default().open("file", Forward(bytes), None, 0));
+        upload.stopped.extend(unpacked.err().map(|why| ("file".to_owned(), why)));
+        upload
+    }
+
+    fn contents(upload: Upload) -> Vec<Result<Vec<u8>, LooksLike>> {
+        upload.files.into_iter().map(|(file, _)| file.content).collect()
+    }
+
     #[test]
     fn an_archive_is_read_the_same_whole_and_as_it_arrives() {
         for is_zip64 in [false, true] {
             let bytes = archive(&[b"%PDF", &MAIL.repeat(3), b"a;b\n1;2\n"], is_zip64);
-            let (mut whole, mut streamed) = (Upload::default(), Upload::default());
-            whole.file("takeout.zip", &mut &bytes[..]).unwrap();
-            streamed.stream_archive(&mut &bytes[..]).unwrap();
-            for upload in [whole, streamed] {
-                assert_eq!(upload.mail.unwrap().1.senders["shop.example"].mails, 3);
-                let files: Vec<_> = upload.files.into_iter().map(|(file, _)| file.content).collect();
-                assert_eq!(files, [Err(LooksLike::Pdf), Ok(b"a;b\n1;2\n".to_vec())]);
+            for mut upload in [whole(&bytes), streamed(&bytes)] {
+                assert_eq!(upload.mail.take().unwrap().1.senders["shop.example"].mails, 3);
+                assert_eq!(contents(upload), [Err(LooksLike::Pdf), Ok(b"a;b\n1;2\n".to_vec())]);
             }
-            assert!(Upload::default().stream_archive(&mut &bytes[..120]).is_err());
+            assert_eq!(contents(streamed(&bytes[..120])).last(), Some(&Err(LooksLike::Damaged)));
         }
     }
 
     #[test]
+    fn a_long_table_is_kept_whole_and_long_mail_is_counted_to_its_end() {
+        let table: Vec<u8> = (0..100_000).flat_map(|row| format!("{row};x\n").into_bytes()).collect();
+        assert!(contents(whole(&table)) == [Ok(table)]);
+        assert_eq!(whole(&MAIL.repeat(20_000)).mail.unwrap().1.mails, 20_000);
+    }
+
+    #[test]
     fn a_bomb_that_begins_like_mail_is_not_read_to_its_end() {
-        let (bytes, mut upload) = (archive(&[&[MAIL, &vec![b'x'; 24 << 20]].concat()], false), Upload::default());
-        assert!(upload.stream_archive(&mut &bytes[..]).is_err());
-        upload.file("bomb.zip", &mut &bytes[..]).unwrap();
-        assert!(upload.mail.is_none());
+        let bytes = archive(&[&[MAIL, &vec![b'x'; 24 << 20]].concat()], false);
+        assert!(whole(&bytes).mail.is_none() && streamed(&bytes).mail.is_none());
+    }
+
+    #[test]
+    fn an_archive_of_many_small_bombs_is_given_up_and_leaves_nothing() {
+        let table = b"1;1\n".repeat(2 << 20);
+        let bytes = archive(&[&[MAIL][..], &[&table[..]; 10]].concat(), false);
+        let upload = streamed(&bytes);
+        assert_eq!(upload.stopped, [("file".to_owned(), Stopped::Output)], "{} bytes", bytes.len());
+        assert!(upload.files.is_empty() && upload.mail.is_none());
     }
 }

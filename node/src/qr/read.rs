@@ -41,7 +41,7 @@ const SHARPENINGS: [(f32, f32); 2] = [(0.5, 6.0), (0.6, 3.0)];
 const SIDE_MIN_PIXELS: u32 = 21;
 
 /// Why a picture gave no text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, serde::Serialize, serde::Deserialize)]
 pub enum ReadError {
     /// Neither PNG nor JPEG, or damaged beyond decoding.
     #[error("not a PNG or JPEG picture")]

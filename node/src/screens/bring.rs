@@ -157,6 +157,10 @@ fn next_of(outcomes: &[Outcome]) -> Url {
 
 async fn bring_all(guest: &Guest, upload: Upload) -> Result<Vec<Outcome>, ClientError> {
     let mut outcomes = Vec::new();
+    for (name, why) in upload.stopped {
+        let read = Err(guest.speech.stopped(&name, why).0);
+        outcomes.push(Outcome { name, read, is_packed: false, waiting: None });
+    }
     for (Member { name, content, .. }, is_packed) in upload.files {
         let outcome = match content {
             Ok(bytes) => bring(guest, next_of(&outcomes), name, bytes.into(), &upload.kind).await?,

@@ -53,13 +53,16 @@ async fn find(guest: Guest) -> Shown {
 }
 
 async fn read_mail(guest: Guest, form: Request) -> Shown {
-    let Upload { files, mail, .. } = Upload::read(form).await;
+    let Upload { files, mail, stopped, .. } = Upload::read(form).await;
     if let Some((name, survey)) = mail {
         send_survey(guest.page.client(), &name, &survey, None, false).await.map_err(|error| guest.trouble(&error))?;
         guest.say_next(guest.speech.say("companies-mail-read", [("count", survey.mails.into())]));
         *locked(&guest.page.kept::<Brought>().people) = survey.people;
-    } else if !files.is_empty() {
+    } else if !files.is_empty() && stopped.is_empty() {
         return Ok(guest.tell("/companies/find", late(guest.speech.word("page-find-no-mail"))));
+    }
+    if let Some((name, why)) = stopped.first() {
+        return Ok(guest.tell("/companies/find", late(guest.speech.stopped(name, *why).0)));
     }
     Ok(go("/companies/found"))
 }

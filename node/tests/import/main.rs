@@ -1,5 +1,6 @@
 //! The importers, and how these tests look at what was read.
 
+mod amplified;
 mod contacts;
 mod damaged;
 mod exports;

@@ -20,6 +20,8 @@ mod shared {
         pub mod engines;
         #[cfg(feature = "node")]
         pub mod files;
+        #[cfg(feature = "node")]
+        pub mod frames;
         pub mod wire;
     }
 }

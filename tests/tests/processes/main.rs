@@ -29,6 +29,7 @@ mod ledger;
 mod lending;
 mod letters;
 mod page;
+mod readers;
 mod records;
 mod register;
 mod roads;

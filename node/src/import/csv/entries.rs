@@ -13,11 +13,15 @@ use super::{
 };
 use crate::import::{
     Collected, Format, ImportError, Imported, Notes, Position, Reason,
+    budget::label,
     drafts::content_of,
     limits::{PROPERTIES_PER_CARD_MAX, RECORDS_MAX},
     names::{SOURCE_ID, numbered},
     text_of,
 };
+
+/// The fields that a file may state once for all its rows.
+const LABELS: [&str; 6] = ["account", "currency", "meter", "unit", "commodity", "direction"];
 
 /// One row. Empty values are omitted, and a repeated field name gets a number.
 #[derive(Default)]
@@ -34,7 +38,8 @@ impl Entry {
     }
 
     pub(in crate::import) fn text(&mut self, name: &str, text: &str) -> &mut Self {
-        self.add(name, Some(text.trim()).filter(|text| !text.is_empty()).map(Value::text))
+        let value = |text| if LABELS.contains(&name) { Value::text(label(text)) } else { Value::text(text) };
+        self.add(name, Some(text.trim()).filter(|text| !text.is_empty()).map(value))
     }
 
     pub(in crate::import) fn number(&mut self, name: &str, number: Option<Decimal>) -> &mut Self {
@@ -82,17 +87,17 @@ pub(in crate::import) struct Entries {
 
 impl Entries {
     /// Rows of a kind, which are told apart by their day and these fields.
-    pub(in crate::import) fn of(kind: &str, told_by: &'static [&'static str]) -> Self {
+    pub(in crate::import) fn of(file: &[u8], kind: &str, told_by: &'static [&'static str]) -> Self {
         let kind = Kind::parse(kind).expect("readers name built-in kinds");
-        Self { kind, told_by, drafts: Vec::new(), collected: Collected::default() }
+        Self { kind, told_by, drafts: Vec::new(), collected: Collected::of(file) }
     }
 
-    pub(in crate::import) fn of_payments() -> Self {
-        Self::of("transaction", &PAYMENT_TEXTS)
+    pub(in crate::import) fn of_payments(file: &[u8]) -> Self {
+        Self::of(file, "transaction", &PAYMENT_TEXTS)
     }
 
-    pub(in crate::import) fn of_readings() -> Self {
-        Self::of("consumption", &READING_TOLD_BY)
+    pub(in crate::import) fn of_readings(file: &[u8]) -> Self {
+        Self::of(file, "consumption", &READING_TOLD_BY)
     }
 
     pub(in crate::import) fn skip(&mut self, line: u64, reason: Reason) {

@@ -64,7 +64,7 @@ impl Above {
         for pair in parts.windows(2) {
             let label = plain_title(pair[0]);
             if WORDS.columns.account.contains(&label) && pair[1].bytes().any(|byte| byte.is_ascii_digit()) {
-                self.account.get_or_insert_with(|| pair[1].to_owned());
+                self.account.get_or_insert_with(|| crate::import::budget::label(pair[1]));
             }
             let currency = measure(pair[1]).filter(|measure| is_currency(measure));
             if let Some(currency) = currency.filter(|_| WORDS.columns.currency.contains(&label)) {

@@ -3,17 +3,12 @@
 use std::{
     collections::HashSet,
     fs::{self, File},
-    io::{Read, Seek, SeekFrom},
     os::unix::fs::{FileExt, MetadataExt},
     path::{Path, PathBuf},
 };
 
 use super::folders::Mark;
-use crate::{
-    api::rows::fingerprint,
-    import::mail::{self, Survey},
-    nouns::imports::files::Unopened,
-};
+use crate::{api::rows::fingerprint, nouns::imports::files::Unopened};
 
 /// Levels of folders that are entered: enough for `.thunderbird/PROFILE/ImapMail/SERVER/Archives.sbd/2024/cur`. Count.
 const LEVELS_MAX: usize = 6;
@@ -79,16 +74,5 @@ impl Seen {
     /// Whether it is the file of that mark, perhaps with more at its end.
     pub fn continues(&self, mark: &Mark) -> bool {
         self.tail(mark.size_bytes) == mark.tail
-    }
-
-    /// The mails that were appended to an mbox since the mark.
-    pub fn mail_after(&self, mark: &Mark) -> Option<Survey> {
-        let beginning = self.size_bytes.min(16 * TAIL_BYTES);
-        self.bytes_before(beginning, beginning)
-            .filter(|bytes| bytes.starts_with(b"From ") && mail::recognises(bytes))?;
-        let mut file = File::open(&self.file.path).ok()?;
-        file.seek(SeekFrom::Start(mark.size_bytes)).ok()?;
-        // The rest may begin inside a mail. An empty one in front keeps it an mbox.
-        Survey::read(&mut b"From \n\n".chain(file.take(self.size_bytes.checked_sub(mark.size_bytes)?))).ok()
     }
 }

@@ -4,6 +4,8 @@ node-no-folder = { $folder } is not a folder that Allod can open.
     .try = allod collect add FOLDER, or allod import FILE for one file
 node-not-collected = Allod does not read the folder { $folder }.
     .try = allod collect list
+node-not-given-up = { $file } is not among the files that Allod gave up on.
+    .try = allod collect list
 node-too-many-folders = Allod already reads { $most } folders, and can't take more.
     .try = allod collect remove FOLDER
 
@@ -16,6 +18,13 @@ collect-unreadable = { $folder } can't be opened now. Allod reads it again when 
 collect-why-lent = { $file } waits, because a company would get something from it.
 collect-why-question = { $file } waits, because Allod is not sure how to read it.
 collect-by-hand = If you want it: allod import { SHELL($file) }
+collect-why-memory = Allod stopped reading { $file }, because it needed too much memory.
+collect-why-time = Allod stopped reading { $file }, because it took too long.
+collect-why-output = Allod stopped reading { $file }, because it would have become too much data.
+collect-why-crashed = Allod stopped reading { $file }, because the reader crashed.
+collect-why-interrupted = Allod was stopped while it read { $file }, so some or all of it may be missing.
+collect-again = Allod will not try again by itself. If you trust the file: allod collect retry { SHELL($file) }
+collect-retried = Allod will read { $file } once more. If that fails too, the file is listed again.
 collect-folder = Folder
 collect-last = Last addition
 collect-records = Records
@@ -36,6 +45,8 @@ page-collect-brought = { $count ->
    *[other] { $count } records came from it, the last on { $day }.
  }
 page-collect-by-hand = If you want it, choose it at the top of this page. If not, take it out of the folder.
+page-collect-given-up = Allod will not try again by itself. If you don’t know this file, take it out of the folder.
+page-collect-retry = Try again
 page-collect-waits = { $count ->
     [one] A file in your folder waits for you
    *[other] { $count } files in your folders wait for you
@@ -49,3 +60,5 @@ help-collect-add-folder = Any folder, such as your downloads or that of your mai
 help-collect-list = Lists the folders, and the files that wait for you
 help-collect-remove = Stops reading a folder; what came from it stays
 help-collect-remove-folder = A folder that allod collect list shows
+help-collect-retry = Reads a file once more that Allod gave up on
+help-collect-retry-file = A file that allod collect list shows

@@ -4,6 +4,8 @@ node-no-folder = { $folder } n’est pas un dossier qu’Allod peut ouvrir.
     .try = allod collect add DOSSIER, ou allod import FICHIER pour un seul fichier
 node-not-collected = Allod ne lit pas le dossier { $folder }.
     .try = allod collect list
+node-not-given-up = { $file } ne fait pas partie des fichiers qu’Allod a renoncé à lire.
+    .try = allod collect list
 node-too-many-folders = Allod lit déjà { $most } dossiers et ne peut pas en suivre davantage.
     .try = allod collect remove DOSSIER
 
@@ -16,6 +18,13 @@ collect-unreadable = Impossible d’ouvrir { $folder } pour l’instant. Allod r
 collect-why-lent = { $file } attend, car une entreprise en recevrait quelque chose.
 collect-why-question = { $file } attend, car Allod a un doute sur la façon de le lire.
 collect-by-hand = Si vous le voulez : allod import { SHELL($file) }
+collect-why-memory = Allod a renoncé à lire { $file } : il demandait trop de mémoire.
+collect-why-time = Allod a renoncé à lire { $file } : cela prenait trop de temps.
+collect-why-output = Allod a renoncé à lire { $file } : il aurait produit trop de données.
+collect-why-crashed = Allod a renoncé à lire { $file } : la lecture a planté.
+collect-why-interrupted = Allod s’est arrêté pendant la lecture de { $file }. Il peut en manquer tout ou partie.
+collect-again = Allod ne réessaiera pas de lui-même. Si ce fichier est fiable : allod collect retry { SHELL($file) }
+collect-retried = Allod va relire { $file }. En cas de nouvel échec, le fichier reviendra dans la liste.
 collect-folder = Dossier
 collect-last = Dernier ajout
 collect-records = Fiches
@@ -36,6 +45,8 @@ page-collect-brought = { $count ->
    *[other] { $count } fiches en sont venues, la dernière le { $day }.
  }
 page-collect-by-hand = Si vous le voulez, choisissez-le en haut de cette page. Sinon, retirez-le du dossier.
+page-collect-given-up = Allod ne réessaiera pas de lui-même. Si ce fichier ne vous dit rien, retirez-le du dossier.
+page-collect-retry = Réessayer
 page-collect-waits = { $count ->
     [one] Un fichier de votre dossier vous attend
    *[other] { $count } fichiers de vos dossiers vous attendent
@@ -49,3 +60,5 @@ help-collect-add-folder = N’importe quel dossier, comme vos téléchargements 
 help-collect-list = Liste les dossiers, et les fichiers qui vous attendent
 help-collect-remove = Arrête de lire un dossier ; ce qui en est venu reste
 help-collect-remove-folder = Un dossier affiché par allod collect list
+help-collect-retry = Relit un fichier qu’Allod avait renoncé à lire
+help-collect-retry-file = Un fichier affiché par allod collect list

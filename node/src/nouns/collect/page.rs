@@ -4,8 +4,10 @@ use std::path::PathBuf;
 
 use axum::Router;
 use maud::{Markup, html};
+use serde::Deserialize;
 use serde_json::{Value, json};
 
+use super::folders::Why;
 use crate::{
     client::{ClientError, Url},
     page::{
@@ -25,7 +27,10 @@ const USUAL: [(&str, &str); 7] = [
 ];
 
 pub fn routes() -> Router<Page> {
-    Router::new().route("/collect", post(add)).route("/collect/remove", post(remove))
+    Router::new()
+        .route("/collect", post(add))
+        .route("/collect/remove", post(remove))
+        .route("/collect/retry", post(retry))
 }
 
 /// A path that may begin at the user's own folder.
@@ -33,8 +38,18 @@ fn absolute(path: &str) -> PathBuf {
     std::env::home_dir().unwrap_or_default().join(path.strip_prefix("~/").unwrap_or(path))
 }
 
+fn last_part(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or_default()
+}
+
+fn is_given_up(waiting: &Value) -> bool {
+    Why::deserialize(&waiting["why"]).is_ok_and(Why::is_given_up)
+}
+
 fn why(speech: &Speech, waiting: &Value) -> Markup {
-    let name = text(&waiting["file"]).rsplit('/').next().unwrap_or_default();
+    let name = last_part(text(&waiting["file"]));
+    let inside = waiting["inside"].as_str().filter(|_| is_given_up(waiting));
+    let name = inside.map_or_else(|| name.to_owned(), |inside| format!("{name} ({inside})"));
     speech.say(&format!("collect-why-{}", text(&waiting["why"])), [("file", name.into())])
 }
 
@@ -54,7 +69,17 @@ pub async fn section(guest: &Guest) -> Result<Markup, Trouble> {
                 }
                 @if folder["readable"] == false { p.late { (speech.say("collect-unreadable", [("folder", path.into())])) } }
                 p.soft { (speech.say("page-collect-brought", [("count", number(&folder["records"]).into()), ("day", speech.day(text(&folder["last"])).into())])) }
-                @for waiting in list(&folder["waiting"]) { p { b { (why(speech, waiting)) } " " (speech.word("page-collect-by-hand")) } }
+                @for waiting in list(&folder["waiting"]) {
+                    @if is_given_up(waiting) {
+                        @let file = text(&waiting["file"]);
+                        p { b { (why(speech, waiting)) } " " (speech.word("page-collect-given-up")) }
+                        form.actions method="post" action=(guest.to("/collect/retry")) {
+                            button.second name="file" value=(file) {
+                                (speech.word("page-collect-retry")) span.unseen { " " (last_part(file)) }
+                            }
+                        }
+                    } @else { p { b { (why(speech, waiting)) } " " (speech.word("page-collect-by-hand")) } }
+                }
             } } } }
             details {
                 summary.button.second { (speech.word("page-collect-add")) }
@@ -76,6 +101,13 @@ async fn add(guest: Guest, sent: Sent) -> Shown {
 
 async fn remove(guest: Guest, sent: Sent) -> Shown {
     change(&guest, &sent, "/v1/collect/remove", "collect-removed").await
+}
+
+async fn retry(guest: Guest, sent: Sent) -> Shown {
+    let file = sent.exact("file");
+    let asked = guest.try_post(&Url::new("/v1/collect/retry"), json!({ "file": file })).await;
+    asked.map_err(|error| guest.refused("/import", &error))?;
+    Ok(guest.tell("/import", guest.speech.say("collect-retried", [("file", last_part(file).into())])))
 }
 
 async fn change(guest: &Guest, sent: &Sent, route: &str, done: &str) -> Shown {

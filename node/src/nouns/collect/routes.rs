@@ -9,6 +9,7 @@ use utoipa::ToSchema;
 
 use super::{
     folders::{FOLDERS_MAX, Folder, Folders, Waiting, Why},
+    given_up::{GivenUp, Note},
     watcher,
 };
 use crate::{
@@ -18,7 +19,7 @@ use crate::{
 };
 
 pub fn routes() -> Routes {
-    routes!("records", [collect_list, collect_add, collect_remove])
+    routes!("records", [collect_list, collect_add, collect_remove, collect_retry])
 }
 
 /// What `POST /v1/collect` and `POST /v1/collect/remove` take.
@@ -27,6 +28,14 @@ pub fn routes() -> Routes {
 pub struct CollectRequest {
     /// An absolute path.
     folder: String,
+}
+
+/// What `POST /v1/collect/retry` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CollectRetryRequest {
+    /// The absolute path of a file that was given up.
+    file: String,
 }
 
 /// A collected folder.
@@ -42,17 +51,23 @@ pub struct CollectedJson {
     pub waiting: Vec<CollectWaitingJson>,
 }
 
-/// A file that waits until the person imports it or takes it out of the folder.
+/// A file that waits until the person imports it, has it tried again, or takes it out of the folder.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct CollectWaitingJson {
     pub file: String,
     pub why: Why,
+    /// The name of the file inside it that is meant, if it is an archive.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub inside: Option<String>,
 }
 
 /// The collected folders.
 #[utoipa::path(get, path = "/v1/collect", responses((status = 200, body = Items<CollectedJson>)))]
 async fn collect_list(api: Api) -> Reply<Items<CollectedJson>> {
     let Folders(mut folders) = api.row().await?;
+    for note in GivenUp::all(&api).await?.into_iter().rev() {
+        folders.entry(note.folder).and_modify(|folder| folder.waiting.insert(0, note.waiting));
+    }
     if folders.values().any(|folder| !folder.waiting.is_empty()) {
         let page = Page { limit: PAGE_MAX, after: None };
         answered!(Answer::Imports(imports) = api.ask(Command::Imports { page }).await?);
@@ -61,7 +76,9 @@ async fn collect_list(api: Api) -> Reply<Items<CollectedJson>> {
                 imports.items.iter().filter(|import| import.at > waiting.at).flat_map(|import| &import.sources);
             later.any(|source| source.strip_suffix(&waiting.name).is_some_and(|rest| rest.ends_with([':', '/'])))
         };
-        folders.values_mut().for_each(|folder| folder.waiting.retain(|waiting| !is_imported(waiting)));
+        // The import that an interrupted file left behind may be a part of it.
+        let waits = |waiting: &Waiting| waiting.why == Why::Interrupted || !is_imported(waiting);
+        folders.values_mut().for_each(|folder| folder.waiting.retain(waits));
     }
     blocking(move || Ok(Json(Items::all(folders.into_iter().collect())))).await
 }
@@ -70,7 +87,8 @@ impl From<(String, Folder)> for CollectedJson {
     fn from((path, folder): (String, Folder)) -> Self {
         let still_there = |waiting: Waiting| {
             let file = Path::new(&path).join(waiting.file);
-            file.exists().then(|| CollectWaitingJson { file: file.display().to_string(), why: waiting.why })
+            let inside = Some(waiting.name).filter(|name| !file.ends_with(name));
+            file.exists().then(|| CollectWaitingJson { file: file.display().to_string(), why: waiting.why, inside })
         };
         Self {
             last: folder.last.map(known_time),
@@ -114,8 +132,24 @@ async fn collect_remove(api: Api, Body(request): Body<CollectRequest>) -> Reply<
     let is_it = move |known: &String| names.iter().any(|name| Path::new(name) == Path::new(known));
     let is_removed = is_it.clone();
     let Folders(before) = api.change_row(move |Folders(all)| all.retain(|known, _| !is_removed(known))).await?;
-    if !before.keys().any(is_it) {
+    if !before.keys().any(&is_it) {
         return Err(NodeRefusal::NotCollected { folder: request.folder }.into());
     }
+    GivenUp::forget(&api, move |note| is_it(&note.folder)).await?;
+    collect_list(api).await
+}
+
+/// Reads a file once more that was given up. The answer comes before it is read.
+#[utoipa::path(post, path = "/v1/collect/retry", request_body = CollectRetryRequest,
+    responses((status = 200, body = Items<CollectedJson>)))]
+async fn collect_retry(api: Api, Body(request): Body<CollectRetryRequest>) -> Reply<Items<CollectedJson>> {
+    let file = Some(Path::new(&request.file)).filter(|file| file.is_absolute());
+    let file = file.and_then(|file| file.canonicalize().ok());
+    let is_it = move |note: &Note| file == Some(note.path());
+    if !GivenUp::all(&api).await?.iter().any(&is_it) {
+        return Err(NodeRefusal::NotGivenUp { file: request.file }.into());
+    }
+    GivenUp::forget(&api, is_it).await?;
+    watcher::wake(&api);
     collect_list(api).await
 }

@@ -1,4 +1,4 @@
-//! `collect`: adds, lists and removes the folders that the daemon reads.
+//! `collect`: adds, lists and removes the folders that the daemon reads, and has a failed file tried again.
 
 use std::path::PathBuf;
 
@@ -23,17 +23,19 @@ enum Action {
     Add { folder: PathBuf },
     List(Page),
     Remove { folder: PathBuf },
+    Retry { file: PathBuf },
 }
 
 pub async fn collect(session: &Session, args: CollectArgs) -> Done {
     let url = Url::new("/v1/collect");
-    let (url, folder, done) = match args.action.unwrap_or_else(|| Action::List(Page::default())) {
+    let (url, what, path, done) = match args.action.unwrap_or_else(|| Action::List(Page::default())) {
         Action::List(page) => return list(session, Pages::whole(session, url, &page)).await,
-        Action::Add { folder } => (url, folder, "collect-added"),
-        Action::Remove { folder } => (url.word("remove"), folder, "collect-removed"),
+        Action::Add { folder } => (url, "folder", folder, "collect-added"),
+        Action::Remove { folder } => (url.word("remove"), "folder", folder, "collect-removed"),
+        Action::Retry { file } => (url.word("retry"), "file", file, "collect-retried"),
     };
-    let folder = std::path::absolute(&folder).map_err(|error| Ending::file(&folder, &error))?.display().to_string();
-    session.order(&url, json!({ "folder": folder }), done, &Facts::none().text("folder", folder)).await
+    let path = std::path::absolute(&path).map_err(|error| Ending::file(&path, &error))?.display().to_string();
+    session.order(&url, json!({ what: path }), done, &Facts::none().text(what, path)).await
 }
 
 async fn list(session: &Session, mut pages: Pages<'_>) -> Done {
@@ -56,8 +58,11 @@ async fn list(session: &Session, mut pages: Pages<'_>) -> Done {
         }
         for waiting in &folder.waiting {
             let facts = Facts::none().text("file", &waiting.file);
-            screen.say(waiting.why.message(), &facts)?;
-            screen.say("collect-by-hand", &facts)?;
+            let is_given_up = waiting.why.is_given_up();
+            let inside = waiting.inside.iter().filter(|_| is_given_up);
+            let name = inside.fold(waiting.file.clone(), |file, inside| format!("{file} ({inside})"));
+            screen.say(waiting.why.message(), &Facts::none().text("file", name))?;
+            screen.say(if is_given_up { "collect-again" } else { "collect-by-hand" }, &facts)?;
         }
     }
     Ok(())

@@ -3,7 +3,8 @@
 //! Anybody can get a file into a downloads folder, so such a file may do less than one that the person names. It never changes what is
 //! lent, adds nothing to a column that is lent, and is never taken as an export of Allod, which could write any record.
 //!
-//! A file is marked as read after its records are durable. If the node stops in between, it is read again, which adds nothing twice.
+//! A file is noted as given up before it is read, and marked as read after its records are durable. If the node stops
+//! in between, the file waits for the person, so no file can stop the node at every start.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -18,7 +19,8 @@ use tokio::sync::Notify;
 
 use super::{
     disk::{self, Seen},
-    folders::{Folder, Folders, MARKS_MAX, WAITING_MAX, Waiting, Why},
+    folders::{Folder, Folders, MARKS_MAX, Mark, WAITING_MAX, Waiting, Why},
+    given_up::GivenUp,
 };
 use crate::{
     api::{Api, rows::fingerprint},
@@ -27,11 +29,11 @@ use crate::{
         node::{blocking, reached},
     },
     failure::Failure,
-    import::{self, Format, Hints, ImportError, Imported, TableMaps, mail::Survey},
+    import::{self, Format, Hints, ImportError, Imported, TableMaps, mail::Survey, opening::Opener},
     nouns::{
         companies::mail::{self, SendersRequest},
         imports::{
-            files::{Content, Found, Opened, last_part},
+            files::{Content, Found, Looked, Opened, last_part},
             routes::{ImportedJson, Writing, undo_all, whole_id, would_leave},
         },
     },
@@ -69,7 +71,7 @@ pub async fn watch(api: Api) {
             let mut before = std::mem::take(&mut known);
             for (path, folder) in api.row::<Folders>().await.unwrap_or_default().0 {
                 let id = fingerprint(path.as_bytes());
-                let visit = Visit { api: &api, path, saved: folder.clone(), folder, mails: Survey::default() };
+                let visit = Visit::of(&api, path, folder);
                 let stamps = visit.run(before.remove(&id).unwrap_or_default()).await.unwrap_or_else(|failure| {
                     tracing::debug!(id = failure.id, "a collected folder is read again later");
                     Stamps { pause: PAUSE_MAX, ..Stamps::default() }
@@ -97,11 +99,23 @@ struct Visit<'v> {
     saved: Folder,
     /// Files with one mail each are too many to be marked, and are written together.
     mails: Survey,
+    opener: Opener,
+    /// The files of which [`GivenUp`] has a note.
+    noted: HashSet<String>,
 }
 
-impl Visit<'_> {
+impl<'v> Visit<'v> {
+    fn of(api: &'v Api, path: String, folder: Folder) -> Self {
+        let (mails, opener, noted) = Default::default();
+        Self { api, path, saved: folder.clone(), folder, mails, opener, noted }
+    }
+
     async fn run(mut self, mut before: Stamps) -> Result<Stamps, Failure> {
         before.done.extend(self.folder.marks.values().map(|mark| mark.stamp));
+        for note in GivenUp::all(self.api).await?.into_iter().filter(|note| note.folder == self.path) {
+            before.done.insert(note.stamp);
+            self.noted.insert(note.waiting.file);
+        }
         let (path, home) = (PathBuf::from(&self.path), self.api.node().home().to_owned());
         let mut gone: HashSet<u64> = self.folder.marks.keys().copied().collect();
         let (mut stamps, ready, gone) = blocking(move || {
@@ -152,47 +166,62 @@ impl Visit<'_> {
     }
 
     async fn read(&mut self, seen: &Seen) -> Result<(), Failure> {
-        let (own, before) = (seen.clone(), self.folder.marks.get(&seen.id()).cloned());
-        let (mut mark, mut cut, mut files) = blocking(move || {
+        let (own, opener, before) = (seen.clone(), self.opener.clone(), self.folder.marks.get(&seen.id()).cloned());
+        let (mark, before, looked) = blocking(move || {
             let before = before.filter(|before| own.continues(before));
-            let files: Opened = match before.as_ref().and_then(|before| own.mail_after(before)) {
-                Some(mail) => Box::new(std::iter::once(Found {
-                    name: String::new(),
-                    content: Content::Mail(mail),
-                    is_named: false,
-                })),
-                None => own.file.clone().open(&Arc::default()),
-            };
-            Ok((
-                own.mark(),
-                before.and_then(|before| before.open_ended.filter(|_| before.size_bytes < own.size_bytes)),
-                files,
-            ))
+            let new = before.as_ref().map_or(0, |before| before.size_bytes)..own.size_bytes;
+            Ok((own.mark(), before, own.file.look(&opener, &Arc::default(), Some(new))))
         })
         .await?;
         let file = seen.file.path.strip_prefix(&self.path).unwrap_or(&seen.file.path).display().to_string();
         self.folder.waiting.retain(|waiting| waiting.file != file);
-        let (mut import, mut waits) = (None, None);
+        // So far the node holds only a few checked words about the file. Most files end here, and cost no write.
+        let files = match looked {
+            Looked::One(Found { content: Content::Mail(mail), .. }) if mail.mails == 1 && before.is_none() => {
+                self.mails.add(mail);
+                return self.clear(&file).await;
+            }
+            Looked::One(Found { content: Content::LeftOut(_), .. }) => return self.clear(&file).await,
+            looked => looked.into_files(),
+        };
+        self.note(seen, self.waiting(&file, &seen.file.name, Why::Interrupted)).await?;
+        let cut = before.and_then(|before| before.open_ended.filter(|_| before.size_bytes < seen.size_bytes));
+        match self.bring_all(seen, &file, files, mark, cut).await? {
+            Some(given_up) => self.note(seen, given_up).await,
+            None => self.clear(&file).await,
+        }
+    }
+
+    /// Imports a file, or those of an archive, and marks it as read. If one was given up, it returns that instead.
+    async fn bring_all(
+        &mut self,
+        seen: &Seen,
+        file: &str,
+        mut files: Opened,
+        mut mark: Mark,
+        mut cut: Option<String>,
+    ) -> Result<Option<Waiting>, Failure> {
+        let (mut import, mut waits, mut given_up) = (None, None, None);
         while let (Some(Found { name, content, .. }), rest) = blocking(move || Ok((files.next(), files))).await? {
             files = rest;
             let is_whole_file = name == seen.file.name;
             let bytes = match content {
-                Content::Mail(mail) if is_whole_file && mail.mails == 1 => {
-                    self.mails.add(mail);
-                    return Ok(());
-                }
                 Content::Mail(mail) => {
                     self.write_mail(mail).await?;
+                    continue;
+                }
+                Content::Stopped(why) => {
+                    given_up = Some(self.waiting(file, &name, Why::of(why).ok_or_else(|| why.failure(&name))?));
                     continue;
                 }
                 Content::Unpacked(bytes) => bytes,
                 Content::OnDisk(path) if seen.size_bytes <= IMPORT_MAX_BYTES as u64 => {
                     let seen = seen.clone();
                     let read = blocking(move || Ok(fs::read(path).ok().filter(|_| seen.is_unchanged())));
-                    let Some(bytes) = read.await? else { return Ok(()) };
+                    let Some(bytes) = read.await? else { return Ok(None) };
                     bytes
                 }
-                _ if is_whole_file => return Ok(()),
+                _ if is_whole_file => return Ok(None),
                 _ => continue,
             };
             let is_open_ended = is_whole_file && !bytes.ends_with(b"\n");
@@ -201,17 +230,38 @@ impl Visit<'_> {
                 Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => Some(Why::Question),
                 outcome => outcome?,
             };
-            waits = why.map(|why| (why, last_part(Path::new(&name)).chars().take(255).collect())).or(waits);
+            if let Some(why) = why {
+                *if why.is_given_up() { &mut given_up } else { &mut waits } = Some(self.waiting(file, &name, why));
+            }
             mark.open_ended = import.clone().filter(|_| is_open_ended);
         }
-        if let Some((why, name)) = waits {
-            self.folder.waiting.insert(0, Waiting { file, name, why, at: self.api.node().clock().now().wall });
+        if let Some(waiting) = waits {
+            self.folder.waiting.insert(0, waiting);
             self.folder.waiting.truncate(WAITING_MAX);
         }
-        if self.folder.marks.len() < MARKS_MAX || self.folder.marks.contains_key(&seen.id()) {
+        let has_room = self.folder.marks.len() < MARKS_MAX || self.folder.marks.contains_key(&seen.id());
+        if given_up.is_none() && has_room {
             self.folder.marks.insert(seen.id(), mark);
         }
-        Ok(())
+        Ok(given_up)
+    }
+
+    /// `file` is the path within the folder, and `name` is that of the file itself or of one inside it.
+    fn waiting(&self, file: &str, name: &str, why: Why) -> Waiting {
+        let name = last_part(Path::new(name)).chars().take(255).collect();
+        Waiting { file: file.to_owned(), name, why, at: self.api.node().clock().now().wall }
+    }
+
+    async fn note(&mut self, seen: &Seen, waiting: Waiting) -> Result<(), Failure> {
+        self.noted.insert(waiting.file.clone());
+        GivenUp::note(self.api, &self.path, seen.stamp, waiting).await
+    }
+
+    /// Removes the note of a file, if it has one.
+    async fn clear(&mut self, file: &str) -> Result<(), Failure> {
+        let Some(file) = self.noted.take(file) else { return Ok(()) };
+        let folder = self.path.clone();
+        GivenUp::forget(self.api, move |note| note.folder == folder && note.waiting.file == file).await
     }
 
     /// Imports what needs nobody's yes, and returns why the file waits if it does. `cut` is the import of an incomplete version of it.
@@ -225,7 +275,7 @@ impl Visit<'_> {
         let (home, own_name) = (self.api.node().home().to_owned(), name.to_owned());
         let read = blocking(move || {
             let maps = TableMaps::load(&home);
-            Ok(import::read(&bytes, Hints { maps: Some(&maps), ..Hints::of(&own_name, None, None) }))
+            Ok(import::confined::read(&bytes, Hints { maps: Some(&maps), ..Hints::of(&own_name, None, None) }))
         });
         let Imported { format, records, .. } = match read.await {
             Ok(Ok(read)) => read,
@@ -234,6 +284,10 @@ impl Visit<'_> {
             )) => {
                 return Ok(Some(Why::Question));
             }
+            Ok(Err(ImportError::Stopped { file, why })) => {
+                return Why::of(why).map(Some).ok_or_else(|| why.failure(&file));
+            }
+            Ok(Err(ImportError::TooManyRecords)) => return Ok(Some(Why::Output)),
             _ => return Ok(None),
         };
         if format == Format::Allod || records.iter().any(|item| item.record.kind.is_reserved() || item.about.is_some())

@@ -6,7 +6,7 @@
 use std::{
     collections::HashMap,
     fs::{self, File},
-    io::Read,
+    io::{self, Cursor, Read},
     path::Path,
     time::Duration,
 };
@@ -23,6 +23,7 @@ use crate::{
     import::mail::key,
     letter::is_email,
     messages::plain_lines,
+    sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped},
     store::home::replace_file,
     web::{self, Reach},
 };
@@ -33,6 +34,17 @@ const FILES: [&str; 2] = ["public-companies.json", "public-companies-cnil.json"]
 /// Four times the CNIL's file. Bytes.
 const LIST_MAX_BYTES: u64 = 128 * 1024 * 1024;
 const FETCH_WITHIN: Duration = Duration::from_secs(80);
+/// One company as JSON: far more than the longest has. Bytes.
+const LISTED_MAX_BYTES: usize = 64 * 1024;
+/// The child that parses a list. JSON takes up to thirty times its bytes in memory.
+const LIMITS: Limits = Limits {
+    memory_bytes: Allowance { base: 512 * MIB, per_mib: 32 * MIB, most: 4_096 * MIB },
+    processor_seconds: Allowance { base: 30, per_mib: 10, most: 600 },
+    output_bytes: Allowance { base: MIB, per_mib: 4 * MIB, most: LIST_MAX_BYTES },
+    children: 1,
+};
+
+pub static LIST: Job = Job::new("list", LIMITS, send_list);
 
 /// A company of a public list.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -86,10 +98,9 @@ impl Directory {
         let (home, now) = (api.node().home().to_owned(), now(api));
         blocking(move || {
             let bytes = fetched.or_else(|| read_file(Path::new(&from))).unwrap_or_default();
-            let read =
-                datenanfragen(&bytes).map(|list| (FILES[0], list)).or_else(|| Some((FILES[1], (now, cnil(&bytes)?))));
-            let read = read.filter(|(_, (_, companies))| !companies.is_empty());
-            let (file, (date, companies)) = read.ok_or(NodeRefusal::NotAList { from })?;
+            let read = read_list(&bytes).map_err(|why| why.failure(&from))?;
+            let (date, companies) = read.ok_or(NodeRefusal::NotAList { from })?;
+            let (file, date) = date.map_or((FILES[1], now), |date| (FILES[0], date));
             let list = Self { date: Some(date), companies: companies.into_iter().map(with_keys).collect() };
             replace_file(&home.join(file), &serde_json::to_vec(&list).unwrap_or_default()).map_err(|error| {
                 NodeRefusal::HomeIo { path: home.display().to_string(), detail: error.to_string() }.into()
@@ -129,6 +140,41 @@ impl Directory {
         };
         entries.iter().map(of).collect()
     }
+}
+
+/// The date of a list, which only that of datenanfragen.de has, and its companies.
+type List = (Option<String>, Vec<ListedJson>);
+
+/// Has a child parse a list. `None` if the file is neither list.
+fn read_list(bytes: &[u8]) -> Result<Option<List>, Stopped> {
+    let mut stream = LIST.run(&(), Cursor::new(bytes), Some(bytes.len() as u64))?;
+    let date: Option<String> = stream.json(LISTED_MAX_BYTES)?;
+    let mut companies = Vec::new();
+    while let Some(listed) = stream.next_json(LISTED_MAX_BYTES)? {
+        companies.push(checked(listed).ok_or(Stopped::Crashed)?);
+    }
+    Ok((!companies.is_empty()).then(|| (date.as_deref().and_then(filled), companies)))
+}
+
+fn send_list(parent: &Parent) -> io::Result<()> {
+    let bytes = parent.whole_file()?;
+    let dated = datenanfragen(&bytes).map(|(date, companies)| (Some(date), companies));
+    let (date, companies) = dated.unwrap_or_else(|| (None, cnil(&bytes).unwrap_or_default()));
+    parent.send_json(&date)?;
+    companies.iter().try_for_each(|listed| parent.send_json(listed))
+}
+
+/// A company as a child sent it, if it keeps the rules of the parsers. Its addresses become links and recipients.
+fn checked(listed: ListedJson) -> Option<ListedJson> {
+    let ListedJson { company, email, address, web, domain, runs, countries, known_as } = &listed;
+    let optional = [email, address, web, domain].map(Option::as_ref);
+    let is_plain = |text: &String| plain_lines(text) == *text;
+    let is_sound = optional.iter().flatten().copied().chain(runs).chain(countries).all(is_plain)
+        && is_plain(company)
+        && email.iter().all(|email| is_email(email))
+        && web.iter().all(|web| web_address(web).as_ref() == Some(web))
+        && known_as.is_none();
+    is_sound.then_some(listed)
 }
 
 fn with_keys(listed: ListedJson) -> (ListedJson, Vec<String>) {

@@ -186,6 +186,7 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
     while let Some(file) = files.next(screen).await? {
         match file.content {
             Content::Mail(mail) => survey.add(mail),
+            Content::Stopped(why) => return Err(why.failure(&file.name).into()),
             _ if file.is_named => return Err(no_mail(&file.name)),
             _ => {}
         }

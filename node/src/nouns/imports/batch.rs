@@ -42,6 +42,8 @@ const FILE_MAX_BYTES: u64 = 256 * 1024 * 1024;
 const PIECE_BYTES: usize = 64 * 1024;
 /// The node's refusal of a file that no reader takes.
 const UNKNOWN: &str = "node-import-unknown";
+/// The refusal of a file that was given up. It names the file itself.
+pub const STOPPED: &str = "node-file-stopped";
 /// Files inside folders and archives that are named to people as not readable; JSON has all.
 const LEFT_OUT_SHOWN: u64 = 20;
 
@@ -71,7 +73,7 @@ impl<'c> Batch<'c> {
         for place in 0.. {
             let Some(file) = found.next(screen).await? else { break };
             let answer = self.ask_and_send(place, &file, all.import.as_deref()).await;
-            if file.is_named && self.args.file.len() == 1 {
+            if file.is_named && self.args.file.len() == 1 && place == 0 {
                 return Ok((Some(answer?), None));
             }
             let name = plain(&file.name);
@@ -89,7 +91,8 @@ impl<'c> Batch<'c> {
                     let is_expected = !file.is_named && failure.id() == UNKNOWN;
                     left_out += u64::from(is_expected);
                     if !is_expected {
-                        note(format!("{name}: {what}\n{}{attempt}", screen.word("label-try")));
+                        let what = if failure.id() == STOPPED { what } else { format!("{name}: {what}") };
+                        note(format!("{what}\n{}{attempt}", screen.word("label-try")));
                     } else if left_out <= LEFT_OUT_SHOWN {
                         note(format!("{name}: {what}"));
                     }
@@ -162,6 +165,7 @@ impl<'c> Batch<'c> {
                 let sent = send_survey(&session.client, &file.name, survey, import, args.dry_run).await;
                 return sent.map_err(|error| session.explain(error));
             }
+            Content::Stopped(why) => return Err(why.failure(&file.name).into()),
             Content::LeftOut(what) => {
                 return Err(Ending::failed(Code::Invalid, UNKNOWN, Facts::none().text("looks_like", what.as_str())));
             }

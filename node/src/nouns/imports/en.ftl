@@ -15,6 +15,22 @@ node-import-too-large = The file has { $bytes } bytes. The limit is { $most }.
     .try = split the file, and bring in the parts one by one
 node-import-too-many-records = The file holds more than { $most } records.
     .try = split the file, and bring in the parts one by one
+node-file-stopped = Allod stopped reading { $has-file ->
+    [yes] { $file }
+   *[no] the file
+ }, because { $cause ->
+    [memory] it needed too much memory
+    [time] it took too long
+    [output] it would have become far more data than a file of its size holds
+   *[crashed] the reader crashed
+ }.
+    .try = { $cause ->
+        [memory] get the file again for a shorter period, or in another format
+        [output] get the file again for a shorter period, or in another format
+       *[other] bring it in once more; if that fails too, get it in another format
+    }
+node-reader-not-started = Allod could not start the separate process in which it reads files safely.
+    .try = close some programs and try again; in a container or an emulator, allow seccomp filters
 node-import-item-too-large = Item { $item } of the file is too large for a record. The limit is { $most } bytes.
     .try = put the objects of the file into one array, or one on a line
 node-import-too-many-columns = The table has { $columns } columns. The limit is { $most }.

@@ -2,8 +2,8 @@
 
 use std::{
     fs::{self, File},
-    io::{BufReader, Read},
     iter::once,
+    ops::Range,
     path::{Path, PathBuf},
     sync::{Arc, atomic::AtomicU64},
 };
@@ -13,7 +13,12 @@ use crate::{
         Done, Ending, Screen,
         progress::{Counted, with_progress},
     },
-    import::{Archive, LooksLike, Member, mail::Survey, unreadable},
+    import::{
+        LooksLike, Member,
+        mail::Survey,
+        opening::{Inside, Opener},
+    },
+    sandbox::Stopped,
 };
 
 /// The mailboxes in which mail programs keep what says nothing about the person's companies.
@@ -37,6 +42,8 @@ pub enum Content {
     /// Mail, whose headers have been read.
     Mail(Survey),
     LeftOut(LooksLike),
+    /// It was given up while it was looked at or unpacked.
+    Stopped(Stopped),
 }
 
 /// The files of one command, folders in the order of their names. Archives are unpacked one file at a time.
@@ -49,12 +56,13 @@ pub struct Files {
 impl Files {
     pub fn behind(paths: &[PathBuf]) -> Self {
         let (read_bytes, mut size_bytes, mut opened) = (Arc::default(), 0, Vec::new());
+        let opener = Opener::default();
         for path in paths {
             let files: Vec<_> = Unopened::within(path, usize::MAX).collect();
             size_bytes += files.iter().flat_map(|file| fs::metadata(&file.path)).map(|about| about.len()).sum::<u64>();
-            let read = Arc::clone(&read_bytes);
+            let (read, opener) = (Arc::clone(&read_bytes), opener.clone());
             opened.push(with_mails_joined(
-                Box::new(files.into_iter().flat_map(move |file| file.open(&read))),
+                Box::new(files.into_iter().flat_map(move |file| file.open(&opener, &read))),
                 last_part(path),
             ));
         }
@@ -118,28 +126,59 @@ impl Unopened {
     }
 
     /// What is in it. The bytes that are read for that are added to `read_bytes`.
-    pub fn open(self, read_bytes: &Arc<AtomicU64>) -> Opened {
+    pub fn open(self, opener: &Opener, read_bytes: &Arc<AtomicU64>) -> Opened {
+        let size_bytes = fs::metadata(&self.path).ok().filter(fs::Metadata::is_file).map(|about| about.len());
+        self.look(opener, read_bytes, size_bytes.map(|size| 0..size)).into_files()
+    }
+
+    /// Takes a first look at the file up to the end of `new`. Of an mbox, only the mails within `new` are read.
+    ///
+    /// A pipe has no such range, and is not looked at, since it can be read only once.
+    pub fn look(self, opener: &Opener, read_bytes: &Arc<AtomicU64>, new: Option<Range<u64>>) -> Looked {
         let Self { path, name, is_named } = self;
-        let size = fs::metadata(&path).ok().filter(fs::Metadata::is_file).map(|about| about.len());
-        let open = || Some(Counted(File::open(&path).ok()?, Arc::clone(read_bytes)));
-        if let Some(archive) = size.and_then(|size| Archive::open(BufReader::new(open()?), size)) {
-            return Box::new(archive.map(move |Member { name: inner, content, mail }| Found {
-                name: format!("{name}/{inner}"),
+        let inside = new.and_then(|new| {
+            let file = Counted(File::open(&path).ok()?, Arc::clone(read_bytes));
+            Some(opener.open(&name, file, Some(new.end), new.start))
+        });
+        let content = match inside {
+            Some(Ok(Inside::Archive(members))) => {
+                return Looked::Archive(Box::new(members.map(move |member| Found::inside(&name, is_named, member))));
+            }
+            Some(Ok(Inside::Mail(mail))) => Content::Mail(mail),
+            Some(Ok(Inside::Plain(Some(what)))) if !is_named => Content::LeftOut(what),
+            Some(Ok(Inside::Plain(_))) | None => Content::OnDisk(path),
+            Some(Err(why)) => Content::Stopped(why),
+        };
+        Looked::One(Found { name, content, is_named })
+    }
+}
+
+/// A file after the first look. Nothing of an archive is unpacked yet.
+pub enum Looked {
+    One(Found),
+    Archive(Opened),
+}
+
+impl Looked {
+    pub fn into_files(self) -> Opened {
+        match self {
+            Self::One(file) => Box::new(once(file)),
+            Self::Archive(files) => files,
+        }
+    }
+}
+
+impl Found {
+    /// A member of an archive, or the archive itself if it was given up.
+    fn inside(archive: &str, is_named: bool, member: Result<Member, Stopped>) -> Self {
+        match member {
+            Ok(Member { name, content, mail }) => Self {
+                name: format!("{archive}/{name}"),
                 content: mail.map_or_else(|| content.map_or_else(Content::LeftOut, Content::Unpacked), Content::Mail),
                 is_named: false,
-            }));
+            },
+            Err(why) => Self { name: archive.to_owned(), content: Content::Stopped(why), is_named },
         }
-        let content = size.and_then(|_| {
-            let (mut file, mut beginning) = (open()?, Vec::new());
-            match unreadable(&mut file, &name, &mut beginning)? {
-                LooksLike::Mail => {
-                    let mail = Survey::read(&mut beginning.chain(file));
-                    Some(mail.map_or(Content::LeftOut(LooksLike::Damaged), Content::Mail))
-                }
-                what => (!is_named).then_some(Content::LeftOut(what)),
-            }
-        });
-        Box::new(once(Found { name, content: content.unwrap_or(Content::OnDisk(path)), is_named }))
     }
 }
 

@@ -15,6 +15,22 @@ node-import-too-large = Le fichier fait { $bytes } octets. Le maximum est de { $
     .try = découper le fichier, puis ajouter les parties une à une
 node-import-too-many-records = Le fichier contient plus de { $most } fiches.
     .try = découper le fichier, puis ajouter les parties une à une
+node-file-stopped = Allod a renoncé à lire { $has-file ->
+    [yes] { $file }
+   *[no] ce fichier
+ } : { $cause ->
+    [memory] il demandait trop de mémoire
+    [time] cela prenait trop de temps
+    [output] il aurait produit bien trop de données pour sa taille
+   *[crashed] la lecture a planté
+ }.
+    .try = { $cause ->
+        [memory] télécharger le fichier pour une période plus courte, ou dans un autre format
+        [output] télécharger le fichier pour une période plus courte, ou dans un autre format
+       *[other] l’ajouter encore une fois ; en cas de nouvel échec, le télécharger dans un autre format
+    }
+node-reader-not-started = Allod n’a pas pu lancer le processus isolé dans lequel il lit les fichiers.
+    .try = fermer quelques programmes et réessayer ; dans un conteneur ou un émulateur, autoriser les filtres seccomp
 node-import-item-too-large = L’élément { $item } du fichier est trop gros pour une fiche. Le maximum est de { $most } octets.
     .try = mettre les objets du fichier dans une seule liste, ou un par ligne
 node-import-too-many-columns = Le tableau a { $columns } colonnes. Le maximum est de { $most }.

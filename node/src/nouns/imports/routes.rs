@@ -1,4 +1,4 @@
-//! `/v1/import`: a file of the real world, read on a thread that may take its time, and written in pages that each are one step.
+//! `/v1/import`: a file of the real world, read in a child process, and written in pages that each are one step.
 //! `/v1/imports`: what each import brought, and taking it back.
 //!
 //! Repeating an import changes nothing, so one that was cut off between two pages is simply run again.
@@ -279,7 +279,7 @@ async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Re
         let mut maps = TableMaps::load(&home);
         let (map, about) = (map.as_ref(), about.as_deref());
         let hints = Hints { map, maps: Some(&maps), about, ..Hints::of(&name, format, kind.as_ref()) };
-        let imported = import::read(&file, hints)?;
+        let imported = import::confined::read(&file, hints)?;
         if let (Some(map), Some(shape), false) = (map, &imported.shape, dry_run) {
             let map = TableMap { kind: kind.or_else(|| map.kind.clone()), ..map.clone() };
             maps.remember(&home, shape.clone(), map).map_err(|error| unwritten(&home, &error))?;

@@ -18,6 +18,7 @@ use crate::{
         document::bare, get, go, locked, number, post, text, texts, time,
     },
     qr,
+    sandbox::Stopped,
 };
 
 /// Codes of ours that can be shown at once.
@@ -76,17 +77,20 @@ async fn choose_page(guest: &Guest, typed: &str, wrong: Option<String>) -> Shown
 /// A picture of a code, or its text.
 async fn read(guest: Guest, form: Multipart) -> Shown {
     let (sent, mut files) = Sent::with_files(form).await.unwrap_or_default();
-    let Some((_, picture)) = files.pop().filter(|(_, bytes)| !bytes.is_empty()) else {
+    let Some((name, picture)) = files.pop().filter(|(_, bytes)| !bytes.is_empty()) else {
         return accept(&guest, sent.exact("text")).await;
     };
-    match scan(picture).await {
-        Some(found) => accept(&guest, &found).await,
-        None => choose_page(&guest, sent.exact("text"), Some(guest.speech.text("page-connect-no-code", []))).await,
-    }
+    let why = match scan(picture).await {
+        Ok(Some(found)) => return accept(&guest, &found).await,
+        Ok(None) => guest.speech.text("page-connect-no-code", []),
+        Err(why) => guest.speech.stopped(&name, why).0,
+    };
+    choose_page(&guest, sent.exact("text"), Some(why)).await
 }
 
-async fn scan(picture: Bytes) -> Option<String> {
-    Some(tokio::task::spawn_blocking(move || qr::read(&picture)).await.ok()?.ok()?.to_string())
+async fn scan(picture: Bytes) -> Result<Option<String>, Stopped> {
+    let scanned = tokio::task::spawn_blocking(move || qr::scan(&picture)).await.unwrap_or(Err(Stopped::Crashed));
+    scanned.map(Result::ok)
 }
 
 async fn accept(guest: &Guest, typed: &str) -> Shown {
@@ -109,7 +113,7 @@ async fn accept(guest: &Guest, typed: &str) -> Shown {
 
 /// A picture of the camera's: the code in it, if there is one.
 async fn camera(_guest: Guest, picture: Bytes) -> Response {
-    scan(picture).await.ok_or(StatusCode::NO_CONTENT).into_response()
+    scan(picture).await.ok().flatten().ok_or(StatusCode::NO_CONTENT).into_response()
 }
 
 /// Shows a code of ours.

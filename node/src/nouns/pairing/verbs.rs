@@ -229,7 +229,8 @@ async fn read_picture(path: &Path) -> Done<String> {
     let most = qr::PICTURE_SIZE_MAX_BYTES as u64 + 1;
     let reading = async { File::open(path).await?.take(most).read_to_end(&mut bytes).await };
     reading.await.map_err(|error| Ending::file(path, &error))?;
-    let text = qr::read(&bytes).map_err(|error| match error {
+    let scanned = tokio::task::spawn_blocking(move || qr::scan(&bytes)).await.map_err(Ending::internal)?;
+    let text = scanned.map_err(|why| why.failure(&path.display().to_string()))?.map_err(|error| match error {
         qr::ReadError::NotAPicture => Ending::failed(Code::Invalid, "cli-not-a-picture", file()),
         qr::ReadError::TooManyBytes { .. } | qr::ReadError::TooLarge { .. } => {
             Ending::failed(Code::TooLarge, "cli-picture-too-large", file())
@@ -241,7 +242,7 @@ async fn read_picture(path: &Path) -> Done<String> {
     })?;
     let begins: String = text.chars().take(6).collect();
     if begins.eq_ignore_ascii_case("ALLOD:") {
-        Ok(text.to_string())
+        Ok(text)
     } else {
         Err(Ending::failed(Code::Invalid, "cli-other-code", Facts::none().text("begins", begins)))
     }

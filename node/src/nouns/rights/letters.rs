@@ -2,7 +2,7 @@
 //!
 //! They share the verb `rights`, its listing and its screens with the requests that go over Allod.
 
-mod answer;
+pub mod answer;
 pub mod calendar;
 mod compose;
 mod deadlines;

@@ -40,3 +40,20 @@ fn dropped_mail_leads_to_a_company_and_its_address() {
         browser.look(name);
     }
 }
+
+#[test]
+fn a_collected_file_that_was_given_up_is_shown_and_can_be_tried_again() {
+    let world = World::new(Engine::Sled);
+    let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };
+    browser.audits = true;
+    let ana = world.person("ana");
+    put(&world, "in/contacts.vcf", &crate::readers::swelling_cards(3));
+    ana.does(&format!("collect add {}/in", world.place().display()));
+    allod_tests::process::until("it is given up", 300, || ana.items("collect list")[0]["waiting"][0].is_object());
+    browser.go(ana.does("open")["url"].as_str().unwrap());
+    browser.go("/import");
+    browser.awaits("#folders", "because it would have become too much data");
+    browser.look("import-given-up");
+    browser.follow("button[name=file]");
+    browser.awaits("main", "once more");
+}

@@ -2,7 +2,12 @@
 //!
 //! The command line and the page both do this through the control API.
 
-use std::{collections::BTreeMap, io::Cursor, path::Path, sync::LazyLock};
+use std::{
+    collections::BTreeMap,
+    io::{self, Cursor},
+    path::Path,
+    sync::LazyLock,
+};
 
 use data_encoding::{BASE64, HEXLOWER};
 use http_body_util::{BodyExt, Full};
@@ -17,9 +22,14 @@ use super::{
 };
 use crate::{
     client::{Body, Client, ClientError, IMPORT_DEADLINE, Url},
-    import::{Archive, Member},
+    import::{
+        Member,
+        opening::{Inside, Opener},
+    },
     messages::Lang,
+    nouns::imports::batch::STOPPED,
     page::json::{items, list, number, text, texts},
+    sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped},
 };
 
 /// The kind of the records that hold the files.
@@ -32,6 +42,15 @@ const PART_BYTES: usize = 192 * 1024;
 const SEARCHED_BYTES: usize = 1024 * 1024;
 /// Names of fields that are noted of one answer. Count.
 const THINGS_MAX: usize = 100;
+/// The child that finds the text of a file. A byte that is no letter becomes three.
+const LIMITS: Limits = Limits {
+    memory_bytes: Allowance::fixed(512 * MIB),
+    processor_seconds: Allowance::fixed(30),
+    output_bytes: Allowance::fixed(4 * SEARCHED_BYTES as u64),
+    children: 2,
+};
+
+pub static WORDS: Job = Job::new("words", LIMITS, send_words);
 
 #[derive(Deserialize)]
 struct Phrases {
@@ -68,23 +87,14 @@ pub async fn file(
     let url = steps_url(&proceeding.request);
     (step.dry_run, step.found.files) = (true, vec![AnswerFile::default(); files.len()]);
     client.post(&url, json!(step)).await?;
-    let mut filing = Filing { client, proceeding, import: None, found: Found::default(), would_leave: false };
+    let mut filing =
+        Filing { client, proceeding, import: None, found: Found::default(), would_leave: false, stopped: None };
     for (name, bytes) in files {
         let (kept, before) = (keep(client, &name, &bytes).await?, filing.found.records);
-        if let Some(mut archive) = Archive::open(Cursor::new(bytes.clone()), bytes.len() as u64) {
-            while let Ok((Some(Member { name, content, .. }), rest)) =
-                tokio::task::spawn_blocking(move || (archive.next(), archive)).await
-            {
-                archive = rest;
-                if let Ok(bytes) = content {
-                    filing.read(&name, bytes.into()).await?;
-                }
-            }
-        } else {
-            filing.read(&name, bytes).await?;
-        }
-        let would_leave = std::mem::take(&mut filing.would_leave);
-        filing.found.files.push(AnswerFile { name, kept, records: filing.found.records - before, would_leave });
+        filing.open(&name, bytes).await?;
+        let (would_leave, stopped) = (std::mem::take(&mut filing.would_leave), filing.stopped.take());
+        let records = filing.found.records - before;
+        filing.found.files.push(AnswerFile { name, kept, records, would_leave, stopped });
     }
     let mut found = filing.found;
     found
@@ -106,11 +116,42 @@ struct Filing<'f> {
     found: Found,
     /// Whether a loan kept records of the present file out.
     would_leave: bool,
+    /// Why the present file, or one inside it, was given up.
+    stopped: Option<Stopped>,
 }
 
 impl Filing<'_> {
+    /// Reads a file, or each file of an archive.
+    async fn open(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
+        let (own_name, file, size_bytes) = (name.to_owned(), Cursor::new(bytes.clone()), bytes.len() as u64);
+        let mut members = match self.wait(move || Opener::default().open(&own_name, file, Some(size_bytes), 0)).await {
+            Some(Inside::Archive(members)) => members,
+            Some(_) => return self.read(name, bytes).await,
+            None => return Ok(()),
+        };
+        while let Some((Some(member), rest)) = self.wait(move || Ok((members.next().transpose()?, members))).await {
+            members = rest;
+            if let Member { name, content: Ok(bytes), .. } = member {
+                self.read(&name, bytes.into()).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Waits for a child's work, and notes it if that is given up.
+    async fn wait<T: Send + 'static>(
+        &mut self,
+        work: impl FnOnce() -> Result<T, Stopped> + Send + 'static,
+    ) -> Option<T> {
+        let outcome = tokio::task::spawn_blocking(work).await.unwrap_or(Err(Stopped::Crashed));
+        outcome.inspect_err(|why| self.stopped = Some(*why)).ok()
+    }
+
     async fn read(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
-        self.found.covers.extend(covered(self.proceeding, &words(&bytes)));
+        let start = bytes.slice(..bytes.len().min(SEARCHED_BYTES));
+        let searched = move || WORDS.run(&(), Cursor::new(&start), Some(start.len() as u64))?.bytes(4 * SEARCHED_BYTES);
+        let words = self.wait(searched).await.unwrap_or_default();
+        self.found.covers.extend(covered(self.proceeding, &String::from_utf8_lossy(&words)));
         let who = &self.proceeding.who;
         let url =
             Url::new("/v1/import").with("name", name).with("from", who).with_some("import", self.import.as_deref());
@@ -122,6 +163,9 @@ impl Filing<'_> {
             // A letter or a picture is an answer too. The person is told that no record came of it.
             Err(ClientError::Answered(error)) if error["code"] == "invalid" => {
                 self.would_leave |= error["id"] == "node-import-would-leave";
+                if error["id"] == STOPPED {
+                    self.stopped = Stopped::deserialize(&error["facts"]["cause"]).ok();
+                }
                 return Ok(());
             }
             other => other?,
@@ -142,9 +186,12 @@ impl Filing<'_> {
     }
 }
 
+fn send_words(parent: &Parent) -> io::Result<()> {
+    parent.send(words(&parent.whole_file()?).as_bytes())
+}
+
 /// The text of a text file or of a mail. Allod does not read PDFs or pictures.
-fn words(bytes: &[u8]) -> String {
-    let start = &bytes[..bytes.len().min(SEARCHED_BYTES)];
+fn words(start: &[u8]) -> String {
     if start.starts_with(b"%PDF") || start.contains(&0) {
         return String::new();
     }

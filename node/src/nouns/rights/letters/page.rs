@@ -169,6 +169,7 @@ fn details(guest: &Guest, view: &LetterJson, place: usize) -> Markup {
             p {
                 (speech.terminal("letter-file", &file.facts()).unwrap_or_default())
                 @if file.would_leave { " " (speech.word("node-import-would-leave")) }
+                @if let Some(why) = file.stopped { " " (speech.stopped(&file.name, why).0) }
                 @if let Some((_, id)) = file.kept.split_once('/') {
                     " " a href=(Url::new("/requests/file").part(id).as_str()) { (speech.word("letter-open-file")) span.unseen { " " (file.name) } }
                 }

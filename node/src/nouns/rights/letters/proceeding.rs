@@ -135,6 +135,10 @@ pub struct AnswerFile {
     /// Records of it were left out, since a loan would have passed them on.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub would_leave: bool,
+    /// Why it, or a file inside it, was given up: `memory`, `time`, `output`, `crashed` or `not-started`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub stopped: Option<crate::sandbox::Stopped>,
 }
 
 impl AnswerFile {

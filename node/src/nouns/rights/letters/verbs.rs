@@ -234,6 +234,8 @@ pub fn show(screen: &Screen, view: &LetterJson) -> Done {
         for file in &step.found.files {
             more.push(screen.text("letter-file", &file.facts()));
             more.extend(file.would_leave.then(|| screen.text("node-import-would-leave", &Facts::none())));
+            let stopped = file.stopped.map(|why| why.failure(&file.name));
+            more.extend(stopped.map(|failure| screen.text(failure.id, &failure.facts.into())));
         }
         if !step.found.things.is_empty() {
             more.push(screen.text("letter-things", &Facts::none().text("things", step.found.things.join(", "))));

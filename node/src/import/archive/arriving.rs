@@ -1,0 +1,76 @@
+//! A ZIP file that is read from front to back by its local headers (APPNOTE 4.3.7), as it arrives.
+//!
+//! Takeout writes each size after its data, where only the end of the deflate stream says where an entry ends.
+
+use std::io::{self, BufRead, BufReader, Read};
+
+use flate2::{CrcReader, bufread::DeflateDecoder};
+
+use super::{Member, UnpackBudget, ZIP_ENTRY};
+use crate::import::limits::SNIFF_MAX_BYTES;
+
+/// Whether a file that begins like this is an archive, and no office document.
+pub fn recognises(beginning: &[u8]) -> bool {
+    beginning.starts_with(ZIP_ENTRY) && memchr::memmem::find(beginning, b"[Content_Types].xml").is_none()
+}
+
+/// Hands over each member. It fails where the archive is damaged or unpacks to too much.
+pub fn read(file: impl Read, found: &mut dyn FnMut(Member) -> io::Result<()>) -> io::Result<()> {
+    const SIZES_FOLLOW: u64 = 1 << 3;
+    const DEFLATE: u64 = 8;
+    let zip: &mut dyn BufRead = &mut BufReader::with_capacity(SNIFF_MAX_BYTES, file);
+    let mut signature = take(zip, 4)?;
+    while signature == ZIP_ENTRY {
+        let header = take(zip, 26)?;
+        let [flags, method, mut crc, stored_bytes, name_bytes, extra_bytes] =
+            [2..4, 4..6, 10..14, 14..18, 22..24, 24..26].map(|range| number(&header[range]));
+        let name = String::from_utf8_lossy(&take(zip, name_bytes)?).chars().take(256).collect();
+        take(zip, extra_bytes)?;
+        let mut entry: CrcReader<Box<dyn Read + '_>> = CrcReader::new(match method {
+            DEFLATE => Box::new(Inflating(DeflateDecoder::new(&mut *zip))),
+            _ => Box::new(zip.take(stored_bytes)),
+        });
+        let member = UnpackBudget::of(u64::MAX).unpack(&mut entry, name, 0);
+        io::copy(&mut entry, &mut io::sink())?;
+        let sum = entry.crc().sum();
+        drop(entry);
+        if flags & SIZES_FOLLOW != 0 {
+            let first = take(zip, 4)?;
+            crc = number(&if first == b"PK\x07\x08" { take(zip, 4)? } else { first });
+            take(zip, 8)?;
+        }
+        if crc != u64::from(sum) {
+            return Err(io::ErrorKind::InvalidData.into());
+        }
+        signature = take(zip, 4)?;
+        // The sizes were those of ZIP64, which are twice as long.
+        if flags & SIZES_FOLLOW != 0 && signature != ZIP_ENTRY && signature != b"PK\x01\x02" {
+            signature = take(zip, 8)?.split_off(4);
+        }
+        if !member.name.ends_with('/') && !member.name.starts_with("__MACOSX/") {
+            found(member)?;
+        }
+    }
+    if signature == b"PK\x01\x02" { Ok(()) } else { Err(io::ErrorKind::InvalidData.into()) }
+}
+
+fn take(file: &mut dyn BufRead, count: u64) -> io::Result<Vec<u8>> {
+    let mut bytes = vec![0; count as usize];
+    file.read_exact(&mut bytes).map(|()| bytes)
+}
+
+fn number(little_endian: &[u8]) -> u64 {
+    little_endian.iter().rev().fold(0, |number, byte| number << 8 | u64::from(*byte))
+}
+
+/// A deflate stream that fails once it has unpacked to far more than an export does.
+struct Inflating<R>(DeflateDecoder<R>);
+
+impl<R: BufRead> Read for Inflating<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        if !UnpackBudget::of(self.0.total_in() + SNIFF_MAX_BYTES as u64).allows(self.0.total_out()) {
+            return Err(io::ErrorKind::FileTooLarge.into());
+        }
+        self.0.read(buffer)
+    }
+}

@@ -1,0 +1,151 @@
+//! The child's side: it confines itself, and then does its job for each file that the node gives it.
+//!
+//! The node first sends the limit of memory in eight bytes. The child answers with one byte, and frames follow.
+
+use std::{
+    cell::RefCell,
+    fs::File,
+    io::{self, BufWriter, Read, Seek, SeekFrom, Write},
+    process,
+};
+
+use serde::{
+    Serialize,
+    de::{DeserializeOwned, IgnoredAny},
+};
+
+use super::{
+    Job,
+    frames::{DATA, END, WANT, read_head, write_frame},
+    limits::BLOCK_MAX_BYTES,
+    system,
+};
+
+const CONFINED: u8 = 1;
+pub(super) const UNCONFINED: u8 = 0;
+/// What Rust writes to standard error before it aborts for lack of memory.
+pub(super) const OUT_OF_MEMORY: &str = "memory allocation of";
+
+/// The first block of a file: enough to tell its format. Bytes.
+const FIRST_BLOCK_BYTES: u32 = 128 * 1024;
+/// The block after a jump, as between the entries of an archive. Each block that follows on is twice as long. Bytes.
+const JUMP_BLOCK_BYTES: u32 = 16 * 1024;
+
+/// Is the child of the job with this name, until the node hangs up.
+pub fn serve(jobs: &[&Job], name: &str) -> ! {
+    // The message of a panic may hold a value.
+    std::panic::set_hook(Box::new(|_| ()));
+    let job = jobs.iter().find(|job| job.name == name);
+    let outcome = job.map(|job| std::panic::catch_unwind(|| work(job)));
+    if matches!(outcome, Some(Ok(Err(error))) if error.kind() == io::ErrorKind::OutOfMemory) {
+        let _ = writeln!(io::stderr(), "{OUT_OF_MEMORY} a buffer failed");
+    }
+    process::exit(1)
+}
+
+fn work(job: &Job) -> io::Result<()> {
+    let (mut socket, mut memory_bytes) = (system::connection()?, [0; 8]);
+    socket.read_exact(&mut memory_bytes)?;
+    let confined = system::confine(u64::from_le_bytes(memory_bytes));
+    socket.write_all(&[if confined.is_ok() { CONFINED } else { UNCONFINED }])?;
+    confined?;
+    let socket = RefCell::new(BufWriter::with_capacity(64 * 1024, socket));
+    let mut parent = Parent { socket, order: Vec::new(), size_bytes: None };
+    loop {
+        parent.order = parent.receive()?;
+        (parent.size_bytes, IgnoredAny) = serde_json::from_slice(&parent.order)?;
+        (job.work)(&parent)?;
+        write_frame(parent.socket.get_mut(), END, &[])?;
+    }
+}
+
+/// The node, as a job sees it.
+pub struct Parent {
+    socket: RefCell<BufWriter<File>>,
+    order: Vec<u8>,
+    size_bytes: Option<u64>,
+}
+
+impl Parent {
+    /// What the node said about this file.
+    pub fn order<T: DeserializeOwned>(&self) -> io::Result<T> {
+        let (IgnoredAny, order) = serde_json::from_slice(&self.order)?;
+        Ok(order)
+    }
+
+    /// The size of the file, unless it is still arriving. Then it can only be read once, from front to back.
+    #[must_use]
+    pub const fn size_bytes(&self) -> Option<u64> {
+        self.size_bytes
+    }
+
+    /// The file. It is buffered.
+    pub fn file(&self) -> impl Read + Seek {
+        Remote { parent: self, position: 0, block: Vec::new(), block_at: 0, block_bytes: FIRST_BLOCK_BYTES / 2 }
+    }
+
+    /// All bytes of the file.
+    pub fn whole_file(&self) -> io::Result<Vec<u8>> {
+        let mut bytes = Vec::with_capacity(self.size_bytes.unwrap_or_default() as usize);
+        self.file().read_to_end(&mut bytes).map(|_| bytes)
+    }
+
+    /// Sends one frame of the result.
+    pub fn send(&self, bytes: &[u8]) -> io::Result<()> {
+        write_frame(&mut *self.socket.borrow_mut(), DATA, bytes)
+    }
+
+    /// Sends one frame of JSON.
+    pub fn send_json(&self, value: &impl Serialize) -> io::Result<()> {
+        self.send(&serde_json::to_vec(value)?)
+    }
+
+    fn receive(&self) -> io::Result<Vec<u8>> {
+        let mut socket = self.socket.borrow_mut();
+        socket.flush()?;
+        let (DATA, length) = read_head(socket.get_mut())? else { return Err(io::ErrorKind::InvalidInput.into()) };
+        let mut bytes = vec![0; length];
+        socket.get_mut().read_exact(&mut bytes).map(|()| bytes)
+    }
+}
+
+/// The file that the node holds, with the block that came last.
+struct Remote<'p> {
+    parent: &'p Parent,
+    position: u64,
+    block: Vec<u8>,
+    block_at: u64,
+    /// How long a block was asked for.
+    block_bytes: u32,
+}
+
+impl Read for Remote<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        if buffer.is_empty() || self.parent.size_bytes.is_some_and(|size| self.position >= size) {
+            return Ok(0);
+        }
+        let end = self.block_at + self.block.len() as u64;
+        if !(self.block_at..end).contains(&self.position) {
+            let longer = (2 * self.block_bytes).min(BLOCK_MAX_BYTES);
+            self.block_bytes = if self.position == end { longer } else { JUMP_BLOCK_BYTES };
+            let want = [&self.position.to_le_bytes()[..], &self.block_bytes.to_le_bytes()].concat();
+            write_frame(&mut *self.parent.socket.borrow_mut(), WANT, &want)?;
+            (self.block, self.block_at) = (self.parent.receive()?, self.position);
+        }
+        let read = (&self.block[(self.position - self.block_at) as usize..]).read(buffer)?;
+        self.position += read as u64;
+        Ok(read)
+    }
+}
+
+impl Seek for Remote<'_> {
+    fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
+        let position = match to {
+            SeekFrom::Start(position) => Some(position),
+            SeekFrom::Current(by) => self.position.checked_add_signed(by),
+            SeekFrom::End(by) => self.parent.size_bytes.and_then(|size| size.checked_add_signed(by)),
+        };
+        self.position = position.ok_or(io::ErrorKind::InvalidInput)?;
+        Ok(self.position)
+    }
+}

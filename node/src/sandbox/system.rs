@@ -1,0 +1,142 @@
+//! All that the sandbox asks of the operating system. This is the version for Linux.
+
+#![allow(unsafe_code, reason = "calls of the C library that have no safe form in the standard library")]
+
+use std::{
+    fs::{self, File},
+    io,
+    os::{
+        fd::{AsFd, OwnedFd},
+        unix::{net::UnixStream, process::CommandExt},
+    },
+    path::PathBuf,
+    process::{Child, Command, Stdio},
+    time::Duration,
+};
+
+use super::limits::{PROCESSOR_MAX_SECONDS, TICK};
+
+/// The node's end of the connection. Its reads and writes give up after [`TICK`].
+pub(super) type Socket = UnixStream;
+
+/// The only system calls of a confined child: its open descriptors, its memory, its own signal handlers, and its end.
+const ALLOWED: [libc::c_long; 19] = [
+    libc::SYS_read,
+    libc::SYS_write,
+    libc::SYS_writev,
+    libc::SYS_brk,
+    libc::SYS_mmap,
+    libc::SYS_mremap,
+    libc::SYS_munmap,
+    libc::SYS_mprotect,
+    libc::SYS_madvise,
+    libc::SYS_futex,
+    libc::SYS_getrandom,
+    libc::SYS_clock_gettime,
+    libc::SYS_rt_sigaction,
+    libc::SYS_rt_sigprocmask,
+    libc::SYS_rt_sigreturn,
+    libc::SYS_sigaltstack,
+    libc::SYS_restart_syscall,
+    libc::SYS_exit,
+    libc::SYS_exit_group,
+];
+
+/// `AUDIT_ARCH_X86_64` and `AUDIT_ARCH_AARCH64`. The same numbers mean other calls in a processor's 32-bit mode.
+#[cfg(target_arch = "x86_64")]
+const ARCHITECTURE: u32 = 0xC000_003E;
+#[cfg(target_arch = "aarch64")]
+const ARCHITECTURE: u32 = 0xC000_00B7;
+
+/// Starts this program anew, with the socket as its standard input. It dies when the calling *thread* ends.
+pub(super) fn spawn(arguments: &[&str]) -> io::Result<(Child, Socket)> {
+    let (ours, theirs) = UnixStream::pair()?;
+    ours.set_read_timeout(Some(TICK))?;
+    ours.set_write_timeout(Some(TICK))?;
+    // This link leads to the running program even after an update replaced its file.
+    let running = PathBuf::from("/proc/self/exe");
+    let mut command = Command::new(if running.exists() { running } else { std::env::current_exe()? });
+    // In a group of its own, Ctrl-C in the node's terminal does not look like a crash of the reader.
+    command.arg0("allod").args(arguments).env_clear().current_dir("/").process_group(0);
+    let child = command.stdin(OwnedFd::from(theirs)).stdout(Stdio::null()).stderr(Stdio::piped()).spawn()?;
+    Ok((child, ours))
+}
+
+/// The processor time that a child has used.
+pub(super) fn processor_time(child: &Child) -> Option<Duration> {
+    let (process, mut clock) = (child.id().try_into().ok()?, 0);
+    let mut time = libc::timespec { tv_sec: 0, tv_nsec: 0 };
+    // SAFETY: each call writes to the variable that it is given, which outlives it.
+    let is_known = unsafe {
+        libc::clock_getcpuclockid(process, &raw mut clock) == 0 && libc::clock_gettime(clock, &raw mut time) == 0
+    };
+    is_known.then_some(Duration::new(time.tv_sec.try_into().ok()?, time.tv_nsec.try_into().ok()?))
+}
+
+/// In the child, before anything is opened: closes what it inherited, and returns its end of the connection.
+pub(super) fn connection() -> io::Result<File> {
+    // SAFETY: nothing in this process owns a descriptor above standard error yet.
+    unsafe {
+        if libc::syscall(libc::SYS_close_range, 3_u32, u32::MAX, 0_u32) != 0 {
+            // Linux has that call since 5.9.
+            for descriptor in 3..libc::sysconf(libc::_SC_OPEN_MAX).min(1 << 16) {
+                libc::close(descriptor as libc::c_int);
+            }
+        }
+    }
+    Ok(io::stdin().as_fd().try_clone_to_owned()?.into())
+}
+
+/// In the child: sets its limits, ties its life to the node's, and forbids all system calls but [`ALLOWED`] for good.
+pub(super) fn confine(memory_bytes: u64) -> io::Result<()> {
+    // If the machine runs out of memory, the kernel ends this process first. Not every container allows that wish.
+    let _ = fs::write("/proc/self/oom_score_adj", "1000");
+    for (resource, most) in
+        [(libc::RLIMIT_AS, memory_bytes), (libc::RLIMIT_CPU, PROCESSOR_MAX_SECONDS), (libc::RLIMIT_CORE, 0)]
+    {
+        let mut limit = libc::rlimit { rlim_cur: 0, rlim_max: 0 };
+        // SAFETY: writes to `limit`, which outlives the call.
+        check(unsafe { libc::getrlimit(resource, &raw mut limit) })?;
+        let most = most.min(limit.rlim_cur);
+        // SAFETY: reads a limit that outlives the call, and changes only this process's own setting.
+        check(unsafe { libc::setrlimit(resource, &libc::rlimit { rlim_cur: most, rlim_max: most }) })?;
+    }
+    // A service manager sends this to the child too, which would look like a crash. The child ends with the node.
+    // SAFETY: an ignored signal runs no handler.
+    unsafe { libc::signal(libc::SIGTERM, libc::SIG_IGN) };
+    let mut filter = filter();
+    let program = libc::sock_fprog { len: filter.len() as u16, filter: filter.as_mut_ptr() };
+    let none: libc::c_ulong = 0;
+    // The filter is set by `prctl`, since systemd's `@system-service` does not always allow the call `seccomp`.
+    for (option, first, second) in [
+        (libc::PR_SET_NAME, c"allod-reader".as_ptr() as libc::c_ulong, none),
+        (libc::PR_SET_PDEATHSIG, libc::SIGKILL as libc::c_ulong, none),
+        (libc::PR_SET_DUMPABLE, 0, none),
+        (libc::PR_SET_NO_NEW_PRIVS, 1, none),
+        (libc::PR_SET_SECCOMP, libc::SECCOMP_MODE_FILTER.into(), &raw const program as libc::c_ulong),
+    ] {
+        // SAFETY: each option changes a setting of this process. The name and the filter outlive the call.
+        check(unsafe { libc::prctl(option, first, second, none, none) })?;
+    }
+    Ok(())
+}
+
+/// A seccomp program. A forbidden call fails rather than kills, since libraries try some that they can do without.
+fn filter() -> Vec<libc::sock_filter> {
+    // The offsets in `struct seccomp_data`.
+    const CALL_AT: u32 = 0;
+    const ARCHITECTURE_AT: u32 = 4;
+    let step = |code: u32, k, jt, jf| libc::sock_filter { code: code as u16, jt, jf, k };
+    let load = |offset| step(libc::BPF_LD | libc::BPF_W | libc::BPF_ABS, offset, 0, 0);
+    let skip = |value, if_equal, if_not| step(libc::BPF_JMP | libc::BPF_JEQ | libc::BPF_K, value, if_equal, if_not);
+    let answer = |action| step(libc::BPF_RET | libc::BPF_K, action, 0, 0);
+    let mut filter =
+        vec![load(ARCHITECTURE_AT), skip(ARCHITECTURE, 1, 0), answer(libc::SECCOMP_RET_KILL_PROCESS), load(CALL_AT)];
+    filter.extend(ALLOWED.iter().flat_map(|call| [skip(*call as u32, 0, 1), answer(libc::SECCOMP_RET_ALLOW)]));
+    filter.push(answer(libc::SECCOMP_RET_ERRNO | libc::EPERM as u32));
+    filter
+}
+
+fn check(returned: libc::c_int) -> io::Result<()> {
+    if returned == 0 { Ok(()) } else { Err(io::Error::last_os_error()) }
+}

@@ -1,0 +1,40 @@
+//! What a reader's child process may send to the node once a file has taken it over.
+
+use allod_node::{
+    failure::Failure,
+    import::{
+        confined::{self, RECORDS},
+        opening::{self, Inside, OPEN},
+    },
+};
+use allod_protocol::limits::FIELDS_PER_RECORD_MAX;
+
+/// The file of which the child may ask for parts.
+const FILE: &[u8] = b"Date;Label;Amount\n2024-01-15;Rent;-26,99\n";
+
+/// The stream about records, and that about an archive or mail. Whatever the node accepts keeps the limits of records.
+pub fn frames(bytes: &[u8]) {
+    match confined::receive(RECORDS.replay(bytes, FILE), FILE.len()) {
+        Ok(Ok(read)) => {
+            for record in &read.records {
+                assert!((1..=FIELDS_PER_RECORD_MAX).contains(&record.fields.len()));
+                assert_eq!(record.record.to_string().parse().as_ref(), Ok(&record.record));
+                assert!(record.fields.iter().all(|(_, value)| value.clone().checked().is_ok()));
+            }
+            let mut again = Vec::new();
+            let mut frame = |frame: &[u8]| {
+                again.extend([b"D", &(frame.len() as u32).to_le_bytes()[..], frame].concat());
+                Ok(())
+            };
+            confined::send(Ok(read.clone()), &mut frame).expect("nothing fails in memory");
+            again.extend(b"E\0\0\0\0");
+            assert_eq!(confined::receive(RECORDS.replay(&again, FILE), FILE.len()), Ok(Ok(read)));
+        }
+        Ok(Err(error)) => drop(Failure::from(error)),
+        Err(_) => {}
+    }
+    if let Ok(Inside::Archive(members)) = opening::receive(OPEN.replay(bytes, FILE)) {
+        let kept: usize = members.flatten().map(|member| member.content.map_or(0, |content| content.len())).sum();
+        assert!(kept <= bytes.len(), "the node made more of the frames than they hold");
+    }
+}
