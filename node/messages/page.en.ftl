@@ -411,6 +411,7 @@ page-held-lent = Lent to you. The company can take it back.
 page-gift-running = Yours to keep. Changes arrive by themselves.
 page-gift-ended = Nothing more arrives.
 page-gift-see = See it in your data
+page-gift-counts = Does it count as yours?
 page-gift-remove = Remove
 page-gift-remove-title = Remove what { $peer } gave you?
 page-gift-remove-what = It is removed from this computer for good. What you changed yourself stays.

@@ -410,6 +410,7 @@ page-held-lent = C’est un prêt : l’entreprise peut le reprendre.
 page-gift-running = À vous pour de bon. Les changements arrivent tout seuls.
 page-gift-ended = Plus rien n’arrive.
 page-gift-see = Voir dans vos données
+page-gift-counts = Est-ce pris en compte ?
 page-gift-remove = Supprimer
 page-gift-remove-title = Supprimer ce que { $peer } vous a donné ?
 page-gift-remove-what = Cela disparaît de cet ordinateur pour de bon. Ce que vous avez modifié vous-même reste.

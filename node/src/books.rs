@@ -1,27 +1,49 @@
 //! Payments and meter readings in the form that sums need. They are read from the search index, and cached and dropped with it.
+//!
+//! Spending is what went out, less refunds. Money that stays with its owner is none: see `transfers`. All of this is
+//! guessed from labels, so what is left out is kept with its reason, to be shown.
 
 pub mod contracts;
+mod label;
+mod movement;
+mod owner;
 pub mod readings;
+mod refunds;
 pub mod row;
+#[cfg(test)]
+mod tests;
+mod transfers;
 
 use std::{
-    collections::{BTreeMap, BTreeSet, HashMap},
+    collections::{BTreeSet, HashMap},
     sync::{Arc, LazyLock},
 };
 
+use allod_protocol::gift::SOURCE_PREFIX;
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 use serde::Deserialize;
 
-use self::{contracts::Contract, readings::Usage, row::Row};
+use self::{
+    contracts::Contract,
+    movement::{Movement, Movements, Role},
+    owner::Owner,
+    readings::Usage,
+    row::Row,
+};
 use crate::payee::{self, Payee};
 
 /// The kinds that the books are made of.
-pub const KINDS: [&str; 3] = ["transaction", "consumption", "steps"];
+pub const KINDS: [&str; 6] = ["transaction", "consumption", "steps", "contact", "account", "request"];
 /// Larger amounts are left out, so that no sum can overflow.
 const AMOUNT_MAX: i64 = 1_000_000_000_000_000;
-/// The category of money that moves between the person's own accounts. It is not spending.
-const OWN: &str = "own";
+/// The category of a card's repayment, where the card's own payments are not here.
+pub const CARD: &str = "card";
+/// Why a payment is left out: it went to the person's own account, it repaid payments that count themselves, or its
+/// day has not come.
+pub const OWN: &str = "own";
+pub const REPAID: &str = "repaid";
+pub const FUTURE: &str = "future";
 /// A company and a bank may date the same payment this far apart. Days.
 const BOOKED_WITHIN: i64 = 10;
 
@@ -45,7 +67,7 @@ static RULE_OF: LazyLock<HashMap<&str, usize>> = LazyLock::new(|| {
     rules.flat_map(|(place, rule)| rule.words.iter().map(move |words| (words.as_str(), place))).collect()
 });
 
-/// Money that went out.
+/// Money that went out, or came back.
 pub struct Payment {
     pub day: Date,
     /// Above zero.
@@ -54,40 +76,82 @@ pub struct Payment {
     pub currency: String,
     pub payee: Option<Arc<Payee>>,
     pub category: &'static str,
+    /// A company listed it, in a gift or an answer. It says nothing of how far the person's statements go.
+    pub is_foreign: bool,
 }
 
 /// All that was spent and used.
 #[derive(Default)]
 pub struct Books {
-    /// Oldest first.
+    /// What was spent, oldest first.
     pub payments: Vec<Payment>,
+    /// What came back, oldest first, each with the payee and the category of its purchase.
+    pub refunds: Vec<Payment>,
+    /// What went out and is no spending. The category is the reason: [`OWN`], [`REPAID`] or [`FUTURE`].
+    pub left_out: Vec<Payment>,
     pub contracts: Vec<Contract>,
     pub usage: Vec<Usage>,
+    /// Records that are in no sum because they would have made the books too large.
+    pub skipped: u64,
 }
 
 impl Books {
-    /// `each` visits the records of a kind.
-    pub(crate) fn read(each: impl Fn(&str, &mut dyn FnMut(&Row)) -> rusqlite::Result<()>) -> rusqlite::Result<Self> {
-        let zone = TimeZone::system();
-        let (mut payments, mut payees) = (Vec::new(), HashMap::new());
-        let mut answers: BTreeMap<String, Vec<Payment>> = BTreeMap::new();
+    /// `name` is what the node's owner is called, and `each` visits the records of a kind.
+    pub(crate) fn read(
+        name: &str,
+        today: Date,
+        each: impl Fn(&str, &mut dyn FnMut(&Row)) -> rusqlite::Result<()>,
+    ) -> rusqlite::Result<Self> {
+        let (zone, mut owner) = (TimeZone::system(), read_owner(name, &each)?);
+        let (mut asked, mut movements) = (BTreeSet::new(), Movements::default());
         each("request", &mut |row| {
-            answers.insert(row.text("who").to_owned(), Vec::new());
+            asked.insert(row.text("who").to_owned());
         })?;
         each("transaction", &mut |row| {
             // An answer to a letter is imported as `COMPANY/FILE`.
             let file = row.source.strip_prefix("import:").and_then(|name| name.split_once('/'));
-            let listed = file.and_then(|(company, _)| answers.get_mut(company));
-            listed.unwrap_or(&mut payments).extend(payment(row, &zone, &mut payees));
+            let answering = file.map(|(company, _)| company).filter(|company| asked.contains(*company));
+            let giver = row.is_given().then(|| row.source.strip_prefix(SOURCE_PREFIX).unwrap_or_default());
+            movements.add(row, giver.or(answering), &mut owner, &zone);
         })?;
-        for (company, listed) in answers.into_iter().filter(|(_, listed)| !listed.is_empty()) {
-            add_unbooked(&mut payments, &company, listed);
-        }
-        payments.sort_by_key(|payment| payment.day);
-        let mut meters = readings::Meters::default();
+        movements.mark_own_accounts(&owner);
+        let mut meters = readings::Meters::until(today);
         each("consumption", &mut |row| meters.add(row, &zone))?;
         each("steps", &mut |row| meters.add_steps(row, &zone))?;
-        Ok(Self { contracts: contracts::find(&payments), payments, usage: meters.usage() })
+        let skipped = movements.skipped + meters.skipped;
+        let mut books = Self { skipped, usage: meters.usage(), ..Self::default() };
+        books.enter(movements, today);
+        books.contracts = contracts::find(&books.payments);
+        Ok(books)
+    }
+
+    fn enter(&mut self, Movements { mut all, ledgers, .. }: Movements, today: Date) {
+        all.sort_by_key(|one| (one.payment.day, one.is_credit));
+        let future = all.split_off(all.partition_point(|one| one.payment.day <= today));
+        drop_booked(&mut all);
+        transfers::settle(&mut all, &ledgers);
+        refunds::settle(&mut all);
+        for Movement { payment, role, is_credit, label, .. } in all {
+            match (role, is_credit) {
+                (Role::Refund, _) => self.refunds.push(payment),
+                (Role::Income, _) | (_, true) => {}
+                (Role::Spent, _) => self.payments.push(payment),
+                (Role::Own, _) => self.left_out.push(Payment { category: OWN, ..payment }),
+                (Role::Repaid, _) => self.left_out.push(Payment { category: REPAID, ..payment }),
+                (Role::Repayment, _) => {
+                    let payee = payment.payee.filter(|_| label.is_issuer);
+                    self.payments.push(Payment { category: CARD, payee, ..payment });
+                }
+            }
+        }
+        let future = future.into_iter().filter(|one| !one.is_credit);
+        self.left_out.extend(future.map(|one| Payment { category: FUTURE, ..one.payment }));
+    }
+
+    /// Each payment and then each refund, with what it adds to spending: less than zero for a refund.
+    pub fn spending(&self) -> impl Iterator<Item = (&Payment, Decimal)> {
+        let refunds = self.refunds.iter().map(|refund| (refund, -refund.amount));
+        self.payments.iter().map(|paid| (paid, paid.amount)).chain(refunds)
     }
 
     /// The keys of the payees that a name means: the one called so, or else all whose names have these words.
@@ -95,53 +159,66 @@ impl Books {
     pub fn payees_named(&self, name: &str) -> BTreeSet<&str> {
         let wanted = payee::key(name);
         let mut keys: BTreeSet<&str> =
-            self.payments.iter().filter_map(|payment| Some(payment.payee.as_ref()?.key.as_str())).collect();
+            self.spending().filter_map(|(payment, _)| Some(payment.payee.as_ref()?.key.as_str())).collect();
         let (is_exact, words) = (keys.contains(wanted.as_str()), format!(" {wanted} "));
         keys.retain(|key| if is_exact { *key == wanted } else { format!(" {key} ").contains(&words) });
         keys
     }
 }
 
-/// Adds the payments that a company's answer lists, except those that a bank's file shows too.
-fn add_unbooked(payments: &mut Vec<Payment>, company: &str, mut listed: Vec<Payment>) {
-    let company = payee::key(company);
-    let is_named = |key: &str| key.split(' ').any(|word| company.split(' ').any(|own| own == word));
-    payments.sort_by_key(|payment| payment.day);
-    listed.sort_by_key(|payment| payment.day);
-    let mut by_amount: BTreeMap<Decimal, Vec<&Payment>> = BTreeMap::new();
-    for booked in &*payments {
-        by_amount.entry(booked.amount).or_default().push(booked);
-    }
-    listed.retain(|one| {
-        let Some(alike) = by_amount.get_mut(&one.amount) else { return true };
-        let twin = alike.iter().position(|booked| {
-            days_between(one.day, booked.day).abs() <= BOOKED_WITHIN
-                && (one.currency == booked.currency || one.currency.is_empty() || booked.currency.is_empty())
-                && (one.payee == booked.payee || booked.payee.as_ref().is_some_and(|payee| is_named(&payee.key)))
-        });
-        if let Some(place) = twin {
-            alike.remove(place);
+/// The names and accounts that the person entered. No company has a say in them.
+fn read_owner(
+    name: &str,
+    each: &impl Fn(&str, &mut dyn FnMut(&Row)) -> rusqlite::Result<()>,
+) -> rusqlite::Result<Owner> {
+    let mut owner = Owner::default();
+    owner.add_name(row::label(name));
+    each("contact", &mut |row| {
+        if row.id == "me" {
+            owner.add_name(row.text("name"));
+            if !row.text("given_name").is_empty() && !row.text("family_name").is_empty() {
+                owner.add_name(&["given_name", "additional_names", "family_name"].map(|part| row.text(part)).join(" "));
+            }
+            owner.add_account(row.text("iban"));
         }
-        twin.is_none()
-    });
-    payments.append(&mut listed);
+    })?;
+    each("account", &mut |row| {
+        // People also note the accounts that they pay into.
+        let holder = payee::key(row.text("holder"));
+        let holder: Vec<&str> = holder.split_whitespace().collect();
+        let is_theirs = holder.is_empty() || (0..holder.len()).any(|at| owner.named_by(&holder[at..]).is_some());
+        if is_theirs && !row.is_given() {
+            owner.add_account(row.text("iban"));
+        }
+    })?;
+    Ok(owner)
 }
 
-fn payment(row: &Row, zone: &TimeZone, payees: &mut HashMap<String, Arc<Payee>>) -> Option<Payment> {
-    let amount = -amount(row.text("amount")).filter(|amount| *amount < Decimal::ZERO)?;
-    let day = ["date", "at", "value_date"].iter().find_map(|field| day(row.text(field), zone))?;
-    let (counterparty, description) = (row.text("counterparty"), row.text("description"));
-    let payee = payee::of(counterparty, description);
-    let category = category(row.text("category"))
-        .or_else(|| category(&format!("{counterparty} {description}")))
-        .unwrap_or(if payee.as_ref().is_some_and(|payee| payee.is_transfer) { "transfers" } else { "other" });
-    let currency = match row.text("currency").trim() {
-        "€" => "EUR".to_owned(),
-        "£" => "GBP".to_owned(),
-        code => code.to_uppercase(),
+/// Drops what a company lists if a bank's file shows it too. The movements are sorted by day.
+fn drop_booked(all: &mut Vec<Movement>) {
+    /// Rows of one amount that a listed one is compared with.
+    const COMPARED_MAX: usize = 256;
+    if all.iter().all(|one| one.company.is_none()) {
+        return;
+    }
+    let mut booked: BTreeSet<(bool, Decimal, Date, usize)> = BTreeSet::new();
+    for (at, one) in all.iter().enumerate().filter(|(_, one)| one.company.is_none()) {
+        booked.insert((one.is_credit, one.payment.amount, one.payment.day, at));
+    }
+    let is_booked = |one: &Movement| {
+        let Some(company) = &one.company else { return false };
+        let on = |days, at| {
+            (one.is_credit, one.payment.amount, one.payment.day.saturating_add(jiff::Span::new().days(days)), at)
+        };
+        let mut near = booked.range(on(-BOOKED_WITHIN, 0)..=on(BOOKED_WITHIN, usize::MAX)).take(COMPARED_MAX);
+        let twin = near.find(|(.., at)| {
+            let bank = &all[*at];
+            bank.has_currency_of(one) && (bank.payment.payee == one.payment.payee || bank.is_from(company))
+        });
+        twin.copied().is_some_and(|twin| booked.remove(&twin))
     };
-    let payee = payee.map(|payee| Arc::clone(payees.entry(payee.key.clone()).or_insert_with(|| Arc::new(payee))));
-    (category != OWN).then_some(Payment { day, amount, currency, payee, category })
+    let mut twins = all.iter().map(is_booked).collect::<Vec<bool>>().into_iter();
+    all.retain(|_| twins.next() == Some(false));
 }
 
 /// The category of the first rule that has a word of the label, or two in a row.
@@ -167,26 +244,4 @@ fn day(text: &str, zone: &TimeZone) -> Option<Date> {
 #[must_use]
 pub fn days_between(earlier: Date, later: Date) -> i64 {
     later.duration_since(earlier).as_hours() / 24
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::messages::{Lang, Messages};
-
-    #[test]
-    fn each_rule_can_match_and_has_a_name_in_both_languages() {
-        for rule in &RULES.rule {
-            for words in &rule.words {
-                assert_eq!(category(words), Some(rule.category.as_str()), "{words}");
-            }
-            for lang in Lang::ALL {
-                assert!(rule.category == OWN || Messages::of(lang).has(&format!("insights-group-{}", rule.category)));
-            }
-        }
-        assert_eq!(
-            ["CB UBER *EATS", "CB UBER", "CB HUBERT"].map(category),
-            [Some("restaurants"), Some("transport"), None]
-        );
-    }
 }

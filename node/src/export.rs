@@ -24,6 +24,8 @@ pub const MARK: &str = "allod";
 pub const VERSION: u64 = 1;
 /// The member that holds the records.
 pub const RECORDS: &str = "records";
+/// The member of a given field that says whether it counts as one's own.
+pub const ACCEPTED: &str = "accepted";
 
 /// The JSON of a field in an export.
 #[must_use]
@@ -78,6 +80,8 @@ pub struct Document<W> {
     exported: String,
     table: table::Table,
     records: u64,
+    /// Records of which values were left out because they are gifts that are not accepted.
+    pub waiting: u64,
 }
 
 impl<W: Write> Document<W> {
@@ -90,11 +94,23 @@ impl<W: Write> Document<W> {
             ExportFormat::Ics => out.write_all(b"BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Allod//Export//EN\r\n")?,
             ExportFormat::Vcard | ExportFormat::Csv => {}
         }
-        Ok(Self { out, format, exported: exported.to_owned(), table: table::Table::default(), records: 0 })
+        Ok(Self { out, format, exported: exported.to_owned(), table: table::Table::default(), records: 0, waiting: 0 })
     }
 
     /// Adds `{"record","fields"}`. False if it is left out, which happens to an event without a day.
+    ///
+    /// Only JSON can say that a gift is not accepted. In another format it would come back as one's own, so it stays
+    /// out.
     pub fn add(&mut self, record: &Json) -> io::Result<bool> {
+        let waits = |field: &Json| field[ACCEPTED] == false;
+        if let Some(fields) = record["fields"].as_object().filter(|_| self.format != ExportFormat::Json)
+            && fields.values().any(waits)
+        {
+            self.waiting += 1;
+            let mut rest = fields.clone();
+            rest.retain(|_, field| !waits(field));
+            return Ok(rest.is_empty() || self.add(&json!({ "record": record["record"], "fields": rest }))?);
+        }
         match self.format {
             ExportFormat::Json => write!(self.out, "{}\n{record}", if self.records == 0 { "" } else { "," })?,
             ExportFormat::Vcard => self.out.write_all(lines::card(record).as_bytes())?,

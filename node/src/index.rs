@@ -2,6 +2,9 @@
 //!
 //! Its values are in the clear, so `lock` drops it with the keys. It is filled in the background after unlocking, and records that the API
 //! writes later are indexed again before the next answer.
+//!
+//! Given values that are not accepted can be found and listed. [`Index::each`], from which books, register and queries
+//! get their records, leaves them out.
 
 pub mod query;
 
@@ -9,8 +12,11 @@ use std::{collections::HashSet, sync::Arc};
 
 use allod_protocol::{
     command::{ExportedRecord, FieldView},
+    id::RelationshipId,
+    limits::LABEL_MAX_BYTES,
     value::{Type, Value},
 };
+use jiff::civil::Date;
 use rusqlite::{Connection, OptionalExtension, params};
 use serde_json::Value as Json;
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
@@ -27,6 +33,12 @@ use crate::{
 /// Only this much of a text is indexed.
 const TEXT_MAX_BYTES: usize = 4_096;
 
+/// Values that wait for a yes are indexed up to this much in all, since a giver chooses how much it sends. Records
+/// beyond it are listed by their id alone.
+const WAITING_MAX_BYTES: usize = 16 << 20;
+/// What a field takes in the tables beside its value, roughly.
+const FIELD_BYTES: usize = 200;
+
 /// Only this many matches are ranked. A word may occur in a million fields, and ranking them all takes seconds.
 const RANKED_MAX: i64 = 2_000;
 
@@ -37,10 +49,12 @@ const COMPLETIONS_MAX: usize = 16;
 
 const TABLES: &str = "
     PRAGMA temp_store = MEMORY;
-    CREATE TABLE records (record TEXT PRIMARY KEY, kind TEXT NOT NULL, name TEXT, day TEXT, sorted TEXT) WITHOUT ROWID;
+    CREATE TABLE records (record TEXT PRIMARY KEY, kind TEXT NOT NULL, name TEXT, day TEXT, sorted TEXT, giver BLOB)
+        WITHOUT ROWID;
+    CREATE INDEX by_giver ON records (giver, kind) WHERE giver IS NOT NULL;
     CREATE INDEX by_kind ON records (kind, day DESC, sorted);
     CREATE TABLE fields (id INTEGER PRIMARY KEY, record TEXT NOT NULL, field TEXT NOT NULL, type TEXT NOT NULL, value TEXT NOT NULL,
-        text TEXT NOT NULL, at TEXT NOT NULL, source TEXT NOT NULL);
+        text TEXT NOT NULL, at TEXT NOT NULL, source TEXT NOT NULL, waits INTEGER NOT NULL);
     CREATE INDEX by_record ON fields (record);
     CREATE VIRTUAL TABLE words USING fts5 (text, content = 'fields', content_rowid = 'id', tokenize = 'unicode61 remove_diacritics 2', prefix = '1 2 3', columnsize = 0);
     CREATE VIRTUAL TABLE terms USING fts5vocab (words, instance);
@@ -52,7 +66,11 @@ const NAMES: [&str; 7] = ["name", "label", "title", "counterparty", "description
 /// The index of an unlocked node. Its methods fail only when memory runs out.
 pub struct Index {
     tables: Connection,
-    books: Option<Arc<Books>>,
+    /// The name that the node was given. The books know transfers to one's own accounts by it.
+    pub owner: String,
+    /// With the day on which they were made.
+    books: Option<(Date, Arc<Books>)>,
+    waiting_bytes: usize,
 }
 
 /// A field that was found.
@@ -73,7 +91,7 @@ impl Index {
     pub fn new() -> rusqlite::Result<Self> {
         let tables = Connection::open_in_memory()?;
         tables.execute_batch(TABLES)?;
-        Ok(Self { tables, books: None })
+        Ok(Self { tables, owner: String::new(), books: None, waiting_bytes: 0 })
     }
 
     /// Adds or replaces records. A record without fields is removed.
@@ -83,9 +101,10 @@ impl Index {
         }
         let step = self.tables.transaction()?;
         {
-            let mut row = step.prepare_cached("INSERT INTO records VALUES (?1, ?2, ?3, ?4, ?5)")?;
+            let mut row = step.prepare_cached("INSERT INTO records VALUES (?1, ?2, ?3, ?4, ?5, ?6)")?;
             let mut field_row = step.prepare_cached(
-                "INSERT INTO fields (record, field, type, value, text, at, source) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
+                "INSERT INTO fields (record, field, type, value, text, at, source, waits)
+                 VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)",
             )?;
             let mut words = step.prepare_cached("INSERT INTO words (rowid, text) VALUES (?1, ?2)")?;
             for exported in records {
@@ -94,22 +113,31 @@ impl Index {
                 if exported.fields.is_empty() {
                     continue;
                 }
-                let named = |name: &&str| exported.fields.iter().find(|(field, _)| field.as_str() == *name);
+                let has_room = self.waiting_bytes < WAITING_MAX_BYTES;
+                let fields =
+                    || exported.fields.iter().filter(|(field, _)| has_room || !exported.waiting.contains(field));
+                let named = |name: &&str| fields().find(|(field, _)| field.as_str() == *name);
                 let name = NAMES.iter().find_map(named).map(|(_, view)| text_of(&view.value));
-                let day = named(&"date").map(|(_, view)| text_of(&view.value));
+                let day = named(&"date").map(|(_, view)| books::row::label(&text_of(&view.value)).to_owned());
                 let sorted = name.as_ref().map(|name| {
                     name.to_lowercase().nfd().filter(|letter| !is_combining_mark(*letter)).take(32).collect::<String>()
                 });
-                row.execute(params![record, exported.record.kind.to_string(), name, day, sorted])?;
-                for (field, view) in &exported.fields {
+                let giver = exported.giver.map(|giver| *giver.as_bytes());
+                row.execute(params![record, exported.record.kind.to_string(), name, day, sorted, giver])?;
+                for (field, view) in fields() {
                     let FieldView { value, at, source, .. } = view;
                     if value.kind_of() == Type::Bytes {
                         continue;
                     }
-                    let text = text_of(value);
-                    let written = json::to_json(value).to_string();
-                    let kind = value.kind_of().as_str();
-                    field_row.execute(params![record, field.as_str(), kind, written, text, known_time(*at), source])?;
+                    let (text, waits) = (text_of(value), exported.waiting.contains(field));
+                    let shortened = (waits && text.len() > LABEL_MAX_BYTES).then(|| Value::text(&text));
+                    let value = shortened.as_ref().unwrap_or(value);
+                    let (written, kind) = (json::to_json(value).to_string(), value.kind_of().as_str());
+                    if waits {
+                        self.waiting_bytes += FIELD_BYTES + text.len() + written.len();
+                    }
+                    let at = known_time(*at);
+                    field_row.execute(params![record, field.as_str(), kind, written, text, at, source, waits])?;
                     words.execute(params![step.last_insert_rowid(), text])?;
                 }
             }
@@ -123,21 +151,38 @@ impl Index {
         Ok((pragma("page_count")? * pragma("page_size")?).unsigned_abs())
     }
 
-    /// The payments and readings, cached until one of them changes.
+    /// The payments and readings, cached until one of them changes or the day ends.
     pub fn books(&mut self) -> rusqlite::Result<Arc<Books>> {
-        let books = match self.books.take() {
-            Some(books) => books,
-            None => Arc::new(Books::read(|kind, visit| self.each(kind, visit))?),
+        let today = jiff::ZonedDateTime::now().date();
+        let books = match self.books.take().filter(|(day, _)| *day == today) {
+            Some((_, books)) => books,
+            None => Arc::new(Books::read(&self.owner, today, |kind, visit| self.each(kind, visit))?),
         };
-        Ok(Arc::clone(self.books.insert(books)))
+        self.books = Some((today, Arc::clone(&books)));
+        Ok(books)
     }
 
-    /// Visits each record of a kind.
+    /// How many records each giver gave unasked, by kind.
+    pub fn gifts(&self) -> rusqlite::Result<Vec<(RelationshipId, String, u64)>> {
+        let sql = "SELECT giver, kind, count(*) FROM records WHERE giver IS NOT NULL GROUP BY giver, kind";
+        let read = |row: &rusqlite::Row<'_>| {
+            Ok((RelationshipId::from_bytes(row.get(0)?), row.get(1)?, row.get::<_, i64>(2)?.unsigned_abs()))
+        };
+        self.tables.prepare_cached(sql)?.query_map([], read)?.collect()
+    }
+
+    /// The records of a kind that a giver gave unasked, newest first.
+    pub fn given(&self, giver: RelationshipId, kind: &str) -> rusqlite::Result<Vec<String>> {
+        let sql = "SELECT record FROM records WHERE giver = ?1 AND kind = ?2 ORDER BY day DESC, sorted";
+        self.tables.prepare_cached(sql)?.query_map(params![giver.as_bytes(), kind], |row| row.get(0))?.collect()
+    }
+
+    /// Visits each record of a kind, without the given values that are not accepted.
     pub fn each(&self, kind: &str, visit: &mut dyn FnMut(&Row)) -> rusqlite::Result<()> {
         // '0' is the character after '/'. `text` may be cut short, so the value is read from its JSON.
         let mut query = self.tables.prepare_cached(
             "SELECT substr(record, length(?1) + 2), source, field, type, iif(type IN ('text', 'list', 'map'), value ->> '$', text)
-             FROM fields WHERE record > ?1 || '/' AND record < ?1 || '0' ORDER BY record",
+             FROM fields WHERE record > ?1 || '/' AND record < ?1 || '0' AND NOT waits ORDER BY record",
         )?;
         let (mut fields, mut row) = (query.query([kind])?, Row::default());
         while let Some(field) = fields.next()? {
@@ -282,7 +327,7 @@ mod tests {
             about: None,
         };
         let fields = fields.iter().map(|(name, text)| (FieldName::parse(name).unwrap(), view(name, text))).collect();
-        ExportedRecord { record: path.parse().unwrap(), fields, about: None }
+        ExportedRecord::new(path.parse().unwrap(), fields)
     }
 
     fn paths(index: &Index, text: &str) -> Vec<String> {
@@ -318,6 +363,23 @@ mod tests {
                 .unwrap();
             assert_eq!(index.search("QUÎC fo", None, 100).unwrap().len(), count);
         }
+    }
+
+    #[test]
+    fn what_waits_for_a_yes_is_found_but_never_visited_and_takes_bounded_room() {
+        let mut index = Index::new().unwrap();
+        let (giver, long) = (RelationshipId::from_bytes([1; 16]), "\u{1}".repeat(TEXT_MAX_BYTES * 2));
+        for number in 0..2_000 {
+            let gift = record(&format!("note/given-{number}"), &[("a", "lamp"), ("b", &long)]);
+            let waiting = gift.fields.iter().map(|(field, _)| field.clone()).collect();
+            index.put(&[ExportedRecord { giver: Some(giver), waiting, ..gift }]).unwrap();
+        }
+        index.put(&[record("note/own", &[("a", "chair")])]).unwrap();
+        let mut visited = Vec::new();
+        index.each("note", &mut |row| visited.push(row.id.clone())).unwrap();
+        assert_eq!((visited, paths(&index, "lamp").len()), (vec!["own".to_owned()], 10));
+        assert_eq!(index.gifts().unwrap(), [(giver, "note".to_owned(), 2_000)]);
+        assert!(index.bytes().unwrap() < 2 * WAITING_MAX_BYTES as u64);
     }
 
     #[test]

@@ -11,6 +11,7 @@ pub mod collect;
 pub mod companies;
 pub mod domain;
 pub mod events;
+pub mod gifts;
 pub mod grants;
 pub mod imports;
 pub mod insights;
@@ -102,6 +103,7 @@ nouns! {
     domain + page,
     asks + page,
     grants + page,
+    gifts + page,
     companies + page,
     rules + page,
     watching + page,

@@ -313,6 +313,7 @@ impl Live {
     /// Resumes the work of an earlier run. A vendor's waiting peers are read later, by the dialler.
     fn take_up(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         crate::rescope::older_home(tx)?;
+        crate::gift::acceptance::older_home(tx)?;
         reassign::adopt_rule(tx, self.settings.kind)?;
         self.probes.next_at = Some(tx.now.running);
         if Backlog::next(tx, None)?.is_some() {

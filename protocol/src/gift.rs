@@ -2,6 +2,9 @@
 //!
 //! The company never chooses where they go. Each record's id comes from a key that only this node has, so a gift cannot reach a record that
 //! was typed, imported or given by another. Nor does it leave by itself: a `*` covers a given field only if it was here before that grant.
+//! Which values count as our own is decided in [`acceptance`].
+
+pub mod acceptance;
 
 use std::collections::BTreeSet;
 
@@ -14,6 +17,7 @@ use crate::{
     command::{Gone, Mode},
     grant::Grant,
     id::{GrantId, Pseudonym, Scoped},
+    limits::LABEL_MAX_BYTES,
     path::{FieldName, FieldPath, Kind, RecordId, RecordPath, Selector},
     record,
     refusal::Refusal,
@@ -25,13 +29,27 @@ use crate::{
 };
 
 /// The beginning of a given record's id.
-const ID_PREFIX: &str = "given-";
+pub const ID_PREFIX: &str = "given-";
 /// Letters of the pseudonym in that id: 60 bits, which the giver cannot compute.
 const ID_LETTERS: usize = 12;
 /// The beginning of a given value's source. The giver's name follows.
-const SOURCE_PREFIX: &str = "given:";
+pub const SOURCE_PREFIX: &str = "given:";
 /// Records that one step of a removal looks at.
 const RECORDS_PER_STEP: usize = 100;
+/// The kinds that sums are made of, and the fields by which sums group them.
+const SUMMED: [&str; 3] = ["transaction", "consumption", "steps"];
+const LABELS: [&str; 10] = [
+    "account",
+    "booking_text",
+    "category",
+    "commodity",
+    "counterparty",
+    "currency",
+    "description",
+    "direction",
+    "meter",
+    "unit",
+];
 
 /// A field that was given. The row of the field `id` stands for the record. Rows outlive a removal, as those of imports do.
 #[derive(Debug, Serialize, Deserialize)]
@@ -49,7 +67,7 @@ struct CountRow(u64);
 
 impl Coded for CountRow {}
 
-/// How many deliveries of gifts have reached this node.
+/// How many deliveries of gifts have reached this node, with each yes to a giver counted among them.
 pub(crate) fn count(tx: &Tx<'_>) -> Result<u64, StoreFault> {
     Ok(tx.get::<CountRow>(&Key::meta("gifts"))?.map_or(0, |row| row.0))
 }
@@ -72,12 +90,13 @@ pub fn path_of(giver: &Relationship, selector: &Selector, record: Option<Pseudon
         field if field.is_id() => FieldName::parse("their_id").expect("a plain name"),
         field => field.clone(),
     };
-    let mut record = named(&format!("{ID_PREFIX}{letters}"));
-    if record.kind.is_reserved() {
-        // Otherwise a company could write the person's rules, or the address that their letters go to.
-        record.kind = Kind::parse(&format!("their_{}", record.kind)).expect("a plain name");
-    }
-    record.field(field)
+    RecordPath { kind: stored_kind(selector.kind()), ..named(&format!("{ID_PREFIX}{letters}")) }.field(field)
+}
+
+/// The kind under which a given record is stored.
+fn stored_kind(kind: &Kind) -> Kind {
+    // Otherwise a company could write the person's rules, or the address that their letters go to.
+    if kind.is_reserved() { Kind::parse(&format!("their_{kind}")).expect("a plain name") } else { kind.clone() }
 }
 
 /// Whether a record is named as given ones are.
@@ -86,8 +105,41 @@ pub fn is_given(record: &RecordPath) -> bool {
     record.id.as_str().starts_with(ID_PREFIX)
 }
 
-/// Writes the values of one delivery.
+/// Writes the values of one delivery of a gift.
 pub(crate) fn keep(
+    tx: &mut Tx<'_>,
+    giver: &Relationship,
+    grant: &Grant,
+    mut values: Vec<(FieldPath, Value)>,
+) -> Result<(), Stop> {
+    if values.is_empty() {
+        return Ok(());
+    }
+    acceptance::note_giver(tx, grant)?;
+    for (path, value) in &mut values {
+        bound_label(path, value);
+        // What an answer brought counts again whenever the field has that value.
+        if let Some((by, digest)) = tx.get::<GiftRow>(&key(tx, &path.record, &path.field))?.and_then(|row| row.last)
+            && acceptance::giver(tx, by)?.is_none()
+        {
+            acceptance::note_answered(tx, path, digest);
+        }
+    }
+    write(tx, giver, grant.scoped(), values)
+}
+
+/// Cuts a label to [`LABEL_MAX_BYTES`], and shows that it was cut.
+fn bound_label(path: &FieldPath, value: &mut Value) {
+    const CUT: &str = "…";
+    if SUMMED.contains(&path.record.kind.as_str()) && LABELS.contains(&path.field.as_str()) {
+        let text = value.to_string();
+        if text.len() > LABEL_MAX_BYTES {
+            *value = Value::text(format!("{}{CUT}", &text[..text.floor_char_boundary(LABEL_MAX_BYTES - CUT.len())]));
+        }
+    }
+}
+
+fn write(
     tx: &mut Tx<'_>,
     giver: &Relationship,
     by: Scoped<GrantId>,
@@ -96,8 +148,7 @@ pub(crate) fn keep(
     if values.is_empty() {
         return Ok(());
     }
-    let delivery = count(tx)? + 1;
-    tx.put(&Key::meta("gifts"), &CountRow(delivery));
+    let delivery = acceptance::advance(tx)?;
     let source = format!("{SOURCE_PREFIX}{}", giver.petname);
     for (path, value) in values {
         let (of_record, of_field) = (key(tx, &path.record, &FieldName::id()), key(tx, &path.record, &path.field));
@@ -149,14 +200,18 @@ pub(crate) fn keep_answer(
         let is_known = last.is_some_and(|(by, digest)| running.contains(&by) || digest == tx.value_tag(&value));
         if !is_known || record::present(tx, &path)?.is_none() {
             new.push((path.clone(), value));
+        } else {
+            acceptance::note_answered(tx, &path, tx.value_tag(&value));
+            record::touch(tx, &path.record)?;
         }
         paths.push(path);
     }
-    keep(tx, giver, giver.id.scope(GrantId::from_bytes(request)), new)?;
+    write(tx, giver, giver.id.scope(GrantId::from_bytes(request)), new)?;
     Ok(paths)
 }
 
-/// Whether a selector of a grant of ours must leave out this record, because it is a `*` and the field was given to us later.
+/// Whether a selector of a grant of ours must leave out this record, because it is a `*` and the field was given to us
+/// later, or was not accepted before.
 pub(crate) fn is_withheld(
     tx: &Tx<'_>,
     grant: &Grant,
@@ -164,7 +219,21 @@ pub(crate) fn is_withheld(
     record: &RecordPath,
 ) -> Result<bool, StoreFault> {
     let Selector::Column { field, .. } = selector else { return Ok(false) };
-    Ok(is_given(record) && arrival(tx, record, field)? > grant.gifts_before)
+    Ok(is_given(record)
+        && (arrival(tx, record, field)? > grant.gifts_before || !acceptance::counts_for(tx, grant, record, field)?))
+}
+
+/// Whether [`is_withheld`] has held from the grant's start. If not, the borrower may have a value, and must hear of its
+/// end.
+pub(crate) fn was_always_withheld(
+    tx: &Tx<'_>,
+    grant: &Grant,
+    selector: &Selector,
+    record: &RecordPath,
+) -> Result<bool, StoreFault> {
+    let Selector::Column { field, .. } = selector else { return Ok(false) };
+    Ok(is_given(record)
+        && (arrival(tx, record, field)? > grant.gifts_before || !acceptance::counted_for(tx, grant, record, field)?))
 }
 
 /// The delivery that brought a field, or else its record; 0 if neither was given.
@@ -173,22 +242,27 @@ fn arrival(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> Result<u64, S
     Ok(of(field)?.max(of(&FieldName::id())?))
 }
 
-/// Removes one page of the values that a grant gave, except those that the person typed over. Returns them, and the record to continue after.
+/// Removes one page of the values that a grant gave, except those that the person typed over or that an answer held
+/// too. Returns them, and the record to continue after.
 pub(crate) fn remove(
     tx: &mut Tx<'_>,
     grant: &Grant,
     after: Option<&RecordPath>,
 ) -> Result<(Vec<Gone>, Option<RecordPath>), Stop> {
-    let kinds: BTreeSet<_> = grant.selectors.iter().map(|lent| lent.selector.kind()).collect();
+    // An earlier version stored some kinds under their own name that are reserved now.
+    let kinds = grant.selectors.iter().map(|lent| lent.selector.kind());
+    let kinds: BTreeSet<Kind> = kinds.flat_map(|kind| [kind.clone(), stored_kind(kind)]).collect();
     let mut gone = Vec::new();
-    for kind in kinds.into_iter().filter(|kind| after.is_none_or(|after| after.kind <= **kind)) {
+    for kind in kinds.iter().filter(|kind| after.is_none_or(|after| after.kind <= **kind)) {
         let mut last = None;
         for row in record::chunk(tx, kind, after.filter(|after| after.kind == *kind), RECORDS_PER_STEP)? {
             let record = RecordPath { kind: row.kind, id: row.id };
             let (whose, mut fields) = (about::whose(tx, &record)?, Vec::new());
             for field in row.fields.iter().filter(|field| field.source.starts_with(SOURCE_PREFIX)) {
                 let known = tx.get::<GiftRow>(&key(tx, &record, &field.name))?.and_then(|known| known.last);
-                if known.is_some_and(|(by, _)| by == grant.scoped()) {
+                if let Some((_, digest)) = known.filter(|(by, _)| *by == grant.scoped())
+                    && !acceptance::was_answered(tx, &record.field(field.name.clone()), digest)?
+                {
                     fields.extend(record::remove(tx, &record, Some(&field.name))?);
                 }
             }

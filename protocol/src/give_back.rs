@@ -5,6 +5,7 @@
 use crate::{
     case::Case,
     command::Direction,
+    gift::acceptance,
     grant::{Ended, Grant},
     happening, holding,
     id::GrantId,
@@ -32,11 +33,33 @@ pub(crate) fn held(tx: &Tx<'_>, beginning: &str) -> Result<Grant, Stop> {
 
 /// Ends a grant that we hold. Returns the sequence of the entry that says so.
 pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<u64, Stop> {
+    end_here(tx, peer, grant)?;
+    log::append(tx, peer, &GaveBack { grant: grant.id }, None)
+}
+
+fn end_here(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<(), StoreFault> {
     let at = tx.wall();
     grant.given_back = true;
     holding::drop_all(tx, peer, grant, Ended::Revoked { at }, Announce::Tell)?;
     happening::of_grant(tx, peer, "gave_back", grant, at);
-    log::append(tx, peer, &GaveBack { grant: grant.id }, None)
+    Ok(())
+}
+
+/// Refuses a grant that has just come in if it is a gift that we do not take. No value of it is ever opened.
+pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId) -> Result<(), Stop> {
+    let Some(mut grant) = Grant::find_as(tx, peer.id, id, Direction::Held)? else { return Ok(()) };
+    if !acceptance::is_unwanted(tx, &grant)? {
+        return Ok(());
+    }
+    end_here(tx, peer, &mut grant)?;
+    if !peer.may_be_told() {
+        return Ok(());
+    }
+    match log::append(tx, peer, &GaveBack { grant: id }, None) {
+        // A giver that says that it can't read a refusal is refused all the same.
+        Ok(_) | Err(Stop::Refused(Refusal::PeerTooOld { .. })) => Ok(()),
+        Err(stop) => Err(stop),
+    }
 }
 
 /// After a restore the lender states a grant as open. If we gave it back, the entries that said so were lost, and are written again.

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::{
     case::Case,
     command::{Direction, Mode, PeerState},
+    give_back,
     grant::Grant,
     happening, holding,
     id::GrantId,
@@ -26,7 +27,11 @@ impl Said for Granted {
     }
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
-        holding::granted(tx, peer, said)
+        holding::granted(tx, peer, said)?;
+        if said.body().mode == Mode::Give {
+            give_back::refuse_unwanted(tx, peer, said.body().grant)?;
+        }
+        Ok(())
     }
 
     fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {

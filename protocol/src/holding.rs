@@ -161,7 +161,7 @@ pub fn cells(
         }
         grant.delivered_through = grant.delivered_through.max(cell.version);
     }
-    gift::keep(tx, relationship, grant.scoped(), given)?;
+    gift::keep(tx, relationship, grant, given)?;
     grant.last_delivery = Some(order.at());
     grant.save(tx);
     if !gone.is_empty() {

@@ -6,6 +6,10 @@ use std::time::Duration;
 pub const NAME_MAX_BYTES: usize = 64;
 /// Record ids: a UUID, a date and a counter, or a short title fit. Bytes.
 pub const RECORD_ID_MAX_BYTES: usize = 128;
+/// A text by which sums are grouped, such as a meter or a payee. Banks' own labels end at 140 letters. Bytes.
+pub const LABEL_MAX_BYTES: usize = 256;
+/// Values that one page of whole records holds, beyond its last record. A giver chooses how large records are. Bytes.
+pub const EXPORT_PAGE_MAX_BYTES: usize = 8 << 20;
 /// One value: a scanned page as a JPEG, not a film. Bytes of its encoding.
 pub const VALUE_MAX_BYTES: usize = 256 * 1024;
 /// One entry, header to payload: one value of the largest size, padded, and its neighbours. Bytes.

@@ -18,6 +18,7 @@ use crate::{
     codec::Coded,
     command::{ExportedRecord, FieldView, Listing, Page, RecordView, Removed, Written},
     id::RelationshipId,
+    limits::EXPORT_PAGE_MAX_BYTES,
     path::{FieldName, FieldPath, Kind, RecordId, RecordPath},
     refusal::Refusal,
     store::StoreFault,
@@ -105,6 +106,14 @@ fn key_of(tx: &Tx<'_>, record: &RecordPath) -> (Key, [u8; 16]) {
 
 pub(crate) fn row_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<RecordRow>, StoreFault> {
     tx.get(&key_of(tx, record).0)
+}
+
+/// Writes a record's row again as it is, so that whoever watches the store reads the record anew.
+pub(crate) fn touch(tx: &mut Tx<'_>, record: &RecordPath) -> Result<(), StoreFault> {
+    if let Some(row) = row_of(tx, record)? {
+        tx.put(&key_of(tx, record).0, &row);
+    }
+    Ok(())
 }
 
 fn existing(tx: &Tx<'_>, record: &RecordPath) -> Result<RecordRow, Stop> {
@@ -279,6 +288,7 @@ pub fn columns(
     kind: &Kind,
     fields: &[&FieldName],
     most: usize,
+    is_left_out: impl Fn(&FieldPath) -> Result<bool, StoreFault>,
 ) -> Result<Vec<Vec<FieldView>>, Stop> {
     const ROWS_AT_ONCE: usize = 1_000;
     let mut columns: Vec<Vec<FieldView>> = vec![Vec::new(); fields.len()];
@@ -290,7 +300,9 @@ pub fn columns(
                 let may_have_it = name.is_id() || row.fields.iter().any(|field| field.name == *name);
                 if may_have_it && views.len() < most {
                     let path = row.path().field(name.clone());
-                    views.extend(field_of(tx, row, &path)?);
+                    if !is_left_out(&path)? {
+                        views.extend(field_of(tx, row, &path)?);
+                    }
                 }
             }
         }
@@ -349,11 +361,15 @@ pub fn stored_at(tx: &Tx<'_>, key: &[u8]) -> Result<Option<RecordPath>, StoreFau
     Ok(tx.get::<RecordRow>(&Key::record(*kind, *record))?.map(|row| RecordPath { kind: row.kind, id: row.id }))
 }
 
-/// A page of whole records with their values.
+/// A page of whole records with their values. Unless all are asked for, it ends early after [`EXPORT_PAGE_MAX_BYTES`].
 pub fn export(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<ExportedRecord>, Stop> {
     let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| row.path().to_string());
-    let mut items = Vec::new();
+    let (mut items, mut bytes) = (Vec::<ExportedRecord>::new(), 0);
     for row in rows.iter() {
+        if bytes > EXPORT_PAGE_MAX_BYTES && page.limit < usize::MAX {
+            let next = items.last().map(|last| last.record.to_string());
+            return Ok(Listing { items, next });
+        }
         let record = row.path();
         let mut fields = Vec::new();
         for field in &row.fields {
@@ -361,7 +377,9 @@ pub fn export(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<E
             fields.push((field.name.clone(), view(tx, &path, field)?));
         }
         let about = about::named(tx, &record)?;
-        items.push(ExportedRecord { record, fields, about });
+        let exported = ExportedRecord { about, ..ExportedRecord::new(record, fields) };
+        bytes += exported.bytes();
+        items.push(exported);
     }
     Ok(Listing { items, next })
 }

@@ -175,7 +175,7 @@ impl Kind {
     /// Whether Allod keeps the person's own affairs in this kind. Such records can't be asked for, lent or given.
     #[must_use]
     pub fn is_reserved(&self) -> bool {
-        matches!(self.as_str(), "company" | "request" | "terms" | "rule" | "intent")
+        matches!(self.as_str(), "company" | "request" | "terms" | "rule" | "intent" | "renewal" | "answer_file")
     }
 }
 

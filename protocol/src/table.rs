@@ -176,6 +176,8 @@ tables! {
     AgentVaults = b'$', Tight;
     /// The rows of these engines, sealed under their own vaults.
     AgentRows = b'#', Raw;
+    /// Which given values count as our own: the giver of each gift, our decisions, and the values that answers held.
+    Acceptance = b'+', Tight;
 }
 
 impl Table {
@@ -304,6 +306,12 @@ keys! {
     last_about_another(record: [u8; 16]) = Graves[&record, &[1]];
     brought(record: [u8; 16]) = Brought[&record];
     gift(record: [u8; 16], field: [u8; 8]) = Gifts[&record, &field];
+    gifts_of(record: [u8; 16]) = Gifts[&record];
+    giver(grant: Scoped<GrantId>) = Acceptance[grant.as_bytes()];
+    answered(record: [u8; 16], field: [u8; 8]) = Acceptance[&record, &field];
+    /// All decisions stand together, so that they can be listed.
+    decisions() = Acceptance[&[0; 16]];
+    decision(giver: RelationshipId, kind: [u8; 8]) = Acceptance[&[0; 16], giver.as_bytes(), &kind];
     identity(tag: [u8; 16]) = Identities[&tag];
     import(id: ImportId) = Imports[id.as_bytes()];
     /// All imports whose ids begin so.

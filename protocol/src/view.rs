@@ -282,7 +282,8 @@ pub fn preview(
             Selector::Column { kind, field } => {
                 if !columns.contains_key(&(kind, field)) {
                     let fields: Vec<&FieldName> = selectors.iter().filter_map(|other| column_of(other, kind)).collect();
-                    let found = record::columns(tx, peer, kind, &fields, PREVIEW_MAX_VALUES)?;
+                    let waits = |path: &FieldPath| gift::acceptance::waits(tx, &path.record, &path.field);
+                    let found = record::columns(tx, peer, kind, &fields, PREVIEW_MAX_VALUES, waits)?;
                     columns.extend(fields.into_iter().map(|field| (kind, field)).zip(found));
                 }
                 let of_column = columns.get_mut(&(kind, field)).map(std::mem::take).unwrap_or_default();
@@ -414,8 +415,8 @@ pub(crate) fn may_have_gone(tx: &Tx<'_>, whose: Whose, grant: &Grant, path: &Fie
     let selectors = grant.selectors.iter().map(|lent| &lent.selector).filter(|selector| selector.covers(path));
     let mut is_theirs = false;
     for selector in selectors {
-        is_theirs |=
-            whose.goes_to(grant.relationship, selector) && !gift::is_withheld(tx, grant, selector, &path.record)?;
+        is_theirs |= whose.goes_to(grant.relationship, selector)
+            && !gift::was_always_withheld(tx, grant, selector, &path.record)?;
     }
     Ok(is_theirs || rule(tx)?.is_some_and(|rule| grant.not_before < rule.since))
 }

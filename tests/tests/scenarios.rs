@@ -1,6 +1,7 @@
 //! Whole stories, in whole sentences, against whole nodes.
 
 mod scenarios {
+    mod accepting;
     mod alike;
     mod answering;
     mod asking;

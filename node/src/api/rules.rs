@@ -79,6 +79,7 @@ fn rule(owner: &str, name: &str) -> Value {
         (_, "path") => text(&path),
         (_, "prefix") => text(&format!("{NAME}(/{ID})?")),
         ("/v1/import" | "/v1/export" | "/v1/search", "kind") => text(NAME),
+        (_, "kind") if owner.starts_with("/v1/gifts/") => text(NAME),
         ("/v1/records" | "/v1/export", "after") => text(&format!("{NAME}/{ID}")),
         ("/v1/history" | "QueryRequest", "after") => text("[0-9]{1,19}"),
         ("NewLetterRequest", "request") => text("r-[0-7][0-9a-hjkmnp-tv-z]{25}"),

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, ops::RangeInclusive};
 use jiff::{Span, civil::Date};
 use rust_decimal::Decimal;
 
-use super::{Payment, days_between};
+use super::{CARD, Payment, days_between};
 
 /// Months between two payments, and the days that count as that: banks move a debit over weekends and holidays.
 const RHYTHMS: [(u8, RangeInclusive<i64>); 5] =
@@ -13,7 +13,7 @@ const RHYTHMS: [(u8, RangeInclusive<i64>); 5] =
 /// A contract has ended when the statements go on for this many days after a payment that did not come.
 const MISSED_DAYS: i64 = 10;
 /// Regular payments in these categories are habits.
-const HABITS: [&str; 3] = ["groceries", "restaurants", "cash"];
+const HABITS: [&str; 4] = ["groceries", "restaurants", "cash", CARD];
 
 /// Payments that will probably come again.
 pub struct Contract {
@@ -27,6 +27,7 @@ pub struct Contract {
     pub next: Date,
     /// If the price went up when it last changed: the price before, and the first day of the new one.
     pub rise: Option<(Decimal, Date)>,
+    is_foreign: bool,
 }
 
 /// The running contracts among payments that are sorted by day, the next to renew first.
@@ -53,7 +54,10 @@ pub(super) fn find(payments: &[Payment]) -> Vec<Contract> {
             found.extend(ending(same).filter(|(_, run)| *run == same.len() || *run >= 6).map(|(contract, _)| contract));
         }
     }
-    found.retain(|contract| days_between(contract.next, newest.day) <= MISSED_DAYS);
+    // What a company lists does not show that the person's statements go on.
+    let own = payments.iter().rfind(|payment| !payment.is_foreign).unwrap_or(newest);
+    let known_until = |contract: &Contract| if contract.is_foreign { newest.day } else { own.day };
+    found.retain(|contract| days_between(contract.next, known_until(contract)) <= MISSED_DAYS);
     found.sort_by_key(|contract| contract.next);
     found
 }
@@ -85,6 +89,7 @@ fn ending(payments: &[&Payment]) -> Option<(Contract, usize)> {
         last: last.day,
         next: last.day.saturating_add(Span::new().months(i64::from(*months))),
         rise: rise.map(|at| (run[at].amount, run[at + 1].day)),
+        is_foreign: last.is_foreign,
     };
     is_steady.then_some((contract, run.len()))
 }
@@ -103,6 +108,7 @@ mod tests {
                 currency: words.collect(),
                 payee: crate::payee::of("Ondelle", "").map(Into::into),
                 category: "other",
+                is_foreign: false,
             }
         };
         let said = |contract: &Contract| {

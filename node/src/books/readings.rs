@@ -1,6 +1,6 @@
 //! What meters counted on each day. The same energy often comes several times: by half hour, by day and on a bill. It counts once.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
 use jiff::{Span, Timestamp, civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
@@ -13,6 +13,10 @@ const DAY_SECONDS: i64 = 86_400;
 const SHORT_DAY_SECONDS: i64 = 23 * 3_600;
 /// A reading over more days than this is left out.
 const DAYS_MAX: i64 = 800;
+/// A long reading becomes one share a day. This many are made in all: ten years of ten meters, in about 10 MB.
+const SHARES_MAX: i64 = 36_500;
+/// Each group and unit gets its own sums and chart. There are at most this many.
+const SERIES_MAX: usize = 32;
 
 /// One thing that was counted, over all meters.
 pub struct Usage {
@@ -24,15 +28,27 @@ pub struct Usage {
     pub sources: BTreeMap<String, (Date, Date)>,
 }
 
+/// The number that stands for a meter's or a source's name, so that no name is copied for each day.
+type Name = usize;
+/// That of a meter without a name.
+const UNNAMED: Name = 0;
+
 /// The readings of one meter on one day.
 #[derive(Default)]
 struct Day {
     /// By source. Rows of one source add up, as peak and off-peak hours do.
-    whole: BTreeMap<String, Decimal>,
+    whole: Vec<(Name, Decimal)>,
     /// Start and end in seconds, and the amount.
     intervals: Vec<(i64, i64, Decimal)>,
     /// By source: this day's even share of longer readings.
-    shares: BTreeMap<String, Decimal>,
+    shares: Vec<(Name, Decimal)>,
+}
+
+fn add_to(sums: &mut Vec<(Name, Decimal)>, source: Name, amount: Decimal) {
+    match sums.iter_mut().find(|(known, _)| *known == source) {
+        Some((_, sum)) => *sum += amount,
+        None => sums.push((source, amount)),
+    }
 }
 
 impl Day {
@@ -44,30 +60,48 @@ impl Day {
                 (sum, covered, reached) = (sum + amount, covered + end - start, end);
             }
         }
-        let share = self.shares.into_values().max().filter(|_| covered < SHORT_DAY_SECONDS);
-        self.whole.into_values().max().or(share).unwrap_or(sum)
+        let most = |sums: Vec<(Name, Decimal)>| sums.into_iter().map(|(_, sum)| sum).max();
+        most(self.whole).or(most(self.shares).filter(|_| covered < SHORT_DAY_SECONDS)).unwrap_or(sum)
     }
 }
 
 #[derive(Default)]
 struct Series {
-    days: BTreeMap<Date, BTreeMap<String, Day>>,
+    /// By day and meter.
+    days: BTreeMap<(Date, Name), Day>,
     sources: BTreeMap<String, (Date, Date)>,
 }
 
-impl Series {
-    fn on(&mut self, day: Date, row: &Row) -> &mut Day {
-        let (first, last) = self.sources.entry(row.source.clone()).or_insert((day, day));
-        (*first, *last) = (day.min(*first), day.max(*last));
-        self.days.entry(day).or_default().entry(row.text("meter").to_owned()).or_default()
-    }
+/// What some records have made so far.
+#[derive(Default)]
+struct Made {
+    shares: i64,
+    series: usize,
 }
 
 /// Readings by group and unit.
-#[derive(Default)]
-pub(super) struct Meters(BTreeMap<(String, String), Series>);
+pub(super) struct Meters {
+    today: Date,
+    series: BTreeMap<(String, String), Series>,
+    names: HashMap<String, Name>,
+    /// By own records and by given ones. Each have the whole budget, so that no gift crowds out the person's own.
+    made: [Made; 2],
+    /// Records that were left out because their budget was used up.
+    pub(super) skipped: u64,
+}
 
 impl Meters {
+    /// Readings that begin after this day are left out.
+    pub(super) fn until(today: Date) -> Self {
+        let names = HashMap::from([(String::new(), UNNAMED)]);
+        Self { today, series: BTreeMap::new(), names, made: Default::default(), skipped: 0 }
+    }
+
+    fn name(&mut self, text: &str) -> Name {
+        let next = self.names.len();
+        self.names.get(text).copied().unwrap_or_else(|| *self.names.entry(text.to_owned()).or_insert(next))
+    }
+
     pub(super) fn add(&mut self, row: &Row, zone: &TimeZone) {
         let Some(amount) = amount(row.text("amount")) else { return };
         let (unit, amount) = match row.text("unit").to_lowercase().as_str() {
@@ -105,36 +139,52 @@ impl Meters {
         // The date of a longer reading may be the day on which it was billed.
         let dated = day(row.text("date"), zone).filter(|_| days <= 1);
         let Some(first) = dated.or_else(|| day(row.text("from"), zone)).filter(|_| days <= DAYS_MAX) else { return };
-        let series = self.0.entry((group.to_owned(), unit.to_owned())).or_default();
+        if first > self.today {
+            return;
+        }
+        let (of, shares) = ((group.to_owned(), unit.to_owned()), if days > 1 { days } else { 0 });
+        let (made, is_new) = (&mut self.made[usize::from(row.is_given())], !self.series.contains_key(&of));
+        if made.shares + shares > SHARES_MAX || (is_new && made.series == SERIES_MAX) {
+            self.skipped += 1;
+            return;
+        }
+        (made.shares, made.series) = (made.shares + shares, made.series + usize::from(is_new));
+        let (meter, source) = (self.name(row.text("meter")), self.name(&row.source));
+        let series = self.series.entry(of).or_default();
+        let on = |day: i64| first.saturating_add(Span::new().days(day));
+        let last = on(days.max(1) - 1).min(self.today);
+        let (from, to) = series.sources.entry(row.source.clone()).or_insert((first, last));
+        (*from, *to) = (first.min(*from), last.max(*to));
         if let Some((start, end)) = span.filter(|(start, end)| end - start < SHORT_DAY_SECONDS) {
-            series.on(first, row).intervals.push((start, end, amount));
+            series.days.entry((first, meter)).or_default().intervals.push((start, end, amount));
         } else if days == 1 {
-            *series.on(first, row).whole.entry(row.source.clone()).or_default() += amount;
+            add_to(&mut series.days.entry((first, meter)).or_default().whole, source, amount);
         } else {
             let up_to = |day: i64| {
                 if day == days { amount } else { (amount * Decimal::from(day) / Decimal::from(days)).round_dp(3) }
             };
-            for day in 0..days {
-                let shares = &mut series.on(first.saturating_add(Span::new().days(day)), row).shares;
-                *shares.entry(row.source.clone()).or_default() += up_to(day + 1) - up_to(day);
+            for day in (0..days).take_while(|day| on(*day) <= last) {
+                add_to(
+                    &mut series.days.entry((on(day), meter)).or_default().shares,
+                    source,
+                    up_to(day + 1) - up_to(day),
+                );
             }
         }
     }
 
     pub(super) fn usage(self) -> Vec<Usage> {
-        // A supplier's file often names no meter. It is then taken to count the same energy as those that do.
-        let total = |(day, mut meters): (Date, BTreeMap<String, Day>)| {
-            let unnamed = meters.remove("").map(Day::total);
-            let named = meters.into_values().map(Day::total).reduce(|sum, more| sum + more);
-            (day, named.max(unnamed).unwrap_or_default())
+        let usage = |((group, unit), Series { days, sources })| {
+            // A supplier's file often names no meter. It is then taken to count the same energy as those that do.
+            let mut totals: BTreeMap<Date, [Option<Decimal>; 2]> = BTreeMap::new();
+            for ((day, meter), readings) in days {
+                *totals.entry(day).or_default()[usize::from(meter == UNNAMED)].get_or_insert_default() +=
+                    readings.total();
+            }
+            let days = totals.into_iter().map(|(day, [named, unnamed])| (day, named.max(unnamed).unwrap_or_default()));
+            Usage { group, unit, days: days.collect(), sources }
         };
-        let usage = |((group, unit), Series { days, sources })| Usage {
-            group,
-            unit,
-            days: days.into_iter().map(total).collect(),
-            sources,
-        };
-        self.0.into_iter().map(usage).collect()
+        self.series.into_iter().map(usage).collect()
     }
 }
 
@@ -143,13 +193,34 @@ mod tests {
     use super::*;
     use crate::books::row::Cell;
 
+    const TODAY: Date = jiff::civil::date(2026, 12, 25);
+
+    fn add(meters: &mut Meters, id: &str, source: usize, reading: &str) {
+        let pairs = reading.split(',').filter_map(|pair| pair.split_once('=')).chain([("unit", "kWh")]);
+        let cells = pairs.map(|(field, text)| Cell { field: field.into(), of: None, text: text.into() }).collect();
+        meters.add(&Row { id: id.to_owned(), source: source.to_string(), cells }, &TimeZone::UTC);
+    }
+
+    #[test]
+    fn long_readings_make_only_so_much_and_a_gift_crowds_out_none_of_ones_own() {
+        let (mut meters, long) = (Meters::until(TODAY), "m".repeat(100_000));
+        let given = format!("{}a", allod_protocol::gift::ID_PREFIX);
+        let bill = "from=2024-01-01T00:00:00Z,to=2026-03-01T00:00:00Z,amount=790";
+        for number in 0..100 {
+            add(&mut meters, &given, 0, &format!("meter={number}{long},{bill}"));
+            add(&mut meters, &given, 0, &format!("commodity=c{number},date=2026-03-01,amount=1"));
+        }
+        add(&mut meters, "own", 1, &format!("commodity=gas,{bill}"));
+        assert_eq!((meters.skipped, meters.series.len()), (54 + 69, SERIES_MAX + 1));
+        assert!(meters.names.keys().all(|name| name.len() <= 256));
+        assert!(meters.usage().iter().any(|usage| usage.group == "gas" && usage.days.len() == 790));
+    }
+
     /// The days' totals, where each reading comes from a source of its own.
     fn totals(readings: &[&str]) -> String {
-        let mut meters = Meters::default();
+        let mut meters = Meters::until(TODAY);
         for (source, reading) in readings.iter().enumerate() {
-            let pairs = reading.split(',').filter_map(|pair| pair.split_once('=')).chain([("unit", "kWh")]);
-            let cells = pairs.map(|(field, text)| Cell { field: field.into(), of: None, text: text.into() }).collect();
-            meters.add(&Row { id: String::new(), source: source.to_string(), cells }, &TimeZone::UTC);
+            add(&mut meters, "", source, reading);
         }
         let days = meters.usage().into_iter().flat_map(|usage| usage.days.into_values());
         days.map(|total| total.normalize().to_string()).collect::<Vec<_>>().join(" ")
@@ -170,5 +241,6 @@ mod tests {
         assert_eq!(totals(&[day, "meter=2,date=2026-03-01,amount=5"]), "15");
         assert_eq!(totals(&[day, "meter=1,date=2026-03-01,amount=4,direction=fed in"]), "10 4");
         assert_eq!(totals(&["date=2026-03-01,amount=6,unit=kVA"]), "");
+        assert_eq!(totals(&["date=2199-03-01,amount=6"]), "");
     }
 }

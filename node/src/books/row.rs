@@ -1,6 +1,6 @@
 //! A record as the books and queries read it.
 
-use allod_protocol::value::Type;
+use allod_protocol::{gift::ID_PREFIX, limits::LABEL_MAX_BYTES, value::Type};
 
 /// A record with its values in their written form.
 #[derive(Default)]
@@ -19,9 +19,21 @@ pub struct Cell {
 }
 
 impl Row {
-    /// A field's value; empty if there is none.
+    /// A field's value as a [`label`]; empty if there is none.
     #[must_use]
     pub fn text(&self, field: &str) -> &str {
-        self.cells.iter().find(|cell| cell.field == field).map_or("", |cell| &cell.text)
+        self.cells.iter().find(|cell| cell.field == field).map_or("", |cell| label(&cell.text))
     }
+
+    /// Whether a company gave it, unasked or in an answer.
+    #[must_use]
+    pub fn is_given(&self) -> bool {
+        self.id.starts_with(ID_PREFIX)
+    }
+}
+
+/// The first [`LABEL_MAX_BYTES`] of a text. The books copy their labels, so they take no more of any record.
+#[must_use]
+pub fn label(text: &str) -> &str {
+    &text[..text.floor_char_boundary(LABEL_MAX_BYTES)]
 }

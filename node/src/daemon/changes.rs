@@ -30,7 +30,7 @@ struct Kept {
 impl Changes {
     /// Notes a commit. This must happen before anybody is told of it.
     pub fn note(&self, batch: &Batch) {
-        if batch.writes().any(|(key, _)| Table::of(key) == Some(Table::Gifts)) {
+        if batch.writes().any(|(key, _)| matches!(Table::of(key), Some(Table::Gifts | Table::Acceptance))) {
             let records = batch.writes().filter(|(key, _)| Table::of(key) == Some(Table::Records));
             self.0.lock().unwrap_or_else(PoisonError::into_inner).given.extend(records.map(|(key, _)| key.to_vec()));
         }

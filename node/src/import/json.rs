@@ -10,6 +10,7 @@
 use std::{collections::HashMap, fmt};
 
 use allod_protocol::{
+    gift::SOURCE_PREFIX,
     limits::{FIELDS_PER_RECORD_MAX, ITEMS_PER_VALUE_MAX, VALUE_MAX_BYTES},
     path::{FieldName, ID_FIELD, Kind, RecordPath},
     schema::{Field, Schema},
@@ -31,7 +32,7 @@ use super::{
     too_large, too_many_fields,
 };
 use crate::{
-    export::{MARK, RECORDS, VERSION},
+    export::{ACCEPTED, MARK, RECORDS, VERSION},
     json::{Members, from_json, untyped_scalar},
 };
 
@@ -311,10 +312,25 @@ impl<'t> Reader<'t, '_> {
             return Ok(());
         }
         let mut fields = Vec::with_capacity(members.len());
+        let mut left_out = None;
         for (name, member) in members {
-            match exported_field(name, member) {
-                Ok(field) => fields.push(field),
-                Err(why) => self.collected.skip(Position::RecordField { item, field: name.clone() }, why),
+            // An export from before gifts were accepted does not say whether one was. Naming its kind then does.
+            let is_given = member["source"].as_str().is_some_and(|source| source.starts_with(SOURCE_PREFIX));
+            match member[ACCEPTED].as_bool() {
+                Some(false) => left_out = Some(Reason::WaitingGift {}),
+                None if is_given && self.kind.is_none() => {
+                    left_out = Some(Reason::OlderGift { kind: record.kind.to_string() });
+                }
+                _ => match exported_field(name, member) {
+                    Ok(field) => fields.push(field),
+                    Err(why) => self.collected.skip(Position::RecordField { item, field: name.clone() }, why),
+                },
+            }
+        }
+        if let Some(reason) = left_out {
+            self.collected.skip(Position::Record(item), reason);
+            if fields.is_empty() {
+                return Ok(());
             }
         }
         let about = json["about"].as_str().map(str::to_owned);

@@ -154,6 +154,10 @@ allod_protocol::refusals! {
     AboutOther { record: Text, about: Text } = "import-skip-about-other";
     /// Rules, terms, companies or requests in a file that the user did not declare as their own.
     Reserved { kind: Text } = "import-skip-reserved";
+    /// A gift in an export that was not accepted.
+    WaitingGift { } = "import-skip-waiting-gift";
+    /// A gift in an export that does not say whether it was accepted.
+    OlderGift { kind: Text } = "import-skip-older-gift";
     /// A payment that is not booked yet, and could not be matched once it is.
     Pending { } = "import-skip-pending";
     /// The file ends or breaks in the middle of something.

@@ -51,7 +51,12 @@ impl Index {
             tokens.iter().map(|token| token.trim_matches(['"', '`', '[', ']']).to_lowercase()).collect();
         let wants_all = names.iter().any(|name| name.starts_with("sqlite_"));
         let mut kinds: Vec<String> = self.kinds()?.into_iter().map(|(kind, _)| kind).collect();
-        kinds.retain(|kind| (wants_all || names.contains(kind)) && !kind.starts_with("sqlite_"));
+        let mut own = self
+            .tables
+            .prepare_cached("SELECT 1 FROM fields WHERE record > ?1 || '/' AND record < ?1 || '0' AND NOT waits")?;
+        // A kind whose records all wait for a yes is an empty table, and only where it is named.
+        kinds.retain(|kind| names.contains(kind) || (wants_all && own.exists([kind]).unwrap_or(true)));
+        kinds.retain(|kind| !kind.starts_with("sqlite_"));
         kinds.extend(names.iter().filter(|name| !wants_all && schema(name).is_some()).cloned());
         kinds.sort();
         kinds.dedup();
@@ -68,10 +73,16 @@ impl Index {
 
     fn copy(&self, kind: &str, named: &[String], into: &Connection) -> rusqlite::Result<()> {
         let mut fields = self.tables.prepare_cached(
-            "SELECT field, min(type = 'text') FROM fields WHERE record > ?1 || '/' AND record < ?1 || '0' GROUP BY field",
+            "SELECT field, min(waits OR type = 'text'), min(waits) FROM fields
+             WHERE record > ?1 || '/' AND record < ?1 || '0' GROUP BY field",
         )?;
-        let mut is_text: BTreeMap<String, bool> =
-            fields.query_map([kind], |row| Ok((row.get(0)?, row.get(1)?)))?.collect::<Result<_, _>>()?;
+        let mut is_text: BTreeMap<String, bool> = BTreeMap::new();
+        for field in fields.query_map([kind], |row| Ok((row.get(0)?, row.get(1)?, row.get(2)?)))? {
+            let (field, text, waits): (String, bool, bool) = field?;
+            if !waits || named.contains(&field) {
+                is_text.insert(field, text);
+            }
+        }
         // A query may name a field of the schema that no record has yet.
         let known = schema(kind).into_iter().flat_map(|schema| &schema.fields).map(|field| field.name.to_string());
         for field in known.filter(|field| named.contains(field)) {

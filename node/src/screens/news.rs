@@ -15,6 +15,7 @@ pub fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientErr
         nouns::rules::page::news(reader).boxed(),
         nouns::watching::page::news(reader).boxed(),
         nouns::domain::page::news(reader).boxed(),
+        nouns::gifts::page::news(reader).boxed(),
         nouns::insights::news::news(reader).boxed(),
         crate::nouns::rights::letters::news(reader).boxed(),
         nouns::terms::page::news(reader).boxed(),

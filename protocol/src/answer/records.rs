@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use crate::{
+    codec::Coded,
     id::{ImportId, RelationshipId},
     path::{FieldName, FieldPath, Kind, RecordPath, Selector},
     time::Timestamp,
@@ -198,4 +199,22 @@ pub struct ExportedRecord {
     pub record: RecordPath,
     pub fields: Vec<(FieldName, FieldView)>,
     pub about: Option<String>,
+    /// Who gave some of it unasked.
+    pub giver: Option<RelationshipId>,
+    /// The given fields that are not accepted.
+    pub waiting: Vec<FieldName>,
+}
+
+impl ExportedRecord {
+    /// A record about nobody, in which nothing waits.
+    #[must_use]
+    pub fn new(record: RecordPath, fields: Vec<(FieldName, FieldView)>) -> Self {
+        Self { record, fields, about: None, giver: None, waiting: Vec::new() }
+    }
+
+    /// The size of its encoded values.
+    #[must_use]
+    pub fn bytes(&self) -> usize {
+        self.fields.iter().map(|(_, view)| view.value.encoded_bytes()).sum()
+    }
 }

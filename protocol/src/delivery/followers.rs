@@ -86,7 +86,7 @@ impl Followers {
         for (id, row) in of_column.filter(|(_, row)| concerned(row.relationship, &column)) {
             if is_gift
                 && let Some(grant) = Grant::find(tx, row.relationship, *id)?
-                && gift::is_withheld(tx, &grant, &column, &path.record)?
+                && gift::was_always_withheld(tx, &grant, &column, &path.record)?
             {
                 continue;
             }

@@ -66,7 +66,11 @@ impl Live {
             },
             Command::History { path, page } => Answer::Versions(record::history(tx, &path, &page)?),
             Command::Remove { path } => return self.remove(tx, ticket, &path),
-            Command::Export { kind, page } => Answer::Exported(record::export(tx, kind.as_ref(), &page)?),
+            Command::Export { kind, page } => {
+                let mut listing = record::export(tx, kind.as_ref(), &page)?;
+                listing.items.iter_mut().try_for_each(|exported| gift::acceptance::mark(tx, exported))?;
+                Answer::Exported(listing)
+            }
             Command::Invite { lifetime, account } => {
                 if lifetime.is_zero() || lifetime > INVITATION_LIFETIME_MAX {
                     return Err(Refusal::BadExpiry { most_s: INVITATION_LIFETIME_MAX.as_secs() }.into());

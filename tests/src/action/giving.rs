@@ -1,7 +1,8 @@
-//! Companies give invoices, and holders give grants back.
+//! Companies give invoices, and holders accept them or give grants back.
 
 use allod_protocol::{
     command::{Command, Direction, Lending, Mode, NodeKind},
+    gift::acceptance::Decide,
     path::RecordPath,
 };
 
@@ -32,6 +33,15 @@ impl Actors<'_> {
             1 => "invoice/*/total".to_owned(),
             _ => return,
         };
+        // A person's yes changes nothing on the wire. A company refuses the gift unless it said yes before.
+        if self.world.runs(peer)
+            && self.rng.below(2) == 0
+            && let Some(giver) = self.world.petname(peer, vendor)
+        {
+            self.say(|world| format!("{} accepts the invoices of {}", world.name(peer), world.name(vendor)));
+            let decide = Decide { peer: giver, kind: record.kind.clone(), accepts: true };
+            self.command(peer, Command::Task(Box::new(decide)));
+        }
         self.say(|world| format!("{} gives {selector} to {}", world.name(vendor), world.name(peer)));
         let selectors = vec![selector.parse().expect("a selector")];
         let lending =

@@ -2,6 +2,7 @@
 
 mod answers;
 mod assistant;
+mod gifts;
 mod letters;
 mod other_screens;
 mod register;

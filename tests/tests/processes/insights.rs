@@ -53,7 +53,7 @@ pub fn household(world: &World) -> Option<Node> {
 }
 
 /// A screen's text without its markup, once all data is read.
-fn read(page: &mut Http, path: &str) -> String {
+pub fn read(page: &mut Http, path: &str) -> String {
     let is_whole = |body: &String| !body.contains("not read all your data") && !body.contains("data-wait");
     let body = eventually("the index is filled", 60, || Some(page.get(path).body).filter(is_whole));
     body.split('<').filter_map(|part| Some(part.split_once('>')?.1)).collect::<String>().replace('\u{a0}', " ")
@@ -91,6 +91,30 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
         let screen = read(&mut page, path);
         assert!(screen.contains(text), "{text}: {screen}");
     }
+}
+
+#[test]
+fn a_refund_and_transfers_to_ones_own_name_add_nothing_and_are_shown_as_left_out() {
+    let world = World::new(Engine::Sled);
+    let camille = world.person("Camille");
+    let lines = "Date;Libellé;Débit euros;Crédit euros\n04/11/2024;CB DARTY 0412 03/11;649,00;\n\
+        05/11/2024;VIR SEPA EMIS /BEN CAMILLE ROUSSEL /MOTIF EPARGNE BOURSO;200,00;\n\
+        12/11/2024;AVOIR CB DARTY 0412 10/11;;649,00\n\
+        16/11/2024;VIR SEPA EMIS /BEN CAMILLE ROUSSEL /MOTIF PEL;3000,00;\n";
+    bring(&world, &camille, "november.csv", lines);
+    let sums = |line| columns(&camille.items(line), &["value", "group"]);
+    assert_eq!(sums("insights"), ["0 shopping"]);
+    assert_eq!(sums("insights left-out"), ["3200 own", "649 refunds"]);
+    let screen = read(&mut enter(&camille), "/insights");
+    for text in ["You spent €0.00", "Transfers to your own accounts€3,200.00", "taken off€649.00", "It can be wrong"]
+    {
+        assert!(screen.contains(text), "{text}: {screen}");
+    }
+
+    bring_statement(&world, &camille, "2024-11-20;VIR INST MME ROUSSEL C;-50,00;EUR\n");
+    assert_eq!(sums("insights"), ["0 shopping", "50 transfers"]);
+    camille.does("set contact/me/given_name=Camille contact/me/family_name=Roussel");
+    assert_eq!(sums("insights"), ["0 shopping"]);
 }
 
 #[test]

@@ -22,6 +22,7 @@ mod denied;
 mod desktop;
 mod domain;
 mod faults;
+mod gifts;
 mod home;
 mod ids;
 mod insights;

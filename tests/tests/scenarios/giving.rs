@@ -23,16 +23,17 @@ use allod_tests::{
     story::{Terms, text_of},
 };
 
-use super::restoring::backup;
+use super::{accepting::accept, restoring::backup};
 
 const TOTALS: &str = "invoice/*/total";
 const GIFT: Terms = Terms { mode: Mode::Give, until: None, lease: None };
 
-/// A shop that has one invoice about Alice.
+/// A shop that has one invoice about Alice, who has accepted its invoices.
 fn invoiced(seed: u64) -> (World, NodeId, NodeId) {
     let mut world = World::seeded(seed);
     let (alice, shop) = world.paired("alice", "shop");
     world.set_about(shop, "invoice/7/total", "12", "alice");
+    accept(&mut world, alice, "shop", "invoice");
     (world, alice, shop)
 }
 

@@ -35,6 +35,7 @@ pub fn held(speech: &Speech, grants: &[Value]) -> Markup {
                                 (mention_theirs(speech, &selectors)) br; span.soft { (speech.word(state)) }
                                 @for kind in kinds.into_iter().filter(|_| is_gift(grant)) {
                                     " " a href=(Url::new("/data").part(kind).as_str()) { (speech.word("page-gift-see")) }
+                                    " · " a href=(Url::new("/gifts").part(text(&grant["peer"])).part(kind).as_str()) { (speech.word("page-gift-counts")) }
                                 }
                             }
                             a.end href=(path(grant).as_str()) { (speech.word(action)) }

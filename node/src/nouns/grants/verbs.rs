@@ -67,6 +67,13 @@ pub async fn grant(session: &Session, args: GrantArgs) -> Done {
     let question = if mode == Some("give") { "gift-ask" } else { "grant-ask" };
     asking::confirm_or_end(session, consent, question, &Facts::none().text("peer", args.peer.clone())).await?;
     let answer = session.post(&Url::new("/v1/grants"), request).await?;
+    if mode == Some("give") && !screen.is_json() {
+        // A refusal arrives with the news that the gift was delivered.
+        let id = answer["grant"].as_str().unwrap_or_default();
+        if session.get(&Url::new("/v1/grants").part(id)).await?["given_back"] == true {
+            return screen.say("gift-not-taken", &Facts::none().text("peer", args.peer));
+        }
+    }
     say_granted(session, &answer)
 }
 
@@ -137,6 +144,9 @@ pub fn say_granted(session: &Session, answer: &Value) -> Done {
     forms::say_told(screen, &answer.told)?;
     if let Some(id) = &answer.signed {
         screen.say("terms-lent-under", &facts.clone().text("id", forms::short(id)))?;
+    }
+    if is_gift {
+        screen.say("gift-needs-yes", &facts)?;
     }
     screen.say(if is_gift { "gift-stop" } else { "grant-take-back" }, &facts)
 }

@@ -88,6 +88,9 @@ async fn write_document(
             None => break,
         }
     }
+    if document.waiting > 0 {
+        session.screen.remark("gifts-not-exported", &Facts::none().number("count", document.waiting));
+    }
     let (_, records) = document.end().map_err(failed)?;
     Ok(records)
 }

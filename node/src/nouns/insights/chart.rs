@@ -54,7 +54,7 @@ impl Chart<'_> {
         };
         let count = self.columns.len();
         let percent = |columns: f64| format!("{:.2}%", columns * 100.0 / count.max(LABELS_MAX) as f64);
-        let height = |value| share(value, most, TALLEST).clamp(1, TALLEST);
+        let height = |value| share(value, most.max(Decimal::ZERO), TALLEST).clamp(1, TALLEST);
         // The tallest bar carries its figure, which must stay inside the picture.
         let (anchor, offset) = match peak {
             0 => ("say first", 0.15),

@@ -10,11 +10,11 @@ help-query = Reads your own records with SQL
 help-query-sql = One SELECT, as SQLite reads it
 help-query-more = Each kind is a table and each thing a column, with id first. sum() is exact, except in a query with OVER. To see the tables: allod query "SELECT sql FROM sqlite_schema"
 help-insights = Shows what you spent and used, and what renews
-help-insights-what = spend, renews, energy, steps, or a company’s name [default: spend]
+help-insights-what = spend, left-out (what is no spending), renews, energy, steps, or a company’s name [default: spend]
 help-insights-since = The first day: a date, or how long ago (90d)
 help-insights-until = The last day
 help-insights-by = day, month or year [default: month; year for a company]
-help-insights-more = { insights-guessed } Each currency is added up by itself.
+help-insights-more = { insights-guessed } { insights-left-out-guessed } Each currency is added up by itself.
 
 ## Refusals, and empty answers
 
@@ -34,6 +34,7 @@ query-nothing = No row matches.
 insights-none-spend = There are no payments yet. To get a file from your bank: allod import --how
 insights-none-energy = There are no meter readings yet. To get a file of them: allod import --how
 insights-none-steps = There are no steps yet. Bring in a table with the columns date and steps: allod import FILE --kind steps
+insights-none-left-out = Allod has found no refund, no transfer to your own accounts and no repayment of a card to leave out.
 insights-none-then = There is nothing for these days.
 insights-none-renews = Allod needs three months of payments to find a monthly contract, and two years for a yearly one. It has found none so far.
 insights-empty = Bring in a file from your bank or your electricity supplier. You then see where your money goes, what renews and what became dearer.
@@ -43,7 +44,7 @@ insights-no-readings = There are no meter readings yet. Your supplier’s websit
 
 insights-place = Insights
 insights-title = Your year in figures
-insights-lead = Worked out on this computer from your own files. Nobody else sees it.
+insights-lead = Worked out on this computer from your own files, and from what you asked for or accepted. Nobody else sees it.
 insights-missing = Missing something?
 insights-as-table = The same as a table
 insights-months = Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec
@@ -57,9 +58,26 @@ insights-average = The dotted line is the average of the earlier months: { $amou
 insights-no-currency = The file of these payments names no currency.
 insights-by-month = Spending by month
 insights-by-category = Where the money went
-insights-guessed = Categories are guessed from your bank’s labels. Transfers to your savings are left out, and refunds are not taken off.
+insights-guessed = Categories are guessed from your bank’s labels.
+insights-card = “A card without details” is what you repaid on a card. Bring in that card’s own statement to see what you bought.
+insights-left-out = Not counted as spending
+insights-left-out-guessed = Allod guesses which payments are refunds, go to your own accounts or repay a card, from labels, your name and your accounts. It can be wrong. A refund comes off in the month in which it arrives.
+insights-nothing-spent = None of these payments counts as spending
+insights-future = { $count ->
+        [one] One payment of { $amount } is dated in the future. It counts from its day on.
+       *[other] { $count } payments, { $amount } in all, are dated in the future. Each counts from its day on.
+    }
+insights-skipped = { $count ->
+        [one] One record is
+       *[other] { $count } records are
+    } in none of these figures: there are more meters, units or currencies than Allod adds up.
+insights-got-back = You got back { $amount } more than you spent in { $month }
+insights-total-back = You got back { $amount } more than you spent.
+insights-week-back = You got back { $amount } more than you spent in the week to { $day }
+insights-week-refunds = It took off { $amount } that looks like money back.
 insights-week = You spent { $amount } in the week to { $day }
-insights-week-count = Your bank’s files show { $count ->
+insights-week-count = Allod counts { $count ->
+        [0] no payment
         [one] one payment
        *[other] { $count } payments
     }.
@@ -163,6 +181,8 @@ insights-column-month = Month
 insights-column-year = Year
 insights-column-spent = Spent
 insights-column-amount = Amount
+insights-column-why = What it seems to be
+insights-column-sum = Amount
 insights-column-before = A year before
 insights-column-category = Category
 insights-column-company = Paid to
@@ -186,6 +206,11 @@ insights-group-leisure = Leisure
 insights-group-shopping = Shopping
 insights-group-bank = Bank fees
 insights-group-transfers = Transfers
+insights-group-card = A card without details
+insights-group-refunds = Refunds, taken off
+insights-group-own = Transfers to your own accounts
+insights-group-repaid = Repayments of a card whose payments are counted
+insights-group-future = Payments dated in the future
 insights-group-other = Other
 insights-group-electricity = Electricity
 insights-group-gas = Gas

@@ -32,11 +32,12 @@ pub fn share(part: Decimal, whole: Decimal, steps: usize) -> usize {
 /// `€1,234.50` or `1 234,50 €`.
 pub fn money(speech: &Speech, amount: Decimal, currency: &str) -> String {
     let places = amount.normalize().scale().max(if currency == "JPY" { 0 } else { 2 }) as usize;
-    let digits = speech.amount(&format!("{amount:.places$}"));
+    let minus = if amount < Decimal::ZERO { "\u{2212}" } else { "" };
+    let digits = speech.amount(&format!("{:.places$}", amount.abs()));
     let sign = [("EUR", "€"), ("GBP", "£"), ("USD", "$")].into_iter().find(|(code, _)| *code == currency);
     match sign {
-        Some((_, sign)) if speech.lang() == Lang::English => format!("{sign}{digits}"),
-        _ => format!("{digits}\u{a0}{}", plain(sign.map_or(currency, |(_, sign)| sign))).trim_end().to_owned(),
+        Some((_, sign)) if speech.lang() == Lang::English => format!("{minus}{sign}{digits}"),
+        _ => format!("{minus}{digits}\u{a0}{}", plain(sign.map_or(currency, |(_, sign)| sign))).trim_end().to_owned(),
     }
 }
 

@@ -10,11 +10,11 @@ help-query = Lit vos fiches avec SQL
 help-query-sql = Un seul SELECT, tel que SQLite le comprend
 help-query-more = Chaque sorte de fiche est une table et chaque information une colonne, id en premier. sum() est exact, sauf dans une requête avec OVER. Pour voir les tables : allod query "SELECT sql FROM sqlite_schema"
 help-insights = Montre vos dépenses, votre consommation et ce qui se renouvelle
-help-insights-what = spend (dépenses), renews (contrats), energy, steps (pas), ou le nom d’une entreprise [par défaut : spend]
+help-insights-what = spend (dépenses), left-out (hors dépenses), renews (contrats), energy, steps (pas), ou le nom d’une entreprise [par défaut : spend]
 help-insights-since = Le premier jour : une date, ou une durée écoulée (90d)
 help-insights-until = Le dernier jour
 help-insights-by = day (jour), month (mois) ou year (année) [par défaut : month ; year pour une entreprise]
-help-insights-more = { insights-guessed } Chaque devise est additionnée à part.
+help-insights-more = { insights-guessed } { insights-left-out-guessed } Chaque devise est additionnée à part.
 
 ## Refusals, and empty answers
 
@@ -34,6 +34,7 @@ query-nothing = Aucune ligne ne correspond.
 insights-none-spend = Il n’y a pas encore de paiements. Pour obtenir un fichier de votre banque : allod import --how
 insights-none-energy = Il n’y a pas encore de relevés de compteur. Pour en obtenir : allod import --how
 insights-none-steps = Aucun pas n’est encore enregistré. Ajoutez un tableau avec les colonnes date et steps : allod import FICHIER --kind steps
+insights-none-left-out = Allod n’a trouvé ni remboursement, ni virement vers vos comptes, ni règlement de carte à mettre de côté.
 insights-none-then = Il n’y a rien pour cette période.
 insights-none-renews = Il faut trois mois de paiements pour repérer un contrat mensuel, et deux ans pour un contrat annuel. Allod n’en a pas encore trouvé.
 insights-empty = Ajoutez un fichier de votre banque ou de votre fournisseur d’électricité. Vous verrez où va votre argent, ce qui se renouvelle et ce qui a augmenté.
@@ -43,7 +44,7 @@ insights-no-readings = Il n’y a pas encore de relevés de compteur. Vous pouve
 
 insights-place = En chiffres
 insights-title = Votre année en chiffres
-insights-lead = Calculé sur cet ordinateur à partir de vos fichiers. Personne d’autre ne le voit.
+insights-lead = Calculé sur cet ordinateur à partir de vos fichiers, et de ce que vous avez demandé ou accepté. Personne d’autre ne le voit.
 insights-missing = Il manque quelque chose ?
 insights-as-table = Les mêmes chiffres en tableau
 insights-months = janv.|févr.|mars|avr.|mai|juin|juil.|août|sept.|oct.|nov.|déc.
@@ -57,11 +58,28 @@ insights-average = La ligne pointillée est la moyenne des mois précédents : {
 insights-no-currency = Le fichier de ces paiements n’indique pas de devise.
 insights-by-month = Dépenses par mois
 insights-by-category = Où est allé l’argent
-insights-guessed = Les catégories sont déduites des libellés de votre banque. Les virements vers votre épargne et les remboursements ne sont pas comptés.
+insights-guessed = Les catégories sont déduites des libellés de votre banque.
+insights-card = « Carte sans détail » est ce que vous avez réglé pour une carte. Ajoutez le relevé de cette carte pour voir vos achats.
+insights-left-out = Hors dépenses
+insights-left-out-guessed = Allod devine les remboursements, les virements vers vos comptes et les règlements de carte d’après les libellés, votre nom et vos comptes. Il peut se tromper. Un remboursement est déduit le mois où il arrive.
+insights-nothing-spent = Aucun de ces paiements ne compte comme une dépense
+insights-future = { $count ->
+        [one] Un paiement de { $amount } porte une date à venir. Il comptera à partir de ce jour-là.
+       *[other] { $count } paiements, { $amount } en tout, portent une date à venir. Chacun comptera à partir de son jour.
+    }
+insights-skipped = { $count ->
+        [one] Une fiche n’entre
+       *[other] { $count } fiches n’entrent
+    } dans aucun de ces chiffres : il y a plus de compteurs, d’unités ou de devises qu’Allod n’en additionne.
+insights-got-back = En { $month }, vos remboursements dépassent vos dépenses de { $amount }
+insights-total-back = Vos remboursements dépassent vos dépenses de { $amount }.
+insights-week-back = En sept jours, jusqu’au { $day }, vos remboursements dépassent vos dépenses de { $amount }
+insights-week-refunds = Il a déduit { $amount }, qui semblent vous avoir été remboursés.
 insights-week = Vous avez dépensé { $amount } en sept jours, jusqu’au { $day }
-insights-week-count = Vos relevés montrent { $count ->
-        [one] un paiement
-       *[other] { $count } paiements
+insights-week-count = { $count ->
+        [0] Allod ne compte aucun paiement
+        [one] Allod compte un paiement
+       *[other] Allod compte { $count } paiements
     }.
 insights-week-most = La plus grosse part est allée à { $name }.
 insights-stale = Ajoutez un relevé plus récent pour voir la suite.
@@ -163,6 +181,8 @@ insights-column-month = Mois
 insights-column-year = Année
 insights-column-spent = Dépensé
 insights-column-amount = Quantité
+insights-column-why = Ce que cela semble être
+insights-column-sum = Montant
 insights-column-before = Un an plus tôt
 insights-column-category = Catégorie
 insights-column-company = Payé à
@@ -186,6 +206,11 @@ insights-group-leisure = Loisirs
 insights-group-shopping = Achats
 insights-group-bank = Frais bancaires
 insights-group-transfers = Virements
+insights-group-card = Carte sans détail
+insights-group-refunds = Remboursements, déduits
+insights-group-own = Virements vers vos comptes
+insights-group-repaid = Règlements d’une carte dont les achats sont comptés
+insights-group-future = Paiements à une date à venir
 insights-group-other = Autres
 insights-group-electricity = Électricité
 insights-group-gas = Gaz

@@ -1,7 +1,10 @@
 //! What payments and readings add to Today. A notification names neither a company nor an amount: whom one pays can be delicate.
 
+use allod_protocol::gift::is_given;
 use maud::{Markup, html};
+use rust_decimal::Decimal;
 use serde::Deserialize;
+use serde_json::Value;
 
 use super::{
     figures::{day, measure, money, number, used},
@@ -9,7 +12,7 @@ use super::{
 };
 use crate::{
     client::{ClientError, Url},
-    page::{Item, Rank, Reader, Speech, items},
+    page::{Item, Rank, Reader, Speech, items, text},
 };
 
 /// A renewal is shown this many days ahead, since many contracts ask for a month's notice.
@@ -25,8 +28,10 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let overview =
         InsightsJson::deserialize(&reader.get(&Url::new("/v1/insights/overview")).await?).unwrap_or_default();
     let kept = reader.get(&Url::new("/v1/kinds").part(KEPT).with("limit", "1000")).await?;
+    // An earlier version let a company give records of this kind.
+    let is_typed = |record: &&Value| text(&record["record"]).parse().is_ok_and(|record| !is_given(&record));
     let is_kept = |contract: &ContractJson| {
-        let mut all = items(&kept).iter().map(|record| &record["fields"]);
+        let mut all = items(&kept).iter().filter(is_typed).map(|record| &record["fields"]);
         all.any(|fields| fields["name"]["value"] == contract.group && fields["date"]["value"] == contract.to)
     };
     let (speech, mut news) = (&reader.speech, Vec::new());
@@ -46,7 +51,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     for rise in rises(speech, &overview.contracts, DEARER_DAYS) {
         news.push(rise.notice(weekly(), speech.text("insights-notice-dearer", [])));
     }
-    news.extend(spending(speech, &overview.week));
+    news.extend(spending(speech, &overview.week, &overview.refunded));
     let mut meters = overview.meters.iter().filter(|meter| meter.group != "steps");
     // Old readings are only news where there is no other.
     if let Some(meter) = meters.find(|meter| news.is_empty() || day(&meter.last) >= speech.day_ahead(-STALE_DAYS)) {
@@ -66,14 +71,20 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     Ok(news)
 }
 
-fn spending(speech: &Speech, week: &[SumJson]) -> Option<Item> {
+fn spending(speech: &Speech, week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
     let last = day(&week.first()?.to);
     let until = || ("day", speech.date_text(last).into());
-    let amounts: Vec<Markup> =
-        week.iter().map(|sum| html! { (money(speech, number(&sum.value), &sum.unit)) }).collect();
-    let title = speech.say("insights-week", [("amount", speech.list(&amounts).into()), until()]);
+    let listed = |sums: &[SumJson], sign: Decimal| {
+        let amounts = sums.iter().map(|sum| html! { (money(speech, sign * number(&sum.value), &sum.unit)) });
+        ("amount", speech.list(&amounts.collect::<Vec<_>>()).into())
+    };
+    let title = match week.iter().all(|sum| number(&sum.value) < Decimal::ZERO) {
+        true => speech.say("insights-week-back", [listed(week, Decimal::NEGATIVE_ONE), until()]),
+        false => speech.say("insights-week", [listed(week, Decimal::ONE), until()]),
+    };
     let line = html! {
         (speech.say("insights-week-count", [("count", week.iter().map(|sum| sum.count).sum::<u64>().into())]))
+        @if !refunded.is_empty() { " " (speech.say("insights-week-refunds", [listed(refunded, Decimal::ONE)])) }
         @if let [sum] = week { @if !sum.group.is_empty() && sum.count > 1 { " " (speech.say("insights-week-most", [("name", (&sum.group).into())])) } }
         @if last < speech.day_ahead(-STALE_DAYS) { " " a href="/import" { (speech.word("insights-stale")) } }
     };

@@ -3,6 +3,7 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use axum::Router;
+use jiff::civil::Date;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
 use serde::Deserialize;
@@ -12,9 +13,10 @@ use super::{
     chart::{Chart, Column, table},
     figures::{Series, day, group_name, measure, money, month, month_name, months_before, number, used},
     news::{self, KEPT, charges_path},
-    routes::{By, ContractJson, InsightsJson, MeterJson, SumJson},
+    routes::{By, ContractJson, InsightsJson, LEFT_OUT, MeterJson, SumJson},
 };
 use crate::{
+    books::{CARD, FUTURE},
     client::Url,
     page::{
         Guest, Page, Room, Sent, Shown, Speech, Trouble, back, bdi, company_path, data_places, get, get_post, indexed,
@@ -48,8 +50,11 @@ fn titles(speech: &Speech, columns: &[&str]) -> Vec<String> {
 }
 
 async fn year(guest: Guest) -> Shown {
-    let contracts = overview(&guest).await?.contracts;
+    let InsightsJson { contracts, skipped, .. } = overview(&guest).await?;
     let spent = sums(&guest, "spend", By::Month).await?;
+    let (future, left_out): (Vec<_>, Vec<_>) =
+        sums(&guest, LEFT_OUT, By::Month).await?.into_iter().partition(|sum| sum.group == FUTURE);
+    let left_out = Series::by_unit(&left_out);
     let mut measured = sums(&guest, "energy", By::Month).await?;
     measured.extend(sums(&guest, "steps", By::Month).await?);
     let speech = &guest.speech;
@@ -62,13 +67,24 @@ async fn year(guest: Guest) -> Shown {
                 @if dearer > 0 { span.end.soft { (speech.say("insights-dearer-count", [("count", dearer.into())])) } }
             } } }
         }
-        @for series in Series::by_unit(&spent) { (spending(speech, &series)) }
+        @for series in Series::by_unit(&spent) { (spending(speech, &series, left_out.iter().find(|one| one.unit == series.unit))) }
+        @for series in left_out.iter().filter(|series| spent.iter().all(|sum| sum.unit != series.unit)) {
+            section.part { h2 { (speech.word("insights-nothing-spent")) } (not_spent(speech, series, series.last(), months(speech, series).len())) }
+        }
+        @for series in Series::by_unit(&future) {
+            p { (speech.say("insights-future", [("count", series.count().into()), ("amount", money(speech, series.total(), series.unit).into())])) }
+        }
         @for series in Series::by_group(&measured) { (usage(speech, &series)) }
-        @if spent.is_empty() && measured.is_empty() { (nothing_yet(speech, "insights-empty")) } @else {
+        (too_many(speech, skipped))
+        @if spent.is_empty() && left_out.is_empty() && measured.is_empty() { (nothing_yet(speech, "insights-empty")) } @else {
             p.soft { (speech.word("insights-missing")) " " a href="/import" { (speech.word("page-data-import")) } }
         }
     };
     Ok(guest.screen(Room::Data, &speech.text("insights-place", []), &content))
+}
+
+fn too_many(speech: &Speech, skipped: u64) -> Markup {
+    html! { @if skipped > 0 { p { (speech.say("insights-skipped", [("count", skipped.into())])) } } }
 }
 
 fn nothing_yet(speech: &Speech, id: &str) -> Markup {
@@ -87,23 +103,44 @@ fn months(speech: &Speech, series: &Series<'_>) -> Vec<Column> {
     firsts.skip_while(|first| !periods.contains_key(first)).map(column).collect()
 }
 
-fn spending(speech: &Speech, series: &Series<'_>) -> Markup {
+/// Each group's total in the month `last`, and in so many months up to it.
+fn by_group(speech: &Speech, series: &Series<'_>, [caption, head]: [&str; 2], last: Date, count: usize) -> Markup {
+    let sums = series.sums.iter().copied().filter(|sum| day(&sum.from) <= last).collect();
+    let (series, unit) = (Series { sums, ..*series }, series.unit);
+    let latest: BTreeMap<_, _> = series.groups(last).into_iter().collect();
+    let row = |(group, total)| {
+        let amounts = [latest.get(group).copied().unwrap_or_default(), total];
+        (group_name(speech, group).render(), amounts.map(|amount| money(speech, amount, unit)).to_vec())
+    };
+    let first = months_before(last, i64::try_from(count).unwrap_or(1) - 1);
+    let rows: Vec<_> = series.groups(first).into_iter().map(row).collect();
+    let span = speech.text("insights-column-months", [("count", count.into())]);
+    let heads = [speech.text(head, []), month(speech, last), span];
+    html! { @if !rows.is_empty() { (table(&speech.text(caption, []), &heads, rows)) } }
+}
+
+fn not_spent(speech: &Speech, left_out: &Series<'_>, last: Date, count: usize) -> Markup {
+    html! {
+        (by_group(speech, left_out, ["insights-left-out", "insights-column-why"], last, count))
+        p.soft.small { (speech.word("insights-left-out-guessed")) }
+    }
+}
+
+fn spending(speech: &Speech, series: &Series<'_>, left_out: Option<&Series<'_>>) -> Markup {
     let (last, columns) = (series.last(), months(speech, series));
     let written = |amount| money(speech, amount, series.unit);
     // The last month may not be whole, so the average is of the others.
     let earlier: Vec<Decimal> = columns.iter().rev().skip(1).filter_map(|column| column.values[0]).collect();
     let average =
         (earlier.len() > 1).then(|| (earlier.iter().sum::<Decimal>() / Decimal::from(earlier.len())).round_dp(2));
-    let latest: BTreeMap<_, _> = series.groups(last).into_iter().collect();
-    let row = |(group, total)| {
-        let amounts = vec![written(latest.get(group).copied().unwrap_or_default()), written(total)];
-        (group_name(speech, group).render(), amounts)
+    let (count, latest) = (columns.len(), series.periods().get(&last).copied().unwrap_or_default());
+    let has_card = series.groups(months_before(last, 11)).iter().any(|(group, _)| *group == CARD);
+    let said = match last == speech.day_ahead(0).first_of_month() {
+        _ if latest < Decimal::ZERO => "insights-got-back",
+        true => "insights-spent-so-far",
+        false => "insights-spent",
     };
-    let rows = series.groups(months_before(last, 11)).into_iter().map(row).collect();
-    let span = speech.text("insights-column-months", [("count", columns.len().into())]);
-    let heads = [speech.text("insights-column-category", []), month(speech, last), span];
-    let is_running = last == speech.day_ahead(0).first_of_month();
-    let title = [("amount", written(latest.values().sum()).into()), ("month", month(speech, last).into())];
+    let title = [("amount", written(latest.abs()).into()), ("month", month(speech, last).into())];
     let chart = Chart {
         caption: speech.text("insights-by-month", []),
         titles: titles(speech, &["month", "spent"]),
@@ -114,11 +151,12 @@ fn spending(speech: &Speech, series: &Series<'_>) -> Markup {
     };
     html! {
         section.part {
-            h2 { (speech.say(if is_running { "insights-spent-so-far" } else { "insights-spent" }, title)) }
+            h2 { (speech.say(said, title)) }
             @if series.unit.is_empty() { p { (speech.word("insights-no-currency")) } }
             (chart.draw(speech))
-            (table(&speech.text("insights-by-category", []), &heads, rows))
-            p.soft.small { (speech.word("insights-guessed")) }
+            (by_group(speech, series, ["insights-by-category", "insights-column-category"], last, count))
+            p.soft.small { (speech.word("insights-guessed")) @if has_card { " " (speech.word("insights-card")) } }
+            @if let Some(left_out) = left_out { (not_spent(speech, left_out, last, count)) }
         }
     }
 }
@@ -256,7 +294,7 @@ fn by_year(speech: &Speech, series: &Series<'_>, contracts: &[ContractJson]) -> 
 }
 
 async fn energy(guest: Guest) -> Shown {
-    let meters = overview(&guest).await?.meters;
+    let InsightsJson { meters, skipped, .. } = overview(&guest).await?;
     let measured = sums(&guest, "energy", By::Month).await?;
     let speech = &guest.speech;
     let content = html! {
@@ -269,6 +307,7 @@ async fn energy(guest: Guest) -> Shown {
                 (two_years(speech, series, meter))
             }
         }
+        (too_many(speech, skipped))
     };
     Ok(guest.screen(Room::Data, &speech.text("page-kind-consumption", []), &content))
 }

@@ -18,6 +18,10 @@ use crate::{
     nouns::records::search::with_index,
 };
 
+/// What `of` is called for the payments that are no spending, and the group of the refunds among them.
+pub const LEFT_OUT: &str = "left-out";
+pub const REFUNDS: &str = "refunds";
+
 const QUERY_WITHIN: Duration = Duration::from_secs(20);
 
 pub fn routes() -> Routes {
@@ -102,12 +106,13 @@ pub struct SumJson {
     pub from: String,
     /// The last day.
     pub to: String,
+    /// Of spending: what was paid less what came back, which may be less than zero.
     pub value: String,
     /// A currency or a measure; empty where the file names none.
     pub unit: String,
     /// The category, the company, or what was measured.
     pub group: String,
-    /// Payments, or days with a reading.
+    /// Payments, not counting refunds, or days with a reading.
     pub count: u64,
 }
 
@@ -122,7 +127,8 @@ fn written(amount: Decimal) -> String {
 /// What was spent or used, oldest first.
 #[utoipa::path(get, path = "/v1/insights", responses((status = 200, body = Items<SumJson>)),
     params(
-        ("of" = Option<String>, Query, description = "`spend` (the default), `energy`, `steps`, or a company's name"),
+        ("of" = Option<String>, Query, description = "`spend` (the default), `energy`, `steps`, a company's name, \
+            or `left-out` for what is guessed to be no spending, in the groups `refunds`, `own`, `repaid` and `future`"),
         ("by" = Option<String>, Query, description = "`day`, `month` (the default) or `year`"),
         ("since" = Option<String>, Query, description = "The first day"),
         ("until" = Option<String>, Query, description = "The last day")))]
@@ -135,22 +141,28 @@ async fn insights_sums(api: Api, parameters: Parameters) -> Reply<Items<SumJson>
     let books = books(&api).await?;
     type Group<'a> = ((Date, Date), &'a str, &'a str);
     let mut sums: BTreeMap<Group<'_>, (Decimal, u64)> = BTreeMap::new();
-    let mut add = |day, unit, group, amount: Decimal| {
+    let mut add = |day, unit, group, amount: Decimal, counts: bool| {
         if (since..=until).contains(&day) {
             let (sum, count) = sums.entry((by.around(day), unit, group)).or_default();
-            (*sum, *count) = (*sum + amount, *count + 1);
+            (*sum, *count) = (*sum + amount, *count + u64::from(counts));
         }
     };
     match of.as_str() {
         "spend" => {
-            for paid in &books.payments {
-                add(paid.day, paid.currency.as_str(), paid.category, paid.amount);
+            for (paid, amount) in books.spending() {
+                add(paid.day, paid.currency.as_str(), paid.category, amount, amount > Decimal::ZERO);
+            }
+        }
+        LEFT_OUT => {
+            let refunds = books.refunds.iter().map(|refund| (refund, REFUNDS));
+            for (paid, why) in books.left_out.iter().map(|paid| (paid, paid.category)).chain(refunds) {
+                add(paid.day, &paid.currency, why, paid.amount, true);
             }
         }
         "energy" | "steps" => {
             for usage in books.usage.iter().filter(|usage| (usage.group == "steps") == (of == "steps")) {
                 for (day, amount) in &usage.days {
-                    add(*day, &usage.unit, &usage.group, *amount);
+                    add(*day, &usage.unit, &usage.group, *amount, true);
                 }
             }
         }
@@ -159,9 +171,9 @@ async fn insights_sums(api: Api, parameters: Parameters) -> Reply<Items<SumJson>
             if keys.is_empty() {
                 return Err(NodeRefusal::NeverPaid { name: of }.into());
             }
-            for paid in &books.payments {
+            for (paid, amount) in books.spending() {
                 if let Some(payee) = paid.payee.as_ref().filter(|payee| keys.contains(payee.key.as_str())) {
-                    add(paid.day, &paid.currency, &payee.name, paid.amount);
+                    add(paid.day, &paid.currency, &payee.name, amount, amount > Decimal::ZERO);
                 }
             }
         }
@@ -222,8 +234,12 @@ async fn insights_contracts(api: Api) -> Reply<Items<ContractJson>> {
 /// The latest figures.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 pub struct InsightsJson {
-    /// The seven days up to the last payment, for each currency. The group is who got most.
+    /// The seven days up to the last payment or refund, for each currency. The group is who got most, if known.
     pub week: Vec<SumJson>,
+    /// The refunds that were taken off in these days, for each currency.
+    pub refunded: Vec<SumJson>,
+    /// Records that are in no sum because there were too many meters, units or currencies.
+    pub skipped: u64,
     pub contracts: Vec<ContractJson>,
     pub meters: Vec<MeterJson>,
 }
@@ -275,23 +291,29 @@ fn compared(usage: &Usage) -> Option<MeterJson> {
     })
 }
 
-fn last_week(books: &Books) -> Vec<SumJson> {
-    let today = jiff::ZonedDateTime::now().date();
-    let past = &books.payments[..books.payments.partition_point(|paid| paid.day <= today)];
-    let Some(last) = past.last() else { return Vec::new() };
+/// The sums of the last seven days that have payments: of spending, or of the refunds alone.
+fn last_week(books: &Books, of_refunds: bool) -> Vec<SumJson> {
+    let Some(last) = books.spending().map(|(paid, _)| paid.day).max() else { return Vec::new() };
     let mut currencies: BTreeMap<&str, (u64, BTreeMap<&str, Decimal>)> = BTreeMap::new();
-    for paid in past.iter().rev().take_while(|paid| days_between(paid.day, last.day) < 7) {
-        let (count, payees) = currencies.entry(&paid.currency).or_default();
-        *count += 1;
-        *payees.entry(paid.payee.as_ref().map_or("", |payee| &payee.name)).or_default() += paid.amount;
+    for (paid, amount) in books.spending().filter(|(paid, _)| days_between(paid.day, last) < 7) {
+        let is_refund = amount < Decimal::ZERO;
+        if is_refund || !of_refunds {
+            let (count, payees) = currencies.entry(&paid.currency).or_default();
+            *count += u64::from(is_refund == of_refunds);
+            let name = paid.payee.as_ref().map_or("", |payee| &payee.name);
+            *payees.entry(name).or_default() += if of_refunds { paid.amount } else { amount };
+        }
     }
-    let sums = currencies.into_iter().map(|(unit, (count, payees))| SumJson {
-        from: last.day.saturating_sub(jiff::Span::new().days(6)).to_string(),
-        to: last.day.to_string(),
-        value: written(payees.values().sum()),
-        unit: unit.to_owned(),
-        group: payees.iter().max_by_key(|(_, sum)| **sum).map_or("", |(name, _)| name).to_owned(),
-        count,
+    let sums = currencies.into_iter().map(|(unit, (count, payees))| {
+        let most = payees.iter().filter(|(_, sum)| **sum > Decimal::ZERO).max_by_key(|(_, sum)| **sum);
+        SumJson {
+            from: last.saturating_sub(jiff::Span::new().days(6)).to_string(),
+            to: last.to_string(),
+            value: written(payees.values().sum()),
+            unit: unit.to_owned(),
+            group: most.map_or("", |(name, _)| name).to_owned(),
+            count,
+        }
     });
     sums.collect()
 }
@@ -301,7 +323,9 @@ fn last_week(books: &Books) -> Vec<SumJson> {
 async fn insights_overview(api: Api) -> Reply<InsightsJson> {
     let books = books(&api).await?;
     Ok(Json(InsightsJson {
-        week: last_week(&books),
+        week: last_week(&books, false),
+        refunded: last_week(&books, true),
+        skipped: books.skipped,
         contracts: books.contracts.iter().map(Into::into).collect(),
         meters: books.usage.iter().filter_map(compared).collect(),
     }))

@@ -7,10 +7,11 @@ use serde_json::{Value, json};
 
 use super::{
     figures::{Series, day, group_name, measure, money, month, months_before, number, share},
-    routes::{By, ContractJson, InsightsJson, SumJson},
+    routes::{By, ContractJson, InsightsJson, LEFT_OUT, SumJson},
 };
 use crate::{
     api::Items,
+    books::CARD,
     cli::{Done, Ending, Page, Pages, Screen, Session, Table, answers, forms},
     client::Url,
     messages::Facts,
@@ -103,33 +104,47 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
         return contracts(session, &args.page).await;
     }
     let is_measured = matches!(what, "energy" | "steps");
-    let by = args.by.unwrap_or(if is_measured || what == "spend" { By::Month } else { By::Year });
-    let mut url = Url::new("/v1/insights").with("of", what).with("by", by.word());
+    let by = args.by.unwrap_or(if is_measured || matches!(what, "spend" | LEFT_OUT) { By::Month } else { By::Year });
+    let mut url = Url::new("/v1/insights").with("by", by.word());
     for (option, typed, meaning) in [("--since", &args.since, Meaning::Since), ("--until", &args.until, Meaning::Until)]
     {
         if let Some(at) = forms::time(session, option, typed.as_deref(), meaning)?.and_then(|at| at.parse().ok()) {
             url = url.with(&option[2..], &screen.zone().to_datetime(at).date().to_string());
         }
     }
-    let mut pages = Pages::whole(session, url, &args.page);
+    let mut pages = Pages::whole(session, url.clone().with("of", what), &args.page);
     let Some(sums) = pages.json_or::<SumJson>().await? else { return Ok(()) };
-    if sums.is_empty() {
+    let left_out = match what {
+        "spend" => session.fetch::<Items<SumJson>>(&url.with("of", LEFT_OUT)).await?.items,
+        _ => Vec::new(),
+    };
+    if sums.is_empty() && left_out.is_empty() {
         let id = if is_whole && args.page.after.is_none() { what } else { "then" };
         return screen.say(&format!("insights-none-{id}"), &Facts::none());
     }
     let charts = Charts { screen, speech: Speech::new(screen.lang()), by };
+    let overview: InsightsJson = session.fetch(&Url::new("/v1/insights/overview")).await?;
     let mut parts = Vec::new();
     if is_measured {
-        let overview: InsightsJson = session.fetch(&Url::new("/v1/insights/overview")).await?;
         for series in Series::by_group(&sums) {
             parts.push(charts.used(&series));
             let meter = overview.meters.iter().find(|meter| meter.group == series.group && meter.unit == series.unit);
             let comparison = meter.filter(|_| is_whole).and_then(|meter| meter.comparison(&charts.speech));
             parts.extend(comparison.map(|(title, line)| format!("{title}.\n{line}")));
         }
+    } else if what == LEFT_OUT {
+        parts.extend(charts.left_out(&sums, true));
     } else {
         let group = if what == "spend" { "insights-column-category" } else { "insights-column-company" };
         parts.extend(Series::by_unit(&sums).iter().map(|series| charts.spent(series, group)));
+        if what == "spend" {
+            parts.push(screen.word(if sums.is_empty() { "insights-nothing-spent" } else { "insights-guessed" }));
+            parts.extend(sums.iter().any(|sum| sum.group == CARD).then(|| screen.word("insights-card")));
+            parts.extend(charts.left_out(&left_out, false));
+        }
+    }
+    if overview.skipped > 0 {
+        parts.push(screen.text("insights-skipped", &Facts::none().number("count", overview.skipped)));
     }
     screen.print(&parts.join("\n\n"))?;
     screen.note_more(pages.rest());
@@ -157,8 +172,9 @@ impl Charts<'_> {
 
     fn spent(&self, series: &Series<'_>, group_title: &str) -> String {
         let written = |amount| money(&self.speech, amount, series.unit);
-        let total = [("amount", written(series.total()).into()), ("count", series.count().into())];
-        let mut title = self.speech.text("insights-total", total);
+        let total = [("amount", written(series.total().abs()).into()), ("count", series.count().into())];
+        let said = if series.total() < Decimal::ZERO { "insights-total-back" } else { "insights-total" };
+        let mut title = self.speech.text(said, total);
         if series.unit.is_empty() {
             title = format!("{title} {}", self.screen.word("insights-no-currency"));
         }
@@ -168,6 +184,24 @@ impl Charts<'_> {
         let spent = self.screen.word("insights-column-spent");
         let periods = self.bars(&self.period_title(), &spent, periods.collect(), &written);
         [title, periods, self.bars(group_title, &spent, groups.collect(), &written)].join("\n\n")
+    }
+
+    /// A table of what is no spending, by reason and perhaps by period, and the sentence that it is a guess.
+    fn left_out(&self, sums: &[SumJson], by_period: bool) -> Vec<String> {
+        let mut rows: Vec<Vec<String>> = Vec::new();
+        for series in Series::by_group(sums) {
+            let why = group_name(&self.speech, series.group);
+            let row = |period, amount| vec![why.clone(), period, money(&self.speech, amount, series.unit)];
+            match by_period {
+                true => rows.extend(series.periods().into_iter().map(|(first, sum)| row(self.period(first), sum))),
+                false => rows.push(row(String::new(), series.total())),
+            }
+        }
+        if rows.is_empty() {
+            return Vec::new();
+        }
+        let titles = ["insights-left-out", &self.period_title(), "insights-column-sum"].map(|id| self.screen.word(id));
+        vec![self.screen.draw(Table::of(titles.to_vec(), rows)), self.screen.word("insights-left-out-guessed")]
     }
 
     fn used(&self, series: &Series<'_>) -> String {

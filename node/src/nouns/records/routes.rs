@@ -145,6 +145,7 @@ impl From<RecordView> for RecordJson {
 pub struct ExportedJson {
     record: String,
     /// By field name: `{"value","type","version","at","source"}`. Members of lists and maps carry their types.
+    /// A given value also has `accepted`.
     #[schema(value_type = Object)]
     fields: Map<String, serde_json::Value>,
     /// As in a field.
@@ -154,9 +155,14 @@ pub struct ExportedJson {
 
 impl From<ExportedRecord> for ExportedJson {
     fn from(exported: ExportedRecord) -> Self {
-        let field =
-            |field: FieldView| export::field_to_json(&field.value, field.version, &known_time(field.at), &field.source);
-        let fields = exported.fields.into_iter().map(|(name, view)| (name.to_string(), field(view))).collect();
+        let fields = exported.fields.iter().map(|(name, field)| {
+            let mut json = export::field_to_json(&field.value, field.version, &known_time(field.at), &field.source);
+            if field.source.starts_with(allod_protocol::gift::SOURCE_PREFIX) {
+                json[export::ACCEPTED] = (!exported.waiting.contains(name)).into();
+            }
+            (name.to_string(), json)
+        });
+        let fields = fields.collect();
         Self { record: exported.record.to_string(), fields, about: exported.about }
     }
 }

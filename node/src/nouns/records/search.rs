@@ -2,6 +2,8 @@
 
 use allod_protocol::{
     command::{Answer, Command, ExportedRecord, FieldView, Page},
+    gift::acceptance,
+    limits::EXPORT_PAGE_MAX_BYTES,
     path::{FieldName, RecordPath},
     record,
     task::Task,
@@ -99,8 +101,11 @@ async fn refreshed(api: &Api, index: Option<Index>) -> Result<Index, Failure> {
     let Some(mut index) = index else { return filled(api).await };
     let mut stale: Vec<Stale> = written.iter().flat_map(|record| record.parse()).map(Stale::Path).collect();
     stale.extend(given.into_iter().map(Stale::Key));
-    for some in stale.chunks(PAGE_RECORDS) {
-        index = put(index, api.run(ReadAgain(some.to_vec())).await?.0).await?;
+    let mut rest = &stale[..];
+    while !rest.is_empty() {
+        let ((records, read), _) = api.run(ReadAgain(rest[..rest.len().min(PAGE_RECORDS)].to_vec())).await?;
+        index = put(index, records).await?;
+        rest = &rest[read..];
     }
     Ok(index)
 }
@@ -117,12 +122,17 @@ enum Stale {
 struct ReadAgain(Vec<Stale>);
 
 impl Task for ReadAgain {
-    type Output = Vec<ExportedRecord>;
+    /// With how many were read, which is fewer than all if they are large.
+    type Output = (Vec<ExportedRecord>, usize);
 
     fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
         let named = |view: FieldView| Some((FieldName::parse(view.path.rsplit('/').next()?).ok()?, view));
-        let mut records = Vec::new();
+        let (mut records, mut read, mut bytes) = (Vec::new(), 0, 0);
         for stale in self.0 {
+            if bytes > EXPORT_PAGE_MAX_BYTES {
+                break;
+            }
+            read += 1;
             let path = match stale {
                 Stale::Path(path) => Some(path),
                 Stale::Key(key) => record::stored_at(tx, &key)?,
@@ -132,9 +142,12 @@ impl Task for ReadAgain {
                 Err(Stop::Refused(_)) => Vec::new(),
                 fields => fields?.into_iter().filter_map(named).collect(),
             };
-            records.push(ExportedRecord { record, fields, about: None });
+            let mut exported = ExportedRecord::new(record, fields);
+            acceptance::mark(tx, &mut exported)?;
+            bytes += exported.bytes();
+            records.push(exported);
         }
-        Ok(records)
+        Ok((records, read))
     }
 }
 
@@ -145,6 +158,7 @@ async fn put(mut index: Index, records: Vec<ExportedRecord>) -> Result<Index, Fa
 
 async fn filled(api: &Api) -> Result<Index, Failure> {
     let mut index = Index::new().map_err(failed)?;
+    index.owner.clone_from(&api.node().settings().name);
     let mut after = None;
     loop {
         let page = Page { limit: PAGE_RECORDS, after };

@@ -1,0 +1,201 @@
+//! Money that stays with its owner: transfers between two of their accounts, and repayments of their cards.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::{Span, civil::Date};
+use rust_decimal::Decimal;
+
+use super::{
+    days_between,
+    label::{Means, Party, card_marks},
+    movement::{Ledger, Movement, Role},
+};
+
+/// Two banks may book one transfer this far apart, over a long weekend. Days.
+const ARRIVES_WITHIN: i64 = 5;
+/// Credits of one amount that are compared with a debit.
+const COMPARED_MAX: usize = 64;
+/// A card's period is at most this long, and the repayment comes at most as long after its end. Days.
+const PERIOD_MAX: i64 = 35;
+/// A card's period is at least this long. Days.
+const PERIOD_MIN: i64 = 26;
+/// Each repayment is compared with each ledger, so both are bounded: the latest repayments, and the first ledgers.
+const REPAYMENTS_MAX: usize = 2_000;
+const LEDGERS_MAX: usize = 512;
+
+/// Settles the roles of own movements, which are sorted by day.
+pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
+    let arrivals = pair(all, ledgers);
+    let mut repayments: Vec<usize> =
+        (0..all.len()).filter(|at| all[*at].role == Role::Repayment && !all[*at].is_credit).collect();
+    if repayments.is_empty() {
+        return;
+    }
+    repayments.drain(..repayments.len().saturating_sub(REPAYMENTS_MAX));
+    let mut cards = cards(all, ledgers);
+    for at in repayments {
+        let (debit, arrival) = (&all[at], arrivals.get(&at));
+        let is_it = |card: &Card| arrival == Some(&card.ledger) || !card.marks.is_disjoint(&debit.label.marks);
+        let mut fitting: Vec<&mut Card> = cards.iter_mut().filter(|card| card.may_be_repaid_by(debit)).collect();
+        fitting.sort_by_key(|card| !is_it(card));
+        let (day, amount) = (debit.payment.day, debit.payment.amount);
+        let is_repaid = fitting.iter_mut().any(|card| {
+            let is_known = is_it(card);
+            card.take_period(day, amount, is_known) || (is_known && !card.is_part && card.take_oldest(day, amount))
+        });
+        if is_repaid {
+            all[at].role = Role::Repaid;
+        }
+    }
+}
+
+/// Finds the credit in another ledger that each debit became. Returns that ledger for the debits that have one.
+fn pair(all: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
+    let mut credits: BTreeMap<Decimal, BTreeSet<(Date, usize)>> = BTreeMap::new();
+    for (at, one) in all.iter().enumerate().filter(|(_, one)| one.is_credit && one.company.is_none()) {
+        credits.entry(one.payment.amount).or_default().insert((one.payment.day, at));
+    }
+    let mut debits: Vec<usize> =
+        (0..all.len()).filter(|at| !all[*at].is_credit && all[*at].company.is_none()).collect();
+    // What is known to stay with the owner takes its credit first, so that no payment of the same amount does.
+    debits.sort_by_key(|at| all[*at].role == Role::Spent);
+    let mut arrivals = BTreeMap::new();
+    for at in debits {
+        let debit = &all[at];
+        let Some(alike) = credits.get_mut(&debit.payment.amount) else { continue };
+        let [first, last] = [-ARRIVES_WITHIN, ARRIVES_WITHIN].map(|days| shifted(debit.payment.day, days));
+        let near = alike.range((first, 0)..=(last, usize::MAX)).take(COMPARED_MAX);
+        let found = near.filter(|(_, credit)| is_same_money(debit, &all[*credit], ledgers));
+        let Some(found) = found.min_by_key(|(day, _)| days_between(debit.payment.day, *day).abs()).copied() else {
+            continue;
+        };
+        alike.remove(&found);
+        let credit = found.1;
+        let role =
+            if [at, credit].iter().any(|end| all[*end].role == Role::Repayment) { Role::Repayment } else { Role::Own };
+        (all[at].role, all[credit].role) = (role, role);
+        arrivals.insert(at, all[credit].ledger);
+    }
+    arrivals
+}
+
+/// Whether a debit and a credit of one amount are the two ends of one transfer. A purchase and a friend's transfer are
+/// not.
+fn is_same_money(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> bool {
+    if debit.ledger == credit.ledger || !debit.has_currency_of(credit) {
+        return false;
+    }
+    let (out, back) = (&debit.label, &credit.label);
+    if credit.role == Role::Repayment {
+        return debit.role != Role::Spent || (out.means != Means::Card && is_plain(debit) && !is_other(&out.party));
+    }
+    if !credit.other_account.is_empty() && credit.other_account == ledgers[debit.ledger].account {
+        return debit.role != Role::Spent || (out.means != Means::Card && is_plain(debit));
+    }
+    let is_from_elsewhere = back.is_refund || (back.is_income && !matches!(out.party, Party::Bank | Party::Owner));
+    if is_from_elsewhere || (is_other(&back.party) && back.party != out.party) {
+        return debit.role == Role::Repayment && !back.is_refund && !back.is_income && back.means != Means::Transfer;
+    }
+    let payee = |one: &Movement| one.payment.payee.as_ref().map(|payee| payee.key.clone());
+    match out.party {
+        _ if debit.role != Role::Spent => true,
+        _ if !is_plain(debit) => false,
+        Party::Bank => true,
+        _ if out.means == Means::Card || out.means == Means::DirectDebit => false,
+        Party::Owner | Party::Nobody => true,
+        Party::Unsure => out.means == Means::Transfer && (back.party != Party::Unsure || payee(debit) == payee(credit)),
+        Party::Other(_) => out.means == Means::Transfer && back.party == out.party,
+    }
+}
+
+fn is_other(party: &Party) -> bool {
+    matches!(party, Party::Other(_))
+}
+
+/// Whether nothing in its label says what it bought.
+fn is_plain(debit: &Movement) -> bool {
+    matches!(debit.payment.category, "transfers" | "other")
+}
+
+fn shifted(day: Date, days: i64) -> Date {
+    day.saturating_add(Span::new().days(days))
+}
+
+/// Payments that may be those of one card.
+struct Card {
+    ledger: usize,
+    currency: String,
+    /// These are only the payments by card among an account's, as with a card that is debited once a month.
+    is_part: bool,
+    marks: BTreeSet<String>,
+    /// What was paid on each day, less what came back and what a repayment has taken already.
+    open: BTreeMap<Date, Decimal>,
+}
+
+fn cards(all: &[Movement], ledgers: &[Ledger]) -> Vec<Card> {
+    let mut days: BTreeMap<(usize, bool, &str), BTreeMap<Date, Decimal>> = BTreeMap::new();
+    for one in all.iter().filter(|one| one.company.is_none() && one.role != Role::Repayment) {
+        let Movement { payment, ledger, .. } = one;
+        let owed = if one.is_credit { -payment.amount } else { payment.amount };
+        for is_part in [false, true].into_iter().filter(|is_part| !is_part || one.label.means == Means::Card) {
+            *days.entry((*ledger, is_part, &payment.currency)).or_default().entry(payment.day).or_default() += owed;
+        }
+    }
+    let card = |((ledger, is_part, currency), open): ((usize, bool, &str), _)| {
+        let [account, file] = &ledgers[ledger].names;
+        // The digits in a file's name are mostly a date.
+        let file = file.replace(|letter: char| letter.is_ascii_digit(), " ");
+        let digits: String = account.chars().filter(char::is_ascii_digit).collect();
+        let words = account.replace(|letter: char| letter.is_ascii_digit(), " ");
+        let marks = if is_part { BTreeSet::new() } else { card_marks(&format!("{words} {digits} {file}")) };
+        Card { ledger, currency: currency.to_owned(), is_part, marks, open }
+    };
+    days.into_iter().take(LEDGERS_MAX).map(card).collect()
+}
+
+impl Card {
+    fn may_be_repaid_by(&self, debit: &Movement) -> bool {
+        let currency = &debit.payment.currency;
+        (self.ledger == debit.ledger) == self.is_part
+            && !(self.is_part && debit.label.is_issuer)
+            && (self.currency == *currency || self.currency.is_empty() || currency.is_empty())
+    }
+
+    /// Takes the days of one period if they add up to exactly this repayment. Of a card that is not known to be the
+    /// one, they must be all that it shows for a whole period, or some days of any busy account would add up by chance.
+    fn take_period(&mut self, day: Date, amount: Decimal, is_known: bool) -> bool {
+        let days: Vec<(Date, Decimal)> =
+            self.open.range(shifted(day, -2 * PERIOD_MAX)..=day).map(|(day, owed)| (*day, *owed)).collect();
+        let is_whole = |first: Date, last: Date| {
+            let (before, after) = (self.open.range(..first).next_back(), self.open.range(shifted(last, 1)..).next());
+            before.zip(after).is_none_or(|((before, _), (after, _))| days_between(*before, *after) > PERIOD_MIN)
+        };
+        let period = days.iter().enumerate().find_map(|(start, (first, _))| {
+            let mut sum = Decimal::ZERO;
+            let mut within = days[start..].iter().take_while(|(last, _)| days_between(*first, *last) <= PERIOD_MAX);
+            let (last, _) = within.find(|(last, owed)| {
+                sum += owed;
+                sum == amount && (is_known || is_whole(*first, *last))
+            })?;
+            Some(*first..=*last)
+        });
+        let Some(period) = period else { return false };
+        self.open.range_mut(period).for_each(|(_, owed)| *owed = Decimal::ZERO);
+        true
+    }
+
+    /// Takes the oldest open payments, as a repayment in part does. The card's rows must span the month before it.
+    fn take_oldest(&mut self, day: Date, mut amount: Decimal) -> bool {
+        let (month_before, window) = (shifted(day, -30), shifted(day, -2 * PERIOD_MAX)..=day);
+        let spans =
+            self.open.range(..=month_before).next().is_some() && self.open.range(month_before..).next().is_some();
+        if !spans || self.open.range(window.clone()).map(|(_, owed)| owed).sum::<Decimal>() < amount {
+            return false;
+        }
+        for (_, owed) in self.open.range_mut(window) {
+            let taken = amount.min(*owed);
+            (amount, *owed) = (amount - taken, *owed - taken);
+        }
+        true
+    }
+}
