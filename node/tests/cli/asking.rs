@@ -204,12 +204,13 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
 }
 
 #[test]
-fn at_a_terminal_a_breach_is_reported_only_after_a_yes() {
+fn a_breach_is_reported_only_after_a_yes() {
     let answers = vec![answer(("POST", "/v1/breaches"), r#"{"told": [], "untold": ["ana", "ben"]}"#); 2];
     let line = "breach contact/me/email --text Copied";
     let is_sent = |requests: &[Request]| requests.iter().any(|request| request.body.contains(r#""dry_run":false"#));
-    for (option, status, sent) in [("", 0, true), (" --dry-run", 0, false), (" --yes", 0, true)] {
-        let fake = Fake::answering(answers.clone());
+    for (option, status, sent) in [("", 2, false), (" --dry-run", 0, false), (" --yes", 0, true)] {
+        let running = vec![answer(("GET", "/v1/status"), "{}")];
+        let fake = Fake::answering(if option.is_empty() { running } else { answers.clone() });
         let output = fake.run(&mut fake.command(&words(&format!("{line}{option}")), "C.UTF-8"), b"");
         assert_eq!((output.status.code(), is_sent(&fake.requests())), (Some(status), sent), "{option}");
     }

@@ -21,7 +21,7 @@ on_both_engines![
     people_are_told_in_their_language,
     curl_at_the_control_socket,
     the_control_socket_refuses_what_it_should,
-    ids_are_short_and_any_unambiguous_beginning_is_taken,
+    ids_are_whole_and_any_unambiguous_beginning_is_taken,
     help_completions_and_manual_are_there_without_a_home,
 ];
 
@@ -317,13 +317,13 @@ fn the_control_socket_refuses_what_it_should(engine: Engine) {
     assert_eq!(alice.items("list thing").len(), 24);
 }
 
-fn ids_are_short_and_any_unambiguous_beginning_is_taken(engine: Engine) {
+fn ids_are_whole_and_any_unambiguous_beginning_is_taken(engine: Engine) {
     let world = World::new(engine);
     let (alice, _shop, _) = alice_and_shop(&world);
     let ids: Vec<String> =
         (0..3).map(|_| lent(&alice.does("grant shop contact/me/city --purpose care --yes"))).collect();
     let id = &ids[0];
-    assert!(id.len() <= 14, "{id}");
+    assert_eq!(id.len(), "g-".len() + 26, "{id}");
     let unique = (3..=id.len())
         .map(|length| &id[..length])
         .find(|part| ids.iter().filter(|id| id.starts_with(*part)).count() == 1);
