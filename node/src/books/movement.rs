@@ -84,24 +84,24 @@ pub(super) struct Movements {
 impl Movements {
     /// Adds a row if it has an amount and a day. `company` is who listed it, unless a bank or the person did.
     pub(super) fn add(&mut self, row: &Row, company: Option<&str>, owner: &mut Owner, zone: &TimeZone) -> Option<()> {
-        let signed = amount(row.text("amount")).filter(|amount| !amount.is_zero())?;
-        let day = ["date", "at", "value_date"].iter().find_map(|field| day(row.text(field), zone))?;
-        let currency = self.currency(row.text("currency"), company.is_some())?;
-        let texts = ["counterparty", "description", "booking_text"].map(|field| row.text(field));
+        let signed = amount(row.label("amount")).filter(|amount| !amount.is_zero())?;
+        let day = ["date", "at", "value_date"].iter().find_map(|field| day(row.label(field), zone))?;
+        let currency = self.currency(row.label("currency"), company.is_some())?;
+        let texts = ["counterparty", "description", "booking_text"].map(|field| row.label(field));
         let (is_credit, [counterparty, description, _]) = (signed > Decimal::ZERO, texts);
         let label = Label::read(texts, is_credit, owner);
         let payee = match is_credit {
             true => payee::of(&label::without_refund(counterparty), &label::without_refund(description)),
             false => payee::of(counterparty, description),
         };
-        let category = category(row.text("category"))
+        let category = category(row.label("category"))
             .or_else(|| category(&format!("{counterparty} {description}")))
             .unwrap_or(if payee.as_ref().is_some_and(|payee| payee.is_transfer) { "transfers" } else { "other" });
         let is_charge = matches!(category, "cash" | "bank");
         let is_own = label.means != Means::Card && !is_charge && (label.party == Party::Owner || label.is_savings);
         let role = match is_credit {
             _ if label.is_repayment && !is_charge && company.is_none() => Role::Repayment,
-            _ if is_own || label::is_savings(row.text("category")) => Role::Own,
+            _ if is_own || label::is_savings(row.label("category")) => Role::Own,
             true => Role::Income,
             false => Role::Spent,
         };
@@ -116,7 +116,7 @@ impl Movements {
             label,
             ledger,
             company: company.map(Into::into),
-            other_account: number(row.text("counterparty_account")),
+            other_account: number(row.label("counterparty_account")),
             numbers: if may_name_account && has_digits { number(description) } else { String::new() },
         });
         Some(())
@@ -141,7 +141,7 @@ impl Movements {
 
     /// The place of a row's ledger. Its account is the owner's, unless a company listed the row.
     fn ledger(&mut self, row: &Row, owner: Option<&mut Owner>) -> usize {
-        let written = if owner.is_some() { row.text("account") } else { "" };
+        let written = if owner.is_some() { row.label("account") } else { "" };
         let account = number(written);
         let name = if account.is_empty() { &row.source } else { &account };
         if let Some(place) = self.places.get(name) {

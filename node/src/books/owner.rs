@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::row::label;
 use crate::payee::key;
 
 /// The shortest IBAN. A shorter number may stand in a label by chance.
@@ -43,7 +44,7 @@ pub(super) fn number(text: &str) -> String {
 impl Owner {
     /// Adds a whole name, given name first. One word alone is too little to know anybody by.
     pub(super) fn add_name(&mut self, name: &str) {
-        let mut words: Vec<&str> = name.split_whitespace().collect();
+        let mut words: Vec<&str> = label(name).split_whitespace().collect();
         let is_title = |word: &&str| matches!(key(word).as_str(), "m" | "mr" | "mme" | "mrs" | "ms" | "dr" | "prof");
         words.drain(..words.iter().take_while(|word| is_title(word)).count());
         if let [given, middle @ .., family] = &words[..] {
@@ -53,7 +54,7 @@ impl Owner {
     }
 
     pub(super) fn add_account(&mut self, account: &str) {
-        let account = number(account);
+        let account = number(label(account));
         let is_new = account.bytes().any(|letter| letter.is_ascii_digit()) && self.accounts.insert(account.clone());
         if is_new && account.len() >= IBAN_MIN && self.ibans.len() < SEARCHED_MAX {
             self.ibans.push(account);

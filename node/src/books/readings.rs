@@ -103,18 +103,18 @@ impl Meters {
     }
 
     pub(super) fn add(&mut self, row: &Row, zone: &TimeZone) {
-        let Some(amount) = amount(row.text("amount")) else { return };
-        let (unit, amount) = match row.text("unit").to_lowercase().as_str() {
+        let Some(amount) = amount(row.label("amount")) else { return };
+        let (unit, amount) = match row.label("unit").to_lowercase().as_str() {
             "kwh" => ("kWh", amount),
             "wh" => ("kWh", amount / Decimal::ONE_THOUSAND),
             "mwh" => ("kWh", amount * Decimal::ONE_THOUSAND),
             "m3" => ("m³", amount),
             // Power and temperature do not add up.
             "w" | "kw" | "va" | "kva" | "°c" => return,
-            _ => (row.text("unit"), amount),
+            _ => (row.label("unit"), amount),
         };
-        let commodity = key(row.text("commodity"));
-        let group = match (row.text("direction"), commodity.as_str()) {
+        let commodity = key(row.label("commodity"));
+        let group = match (row.label("direction"), commodity.as_str()) {
             ("fed in", _) => "fed_in",
             ("net", _) => "net",
             (_, "") if unit != "kWh" => "other",
@@ -127,18 +127,18 @@ impl Meters {
     }
 
     pub(super) fn add_steps(&mut self, row: &Row, zone: &TimeZone) {
-        if let Some(steps) = ["steps", "count", "amount"].iter().find_map(|field| amount(row.text(field))) {
+        if let Some(steps) = ["steps", "count", "amount"].iter().find_map(|field| amount(row.label(field))) {
             self.count(row, zone, ["steps", "steps"], steps);
         }
     }
 
     fn count(&mut self, row: &Row, zone: &TimeZone, [group, unit]: [&str; 2], amount: Decimal) {
-        let second = |field| row.text(field).parse::<Timestamp>().ok().map(|at| at.as_second());
+        let second = |field| row.label(field).parse::<Timestamp>().ok().map(|at| at.as_second());
         let span = second("from").map(|start| (start, second("to").unwrap_or(start).max(start + 1)));
         let days = span.map_or(1, |(start, end)| (end - start + DAY_SECONDS / 2) / DAY_SECONDS);
         // The date of a longer reading may be the day on which it was billed.
-        let dated = day(row.text("date"), zone).filter(|_| days <= 1);
-        let Some(first) = dated.or_else(|| day(row.text("from"), zone)).filter(|_| days <= DAYS_MAX) else { return };
+        let dated = day(row.label("date"), zone).filter(|_| days <= 1);
+        let Some(first) = dated.or_else(|| day(row.label("from"), zone)).filter(|_| days <= DAYS_MAX) else { return };
         if first > self.today {
             return;
         }
@@ -149,7 +149,7 @@ impl Meters {
             return;
         }
         (made.shares, made.series) = (made.shares + shares, made.series + usize::from(is_new));
-        let (meter, source) = (self.name(row.text("meter")), self.name(&row.source));
+        let (meter, source) = (self.name(row.label("meter")), self.name(&row.source));
         let series = self.series.entry(of).or_default();
         let on = |day: i64| first.saturating_add(Span::new().days(day));
         let last = on(days.max(1) - 1).min(self.today);

@@ -19,10 +19,16 @@ pub struct Cell {
 }
 
 impl Row {
-    /// A field's value as a [`label`]; empty if there is none.
+    /// A field's value; empty if there is none.
     #[must_use]
     pub fn text(&self, field: &str) -> &str {
-        self.cells.iter().find(|cell| cell.field == field).map_or("", |cell| label(&cell.text))
+        self.cells.iter().find(|cell| cell.field == field).map_or("", |cell| &cell.text)
+    }
+
+    /// The same, cut as by the function [`label()`].
+    #[must_use]
+    pub fn label(&self, field: &str) -> &str {
+        label(self.text(field))
     }
 
     /// Whether a company gave it, unasked or in an answer.
