@@ -140,7 +140,7 @@ page-asks-title = { $count ->
        *[other] { $count } requests are waiting for your answer
     }
 page-who-has-what = Who has what
-page-companies-none = No company has anything of yours.
+page-companies-none = You lend nothing.
 page-all-companies = All { $count } companies
 page-moving = Moving? <a href="/move">Change your address once</a>, and each company that has it gets the new one.
 page-begin-title = Welcome{ $named ->
@@ -209,16 +209,16 @@ page-records-contact = { $count ->
        *[other] { $count } people
     }
 page-have-some = { $count ->
-        [0] only you
+        [0] not lent
         [one] 1 company has some of it
        *[other] { $count } companies have some of it
     }
 page-have = { $count ->
-        [0] Only you
+        [0] Not lent
         [one] 1 company has this
        *[other] { $count } companies have this
     }
-page-have-nobody = No company has it now.
+page-have-nobody = You lend it to nobody, and Allod knows no company that has it.
 page-found-title = { $count ->
         [0] Nothing with “{ $words }”
         [one] One thing with “{ $words }”
@@ -226,7 +226,7 @@ page-found-title = { $count ->
     }
 page-found-many = The first { $count } things with “{ $words }”
 page-found-not = Not here? Try fewer letters, or <a href="/data">add it</a>.
-page-record-marked = Companies have what is <mark>marked</mark>. The rest is only here.
+page-record-marked = Companies have what is <mark>marked</mark>. You lend nothing else.
 page-change = Change
 page-change-it = Change it
 page-change-goes = { $count ->
@@ -248,7 +248,7 @@ page-not-kept = { $thing }: not saved
 page-write-integer = Write only a whole number, like 12.
 page-write-decimal = Write only a number, like 12.50.
 page-write-date = Write the day like this: 1991-04-17.
-page-details-kept = Your details are kept. Only you have them.
+page-details-kept = Your details are kept on this computer.
 page-add = Add something
 page-add-what = What is it?
 page-add-line = Add a line
@@ -373,7 +373,7 @@ page-things-until = { $count } { $count ->
         [one] thing
        *[other] things
     } { $until }
-page-has-nothing = has nothing now
+page-has-nothing = nothing is lent
 page-company-used = Last use: { $when }.
 page-company-it-asks = { $count ->
         [one] It asks for one thing.
@@ -400,7 +400,7 @@ page-doubt-accepted = { $peer } is let in the next time it connects.
 page-doubt-end = End the connection
 page-resumed = { $peer } has it again.
 page-company-title = { $count ->
-        [0] { $peer } has nothing of yours
+        [0] You lend nothing to { $peer }
         [one] { $peer } has one thing of yours
        *[other] { $peer } has { $count } things of yours
     }
@@ -462,7 +462,7 @@ page-end-what = { $count ->
 page-end-link = Disconnect
 page-end-title = Disconnect from { $peer }?
 page-end-takes = { $count ->
-        [0] { $peer } has nothing of yours now.
+        [0] You lend nothing to { $peer } now.
         [one] You take back the one thing that { $peer } has. It must drop its copy.
        *[other] You take back all { $count } things that { $peer } has. It must drop its copies.
     }

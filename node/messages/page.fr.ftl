@@ -139,7 +139,7 @@ page-asks-title = { $count ->
        *[other] { $count } demandes attendent votre réponse
     }
 page-who-has-what = Qui a quoi
-page-companies-none = Aucune entreprise n’a quoi que ce soit de vous.
+page-companies-none = Vous ne prêtez rien.
 page-all-companies = Les { $count } entreprises
 page-moving = Vous déménagez ? <a href="/move">Changez d’adresse une seule fois</a> : chaque entreprise qui l’a reçoit la nouvelle.
 page-begin-title = Bienvenue{ $named ->
@@ -208,16 +208,16 @@ page-records-contact = { $count ->
        *[other] { $count } personnes
     }
 page-have-some = { $count ->
-        [0] personne d’autre
+        [0] aucun prêt
         [one] 1 entreprise en a une partie
        *[other] { $count } entreprises en ont une partie
     }
 page-have = { $count ->
-        [0] Personne d’autre
+        [0] Aucun prêt
         [one] 1 entreprise l’a
        *[other] { $count } entreprises l’ont
     }
-page-have-nobody = Aucune entreprise ne l’a maintenant.
+page-have-nobody = Vous ne la prêtez à personne, et Allod ne connaît aucune entreprise qui l’ait.
 page-found-title = { $count ->
         [0] Rien avec « { $words } »
         [one] Une information avec « { $words } »
@@ -225,7 +225,7 @@ page-found-title = { $count ->
     }
 page-found-many = Les { $count } premières informations avec « { $words } »
 page-found-not = Ce n’est pas là ? Essayez moins de lettres, ou <a href="/data">ajoutez-le</a>.
-page-record-marked = Les entreprises ont ce qui est <mark>surligné</mark>. Le reste n’est qu’ici.
+page-record-marked = Les entreprises ont ce qui est <mark>surligné</mark>. Vous ne prêtez rien d’autre.
 page-change = Changer
 page-change-it = Changer
 page-change-goes = { $count ->
@@ -247,7 +247,7 @@ page-not-kept = { $thing } : pas enregistré
 page-write-integer = Écrivez seulement un nombre entier, comme 12.
 page-write-decimal = Écrivez seulement un nombre, comme 12,50.
 page-write-date = Écrivez le jour ainsi : 17/04/1991.
-page-details-kept = Vos coordonnées sont gardées. Personne d’autre ne les a.
+page-details-kept = Vos coordonnées sont gardées sur cet ordinateur.
 page-add = Ajouter quelque chose
 page-add-what = Qu’est-ce que c’est ?
 page-add-line = Ajouter une ligne
@@ -372,7 +372,7 @@ page-things-until = { $count } { $count ->
         [one] information
        *[other] informations
     } { $until }
-page-has-nothing = n’a rien pour l’instant
+page-has-nothing = aucun prêt
 page-company-used = Dernière utilisation : { $when }.
 page-company-it-asks = { $count ->
         [one] Elle vous demande une information.
@@ -399,7 +399,7 @@ page-doubt-accepted = La copie de { $peer } sera acceptée à sa prochaine conne
 page-doubt-end = Mettre fin à la relation
 page-resumed = { $peer } l’a de nouveau.
 page-company-title = { $count ->
-        [0] { $peer } n’a rien sur vous
+        [0] Vous ne prêtez rien à { $peer }
         [one] { $peer } a une information sur vous
        *[other] { $peer } a { $count } informations sur vous
     }
@@ -458,7 +458,7 @@ page-end-what = { $count ->
 page-end-link = Mettre fin à la relation
 page-end-title = Mettre fin à la relation avec { $peer } ?
 page-end-takes = { $count ->
-        [0] { $peer } n’a rien sur vous maintenant.
+        [0] Vous ne prêtez rien à { $peer } en ce moment.
         [one] Vous reprenez la seule information que { $peer } a. Elle doit supprimer sa copie.
        *[other] Vous reprenez les { $count } informations que { $peer } a. Elle doit supprimer ses copies.
     }

@@ -31,10 +31,14 @@ use self::{
     readings::Usage,
     row::Row,
 };
-use crate::payee::{self, Payee};
+use crate::payee::{
+    self, Payee,
+    means::Dealings,
+    merged::{self, Merged},
+};
 
 /// The kinds that the books are made of.
-pub const KINDS: [&str; 6] = ["transaction", "consumption", "steps", "contact", "account", "request"];
+pub const KINDS: [&str; 7] = ["transaction", "consumption", "steps", "contact", "account", "request", "company"];
 /// Larger amounts are left out, so that no sum can overflow.
 const AMOUNT_MAX: i64 = 1_000_000_000_000_000;
 /// The category of a card's repayment, where the card's own payments are not here.
@@ -93,6 +97,9 @@ pub struct Books {
     pub usage: Vec<Usage>,
     /// Records that are in no sum because they would have made the books too large.
     pub skipped: u64,
+    /// From the person's own statements alone, since what a company lists proves nothing.
+    pub dealings: Dealings,
+    merged: Merged,
 }
 
 impl Books {
@@ -107,6 +114,7 @@ impl Books {
         each("request", &mut |row| {
             asked.insert(row.text("who").to_owned());
         })?;
+        each("company", &mut |row| movements.merged.add(row.label("name"), row.text(merged::FIELD)))?;
         each("transaction", &mut |row| {
             // An answer to a letter is imported as `COMPANY/FILE`.
             let file = row.source.strip_prefix("import:").and_then(|name| name.split_once('/'));
@@ -125,13 +133,20 @@ impl Books {
         Ok(books)
     }
 
-    fn enter(&mut self, Movements { mut all, ledgers, .. }: Movements, today: Date) {
+    fn enter(&mut self, Movements { mut all, ledgers, merged, .. }: Movements, today: Date) {
+        self.merged = merged;
         all.sort_by_key(|one| (one.payment.day, one.is_credit));
         let future = all.split_off(all.partition_point(|one| one.payment.day <= today));
         drop_booked(&mut all);
         transfers::settle(&mut all, &ledgers);
         refunds::settle(&mut all);
-        for Movement { payment, role, is_credit, label, .. } in all {
+        for Movement { payment, role, is_credit, label, paid_by, .. } in all {
+            if let (Some(payee), Some(means)) = (&payment.payee, paid_by)
+                && !payment.is_foreign
+                && matches!(role, Role::Spent | Role::Income | Role::Repayment)
+            {
+                self.dealings.add(payee, means, payment.day);
+            }
             match (role, is_credit) {
                 (Role::Refund, _) => self.refunds.push(payment),
                 (Role::Income, _) | (_, true) => {}
@@ -157,7 +172,7 @@ impl Books {
     /// The keys of the payees that a name means: the one called so, or else all whose names have these words.
     #[must_use]
     pub fn payees_named(&self, name: &str) -> BTreeSet<&str> {
-        let wanted = payee::key(name);
+        let wanted = payee::key(self.merged.name(name));
         let mut keys: BTreeSet<&str> =
             self.spending().filter_map(|(payment, _)| Some(payment.payee.as_ref()?.key.as_str())).collect();
         let (is_exact, words) = (keys.contains(wanted.as_str()), format!(" {wanted} "));

@@ -135,6 +135,12 @@ allod_protocol::refusals! {
 
     // The register of companies.
     NoCompany { name: Text } = "node-no-company", NotFound;
+    /// `sort` is `both` for a company and a peer that were not merged, or `peers`. The others are ids to type instead.
+    SeveralCompanies { name: Text, peer: Text, other: Text, fits: Text, sort: Text } = "node-several-companies", Usage;
+    SameCompany { name: Text } = "node-same-company", Conflict;
+    /// A person or an assistant can't be merged.
+    MergesNoCompany { name: Text } = "node-merges-no-company", Usage;
+    NotMerged { name: Text } = "node-not-merged", Conflict;
     /// `what` is `name`, `thing`, `email`, `address` or `web`.
     BadCompanyDetail { what: Text } = "node-bad-company-detail", Usage;
     /// A company stays in the register while its relationship runs.

@@ -2,6 +2,9 @@
 //!
 //! The words that banks put around a name are in `payee.toml`.
 
+pub mod means;
+pub mod merged;
+
 use std::{collections::HashSet, sync::LazyLock};
 
 use serde::Deserialize;
@@ -20,6 +23,7 @@ struct Words {
     after: HashSet<String>,
     processors: HashSet<String>,
     small: HashSet<String>,
+    landlords: HashSet<String>,
 }
 
 static WORDS: LazyLock<Words> =
@@ -40,7 +44,13 @@ impl Payee {
     /// Whether the label is enough to call this a company: neither a transfer nor the name of a charge.
     #[must_use]
     pub fn is_company(&self) -> bool {
-        !self.is_transfer && !WORDS.charges.contains(self.key.split(' ').next().unwrap_or_default())
+        !self.is_transfer && !self.is_charge()
+    }
+
+    /// Whether the name says what was paid rather than to whom.
+    #[must_use]
+    pub fn is_charge(&self) -> bool {
+        WORDS.charges.contains(self.key.split(' ').next().unwrap_or_default())
     }
 }
 
@@ -65,7 +75,7 @@ fn name_in(label: &str) -> Option<String> {
     let mut name: Vec<&str> = Vec::new();
     let mut has_prefix = false;
     for word in label.split_whitespace() {
-        let folded = key(word.split(['/', ':']).next().unwrap_or(word)).replace(' ', "");
+        let folded = key(word.trim_start_matches('/').split(['/', ':']).next().unwrap_or(word)).replace(' ', "");
         let digits = word.chars().filter(char::is_ascii_digit).count();
         let is_code = digits > 1 || word.len() > LETTERS_MAX || !word.chars().any(char::is_alphabetic);
         if name.is_empty() {
@@ -77,6 +87,8 @@ fn name_in(label: &str) -> Option<String> {
                 has_prefix = true;
                 continue;
             }
+        } else if name.len() == 1 && WORDS.charges.contains(&key(name[0])) && WORDS.landlords.contains(&folded) {
+            name.clear();
         } else if word == "*" && WORDS.processors.contains(&key(name[0])) {
             name.clear();
             continue;

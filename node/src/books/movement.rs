@@ -11,7 +11,7 @@ use super::{
     owner::{Owner, number},
     row::Row,
 };
-use crate::payee::{self, Payee};
+use crate::payee::{self, Payee, means, merged::Merged};
 
 /// Each currency gets its own sums and chart, so their number is bounded, for own rows and foreign ones apart.
 const CURRENCIES_MAX: usize = 48;
@@ -37,6 +37,8 @@ pub(super) struct Movement {
     pub(super) is_credit: bool,
     pub(super) role: Role,
     pub(super) label: Label,
+    /// How it was paid, as far as that tells what the payee knows of the owner.
+    pub(super) paid_by: Option<means::Means>,
     /// Its account, or its file where it names none: a place in [`Movements::ledgers`].
     pub(super) ledger: usize,
     /// The company that listed it, if it comes from a gift or an answer.
@@ -76,6 +78,7 @@ pub(super) struct Movements {
     pub(super) ledgers: Vec<Ledger>,
     /// Rows that were left out for one currency too many.
     pub(super) skipped: u64,
+    pub(super) merged: Merged,
     places: HashMap<String, usize>,
     payees: HashMap<String, Arc<Payee>>,
     currencies: [Vec<String>; 2],
@@ -105,6 +108,8 @@ impl Movements {
             true => Role::Income,
             false => Role::Spent,
         };
+        let paid_by = payee.as_ref().and_then(|payee| means::Means::of(|field| row.label(field), payee, is_credit));
+        let payee = payee.map(|payee| self.merged.payee(payee));
         let payee = payee.map(|payee| Arc::clone(self.payees.entry(payee.key.clone()).or_insert_with(|| payee.into())));
         let may_name_account = matches!(label.means, Means::Transfer | Means::Unknown) && !is_charge;
         let has_digits = description.bytes().filter(u8::is_ascii_digit).count() >= 10;
@@ -114,6 +119,7 @@ impl Movements {
             is_credit,
             role,
             label,
+            paid_by,
             ledger,
             company: company.map(Into::into),
             other_account: number(row.label("counterparty_account")),

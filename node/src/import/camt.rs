@@ -51,6 +51,7 @@ fn amount(part: Tree<'_>) -> Option<Decimal> {
 fn payment(part: Tree<'_>, account: &str) -> Entry {
     let day = |path| part.text(path).get(..10).and_then(Date::parse);
     let lines = part.all(&["Ustrd"]).into_iter().flat_map(Tree::leaves).map(|leaf| leaf.text.trim());
+    let codes = ["BkTxCd/Fmly/Cd", "BkTxCd/SubFmlyCd", "Purp/Cd"].map(|path| part.text(path));
     let mut entry = Entry::on(part.line());
     entry
         .day("date", day("BookgDt").or_else(|| day("ValDt")))
@@ -60,6 +61,7 @@ fn payment(part: Tree<'_>, account: &str) -> Entry {
         .text("account", account)
         .text("description", &lines.collect::<Vec<_>>().join(" "))
         .text("booking_text", part.text("AddtlNtryInf"))
+        .text("type_code", &codes.join(" "))
         .text("bank_reference", part.text("AcctSvcrRef"));
     // A batch is one movement on the account, and has no single other side.
     if let [details] = part.all(&["TxDtls"])[..] {

@@ -29,7 +29,9 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError>
                 entry.number("amount", amount).text("account", account).text("currency", currency);
                 entry.text("note", &lines[1..].join(" "));
                 let texts = std::iter::from_fn(|| tags.next_if(|(_, tag, _)| *tag == "86"));
-                describe(&texts.flat_map(|(_, _, lines)| lines).collect::<Vec<_>>(), &mut entry);
+                let texts: Vec<_> = texts.flat_map(|(_, _, lines)| lines).collect();
+                describe(&texts, &mut entry);
+                entry.text("type_code", &type_code(lines[0], texts.first().unwrap_or(&"")));
                 // In a truncated file, the last payment may lack part of the text that identifies it.
                 if tags.peek().is_some() { entries.push(entry)? } else { entries.skip(line, Reason::CutOff {}) }
             }
@@ -76,6 +78,14 @@ fn movement(text: &str, entry: &mut Entry) -> Option<Decimal> {
         [b'C', ..] | [b'R', b'D', ..] => plain_number(size),
         _ => None,
     }
+}
+
+/// SWIFT's type behind the amount, such as `NDDT`, and the German business code in front of the text, as `GVC105`.
+fn type_code(movement: &str, text: &str) -> String {
+    let behind = movement.split_once(',').map(|(_, rest)| rest.trim_start_matches(|one: char| one.is_ascii_digit()));
+    let german = text.trim_start().split_once('?').filter(|(code, _)| code.len() == 3);
+    let german = german.map(|(code, _)| format!("GVC{code}")).unwrap_or_default();
+    format!("{} {german}", behind.and_then(|rest| rest.get(..4)).unwrap_or_default())
 }
 
 /// The booking day has no year, and may lie on the other side of New Year from the value date.

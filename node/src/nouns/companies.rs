@@ -1,10 +1,15 @@
 //! The register of companies: who has something of the person, how that is known, and where a letter goes.
 
+mod country;
 pub mod directory;
 pub mod mail;
+mod merge;
 pub mod page;
+mod paid;
+pub mod recipient;
 mod register;
 pub mod routes;
+mod stored;
 pub mod things;
 pub mod verbs;
 pub mod who;

@@ -137,7 +137,11 @@ async fn one(guest: Guest, name: String) -> Shown {
     if peer.is_null() {
         return register::one(&guest, &name).await;
     }
-    let besides = register::besides_loans(&guest, &name).await?;
+    if peer["peer"] != name {
+        return Ok(go(&company_path(text(&peer["peer"]))));
+    }
+    let entry = register::read(&guest, text(&peer["id"])).await?;
+    let (besides, is_company) = (register::besides_loans(&guest, &entry).await?, peer["kind"] == "vendor");
     let lent = Lent::to(&guest, &name).await?;
     let events = happened::of_late(&guest, Some(&name), 8).await?;
     let asks: Vec<Value> = guest.overview().await?.asks.iter().filter(|ask| ask["peer"] == name).cloned().collect();
@@ -162,6 +166,7 @@ async fn one(guest: Guest, name: String) -> Shown {
                 " " (crate::nouns::domain::page::identity(speech, &peer))
             }
             (crate::nouns::peers::page::notes(&guest, &peer))
+            @if is_company { (register::same::namesakes(&guest, &entry)) }
             @if let Some(state) = standing(speech, &peer) { div.note {
                 p { (state) }
                 @if peer["state"] == "restored" { form.actions method="post" action=(guest.to(&format!("{}/resume", company_path(&name)))) { button { (speech.word("page-resume")) } } }
@@ -194,6 +199,7 @@ async fn one(guest: Guest, name: String) -> Shown {
                 p { a href=(Url::new("/happened").with("peer", &name).as_str()) { (speech.word("page-happened-title")) } }
             }
         }
+        @if is_company { (register::same::section(&guest, &entry)) }
         @let new_name = crate::nouns::peers::page::name_field(speech, &peer);
         (guest.drawer(speech.word("page-company-rename"), &format!("{}/name", company_path(&name)), "page-save", new_name))
         section.note {

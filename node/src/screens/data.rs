@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 
 use crate::{
     client::Url,
+    nouns::companies::page::{self as register, Holders},
     page::{
         Field, Guest, LINES, Lent, Page, Room, Sent, Shown, Speech, back, bdi, beside, company, data_places, get, go,
         indexed, items, marked, number, own_details, record_path, search_form, take_back_path, tally, text,
@@ -55,18 +56,24 @@ async fn all(guest: Guest, asked: Sent) -> Shown {
     let kinds = indexed(&guest, &Url::new("/v1/kinds")).await?;
     let mine = own_details(&guest).await?;
     let lent = Lent::all(&guest).await?;
-    let speech = &guest.speech;
+    let (speech, others) = (&guest.speech, register::without_allod(&guest).await?);
+    let holders =
+        others.chunks(1).filter(|one| mine.iter().any(|field| register::holders(one, field).sure > 0)).count();
+    let is_marked = |path: &String| {
+        let mut fields = mine.iter().filter(|field| field["path"] == *path);
+        !lent.holders(path).is_empty() || fields.any(|field| register::holders(&others, field).sure > 0)
+    };
     let content = html! {
         div.top { h1 { (speech.word("page-place-data")) } (data_places(speech, "/data")) }
         (search_box(speech, ""))
         ul.ledger {
             li {
-                div.row { h2.name { a href=(record_path(ME)) { (speech.word("page-about-me")) } } (who_has_some(speech, &lent, things::is_mine)) }
+                div.row { h2.name { a href=(record_path(ME)) { (speech.word("page-about-me")) } } (who_has_some(speech, lent.having(things::is_mine).len() + holders)) }
                 p.yours {
                     @if mine.is_empty() { span.soft { (speech.word("page-value-none")) } }
                     @for (place, thing) in of_fields(speech, &mine).iter().take(4).enumerate() {
                         @if place > 0 { ", " }
-                        @if thing.selectors.iter().any(|path| !lent.holders(path).is_empty()) { (marked(&thing.value)) } @else { (thing.value) }
+                        @if thing.selectors.iter().any(is_marked) { (marked(&thing.value)) } @else { (thing.value) }
                     }
                 }
             }
@@ -77,7 +84,7 @@ async fn all(guest: Guest, asked: Sent) -> Shown {
                     li { h2.name { a href=(screen) { (speech.word(title)) } } }
                 } @else if others > 0 {
                     li {
-                        div.row { h2.name { a href={ "/data/" (name) } { (kind_label(speech, name)) } } (who_has_some(speech, &lent, |path| parts(path).0 == name && !things::is_mine(path))) }
+                        div.row { h2.name { a href={ "/data/" (name) } { (kind_label(speech, name)) } } (who_has_some(speech, lent.having(|path| parts(path).0 == name && !things::is_mine(path)).len())) }
                         @let counted = format!("page-records-{name}");
                         p.yours { (speech.say(if speech.has(&counted) { &counted } else { "page-records" }, [("count", others.into())])) }
                     }
@@ -95,15 +102,17 @@ async fn all(guest: Guest, asked: Sent) -> Shown {
     Ok(guest.screen(Room::Data, &speech.text("page-place-data", []), &content))
 }
 
-/// "4 companies have some of it", or that nobody has.
-fn who_has_some(speech: &Speech, lent: &Lent, is_of_it: impl Fn(&str) -> bool) -> Markup {
-    let count = lent.having(is_of_it).len();
+/// "4 companies have some of it", or that it is not lent.
+fn who_has_some(speech: &Speech, count: usize) -> Markup {
     html! { p.end.until { (tally(count)) (speech.say("page-have-some", [("count", count.into())])) } }
 }
 
 async fn found(guest: &Guest, words: &str) -> Shown {
     let answer = indexed(guest, &Url::new("/v1/search").with("q", words).with("limit", &LINES.to_string())).await?;
     let (speech, lent) = (&guest.speech, Lent::all(guest).await?);
+    let (mine, others) = (own_details(guest).await?, register::without_allod(guest).await?);
+    let elsewhere =
+        |path: &str| mine.iter().find(|own| own["path"] == path).map_or(0, |own| register::holders(&others, own).sure);
     let screen_of = |field: &Value| own_screen(text(&field["path"]));
     let screens: BTreeSet<_> = items(&answer).iter().filter_map(screen_of).collect();
     let found: Vec<&Value> = items(&answer).iter().filter(|field| screen_of(field).is_none()).collect();
@@ -117,7 +126,7 @@ async fn found(guest: &Guest, words: &str) -> Shown {
             @for field in found {
                 @let path = text(&field["path"]);
                 @let (kind, _, name) = parts(path);
-                @let (holders, beside) = (lent.holders(path).len(), beside(speech, &field["beside"]));
+                @let (holders, beside) = (lent.holders(path).len() + elsewhere(path), beside(speech, &field["beside"]));
                 li {
                     div.row {
                         a.yours href=(record_path(path)) { @let shown = hits(&things::value(speech, field), words); @if holders > 0 { (marked(shown)) } @else { (shown) } }
@@ -200,7 +209,7 @@ async fn record(guest: Guest, path: String) -> Shown {
         things::in_order(items(&if path == ME { guest.get_or_null(&url).await? } else { guest.get(&url).await? }));
     let lent = Lent::all(&guest).await?;
     let following = lent.following();
-    let others = if path == ME { crate::nouns::companies::page::without_allod(&guest).await? } else { Vec::new() };
+    let others = if path == ME { register::without_allod(&guest).await? } else { Vec::new() };
     let histories = join_all(guest.paged(&fields).iter().map(|field| history(&guest, field))).await;
     let speech = &guest.speech;
     let title = title_of(speech, &path, &fields);
@@ -213,7 +222,7 @@ async fn record(guest: Guest, path: String) -> Shown {
         (back(&up, up_name))
         div.top { h1 { (bdi(&title)) } p { (speech.word("page-record-marked")) } }
         dl.record {
-            @for (place, (field, versions)) in guest.paged(&fields).iter().zip(&histories).enumerate() { (one_field(&guest, [&lent, &following], crate::nouns::companies::page::holders(&others, text(&field["path"])), place, field, versions)) }
+            @for (place, (field, versions)) in guest.paged(&fields).iter().zip(&histories).enumerate() { (one_field(&guest, [&lent, &following], register::holders(&others, field), place, field, versions)) }
         }
         (guest.pager(fields.len()))
         @if path == ME { p { a href="/move" { (speech.word("page-move-link")) } } }
@@ -252,7 +261,7 @@ async fn history(guest: &Guest, field: &Value) -> Vec<Value> {
 fn one_field(
     guest: &Guest,
     [lent, following]: [&Lent; 2],
-    (sure, maybe): (usize, usize),
+    Holders { sure, maybe, earlier }: Holders,
     place: usize,
     field: &Value,
     versions: &[Value],
@@ -286,10 +295,11 @@ fn one_field(
                 details name=(group) {
                     summary {
                         @if holders.len() + sure == 0 && maybe > 0 { (speech.say("page-having-may", [("count", maybe.into())])) }
+                        @else if holders.len() + sure == 0 && earlier > 0 { (speech.say("page-having-earlier", [("count", earlier.into())])) }
                         @else { (speech.say("page-have", [("count", (holders.len() + sure).into())])) }
                     }
                     div.opened {
-                        @if sure + maybe > 0 { p { a href=(Url::new("/companies").with("has", path).as_str()) { (speech.word("page-having-see")) } } }
+                        @if sure + maybe + earlier > 0 { p { a href=(Url::new("/companies").with("has", path).as_str()) { (speech.word("page-having-see")) } } }
                         @else if holders.is_empty() { p { (speech.word("page-have-nobody")) } }
                         ul.tight {
                             @if holders.len() > HOLDERS_SHOWN { li { a href=(Url::new("/companies").with("has", path).as_str()) { (speech.say("page-all-companies", [("count", holders.len().into())])) } } }

@@ -70,9 +70,8 @@ async fn read_mail(guest: Guest, form: Request) -> Shown {
 async fn found(guest: Guest) -> Shown {
     let all =
         register::without_allod(&guest).await?.into_iter().filter(|one| one.bank.is_some() || !one.mail.is_empty());
-    let (mut paid, mut writing): (Vec<_>, Vec<_>) = all.partition(|one| one.bank.is_some());
+    let (paid, mut writing): (Vec<_>, Vec<_>) = all.filter(|one| !one.shop).partition(|one| one.bank.is_some());
     let (speech, count) = (&guest.speech, paid.len() + writing.len());
-    paid.sort_by_key(|one| std::cmp::Reverse(one.mails() + one.bank.as_ref().map_or(0, |paid| paid.payments)));
     // A company with a note of the person is certain, and unticking it would remove the note.
     writing.retain(|one| one.known_by == ["mail"]);
     writing.sort_by_key(|one| std::cmp::Reverse(one.mails()));
@@ -85,7 +84,7 @@ async fn found(guest: Guest) -> Shown {
             section.part {
                 h2 { (speech.word("page-found-paid")) }
                 (register::ledger(speech, &paid[..paid.len().min(PAID_SHOWN)], &[]))
-                @if paid.len() > PAID_SHOWN { p { a href="/companies?has=bank_account" { (speech.say("page-all-companies", [("count", paid.len().into())])) } } }
+                @if paid.len() > PAID_SHOWN { p { a href="/companies" { (speech.say("page-all-companies", [("count", count.into())])) } } }
             }
         }
         @if !guest.paged(&writing).is_empty() {
@@ -94,10 +93,10 @@ async fn found(guest: Guest) -> Shown {
                     legend { (speech.word("page-found-writing")) }
                     p { (speech.word("page-found-untick")) }
                     div.choices { @for (place, one) in guest.paged(&writing).iter().enumerate() {
-                        (Choice::new("checkbox", "kept", &format!("c{place}"), &one.who.company).checked(true).titled(bdi(&one.who.company), register::summary(speech, one)))
+                        (Choice::new("checkbox", "kept", &format!("c{place}"), &one.who.handle).checked(true).titled(bdi(&one.who.company), register::summary(speech, one)))
                     } }
                 }
-                @for one in guest.paged(&writing) { input type="hidden" name="shown" value=(one.who.company); }
+                @for one in guest.paged(&writing) { input type="hidden" name="shown" value=(one.who.handle); }
                 @if guest.skipped() + guest.paged(&writing).len() < writing.len() { input type="hidden" name="skipped" value=(guest.skipped()); }
                 div.actions { button { (speech.word("page-found-keep")) } button.second name="none" value="true" { (speech.word("page-found-keep-none")) } }
             }
@@ -188,7 +187,12 @@ async fn add_first(guest: Guest, wanted: Sent) -> Shown {
         None => json!(register::read(&guest, name).await?.who),
     };
     let [email, address, web] = ["email", "address", "web"].map(|way| (way, text(&known[way])));
-    Ok(add_form(&guest, &Sent::of(&[("known", name), ("name", text(&known["company"])), email, address, web]), ""))
+    let shown = if name.is_empty() {
+        text(&known["company"]).to_owned()
+    } else {
+        register::read(&guest, name).await?.who.company
+    };
+    Ok(add_form(&guest, &Sent::of(&[("known", name), ("name", &shown), email, address, web]), ""))
 }
 
 /// The form for a new company, or for the address of the one in `known`.
@@ -197,12 +201,13 @@ fn add_form(guest: &Guest, sent: &Sent, wrong: &str) -> Response {
     let field = |name, id, kind| {
         Field { name, label: speech.word(id), kind, complete: "off", value: sent.one(name) }.checked(name == wrong)
     };
+    let shown = sent.some("name").unwrap_or(known);
     let (title, up) = match known {
         "" => (speech.text("page-register-add-title", []), "/companies".to_owned()),
-        name => (speech.text("page-register-write", [("name", name.into())]), company_path(name)),
+        name => (speech.text("page-register-write", [("name", shown.into())]), company_path(name)),
     };
     let content = html! {
-        (back(&up, if known.is_empty() { speech.word("page-place-companies") } else { bdi(known) }))
+        (back(&up, if known.is_empty() { speech.word("page-place-companies") } else { bdi(shown) }))
         form.stack method="post" action=(guest.to("/companies/add")) {
             div.part {
                 div.top { h1 { (title) } }
@@ -220,6 +225,7 @@ fn add_form(guest: &Guest, sent: &Sent, wrong: &str) -> Response {
             }
             div.actions { button { (speech.word(if known.is_empty() { "page-register-add-do" } else { "page-save" })) } a href=(up) { (speech.word("page-not-now")) } }
             input type="hidden" name="known" value=(known);
+            @if !known.is_empty() { input type="hidden" name="name" value=(shown); }
         }
     };
     guest.question(Room::Companies, &title, &content)
@@ -234,13 +240,13 @@ async fn add(mut guest: Guest, sent: Sent) -> Shown {
     let url = Url::new("/v1/companies");
     let mut added = guest.try_post(&url, json!({ "name": name, "email": email, "address": address, "web": web })).await;
     let has: Vec<&str> = sent.one("has").lines().filter(|line| !line.trim().is_empty()).collect();
-    if added.is_ok() && !has.is_empty() {
-        added = guest.try_post(&url.part(name).word("note"), json!({ "what": has })).await;
+    if let Some(id) = added.as_ref().ok().filter(|_| !has.is_empty()).map(|added| text(&added["id"]).to_owned()) {
+        added = guest.try_post(&url.part(&id).word("note"), json!({ "what": has })).await;
     }
     match added {
         Ok(added) => {
             let (name, id) = (text(&added["company"]), if is_new { "companies-added" } else { "companies-noted" });
-            Ok(guest.done(&company_path(name), guest.speech.say(id, [("name", name.into())])))
+            Ok(guest.done(&company_path(text(&added["who"])), guest.speech.say(id, [("name", name.into())])))
         }
         Err(ClientError::Answered(error)) if error["code"] == "usage" => {
             guest.said = Some(late(guest.reason(&error)));

@@ -115,7 +115,7 @@ async fn sent(guest: Guest) -> Shown {
     let old = keep_the_old(&guest, &lent, &paths, &holders);
     let changed =
         mine.iter().filter(|field| paths.iter().any(|path| field["path"] == *path)).map(|field| text(&field["at"]));
-    let by_letter = letters::rows(&guest, changed.max().unwrap_or_default()).await?;
+    let (by_letter, unaddressed) = letters::rows(&guest, changed.max().unwrap_or_default()).await?;
 
     // No event tells that a company has taken a value.
     let is_on_its_way = names.iter().any(|name| !has_it(name) && view(name).is_some_and(|peer| peer["online"] == true));
@@ -123,6 +123,7 @@ async fn sent(guest: Guest) -> Shown {
     let content = html! {
         div.top {
             @if holders.is_empty() && !by_letter.is_empty() { h1 { (speech.say("letter-move-title", [("count", by_letter.len().into())])) } }
+            @else if holders.is_empty() && !unaddressed.is_empty() { h1 { (speech.word("letter-move-saved")) } }
             @else { h1 { (speech.say(if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" }, [("have", have.into()), ("count", holders.len().into())])) } }
             p.lead { @if holders.is_empty() { span.yours { (address(&guest, &mine)) } } @else { mark.yours { (address(&guest, &mine)) } } }
         }
@@ -136,7 +137,7 @@ async fn sent(guest: Guest) -> Shown {
                     }
                 }
             }
-            @for row in &by_letter { (row) }
+            @for row in unaddressed.iter().chain(&by_letter) { (row) }
         }
         (guest.pager(holders.len())) (old)
         @for Holding { peer, .. } in self::holders(&lent, &paths).iter().filter(|one| holders.binary_search_by(|other| other.peer.cmp(&one.peer)).is_err()) {

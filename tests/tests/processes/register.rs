@@ -1,5 +1,8 @@
 //! The register of companies and the collected folders, in the terminal and on the page.
 
+mod identity;
+mod proof;
+
 use std::{
     fs::{self, File},
     io::{BufRead, BufReader, Write},
@@ -20,7 +23,7 @@ fn mail(from: &str, day: u8) -> String {
     )
 }
 
-fn mbox(senders: &[&str], first_day: u8) -> String {
+pub fn mbox(senders: &[&str], first_day: u8) -> String {
     senders
         .iter()
         .zip(first_day..)
@@ -163,7 +166,7 @@ fn the_page_finds_companies_in_dropped_mail_and_keeps_what_the_person_says() {
         ("/companies/find", &file(BANK), "/companies/find", "found no mail"),
         ("/import", &file(&inbox()), "/import/done", "looked at 4 mails"),
         ("/companies/find", &file(&inbox()), "/companies/found", "Chloé Besson"),
-        ("/companies/found", "shown=Sondage", "/companies?has=address", "2 companies may have your address"),
+        ("/companies/found", "shown=Sondage", "/companies?has=address", "One company may have your address"),
         ("/companies/Ondelle/note", "what=address", "/companies/Ondelle", "<mark><bdi>Moulin"),
         ("/companies/add", "name=found&has=address%0D%0A%3Cscript%3E", "/companies/%20found", "&lt;script&gt;"),
         ("/companies/Ondelle/remove", "", "/data/contact/me", "1 company has this"),

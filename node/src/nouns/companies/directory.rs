@@ -15,7 +15,11 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use super::register::{Entry, now, short_key};
+use super::{
+    country,
+    register::{Entry, short_key},
+    stored::now,
+};
 use crate::{
     api::Api,
     daemon::node::blocking,
@@ -59,9 +63,34 @@ pub struct ListedJson {
     pub runs: Vec<String>,
     /// Where it answers for them: country codes, or `all`.
     pub countries: Vec<String>,
-    /// Its name in the person's register, if it is there.
+    /// What to type for it in the person's register, if it is there.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub known_as: Option<String>,
+}
+
+impl ListedJson {
+    /// Whether it answers a person in this country. `wrote` says that the person has mail from its domain.
+    fn serves(&self, home: Option<&str>, wrote: bool) -> bool {
+        let seat = self.address.as_deref().and_then(|address| country::code(address.lines().last()?));
+        let ending = self.domain.as_deref().and_then(|domain| country::code(domain.rsplit('.').next()?));
+        match self.countries.as_slice() {
+            [] => seat.is_none() || seat == home,
+            // A firm abroad with a site of that country is more likely a branch, or another firm of the same name.
+            all if all.iter().any(|code| code == "all") => {
+                let is_for_anybody = self.domain.is_some() && (ending.is_none() || ending == home);
+                wrote || seat.is_none() || seat == home || is_for_anybody
+            }
+            codes => codes.iter().any(|code| Some(code.as_str()) == home),
+        }
+    }
+}
+
+/// What the public list says of an entry.
+#[derive(Clone, Copy, Default)]
+pub struct Match<'d> {
+    pub listed: Option<&'d ListedJson>,
+    /// It has the name, but only for some countries, and the person's is not known.
+    pub needs_country: bool,
 }
 
 #[derive(Default, Serialize, Deserialize)]
@@ -121,22 +150,29 @@ impl Directory {
         found.into_iter().map(|(listed, _)| listed).collect()
     }
 
-    /// For each entry, the listed company that has its domain or else its name. Where several fit, none is guessed.
-    pub fn matches(&self, entries: &[Entry]) -> Vec<Option<&ListedJson>> {
+    /// For each entry, the listed company that has its domain or else its name, and serves the person's `country`.
+    /// Where several fit, none is guessed.
+    pub fn matches(&self, entries: &[Entry], country: &str) -> Vec<Match<'_>> {
         let mut by_key: HashMap<&str, Vec<&ListedJson>> = HashMap::new();
         for (listed, keys) in &self.companies {
             keys.iter().for_each(|key| by_key.entry(key).or_default().push(listed));
         }
-        let only = |key: String| {
-            let found = by_key.get(key.as_str())?;
-            found
-                .iter()
-                .all(|other| (&other.company, &other.email) == (&found[0].company, &found[0].email))
-                .then(|| found[0])
+        let home = country::code(country);
+        let only = |key: &str, wrote: bool| {
+            let mut found = by_key.get(key)?.iter().copied().filter(|listed| listed.serves(home, wrote));
+            let first = found.next()?;
+            found.all(|other| (&other.company, &other.email) == (&first.company, &first.email)).then_some(first)
         };
         let of = |entry: &Entry| {
-            let by_domain = entry.senders.first().and_then(|best| only(key(&best.sender)));
-            by_domain.or_else(|| only(key(&entry.name))).or_else(|| only(short_key(&entry.name)))
+            let mut keys = Vec::from_iter(entry.senders.first().map(|best| (key(&best.sender), true)));
+            // A peer's name is its own word, and must not bring it another company's legal name.
+            if !entry.keys.is_empty() {
+                keys.extend([(key(&entry.name), false), (short_key(&entry.name), false)]);
+            }
+            let listed = keys.iter().find_map(|(key, wrote)| only(key, *wrote));
+            let mut named = keys.iter().filter_map(|(key, _)| by_key.get(key.as_str())).flatten();
+            let is_withheld = listed.is_none() && named.any(|listed| !listed.serves(home, false));
+            Match { listed, needs_country: is_withheld && country.trim().is_empty() }
         };
         entries.iter().map(of).collect()
     }

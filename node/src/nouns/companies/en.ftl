@@ -12,6 +12,17 @@ node-bad-company-detail = { $what ->
     .try = allod companies --help
 node-company-connected = { $name } is connected with you, so it stays on your list.
     .try = allod forget { $name }
+node-several-companies = { $sort ->
+    [both] "{ $name }" fits two entries: { $other } is the company on your list, and { $peer } is a connection with that name. Anybody can take a name, so Allod keeps them apart.
+   *[other] "{ $name }" fits several entries: { $fits }.
+ }
+    .try = type { $other } or { $peer } instead of the name. If they are one company: allod companies merge { $peer } { $other }
+node-same-company = These are one company already: { $name }.
+    .try = allod companies
+node-merges-no-company = { $name } is not connected as a company, so it can't be joined with one.
+    .try = allod peers rename { SHELL($name) } NAME
+node-not-merged = You have not joined { $name } with anything, so there is nothing to undo.
+    .try = allod companies
 node-list-not-fetched = The list did not come from { $from }: { $fault ->
     [status] the site does not offer it.
     [redirected] the site points to another one.
@@ -52,9 +63,25 @@ companies-discovered = Your mail and your payments show { $count } { $count ->
  }
 companies-next-list = To see who has what: allod companies
 companies-next-add = To put one on your list: allod companies add { SHELL($name) }
-companies-next-ask = To ask what it has about you: allod rights request { SHELL($name) } access
-companies-next-check = Allod guessed where your letters go. To confirm or correct it: allod companies add { SHELL($name) } --email EMAIL
-companies-next-address = To say where your letters go: allod companies add { SHELL($name) } --email EMAIL
+companies-next-ask = To ask what it has about you: allod rights request { SHELL($who) } access
+companies-next-check = Allod guessed where your letters go. To confirm or correct it: allod companies add { SHELL($who) } --email EMAIL
+companies-next-address = To say where your letters go: allod companies add { SHELL($who) } --email EMAIL
+companies-next-choose = Several senders write as { $name }: { $claims }. Anybody can take a name, so Allod guesses none. Check on a bill, then: allod companies add { SHELL($who) } --email EMAIL
+companies-next-country = The public list has an address for some countries only. To say where you live: allod set contact/me/country=COUNTRY
+companies-namesake = Another entry has this name, so type { $who } for this one. If both are one company: allod companies merge { SHELL($who) } { $other }
+companies-merge-counts = They become one company, called { $name }. Their payments, mail and letters count together, also those to come.
+companies-merge-requests = Your requests to { $name } will go through Allod to the connection “{ $peer }”, with the details in them, such as a new address. Say yes only if you know that it is this company.
+companies-merge-letters = Your letters to { $name } will go to { $to }.
+companies-merge-undo = Nothing is lent or sent now. To undo it later: allod companies reset { SHELL($who) }
+companies-merge-ask = Are they one company?
+companies-merged = They are one company now: { $name }.
+companies-apart = The entries are apart again.
+companies-merged-from = Joined from
+companies-connected-as = Connection
+companies-by-salary = { $count } { $count ->
+    [one] salary
+   *[other] salaries
+ }
 companies-company = Company
 companies-has = Has
 companies-may-have = May have
@@ -110,6 +137,12 @@ help-companies-note-what = address, email, phone, a thing like contact/me/city, 
 help-companies-note-not = It does not have these: removes your note or Allod's guess
 help-companies-remove = Takes a company off your list until you add it again
 help-companies-remove-who = The company's name or its domain
+help-companies-merge = Joins two entries that are one company, after saying what follows
+help-companies-merge-who = A name, a domain or an id
+help-companies-merge-into = The entry whose name and address stay
+help-companies-merge-yes = Joins them without asking
+help-companies-reset = Parts the entries that you joined
+help-companies-reset-who = The company's name or its domain
 help-companies-find = Searches the public list of companies, on this computer
 help-companies-find-text = A part of its name or of its domain
 help-companies-update = Fetches the public list of companies from datenanfragen.de
@@ -150,7 +183,7 @@ page-register-one-noted = You noted { $count ->
    *[other] { $count } things
  } that { $name } has
 page-register-one-unknown = { $name } may have things of yours
-page-register-one-lead = It doesn’t run Allod, so you can’t take anything back here. You can write to it, and it must answer.
+page-register-one-lead = It isn’t connected through Allod, so you can’t take anything back here. You can write to it, and it must answer.
 page-register-besides = What it has from elsewhere
 page-register-other-thing = In your words
 page-register-mails = { $count } { $count ->
@@ -238,7 +271,7 @@ page-found-companies = { $count ->
    *[other] { $count } companies know you
  }
 page-found-companies-lead = Your mail and your payments show it. No company learns that you looked.
-page-found-paid = Certain: you pay them
+page-found-paid = Your payments show them
 page-found-writing = Likely: they only write to you
 page-found-untick = Untick any that are not companies.
 page-found-keep = Keep these companies
@@ -261,3 +294,53 @@ page-directory-none = The association datenanfragen.de keeps a free list of wher
 page-directory-fetch = Fetch the list
 page-directory-newest = Fetch the newest
 page-directory-by-hand = Not here? Add it by hand
+page-register-peer = { $name } (connected through Allod)
+page-register-contracts = Contracts
+page-register-others = Others
+page-register-shops = { $count ->
+    [one] One shop
+   *[other] { $count } shops
+ } where you only paid by card
+page-register-shops-why = Paying by card at a till tells a shop neither your bank account nor your address.
+page-register-one-shop = Nothing shows that { $name } has anything of yours
+page-register-shop-lead = You only paid there by card. At a till, that tells a shop neither your bank account nor your address.
+page-register-debit = It takes direct debits from your account.
+page-register-salary = It pays your salary into your account.
+page-register-unproven-by-bank = It may have this. Your payments do not prove it.
+page-register-former = This is what it was at that time. You have changed it since.
+page-register-country = The country where you live
+page-register-country-why = The public list has an address for some countries only, and Allod does not know yours.
+page-register-country-link = Say where you live
+page-having-earlier = { $count ->
+    [one] 1 company may have a former one
+   *[other] { $count } companies may have a former one
+ }
+page-guess-check = Allod can’t tell what is right. Check on a bill or the web site of { $name } before you choose an address. Until then, Allod writes no letter with your details.
+page-guess-claims = <b>Several senders write as { $name }:</b> { $senders }. Anybody can take a name, so Allod prefers none.
+page-guess-listed = A guess from the public list, for { $name }.
+page-guess-mail = A guess from your mail.
+page-guess-do = I have checked: write there
+page-guess-done = Your letters go to the address that you chose.
+page-guess-none = You chose no address, so nothing has changed.
+page-which-title = Which { $name } do you mean?
+page-which-lead = Anybody who connects can take a company’s name, so Allod does not take one for the other.
+page-same-namesake = Another entry is called { $name } too. A connection chooses its own name, so Allod keeps them apart.
+page-same-see-other = See the other one
+page-same-they-are = They are the same company
+page-same-twice = On your list twice?
+page-same-one = You said that these are one company
+page-same-parts = You joined { $names }.
+page-same-link = Same as…
+page-same-part = Part them again
+page-same-title = Which company is the same as { $name }?
+page-same-lead = You see what follows before anything changes.
+page-same-nobody = Allod finds no other company.
+page-same-ask = Are these two one company?
+page-same-connected = Connected through Allod on { $day }.
+page-same-was-connected = Connected through Allod on { $day }, and disconnected since.
+page-same-typed = You noted it yourself.
+page-same-senders = It writes from { $senders }.
+page-same-follows = If you say yes
+page-same-undo = Nothing is lent or sent now. You can part them again on the company’s page.
+page-same-do = Yes, they are one company
+page-same-not = No, keep them apart

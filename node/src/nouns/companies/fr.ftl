@@ -12,6 +12,17 @@ node-bad-company-detail = { $what ->
     .try = allod companies --help
 node-company-connected = { $name } reste sur votre liste tant que votre relation dure.
     .try = allod forget { $name }
+node-several-companies = { $sort ->
+    [both] « { $name } » désigne deux entrées : { $other } est l’entreprise de votre liste, et { $peer } une relation du même nom. N’importe qui peut prendre un nom, et Allod les garde séparées.
+   *[other] « { $name } » désigne plusieurs entrées : { $fits }.
+ }
+    .try = tapez { $other } ou { $peer } à la place du nom. Si c’est la même entreprise : allod companies merge { $peer } { $other }
+node-same-company = C’est déjà une seule entreprise : { $name }.
+    .try = allod companies
+node-merges-no-company = { $name } ne se présente pas comme une entreprise, et ne peut donc pas en rejoindre une.
+    .try = allod peers rename { SHELL($name) } NOM
+node-not-merged = Vous n’avez réuni { $name } à aucune autre entrée : il n’y a rien à annuler.
+    .try = allod companies
 node-list-not-fetched = La liste n’est pas arrivée de { $from } : { $fault ->
     [status] le site ne la fournit pas.
     [redirected] le site renvoie vers un autre.
@@ -52,9 +63,25 @@ companies-discovered = Vos e-mails et vos paiements montrent { $count } { $count
  }
 companies-next-list = Pour voir qui a quoi : allod companies
 companies-next-add = Pour en mettre une sur votre liste : allod companies add { SHELL($name) }
-companies-next-ask = Pour lui demander ce qu’elle a sur vous : allod rights request { SHELL($name) } access
-companies-next-check = Allod a deviné où envoyer vos lettres. Pour confirmer ou corriger : allod companies add { SHELL($name) } --email EMAIL
-companies-next-address = Pour dire où envoyer vos lettres : allod companies add { SHELL($name) } --email EMAIL
+companies-next-ask = Pour lui demander ce qu’elle a sur vous : allod rights request { SHELL($who) } access
+companies-next-check = Allod a deviné où envoyer vos lettres. Pour confirmer ou corriger : allod companies add { SHELL($who) } --email EMAIL
+companies-next-address = Pour dire où envoyer vos lettres : allod companies add { SHELL($who) } --email EMAIL
+companies-next-choose = Plusieurs expéditeurs signent { $name } : { $claims }. N’importe qui peut prendre un nom, et Allod n’en choisit aucun. Vérifiez sur une facture, puis : allod companies add { SHELL($who) } --email EMAIL
+companies-next-country = La liste publique n’a d’adresse que pour certains pays. Pour dire où vous vivez : allod set contact/me/country=PAYS
+companies-namesake = Une autre entrée porte ce nom : pour celle-ci, tapez { $who }. Si c’est la même entreprise : allod companies merge { SHELL($who) } { $other }
+companies-merge-counts = Elles ne feront plus qu’une entreprise, appelée { $name }. Leurs paiements, e-mails et lettres compteront ensemble, y compris ceux à venir.
+companies-merge-requests = Vos demandes à { $name } partiront par Allod vers la relation « { $peer } », avec ce qu’elles contiennent, par exemple une nouvelle adresse. Ne dites oui que si vous savez que c’est bien cette entreprise.
+companies-merge-letters = Vos lettres à { $name } iront à { $to }.
+companies-merge-undo = Rien n’est prêté ni envoyé maintenant. Pour annuler plus tard : allod companies reset { SHELL($who) }
+companies-merge-ask = Est-ce la même entreprise ?
+companies-merged = Elles ne font plus qu’une entreprise : { $name }.
+companies-apart = Les entrées sont de nouveau séparées.
+companies-merged-from = Réunit
+companies-connected-as = Relation
+companies-by-salary = { $count } { $count ->
+    [one] salaire
+   *[other] salaires
+ }
 companies-company = Entreprise
 companies-has = Elle a
 companies-may-have = Elle a peut-être
@@ -110,6 +137,12 @@ help-companies-note-what = adresse, e-mail, téléphone, une information comme c
 help-companies-note-not = Elle ne les a pas : retire votre note ou la supposition d’Allod
 help-companies-remove = Retire une entreprise de votre liste jusqu’à ce que vous l’y remettiez
 help-companies-remove-who = Le nom de l’entreprise ou son domaine
+help-companies-merge = Réunit deux entrées qui sont la même entreprise, après avoir dit ce que cela change
+help-companies-merge-who = Un nom, un domaine ou un identifiant
+help-companies-merge-into = L’entrée dont le nom et l’adresse restent
+help-companies-merge-yes = Les réunit sans demander
+help-companies-reset = Sépare les entrées que vous avez réunies
+help-companies-reset-who = Le nom de l’entreprise ou son domaine
 help-companies-find = Cherche dans la liste publique des entreprises, sur cet ordinateur
 help-companies-find-text = Une partie de son nom ou de son domaine
 help-companies-update = Télécharge la liste publique des entreprises depuis datenanfragen.de
@@ -150,7 +183,7 @@ page-register-one-noted = D’après vos notes, { $name } a { $count ->
    *[other] { $count } informations
  } sur vous
 page-register-one-unknown = { $name } a peut-être des informations sur vous
-page-register-one-lead = Cette entreprise n’utilise pas Allod : vous ne pouvez rien lui reprendre ici. Vous pouvez lui écrire, et elle doit répondre.
+page-register-one-lead = Cette entreprise n’est pas reliée par Allod : vous ne pouvez rien lui reprendre ici. Vous pouvez lui écrire, et elle doit répondre.
 page-register-besides = Ce qu’elle a par ailleurs
 page-register-other-thing = Avec vos mots
 page-register-mails = { $count } { $count ->
@@ -238,7 +271,7 @@ page-found-companies = { $count ->
    *[other] { $count } entreprises vous connaissent
  }
 page-found-companies-lead = Vos e-mails et vos paiements le montrent. Aucune entreprise ne sait que vous avez cherché.
-page-found-paid = C’est certain : vous les payez
+page-found-paid = Vos paiements les montrent
 page-found-writing = C’est probable : elles ne font que vous écrire
 page-found-untick = Décochez ce qui n’est pas une entreprise.
 page-found-keep = Garder ces entreprises
@@ -261,3 +294,53 @@ page-directory-none = L’association datenanfragen.de tient une liste libre des
 page-directory-fetch = Télécharger la liste
 page-directory-newest = Télécharger la plus récente
 page-directory-by-hand = Elle n’y est pas ? Ajoutez-la à la main
+page-register-peer = { $name } (reliée par Allod)
+page-register-contracts = Contrats
+page-register-others = Autres
+page-register-shops = { $count ->
+    [one] Un commerce
+   *[other] { $count } commerces
+ } où vous n’avez payé que par carte
+page-register-shops-why = Payer par carte en caisse ne révèle ni votre compte bancaire ni votre adresse.
+page-register-one-shop = Rien n’indique que { $name } ait des informations sur vous
+page-register-shop-lead = Vous n’y avez payé que par carte. En caisse, cela ne révèle ni votre compte bancaire ni votre adresse.
+page-register-debit = Elle fait des prélèvements sur votre compte.
+page-register-salary = Elle verse votre salaire sur votre compte.
+page-register-unproven-by-bank = Elle l’a peut-être. Vos paiements ne le prouvent pas.
+page-register-former = C’est l’information de l’époque. Vous l’avez changée depuis.
+page-register-country = Le pays où vous vivez
+page-register-country-why = La liste publique n’a d’adresse que pour certains pays, et Allod ne connaît pas le vôtre.
+page-register-country-link = Dire où vous vivez
+page-having-earlier = { $count ->
+    [one] 1 entreprise en a peut-être une ancienne version
+   *[other] { $count } entreprises en ont peut-être une ancienne version
+ }
+page-guess-check = Allod n’a aucune certitude. Vérifiez sur une facture ou sur le site de l’entreprise { $name } avant de choisir une adresse. D’ici là, Allod n’écrit aucune lettre contenant vos informations.
+page-guess-claims = <b>Plusieurs expéditeurs signent { $name } :</b> { $senders }. N’importe qui peut prendre un nom, et Allod n’en préfère aucun.
+page-guess-listed = Une supposition, d’après la liste publique, pour { $name }.
+page-guess-mail = Une supposition, d’après vos e-mails.
+page-guess-do = J’ai vérifié : écrire à cette adresse
+page-guess-done = Vos lettres iront à l’adresse que vous avez choisie.
+page-guess-none = Vous n’avez choisi aucune adresse : rien n’a changé.
+page-which-title = De quelle entreprise « { $name } » s’agit-il ?
+page-which-lead = En se reliant à vous, n’importe qui peut prendre le nom d’une entreprise. Allod ne prend donc pas l’une pour l’autre.
+page-same-namesake = Une autre entrée s’appelle aussi { $name }. Une relation choisit elle-même son nom : Allod les garde séparées.
+page-same-see-other = Voir l’autre
+page-same-they-are = C’est la même entreprise
+page-same-twice = En double sur votre liste ?
+page-same-one = Une seule entreprise, d’après vous
+page-same-parts = Vous avez réuni { $names }.
+page-same-link = La même que…
+page-same-part = Les séparer de nouveau
+page-same-title = Avec quelle entreprise réunir { $name } ?
+page-same-lead = Vous verrez ce que cela change avant de décider.
+page-same-nobody = Allod ne trouve aucune autre entreprise.
+page-same-ask = Est-ce bien la même entreprise ?
+page-same-connected = Reliée par Allod le { $day }.
+page-same-was-connected = Reliée par Allod le { $day }. Cette relation a pris fin.
+page-same-typed = Vous l’avez notée vous-même.
+page-same-senders = Elle écrit depuis { $senders }.
+page-same-follows = Si vous dites oui
+page-same-undo = Rien n’est prêté ni envoyé maintenant. Vous pourrez les séparer sur la page de l’entreprise.
+page-same-do = Oui, c’est la même
+page-same-not = Non, les garder séparées

@@ -11,7 +11,7 @@ use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::register::{Stored, Turn};
+use super::stored::{Stored, Turn};
 use crate::{
     api::{
         Api, Body, Reply, Routes, bad_parameter,

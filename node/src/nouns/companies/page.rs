@@ -1,24 +1,28 @@
 //! Companies without Allod: their list, what one of them has, and who has a thing.
 
+pub mod choices;
+mod holdings;
+pub mod same;
+
 use std::time::Duration;
 
 use axum::Router;
-use maud::{Markup, Render, html};
+use maud::{Markup, html};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+use self::holdings::holdings;
+pub use self::holdings::{Holders, holders};
 use super::{
     things::{answers, is_path, known, thing},
-    who::{CompanyJson, HoldJson},
+    who::{CompanyJson, addressee},
 };
 use crate::{
     client::{ClientError, Url},
-    import::mail::key,
     page::{
-        Field, Guest, Item, Lent, Page, Rank, Reader, Room, Sent, Shown, Speech, Trouble, back, bdi, company,
-        company_path, go, items, marked, own_details, post, text,
-        things::{is_mine, of_fields, selector_label, yours},
-        time,
+        Guest, Item, Lent, Page, Rank, Reader, Room, Sent, Shown, Speech, Trouble, back, bdi, company, company_path,
+        get_post, go, items, marked, post, text,
+        things::{is_mine, selector_label, yours},
     },
     time_text::{self, parse_rfc3339},
 };
@@ -27,7 +31,13 @@ use crate::{
 const NEW_FOR: Duration = Duration::from_secs(9 * 86_400);
 
 pub fn routes() -> Router<Page> {
-    Router::new().route("/companies/{peer}/note", post(note)).route("/companies/{peer}/remove", post(remove))
+    Router::new()
+        .route("/companies/{peer}/note", post(note))
+        .route("/companies/{peer}/remove", post(remove))
+        .route("/companies/{peer}/same", get_post(same::choose, same::merge))
+        .route("/companies/{peer}/reset", post(same::reset))
+        .route("/companies/{peer}/recipient", post(choices::choose_recipient))
+        .route("/companies/{peer}/country", post(choices::say_country))
 }
 
 fn brief() -> Url {
@@ -38,7 +48,7 @@ fn companies(listing: &Value) -> Vec<CompanyJson> {
     items(listing).iter().filter_map(|item| CompanyJson::deserialize(item).ok()).collect()
 }
 
-/// The companies that are not connected, by name.
+/// The companies that are not connected: contracts first and shops last.
 pub async fn without_allod(guest: &Guest) -> Result<Vec<CompanyJson>, Trouble> {
     Ok(companies(&guest.get(&brief()).await?))
 }
@@ -48,6 +58,28 @@ pub async fn open_requests(guest: &Guest) -> Result<Vec<Value>, Trouble> {
     let mut requests = guest.all(&Url::new("/v1/rights").with("direction", "out"), usize::MAX).await?;
     requests.retain(|request| matches!(text(&request["state"]), "waiting" | "extended" | "overdue"));
     Ok(requests)
+}
+
+/// Whether a request went to this company, by letter or to one of its peers.
+fn went_to(request: &Value, one: &CompanyJson) -> bool {
+    match &request["letter"]["proceeding"] {
+        Value::Null => one.peers.iter().any(|peer| request["who"] == *peer),
+        letter => one.ids.contains(&addressee(text(&letter["company"]), text(&letter["who"]))),
+    }
+}
+
+/// The name of a company for a list of choices. A peer's says that it is one.
+pub fn told_apart(speech: &Speech, company: &Value) -> String {
+    let name = text(&company["company"]);
+    if text(&company["id"]).starts_with("c-") {
+        speech.text("page-register-peer", [("name", name.into())])
+    } else {
+        name.to_owned()
+    }
+}
+
+fn link(one: &CompanyJson) -> Markup {
+    html! { a href=(company_path(&one.who.handle)) { (bdi(&one.who.company)) } }
 }
 
 fn due(speech: &Speech, request: &Value) -> Markup {
@@ -77,11 +109,8 @@ fn label(speech: &Speech, what: &str) -> String {
 
 /// "58 mails and 61 payments. It has your email. It may have your address."
 pub fn summary(speech: &Speech, one: &CompanyJson) -> Markup {
-    let counts =
-        [("companies-by-mail", one.mails()), ("companies-by-bank", one.bank.as_ref().map_or(0, |paid| paid.payments))];
-    let counts =
-        counts.iter().filter(|(_, count)| *count > 0).map(|(id, count)| speech.say(id, [("count", (*count).into())]));
-    let counts: Vec<_> = counts.collect();
+    let counts: Vec<_> =
+        one.counts().into_iter().map(|(id, count)| speech.say(id, [("count", count.into())])).collect();
     let sentence = |id, sure| {
         let names = one.holds.iter().filter(|hold| hold.sure == sure).map(|hold| bdi(&in_sentence(speech, &hold.what)));
         let names: Vec<_> = names.map(|name| if sure { marked(name) } else { name }).collect();
@@ -98,9 +127,9 @@ pub fn ledger(speech: &Speech, list: &[CompanyJson], requests: &[Value]) -> Mark
     html! {
         ul.ledger { @for one in list { li {
             div.row {
-                h3.name { (company(&one.who.company)) }
+                h3.name { (link(one)) }
                 p.end.until {
-                    @if let Some(request) = requests.iter().find(|request| key(text(&request["who"])) == key(&one.who.company)) { (due(speech, request)) }
+                    @if let Some(request) = requests.iter().find(|request| went_to(request, one)) { (due(speech, request)) }
                     @else if let Some(first) = one.first.as_deref().and_then(parse_rfc3339) { (speech.say("page-register-since", [("month", speech.month(first).into())])) }
                 }
             }
@@ -113,12 +142,26 @@ pub fn ledger(speech: &Speech, list: &[CompanyJson], requests: &[Value]) -> Mark
 pub async fn section(guest: &Guest, list: &[CompanyJson], searched: &str) -> Result<Markup, Trouble> {
     let speech = &guest.speech;
     let requests = if list.is_empty() { Vec::new() } else { open_requests(guest).await? };
+    let is_contract = |one: &CompanyJson| one.bank.as_ref().is_some_and(|paid| paid.contract);
+    let (contracts, rest) = guest.paged(list).split_at(guest.paged(list).partition_point(is_contract));
+    let (others, shops) = rest.split_at(rest.partition_point(|one| !one.shop));
     Ok(html! {
         section.part {
             @if !list.is_empty() {
                 h2 { (speech.word("page-register-title")) }
                 p { (speech.word("page-register-lead")) " " a href="/companies?has=address" { (speech.word("page-register-who-address")) } }
-                (ledger(speech, guest.paged(list), &requests))
+                @for (title, part) in [("page-register-contracts", contracts), ("page-register-others", others)] {
+                    @if !part.is_empty() {
+                        @if list.iter().any(is_contract) { p { b { (speech.word(title)) } } }
+                        (ledger(speech, part, &requests))
+                    }
+                }
+                @if !shops.is_empty() {
+                    details open[!searched.is_empty()] {
+                        summary { (speech.say("page-register-shops", [("count", shops.len().into())])) }
+                        div.opened { p { (speech.word("page-register-shops-why")) } (ledger(speech, shops, &requests)) }
+                    }
+                }
             } @else if searched.is_empty() {
                 h2 { (speech.word("page-register-empty")) }
                 p { (speech.word("page-register-empty-how")) }
@@ -137,7 +180,7 @@ pub async fn having(guest: &Guest, what: &str) -> Shown {
     let all = companies(&guest.get(&Url::new("/v1/companies").with("has", what)).await?);
     // People and assistants borrow too, and are not in the register.
     let mut others = Lent::all(guest).await?.having(|lent| answers(lent, what));
-    others.retain(|other| all.iter().all(|one| one.who.company != other.peer));
+    others.retain(|other| all.iter().all(|one| !one.peers.contains(&other.peer)));
     let others: Vec<_> = others.iter().map(|other| company(&other.peer)).collect();
     let is_sure = |one: &CompanyJson| one.holds.iter().any(|hold| hold.sure);
     let (sure, maybe) = guest.paged(&all).split_at(guest.paged(&all).partition_point(is_sure));
@@ -163,39 +206,40 @@ pub async fn having(guest: &Guest, what: &str) -> Shown {
     Ok(guest.screen(Room::Companies, &title, &content))
 }
 
-/// How many of these companies have the field at `path`, and how many more may.
-pub fn holders(list: &[CompanyJson], path: &str) -> (usize, usize) {
-    let sure = |one: &CompanyJson| one.holds.iter().find(|hold| answers(&hold.what, path)).map(|hold| hold.sure);
-    let (sure, maybe): (Vec<bool>, Vec<bool>) = list.iter().filter_map(sure).partition(|sure| *sure);
-    (sure.len(), maybe.len())
+pub async fn read(guest: &Guest, name: &str) -> Result<CompanyJson, Trouble> {
+    parsed(guest, &guest.get(&Url::new("/v1/companies").part(name)).await?)
 }
 
-pub async fn read(guest: &Guest, name: &str) -> Result<CompanyJson, Trouble> {
-    let answer = guest.get(&Url::new("/v1/companies").part(name)).await?;
-    CompanyJson::deserialize(&answer).map_err(|error| guest.trouble(&ClientError::Broken(error.to_string())))
+fn parsed(guest: &Guest, answer: &Value) -> Result<CompanyJson, Trouble> {
+    CompanyJson::deserialize(answer).map_err(|error| guest.trouble(&ClientError::Broken(error.to_string())))
 }
 
 /// The page of a company without Allod.
 pub async fn one(guest: &Guest, name: &str) -> Shown {
-    let one = read(guest, name).await?;
+    let one = match guest.try_get(&Url::new("/v1/companies").part(name)).await {
+        Ok(answer) => parsed(guest, &answer)?,
+        Err(error) => return choices::which(guest, &error, company_path).await,
+    };
     if let Some(peer) = one.who.peer.as_deref().filter(|peer| *peer != name) {
         return Ok(go(&company_path(peer)));
     }
     let (speech, who, name) = (&guest.speech, &one.who, &one.who.company);
     let mut requests = open_requests(guest).await?;
-    requests.retain(|request| key(text(&request["who"])) == key(name));
+    requests.retain(|request| went_to(request, &one));
     let sure = one.holds.iter().filter(|hold| hold.sure).count();
     let title = match sure {
+        0 if one.shop => "page-register-one-shop",
         0 => "page-register-one-unknown",
         _ if one.known_by == ["typed"] => "page-register-one-noted",
         _ => "page-register-one",
     };
-    let (new, held) = (Url::new("/requests/new").with("who", name), holdings(guest, &one).await);
+    let (new, held) = (Url::new("/requests/new").with("who", &who.handle), holdings(guest, &one).await);
     let content = html! {
         (back("/companies", speech.word("page-place-companies")))
         div.top {
             h1 { (speech.say(title, [("name", name.into()), ("count", sure.into()), ("more", (one.holds.len() - sure).into())])) }
-            p.lead { (speech.word("page-register-one-lead")) }
+            p.lead { (speech.word(if one.shop { "page-register-shop-lead" } else { "page-register-one-lead" })) }
+            (same::namesakes(guest, &one))
         }
         (held)
         section.part {
@@ -210,19 +254,11 @@ pub async fn one(guest: &Guest, name: &str) -> Shown {
                 li { a href=(new.as_str()) { (speech.word("page-register-other")) } }
             }
         }
-        section.part {
-            h2 { (speech.word("page-register-where")) }
-            p { @for line in [&who.legal_name, &who.email, &who.address, &who.web].into_iter().flatten() { (bdi(&line.replace('\n', ", "))) br; }
-                @if who.guessed { b { (speech.word("page-register-guessed")) } } @else if !who.is_reachable() { (speech.word("page-register-nowhere")) }
-            }
-            p.actions {
-                a href=(Url::new("/companies/add").with("name", name).as_str()) { (speech.word(if who.guessed { "page-register-confirm" } else { "page-register-say-where" })) }
-                a href=(Url::new("/companies/search").with("q", name).with("name", name).as_str()) { (speech.word("page-directory-search")) }
-            }
-        }
+        (choices::recipient(guest, who))
+        (same::section(guest, &one))
         details {
             summary { (speech.word("page-register-not-mine")) }
-            form.opened method="post" action=(guest.to(&format!("{}/remove", company_path(name)))) {
+            form.opened method="post" action=(guest.to(&format!("{}/remove", company_path(&who.handle)))) {
                 p { (speech.word("page-register-remove-how")) }
                 div.actions { button.second { (speech.word("page-register-remove")) } }
             }
@@ -232,8 +268,8 @@ pub async fn one(guest: &Guest, name: &str) -> Shown {
 }
 
 /// What a connected company has besides its loans.
-pub async fn besides_loans(guest: &Guest, name: &str) -> Result<Markup, Trouble> {
-    let mut one = read(guest, name).await?;
+pub async fn besides_loans(guest: &Guest, one: &CompanyJson) -> Result<Markup, Trouble> {
+    let mut one = one.clone();
     one.holds.retain(|hold| hold.by != "peer");
     if one.holds.is_empty() {
         return Ok(html! {});
@@ -242,83 +278,25 @@ pub async fn besides_loans(guest: &Guest, name: &str) -> Result<Markup, Trouble>
     Ok(html! { section.part { h2 { (guest.speech.word("page-register-besides")) } (held) } })
 }
 
-/// Each thing with the person's value for it, how Allod knows, and a way to say yes or no.
-async fn holdings(guest: &Guest, one: &CompanyJson) -> Markup {
-    // Without own details there are no values to show.
-    let mine = own_details(guest).await.unwrap_or_default();
-    let (speech, name) = (&guest.speech, &one.who.company);
-    let value = |hold: &HoldJson| match one.mail.first() {
-        Some(mail) if hold.by == "mail" && hold.what == "email" => mail.to.clone(),
-        _ => {
-            let fields = mine.iter().filter(|field| answers(&hold.what, text(&field["path"])));
-            // A value that was written after the note may not be the one that the company has.
-            let known_at = hold.since.as_deref().and_then(parse_rfc3339);
-            let is_newer = hold.sure && fields.clone().any(|field| time(&field["at"]) > known_at);
-            let thing = of_fields(speech, fields).into_iter().next().filter(|_| !is_newer);
-            thing.map(|thing| thing.value).unwrap_or_default()
-        }
-    };
-    let action = format!("{}/note", company_path(name));
-    html! {
-        @if !one.holds.is_empty() { dl.record { @for hold in &one.holds {
-            @let value = Some(value(hold)).filter(|value| !value.is_empty()).unwrap_or_else(|| in_sentence(speech, &hold.what));
-            @let label = label(speech, &hold.what);
-            div {
-                dt { @if label == hold.what { (speech.word("page-register-other-thing")) } @else { (bdi(&label)) } }
-                dd.value { @if hold.sure { (marked(bdi(&value))) } @else { (bdi(&value)) } }
-                dd.small.soft { (evidence(speech, one, hold)) }
-                @if !hold.sure || hold.by == "typed" {
-                    dd.small { form.actions method="post" action=(guest.to(&action)) {
-                        input type="hidden" name="what" value=(hold.what);
-                        @if !hold.sure { button.plain { (speech.word("page-register-yes")) span.unseen { " " (label) } } }
-                        button.plain name="not" value="true" { (speech.word("page-register-no")) span.unseen { " " (label) } }
-                    } }
-                }
-            }
-        } } }
-        @let what = Field::text("what", speech.say("page-register-note-what", [("name", name.into())]), "");
-        (guest.drawer(speech.word("page-register-note"), &action, "page-register-note-do", what.render()))
-    }
-}
-
-fn evidence(speech: &Speech, one: &CompanyJson, hold: &HoldJson) -> Markup {
-    html! {
-        @match (hold.by.as_str(), &one.bank) {
-            ("mail", _) if hold.what == "email" => {
-                @for mail in one.mail.iter().take(3) {
-                    (speech.say("page-register-mails", [("count", u64::from(mail.mails).into()), ("sender", (&mail.sender).into()), ("bills", u64::from(mail.purchases).into())])) " "
-                    @if !mail.last.is_empty() { (speech.say("page-register-last", [("day", speech.day(&mail.last).into())])) " " }
-                    @if !mail.proven { (speech.word("page-register-unproven")) " " }
-                }
-            }
-            ("bank", Some(paid)) if hold.sure => {
-                (speech.say("companies-by-bank", [("count", paid.payments.into())])) ". "
-                (speech.say("page-register-last", [("day", speech.day(&paid.last).into())])) " "
-                a href=(Url::new("/insights").part(&paid.name).as_str()) { (speech.word("page-register-charges")) }
-            }
-            _ => (speech.word(if hold.sure { "page-register-you-noted" } else { "page-register-maybe" })),
-        }
-    }
-}
-
 async fn note(guest: Guest, name: String, sent: Sent) -> Shown {
     if !sent.one("what").is_empty() {
-        let note = json!({ "what": [sent.one("what")], "not": sent.one("not") == "true" });
-        guest.post(&Url::new("/v1/companies").part(&name).word("note"), note).await?;
-        guest.say_next(html! { span.best { (guest.speech.say("companies-noted", [("name", (&name).into())])) } });
+        let note = json!({ "what": [sent.one("what")], "not": sent.one("not") == "true", "since": sent.some("since") });
+        let noted = guest.post(&Url::new("/v1/companies").part(&name).word("note"), note).await?;
+        let said = guest.speech.say("companies-noted", [("name", text(&noted["company"]).into())]);
+        return Ok(guest.done(&company_path(noted["peer"].as_str().unwrap_or(&name)), said));
     }
     Ok(go(&company_path(&name)))
 }
 
 async fn remove(guest: Guest, name: String) -> Shown {
-    guest.post(&Url::new("/v1/companies").part(&name).word("remove"), json!({})).await?;
-    Ok(guest.tell("/companies", guest.speech.say("companies-removed", [("name", (&name).into())])))
+    let removed = guest.post(&Url::new("/v1/companies").part(&name).word("remove"), json!({})).await?;
+    Ok(guest.tell("/companies", guest.speech.say("companies-removed", [("name", text(&removed["company"]).into())])))
 }
 
 /// The companies whose first mail or payment is recent.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (mut all, speech, now) = (companies(&reader.get(&brief()).await?), &reader.speech, time_text::now());
-    all.retain(|one| one.known_by != ["typed"]);
+    all.retain(|one| one.known_by != ["typed"] && !one.shop);
     let is_new = |one: &&CompanyJson| {
         let first = one.first.as_deref().and_then(parse_rfc3339);
         first.is_some_and(|first| u128::from(now.as_millis().abs_diff(first.as_millis())) < NEW_FOR.as_millis())
@@ -336,10 +314,10 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         }
         [one] => {
             let title = speech.say("page-register-new", [("name", (&one.who.company).into())]);
-            Item::new(Rank::NewCompany, title, company_path(&one.who.company), summary(speech, one))
+            Item::new(Rank::NewCompany, title, company_path(&one.who.handle), summary(speech, one))
         }
         _ => {
-            let names: Vec<_> = new.iter().map(|one| company(&one.who.company)).collect();
+            let names: Vec<_> = new.iter().map(|one| link(one)).collect();
             let title = speech.say("page-register-news", [("count", new.len().into())]);
             Item::new(Rank::NewCompany, title, "/companies".to_owned(), html! { (speech.some_of(&names)) "." })
         }

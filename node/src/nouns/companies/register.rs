@@ -1,179 +1,187 @@
-//! Joins what is known about companies, by their names.
+//! Joins what is known about companies, and finds the one that a name stands for.
 //!
-//! Three sorts of records have the kind `company`: what the person typed (`company/corner-shop`), what the mail of one sender shows
-//! (`company/corner-shop.fr`), and a name that the person took off the list (`company/corner-shop_removed`). Payments and relationships are
-//! not copied into records. They are joined at each reading, so the register follows every import and every undo.
+//! Notes, mail and payments are joined by their names. A peer chose its own name, so it joins a company only where the
+//! person merged the two. Payments and relationships are not copied into records. They are joined at each reading, so
+//! the register follows every import and every undo.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+mod entry;
+
+use std::{
+    cmp::Reverse,
+    collections::{HashMap, HashSet},
+};
 
 use allod_protocol::{
-    command::{Answer, Command, Input, NodeKind, Page, PeerState, PeerView, SetItem},
-    path::{Path, RecordPath},
-    value::{Scalar, Value},
+    command::{Answer, Command, NodeKind, PeerState, PeerView},
+    path::RecordPath,
 };
-use serde::{Deserialize, Serialize};
-use serde_json::{Map, Value as Json};
-use utoipa::ToSchema;
 
+pub use self::entry::{Entry, ID_PREFIX, Merge};
+use super::{paid::PaidJson, stored::Stored};
 use crate::{
-    api::{
-        Api, answered,
-        input::{field_path, read_kind, record_path},
-    },
-    daemon::limits::PAGE_MAX,
+    api::{Api, answered},
     failure::{Failure, NodeRefusal},
-    import::{
-        mail::{Sender, is_filler, key, label},
-        record_name,
-    },
-    index::Index,
-    json,
-    nouns::records::search::with_index,
+    import::mail::{Sender, is_filler, key, label},
 };
 
-/// One record with its values.
-pub struct Stored {
-    pub path: RecordPath,
-    fields: Map<String, Json>,
+/// All that the register is made of.
+#[derive(Clone)]
+pub struct Sources {
+    stored: Vec<Stored>,
+    pub merges: Vec<Merge>,
+    /// Each with whether a payment shows that it is a company.
+    payees: Vec<(PaidJson, bool)>,
+    peers: Vec<PeerView>,
 }
 
-impl Stored {
-    pub async fn all(api: &Api, kind: &str) -> Result<Vec<Self>, Failure> {
-        let (mut all, mut after) = (Vec::new(), None);
-        loop {
-            let command = Command::Export { kind: Some(read_kind(kind)?), page: Page { limit: PAGE_MAX, after } };
-            answered!(Answer::Exported(listing) = api.ask(command).await?);
-            all.extend(listing.items.into_iter().map(|record| Self {
-                fields:
-                    record.fields.iter().map(|(name, field)| (name.to_string(), json::to_json(&field.value))).collect(),
-                path: record.record,
-            }));
-            after = listing.next;
-            if after.is_none() {
-                all.sort_by_cached_key(|record| record.path.to_string());
-                return Ok(all);
-            }
-        }
+impl Sources {
+    pub async fn read(api: &Api) -> Result<Self, Failure> {
+        Self::without_peers(api).await?.with_peers(api).await
     }
 
-    pub fn text(&self, name: &str) -> Option<String> {
-        self.fields.get(name)?.as_str().filter(|text| !text.is_empty()).map(str::to_owned)
+    async fn without_peers(api: &Api) -> Result<Self, Failure> {
+        let mut stored = Stored::all(api, "company").await?;
+        let merges = stored.iter().filter_map(Merge::of).collect();
+        stored.retain(|record| Merge::of(record).is_none());
+        Ok(Self { stored, merges, payees: PaidJson::all(api).await?, peers: Vec::new() })
     }
 
-    /// Since when the person says that the company has each thing; `None` where the person says that it does not.
-    pub fn notes(&self) -> BTreeMap<String, Option<String>> {
-        let notes = self.fields.get("has").and_then(Json::as_object).into_iter().flatten();
-        notes.map(|(what, since)| (what.clone(), since.as_str().map(str::to_owned))).collect()
+    async fn with_peers(self, api: &Api) -> Result<Self, Failure> {
+        answered!(Answer::Peers(peers) = api.ask(Command::Peers).await?);
+        Ok(Self { peers, ..self })
     }
 
-    pub fn sender(&self) -> Option<Sender> {
-        let text = |name| self.text(name).unwrap_or_default();
-        let count = |name: &str| self.fields.get(name).and_then(|count| count.as_u64()?.try_into().ok()).unwrap_or(0);
-        Some(Sender {
-            sender: self.text("sender")?,
-            name: self.text("name")?,
-            proven: self.fields.get("proven") == Some(&Json::Bool(true)),
-            mails: count("mails"),
-            purchases: count("purchases"),
-            ads: count("ads"),
-            first: text("first"),
-            last: text("last"),
-            to: text("to"),
-            reply: text("reply"),
-        })
+    /// Where there is nothing to join them with, the relationships need not be read. They may be thousands.
+    fn is_empty(&self) -> bool {
+        self.stored.is_empty() && self.merges.is_empty() && self.payees.is_empty()
     }
-
-    /// The keys of a company that was taken off the list.
-    pub fn removed(&self) -> impl Iterator<Item = &str> {
-        self.fields.get("removed").and_then(Json::as_array).into_iter().flatten().filter_map(Json::as_str)
-    }
-}
-
-/// One company.
-#[derive(Default)]
-pub struct Entry {
-    pub name: String,
-    /// Every name under which it is known, as [`key`] makes them.
-    pub keys: Vec<String>,
-    pub peer: Option<PeerView>,
-    pub typed: Option<Stored>,
-    /// The best evidence comes first.
-    pub senders: Vec<Sender>,
-    pub paid: Option<PaidJson>,
-    records: Vec<RecordPath>,
 }
 
 #[derive(Default)]
 pub struct Register {
-    pub entries: Vec<Entry>,
+    entries: Vec<Entry>,
+    /// By the keys of their names. A peer's name is not among them.
     places: HashMap<String, usize>,
-    /// Those who were only paid by transfer. They are not listed, but the person can name them.
-    unlisted: Vec<PaidJson>,
+    domains: HashMap<String, usize>,
+    /// By `c-` id.
+    relationships: HashMap<String, usize>,
+    /// The places and `c-` ids of the peers, by the keys of their petnames.
+    petnames: HashMap<String, Vec<(usize, String)>>,
 }
+
+/// An entry that a text fits, and the `c-` id of the peer in it that the text singles out.
+type Fit = (usize, Option<String>);
 
 impl Register {
     pub async fn read(api: &Api) -> Result<Self, Failure> {
-        Self::join(api, Stored::all(api, "company").await?, payees(api).await?).await
+        Ok(Self::join(Sources::read(api).await?))
     }
 
-    /// Where there is nothing to join them with, the relationships are not read. They may be thousands.
-    pub async fn unless_empty(api: &Api) -> Result<Self, Failure> {
-        let (stored, payees) = (Stored::all(api, "company").await?, payees(api).await?);
-        if stored.is_empty() && payees.is_empty() { Ok(Self::default()) } else { Self::join(api, stored, payees).await }
+    /// The company or the peer that `who` names.
+    pub async fn find(api: &Api, who: &str) -> Result<Entry, Failure> {
+        let sources = Sources::without_peers(api).await?;
+        if sources.is_empty()
+            && let Ok(Answer::Peer(peer)) = api.ask(Command::Peer { name: who.to_owned() }).await
+        {
+            return Self::join(Sources { peers: vec![*peer], ..sources }).take(who);
+        }
+        Self::join(sources.with_peers(api).await?).take(who)
     }
 
     /// The companies that are not connected.
     pub async fn without_allod(api: &Api) -> Result<Vec<Entry>, Failure> {
-        let mut entries = Self::unless_empty(api).await?.entries;
-        entries.retain(|entry| entry.peer.as_ref().is_none_or(|peer| peer.state == PeerState::Closed));
-        entries.retain(|entry| !entry.records.is_empty() || entry.paid.is_some());
+        let sources = Sources::without_peers(api).await?;
+        if sources.is_empty() {
+            return Ok(Vec::new());
+        }
+        let mut entries = Self::join(sources.with_peers(api).await?).listed();
+        entries.retain(|entry| !entry.is_connected() && !(entry.keys.is_empty() && entry.typed.is_empty()));
         Ok(entries)
     }
 
-    async fn join(api: &Api, stored: Vec<Stored>, mut payees: Vec<(PaidJson, bool)>) -> Result<Self, Failure> {
-        answered!(Answer::Peers(peers) = api.ask(Command::Peers).await?);
+    pub fn join(Sources { stored, merges, mut payees, peers }: Sources) -> Self {
         let mut register = Self::default();
         let removed: HashSet<String> = stored.iter().flat_map(Stored::removed).map(str::to_owned).collect();
-        let is_listed = |peer: &PeerView| match peer.state {
-            PeerState::Pending => false,
-            PeerState::Closed => !removed.contains(&key(&peer.peer)),
-            _ => true,
-        };
-        for peer in peers.into_iter().filter(|peer| peer.kind == Some(NodeKind::Vendor) && is_listed(peer)) {
-            // Two relationships are never one company, however alike their names are.
-            let entry = register.entry(None, &peer.peer, &[key(&peer.peer)]);
-            entry.peer = Some(peer);
+        for merge in merges {
+            register.add_merge(merge);
+        }
+        for peer in peers {
+            register.add_peer(peer, &removed);
         }
         let mut senders = Vec::new();
         for record in stored.into_iter().filter(|record| record.removed().next().is_none()) {
-            if let Some(sender) = record.sender() {
-                senders.push((sender, record.path));
-                continue;
+            match record.sender() {
+                Some(sender) => senders.push((sender, record.path)),
+                None => register.add_typed(record),
             }
-            let name = record.text("name").unwrap_or_else(|| record.path.id.to_string());
-            let keys = [key(&name)];
-            let entry = register.entry(register.place(&keys), &name, &keys);
-            entry.records.push(record.path.clone());
-            entry.typed.get_or_insert(record);
         }
-        senders
-            .sort_by_key(|(sender, _)| (sender.sender.contains('@'), !sender.proven, std::cmp::Reverse(sender.mails)));
+        senders.sort_by_key(|(sender, _)| (sender.sender.contains('@'), !sender.proven, Reverse(sender.mails)));
         for (sender, record) in senders {
             register.add_sender(sender, record);
         }
         // "Orange" must be there before "Orange Mobile" looks for it.
-        payees.sort_by_key(|(paid, is_unsure)| (*is_unsure, paid.name.len()));
-        for (paid, is_unsure) in payees {
+        payees.sort_by_key(|(paid, is_company)| (!is_company, paid.name.len()));
+        for (paid, is_company) in payees {
             let keys = [key(&paid.name), short_key(&paid.name)];
             let place = register.place(&keys);
-            // A transfer may go to a friend and a fee names nobody, so either only adds to a company that is known otherwise.
-            if place.is_some() || !(is_unsure || keys.iter().any(|key| removed.contains(key))) {
-                register.entry(place, &paid.name, &keys[..1]).add_payments(paid);
-            } else if !removed.contains(&keys[0]) {
-                register.unlisted.push(paid);
+            if place.is_some() || !keys.iter().any(|key| removed.contains(key)) {
+                // A transfer may go to a friend and a fee names nobody, so neither puts anybody on the list.
+                let place = register.entry(place, &paid.name, &keys[..1]);
+                register.entries[place].add_payments(paid, is_company);
             }
         }
-        Ok(register)
+        register.entries.iter_mut().for_each(Entry::put_in_order);
+        for place in 0..register.entries.len() {
+            let entry = &register.entries[place];
+            let mut peers = register.petnames.get(&key(&entry.name)).into_iter().flatten();
+            let is_shared = !entry.keys.is_empty() && peers.any(|(other, _)| *other != place);
+            let namesakes = register.namesakes(place);
+            register.entries[place].is_name_shared = is_shared || !namesakes.is_empty();
+            register.entries[place].namesakes = namesakes;
+        }
+        register
+    }
+
+    fn add_merge(&mut self, merge: Merge) {
+        // A crash in the middle of a merge leaves an older record, whose parts are all in the newer one.
+        let known = merge.peers.iter().find_map(|id| self.relationships.get(id)).copied();
+        let place = self.entry(self.place(&merge.keys).or(known), &merge.name, &merge.keys);
+        self.relationships.extend(merge.peers.iter().map(|id| (id.clone(), place)));
+        self.entries[place].merges.push(merge);
+    }
+
+    fn add_peer(&mut self, peer: PeerView, removed: &HashSet<String>) {
+        let id = peer.id.long();
+        let place = self.entry(self.relationships.get(&id).copied(), &peer.peer, &[]);
+        self.relationships.insert(id.clone(), place);
+        let is_shown = match peer.state {
+            PeerState::Pending => false,
+            // Older homes took a peer off the list by its name.
+            PeerState::Closed => !removed.contains(&id) && !removed.contains(&key(&peer.peer)),
+            _ => true,
+        };
+        self.petnames.entry(key(&peer.peer)).or_default().push((place, id));
+        let entry = &mut self.entries[place];
+        entry.is_listed |= is_shown && peer.kind == Some(NodeKind::Vendor);
+        entry.is_in_sight |= is_shown;
+        entry.peers.push(peer);
+    }
+
+    fn add_typed(&mut self, record: Stored) {
+        let place = match record.text("relationship") {
+            // An export may come from a home with other relationships.
+            Some(id) => self.relationships.get(&id).copied(),
+            None => {
+                let name = record.text("name").unwrap_or_else(|| record.path.id.to_string());
+                let keys = [key(&name)];
+                Some(self.entry(self.place(&keys), &name, &keys))
+            }
+        };
+        if let Some(entry) = place.map(|place| &mut self.entries[place]) {
+            entry.is_listed = true;
+            entry.records.push(record.path.clone());
+            entry.typed.push(record);
+        }
     }
 
     fn add_sender(&mut self, sender: Sender, record: RecordPath) {
@@ -186,8 +194,17 @@ impl Register {
                 (name, place) = (format!("{name} ({})", sender.sender), None);
             }
         }
-        let keys = [key(&name), key(label(&sender.sender)), key(&sender.sender)];
-        let entry = self.entry(place.or_else(|| self.place(&keys)), &name, &keys);
+        let mut keys = vec![key(&name), key(label(&sender.sender)), key(&sender.sender)];
+        let place = place.or_else(|| self.place(&keys));
+        // A company that gets letters could sign a mail with another's name, and so get that one's letters too.
+        if let Some(entry) = place.map(|place| &self.entries[place]).filter(|entry| entry.is_vouched_for()) {
+            let own = key(&entry.name);
+            keys.retain(|key| own.contains(key) || *key == self::key(&sender.sender) && key.starts_with(&own));
+        }
+        let place = self.entry(place, &name, &keys);
+        self.domains.insert(sender.sender.clone(), place);
+        let entry = &mut self.entries[place];
+        entry.is_listed = true;
         entry.senders.push(sender);
         entry.records.push(record);
     }
@@ -196,8 +213,8 @@ impl Register {
         keys.iter().find_map(|key| self.places.get(key)).copied()
     }
 
-    /// The entry at `place`, or a new one. From now on it is also found by these keys.
-    fn entry(&mut self, place: Option<usize>, name: &str, keys: &[String]) -> &mut Entry {
+    /// `place`, or the place of a new entry. From now on it is also found by these keys.
+    fn entry(&mut self, place: Option<usize>, name: &str, keys: &[String]) -> usize {
         let place = place.unwrap_or_else(|| {
             self.entries.push(Entry { name: name.to_owned(), ..Entry::default() });
             self.entries.len() - 1
@@ -208,18 +225,94 @@ impl Register {
                 self.entries[place].keys.push(key.clone());
             }
         }
-        &mut self.entries[place]
+        place
     }
 
-    /// The company of this name or domain. A part of a name is not enough, since a letter must not go to a similar company.
-    pub fn take(mut self, who: &str) -> Result<Entry, Failure> {
-        let place = self.entries.iter().position(|entry| entry.name == who).or_else(|| self.place(&[key(who)]));
-        if let Some(place) = place {
-            return Ok(self.entries.swap_remove(place));
+    /// The companies that the person sees.
+    pub fn listed(mut self) -> Vec<Entry> {
+        self.entries.retain(|entry| entry.is_listed);
+        self.entries
+    }
+
+    /// The company with this id, name or domain. A part of a name is not enough, since a letter must not go to a
+    /// similar company.
+    ///
+    /// # Errors
+    /// `node-no-company`, or `node-several-companies` if a peer has the name too.
+    pub fn take(self, who: &str) -> Result<Entry, Failure> {
+        let fits = self.by_id(who).unwrap_or_else(|| self.by_name(who));
+        self.only(who, fits)
+    }
+
+    /// As [`Register::take`], but a peer is never meant by its name alone. A name that is new gives a new entry.
+    pub fn take_or_add(self, name: &str) -> Result<Entry, Failure> {
+        match self.by_id(name).or_else(|| Some(vec![(self.named(name)?, None)])) {
+            Some(fits) => self.only(name, fits),
+            None => Ok(Entry::named(name)),
         }
-        let paid = self.unlisted.into_iter().find(|paid| key(&paid.name) == key(who));
-        let paid = paid.ok_or_else(|| NodeRefusal::NoCompany { name: who.to_owned() })?;
-        Ok(Entry { paid: Some(paid.clone()), ..Entry::named(&paid.name) })
+    }
+
+    fn only(mut self, who: &str, fits: Vec<Fit>) -> Result<Entry, Failure> {
+        let typed = |(place, peer): &Fit| peer.clone().unwrap_or_else(|| self.entries[*place].id());
+        match fits.as_slice() {
+            [] => Err(NodeRefusal::NoCompany { name: who.to_owned() }.into()),
+            [(place, peer)] => {
+                let entry = self.entries.swap_remove(*place);
+                Ok(Entry { chosen: peer.clone(), ..entry })
+            }
+            [first, .., last] => Err(NodeRefusal::SeveralCompanies {
+                name: who.to_owned(),
+                peer: typed(last),
+                other: typed(first),
+                fits: fits.iter().map(typed).collect::<Vec<_>>().join(", "),
+                sort: if first.1.is_some() { "peers" } else { "both" }.to_owned(),
+            }
+            .into()),
+        }
+    }
+
+    /// `None` if the text is no id. No petname looks like either sort of id.
+    fn by_id(&self, who: &str) -> Option<Vec<Fit>> {
+        if let Some(name) = who.strip_prefix(ID_PREFIX) {
+            return Some(self.place(&[key(name)]).map(|place| (place, None)).into_iter().collect());
+        }
+        let is_meant = |(_, id): &&(usize, String)| who.len() > "c-".len() && id.starts_with(who);
+        let peers = self.petnames.values().flatten().filter(is_meant);
+        Some(peers.map(|(place, id)| (*place, Some(id.clone()))).collect::<Vec<_>>()).filter(|fits| !fits.is_empty())
+    }
+
+    fn named(&self, name: &str) -> Option<usize> {
+        self.domains.get(&name.to_lowercase()).copied().or_else(|| self.place(&[key(name)]))
+    }
+
+    /// The company of this name first, and then the peers.
+    fn by_name(&self, who: &str) -> Vec<Fit> {
+        let mut peers = self.petnames.get(&key(who)).cloned().unwrap_or_default();
+        let is_exact = |(place, id): &(usize, String)| {
+            self.entries[*place].peers.iter().any(|peer| peer.peer == who && peer.id.long() == *id)
+        };
+        if peers.iter().any(is_exact) {
+            peers.retain(is_exact);
+        }
+        // "Ondelle SAS" would pass for Ondelle.
+        let mut named = self.named(who).or_else(|| self.place(&[short_key(who)]).filter(|_| !peers.is_empty()));
+        if let Some(company) = named {
+            peers.retain(|(place, _)| *place != company && self.entries[*place].is_in_sight);
+            // A friend or a customer who was paid by transfer is no second company.
+            let is_person = |(place, _): &(usize, String)| !self.entries[*place].is_listed;
+            if !self.entries[company].is_listed && !peers.is_empty() && peers.iter().all(is_person) {
+                named = None;
+            }
+        }
+        let peers = peers.into_iter().map(|(place, id)| (place, Some(id)));
+        named.map(|place| (place, None)).into_iter().chain(peers).collect()
+    }
+
+    /// The ids of the other entries that go by the name of this one.
+    fn namesakes(&self, place: usize) -> Vec<String> {
+        let name = &self.entries[place].name;
+        let fits = self.by_name(name).into_iter().map(|(other, _)| other);
+        fits.filter(|other| *other != place).map(|other| self.entries[other].id()).collect()
     }
 }
 
@@ -230,111 +323,3 @@ pub fn short_key(name: &str) -> String {
         _ => key(name),
     }
 }
-
-impl Entry {
-    pub fn named(name: &str) -> Self {
-        Self { name: name.to_owned(), keys: vec![key(name)], ..Self::default() }
-    }
-
-    fn add_payments(&mut self, more: PaidJson) {
-        self.paid = Some(match self.paid.take() {
-            None => more,
-            Some(known) => PaidJson {
-                name: if more.payments > known.payments { more.name } else { known.name },
-                payments: known.payments + more.payments,
-                first: known.first.min(more.first),
-                last: known.last.max(more.last),
-            },
-        });
-    }
-
-    /// Writes what the person typed. A company that was taken off the list is on it again.
-    pub async fn write(&self, api: &Api, mut fields: Vec<(&str, Value)>) -> Result<(), Failure> {
-        if let Some(typed) = &self.typed {
-            return set(api, &typed.path, fields).await;
-        }
-        for record in Stored::all(api, "company").await? {
-            if record.removed().any(|removed| removed == key(&self.name)) {
-                remove(api, record.path).await?;
-            }
-        }
-        fields.extend([("name", Value::text(&self.name)), ("added", Value::text(now(api)))]);
-        set(api, &self.record("")?, fields).await
-    }
-
-    /// Removes its records. Its names are kept if mail, payments or an ended relationship would bring it back.
-    pub async fn remove(&self, api: &Api) -> Result<(), Failure> {
-        if self.paid.is_some() || self.peer.is_some() || !self.senders.is_empty() {
-            let keys = Value::List(self.keys.iter().cloned().map(Scalar::Text).collect());
-            set(api, &self.record("_removed")?, vec![("removed", keys)]).await?;
-        }
-        for record in &self.records {
-            remove(api, record.clone()).await?;
-        }
-        Ok(())
-    }
-
-    fn record(&self, ending: &str) -> Result<RecordPath, Failure> {
-        let (mut id, key) = (record_name(&self.name), key(&self.name));
-        // A long name is cut short in an id, and another one may begin the same way.
-        if self::key(&id) != key {
-            id = format!("{id}-{:x}", crate::api::rows::fingerprint(key.as_bytes()));
-        }
-        record_path(&format!("company/{id}{ending}"))
-    }
-}
-
-pub fn now(api: &Api) -> String {
-    crate::time_text::known_time(api.node().clock().now().wall)
-}
-
-async fn set(api: &Api, record: &RecordPath, fields: Vec<(&str, Value)>) -> Result<(), Failure> {
-    let mut items = Vec::new();
-    for (name, value) in fields {
-        let path = field_path(&format!("{record}/{name}"))?;
-        items.push(SetItem { path, explicit: Some(value.kind_of()), schema: None, input: Input::Typed(value) });
-    }
-    if !items.is_empty() {
-        api.ask(Command::Set { items, about: Vec::new() }).await?;
-        api.changed([record.to_string()]).await;
-    }
-    Ok(())
-}
-
-async fn remove(api: &Api, record: RecordPath) -> Result<(), Failure> {
-    api.ask(Command::Remove { path: Path::Record(record.clone()) }).await?;
-    api.changed([record.to_string()]).await;
-    Ok(())
-}
-
-/// Everybody whom the person paid, and whether no payment shows that it is a company.
-async fn payees(api: &Api) -> Result<Vec<(PaidJson, bool)>, Failure> {
-    let (books, mut payees) = (with_index(api, Index::books).await?, BTreeMap::new());
-    for (payee, day) in books.payments.iter().filter_map(|payment| Some((payment.payee.as_ref()?, payment.day))) {
-        let (_, payments, _, last, is_unsure) = payees.entry(&payee.key).or_insert((&payee.name, 0, day, day, true));
-        (*payments, *last, *is_unsure) = (*payments + 1, day, *is_unsure && !payee.is_company());
-    }
-    let payees = payees.into_values().map(|(name, payments, first, last, is_unsure)| {
-        (PaidJson { name: name.clone(), payments, first: noon(first), last: noon(last) }, is_unsure)
-    });
-    Ok(payees.collect())
-}
-
-/// A payment has a day and no time. Noon in UTC is that day almost everywhere.
-fn noon(day: jiff::civil::Date) -> String {
-    format!("{day}T12:00:00.000Z")
-}
-
-/// The payments to one company.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct PaidJson {
-    /// What the bank calls it.
-    pub name: String,
-    pub payments: u64,
-    pub first: String,
-    pub last: String,
-}
-
-/// A change reads the register before it writes, so changes take turns.
-#[derive(Default)]
-pub struct Turn(pub tokio::sync::Mutex<()>);

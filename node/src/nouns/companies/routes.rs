@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use allod_protocol::{
     codec::Coded,
-    command::PeerState,
     value::{Scalar, Value},
 };
 use axum::Json;
@@ -12,20 +11,23 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{
-    directory::{self, Directory},
-    register::{Entry, Register, Stored, Turn, now},
+    directory::{self, Directory, Match},
+    register::Register,
+    stored::{Stored, Turn, now},
     things,
     who::{self, CompanyJson},
 };
 use crate::{
     api::{
-        Api, Body, Items, Parameters, PathPart, Reply, Routes, routes,
+        Api, Body, Items, Parameters, PathPart, Reply, Routes, read_time, routes,
         rows::{Row, fingerprint},
     },
     failure::{Failure, NodeRefusal},
     import::mail::key,
     letter::is_email,
     messages::{plain, plain_lines},
+    nouns::records::sender::sender,
+    time_text::known_time,
 };
 
 pub use super::directory::ListedJson;
@@ -54,6 +56,7 @@ pub fn routes() -> Routes {
         ]
     )
     .merge(super::mail::routes())
+    .merge(super::merge::routes())
 }
 
 /// What `POST /v1/companies` takes. What is left out stays as it is, and an empty text clears it.
@@ -78,6 +81,8 @@ pub struct CompanyNoteRequest {
     /// The company does not have these. This ends a note or a guess, but not what is proven.
     #[serde(default)]
     not: bool,
+    /// Since when it has them, RFC 3339; now unless given.
+    since: Option<String>,
 }
 
 /// What `POST /v1/directory` takes.
@@ -99,7 +104,7 @@ pub struct DirectoryJson {
     pub items: Vec<ListedJson>,
 }
 
-/// Who has something of the person, by name.
+/// Who has something of the person: contracts first and shops last, each by name.
 #[utoipa::path(get, path = "/v1/companies", responses((status = 200, body = Items<CompanyJson>)),
     params(
         ("has" = Option<String>, Query, description = "Only those that have or may have this: a word like `address`, or a path"),
@@ -109,15 +114,16 @@ async fn companies_list(api: Api, parameters: Parameters) -> Reply<Items<Company
     Ok(Json(Items::all(match has {
         Some(what) => who::having(&api, &what).await?,
         None if is_brief => {
-            let mut entries = Register::without_allod(&api).await?;
-            entries.sort_by_cached_key(|entry| key(&entry.name));
-            entries.iter().map(|entry| CompanyJson::of(entry, &[], None)).collect()
+            let entries = Register::without_allod(&api).await?;
+            let mut all: Vec<_> = entries.iter().map(|entry| CompanyJson::of(entry, &[], Match::default())).collect();
+            all.sort_by_cached_key(CompanyJson::rank);
+            all
         }
         None => who::all(&api).await?,
     })))
 }
 
-/// One company, by its name or its domain.
+/// One company, by its name, its domain or its id. A name that fits a peer and another company is refused.
 #[utoipa::path(get, path = "/v1/companies/{who}", responses((status = 200, body = CompanyJson)))]
 async fn companies_show(api: Api, PathPart(who): PathPart) -> Reply<CompanyJson> {
     who::one(&api, &who).await.map(Json)
@@ -132,7 +138,8 @@ fn words(text: &str, what: &str) -> Result<String, Failure> {
     if key(&text).is_empty() || text.chars().count() > WORDS_MAX { Err(bad(what)) } else { Ok(text) }
 }
 
-/// Adds a company, or says where the letters to a known one go.
+/// Adds a company, or says where the letters to a known one go, which confirms that recipient. A peer is meant only
+/// by its `c-` id, or after a merge.
 #[utoipa::path(post, path = "/v1/companies", request_body = CompanyRequest, responses((status = 200, body = CompanyJson)))]
 async fn companies_add(api: Api, Body(request): Body<CompanyRequest>) -> Reply<CompanyJson> {
     let (name, mut fields) = (words(&request.name, "name")?, Vec::new());
@@ -149,8 +156,9 @@ async fn companies_add(api: Api, Body(request): Body<CompanyRequest>) -> Reply<C
     }
     let turn = api.kept::<Turn>();
     let _turn = turn.0.lock().await;
-    Register::read(&api).await?.take(&name).unwrap_or_else(|_| Entry::named(&name)).write(&api, fields).await?;
-    who::one(&api, &name).await.map(Json)
+    let entry = Register::read(&api).await?.take_or_add(&name)?;
+    entry.write(&api, entry.addressed().or(entry.noted()), fields).await?;
+    who::one(&api, &entry.id()).await.map(Json)
 }
 
 /// Notes what a company has, or does not have.
@@ -163,8 +171,9 @@ async fn companies_note(
 ) -> Reply<CompanyJson> {
     let turn = api.kept::<Turn>();
     let _turn = turn.0.lock().await;
-    let entry = who::entry(&api, &who).await?;
-    let mut notes = entry.typed.as_ref().map(Stored::notes).unwrap_or_default();
+    let entry = Register::find(&api, &who).await?;
+    let since = request.since.as_deref().map(read_time).transpose()?.map_or_else(|| now(&api), known_time);
+    let mut notes = entry.noted().map(Stored::notes).unwrap_or_default();
     for what in &request.what {
         let what = words(what, "thing")?;
         let what = if things::is_path(&what) { &what } else { things::thing(&what) };
@@ -172,12 +181,12 @@ async fn companies_note(
             notes.retain(|noted, _| !things::answers(noted, what));
             notes.insert(what.to_owned(), None);
         } else {
-            notes.entry(what.to_owned()).or_default().get_or_insert_with(|| now(&api));
+            notes.entry(what.to_owned()).or_default().get_or_insert_with(|| since.clone());
         }
     }
     let notes = notes.into_iter().map(|(what, since)| (what, since.map_or(Scalar::Boolean(false), Scalar::Text)));
-    entry.write(&api, vec![("has", Value::Map(notes.collect()))]).await?;
-    who::one(&api, &entry.name).await.map(Json)
+    entry.write(&api, entry.noted(), vec![("has", Value::Map(notes.collect()))]).await?;
+    who::one(&api, &entry.id()).await.map(Json)
 }
 
 /// Takes a company off the list until the person adds it again. The company is told nothing.
@@ -185,12 +194,12 @@ async fn companies_note(
 async fn companies_remove(api: Api, PathPart(who): PathPart) -> Reply<CompanyJson> {
     let turn = api.kept::<Turn>();
     let _turn = turn.0.lock().await;
-    let entry = who::entry(&api, &who).await?;
-    if entry.peer.as_ref().is_some_and(|peer| peer.state != PeerState::Closed) {
-        return Err(NodeRefusal::CompanyConnected { name: entry.name }.into());
+    let entry = Register::find(&api, &who).await?;
+    if entry.is_connected() {
+        return Err(NodeRefusal::CompanyConnected { name: entry.peers[0].peer.clone() }.into());
     }
     entry.remove(&api).await?;
-    Ok(Json(CompanyJson::of(&entry, &[], None)))
+    Ok(Json(CompanyJson::of(&entry, &[], Match::default())))
 }
 
 /// The fingerprints of the companies that `discover` listed last.
@@ -206,7 +215,7 @@ impl Row for Discovered {
 /// The companies that mail and payments show, and which of them are new since the last time that this was asked.
 #[utoipa::path(post, path = "/v1/discover", responses((status = 200, body = Items<CompanyJson>)))]
 async fn companies_discover(api: Api) -> Reply<Items<CompanyJson>> {
-    let mut entries = Register::read(&api).await?.entries;
+    let mut entries = Register::read(&api).await?.listed();
     entries.retain(|entry| entry.paid.is_some() || !entry.senders.is_empty());
     let mut companies = who::described(&api, &entries).await?;
     let listed = entries.iter().map(|entry| fingerprint(key(&entry.name).as_bytes())).take(DISCOVERED_MAX).collect();
@@ -221,11 +230,11 @@ async fn companies_discover(api: Api) -> Reply<Items<CompanyJson>> {
 #[utoipa::path(get, path = "/v1/directory", responses((status = 200, body = DirectoryJson)), params(("q" = Option<String>, Query)))]
 async fn companies_find(api: Api, parameters: Parameters) -> Reply<DirectoryJson> {
     let text = parameters.one("q")?.unwrap_or_default();
-    let (entries, directory) = (Register::read(&api).await?.entries, Directory::load(&api).await?);
-    let (matches, found) = (directory.matches(&entries), directory.find(&text));
+    let (entries, directory) = (Register::read(&api).await?.listed(), Directory::load(&api).await?);
+    let (matches, found) = (directory.matches(&entries, &sender(&api).await?.country), directory.find(&text));
     let item = |listed: &&ListedJson| {
-        let place = matches.iter().position(|known| known.is_some_and(|known| std::ptr::eq(known, *listed)));
-        ListedJson { known_as: place.map(|place| entries[place].name.clone()), ..(*listed).clone() }
+        let place = matches.iter().position(|known| known.listed.is_some_and(|known| std::ptr::eq(known, *listed)));
+        ListedJson { known_as: place.map(|place| entries[place].handle()), ..(*listed).clone() }
     };
     let (found, items) = (found.len(), found.iter().take(FOUND_MAX).map(item).collect());
     Ok(Json(DirectoryJson { companies: directory.companies.len(), date: directory.date, found, items }))

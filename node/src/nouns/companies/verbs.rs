@@ -7,18 +7,22 @@ use clap::{Args, Subcommand};
 use serde_json::json;
 
 use super::{
+    merge::consequences,
     routes::{CompanyRequest, DirectoryJson, ListedJson},
     things,
-    who::CompanyJson,
+    who::{CompanyJson, Who},
 };
 use crate::{
-    cli::{Done, Ending, Page, Pages, Row, Screen, Session, answers, forms},
+    cli::{Consent, Done, Ending, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::Url,
     import::mail::Survey,
     messages::{Facts, plain},
-    nouns::imports::{
-        batch::send_survey,
-        files::{Content, Files, last_part},
+    nouns::{
+        imports::{
+            batch::send_survey,
+            files::{Content, Files, last_part},
+        },
+        peers::shown::unproven_of,
     },
 };
 
@@ -46,6 +50,15 @@ enum Action {
         not: bool,
     },
     Remove {
+        who: String,
+    },
+    Merge {
+        who: String,
+        into: String,
+        #[arg(long, short)]
+        yes: bool,
+    },
+    Reset {
         who: String,
     },
     Find {
@@ -77,6 +90,10 @@ pub async fn companies(session: &Session, args: CompaniesArgs) -> Done {
             let Some(removed) = screen.json_or::<CompanyJson>(&answer)? else { return Ok(()) };
             return screen.say("companies-removed", &Facts::none().text("name", plain(&removed.who.company)));
         }
+        Some(Action::Merge { who, into, yes }) => (merge(session, &who, &into, yes).await?, Some("companies-merged")),
+        Some(Action::Reset { who }) => {
+            (session.post(&url.part(&who).word("reset"), json!({})).await?, Some("companies-apart"))
+        }
         Some(Action::Show { who }) => (session.get(&url.part(&who)).await?, None),
         Some(Action::Add(new)) => (session.post(&url, json!(new)).await?, Some("companies-added")),
         Some(Action::Note { who, what, not }) => {
@@ -90,12 +107,63 @@ pub async fn companies(session: &Session, args: CompaniesArgs) -> Done {
         screen.say(done, &facts)?;
     }
     show(screen, &company)?;
-    let next = match &company.who {
-        who if who.peer.is_none() && who.guessed => "companies-next-check",
-        who if who.peer.is_none() && !who.is_reachable() => "companies-next-address",
-        _ => "companies-next-ask",
-    };
-    screen.say(next, &facts)
+    let (who, facts) = (&company.who, facts.text("who", &company.who.handle));
+    if let Some(other) = company.namesakes.first() {
+        screen.say("companies-namesake", &facts.clone().text("other", other))?;
+    }
+    if who.needs_country {
+        screen.say("companies-next-country", &facts)?;
+    }
+    let next = if who.peer.is_some() || who.is_confirmed() { "companies-next-ask" } else { how_to_address(who) };
+    screen.say(next, &facts.text("claims", who.claimed_by()))
+}
+
+/// What goes with a letter whose recipient the person has not confirmed.
+pub fn say_how_to_address(screen: &Screen, who: &Who) {
+    let facts = Facts::none().text("name", &who.company).text("who", who.letter_handle());
+    if who.needs_country {
+        screen.note(&screen.text("companies-next-country", &facts));
+    }
+    screen.note(&screen.text(how_to_address(who), &facts.text("claims", who.claimed_by())));
+}
+
+fn how_to_address(who: &Who) -> &'static str {
+    match who.claims.is_empty() {
+        _ if who.guessed => "companies-next-check",
+        true => "companies-next-address",
+        false => "companies-next-choose",
+    }
+}
+
+/// Says what follows, and asks. The yes is for the two that were shown, so it goes by their ids.
+async fn merge(session: &Session, who: &str, into: &str, yes: bool) -> Done<serde_json::Value> {
+    let (screen, consent, url) = (&session.screen, asking::consent(yes), Url::new("/v1/companies"));
+    let who: CompanyJson = session.fetch(&url.clone().part(who)).await?;
+    let into: CompanyJson = session.fetch(&url.clone().part(into)).await?;
+    let url = url.part(&who.who.id).word("merge");
+    let would_be = session.post(&url, json!({ "into": into.who.id, "dry_run": true })).await?;
+    if consent == Consent::Asked || !screen.is_json() {
+        let merged: CompanyJson = answers::read(&would_be)?;
+        for one in [&who, &into] {
+            let mut known = vec![evidence(screen, one)];
+            known.extend(one.mail.iter().map(|mail| plain(&mail.sender)));
+            screen.note(&format!("  {} ({})", plain(&one.who.company), known.join(", ")));
+        }
+        consequences(&merged).iter().for_each(|(id, facts)| screen.note(&screen.text(id, facts)));
+        for peer in &merged.peers {
+            screen.note(&format!("{}{}{}", plain(peer), screen.word("label-colon"), unproven_of(session, peer).await));
+        }
+        screen.note(&screen.text("companies-merge-undo", &Facts::none().text("who", &merged.who.handle)));
+    }
+    asking::confirm_or_end(session, consent, "companies-merge-ask", &Facts::none()).await?;
+    session.post(&url, json!({ "into": into.who.id })).await
+}
+
+/// "58 mails, 61 payments".
+fn evidence(screen: &Screen, company: &CompanyJson) -> String {
+    let each = company.counts().into_iter().map(|(id, count)| screen.text(id, &Facts::none().number("count", count)));
+    let others = company.known_by.iter().filter(|way| ["typed", "peer"].contains(&way.as_str()));
+    each.chain(others.map(|way| screen.word(&format!("companies-by-{way}")))).collect::<Vec<_>>().join(", ")
 }
 
 fn row(screen: &Screen, company: &CompanyJson) -> Row {
@@ -106,17 +174,16 @@ fn row(screen: &Screen, company: &CompanyJson) -> Row {
         });
         names.collect::<Vec<_>>().join(", ")
     };
-    let evidence = |way: &String| {
-        let count = if way == "bank" { company.bank.as_ref().map_or(0, |paid| paid.payments) } else { company.mails() };
-        screen.text(&format!("companies-by-{way}"), &Facts::none().number("count", count))
+    let name = match &company.who {
+        who if who.handle == who.company => plain(&who.company),
+        who => format!("{} ({})", plain(&who.company), forms::short(&who.handle)),
     };
-    let evidence = company.known_by.iter().map(evidence).collect::<Vec<_>>().join(", ");
     let [first, last] = [&company.first, &company.last].map(|time| forms::day(screen, time));
     vec![
-        ("companies-company", plain(&company.who.company)),
+        ("companies-company", name),
         ("companies-has", holds(true)),
         ("companies-may-have", holds(false)),
-        ("companies-known-by", evidence),
+        ("companies-known-by", evidence(screen, company)),
         ("companies-first", first),
         ("companies-last", last),
     ]
@@ -131,6 +198,8 @@ fn show(screen: &Screen, company: &CompanyJson) -> Done {
     let senders: Vec<_> = company.mail.iter().map(|mail| plain(&mail.sender)).collect();
     let mut lines = row(screen, company);
     lines.extend([
+        ("companies-merged-from", forms::texts(&company.merged)),
+        ("companies-connected-as", forms::texts(&company.peers)),
         ("companies-writes-from", senders.join(", ")),
         ("companies-legal-name", one_line(&who.legal_name)),
         ("companies-thing-email", one_line(&who.email)),

@@ -3,15 +3,19 @@
 use std::collections::HashMap;
 
 use allod_protocol::{
-    command::{Answer, Command, GrantState, GrantView, Page},
+    command::{GrantState, GrantView, Page},
+    refusal::{Code, Refusal},
     rights,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+pub use super::recipient::Who;
 use super::{
-    directory::{Directory, ListedJson},
-    register::{Entry, PaidJson, Register, Stored},
+    directory::{Directory, Match},
+    paid::PaidJson,
+    register::{Entry, ID_PREFIX, Register},
+    stored::Stored,
     things,
 };
 use crate::{
@@ -19,25 +23,9 @@ use crate::{
     daemon::limits::PAGE_MAX,
     failure::Failure,
     import::mail::{Sender, key},
-    nouns::peers::routes::loans,
+    nouns::{peers::routes::loans, records::sender::sender},
     time_text::known_time,
 };
-
-/// A company, and how to reach it.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-pub struct Who {
-    pub company: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub peer: Option<String>,
-    /// Its name in the public list.
-    pub legal_name: Option<String>,
-    pub email: Option<String>,
-    /// A postal address, which may have several lines.
-    pub address: Option<String>,
-    pub web: Option<String>,
-    /// Whether these come from the public list or from its mail, and the person has not confirmed them.
-    pub guessed: bool,
-}
 
 /// A company of the register.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -55,6 +43,21 @@ pub struct CompanyJson {
     pub agreement: Option<String>,
     pub mail: Vec<Sender>,
     pub bank: Option<PaidJson>,
+    /// It was only paid by card at a till, so nothing shows that it knows the person.
+    #[serde(default)]
+    pub shop: bool,
+    /// Every id that names it.
+    #[serde(default)]
+    pub ids: Vec<String>,
+    /// The petnames of all of its peers.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub peers: Vec<String>,
+    /// The names of the entries that the person merged into this one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub merged: Vec<String>,
+    /// The ids of other entries that its name fits.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub namesakes: Vec<String>,
     /// In the answer of `discover`: no earlier one has listed it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub new: Option<bool>,
@@ -79,21 +82,26 @@ pub async fn resolve(api: &Api, who: &str) -> Result<Who, Failure> {
 
 /// As [`resolve`], with all that is known about it.
 pub async fn one(api: &Api, who: &str) -> Result<CompanyJson, Failure> {
-    Ok(described(api, &[entry(api, who).await?]).await?.remove(0))
+    Ok(described(api, &[Register::find(api, who).await?]).await?.remove(0))
 }
 
-pub(super) async fn entry(api: &Api, who: &str) -> Result<Entry, Failure> {
-    let Ok(Answer::Peer(peer)) = api.ask(Command::Peer { name: who.to_owned() }).await else {
-        return Register::read(api).await?.take(who);
+/// The petname of the peer that `who` stands for, to be handed to the engine. A name that nobody has stays as it is.
+///
+/// # Errors
+/// `node-several-companies` if a peer and a company that were not merged have the name, `no-peer` for a company
+/// without a peer.
+pub async fn peer(api: &Api, who: String) -> Result<String, Failure> {
+    let entry = match Register::find(api, &who).await {
+        Err(failure) if failure.code == Code::NotFound => return Ok(who),
+        found => found?,
     };
-    let mut entry = Register::unless_empty(api).await?.take(&peer.peer).unwrap_or_else(|_| Entry::named(&peer.peer));
-    entry.peer = Some(*peer);
-    Ok(entry)
+    let peer = entry.chosen().or(entry.peers.first()).map(|peer| peer.peer.clone());
+    peer.ok_or_else(|| Refusal::NoPeer { name: who, nearest: String::new() }.into())
 }
 
-/// All companies, by name.
+/// All companies, those with a contract first and shops last.
 pub async fn all(api: &Api) -> Result<Vec<CompanyJson>, Failure> {
-    described(api, &Register::read(api).await?.entries).await
+    described(api, &Register::read(api).await?.listed()).await
 }
 
 /// The companies that have a thing, and then those that may have it. Their `holds` name that thing alone.
@@ -105,14 +113,21 @@ pub async fn having(api: &Api, what: &str) -> Result<Vec<CompanyJson>, Failure> 
     Ok(companies)
 }
 
-/// How many requests went to each name, by letter or over Allod.
+/// The id of the company to which a letter went. Older letters have only its name.
+pub fn addressee(id: &str, name: &str) -> String {
+    if id.is_empty() { format!("{ID_PREFIX}{}", key(name)) } else { id.to_owned() }
+}
+
+/// How many requests went by letter to each id, and over Allod to each petname.
 async fn requests(api: &Api) -> Result<HashMap<String, u64>, Failure> {
     let (mut counts, mut after) = (HashMap::new(), None);
-    let mut count = |name: &str| *counts.entry(key(name)).or_default() += 1;
-    Stored::all(api, "request").await?.iter().filter_map(|letter| letter.text("who")).for_each(|who| count(&who));
+    let mut count = |name: String| *counts.entry(name).or_default() += 1;
+    for letter in Stored::all(api, "request").await? {
+        count(addressee(&letter.text("company").unwrap_or_default(), &letter.text("who").unwrap_or_default()));
+    }
     loop {
         let (listing, _) = api.run(rights::List { ours: Some(true), page: Page { limit: PAGE_MAX, after } }).await?;
-        listing.items.iter().for_each(|request| count(&request.peer));
+        listing.items.into_iter().for_each(|request| count(request.peer));
         after = listing.next;
         if after.is_none() {
             return Ok(counts);
@@ -121,78 +136,56 @@ async fn requests(api: &Api) -> Result<HashMap<String, u64>, Failure> {
 }
 
 pub(super) async fn described(api: &Api, entries: &[Entry]) -> Result<Vec<CompanyJson>, Failure> {
-    let loans = match entries {
-        [Entry { peer: None, .. }] => Vec::new(),
-        [Entry { peer: Some(peer), .. }] => loans(api, Some(peer.peer.clone())).await?,
+    let mut peers = entries.iter().flat_map(|entry| &entry.peers);
+    let loans = match (peers.next(), peers.next()) {
+        (None, _) => Vec::new(),
+        (Some(peer), None) => loans(api, Some(peer.peer.clone())).await?,
         _ => loans(api, None).await?,
     };
     let mut by_peer: HashMap<&str, Vec<&GrantView>> = HashMap::new();
     loans.iter().for_each(|loan| by_peer.entry(&loan.peer).or_default().push(loan));
     let (requests, directory) = (requests(api).await?, Directory::load(api).await?);
-    let describe = |(entry, listed): (&Entry, _)| {
-        let loans = entry.peer.as_ref().and_then(|peer| by_peer.get(peer.peer.as_str()));
-        let requests = entry.keys.iter().filter_map(|key| requests.get(key)).sum();
-        CompanyJson { requests, ..CompanyJson::of(entry, loans.map_or(&[], Vec::as_slice), listed) }
+    let country = sender(api).await?.country;
+    let describe = |(entry, found): (&Entry, _)| {
+        let loans = entry.peers.iter().filter_map(|peer| by_peer.get(peer.peer.as_str())).flatten();
+        let company = CompanyJson::of(entry, &loans.copied().collect::<Vec<_>>(), found);
+        let requests = company.ids.iter().chain(&company.peers).filter_map(|name| requests.get(name)).sum();
+        CompanyJson { requests, ..company }
     };
-    let mut companies: Vec<_> = entries.iter().zip(directory.matches(entries)).map(describe).collect();
-    companies.sort_by_cached_key(|company| key(&company.who.company));
+    let mut companies: Vec<_> = entries.iter().zip(directory.matches(entries, &country)).map(describe).collect();
+    companies.sort_by_cached_key(CompanyJson::rank);
     Ok(companies)
 }
 
-impl Who {
-    fn of(entry: &Entry, listed: Option<&ListedJson>) -> Self {
-        let typed = |name| entry.typed.as_ref().and_then(|typed| typed.text(name));
-        let mut who = Self {
-            company: entry.name.clone(),
-            peer: entry.peer.as_ref().map(|peer| peer.peer.clone()),
-            legal_name: None,
-            email: typed("email"),
-            address: typed("address"),
-            web: typed("web"),
-            guessed: false,
-        };
-        // A guess is never mixed with what the person typed.
-        if !who.is_reachable() {
-            match listed.cloned() {
-                Some(listed) => (who.email, who.address, who.web) = (listed.email, listed.address, listed.web),
-                None => who.email = entry.senders.first().map(|best| best.reply.clone()).filter(|to| !to.is_empty()),
-            }
-            who.guessed = who.is_reachable();
-        }
-        let is_meant = |listed: &&ListedJson| who.guessed || who.email.is_some() && who.email == listed.email;
-        who.legal_name = listed.filter(is_meant).map(|listed| listed.company.clone());
-        who
-    }
-
-    /// Whether any way to send it a letter is known.
-    pub fn is_reachable(&self) -> bool {
-        self.email.is_some() || self.address.is_some() || self.web.is_some()
-    }
-}
-
 impl CompanyJson {
-    pub(super) fn of(entry: &Entry, loans: &[&GrantView], listed: Option<&ListedJson>) -> Self {
-        let Entry { peer, typed, senders, paid, .. } = entry;
+    pub(super) fn of(entry: &Entry, loans: &[&GrantView], found: Match<'_>) -> Self {
+        let Entry { peers, typed, senders, paid, .. } = entry;
         let mut times: Vec<String> = senders.iter().flat_map(|sender| [&sender.first, &sender.last]).cloned().collect();
         times.extend(paid.iter().flat_map(|paid| [&paid.first, &paid.last]).cloned());
-        times.extend(peer.iter().flat_map(|peer| [Some(peer.since), peer.last_seen]).flatten().map(known_time));
+        times.extend(peers.iter().flat_map(|peer| [Some(peer.since), peer.last_seen]).flatten().map(known_time));
         times.retain(|time| !time.is_empty());
         if times.is_empty() {
-            times.extend(typed.as_ref().and_then(|typed| typed.text("added")));
+            times.extend(typed.iter().filter_map(|typed| typed.text("added")));
         }
         let ways = [
             ("mail", !senders.is_empty()),
             ("bank", paid.is_some()),
-            ("typed", typed.is_some()),
-            ("peer", peer.is_some()),
+            ("typed", !typed.is_empty()),
+            ("peer", !peers.is_empty()),
         ];
         let newest = loans.iter().filter(|loan| loan.state == GrantState::Active).max_by_key(|loan| loan.from);
+        let holds = holds(entry, loans);
         Self {
-            who: Who::of(entry, listed),
+            shop: holds.is_empty() && peers.is_empty() && paid.as_ref().is_some_and(PaidJson::is_at_a_till),
+            ids: entry.ids().collect(),
+            peers: peers.iter().map(|peer| peer.peer.clone()).collect(),
+            merged: if entry.merges.is_empty() { Vec::new() } else { entry.parts() },
+            namesakes: entry.namesakes.clone(),
+            who: Who::of(entry, found),
             known_by: ways.iter().filter(|way| way.1).map(|way| way.0.to_owned()).collect(),
             first: times.iter().min().cloned(),
             last: times.into_iter().max(),
-            holds: holds(entry, loans),
+            holds,
             requests: 0,
             agreement: newest.map(|loan| loan.agreement.clone()),
             mail: senders.clone(),
@@ -201,12 +194,26 @@ impl CompanyJson {
         }
     }
 
+    /// Contracts come first and shops last, each by name.
+    pub(super) fn rank(&self) -> (bool, bool, String) {
+        (self.shop, !self.bank.as_ref().is_some_and(|paid| paid.contract), key(&self.who.company))
+    }
+
+    /// The sentences that count its mails, payments and salaries, each with a count above zero.
+    pub fn counts(&self) -> Vec<(&'static str, u64)> {
+        let (payments, salaries) = self.bank.as_ref().map_or((0, 0), |paid| (paid.payments, paid.salaries));
+        let all =
+            [("companies-by-mail", self.mails()), ("companies-by-bank", payments), ("companies-by-salary", salaries)];
+        all.into_iter().filter(|(_, count)| *count > 0).collect()
+    }
+
     pub fn mails(&self) -> u64 {
         self.mail.iter().map(|sender| u64::from(sender.mails)).sum()
     }
 }
 
-/// A mail proves the mail address and a payment the bank account. All else is a guess unless it is lent or the person says so.
+/// A mail proves the mail address, and a direct debit or a salary the bank account. All else is a guess unless it is
+/// lent or the person says so.
 fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
     let mut found = Vec::new();
     let mut add = |what: &str, since: &str, sure, by: &str| {
@@ -226,12 +233,19 @@ fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
             add("address", &sender.first, false, "mail");
         }
     }
-    if let Some(paid) = &entry.paid {
-        add("bank_account", &paid.first, true, "bank");
+    if let Some(paid) = entry.paid.as_ref().filter(|paid| !paid.is_at_a_till()) {
+        if paid.may_show_account() {
+            add(
+                "bank_account",
+                paid.account_since.as_ref().unwrap_or(&paid.first),
+                paid.account_since.is_some(),
+                "bank",
+            );
+        }
         add("address", &paid.first, false, "bank");
     }
     let mut denied = Vec::new();
-    for (what, since) in entry.typed.iter().flat_map(Stored::notes) {
+    for (what, since) in entry.notes() {
         match since {
             Some(since) => add(&what, &since, true, "typed"),
             None => denied.push(what),

@@ -263,6 +263,7 @@ async fn after_move(session: &Session) -> Done {
         let any = |key: &str| list(&company["holds"]).iter().any(|hold| hold[key] == true);
         if !any("lent") {
             let facts = Facts::none().text("peer", text(&company["company"])).number("sure", any("sure").into());
+            let facts = facts.text("who", text(&company["who"]));
             session.screen.say("letter-how-move", &facts)?;
         }
     }

@@ -21,6 +21,8 @@ allod_protocol::refusals! {
 
     NoName { } = "letter-no-name", Usage;
     NoAddress { } = "letter-no-address", Usage;
+    /// `sort` is `guess`, `claims` or `none`, and `found` has the addresses. `who` is what to type for the company.
+    Unconfirmed { peer: Text, who: Text, sort: Text, found: Text } = "letter-unconfirmed", Usage;
     NeedsText { right: Text } = "letter-needs-text", Usage;
     NeedsGround { } = "letter-needs-ground", Usage;
     TooLong { most: Number } = "letter-too-long", Usage;

@@ -281,7 +281,7 @@ async fn correct(guest: Guest, sent: Sent) -> Shown {
         let form = correct_path(sent.one("who"), sent.one("record"));
         return Ok(guest.tell(&form, guest.speech.word("page-answer-tick-one")));
     }
-    let mut new = json!({ "who": sent.one("who"), "right": "rectify", "paths": paths, "text": sent.one("text") });
+    let mut new = json!({ "who": guest.peer(sent.one("who")).await?["id"], "right": "rectify", "paths": paths, "text": sent.one("text") });
     let answer = match guest.try_post(&Url::new("/v1/rights"), new.clone()).await {
         Err(crate::client::ClientError::Answered(error)) if error["id"] == "peer-too-old" => {
             guest.say_next(guest.speech.about("letter-too-old", sent.one("who")));

@@ -11,7 +11,10 @@ use super::{
     letters::routes as letters,
     outcome,
 };
-use crate::api::{Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, routes, told};
+use crate::{
+    api::{Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, routes, told},
+    nouns::companies::who,
+};
 
 pub fn routes() -> Routes {
     routes!("rights", [request_right, list_rights, show_right, answer_right, withdraw_right])
@@ -26,7 +29,8 @@ fn sent((view, peers): (View, Vec<Told>)) -> Json<SentRequestJson> {
 /// Asks a company for access or erasure. This also works after the relationship has ended.
 #[utoipa::path(post, path = "/v1/rights", request_body = NewRightRequest, responses((status = 200, body = SentRequestJson)))]
 async fn request_right(api: Api, Body(new): Body<NewRightRequest>) -> Reply<SentRequestJson> {
-    api.run(rights::New { peer: new.who, right: new.right.into(), paths: new.paths, text: new.text }).await.map(sent)
+    let peer = who::peer(&api, new.who).await?;
+    api.run(rights::New { peer, right: new.right.into(), paths: new.paths, text: new.text }).await.map(sent)
 }
 
 /// Requests both ways, oldest first.

@@ -132,12 +132,13 @@ async fn request(session: &Session, args: RequestArgs) -> Done {
     let mut new =
         NewRightRequest { who: args.who, right: args.right, paths: args.paths, text: args.text.unwrap_or_default() };
     let company: CompanyJson = session.fetch(&Url::new("/v1/companies").part(&new.who)).await?;
-    if let Some(peer) = &company.who.peer {
+    if let (Some(peer), Some(relationship)) = (&company.who.peer, &company.who.relationship) {
         new.who = peer.to_owned();
         if new.right == RightWord::Rectify && new.paths == [ADDRESS] {
             new.paths = ["street", "postcode", "city"].map(|field| format!("contact/me/{field}")).into();
         }
         confirm(session, &new, args.yes).await?;
+        new.who.clone_from(relationship);
         match session.post(&Url::new("/v1/rights"), json!(new)).await {
             Err(Ending::Failed(failure)) if failure.id() == "peer-too-old" => {}
             answer => return say_sent(screen, &answer?, "rights-requested"),

@@ -11,10 +11,13 @@ use clap::ValueEnum;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::{
-    Api, Body, DoneJson, Items, PathPart, Reply, Routes,
-    input::{path, read_purpose},
-    known_time, routes, time,
+use crate::{
+    api::{
+        Api, Body, DoneJson, Items, PathPart, Reply, Routes,
+        input::{path, read_purpose},
+        known_time, routes, time,
+    },
+    nouns::companies::who,
 };
 
 pub fn routes() -> Routes {
@@ -120,7 +123,11 @@ fn shown(View { id, rule, name, lends }: View, deeds: &[Deed]) -> RuleJson {
 async fn add_rule(api: Api, Body(new): Body<RuleRequest>) -> Reply<RuleJson> {
     let purposes = new.purposes.iter().map(|word| read_purpose(word).map(|purpose| purpose.to_string()));
     let purposes = purposes.collect::<Result<_, _>>()?;
-    let rule = Rule { lends: new.action == RuleAction::Lend, peer: new.who, purposes, things: new.what };
+    let peer = match new.who {
+        Some(name) => Some(who::peer(&api, name).await?),
+        None => None,
+    };
+    let rule = Rule { lends: new.action == RuleAction::Lend, peer, purposes, things: new.what };
     let (view, _) = api.run(rules::Add(rule)).await?;
     api.changed([format!("rule/{}", view.id)]).await;
     Ok(Json(shown(view, &[])))

@@ -26,7 +26,8 @@ pub fn stem(who: &str) -> String {
 pub async fn write(api: &Api, who: &str, set: &TermsJson, lang: Lang) -> Result<Letter, Failure> {
     let (company, sender) = (who::resolve(api, who).await?, sender::sender(api).await?);
     let word = |part: &str| Messages::of(lang).word(&format!("terms-letter-{part}"));
-    let is_by_post = company.email.is_none() && company.address.is_some() && !sender.address.is_empty();
+    let is_by_post =
+        company.is_confirmed() && company.email.is_none() && company.address.is_some() && !sender.address.is_empty();
     let mut from = if is_by_post { sender.address } else { vec![sender.email] };
     from.insert(0, sender.name.clone());
     from.retain(|line| !line.is_empty());

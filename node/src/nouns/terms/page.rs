@@ -16,6 +16,7 @@ use super::{
 use crate::{
     client::{ClientError, Url},
     letter::Letter,
+    nouns::companies::page as register,
     nouns::domain::page::identity,
     page::{
         Choice, Guest, Item, Page, Rank, Reader, Room, Sent, Shown, Speech, Trouble, back, bdi, company_places, get,
@@ -124,7 +125,7 @@ async fn mine(guest: Guest) -> Shown {
                         div.field {
                             label for="who" { (speech.word("terms-page-which")) " " span.hint { (speech.word("terms-page-which-hint")) } }
                             select #who name="who" {
-                                @for one in &companies { option value=(one["peer"].as_str().unwrap_or(text(&one["company"]))) { (text(&one["company"])) } }
+                                @for one in &companies { option value=(text(&one["who"])) { (register::told_apart(speech, one)) } }
                             }
                         }
                         div.actions { button { (speech.word("terms-page-propose-do")) } }
@@ -225,11 +226,13 @@ async fn by_letter(guest: Guest, wanted: Sent) -> Shown {
     if let Some(format) = wanted.some("format") {
         return Ok(letter.download(&letter::stem(who), format, &[]));
     }
+    let company = register::read(&guest, who).await?.who;
     let file = |format| Url::new("/terms/letter").with("who", who).with("terms", terms).with("format", format);
     let content = html! {
         (back("/terms", speech.word("terms-page")))
-        div.top { h1 { (speech.about("terms-page-letter", who)) } p.lead { (speech.word("terms-page-letter-lead")) } }
+        div.top { h1 { (speech.about("terms-page-letter", &company.company)) } p.lead { (speech.word("terms-page-letter-lead")) } }
         (letter.markup())
+        @if company.guessed { p.note { (speech.about("letter-guessed", &company.company)) } }
         div.actions {
             a.button href=(file("eml").as_str()) { (speech.word("terms-page-letter-mail")) }
             a.button.second href=(file("pdf").as_str()) { (speech.word("terms-page-letter-print")) }

@@ -24,6 +24,7 @@ use crate::{
     failure::Failure,
     letter::Letter,
     messages::Lang,
+    nouns::companies::who,
 };
 
 pub fn routes() -> Routes {
@@ -187,11 +188,16 @@ async fn sent(api: &Api, (view, peers): (View, Vec<Told>)) -> Reply<ProposalJson
 #[utoipa::path(post, path = "/v1/proposals", request_body = ProposeTermsRequest, responses((status = 200, body = ProposalJson)))]
 async fn propose_terms(api: Api, Body(new): Body<ProposeTermsRequest>) -> Reply<ProposalJson> {
     let until = new.until.as_deref().map(read_time).transpose()?;
-    sent(&api, api.run(terms::Propose { peer: new.who, terms: new.terms, until }).await?).await
+    let peer = who::peer(&api, new.who).await?;
+    sent(&api, api.run(terms::Propose { peer, terms: new.terms, until }).await?).await
 }
 
-fn list(parameters: Parameters, state: Option<terms::State>) -> Result<terms::List, Failure> {
-    Ok(terms::List { peer: parameters.one("who")?, state, page: parameters.page()? })
+async fn list(api: &Api, parameters: Parameters, state: Option<terms::State>) -> Result<terms::List, Failure> {
+    let peer = match parameters.one("who")? {
+        Some(name) => Some(who::peer(api, name).await?),
+        None => None,
+    };
+    Ok(terms::List { peer, state, page: parameters.page()? })
 }
 
 /// Proposals, oldest first.
@@ -200,7 +206,7 @@ fn list(parameters: Parameters, state: Option<terms::State>) -> Result<terms::Li
 async fn list_proposals(api: Api, parameters: Parameters) -> Reply<Items<ProposalJson>> {
     let state =
         parameters.word("state", &[("proposed", terms::State::Proposed), ("countered", terms::State::Countered)])?;
-    Ok(Json(Items::of(api.run(list(parameters, state)?).await?.0)))
+    Ok(Json(Items::of(api.run(list(&api, parameters, state).await?).await?.0)))
 }
 
 /// One proposal, by its own id or that of its agreement.
@@ -230,7 +236,7 @@ async fn answer_proposal(
 #[utoipa::path(get, path = "/v1/agreements", responses((status = 200, body = Items<AgreementJson>)),
     params(("who" = Option<String>, Query), Paged))]
 async fn list_agreements(api: Api, parameters: Parameters) -> Reply<Items<AgreementJson>> {
-    Ok(Json(Items::of(api.run(list(parameters, Some(terms::State::Accepted))?).await?.0)))
+    Ok(Json(Items::of(api.run(list(&api, parameters, Some(terms::State::Accepted)).await?).await?.0)))
 }
 
 /// The receipt of a grant after ISO/IEC TS 27560, as JSON-LD with its context inside.

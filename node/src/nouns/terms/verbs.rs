@@ -19,7 +19,10 @@ use crate::{
     client::{ClientError, Url},
     letter::Letter,
     messages::{Facts, for_shell},
-    nouns::peers::shown,
+    nouns::{
+        companies::{verbs::say_how_to_address, who::CompanyJson},
+        peers::shown,
+    },
 };
 
 #[derive(Args, Debug)]
@@ -293,7 +296,11 @@ async fn propose(session: &Session, args: ProposeArgs) -> Done {
     }
     screen.write(crate::messages::plain_lines(&letter.text()).as_bytes())?;
     screen.print("")?;
-    screen.say("terms-letter-written", &Facts::none().text("peer", args.who).text("files", files.join(", ")))
+    let company: CompanyJson = session.fetch(&Url::new("/v1/companies").part(&args.who)).await?;
+    if !company.who.is_confirmed() {
+        say_how_to_address(screen, &company.who);
+    }
+    screen.say("terms-letter-written", &Facts::none().text("peer", company.who.company).text("files", files.join(", ")))
 }
 
 #[derive(Args, Debug)]

@@ -107,7 +107,7 @@ pub fn why_form(guest: &Guest, peer: &str, used: &[Value]) -> Markup {
 }
 
 async fn ask_why(guest: Guest, name: String, sent: Sent) -> Shown {
-    let new = json!({ "who": name, "right": "access", "text": sent.one("text") });
+    let new = json!({ "who": guest.peer(&name).await?["id"], "right": "access", "text": sent.one("text") });
     let answer = guest.post(&Url::new("/v1/rights"), new).await?;
     Ok(go(Url::new("/requests").part(text(&answer["request"])).as_str()))
 }

@@ -3,9 +3,10 @@
 use allod_tests::process::{
     Engine, World,
     browser::{Browser, Habits},
+    pair,
 };
 
-use crate::register::{BANK, inbox, public_list, put};
+use crate::register::{BANK, inbox, mbox, public_list, put};
 
 #[test]
 fn dropped_mail_leads_to_a_company_and_its_address() {
@@ -21,7 +22,7 @@ fn dropped_mail_leads_to_a_company_and_its_address() {
     browser.go("/companies/find");
     browser.look("find");
     browser.drop_file(put(&world, "inbox", &inbox()).as_ref());
-    browser.awaits("h1", "3 companies know you");
+    browser.awaits("h1", "2 companies know you");
     browser.look("found");
     for (link, name) in [
         (".name a", "company-found"),
@@ -56,4 +57,42 @@ fn a_collected_file_that_was_given_up_is_shown_and_can_be_tried_again() {
     browser.look("import-given-up");
     browser.follow("button[name=file]");
     browser.awaits("main", "once more");
+}
+
+#[test]
+fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
+    for habits in super::RUNS[..2].iter().copied() {
+        let world = World::new(Engine::Sled);
+        let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        (browser.audits, browser.habits.keyboard) = (true, false);
+        let (mut ana, shop) = (world.home("ana", "person"), world.vendor("Ondelle"));
+        ana.environment.extend(browser.habits.french.then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())));
+        ana.start();
+        let mail = mbox(&["Ondelle <contact@ondelle.example>", "Ondelle <contact@ondelle.test>"], 1);
+        ana.does(&format!("import {} {}", put(&world, "bank.csv", BANK), put(&world, "inbox", &mail)));
+        pair(&shop, &ana);
+        let step = |selector: &str, text: &str, name: &str| {
+            browser.follow(selector);
+            browser.awaits("main", text);
+            browser.look(name);
+        };
+        let said = |english, french| if browser.habits.french { french } else { english };
+        browser.go(ana.does("open")["url"].as_str().unwrap());
+        browser.go("/requests/new?who=Ondelle");
+        browser.look("company-which");
+        step(".ledger a", "contact@ondelle.test", "request-claims");
+        browser.go("/companies");
+        browser.look("companies-namesakes");
+        step("h3.name a", "contact@ondelle.test", "company-claims");
+        browser.click("#guess0");
+        step("form[action*=recipient] button", "contact@ondelle.example", "company-recipient");
+        assert_eq!(ana.does("companies show company/ondelle")["email"], "contact@ondelle.example");
+        step("a[href$=same]", "Salle Ourcq", "company-same");
+        step(".ledger a", said("nobody has checked this", "personne ne"), "company-merge");
+        assert_eq!(ana.refused("companies show Ondelle").exit, 2, "looking joins nothing");
+        step("main form button", said("You joined", "Vous avez réuni"), "company-merged");
+        assert_eq!(ana.does("companies show Ondelle")["peer"], "Ondelle");
+        browser.follow("form[action*=reset] button");
+        assert_eq!(ana.refused("companies show Ondelle").exit, 2);
+    }
 }

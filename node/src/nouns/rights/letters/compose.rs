@@ -148,12 +148,13 @@ impl<'c> Composer<'c> {
         self.finish(step, vec![proceeding.authority.clone()], String::new(), (true, true))
     }
 
-    /// The company gets the person's name and one way to answer. It gets the postal address too only if it has that already, and
-    /// never at a guessed mail address, which may be a stranger's.
+    /// The company gets the person's name and one way to answer. It gets the postal address too only if it has that already or
+    /// must answer by post, and never at an address that the person has not confirmed, which may be a stranger's.
     fn for_company(self, what: What, has_address: bool) -> Step {
         let Who { email, address, web, guessed, .. } = self.company.clone();
-        let is_by_post = email.is_none() && address.is_some() && !self.sender.address.is_empty();
-        let shows = (is_by_post || (has_address && !guessed), !is_by_post);
+        let is_confirmed = self.company.is_confirmed();
+        let is_by_post = is_confirmed && email.is_none() && address.is_some() && !self.sender.address.is_empty();
+        let shows = (is_by_post || (has_address && is_confirmed), !is_by_post);
         let (address, web) = (address.unwrap_or_default(), web.unwrap_or_default());
         let to = vec![self.facts["company"].clone(), self.text("desk")];
         self.finish(Step { what, address, web, guessed, ..Step::default() }, to, email.unwrap_or_default(), shows)

@@ -14,7 +14,10 @@ use super::{
 use crate::{
     client::{ClientError, Url},
     messages::{Facts, Lang, Messages},
-    nouns::rights::{json::RequestJson, shown::path},
+    nouns::{
+        companies::recipient::is_privacy_mailbox,
+        rights::{json::RequestJson, shown::path},
+    },
     page::news::{Item, NEAR, Rank, Reader},
     time_text::{now, parse_rfc3339},
 };
@@ -95,12 +98,15 @@ impl LetterJson {
     pub fn warnings(&self, lang: Lang, step: &Step) -> Vec<String> {
         let (messages, proceeding) = (Messages::of(lang), &self.proceeding);
         let is_unreachable = step.address.is_empty() && step.letter.iter().all(|letter| letter.email.is_empty());
+        let is_misplaced = family(proceeding.right) == "contract"
+            && step.letter.iter().any(|letter| is_privacy_mailbox(&letter.email));
         let consequence = format!("letter-warn-{}", Right::from(proceeding.right).word());
         let ids = [
             (step.what == What::Request && messages.has(&consequence), consequence.as_str()),
             (step.what == What::Escalation, "letter-company-first"),
             (step.foreign, "letter-foreign"),
             (step.guessed, "letter-guessed"),
+            (is_misplaced, "letter-privacy-mailbox"),
             (is_unreachable && step.what != What::Complaint, "letter-no-recipient"),
         ];
         let tables = [Right::from(proceeding.right).word(), family(proceeding.right)];

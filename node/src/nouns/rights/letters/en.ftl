@@ -2,6 +2,12 @@
 
 letter-no-name = A letter needs your name, and Allod does not have it yet.
     .try = allod me
+letter-unconfirmed = This letter holds your details, so Allod writes it only to a recipient that you have confirmed. { $sort ->
+    [guess] For { $peer } it only has a guess: { $found }.
+    [claims] Several senders write as { $peer }: { $found }.
+   *[other] It has none for { $peer }.
+ }
+    .try = check on a bill, then allod companies add { SHELL($who) } --email EMAIL (or --address ADDRESS)
 letter-no-address = Allod does not have your street and city yet.
     .try = allod me
 letter-needs-text = { $right ->
@@ -134,7 +140,6 @@ letter-ask = Save this letter, for you to send?
 letter-written = Saved: { $files }
 letter-not-found = Allod found nothing on these points. It only looks for words and reads no PDF or picture, so check for yourself:
 letter-how-send = Allod sends nothing. Once you have sent it: allod rights sent { $id } --by email (or post, or form)
-letter-how-recipient = To set the recipient: allod companies add { SHELL($peer) } --email EMAIL
 letter-how-resume = Then: allod rights resume { $id }
 letter-how-remind = To read it: allod rights remind { $id }
 letter-how-complain = To read the complaint: allod rights complain { $id }
@@ -144,7 +149,7 @@ letter-how-calendar = For your calendar: allod rights show { $id } --to { $id }.
 letter-how-move = { $sure ->
     [1] { $peer } has your old address.
    *[0] { $peer } may have your old address.
- } To tell it: allod rights request { SHELL($peer) } rectify address
+ } To tell it: allod rights request { SHELL($who) } rectify address
 
 ## Help.
 
@@ -277,6 +282,11 @@ letter-move-who = These don't get the new address by themselves. Write to them?
 letter-move-how = You get a letter for each, to read and then print or send by email.
 letter-move-has = It has your address.
 letter-move-may-have = It may have your address.
+letter-privacy-mailbox = This mailbox seems to be for questions about data, and may not end a contract. Look in your contract for where to give notice.
+letter-move-ask-where = Allod will ask you where the letter goes.
+letter-move-say-where = Say where it goes
+letter-move-unaddressed = No letter yet. Your new address goes only to a recipient that you have confirmed.
+letter-move-saved = Your new address is saved. Where do the letters go?
 letter-move-ready = Your letter is ready. Nothing has gone out yet.
 letter-move-sent = You sent it your new address.
 letter-move-title = { $count ->

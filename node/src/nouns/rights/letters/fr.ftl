@@ -2,6 +2,12 @@
 
 letter-no-name = Une lettre doit porter votre nom, et Allod ne le connaît pas encore.
     .try = allod me
+letter-unconfirmed = Cette lettre contient vos informations : Allod ne l’écrit qu’à un destinataire que vous avez confirmé. { $sort ->
+    [guess] Pour { $peer }, il n’a qu’une supposition : { $found }.
+    [claims] Plusieurs expéditeurs signent { $peer } : { $found }.
+   *[other] Il n’en a aucun pour { $peer }.
+ }
+    .try = vérifiez sur une facture, puis allod companies add { SHELL($who) } --email EMAIL (ou --address ADRESSE)
 letter-no-address = Allod ne connaît pas encore votre rue et votre ville.
     .try = allod me
 letter-needs-text = { $right ->
@@ -134,7 +140,6 @@ letter-ask = Enregistrer cette lettre, pour l’envoyer vous-même ?
 letter-written = Enregistré : { $files }
 letter-not-found = Allod n’a rien trouvé sur ces points. Il ne cherche que des mots et ne lit ni PDF ni image, vérifiez donc vous-même :
 letter-how-send = Allod n’envoie rien. Une fois la lettre partie : allod rights sent { $id } --by email (ou post, ou form)
-letter-how-recipient = Pour indiquer le destinataire : allod companies add { SHELL($peer) } --email ADRESSE
 letter-how-resume = Ensuite : allod rights resume { $id }
 letter-how-remind = Pour la lire : allod rights remind { $id }
 letter-how-complain = Pour lire la plainte : allod rights complain { $id }
@@ -144,7 +149,7 @@ letter-how-calendar = Pour votre agenda : allod rights show { $id } --to { $id }
 letter-how-move = { $sure ->
     [1] { $peer } a votre ancienne adresse.
    *[0] { $peer } a peut-être votre ancienne adresse.
- } Pour l’en informer : allod rights request { SHELL($peer) } rectify address
+ } Pour l’en informer : allod rights request { SHELL($who) } rectify address
 
 ## Aide.
 
@@ -277,6 +282,11 @@ letter-move-who = Celles-ci ne reçoivent pas automatiquement la nouvelle adress
 letter-move-how = Vous aurez une lettre pour chacune, à relire puis à imprimer ou à envoyer par e-mail.
 letter-move-has = Elle a votre adresse.
 letter-move-may-have = Elle a peut-être votre adresse.
+letter-privacy-mailbox = Cette adresse semble réservée aux questions sur les données, et ne suffit peut-être pas pour résilier. Votre contrat indique où écrire.
+letter-move-ask-where = Allod vous demandera où envoyer la lettre.
+letter-move-say-where = Dire où l’envoyer
+letter-move-unaddressed = Pas encore de lettre. Votre nouvelle adresse ne part que vers un destinataire que vous avez confirmé.
+letter-move-saved = Votre nouvelle adresse est enregistrée. Où envoyer les lettres ?
 letter-move-ready = Votre lettre est prête. Rien n’est encore parti.
 letter-move-sent = Vous lui avez envoyé votre nouvelle adresse.
 letter-move-title = { $count ->

@@ -215,7 +215,7 @@ fn compared(guest: &Guest, view: &LetterJson) -> Markup {
         @if view.standing.next.is_empty() {
             div.actions {
                 @if !missing.is_empty() { a.button href={ (home) "/write?what=reminder" } { (speech.word("letter-do-missing")) } }
-                a.button.second href=(Url::new("/requests/new").with("who", &proceeding.who).with("right", "erase").as_str()) { (speech.word("letter-do-erase")) }
+                a.button.second href=(Url::new("/requests/new").with("who", &proceeding.addressee()).with("right", "erase").as_str()) { (speech.word("letter-do-erase")) }
                 a href="/requests" { (speech.word("letter-enough")) }
             }
         }

@@ -12,13 +12,21 @@ use super::{
     calendar::{Day, Period},
     law::{LAWS, Law, family},
 };
-use crate::{failure::Failure, letter::Letter, messages::Facts, nouns::rights::right::RightWord};
+use crate::{
+    failure::Failure,
+    letter::Letter,
+    messages::Facts,
+    nouns::{companies::who::addressee, rights::right::RightWord},
+};
 
 /// A request by letter, as it is stored.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct Proceeding {
     pub request: String,
     pub who: String,
+    /// The id of that company in the register. Older letters have none.
+    #[serde(default)]
+    pub company: String,
     pub right: RightWord,
     pub law: Law,
     /// The language of its letters.
@@ -195,6 +203,21 @@ impl Proceeding {
     /// The short id, which its letters carry.
     pub fn reference(&self) -> String {
         self.request.chars().take("r-".len() + allod_protocol::id::SHOWN_LETTERS).collect()
+    }
+
+    /// The id of the company to which its letters go.
+    pub fn addressee(&self) -> String {
+        addressee(&self.company, &self.who)
+    }
+
+    /// Whether a letter to the company says more of the person than a name and an email address. Later letters quote
+    /// and enclose the earlier ones, and the company's answers.
+    pub fn has_values(&self) -> bool {
+        let is_told = |step: &Step| {
+            let has_address = step.what != What::Complaint && step.letter.iter().any(|letter| letter.from.len() > 2);
+            has_address || !step.text.is_empty() || !step.ground.is_empty()
+        };
+        self.right == RightWord::Rectify || !self.text.is_empty() || self.steps.iter().any(is_told)
     }
 
     /// The letters that went out. A second `Sent` for the same letter corrects the first.

@@ -1,7 +1,7 @@
 //! `/v1/letters`: writes a request as a letter and notes what becomes of it. `/v1/rights` lists and shows these requests too.
 
 use allod_protocol::{
-    command::Page,
+    command::{Answer, Command, Page},
     refusal::Refusal,
     rights::{self, RequestId, Right},
 };
@@ -13,12 +13,12 @@ use super::{
     LetterRefusal, answer,
     calendar::Day,
     compose::{Composer, Correction},
-    law::Law,
+    law::{Law, family},
     proceeding::{Found, LetterJson, LetterStepRequest, Proceeding, Step, What},
     store,
 };
 use crate::{
-    api::{Api, Body, Items, PathPart, Reply, Routes, bad_parameter, known_time, routes, unexpected},
+    api::{Api, Body, Items, PathPart, Reply, Routes, answered, bad_parameter, known_time, routes, unexpected},
     failure::Failure,
     messages::Lang,
     nouns::{
@@ -71,7 +71,8 @@ fn today(api: &Api) -> Day {
     Day::of(api.node().clock().now().wall)
 }
 
-fn described(proceeding: Proceeding, today: Day, over_allod: bool) -> RequestJson {
+fn described(mut proceeding: Proceeding, today: Day, over_allod: bool) -> RequestJson {
+    unaddress_draft(&mut proceeding);
     let (standing, sent) = (proceeding.standing(today), proceeding.last_posted(What::Request).map(|first| first.sent));
     let explained = |step: &Step| ExplanationJson {
         at: step.on.noon(),
@@ -100,6 +101,18 @@ fn described(proceeding: Proceeding, today: Day, over_allod: bool) -> RequestJso
             ..Default::default()
         },
         letter: Some(LetterJson { proceeding, standing, over_allod }),
+    }
+}
+
+/// An older Allod addressed letters with values to its guesses. One that has not gone out yet loses that recipient.
+fn unaddress_draft(proceeding: &mut Proceeding) {
+    let has_values = proceeding.has_values();
+    if let Some(step) = proceeding.steps.last_mut().filter(|step| step.guessed && has_values) {
+        (step.address, step.web, step.guessed) = (String::new(), String::new(), false);
+        if let Some(letter) = &mut step.letter {
+            letter.email.clear();
+            letter.to = vec![proceeding.who.clone()];
+        }
     }
 }
 
@@ -142,7 +155,7 @@ fn within_limits<'t>(texts: impl Iterator<Item = &'t String>) -> Result<(), Lett
 }
 
 /// Who writes, to whom, and whether that company is known to have the present postal address.
-async fn parties(api: &Api, name: &str) -> Result<(Sender, Who, bool), Failure> {
+async fn parties(api: &Api, name: &str, right: RightWord) -> Result<(Sender, Who, bool), Failure> {
     let (company, sender) = (who::one(api, name).await?, sender::sender(api).await?);
     if sender.name.is_empty() {
         return Err(LetterRefusal::NoName {}.into());
@@ -150,7 +163,19 @@ async fn parties(api: &Api, name: &str) -> Result<(Sender, Who, bool), Failure> 
     // After a move the register can't tell which address a company has, and a letter must not give the new one away.
     let has_address = company.holds.iter().any(|hold| hold.sure && hold.what == ADDRESS)
         && store::former_address(api).await?.is_none();
-    Ok((sender, company.who, has_address))
+    Ok((sender, if family(right) == "contract" { company.who.for_a_contract() } else { company.who }, has_address))
+}
+
+/// A letter with values goes only where the person said. A yes to the letter confirms no guess.
+fn confirmed(company: &Who) -> Result<(), LetterRefusal> {
+    let (sort, found) = match company.email.as_ref().or(company.address.as_ref()).or(company.web.as_ref()) {
+        Some(_) if !company.guessed => return Ok(()),
+        Some(guess) => ("guess", guess.replace('\n', ", ")),
+        None if company.claims.is_empty() => ("none", String::new()),
+        None => ("claims", company.claimed_by()),
+    };
+    let (peer, who) = (company.company.clone(), company.letter_handle().to_owned());
+    Err(LetterRefusal::Unconfirmed { peer, who, sort: sort.to_owned(), found })
 }
 
 /// Writes a request as a letter. It stays a draft until the person says that they sent it.
@@ -158,7 +183,7 @@ async fn parties(api: &Api, name: &str) -> Result<(Sender, Who, bool), Failure> 
 async fn write_letter(api: Api, Body(new): Body<NewLetterRequest>) -> Reply<SentRequestJson> {
     let NewLetterRequest { who, right, paths, text, law, lang, dry_run, request } = new;
     within_limits(paths.iter().chain([&text]))?;
-    let ((sender, company, has_address), lang) = (parties(&api, &who).await?, Lang::of_locale(&lang));
+    let ((sender, company, has_address), lang) = (parties(&api, &who, right).await?, Lang::of_locale(&lang));
     let law = law.unwrap_or_else(|| Law::of(&sender.country, &sender.postcode, lang));
     let corrections = if right == RightWord::Rectify { corrections(&api, &sender, &paths).await? } else { Vec::new() };
     if law.needs_text(right) && text.trim().is_empty() && corrections.is_empty() {
@@ -169,6 +194,7 @@ async fn write_letter(api: Api, Body(new): Body<NewLetterRequest>) -> Reply<Sent
     let mut proceeding = Proceeding {
         request: new_id(&api, request).await?,
         who: company.company.clone(),
+        company: company.id.clone(),
         right,
         law,
         lang: lang.as_str().to_owned(),
@@ -178,6 +204,9 @@ async fn write_letter(api: Api, Body(new): Body<NewLetterRequest>) -> Reply<Sent
         text: text.trim().to_owned(),
         steps: Vec::new(),
     };
+    if proceeding.has_values() {
+        confirmed(&company)?;
+    }
     let composer = Composer::new(&proceeding, &sender, &company, today(&api));
     (proceeding.authority, proceeding.steps) =
         (composer.authority(), vec![composer.request(&corrections, has_address)]);
@@ -250,8 +279,16 @@ async fn add_letter_step(
         other => other?,
     }
     if what.is_letter() {
-        let (sender, company, has_address) = parties(&api, &proceeding.who).await?;
+        // An older letter has only a name, which may have been a peer's.
+        let (sender, company, has_address) = match parties(&api, &proceeding.addressee(), proceeding.right).await {
+            Err(_) if proceeding.company.is_empty() => parties(&api, &proceeding.who, proceeding.right).await?,
+            found => found?,
+        };
         let what = if what == What::Complaint && proceeding.escalates() { What::Escalation } else { what };
+        // A complaint goes to the authority, whose address is no guess.
+        if what != What::Complaint && (proceeding.has_values() || !step.text.is_empty()) {
+            confirmed(&company)?;
+        }
         step = Composer::new(&proceeding, &sender, &company, today).follow_up(what, &step.text, named, has_address);
     }
     proceeding.steps.push(step);
@@ -272,7 +309,8 @@ fn typed_day(text: &str, lang: Lang) -> Result<Option<Day>, LetterRefusal> {
 /// A request that went over Allod, told as steps so that a reminder or a complaint can be written about it.
 async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Result<Proceeding, Failure> {
     let RequestJson { request, who, right, paths, text, asked, received, state, extension, answer, .. } = request;
-    let (sender, company, _) = parties(api, &who).await?;
+    answered!(Answer::Peer(peer) = api.ask(Command::Peer { name: who.clone() }).await?);
+    let (sender, company, _) = parties(api, &peer.id.long(), right).await?;
     let day = |at: &str| parse_rfc3339(at).map(Day::of).unwrap_or_default();
     let step = |what, at: &str| Step { what, on: day(at), ..Step::default() };
     let sent = Step { received: received.as_deref().map(day), ..step(What::Sent, &asked) };
@@ -286,7 +324,19 @@ async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Result<Proceedi
         steps.push(Step { ground, found, ..step(what.unwrap_or(What::Partly), &at) });
     }
     let (lang, authority) = (lang.as_str().to_owned(), String::new());
-    let mut proceeding = Proceeding { request, who, right, law, lang, authority, written: asked, paths, text, steps };
+    let mut proceeding = Proceeding {
+        request,
+        who,
+        company: peer.id.long(),
+        right,
+        law,
+        lang,
+        authority,
+        written: asked,
+        paths,
+        text,
+        steps,
+    };
     proceeding.authority = Composer::new(&proceeding, &sender, &company, today(api)).authority();
     Ok(proceeding)
 }

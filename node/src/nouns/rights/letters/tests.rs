@@ -148,6 +148,7 @@ fn a_letter_gives_the_postal_address_only_to_a_company_that_has_it_or_must_answe
         (true, false, true, "name street email"),
         (true, true, true, "name email"),
         (false, false, false, "name street"),
+        (false, true, true, "name email"),
     ] {
         let company =
             Who { email: has_email.then(String::new), address: Some(String::new()), guessed, ..Who::default() };
@@ -185,5 +186,17 @@ fn step(what: What, on: &str) -> Step {
 fn sent(law: Law, right: RightWord, on: &str) -> Proceeding {
     let [request, who, authority, lang, written, text] = ["r-12345678", "Shop", "ICO", "en", "", ""].map(str::to_owned);
     let steps = vec![step(What::Request, on), step(What::Sent, on)];
-    Proceeding { request, who, right, law, lang, authority, written, paths: Vec::new(), text, steps }
+    Proceeding {
+        request,
+        who,
+        company: String::new(),
+        right,
+        law,
+        lang,
+        authority,
+        written,
+        paths: Vec::new(),
+        text,
+        steps,
+    }
 }

@@ -20,7 +20,10 @@ use crate::{
     client::Url,
     letter::{places, write_new},
     messages::{Facts, plain},
-    nouns::rights::json::{NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest},
+    nouns::{
+        companies::{verbs::say_how_to_address, who::CompanyJson},
+        rights::json::{NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest},
+    },
 };
 
 /// The actions of `rights` that exist for letters.
@@ -136,7 +139,9 @@ async fn write(session: &Session, url: &Url, mut body: Value, to: Option<&Path>,
         screen.note(&draft.law_note(lang));
         draft.warnings(lang, step).iter().for_each(|line| screen.note(line));
         if step.what != What::Complaint && (step.guessed || (letter.email.is_empty() && step.address.is_empty())) {
-            screen.note(&draft.say(lang, "letter-how-recipient", step.on));
+            let company: CompanyJson =
+                session.fetch(&Url::new("/v1/companies").part(&draft.proceeding.addressee())).await?;
+            say_how_to_address(screen, &company.who);
         }
     }
     asking::confirm_or_end(session, consent, "letter-ask", &Facts::none()).await?;

@@ -3,19 +3,27 @@
 use allod_protocol::rights::Right;
 use clap::ValueEnum;
 use maud::{Markup, html};
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{hinted, load};
 use crate::{
     client::{ClientError, Url},
     nouns::{
+        companies::{
+            page::{
+                self as register,
+                choices::{self, confirm},
+            },
+            who::Who,
+        },
         domain::page::identity,
         rights::{
             letters::{answer::steps_url, law::Law},
             shown::{correct_path, path},
         },
     },
-    page::{Choice, Field, Guest, Room, Sent, Shown, back, bdi, go, items, late, own_details, text},
+    page::{Choice, Field, Guest, Room, Sent, Shown, back, bdi, company_path, go, items, late, own_details, text},
 };
 
 /// Requests that are not about data, so that the GDPR's month does not apply.
@@ -25,8 +33,9 @@ pub async fn new(guest: Guest, chosen: Sent) -> Shown {
     if !chosen.one("draft").is_empty() {
         let draft = load(&guest, chosen.one("draft")).await?.proceeding;
         let (right, law) = (("right", Right::from(draft.right).word()), ("law", draft.law.word()));
+        let who = draft.addressee();
         let pairs =
-            [right, law, ("draft", &draft.request), ("who", &draft.who), ("text", &draft.text), ("lang", &draft.lang)];
+            [right, law, ("draft", &draft.request), ("who", &who), ("text", &draft.text), ("lang", &draft.lang)];
         return form(&guest, &Sent::of(&pairs)).await;
     }
     if !chosen.one("who").is_empty() {
@@ -42,8 +51,8 @@ pub async fn new(guest: Guest, chosen: Sent) -> Shown {
             div.actions { button { (speech.word("page-go-on")) } }
         }
         ul.ledger {
-            @for name in guest.paged(companies).iter().map(|company| text(&company["company"])) {
-                li { a href=(Url::new("/requests/new").with("who", name).as_str()) { (bdi(name)) } }
+            @for company in guest.paged(companies) {
+                li { a href=(Url::new("/requests/new").with("who", text(&company["who"])).as_str()) { (bdi(&register::told_apart(speech, company))) } }
             }
         }
         (guest.pager(companies.len()))
@@ -51,14 +60,21 @@ pub async fn new(guest: Guest, chosen: Sent) -> Shown {
     Ok(guest.question(Room::Companies, &speech.text("page-request-new", []), &content))
 }
 
-/// Only the form for a letter has a law.
+/// Only the form for a letter has a law, and only a letter tells of a move.
 fn goes_over_allod(company: &Value, chosen: &Sent) -> bool {
-    company["peer"].is_string() && chosen.one("law").is_empty()
+    company["peer"].is_string() && chosen.one("law").is_empty() && chosen.one("path").is_empty()
 }
 
 async fn form(guest: &Guest, chosen: &Sent) -> Shown {
-    let (speech, who) = (&guest.speech, chosen.one("who"));
-    let (company, card) = (guest.get_or_null(&Url::new("/v1/companies").part(who)).await?, own_details(guest).await?);
+    let (speech, card) = (&guest.speech, own_details(guest).await?);
+    let company = match guest.try_get_or_null(&Url::new("/v1/companies").part(chosen.one("who"))).await {
+        Ok(company) => company,
+        Err(error) => {
+            let again = Url::new("/requests/new").with_some("right", chosen.some("right"));
+            return choices::which(guest, &error, |id| again.clone().with("who", id).as_str().to_owned()).await;
+        }
+    };
+    let who = company["company"].as_str().unwrap_or(chosen.one("who"));
     let is_direct = goes_over_allod(&company, chosen);
     let peer = if is_direct { guest.peer(text(&company["peer"])).await? } else { Value::Null };
     let is_too_old = peer["needs_letters"] == true;
@@ -76,7 +92,8 @@ async fn form(guest: &Guest, chosen: &Sent) -> Shown {
     let content = html! {
         (back("/requests", speech.word("page-requests")))
         form.stack method="post" action=(guest.to("/requests")) data-still {
-            @for name in ["who", "draft"] { input type="hidden" name=(name) value=(chosen.one(name)); }
+            input type="hidden" name="who" value=(company["relationship"].as_str().or(company["id"].as_str()).unwrap_or(who));
+            @for name in ["draft", "path"] { input type="hidden" name=(name) value=(chosen.one(name)); }
             fieldset.part {
                 legend { h1 { (speech.about("page-request-what", who)) } }
                 @if !ABOUT_CONTRACT.contains(&chosen.one("right")) { p { (speech.word("page-request-law")) } }
@@ -88,7 +105,7 @@ async fn form(guest: &Guest, chosen: &Sent) -> Shown {
             @if is_direct {
                 p { (identity(speech, &peer)) }
                 p { (speech.about("letter-direct", who)) }
-                p { a href=(correct_path(who, "contact/me")) { (speech.about("letter-send-details", who)) } }
+                p { a href=(correct_path(text(&peer["peer"]), "contact/me")) { (speech.about("letter-send-details", who)) } }
             }
             @else { (letter_fields(guest, chosen, &company, &card)) }
             div.actions {
@@ -105,12 +122,17 @@ fn letter_fields(guest: &Guest, chosen: &Sent, company: &Value, card: &[Value]) 
     let field = |name| card.iter().find(|field| field["path"] == format!("contact/me/{name}"));
     let own = |name| field(name).map_or("", |field| text(&field["value"]));
     let law = chosen.some("law").unwrap_or(Law::of(own("country"), own("postcode"), speech.lang()).word());
+    let known = Who::deserialize(company).unwrap_or_default();
+    let known = if ABOUT_CONTRACT.contains(&chosen.one("right")) { known.for_a_contract() } else { known };
+    // A guess stays out of the fields, where sending the form would confirm it.
+    let typed = |name| chosen.some(name).unwrap_or(if known.is_confirmed() { text(&company[name]) } else { "" });
     html! {
         fieldset.part {
             legend { (speech.word("letter-where")) }
-            @if company["guessed"] == true { p { (speech.about("letter-guessed", chosen.one("who"))) } }
-            (Field { name: "email", label: hinted(guest, "letter-their-email"), kind: "email", complete: "off", value: chosen.some("email").unwrap_or(text(&company["email"])) })
-            div.field { label for="address" { (speech.word("letter-their-address")) } textarea #address name="address" { (chosen.some("address").unwrap_or(text(&company["address"]))) } }
+            (choices::guesses(speech, &known))
+            @if known.needs_country { p { (speech.word("page-register-country-why")) " " a href=(company_path(&known.handle)) { (speech.word("page-register-country-link")) } } }
+            (Field { name: "email", label: hinted(guest, "letter-their-email"), kind: "email", complete: "off", value: typed("email") })
+            div.field { label for="address" { (speech.word("letter-their-address")) } textarea #address name="address" { (typed("address")) } }
             @if own("name").is_empty() { (Field { name: "name", label: speech.word("letter-your-name"), kind: "text", complete: "name", value: chosen.one("name") }) }
             div.field {
                 label for="law" { (speech.word("letter-where-you-live")) }
@@ -141,22 +163,26 @@ pub async fn send(mut guest: Guest, sent: Sent) -> Shown {
 async fn request(guest: &Guest, sent: &Sent) -> Result<Value, ClientError> {
     let who = sent.one("who");
     let company = guest.try_get_or_null(&Url::new("/v1/companies").part(who)).await?;
-    let mut new =
-        json!({ "who": company["peer"].as_str().unwrap_or(who), "right": sent.one("right"), "text": sent.one("text") });
+    let name = company["company"].as_str().unwrap_or(who);
+    let mut new = json!({ "who": company["relationship"].as_str().unwrap_or(who), "right": sent.one("right"), "text": sent.one("text") });
     if goes_over_allod(&company, sent) {
         match guest.try_post(&Url::new("/v1/rights"), new.clone()).await {
             Err(ClientError::Answered(error)) if error["id"] == "peer-too-old" => {
-                guest.say_next(guest.speech.about("letter-too-old", who));
+                guest.say_next(guest.speech.about("letter-too-old", name));
             }
             other => return other,
         }
     }
-    // A guess that the person left as it was stays a guess.
+    // A guess stays a guess unless the person chose it or typed an address.
     let typed = ["email", "address"].map(|name| (name, sent.one(name).replace('\r', "")));
-    if company.is_null() || typed.iter().any(|(name, value)| !value.is_empty() && company[name] != *value) {
+    let is_new =
+        |(name, value): &(&str, String)| !value.is_empty() && (company[*name] != *value || company["guessed"] == true);
+    if company.is_null() || typed.iter().any(is_new) {
         let given = typed.into_iter().filter(|(_, value)| !value.is_empty());
-        let entry: Value = given.chain([("name", who.to_owned())]).collect();
-        guest.try_post(&Url::new("/v1/companies"), entry).await?;
+        let entry: Value = given.chain([("name", company["id"].as_str().unwrap_or(who).to_owned())]).collect();
+        new["who"] = guest.try_post(&Url::new("/v1/companies"), entry).await?["id"].take();
+    } else {
+        confirm(guest, text(&company["id"]), sent).await?;
     }
     if !sent.one("name").is_empty() {
         let items = json!({ "items": [{ "path": "contact/me/name", "value": sent.one("name") }] });
@@ -168,6 +194,8 @@ async fn request(guest: &Guest, sent: &Sent) -> Result<Value, ClientError> {
     };
     if former["right"] == new["right"] {
         new["paths"] = former["paths"].clone();
+    } else if let Some(path) = sent.some("path").filter(|_| new["right"] == "rectify") {
+        new["paths"] = json!([path]);
     }
     new["lang"] = sent.some("lang").unwrap_or(guest.speech.lang().as_str()).into();
     new["law"] = sent.some("law").into();
