@@ -106,12 +106,8 @@ allod_protocol::refusals! {
     ImportUnknown { looks_like: Text } = "node-import-unknown", Invalid;
     ImportNeedsKind { format: Text } = "node-import-needs-kind", Invalid;
     ImportNoHeader { line: Number, cell: Text } = "node-import-no-header", Invalid;
-    /// Day and month could be swapped.
-    ImportWhichDay { column: Text, cell: Text } = "node-import-which-day", Invalid;
-    /// A separator could mark decimals or thousands.
-    ImportWhichPoint { column: Text, cell: Text } = "node-import-which-point", Invalid;
-    /// `field` is `date` or `amount`.
-    ImportWhichColumn { field: Text } = "node-import-which-column", Invalid;
+    /// A table that cannot be read without a guess. `topic` is the first thing that is unsure.
+    ImportUnsure { topic: Text } = "node-import-unsure", Usage;
     ImportNoColumn { column: Text } = "node-import-no-column", Invalid;
     ImportBadMap { why: Text } = "node-import-bad-map", Usage;
     ImportBroken { line: Number, column: Number, fault: Text } = "node-import-broken", Invalid;
@@ -183,6 +179,8 @@ pub struct Failure {
     pub id: &'static str,
     pub code: Code,
     pub facts: Vec<(&'static str, Fact)>,
+    /// How a table was understood, as JSON, if it was refused for a guess.
+    pub table: Option<Box<serde_json::Value>>,
 }
 
 impl Failure {
@@ -195,13 +193,13 @@ impl Failure {
 
 impl From<Refusal> for Failure {
     fn from(refusal: Refusal) -> Self {
-        Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts() }
+        Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts(), table: None }
     }
 }
 
 impl From<NodeRefusal> for Failure {
     fn from(refusal: NodeRefusal) -> Self {
-        Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts() }
+        Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts(), table: None }
     }
 }
 

@@ -57,7 +57,11 @@ use crate::{
 pub use allod_protocol::command::{Identity, ImportItem};
 
 pub use self::archive::{Archive, Member, ZIP_ENTRY};
-pub use self::csv::map::{TableMap, TableMaps};
+pub use self::csv::{
+    map::{Column, TableMap, Topic},
+    memory::TableMaps,
+    understood::{ColumnSample, Payment, Understood},
+};
 pub use self::formats::{EXPORTS, Format};
 pub use self::reasons::{JsonFault, LooksLike, Position, Reason, Skipped, said};
 
@@ -70,7 +74,7 @@ pub struct Imported {
     pub records: Vec<ImportItem>,
     pub skipped: Vec<Skipped>,
     pub notes: Notes,
-    /// The digest of the column titles, if the file is a table with a header.
+    /// What a map for this file is remembered by, if it is a table.
     pub shape: Option<String>,
 }
 
@@ -135,6 +139,8 @@ pub struct Notes {
     pub separator: Option<char>,
     /// Each column of a table and the field that it became.
     pub columns: Vec<(String, FieldName)>,
+    /// How a table of payments was understood, or one that was read by a map.
+    pub table: Option<Understood>,
 }
 
 /// Why a file gives no records. The texts are in the message catalogues.
@@ -156,12 +162,8 @@ pub enum ImportError {
     NeedsKind { format: Format },
     /// A table whose first line holds values instead of names.
     NoHeader { line: u64, cell: String },
-    /// A date whose day and month could be swapped.
-    WhichDay { column: String, cell: String },
-    /// A number whose mark could be a decimal point or a thousands separator.
-    WhichPoint { column: String, cell: String },
-    /// A table of payments in which no column, or more than one, could be this field.
-    WhichColumn { field: String },
+    /// A table that cannot be read without a guess. This is how it would be understood.
+    Unsure(Box<Understood>),
     /// A column that a person named and the table does not have.
     NoColumn { column: String },
     /// Invalid JSON. Nothing of the file is imported.
@@ -191,9 +193,11 @@ impl From<ImportError> for Failure {
             }
             ImportError::NeedsKind { format } => NodeRefusal::ImportNeedsKind { format: format.to_string() },
             ImportError::NoHeader { line, cell } => NodeRefusal::ImportNoHeader { line, cell },
-            ImportError::WhichDay { column, cell } => NodeRefusal::ImportWhichDay { column, cell },
-            ImportError::WhichPoint { column, cell } => NodeRefusal::ImportWhichPoint { column, cell },
-            ImportError::WhichColumn { field } => NodeRefusal::ImportWhichColumn { field },
+            ImportError::Unsure(table) => {
+                let topic = table.unsure.first().map(|topic| topic.key()).unwrap_or_default();
+                let table = serde_json::to_value(table).ok().map(Box::new);
+                return Self { table, ..NodeRefusal::ImportUnsure { topic }.into() };
+            }
             ImportError::NoColumn { column } => NodeRefusal::ImportNoColumn { column },
             ImportError::Broken { line, column, fault } => {
                 NodeRefusal::ImportBroken { line: line as u64, column: column as u64, fault: fault.as_str().to_owned() }

@@ -103,6 +103,13 @@ pub struct Identity {
     pub likely: Vec<String>,
 }
 
+impl Identity {
+    /// The prefix of a natural key that older programs stored. The key behind it is looked up, and not stored again.
+    pub const FORMER: &str = "former:";
+    /// The prefix of a natural key that stands for all cells of a row. It is the same row, however it is read.
+    pub const EXACT: &str = "cells:";
+}
+
 /// A page of an import. Repeating it changes nothing.
 #[derive(Debug, Default)]
 pub struct ImportPage {

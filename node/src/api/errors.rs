@@ -45,6 +45,10 @@ pub struct ErrorBody {
     /// The facts of these two lines: texts, numbers, times in RFC 3339.
     #[schema(value_type = Object)]
     facts: Map<String, Value>,
+    /// How a table was understood, if it was refused for a guess. It has the schema `Table`.
+    #[schema(value_type = Option<Object>)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    table: Option<Box<Value>>,
 }
 
 /// The JSON of a message's facts.
@@ -62,8 +66,8 @@ impl ErrorJson {
     #[must_use]
     pub fn of(failure: &Failure) -> Self {
         let (message, attempt) = messages::english(failure.id, &failure.facts.clone().into());
-        let facts = facts(&failure.facts);
-        Self { error: ErrorBody { code: failure.code.as_str(), message, r#try: attempt, id: failure.id, facts } }
+        let (facts, table) = (facts(&failure.facts), failure.table.clone());
+        Self { error: ErrorBody { code: failure.code.as_str(), message, r#try: attempt, id: failure.id, facts, table } }
     }
 }
 

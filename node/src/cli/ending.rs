@@ -43,13 +43,15 @@ pub struct Failure {
     facts: Facts,
     /// The English lines as the node wrote them.
     sent: Option<(String, String)>,
+    /// How the node understood a table that it refused for a guess.
+    table: Option<Value>,
 }
 
 impl Failure {
     /// A failure of that message.
     #[must_use]
     pub fn new(code: Code, id: impl Into<String>, facts: Facts) -> Self {
-        Self { code, id: id.into(), facts, sent: None }
+        Self { code, id: id.into(), facts, sent: None, table: None }
     }
 
     /// The failure that stands in an answer's `error` or in a pairing's.
@@ -62,6 +64,7 @@ impl Failure {
             id: text("id"),
             facts: Facts::of_json(&error["facts"]),
             sent: Some((text("message"), text("try"))),
+            table: error.get("table").cloned(),
         }
     }
 
@@ -69,6 +72,12 @@ impl Failure {
     #[must_use]
     pub fn id(&self) -> &str {
         &self.id
+    }
+
+    /// The table that it is about, if any.
+    #[must_use]
+    pub const fn table(&self) -> Option<&Value> {
+        self.table.as_ref()
     }
 
     /// Its code.
@@ -95,7 +104,11 @@ impl Failure {
     #[must_use]
     pub fn json(&self) -> Value {
         let (message, attempt) = self.with_whole_ids(Lang::English);
-        json!({ "error": { "code": self.code.as_str(), "message": message, "try": attempt } })
+        let mut error = json!({ "code": self.code.as_str(), "message": message, "try": attempt });
+        if let Some(table) = &self.table {
+            error["table"] = table.clone();
+        }
+        json!({ "error": error })
     }
 }
 

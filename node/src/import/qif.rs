@@ -1,7 +1,7 @@
 //! Quicken Interchange Format: the payments of bank, cash and card accounts. A split payment is one record, with its parts as fields.
 
 use super::{
-    Format, Hints, ImportError, Imported, Reason,
+    Format, Hints, ImportError, Imported, Reason, Topic, Understood,
     csv::entries::{Entries, Entry},
     text::decode,
     written::{Days, Numbers},
@@ -36,10 +36,10 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
     for payment in payments {
         let (day, amount) = (payment.day(), payment.amount());
         if days.is_unclear(&day) {
-            return Err(ImportError::WhichDay { column: "date".to_owned(), cell: day });
+            return Err(Understood::ambiguous(Topic::Days, &day, hints.map));
         }
         if numbers.is_unclear(amount) {
-            return Err(ImportError::WhichPoint { column: "amount".to_owned(), cell: amount.to_owned() });
+            return Err(Understood::ambiguous(Topic::Decimal, amount, hints.map));
         }
         // Quicken's files go back to the 1980s.
         let is_old = matches!(day.as_bytes(), [.., b'/', b'8' | b'9', _]);

@@ -90,6 +90,10 @@ allod_protocol::refusals! {
     BrokenLetter { } = "import-skip-broken-letter";
     /// A payment before this one is missing, or its balance is wrong.
     BalanceGap { } = "import-skip-balance-gap";
+    /// An amount with the other sign than the rest of its column. It is imported as going the other way.
+    Reversal { } = "import-skip-reversal";
+    /// The first or last row of a table without titles, if it is much shorter than the others.
+    ShortEnd { } = "import-skip-short-end";
     /// Balances that don't match the payments.
     BalancesUnrelated { } = "import-skip-balances-unrelated";
     /// A quotation mark that never closes.

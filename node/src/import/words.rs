@@ -1,7 +1,7 @@
 //! The words of `words.toml`, looked up by their plain form.
 
 use std::{
-    collections::{HashMap, HashSet},
+    collections::{BTreeMap, HashMap, HashSet},
     sync::LazyLock,
 };
 
@@ -10,15 +10,18 @@ use serde::Deserialize;
 use super::names::plain_name;
 
 /// The longest cells that are looked up as a direction, as a placeholder and as a balance. Bytes.
-const WORD_MAX_BYTES: usize = 16;
+const WORD_MAX_BYTES: usize = 24;
 const NOTHING_MAX_BYTES: usize = 8;
 const BALANCE_MAX_BYTES: usize = 32;
 
 pub(super) static WORDS: LazyLock<Words> =
     LazyLock::new(|| toml::from_str(include_str!("words.toml")).expect("the tests of this file read it"));
 static MEASURES: LazyLock<HashMap<&str, &str>> = LazyLock::new(|| WORDS.measures.by_sign());
-static PLAIN_MEASURES: LazyLock<HashMap<String, &str>> =
-    LazyLock::new(|| MEASURES.iter().filter_map(|(sign, measure)| Some((plain_name(sign, "")?, *measure))).collect());
+static PLAIN_MEASURES: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
+    // `R$` without its sign is no currency. The order makes the result the same in every run.
+    let all: BTreeMap<_, _> = MEASURES.iter().filter(|(sign, _)| !sign.contains('$')).collect();
+    all.into_iter().filter_map(|(sign, measure)| Some((plain_name(sign, "")?, *measure))).collect()
+});
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -38,6 +41,15 @@ pub(super) struct Columns {
     pub(super) state: HashSet<String>,
     pub(super) account: HashSet<String>,
     pub(super) currency: HashSet<String>,
+    pub(super) name: HashSet<String>,
+    pub(super) payer: HashSet<String>,
+    pub(super) card: HashSet<String>,
+    pub(super) amount: HashSet<String>,
+    pub(super) net: HashSet<String>,
+    pub(super) cents: HashSet<String>,
+    pub(super) direction: HashSet<String>,
+    pub(super) payee: HashSet<String>,
+    pub(super) not_a_name: HashSet<String>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -45,6 +57,10 @@ pub(super) struct Columns {
 pub(super) struct Cells {
     out: HashSet<String>,
     into: HashSet<String>,
+    out_types: HashSet<String>,
+    into_types: HashSet<String>,
+    repayment: Vec<String>,
+    memo: HashSet<String>,
     total: HashSet<String>,
     balance: HashSet<String>,
     undone: HashSet<String>,
@@ -57,6 +73,8 @@ pub(super) struct Cells {
 struct Measures {
     codes: String,
     signs: HashMap<String, String>,
+    shared: HashMap<String, String>,
+    without_cents: HashSet<String>,
     units: Vec<String>,
 }
 
@@ -90,6 +108,28 @@ impl Way {
             WORDS.cells.into.contains(&plain).then_some(Self::In)
         }
     }
+
+    /// As [`Way::of`], and also `Expense` or `Einnahme`, which count only in a column of their own.
+    pub(super) fn of_column(cell: &str) -> Option<Self> {
+        Self::of(cell).or_else(|| {
+            let plain = plain_name(cell, "").unwrap_or_else(|| cell.trim().to_lowercase());
+            let is_out = WORDS.cells.out_types.contains(&plain);
+            if is_out { Some(Self::Out) } else { WORDS.cells.into_types.contains(&plain).then_some(Self::In) }
+        })
+    }
+}
+
+impl Words {
+    /// Whether amounts in this currency usually have a fraction.
+    pub(super) fn has_cents(&self, currency: &str) -> bool {
+        !self.measures.without_cents.contains(currency)
+    }
+
+    /// Whether this is the currency itself, or a sign that it shares with others.
+    pub(super) fn may_stand_for(&self, written: &str, code: &str) -> bool {
+        written == code
+            || self.measures.shared.get(written).is_some_and(|codes| codes.split(' ').any(|one| one == code))
+    }
 }
 
 impl Cells {
@@ -115,12 +155,26 @@ impl Cells {
         plain_name(cell, "").is_some_and(|plain| self.pending.contains(&plain))
     }
 
+    /// Whether it is the state of a row that moves no money, such as an authorisation.
+    pub(super) fn is_memo(&self, cell: &str) -> bool {
+        plain_name(cell, "").is_some_and(|plain| self.memo.contains(&plain))
+    }
+
+    /// Whether the small letters of a text are those with which a card issuer books a repayment.
+    pub(super) fn is_repayment(&self, letters: &str) -> bool {
+        self.repayment.iter().any(|words| letters.contains(words))
+    }
+
     /// Blank, `-`, `n/a`.
     pub(super) fn is_nothing(&self, cell: &str) -> bool {
         let cell = cell.trim();
         cell.len() <= NOTHING_MAX_BYTES
             && !has_digit(cell)
-            && plain_name(cell, "").is_none_or(|plain| self.nothing.contains(&plain))
+            && match plain_name(cell, "") {
+                Some(plain) => self.nothing.contains(&plain),
+                // Words of other scripts and currency signs have no plain name either.
+                None => !cell.contains(char::is_alphabetic) && measure(cell).is_none(),
+            }
     }
 }
 
@@ -128,7 +182,8 @@ impl Measures {
     fn by_sign(&self) -> HashMap<&str, &str> {
         let codes = self.codes.split(' ').map(|code| (code, code));
         let signs = self.signs.iter().map(|(sign, code)| (sign.as_str(), code.as_str()));
-        codes.chain(signs).chain(self.units.iter().map(|unit| (unit.as_str(), unit.as_str()))).collect()
+        let as_written = self.shared.keys().chain(&self.units).map(|sign| (sign.as_str(), sign.as_str()));
+        codes.chain(signs).chain(as_written).collect()
     }
 }
 
@@ -138,7 +193,33 @@ fn has_digit(text: &str) -> bool {
 
 /// The currency or unit beside a number: `€` is `EUR`.
 pub(super) fn measure(written: &str) -> Option<&'static str> {
-    MEASURES.get(written).copied()
+    let of = |written: &str| MEASURES.get(written).copied();
+    // `CAD$` names its dollar, and `kr.` is `kr`.
+    let with_dollar = || of(written.strip_suffix('$').or(written.strip_prefix('$'))?).filter(|code| is_code(code));
+    of(written).or_else(with_dollar).or_else(|| of(written.strip_suffix('.')?))
+}
+
+/// Whether this is a code of ISO 4217, and no sign.
+pub(super) fn is_code(measure: &str) -> bool {
+    measure.len() == 3 && measure.bytes().all(|byte| byte.is_ascii_uppercase())
+}
+
+/// A column's plain name without the currency in its title, and that currency or else its unit: `Betrag (€)`,
+/// `Montant en €`, `EUR Amount`.
+pub(super) fn titled_measure(title: &str, plain: &str) -> (String, Option<&'static str>) {
+    let words = title.split(|letter: char| letter.is_whitespace() || "()[]{},:_/".contains(letter));
+    let found = words.rev().find_map(|word| {
+        // A sign may follow its word without a blank. A single letter is too often something else.
+        let sign = word.trim_start_matches(char::is_alphabetic);
+        let parts = [word, sign].into_iter().filter(|part| part.len() > 1 || *part == "$");
+        parts.filter_map(|part| Some((part, measure(part)?))).find(|(_, measure)| is_currency(measure))
+    });
+    let Some((sign, currency)) = found else { return (plain.to_owned(), measured(plain).1) };
+    let (before, behind) = title.rsplit_once(sign).unwrap_or((title, ""));
+    let lower = before.to_lowercase();
+    let joins = [" in ", " en ", " em ", " i ", " w ", "(in ", "(en "].iter().find(|word| lower.ends_with(**word));
+    let before = joins.and_then(|word| before.get(..before.len().checked_sub(word.len())?)).unwrap_or(before);
+    (plain_name(&format!("{before} {behind}"), "").unwrap_or_else(|| plain.to_owned()), Some(currency))
 }
 
 /// The currency or unit behind a column's plain name, and the name without it: `amount_eur`, `solde_en_euros`.
@@ -158,6 +239,10 @@ pub(super) fn is_currency(measure: &str) -> bool {
 /// The month of a name, or of its beginning.
 pub(super) fn month(word: &str) -> Option<u8> {
     let plain = plain_name(word, "").filter(|plain| plain.len() >= 3)?;
+    let exact = (1..).zip(&WORDS.dates.months).find(|(_, names)| names.contains(&plain));
+    if let Some((month, _)) = exact {
+        return Some(month);
+    }
     let begins = |names: &Vec<String>| names.iter().any(|name| name.starts_with(&plain));
     let mut found = (1..).zip(&WORDS.dates.months).filter(|(_, names)| begins(names));
     let (month, _) = found.next()?;
@@ -200,6 +285,14 @@ mod tests {
         }
         for word in ["jui", "ma", "Bahn", ""] {
             assert_eq!(month(word), None, "{word}");
+        }
+    }
+
+    #[test]
+    fn every_currency_sign_of_unicode_is_known() {
+        let blocks = ('\u{20a0}'..='\u{20c1}').chain("$¢£¤¥֏؋߾߿৲৳৻૱௹฿៛꠸﷼﹩＄￠￡￥￦".chars());
+        for sign in blocks {
+            assert!(measure(&sign.to_string()).is_some_and(is_currency), "{sign}");
         }
     }
 

@@ -4,7 +4,13 @@
 //! such as `12,50` and `13/04/2026`, decide. Without any, the cell is not parsed. The text of a parsed number is not kept: its digits are
 //! exact, and a copy would outlive the field's removal.
 
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeSet;
+
 use allod_protocol::value::{Date, Decimal, Moment};
+use jiff::{fmt::strtime::BrokenDownTime, tz::TimeZone};
 
 use super::words::{Way, is_filler, measure, month};
 
@@ -115,8 +121,14 @@ impl Beside {
     }
 }
 
+/// A cell without its blanks, its marks of writing direction, and what keeps a spreadsheet from reformatting it.
+fn unwrapped(text: &str) -> &str {
+    let text = text.trim_matches(|letter: char| letter.is_whitespace() || matches!(letter, '\u{200e}' | '\u{200f}'));
+    text.strip_prefix("=\"").and_then(|text| text.strip_suffix('"')).unwrap_or(text.trim_matches('\''))
+}
+
 fn shape(text: &str) -> Option<Shape<'_>> {
-    let text = text.trim();
+    let text = unwrapped(text);
     if text.len() > WRITTEN_MAX_BYTES {
         return None;
     }
@@ -132,12 +144,12 @@ fn shape(text: &str) -> Option<Shape<'_>> {
     let mut beside = Beside::default();
     beside.read(&text[..end - body.len()])?;
     // `C12` is a seat.
-    if beside.way.is_some() {
+    if beside.way.is_some() && !body.contains(['.', ',']) {
         return None;
     }
-    // The Swiss write zero cents as a dash.
+    // Some countries write zero cents as a dash.
     let behind = &text[end..];
-    beside.read([".-", ".–", ".—"].iter().find_map(|dash| behind.strip_prefix(dash)).unwrap_or(behind))?;
+    beside.read([".-", ".–", ".—", ",-", ",–"].iter().find_map(|dash| behind.strip_prefix(dash)).unwrap_or(behind))?;
     if beside.signs > 1 || beside.opened != beside.closed {
         return None;
     }
@@ -169,8 +181,15 @@ fn size(body: &str, point: char) -> Option<Decimal> {
     let (whole, fraction) = body.rsplit_once(point).unwrap_or((body, ""));
     let groups: Vec<&str> = whole.split(|letter| letter == other(point) || is_blank_or_apostrophe(letter)).collect();
     let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    let grouped =
-        groups.len() == 1 || ((1..=3).contains(&groups[0].len()) && groups[1..].iter().all(|group| group.len() == 3));
+    let grouped = match &groups[..] {
+        // India groups by two, except for the last three digits.
+        [first, middle @ .., last] => {
+            let are_of = |digits: usize| middle.iter().all(|group| group.len() == digits);
+            let is_indian = point == '.' && first.len() < 3 && are_of(2) && !whole.contains(is_blank_or_apostrophe);
+            (1..=3).contains(&first.len()) && last.len() == 3 && (are_of(3) || is_indian)
+        }
+        _ => true,
+    };
     if !grouped || !groups.iter().all(|group| digits(group)) || !digits(fraction) {
         return None;
     }
@@ -186,6 +205,11 @@ impl Numbers {
     /// The format with a known decimal separator.
     pub(super) const fn with_point(point: char) -> Self {
         Self { dot: point == '.', comma: point == ',' }
+    }
+
+    /// The decimal separator, if the cells have shown one and no other.
+    pub(super) fn point(self) -> Option<char> {
+        (self.dot != self.comma).then_some(if self.dot { '.' } else { ',' })
     }
 
     /// Takes a cell into account, and says whether it is a number.
@@ -237,15 +261,32 @@ impl Numbers {
 pub(super) struct Days {
     day_first: bool,
     month_first: bool,
+    /// Whether a person said that a year of two digits comes first.
+    year_first: bool,
+    /// Whether a person said the order, which makes days of six digits readable.
+    is_said: bool,
 }
 
-/// Three numbers with one mark between them.
+/// Three numbers and the mark between them, as in `14.03.26`, `2026. 03. 14.`, `03/14'26` or `2026年3月14日`. A time
+/// without a colon may follow.
 fn three(text: &str) -> Option<(char, [&str; 3])> {
-    let mark = text.chars().find(|letter| !letter.is_ascii_digit()).filter(|mark| matches!(mark, '.' | '/' | '-'))?;
-    let mut parts = text.split(mark);
-    let three = [parts.next()?, parts.next()?, parts.next()?];
-    let digits = three.iter().all(|part| (1..=4).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_digit()));
-    (digits && parts.next().is_none()).then_some((mark, three))
+    fn digits(text: &str) -> Option<(&str, &str)> {
+        let end = text.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(text.len());
+        (1..=4).contains(&end).then(|| text.split_at(end))
+    }
+    let (first, rest) = digits(text)?;
+    let mark = rest.chars().next().filter(|mark| matches!(mark, '.' | '/' | '-' | '年' | '년'))?;
+    let (second, rest) = digits(rest[mark.len_utf8()..].trim_start())?;
+    let (third, rest) = digits(rest.strip_prefix([mark, '\'', '月', '월'])?.trim_start())?;
+    let is_time = rest.strip_prefix([' ', 'T', '-']).is_some_and(|time| {
+        time.len() >= 4 && time.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b'.' | b'h' | b'Z'))
+    });
+    let is_end = matches!(rest.trim().trim_end_matches('.'), "" | "日" | "일" | "г" | "r" | "Z");
+    (is_time || is_end).then_some((mark, [first, second, third]))
+}
+
+fn are_digits(text: &str, counts: &[usize]) -> bool {
+    counts.contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// `05 MAR 2021`, `May 23, 2023`, `1er août 2024`: day, month and year.
@@ -291,16 +332,22 @@ fn is_over_12(number: &str) -> bool {
 impl Days {
     /// The format with a known order.
     pub(super) const fn in_order(day_first: bool) -> Self {
-        Self { day_first, month_first: !day_first }
+        Self { day_first, month_first: !day_first, year_first: false, is_said: true }
+    }
+
+    /// The format in which `26-03-14` is in 2026.
+    pub(super) const fn year_first() -> Self {
+        Self { day_first: false, month_first: false, year_first: true, is_said: true }
     }
 
     /// Takes a cell into account.
     pub(super) fn observe(&mut self, text: &str) {
-        let Some((mark, [first, second, _])) = three(text.trim()) else { return };
-        if mark == '.' || first.len() > 2 {
+        let Some((mark, [first, second, _])) = three(unwrapped(text)) else { return };
+        if first.len() > 2 {
             return;
         }
-        self.day_first |= is_over_12(first);
+        // Points prove nothing about the dates with slashes in other columns.
+        self.day_first |= mark != '.' && is_over_12(first);
         self.month_first |= is_over_12(second);
     }
 
@@ -311,41 +358,57 @@ impl Days {
 
     /// Combines the evidence of both.
     pub(super) fn and(self, other: Self) -> Self {
-        Self { day_first: self.day_first || other.day_first, month_first: self.month_first || other.month_first }
+        Self {
+            day_first: self.day_first || other.day_first,
+            month_first: self.month_first || other.month_first,
+            ..self
+        }
     }
 
     /// Uses the user's answer only if the cells prove nothing, since the answer may have been about another file.
     pub(super) fn or_said(self, said: Option<Self>) -> Self {
-        said.filter(|_| self.day_first == self.month_first).unwrap_or(self)
+        match said {
+            Some(said) if said.year_first || self.day_first == self.month_first => said,
+            _ => Self { is_said: said.is_some(), ..self },
+        }
     }
 
     /// Whether this date is still ambiguous.
     pub(super) fn is_unclear(self, text: &str) -> bool {
-        self.date(text, Some(20)).is_none() && Self::in_order(true).date(text, Some(20)).is_some()
+        let orders = [Self::in_order(true), Self::in_order(false), Self::year_first()];
+        let orders = &orders[..if are_digits(text, &[6]) { 3 } else { 2 }];
+        self.date(text, Some(20)).is_none() && orders.iter().any(|order| order.date(text, Some(20)).is_some())
     }
 
     /// The day, if it can be read in one way only: with a named month, year first, day first with points, one part over 12, or what the
     /// other cells say. A year of two digits needs the century that the field's schema knows.
     pub(super) fn date(self, text: &str, century: Option<u8>) -> Option<Date> {
-        let text = text.trim();
-        if text.len() == 8 && text.bytes().all(|byte| byte.is_ascii_digit()) {
-            return date(&text[..4], &text[4..6], &text[6..], None);
+        let text = unwrapped(text);
+        let compact =
+            text.split_once([' ', 'T']).filter(|(_, time)| are_digits(time, &[4, 6])).map_or(text, |(day, _)| day);
+        if are_digits(compact, &[8, 12, 14])
+            && let Some(day) = date(&compact[..4], &compact[4..6], &compact[6..8], None)
+        {
+            return Some(day);
         }
-        let Some((mark, [first, second, third])) = three(text) else {
+        let is_compact =
+            are_digits(text, &[8]) && matches!(&text[4..6], "19" | "20") || self.is_said && are_digits(text, &[6]);
+        let compact = is_compact.then(|| ('/', [&text[..2], &text[2..4], &text[4..]]));
+        let Some((mark, [first, second, third])) = compact.or_else(|| three(text)) else {
             let (day, month, year) = named(text)?;
             return date(year, &month.to_string(), day, century);
         };
         if first.len() == 4 {
             return date(first, second, third, None);
         }
+        if self.year_first && first.len() == 2 && third.len() <= 2 {
+            return date(first, second, third, century);
+        }
         let day_first = match (self.day_first, self.month_first) {
-            _ if mark == '.'
-                || is_over_12(first)
-                || first.trim_start_matches('0') == second.trim_start_matches('0') =>
-            {
-                true
-            }
+            _ if is_over_12(first) || first.trim_start_matches('0') == second.trim_start_matches('0') => true,
             _ if is_over_12(second) => false,
+            // Points mean that the day is first, unless other cells prove the opposite. An answer may be about slashes.
+            (_, month_first) if mark == '.' => !month_first || self.is_said,
             (day_first, month_first) if day_first != month_first => day_first,
             _ => return None,
         };
@@ -357,10 +420,55 @@ impl Days {
 /// Whether this is a day, however its parts are read.
 pub(super) fn is_day(text: &str) -> bool {
     // Most cells are texts and amounts, and end here.
-    if text.len() > WRITTEN_MAX_BYTES || text.bytes().filter(u8::is_ascii_digit).count() < 3 {
+    if text.len() > WRITTEN_MAX_BYTES
+        || text.bytes().filter(u8::is_ascii_digit).count() < 3
+        || are_digits(unwrapped(text), &[6, 12, 14])
+    {
         return false;
     }
     [true, false].iter().any(|day_first| Days::in_order(*day_first).date(text, Some(20)).is_some())
+}
+
+/// Whether these are digits that may be a day, but are as likely a number: `260314`, `20260314120000`.
+pub(super) fn is_compact_day(text: &str) -> bool {
+    are_digits(text, &[6, 12, 14])
+        && (Days::default().date(text, Some(20)).is_some() || Days::default().is_unclear(text))
+}
+
+/// Whether dates such as `26-03-14` look as if the year came first: the last number changes more than the first.
+pub(super) fn may_begin_with_year<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
+    let (mut firsts, mut lasts, mut is_later) = (BTreeSet::new(), BTreeSet::new(), true);
+    for cell in cells {
+        let compact = are_digits(cell, &[6]).then(|| ('-', [&cell[..2], &cell[2..4], &cell[4..]]));
+        let Some((mark, [first, _, last])) = compact.or_else(|| three(cell)) else { continue };
+        if first.len() != 2 || last.len() != 2 || first < "10" || Days::year_first().date(cell, Some(20)).is_none() {
+            return false;
+        }
+        is_later &= mark == '-' && first > last;
+        firsts.insert(first);
+        lasts.insert(last);
+    }
+    lasts.len() > firsts.len() || firsts.len() == 1 && is_later
+}
+
+/// The day with which a cell begins, by a pattern of `strptime`.
+pub(super) fn by_format(format: &str, text: &str) -> Option<Date> {
+    let (parts, _) = BrokenDownTime::parse_prefix(format, unwrapped(text)).ok()?;
+    let day =
+        parts.to_date().or_else(|_| parts.to_timestamp().map(|time| TimeZone::UTC.to_datetime(time).date())).ok()?;
+    Date::new(day.year(), day.month().unsigned_abs(), day.day().unsigned_abs())
+}
+
+/// A day between 2000 and 2060 as programs count it: the days of a spreadsheet, or Unix time in UTC.
+pub(super) fn counted_day(text: &str) -> Option<Date> {
+    const SPREADSHEET_1970: i64 = 25_569;
+    let seconds = match text.trim().parse::<i64>().ok()? {
+        days @ 36_526..58_440 => (days - SPREADSHEET_1970) * 86_400,
+        seconds @ 946_684_800..2_840_140_800 => seconds,
+        millis @ 946_684_800_000..2_840_140_800_000 => millis / 1_000,
+        _ => return None,
+    };
+    Date::parse(Moment::from_micros(seconds * 1_000_000)?.to_string().get(..10)?)
 }
 
 /// Strips the time from a text such as `2024-03-05 12:30`, and returns whether it had one.
@@ -402,144 +510,4 @@ pub(super) fn plain_number(text: &str) -> Option<Decimal> {
     let size =
         Decimal::parse(&format!("0{whole}.{fraction}0")).filter(|_| !(whole.is_empty() && fraction.is_empty()))?;
     Some(if text.starts_with('-') { size.negated() } else { size })
-}
-
-#[cfg(test)]
-mod tests {
-    use proptest::prelude::*;
-
-    use super::*;
-
-    fn numbers(cells: &[&str]) -> Vec<Option<String>> {
-        let mut seen = Numbers::default();
-        cells.iter().for_each(|cell| {
-            seen.observe(cell);
-        });
-        cells.iter().map(|cell| seen.amount(cell).map(|amount| amount.signed().to_string())).collect()
-    }
-
-    fn days(cells: &[&str]) -> Vec<Option<String>> {
-        let mut seen = Days::default();
-        cells.iter().for_each(|cell| seen.observe(cell));
-        cells.iter().map(|cell| seen.date(cell, None).map(|date| date.to_string())).collect()
-    }
-
-    fn some(texts: &[&str]) -> Vec<Option<String>> {
-        texts.iter().map(|text| Some((*text).to_owned())).collect()
-    }
-
-    #[test]
-    fn one_clear_number_tells_how_the_others_are_read() {
-        assert_eq!(numbers(&["-36,99", "1.234"]), some(&["-36.99", "1234"]));
-        assert_eq!(numbers(&["-36.99", "1,234", "1.234"]), some(&["-36.99", "1234", "1.234"]));
-        assert_eq!(numbers(&["1.234.567"]), some(&["1234567"]));
-        assert_eq!(numbers(&["1'234.50", "−2.5", "12.00-", "+7"]), some(&["1234.5", "-2.5", "-12", "7"]));
-        assert_eq!(numbers(&["1 234,50", "1\u{a0}234,5", ",5"]), some(&["1234.5", "1234.5", "0.5"]));
-        assert_eq!(numbers(&["0.123", "12345.678"]), some(&["0.123", "12345.678"]));
-    }
-
-    #[test]
-    fn a_number_that_can_be_read_in_two_ways_is_none() {
-        assert_eq!(numbers(&["1.234", "100"]), [None, Some("100".to_owned())]);
-        assert_eq!(numbers(&["1,50", "1.50", "1.234"])[2], None);
-        for text in
-            ["", "-", "n/a", "1,2,3.4.5", "12,", "1.23.4", "1 2", "--1", "Room 12", "12 %", "(5", "05 MAR 2021", "C12"]
-        {
-            assert_eq!(numbers(&[text]), [None], "{text}");
-        }
-    }
-
-    #[test]
-    fn what_stands_beside_a_number_is_read_with_it() {
-        for (text, number, currency) in [
-            ("-5318,20 €", "-5318.2", Some("EUR")),
-            ("($31.50)", "-31.5", Some("$")),
-            ("(1 031,50)", "-1031.5", None),
-            ("12.30DR", "-12.3", None),
-            ("0.75 CR", "0.75", None),
-            ("12,30 EUR S", "-12.3", Some("EUR")),
-            ("+ £1,100.00", "1100", Some("GBP")),
-            ("£-8.99", "-8.99", Some("GBP")),
-            ("CHF 12.-", "12", Some("CHF")),
-            ("Fr.12.50", "12.5", Some("CHF")),
-            ("8,2 kWh", "8.2", Some("kWh")),
-        ] {
-            let read = Numbers::default().amount(text);
-            let told = read.map_or_else(String::new, |amount| amount.signed().to_string());
-            assert_eq!((told.as_str(), read.and_then(|amount| amount.measure)), (number, currency), "{text}");
-        }
-    }
-
-    #[test]
-    fn a_month_may_have_a_name_in_any_common_language() {
-        for text in [
-            "05 MAR 2021",
-            "5-Mar-21",
-            "Mar 5, 2021",
-            "5. März 2021",
-            "5 mars 2021",
-            "5 de marzo de 2021",
-            "2021 Mar 5",
-        ] {
-            let read = Days::default().date(text, Some(20)).map(|date| date.to_string());
-            assert_eq!(read.as_deref(), Some("2021-03-05"), "{text}");
-        }
-        assert_eq!(Days::default().date("1er août 2024", None).unwrap().to_string(), "2024-08-01");
-        for text in ["5 Bahn 2021", "March 2021", "31 Feb 2021", "5 Mar 21 7"] {
-            assert_eq!(Days::default().date(text, None), None, "{text}");
-        }
-    }
-
-    #[test]
-    fn an_hour_is_told_from_its_day() {
-        assert_eq!(without_hour("2024-03-05T12:30"), ("2024-03-05", true));
-        assert_eq!(without_hour("May 23, 2023, 12:40:57 PM"), ("May 23, 2023", true));
-        assert_eq!(without_hour("05.03.2024"), ("05.03.2024", false));
-    }
-
-    #[test]
-    fn one_clear_day_tells_how_the_others_are_read() {
-        assert_eq!(days(&["03/04/2026", "13/04/2026"]), some(&["2026-04-03", "2026-04-13"]));
-        assert_eq!(days(&["03/04/2026", "04/13/2026"]), some(&["2026-03-04", "2026-04-13"]));
-        assert_eq!(
-            days(&["27.5.2018", "2018-05-27", "2018/05/27", "20180527"]),
-            vec![Some("2018-05-27".to_owned()); 4]
-        );
-    }
-
-    #[test]
-    fn a_day_that_can_be_read_in_two_ways_is_none() {
-        assert_eq!(days(&["03/04/2026"]), [None]);
-        assert_eq!(days(&["13/04/2026", "04/13/2026", "03/04/2026"])[2], None);
-        assert_eq!(days(&["22.02.18"]), [None]);
-        assert_eq!(Days::default().date("22.02.18", Some(20)).unwrap().to_string(), "2018-02-22");
-        for text in ["", "2026-02-30", "1.2", "1.2.3.4", "a.b.c", "2026-1-1-1"] {
-            assert_eq!(days(&[text]), [None], "{text}");
-        }
-    }
-
-    #[test]
-    fn a_moment_needs_its_zone() {
-        for text in [
-            "2018-02-25 12:34:56 +0000",
-            "2018-02-25T12:34:56Z",
-            "2018-02-25 13:34:56 +01:00",
-            "2018-02-25 12:34:56 UTC",
-        ] {
-            assert_eq!(instant(text).unwrap().to_string(), "2018-02-25T12:34:56Z", "{text}");
-        }
-        assert_eq!(instant("2018-02-25 12:34:56"), None);
-    }
-
-    proptest! {
-        #[test]
-        fn no_text_makes_it_stumble(text in any::<String>(), digits in "[0-9.,/ +:TZ-]{0,30}") {
-            for text in [text, digits] {
-                let (mut numbers, mut days) = (Numbers::default(), Days::default());
-                numbers.observe(&text);
-                days.observe(&text);
-                let _ = (numbers.amount(&text), days.date(&text, Some(20)), days.is_unclear(&text), without_hour(&text), instant(&text));
-            }
-        }
-    }
 }

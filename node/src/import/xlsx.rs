@@ -6,7 +6,7 @@ use calamine::{DataRef, Reader, Xlsx};
 use zip::ZipArchive;
 
 use super::{
-    Format, Hints, ImportError, Imported, LooksLike, Position, Reason, Skipped, detect,
+    Format, Hints, ImportError, Imported, LooksLike, Position, Reason, Skipped, Topic, detect,
     limits::{COLUMNS_MAX, FILE_MAX_BYTES, RECORDS_MAX},
 };
 
@@ -16,6 +16,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
     refuse_bombs(bytes)?;
     let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
     let (mut all, mut left_out, mut room) = (None::<Imported>, Vec::new(), FILE_MAX_BYTES);
+    let mut any_mapped = false;
     for name in workbook.sheet_names() {
         let table = table(&mut workbook, &name, room)?;
         room -= table.len();
@@ -23,18 +24,37 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
             continue;
         }
         let format = detect::format(table.as_bytes(), "").unwrap_or(Format::Csv);
-        match (super::read(table.as_bytes(), Hints { name: &name, format: Some(format), ..*hints }), &mut all) {
+        let read = |map| super::read(table.as_bytes(), Hints { name: &name, format: Some(format), map, ..*hints });
+        let mut sheet = read(hints.map);
+        let is_mapped = hints.map.is_some() && sheet.is_ok();
+        if hints.map.is_some() && matches!(sheet, Err(ImportError::NoColumn { .. })) {
+            // The map is about another sheet.
+            sheet = read(None).or(sheet);
+        }
+        any_mapped |= is_mapped;
+        match (sheet, &mut all) {
             (Ok(sheet), None) => all = Some(Imported { format: Format::Xlsx, ..sheet }),
             (Ok(sheet), Some(all)) => {
                 all.records.extend(sheet.records);
                 all.skipped.extend(sheet.skipped);
-            }
-            (Err(question @ (ImportError::WhichDay { .. } | ImportError::WhichPoint { .. })), _) => {
-                return Err(question);
+                if is_mapped || all.notes.table.is_none() {
+                    (all.notes, all.shape) = (sheet.notes, sheet.shape);
+                }
             }
             (Err(stopped @ ImportError::Stopped { .. }), _) => return Err(stopped),
             (Err(error), _) => left_out.push((table.len(), name, error)),
         }
+    }
+    // A sheet that only may be payments, such as a summary, does not hold up the others.
+    let waits = |error: &ImportError| match error {
+        ImportError::Unsure(table) => all.is_none() || !table.unsure.contains(&Topic::Kind),
+        ImportError::NoColumn { .. } => hints.map.is_some(),
+        _ => false,
+    };
+    let waiting = left_out.iter().filter(|(_, _, error)| !any_mapped && waits(error));
+    if let Some((_, _, error)) = waiting.max_by_key(|(size, _, error)| (matches!(error, ImportError::Unsure(_)), *size))
+    {
+        return Err(error.clone());
     }
     let Some(mut all) = all else {
         let largest = left_out.into_iter().max_by_key(|(size, ..)| *size);

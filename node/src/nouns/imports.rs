@@ -4,8 +4,9 @@ pub mod batch;
 pub mod export;
 pub mod files;
 mod how;
+pub mod questions;
 pub mod routes;
-pub mod table_map;
+mod table_map;
 pub mod verbs;
 
 use self::routes::{ImportJson, ImportedJson, UndoneJson};

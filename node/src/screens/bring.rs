@@ -1,5 +1,7 @@
 //! Bringing in files: chosen or dropped, read by the node, and what came of each.
 
+mod table;
+
 use std::{collections::BTreeSet, sync::Mutex};
 
 use axum::{
@@ -13,12 +15,12 @@ use serde_json::{Value, json};
 
 use crate::{
     client::{Body, ClientError, IMPORT_DEADLINE, Url},
-    import::{EXPORTS, Member},
+    import::{EXPORTS, Member, Understood},
     messages::Facts,
-    nouns::imports::{batch::send_survey, table_map::WHICH_DAY},
+    nouns::imports::batch::send_survey,
     page::{
         Guest, Page, Room, Sent, Shown, Speech, Upload, back, bdi, data_places, get, get_post, go, items, list, locked,
-        marked, number, post, text, texts, things, time,
+        marked, number, text, texts, things, time,
     },
 };
 
@@ -28,6 +30,8 @@ const IMPORTS_MAX: usize = 10_000;
 const SKIPPED_SHOWN: usize = 20;
 /// Left-out files of archives that are named.
 const FILES_SHOWN: usize = 200;
+/// The largest table that is kept after it came in, so that its reading can be corrected. Bytes.
+const CORRECTED_MAX_BYTES: usize = 16 * 1024 * 1024;
 /// The kinds that are offered for a file that Allod does not recognise.
 const KINDS: [&str; 5] = ["transaction", "contact", "consumption", "measurement", "document"];
 
@@ -35,7 +39,8 @@ pub fn routes() -> Router<Page> {
     Router::new()
         .route("/import", get(choose).post(read).layer(DefaultBodyLimit::disable()))
         .route("/import/done", get(done))
-        .route("/import/days", post(choose_days))
+        .route("/import/table/{place}", get_post(table::ask, table::answer))
+        .route("/import/table/{place}/check", get_post(table::check, table::confirm))
         .route("/import/how/{export}", get(how))
         .route("/import/held", get_post(held, choose_values))
         .route("/import/{id}/undo", get_post(undo_first, undo))
@@ -56,8 +61,22 @@ struct Outcome {
     read: Result<Value, String>,
     /// Whether it came inside an archive, where files that cannot be read are to be expected.
     is_packed: bool,
-    /// The file and its kind, until the person says whether its dates begin with the day.
-    waiting: Option<(Bytes, String)>,
+    /// The file, if it is a table that waits for answers, or one whose reading can still be corrected.
+    table: Option<Table>,
+}
+
+/// A table, and how it is understood with the answers so far.
+#[derive(Clone)]
+struct Table {
+    bytes: Bytes,
+    understood: Understood,
+}
+
+impl Outcome {
+    /// Whether it comes in only after the person answered.
+    const fn waits(&self) -> bool {
+        self.read.is_err() && self.table.is_some()
+    }
 }
 
 async fn choose(guest: Guest) -> Shown {
@@ -141,8 +160,9 @@ async fn read(guest: Guest, form: Request) -> Shown {
     if outcomes.is_empty() {
         return Ok(go("/import"));
     }
+    let is_question = matches!(&outcomes[..], [only] if only.waits());
     *locked(&guest.page.kept::<Brought>().outcomes) = outcomes;
-    Ok(go("/import/done"))
+    Ok(go(if is_question { "/import/table/0" } else { "/import/done" }))
 }
 
 /// The files of one form are one import, and are undone together.
@@ -159,21 +179,21 @@ async fn bring_all(guest: &Guest, upload: Upload) -> Result<Vec<Outcome>, Client
     let mut outcomes = Vec::new();
     for (name, why) in upload.stopped {
         let read = Err(guest.speech.stopped(&name, why).0);
-        outcomes.push(Outcome { name, read, is_packed: false, waiting: None });
+        outcomes.push(Outcome { name, read, is_packed: false, table: None });
     }
     for (Member { name, content, .. }, is_packed) in upload.files {
         let outcome = match content {
             Ok(bytes) => bring(guest, next_of(&outcomes), name, bytes.into(), &upload.kind).await?,
             Err(looks_like) => {
                 let why = guest.speech.text("node-import-unknown", [("looks_like", looks_like.as_str().into())]);
-                Outcome { name, read: Err(why), is_packed, waiting: None }
+                Outcome { name, read: Err(why), is_packed, table: None }
             }
         };
         outcomes.push(Outcome { is_packed, ..outcome });
     }
     if let Some((name, survey)) = upload.mail {
         let read = Ok(json!(send_survey(guest.page.client(), &name, &survey, import_of(&outcomes), false).await?));
-        outcomes.push(Outcome { name, read, is_packed: false, waiting: None });
+        outcomes.push(Outcome { name, read, is_packed: false, table: None });
         *locked(&guest.page.kept::<Brought>().people) = survey.people;
     }
     Ok(outcomes)
@@ -182,29 +202,15 @@ async fn bring_all(guest: &Guest, upload: Upload) -> Result<Vec<Outcome>, Client
 async fn bring(guest: &Guest, url: Url, name: String, bytes: Bytes, kind: &str) -> Result<Outcome, ClientError> {
     let url = url.with("name", &name).with_some("kind", Some(kind).filter(|kind| !kind.is_empty()));
     let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
-    let (read, waiting) = match guest.page.client().call(hyper::Method::POST, &url, body, IMPORT_DEADLINE).await {
-        Ok(answer) => (Ok(answer), None),
+    let understood = |answer: &Value| serde_json::from_value::<Understood>(answer["table"].clone()).ok();
+    let (understood, read) = match guest.page.client().call(hyper::Method::POST, &url, body, IMPORT_DEADLINE).await {
+        Ok(answer) => (understood(&answer).filter(|_| bytes.len() <= CORRECTED_MAX_BYTES), Ok(answer)),
         Err(ClientError::Answered(error)) if error["code"] != "locked" => {
-            (Err(guest.reason(&error)), (error["id"] == WHICH_DAY).then(|| (bytes, kind.to_owned())))
+            (understood(&error), Err(guest.reason(&error)))
         }
         Err(error) => return Err(error),
     };
-    Ok(Outcome { name, read, is_packed: false, waiting })
-}
-
-/// Reads a file again, now that the person said whether its dates begin with the day.
-async fn choose_days(guest: Guest, sent: Sent) -> Shown {
-    let mut outcomes = last_outcomes(&guest);
-    let url = next_of(&outcomes).with("map", &format!("days = {:?}", sent.one("days")));
-    if let Some(outcome) =
-        outcomes.iter_mut().find(|outcome| outcome.waiting.is_some() && outcome.name == sent.one("file"))
-        && let Some((bytes, kind)) = outcome.waiting.take()
-    {
-        *outcome =
-            bring(&guest, url, outcome.name.clone(), bytes, &kind).await.map_err(|error| guest.trouble(&error))?;
-        *locked(&guest.page.kept::<Brought>().outcomes) = outcomes;
-    }
-    Ok(go("/import/done"))
+    Ok(Outcome { name, read, is_packed: false, table: understood.map(|understood| Table { bytes, understood }) })
 }
 
 /// The names of an import's files.
@@ -333,9 +339,9 @@ async fn done(guest: Guest) -> Shown {
     let new: u64 =
         outcomes.iter().filter_map(|outcome| outcome.read.as_ref().ok()).map(|answer| number(&answer["new"])).sum();
     let (passed_over, shown): (Vec<_>, Vec<_>) =
-        outcomes.iter().partition(|one| one.is_packed && one.read.is_err() && one.waiting.is_none());
+        outcomes.iter().enumerate().partition(|(_, one)| one.is_packed && one.read.is_err() && !one.waits());
     let title = match &outcomes[..] {
-        [Outcome { waiting: Some(_), .. }] => speech.word("page-import-days"),
+        [only] if only.waits() => speech.say("page-table-waits", [("file", (&only.name).into())]),
         [Outcome { name, read: Err(_), .. }] => speech.say("page-import-nothing", [("file", name.into())]),
         [_] => speech.say("page-import-new", [("count", new.into())]),
         several => speech.say("page-import-files", [("read", read.into()), ("count", several.len().into())]),
@@ -343,34 +349,40 @@ async fn done(guest: Guest) -> Shown {
     let content = html! {
         (back("/import", speech.word("page-import-title")))
         div.top { h1 { (title) } @if read > 0 { p.lead { (speech.word("page-import-only-here")) } } }
-        @for outcome in &shown {
+        @for (place, outcome) in &shown {
             section.part {
                 h2 { span.yours { (bdi(&outcome.name)) } }
                 @match &outcome.read {
-                    Err(why) if outcome.waiting.is_some() => {
+                    Err(why) if outcome.waits() => {
                         p { (why) }
-                        form.actions method="post" action=(guest.to("/import/days")) {
-                            input type="hidden" name="file" value=(outcome.name);
-                            @for order in ["day-first", "month-first"] { button name="days" value=(order) { (speech.word(&format!("page-import-{order}"))) } }
-                        }
+                        div.actions { a.button href={ "/import/table/" (place) } { (speech.word("page-table-answer")) } }
                     }
                     Err(why) => {
                         div.note.bad role="alert" { p { b { (why) } " " (speech.word("page-trouble-safe")) } }
                         @if is_pdf(&outcome.name) { p { a href="/import/how/bank" { (speech.word("page-import-pdf")) } } }
                     }
-                    Ok(answer) => (file(speech, answer)),
+                    Ok(answer) => {
+                        (file(speech, answer))
+                        @if let Ok(read) = serde_json::from_value::<Understood>(answer["table"].clone()) {
+                            @if !read.rows.is_empty() {
+                                h3 { (speech.word(if read.remembered { "page-table-read-as-before" } else { "page-table-read" })) }
+                                (table::payments(speech, &read))
+                            }
+                            @if outcome.table.is_some() { p { a href={ "/import/table/" (place) } { (speech.word("page-table-correct")) } } }
+                        }
+                    }
                 }
             }
         }
         @if !passed_over.is_empty() {
             details {
                 summary { (speech.say("page-import-passed-over", [("count", passed_over.len().into())])) }
-                ul.opened { @for one in passed_over.iter().take(FILES_SHOWN) {
+                ul.opened { @for (_, one) in passed_over.iter().take(FILES_SHOWN) {
                     li { span.yours { (bdi(&one.name)) } " " @if let Err(why) = &one.read { span.soft { (why) } } }
                 } }
             }
         }
-        @if read == 0 && shown.iter().all(|one| one.waiting.is_none()) { (file_form(&guest)) }
+        @if read == 0 && shown.iter().all(|(_, one)| !one.waits()) { (file_form(&guest)) }
         @else if read > 0 { div.actions { a.button href="/data" { (speech.word("page-import-see")) } a href="/import" { (speech.word("page-import-more")) }
             @if let Some(id) = import_of(&outcomes) { a href={ "/import/" (id) "/undo" } { (speech.word("page-undo-this")) } }
         } }

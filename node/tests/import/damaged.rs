@@ -24,7 +24,7 @@ fn said(imported: &Imported, lang: Lang) -> Vec<String> {
 }
 
 fn table(text: &str) -> Imported {
-    import::read(text.as_bytes(), Hints::of("x.csv", None, Some(&kind("transaction")))).unwrap()
+    crate::read_as_written(text.as_bytes(), Hints::of("x.csv", None, Some(&kind("transaction")))).unwrap()
 }
 
 fn cards(text: &[u8]) -> Imported {
@@ -48,7 +48,7 @@ fn a_record_of_an_export_with_more_fields_than_one_has_is_left_out_and_the_other
 #[test]
 fn bad_rows_are_named_by_their_line_and_the_others_come_in() {
     let imported = table(
-        "Account of Ana\n\ndate;amount;note\n2026-01-01;1,50;a\n2026-01-02;2\n\n2026-01-03;3;c;extra\n;;\n2026-01-04;4;d;\n",
+        "Account of Ana\n\ndate;amount;note\n2026-01-01;-1,50;a\n2026-01-02;2\n\n2026-01-03;3;x;extra\n;;\n2026-01-04;-4;y;\n",
     );
     assert_eq!(
         skips(&imported),
@@ -94,7 +94,7 @@ fn equal_rows_are_two_records_and_other_files_give_them_the_same_ids() {
 fn an_amount_that_reads_in_two_ways_is_read_as_the_other_columns_say_or_not_at_all() {
     let agreed = table("date;amount;balance\n2026-01-01;1,52;1.234\n");
     holds(&agreed.records[0], &[("amount", Decimal, "1.52"), ("balance", Decimal, "1234")]);
-    let contradicted = table("date;amount;fee;balance\n2026-01-01;1,52;2.53;1.234\n");
+    let contradicted = table("date;net;fee;balance\n2026-01-01;1,52;2.53;1.234\n");
     holds(&contradicted.records[0], &[("fee", Decimal, "2.53"), ("balance", Text, "1.234")]);
 }
 

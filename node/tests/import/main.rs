@@ -5,10 +5,11 @@ mod contacts;
 mod damaged;
 mod exports;
 mod public;
+mod questions;
 mod samples;
 mod tables;
 
-use allod_node::import::{ImportItem, Imported};
+use allod_node::import::{self, Hints, ImportError, ImportItem, Imported, TableMap};
 use allod_protocol::{
     path::Kind,
     value::{Type, Value},
@@ -16,6 +17,20 @@ use allod_protocol::{
 
 fn kind(word: &str) -> Kind {
     Kind::parse(word).unwrap()
+}
+
+/// Reads a file for somebody who answers that only a minus is money out, and accepts a guess at the payee.
+fn read_as_written(bytes: &[u8], hints: Hints<'_>) -> Result<Imported, ImportError> {
+    use allod_node::import::Topic::{Counterparty, Credit, Direction, Signs};
+    match import::read(bytes, hints) {
+        Err(ImportError::Unsure(table))
+            if table.unsure.iter().all(|topic| [Counterparty, Credit, Direction, Signs].contains(topic)) =>
+        {
+            let map = TableMap::parse(&table.map.replace("= \"plus-is-out\"", "= \"minus-is-out\"")).unwrap();
+            import::read(bytes, Hints { map: Some(&map), ..hints })
+        }
+        read => read,
+    }
 }
 
 fn paths(imported: &Imported) -> Vec<String> {

@@ -9,7 +9,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use allod_node::import::{self, Hints, ImportError, Imported, Position};
+use allod_node::import::{Hints, ImportError, Imported, Position, Reason};
 use allod_protocol::value::Decimal;
 use serde_json::Value as Json;
 
@@ -57,11 +57,11 @@ const STATEMENTS: [(&str, usize, &str); 33] = [
     ("csv/bunq-2018.csv", 3, "728.54"),
     ("csv/bunq-quoted.csv", 7, "-23.82"),
     ("csv/capitalone-us.csv", 2, "0"),
-    ("csv/creditunion-cr-only.csv", 8, "465000"),
+    ("csv/creditunion-cr-only.csv", 8, "-465000"),
     ("csv/german-semicolon.csv", 1, "-36.99"),
     ("csv/gls-latin1-de.csv", 1, "-98.76"),
     ("csv/ing-spain.csv", 10, "350.21"),
-    ("csv/jane-smith.csv", 13, "-399.99"),
+    ("csv/jane-smith.csv", 10, "-285.8"),
     ("csv/kbc-semicolon-be.csv", 1, "-3.4"),
     ("csv/latin1-crlf-nl.csv", 3, "-1037.49"),
     ("csv/latin1-semicolon-de.csv", 1, "-5"),
@@ -107,7 +107,7 @@ impl Samples {
         let other = if name.contains("contact") { "contact" } else { "sample" };
         let kind = kind(if is_statement { "transaction" } else { other });
         let is_told = name.starts_with("csv/") || name.starts_with("json/");
-        import::read(&self.bytes(name), Hints::of(name, None, is_told.then_some(&kind)))
+        crate::read_as_written(&self.bytes(name), Hints::of(name, None, is_told.then_some(&kind)))
     }
 }
 
@@ -120,11 +120,14 @@ fn public_files_hold_what_an_independent_reader_found() {
         let counted = FOLDERS.iter().find(|(folder, _)| name.split('/').next() == Some(folder));
         let Some(count) = counted.and_then(|(_, word)| found[word].as_u64()) else { continue };
         let read = samples.read(name);
-        if read.as_ref().map_or(0, |imported| imported.records.len() as u64) != count {
+        // The other reader also counts payments that are not booked yet.
+        let pending =
+            |imported: &Imported| imported.skipped.iter().filter(|skip| skip.reason == Reason::Pending {}).count();
+        if read.as_ref().map_or(0, |imported| (imported.records.len() + pending(imported)) as u64) != count {
             wrong.push(format!("{name}: not {count} records: {:?}", read.map(|imported| imported.skipped)));
             continue;
         }
-        let Ok(imported) = read else { continue };
+        let Some(imported) = read.ok().filter(|imported| pending(imported) == 0) else { continue };
         for pair in found["values"].as_array().into_iter().flatten() {
             let key = pair[0].as_str().unwrap();
             let numbered = key.split_once('.').and_then(|(at, what)| Some((at.parse().ok()?, what)));

@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, fs, path::PathBuf};
 
 use allod_node::{
-    import::{self, Hints, ImportError, ImportItem, Imported, TableMap, TableMaps},
+    import::{self, Hints, ImportError, ImportItem, Imported, TableMap, Topic},
     messages::Lang,
 };
 use allod_protocol::path::Kind;
@@ -32,12 +32,12 @@ fn value(record: &ImportItem, field: &str) -> String {
 }
 
 /// The same fields of each record, a blank between them.
-fn column(imported: &Imported, fields: &str) -> Vec<String> {
+pub(crate) fn column(imported: &Imported, fields: &str) -> Vec<String> {
     let row = |record| fields.split(' ').map(|field| value(record, field)).collect::<Vec<_>>().join(" ");
     imported.records.iter().map(row).collect()
 }
 
-fn said(imported: &Imported) -> Vec<String> {
+pub(crate) fn said(imported: &Imported) -> Vec<String> {
     let said = imported.skipped.iter().map(|skipped| skipped.said(Lang::English));
     said.map(|(place, why)| format!("{place}: {why}")).collect()
 }
@@ -101,7 +101,7 @@ fn days_are_read_with_names_of_months_and_in_the_order_of_their_column() {
             "Buchungstag;Verwendungszweck;Betrag\n1. März 2024;Brot;-1,20\n2. Dez. 2024;Tee;-2,10\n",
             ["2024-03-01", "2024-12-02"],
         ),
-        ("date;desc;amount\n2/8/19;a;1,5\n2/20/19;b;1,5\n", ["2019-02-08", "2019-02-20"]),
+        ("date;desc;amount\n2/8/19;a;-1,5\n2/20/19;b;-1,5\n", ["2019-02-08", "2019-02-20"]),
         (
             "Started Date,Description,Amount\n2021-03-04 12:33:11,Tea,-1.2\n2021-03-05 09:00:00,Bus,-1.3\n",
             ["2021-03-04", "2021-03-05"],
@@ -109,34 +109,6 @@ fn days_are_read_with_names_of_months_and_in_the_order_of_their_column() {
     ] {
         assert_eq!(column(&payments(table), "date"), days, "{table}");
     }
-}
-
-#[test]
-fn what_only_a_person_knows_is_asked_once() {
-    let table = "Date;Details;Amount\n04/03/2024;Chemist;-12,30\n05/03/2024;Bus;-1,20\n";
-    assert_eq!(refused(table), ImportError::WhichDay { column: "Date".into(), cell: "04/03/2024".into() });
-    assert_eq!(
-        refused("Date;Details;Amount\n2024-03-04;Chemist;1.230\n"),
-        ImportError::WhichPoint { column: "Amount".into(), cell: "1.230".into() }
-    );
-    assert_eq!(refused("Date,Open,Close\n2024-03-04,1.5,1.7\n"), ImportError::WhichColumn { field: "amount".into() });
-
-    let map = TableMap::parse("days = \"day-first\"\nkind = \"transaction\"").unwrap();
-    let hints = Hints { map: Some(&map), ..Hints::of("x.csv", None, None) };
-    let imported = import::read(table.as_bytes(), hints).unwrap();
-    assert_eq!(column(&imported, "date amount"), ["2024-03-04 -12.3", "2024-03-05 -1.2"]);
-
-    let home = tempfile::tempdir().unwrap();
-    TableMaps::default().remember(home.path(), imported.shape.unwrap(), map).unwrap();
-    let maps = TableMaps::load(home.path());
-    let hints = Hints { maps: Some(&maps), ..Hints::of("x.csv", None, None) };
-    let next = import::read("Details;Date;Amount\nTea;06/03/2024;-3,10\n".as_bytes(), hints).unwrap();
-    assert_eq!(column(&next, "date amount"), ["2024-03-06 -3.1"], "the same columns in another order");
-    let other = import::read(b"Date;Details;Amount\n03/04/2024;Tea;-1\n03/25/2024;Bus;-2\n", hints).unwrap();
-    assert_eq!(column(&other, "date"), ["2024-03-04", "2024-03-25"], "a file that proves its order is believed");
-
-    TableMaps::load(home.path()).forget_days(home.path()).unwrap();
-    assert!(TableMaps::load(home.path()).is_empty());
 }
 
 #[test]
@@ -153,7 +125,7 @@ fn a_map_names_the_columns_of_an_odd_table() {
     assert_eq!(read(odd, "columns.amount = \"Total\""), Err(ImportError::NoColumn { column: "Total".into() }));
 
     let bare = "21.08.2026\tKIOSK\t21.08.2026\t\t4,85\n24.08.2026\tMARKT\t24.08.2026\t\t19,95\n";
-    assert!(matches!(refused(bare), ImportError::NoHeader { line: 1, .. }));
+    assert!(matches!(refused(bare), ImportError::Unsure(table) if table.unsure.contains(&Topic::Signs)));
     let imported = read(bare, "columns = { date = 1, description = 2, debit = 5 }").unwrap();
     assert_eq!(column(&imported, "date description amount"), ["2026-08-21 KIOSK -4.85", "2026-08-24 MARKT -19.95"]);
     assert!(TableMap::parse("columns.Datum = \"x\"").is_err() && TableMap::parse("days = \"first\"").is_err());
@@ -247,8 +219,8 @@ fn missing_last_cells_are_empty_ones() {
         (column(&imported, "given_name"), said(&imported)),
         (vec!["Pia".into(), "Rolf".into(), "Tove".into()], vec![])
     );
-    let cut = payments("date;amount;note\n2026-01-01;1,50;a\n2026-01-02;2\n");
-    assert_eq!(column(&cut, "amount"), ["1.5", "2"]);
+    let cut = payments("date;amount;note\n2026-01-01;-1,50;a\n2026-01-02;2\n");
+    assert_eq!(column(&cut, "amount"), ["-1.5", "2"]);
     assert_eq!(said(&cut), ["line 3: has 2 cells where the header has 3; the missing ones were taken as empty"]);
 }
 
@@ -334,7 +306,7 @@ const SAMPLES: [(&str, &str, usize); 19] = [
     ("german-quoted.csv", "transaction", 1),
     ("japanese.csv", "measurement", 3),
     ("month-first-decimal-comma.csv", "transaction", 3),
-    ("pounds-bom.csv", "transaction", 3),
+    ("pounds-bom.csv", "transaction", 2),
     ("prices-bom.csv", "price", 3),
     ("quoted-decimal-comma.csv", "transaction", 3),
     ("spanish-points.csv", "transaction", 3),
@@ -368,7 +340,7 @@ fn tables_of_many_banks_come_in_whole() {
         ("euro-in-title.csv", 1, "date amount currency", "2026-07-03 -260 EUR"),
         ("german-latin1.csv", 0, "date amount balance currency", "2026-09-23 -41.3 2958.7 EUR"),
         ("month-first-decimal-comma.csv", 2, "date amount", "2026-05-07 35"),
-        ("pounds-bom.csv", 0, "date amount currency", "Pending -23.1 GBP"),
+        ("pounds-bom.csv", 0, "date amount currency", "2026-10-17 -11.5 GBP"),
         ("spanish-points.csv", 0, "balance", "-12.4"),
         ("spanish-points.csv", 2, "date amount", "2026-05-02 25"),
         ("swiss-apostrophes.csv", 0, "amount balance currency", "-1480 20115.35 CHF"),
@@ -388,7 +360,7 @@ fn damaged_samples_are_named_by_line() {
     }
     let remarks = read(&sample("remarks.csv"), "measurement");
     assert_eq!(remarks.records.len() + remarks.skipped.len(), 5, "{:?}", remarks.skipped);
-    for (name, word) in [("no-header-latin1.tsv", "transaction"), ("broken-quotes.csv", "measurement")] {
+    for (name, word) in [("no-header-latin1.tsv", "measurement"), ("broken-quotes.csv", "measurement")] {
         let refused = import::read(&sample(name), Hints::of(name, None, Some(&kind(word))));
         assert!(matches!(refused, Err(ImportError::NoHeader { line: 1, .. })), "{name}: {refused:?}");
     }
@@ -434,7 +406,7 @@ pub(crate) fn is_the_same_when_rewritten(name: &str, original: &[u8], word: &str
             let fields = record.fields.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect();
             (record.record.to_string(), (record.identity.given, fields))
         };
-        let imported = import::read(bytes, Hints::of("x.csv", None, Some(&kind(word))));
+        let imported = crate::read_as_written(bytes, Hints::of("x.csv", None, Some(&kind(word))));
         imported.unwrap_or_else(|why| panic!("{told}: {why:?}")).records.into_iter().map(one).collect()
     };
     let expected = records(original, name);

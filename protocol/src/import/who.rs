@@ -111,7 +111,10 @@ impl Who {
             sort: tx.identity_tag(kind, b"sort", sort_of(given)),
             whole: tx.identity_tag(kind, b"", given),
         });
-        let likely = identity.likely.iter().map(|text| tx.identity_tag(kind, &within, text));
+        let likely = identity.likely.iter().filter(|text| !text.starts_with(Identity::FORMER));
+        let likely = likely.map(|text| tx.identity_tag(kind, &within, text));
+        let former = identity.likely.iter().filter_map(|text| text.strip_prefix(Identity::FORMER));
+        let former: Vec<[u8; 16]> = former.map(|text| tx.identity_tag(kind, &within, text)).collect();
         let scoped = identity.given.as_ref().map(|given| tx.identity_tag(kind, &within, given));
         let marks: Vec<[u8; 16]> = scoped.into_iter().chain(likely).collect();
         let me = around.me_tag;
@@ -155,9 +158,16 @@ impl Who {
                 candidates.extend(is_it.then_some((known.record, true)));
             }
         }
+        let exact = identity.likely.iter().find(|text| text.starts_with(Identity::EXACT));
+        if let Some(exact) = exact.filter(|_| candidates.is_empty()) {
+            // A corrected reading may change day, amount and text at once, so no field is compared here.
+            let same: IdentityRow = tx.get(&Key::identity(tx.identity_tag(kind, &within, exact)))?.unwrap_or_default();
+            let free = same.0.iter().filter(|known| !(around.is_taken)(known.record));
+            candidates.extend(free.map(|known| (known.record, false)));
+        }
         if candidates.is_empty() {
             let mut common: Vec<([u8; 16], usize)> = Vec::new();
-            for mark in &marks[usize::from(given.is_some())..] {
+            for mark in marks[usize::from(given.is_some())..].iter().chain(&former) {
                 for known in rows(mark)?.iter().filter(|known| !(around.is_taken)(known.record)) {
                     if differ(known.given, given) {
                         other_people.push(known.record);

@@ -7,6 +7,7 @@ mod letters;
 mod other_screens;
 mod register;
 mod rules;
+mod tables;
 mod terms;
 
 use std::{

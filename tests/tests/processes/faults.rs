@@ -244,7 +244,7 @@ fn ctrl_c_in_the_middle_of_an_import_leaves_whole_records(engine: Engine) {
     let file = world.place().join("many.csv");
     let mut text = "date;amount;text\n".to_owned();
     for row in 0..60_000 {
-        text.push_str(&format!("2026-01-{:02};{row},50;payment {row}\n", row % 28 + 1));
+        text.push_str(&format!("2026-01-{:02};-{row},50;payment {row}\n", row % 28 + 1));
     }
     fs::write(&file, text).unwrap();
     let line = format!("import {} --kind transaction", file.display());

@@ -37,5 +37,6 @@ mod roads;
 mod rules;
 mod secrecy;
 mod strangers;
+mod tables;
 mod taking_back;
 mod terms;

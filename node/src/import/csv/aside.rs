@@ -5,6 +5,7 @@ use csv::StringRecord;
 
 use super::{
     super::{Reason, words::WORDS},
+    columns::DAYS,
     header::{is_remark, is_value},
     rows::filled,
     table::Table,
@@ -26,10 +27,14 @@ impl Table<'_> {
         if filled(cells) > columns.len() {
             return Some(Reason::OtherWidth { cells: filled(cells) as u64, columns: columns.len() as u64 });
         }
-        if self.state.and_then(|state| cells.get(state)).is_some_and(|cell| WORDS.cells.is_undone(cell)) {
+        let states = || self.states.iter().filter_map(|state| cells.get(*state));
+        if states().any(|cell| WORDS.cells.is_undone(cell)) {
             return Some(Reason::Undone {});
         }
-        let is_pending = self.state.and_then(|state| cells.get(state)).is_some_and(|cell| WORDS.cells.is_pending(cell));
+        if states().any(|cell| WORDS.cells.is_memo(cell)) {
+            return Some(Reason::Remark {});
+        }
+        let is_pending = states().any(|cell| WORDS.cells.is_pending(cell));
         if is_pending && self.identifier.and_then(|column| cells.get(column)).is_none_or(|id| id.trim().is_empty()) {
             return Some(Reason::Pending {});
         }
@@ -44,6 +49,10 @@ impl Table<'_> {
                 _ => None,
             };
         }
+        let date = cells.get(when).unwrap_or_default();
+        if amounts.is_some() && WORDS.cells.is_pending(date) {
+            return Some(Reason::Pending {});
+        }
         if WORDS.cells.begins_total(first) {
             return Some(Reason::Total {});
         }
@@ -54,9 +63,14 @@ impl Table<'_> {
         match amounts {
             Some(0) => Some(Reason::NoDay {}),
             Some(_) if self.texts(cells).next().is_none() => Some(Reason::Total {}),
+            Some(_) if date.trim().is_empty() && !self.has_other_day(cells) => Some(Reason::NoDay {}),
             None if more == 0 => Some(Reason::NoDay {}),
             _ => None,
         }
+    }
+
+    fn has_other_day(&self, cells: &StringRecord) -> bool {
+        DAYS.iter().filter_map(|field| self.columns.of(field)).any(|column| self.day(cells, column).is_some())
     }
 
     fn is_header_again(&self, cells: &StringRecord) -> bool {

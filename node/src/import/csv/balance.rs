@@ -38,8 +38,6 @@ pub(super) fn check(lines: &[Line<'_>]) -> Verdict {
     if links.iter().all(|link| link.first == link.second) {
         return Verdict::Follows;
     }
-    let falls = |link: &&Link| link.first.plus(link.downwards) == Some(link.second);
-    let rises = |link: &&Link| link.second.plus(link.upwards) == Some(link.first);
     let (falling, rising) = (links.iter().filter(falls).count(), links.iter().filter(rises).count());
     let holding = falling.max(rising);
     if holding == links.len() {
@@ -50,6 +48,21 @@ pub(super) fn check(lines: &[Line<'_>]) -> Verdict {
     }
     let holds = |link: &&Link| if falling >= rising { falls(link) } else { rises(link) };
     Verdict::Gaps(links.iter().filter(|link| !holds(link)).map(|link| link.line).collect())
+}
+
+/// How many changes of the balance follow from the amounts, and how many there are.
+pub(super) fn holding(lines: &[Line<'_>]) -> (usize, usize) {
+    let mut links = links(lines);
+    links.retain(|link| link.first != link.second);
+    (links.iter().filter(falls).count().max(links.iter().filter(rises).count()), links.len())
+}
+
+fn falls(link: &&Link) -> bool {
+    link.first.plus(link.downwards) == Some(link.second)
+}
+
+fn rises(link: &&Link) -> bool {
+    link.second.plus(link.upwards) == Some(link.first)
 }
 
 fn links(lines: &[Line<'_>]) -> Vec<Link> {

@@ -9,10 +9,11 @@ use super::{
     super::{
         Hints, ImportError,
         limits::HEADER_SEARCH_LINES,
-        words::{WORDS, measured},
-        written::{Days, Numbers},
+        words::{WORDS, measured, titled_measure},
+        written::{Days, Numbers, is_day, without_hour},
     },
-    map::{TableMap, plain_title, shape},
+    map::{TableMap, plain_title},
+    memory::shape,
     rows::{Rows, SEPARATORS, filled},
 };
 
@@ -30,6 +31,8 @@ struct Candidate {
     separator: char,
     at: usize,
     plain: Vec<String>,
+    /// The titles without their currencies.
+    bare: Vec<String>,
 }
 
 /// The meaning of each known column title.
@@ -74,8 +77,12 @@ impl Known {
     pub(super) fn is_header(&self, cells: &StringRecord) -> bool {
         let first = cells.iter().find(|cell| !cell.trim().is_empty()).unwrap_or_default();
         let is_row = first.is_empty() || first.bytes().any(|byte| byte.is_ascii_digit());
-        !is_row && !cells.iter().any(is_value) && self.score(&cells.iter().map(plain_title).collect::<Vec<_>>()).0
+        !is_row && !cells.iter().any(is_value) && self.score(&bare_titles(cells)).0
     }
+}
+
+fn bare_titles(cells: &StringRecord) -> Vec<String> {
+    cells.iter().map(|title| titled_measure(title, &plain_title(title)).0).collect()
 }
 
 /// Whether the records of this kind are movements of money.
@@ -89,7 +96,7 @@ pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
     let score = |word: &str| {
         let kind = Kind::parse(word).ok()?;
         let (known, schema) = (Known::of(Some(&kind)), Schema::of(&kind)?);
-        let titles = &by_names(&candidates, &known)?.plain;
+        let titles = &by_names(&candidates, &known)?.bare;
         let has = |wanted: &[&str]| {
             let mut fields = schema.fields.iter().filter(|field| wanted.contains(&field.name.as_str()));
             fields.any(|field| titles.iter().any(|title| field.name.as_str() == title || field.also.contains(title)))
@@ -115,6 +122,7 @@ pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
 /// Finds separator and header.
 pub(super) fn find(
     text: &str,
+    first_line: u64,
     separators: &[char],
     kind: Option<&Kind>,
     hints: &Hints<'_>,
@@ -122,6 +130,11 @@ pub(super) fn find(
     let candidates: Vec<_> = separators.iter().flat_map(|separator| candidates(text, *separator)).collect();
     let known = Known::of(kind);
     let head = |found: &Candidate, map| Head { separator: found.separator, at: Some(found.at), map };
+    if let Some(line) = hints.map.and_then(|map| map.header) {
+        let separator = separator(text, separators);
+        let at = Rows::new(text, separator).starting_on(first_line).position(|row| row.line >= line);
+        return Ok(Head { separator, at: at.filter(|_| line > 0), map: hints.map.cloned() });
+    }
     if let Some(map) = hints.map {
         let lacks = |candidate: &Candidate| {
             map.titles().find(|title| !candidate.plain.contains(&plain_title(title))).map(str::to_owned)
@@ -142,10 +155,19 @@ pub(super) fn find(
         .maps
         .filter(|maps| hints.map.is_none() && !maps.is_empty())
         .and_then(|maps| candidates.iter().find_map(|candidate| Some((candidate, maps.of(&shape(&candidate.plain))?))));
-    if let Some((found, map)) = remembered {
+    let is_wanted = |map: &TableMap| hints.kind.is_none() || map.kind.is_none() || map.kind.as_ref() == hints.kind;
+    if let Some((found, map)) = remembered.filter(|(_, map)| is_wanted(map)) {
         return Ok(head(found, Some(map.clone())));
     }
-    if let Some(found) = by_names(&candidates, &known) {
+    let named = by_names(&candidates, &known);
+    let may_be_money = kind.is_none_or(|kind| Schema::of(kind).is_some_and(is_money));
+    if may_be_money && named.is_none_or(|found| !known.score(&found.bare).0) {
+        let rows = separators.iter().filter_map(|separator| Some((above_payments(text, *separator)?, *separator)));
+        if let Some(((_, at), separator)) = rows.rev().max_by_key(|((count, _), _)| *count) {
+            return Ok(Head { separator, at, map: map() });
+        }
+    }
+    if let Some(found) = named {
         return Ok(head(found, map()));
     }
     let separator = separator(text, separators);
@@ -159,12 +181,35 @@ fn candidates(text: &str, separator: char) -> impl Iterator<Item = Candidate> {
         .take(HEADER_SEARCH_LINES)
         .enumerate()
         .filter(|(_, row)| filled(&row.cells) > 1 && !row.cells.iter().any(is_value))
-        .map(move |(at, row)| Candidate { separator, at, plain: row.cells.iter().map(plain_title).collect() })
+        .map(move |(at, row)| Candidate {
+            separator,
+            at,
+            plain: row.cells.iter().map(plain_title).collect(),
+            bare: bare_titles(&row.cells),
+        })
+}
+
+/// How many of the first rows have a day and a number, if any do, and the row that stands above them as a header does.
+/// Its titles need not be known: it has no values, and about as many cells as those rows.
+fn above_payments(text: &str, separator: char) -> Option<(usize, Option<usize>)> {
+    let rows: Vec<_> = Rows::new(text, separator).take(HEADER_SEARCH_LINES).map(|row| row.cells).collect();
+    let is_payment = |cells: &StringRecord| {
+        let is_date = |cell: &str| is_day(without_hour(cell).0);
+        cells.iter().any(is_date) && cells.iter().any(|cell| !is_date(cell) && Numbers::default().observe(cell))
+    };
+    let said = |cells: &StringRecord| cells.iter().filter(|cell| !cell.trim().is_empty()).count();
+    let payments: Vec<usize> = (0..rows.len()).filter(|at| is_payment(&rows[*at])).collect();
+    let width = most_common(&payments.iter().map(|at| said(&rows[*at])).collect::<Vec<_>>());
+    let first = *payments.iter().find(|at| said(&rows[**at]) >= width)?;
+    // A line of the preamble may have a day and a number too, but most payments are below the header.
+    let end = first.max(payments[payments.len() / 2]);
+    let may_be = |at: &usize| said(&rows[*at]) >= width.saturating_sub(1).max(2) && !rows[*at].iter().any(is_value);
+    Some((payments.len(), (0..end).filter(may_be).rev().max_by_key(|at| said(&rows[*at]))))
 }
 
 /// The first of the rows with the most known titles.
 fn by_names<'c>(candidates: &'c [Candidate], known: &Known) -> Option<&'c Candidate> {
-    let scored = candidates.iter().rev().map(|candidate| (known.score(&candidate.plain), candidate));
+    let scored = candidates.iter().rev().map(|candidate| (known.score(&candidate.bare), candidate));
     scored.max_by_key(|(score, _)| *score).filter(|((_, names), _)| *names > 1).map(|(_, found)| found)
 }
 

@@ -47,7 +47,8 @@ pub(super) fn settle(schema: Option<&Schema>, drafts: &[RowDraft]) -> (Vec<Optio
         last = Some((key, content));
         let given = draft.given.as_ref().map(|(title, value)| {
             // The two sides of a transfer between one's own accounts may share it.
-            let way = draft.amount.map_or("", |amount| if amount.is_negative() { "-" } else { "+" });
+            let is_out = draft.paid.map(|paid| paid.is_marked_out).or(draft.amount.map(Decimal::is_negative));
+            let way = is_out.map_or("", |is_out| if is_out { "-" } else { "+" });
             format!("{title}:{}:{way}:{value}", draft.account)
         });
         let mut likely = Vec::with_capacity(2);
@@ -60,7 +61,15 @@ pub(super) fn settle(schema: Option<&Schema>, drafts: &[RowDraft]) -> (Vec<Optio
             let day = draft.day.as_ref().map_or_else(String::new, |day| format!("{day}-"));
             found[at] = Some(ids.numbered(format!("{day}{}", told.short())));
         }
-        likely.push(format!("content:{}:{same}", content.short()));
+        let by_content = format!("content:{}:{same}", content.short());
+        match draft.paid {
+            // The content has no signs, so it would take the other side of a transfer for the same payment.
+            Some(Paid { form, .. }) => likely.extend([
+                format!("{}{}:{}:{form}:{same}", Identity::EXACT, content.short(), draft.account),
+                format!("{}{by_content}", Identity::FORMER),
+            ]),
+            None => likely.push(by_content),
+        }
         identities[at] = Identity { given, likely };
     }
     (found, identities)

@@ -1,99 +1,97 @@
-//! The signed amount of a payment. Outgoing money is negative, however the table marks it.
+//! Where a table has its amounts, and what one row says about its own. Their signs are settled in `signs`.
 
 use allod_protocol::value::{Decimal, Type};
 use csv::StringRecord;
 
 use super::{
     super::{
-        ImportError,
         words::{WORDS, Way, is_currency},
         written::Amount,
     },
     columns::{Column, Columns},
-    map::TableMap,
 };
 
-/// Where a table has its amounts.
-pub(super) enum Money {
+/// The columns that make up the amount.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Amounts {
     /// One column, and perhaps another that gives each amount's direction.
     Together { amount: usize, way: Option<usize> },
     /// One column for each direction.
     Apart { debit: Option<usize>, credit: Option<usize> },
 }
 
-/// An amount of one row.
-#[derive(Clone, Copy)]
-pub(super) enum Paid {
-    /// Its sign depends on how the table writes signs.
-    AsWritten(Amount),
-    /// Out and in have a column each.
-    Exactly(Decimal, Option<&'static str>),
+/// How the amounts of a table are read.
+pub(super) struct Money {
+    pub(super) amounts: Amounts,
+    pub(super) fee: Option<usize>,
+    /// The values of the direction column, each with its way.
+    pub(super) ways: Vec<(String, Way)>,
 }
 
-impl Paid {
-    /// The currency or unit in the cell.
-    pub(super) const fn currency(&self) -> Option<&'static str> {
+/// The amount of one row as it is written. Its `way` is that of its column, or of a word in the row.
+#[derive(Clone, Copy)]
+pub(super) struct Paid {
+    pub(super) amount: Amount,
+    pub(super) fee: Option<Decimal>,
+    /// Whether the way comes from a word that is no marker such as `DR`.
+    pub(super) is_by_type: bool,
+    /// The direction that counts for the row's identity. No answer changes it, so a correction makes no second record.
+    pub(super) is_marked_out: bool,
+    /// What the digest of the row's letters lacks. No answer changes this either.
+    pub(super) form: u64,
+}
+
+pub(super) fn is_zero(number: Decimal) -> bool {
+    number == Decimal::new(0, 0)
+}
+
+/// How many minus signs a row has, and which of its columns without a title hold a number that is not zero.
+fn form(columns: &[Column], cells: &StringRecord) -> u64 {
+    let minus = cells.iter().filter(|cell| cell.contains(['-', '−', '–', '('])).count() as u64;
+    let untitled = columns.iter().zip(cells).filter(|(column, _)| column.plain.is_empty()).take(48);
+    untitled.fold(0, |form, (_, cell)| form << 1 | u64::from(cell.contains(|digit| matches!(digit, '1'..='9')))) << 16
+        | minus
+}
+
+impl Amounts {
+    /// Whether a column's cells go into the amount, and into no field of their own.
+    pub(super) fn takes(self, column: usize) -> bool {
         match self {
-            Self::AsWritten(amount) => amount.measure,
-            Self::Exactly(_, measure) => *measure,
+            Self::Together { amount, .. } => amount == column,
+            Self::Apart { debit, credit } => debit == Some(column) || credit == Some(column),
         }
     }
 }
 
 impl Money {
-    /// Finds separate debit and credit columns. Unless the map names them, a single amount column wins.
-    pub(super) fn apart(columns: &Columns, map: Option<&TableMap>) -> Result<Option<Self>, ImportError> {
-        let mapped = |word: &str| {
-            let mut named = map.into_iter().flat_map(|map| &map.columns).filter(|(name, _)| name.as_str() == word);
-            named.next().map(|(_, column)| columns.mapped(column)).transpose()
-        };
-        let (debit, credit) = (mapped("debit")?, mapped("credit")?);
-        let is_mapped = debit.is_some() || credit.is_some();
-        if columns.of("amount").is_some() && !is_mapped {
-            return Ok(None);
-        }
-        let words = &WORDS.columns;
-        let (debit, credit) =
-            if is_mapped { (debit, credit) } else { (columns.named(&words.debit), columns.named(&words.credit)) };
-        let any = debit.is_some() || credit.is_some();
-        Ok(any.then_some(Self::Apart { debit, credit }))
-    }
-
-    /// Finds the single amount column, and the direction column if there is one.
-    pub(super) fn together(columns: &Columns) -> Option<Self> {
-        let amount = columns.of("amount")?;
-        let way = columns.0.iter().position(|column| column.seen.are_ways());
-        Some(Self::Together { amount, way })
-    }
-
-    /// Whether a column's cells go into the amount, and into no field of their own.
-    pub(super) fn takes(&self, column: usize) -> bool {
-        match *self {
-            Self::Together { amount, .. } => amount == column,
-            Self::Apart { debit, credit } => debit == Some(column) || credit == Some(column),
-        }
-    }
-
     /// Marks the amount columns as decimals.
     pub(super) fn are_decimals(&self, columns: &mut Columns) {
-        let own = columns.0.iter_mut().enumerate().filter(|(index, _)| self.takes(*index));
+        let own = columns.0.iter_mut().enumerate().filter(|(index, _)| self.amounts.takes(*index));
         for (_, column) in own {
             (column.value_type, column.is_amount) = (Some(Type::Decimal), true);
         }
     }
 
+    /// The columns of the amount.
+    pub(super) fn columns<'c>(&self, columns: &'c Columns) -> impl Iterator<Item = &'c Column> + use<'c> {
+        let both = match self.amounts {
+            Amounts::Together { amount, .. } => [Some(amount), None],
+            Amounts::Apart { debit, credit } => [debit, credit],
+        };
+        both.into_iter().flatten().map(|index| &columns.0[index])
+    }
+
     /// The currency that the title of its column names.
     pub(super) fn titled_currency(&self, columns: &Columns) -> Option<&'static str> {
-        let mut own = columns.0.iter().enumerate().filter(|(index, _)| self.takes(*index));
-        own.find_map(|(_, column)| column.measure()).filter(|measure| is_currency(measure))
+        self.columns(columns).find_map(|column| column.measure).filter(|measure| is_currency(measure))
     }
 
     /// The non-empty amount cells of a row.
-    pub(super) fn cells<'r>(&self, cells: &'r StringRecord) -> impl Iterator<Item = &'r str> {
+    pub(super) fn cells<'r>(&self, cells: &'r StringRecord) -> impl Iterator<Item = &'r str> + use<'r> {
         let of = |column: usize| cells.get(column);
-        let both = match *self {
-            Self::Together { amount, .. } => [of(amount), None],
-            Self::Apart { debit, credit } => [debit.and_then(of), credit.and_then(of)],
+        let both = match self.amounts {
+            Amounts::Together { amount, .. } => [of(amount), None],
+            Amounts::Apart { debit, credit } => [debit.and_then(of), credit.and_then(of)],
         };
         both.into_iter().flatten().filter(|cell| !WORDS.cells.is_nothing(cell))
     }
@@ -101,66 +99,38 @@ impl Money {
     /// The amount of a row.
     pub(super) fn of(&self, columns: &[Column], cells: &StringRecord) -> Option<Paid> {
         let read = |column: usize| columns[column].numbers.amount(cells.get(column)?);
-        match *self {
-            Self::Together { amount, way } => {
-                let mut read = read(amount)?;
-                read.way = read.way.or_else(|| Way::of(cells.get(way?)?));
-                Some(Paid::AsWritten(read))
+        let form = form(columns, cells);
+        let fee = self.fee.and_then(read).map(Amount::signed).filter(|fee| !is_zero(*fee));
+        match self.amounts {
+            Amounts::Together { amount, way } => {
+                let mut amount = read(amount)?;
+                let word = way.filter(|_| amount.way.is_none()).and_then(|way| cells.get(way)).unwrap_or_default();
+                let known = self.ways.iter().find(|(value, _)| value == word.trim()).map(|(_, way)| *way);
+                amount.way = amount.way.or(known);
+                let is_by_type = known.is_some() && Way::of(word).is_none();
+                Some(Paid { amount, fee, is_by_type, is_marked_out: amount.is_negative, form })
             }
-            Self::Apart { debit, credit } => {
-                // Some banks write debits with a minus, and others without.
+            Amounts::Apart { debit, credit } => {
                 let (out, into) = (debit.and_then(read), credit.and_then(read));
-                let currency = out.and_then(|out| out.measure).or_else(|| into?.measure);
-                let sum = match (out.map(|out| out.size.negated()), into.map(Amount::signed)) {
-                    (Some(out), Some(into)) => out.plus(into)?,
-                    (one, other) => one.or(other)?,
+                // A zero beside a cell that cannot be read must not pass for the amount.
+                if out.iter().chain(&into).count() < self.cells(cells).count() {
+                    return None;
+                }
+                let measure = out.and_then(|out| out.measure).or_else(|| into?.measure);
+                let counts = |amount: &Amount| !is_zero(amount.size);
+                let (size, is_negative, way) = match (out.filter(counts), into.filter(counts)) {
+                    (Some(out), None) => (out.size, out.is_negative, Some(Way::Out)),
+                    (None, Some(into)) => (into.size, into.signed().is_negative(), Some(Way::In)),
+                    (Some(out), Some(into)) => {
+                        let sum = out.size.negated().plus(into.signed())?;
+                        (if sum.is_negative() { sum.negated() } else { sum }, sum.is_negative(), None)
+                    }
+                    (None, None) => (out.or(into)?.size, false, None),
                 };
-                Some(Paid::Exactly(sum, currency))
+                let (amount, is_marked_out) =
+                    (Amount { size, is_negative, way, measure }, is_negative || way == Some(Way::Out));
+                Some(Paid { amount, fee, is_by_type: false, is_marked_out, form })
             }
         }
-    }
-}
-
-/// How a table writes which way its amounts go.
-#[derive(Clone, Copy)]
-pub(super) enum Signs {
-    /// With a minus.
-    Written,
-    /// With words beside the amounts; those without a word go this way, if it is known.
-    ByWord(Option<Way>),
-}
-
-impl Signs {
-    /// Infers the convention from all amounts. A minus counts unless the words contradict it, since some cards show spending as positive.
-    pub(super) fn of<'p>(paid: impl Iterator<Item = &'p Paid>) -> Self {
-        let (mut out, mut into, mut agree, mut any_minus) = (0_usize, 0_usize, 0_usize, false);
-        for paid in paid {
-            let Paid::AsWritten(amount) = paid else { return Self::Written };
-            any_minus |= amount.is_negative;
-            out += usize::from(amount.way == Some(Way::Out));
-            into += usize::from(amount.way == Some(Way::In));
-            agree += usize::from(amount.way.is_some_and(|way| (way == Way::Out) == amount.is_negative));
-        }
-        match (out, into) {
-            (0, 0) => Self::Written,
-            _ if any_minus && agree * 2 >= out + into => Self::Written,
-            (0, _) => Self::ByWord(Some(Way::Out)),
-            (_, 0) => Self::ByWord(Some(Way::In)),
-            _ => Self::ByWord(None),
-        }
-    }
-
-    /// The amount with its sign.
-    pub(super) fn amount(self, paid: Paid) -> Decimal {
-        let amount = match paid {
-            Paid::Exactly(amount, _) => return amount,
-            Paid::AsWritten(amount) => amount,
-        };
-        let way = match self {
-            Self::Written => None,
-            Self::ByWord(others) => amount.way.or(others),
-        };
-        let is_out = way.map_or(amount.is_negative, |way| way == Way::Out);
-        if is_out { amount.size.negated() } else { amount.size }
     }
 }

@@ -1,27 +1,28 @@
 //! One table under its header: from rows to records.
 
+use std::collections::BTreeSet;
+
 use allod_protocol::{
     limits::FIELDS_PER_RECORD_MAX,
-    path::{FieldName, Kind, RecordPath},
+    path::{FieldName, ID_FIELD, Kind, RecordPath},
     schema::Schema,
     value::{Date, Scalar, Type, Value},
 };
 use csv::StringRecord;
 
 use super::{
-    balance::{self, Verdict},
     columns::{Column, Columns, DAYS, Seen},
     header::is_money,
     identity::{self, RowDraft, letters},
-    map::{TableMap, plain_title},
-    money::{Money, Paid, Signs},
+    map::{TableMap, Topic, plain_title},
+    money::{Money, Paid},
     rows::Row,
 };
 use crate::import::{
     Collected, Hints, ImportError, ImportItem, Position, Reason,
     digest::{Content, Digest},
     too_many_fields,
-    words::{WORDS, is_currency, measure},
+    words::{WORDS, is_code, is_currency, measure},
     written::{instant, without_hour},
 };
 
@@ -41,14 +42,23 @@ pub(super) struct Above {
 
 /// A table whose columns are known.
 pub(super) struct Table<'k> {
-    kind: &'k Kind,
+    pub(super) kind: &'k Kind,
+    pub(super) hints: Hints<'k>,
     schema: Option<&'static Schema>,
     pub(super) columns: Columns,
+    /// The first rows below the header.
+    pub(super) sample: Vec<StringRecord>,
+    /// What the person said. What is found out or guessed is added to it.
+    pub(super) map: TableMap,
+    /// Whether the person said it about an earlier table.
+    pub(super) is_remembered: bool,
+    /// What is only guessed.
+    pub(super) unsure: BTreeSet<Topic>,
     pub(super) money: Option<Money>,
     /// The column that dates each row.
     pub(super) when: Option<usize>,
-    /// The column that says whether a payment took place.
-    pub(super) state: Option<usize>,
+    /// The columns that say whether a payment took place.
+    pub(super) states: Vec<usize>,
     pub(super) identifier: Option<usize>,
     about: Option<usize>,
     /// The columns by which rows are told apart.
@@ -75,58 +85,57 @@ impl Above {
 }
 
 impl<'k> Table<'k> {
-    /// Assigns a field to each column, whose cells must have been observed. Fails if the user has to decide.
+    /// Assigns a field to each column, whose cells must have been observed. Fails if a named column is missing.
     pub(super) fn new(
-        mut columns: Columns,
+        columns: Columns,
+        sample: Vec<StringRecord>,
         kind: &'k Kind,
-        map: Option<&TableMap>,
+        map: TableMap,
         above: Above,
-        hints: &Hints<'_>,
+        hints: Hints<'k>,
     ) -> Result<Self, ImportError> {
-        let schema = Schema::of(kind);
-        if let Some(map) = map {
-            columns.follow(map, schema)?;
-        }
-        if let Some(schema) = schema {
-            columns.name_known(schema);
-        }
-        if let Some(schema) = schema.filter(|schema| schema.key.is_empty() && !columns.have_days()) {
-            columns.infer(schema, "date", Seen::are_days);
-        }
-        let mut money = None;
-        if let Some(schema) = schema.filter(|schema| is_money(schema)) {
-            let apart = Money::apart(&columns, map)?;
-            if let Some(amount) = columns.of("amount").filter(|_| apart.is_some()) {
-                // The user's map names other columns for the amounts.
-                columns.0[amount].name = None;
-            }
-            columns.infer_money(schema, apart.is_some())?;
-            money = apart.or_else(|| Money::together(&columns));
-            columns.infer_text(schema);
-        }
-        columns.name_rest(schema);
-        if let Some(money) = &money {
-            money.are_decimals(&mut columns);
-        }
-        columns.agree(map)?;
-        let when = match schema {
+        let about = hints
+            .about
+            .map(|title| columns.titled(title).ok_or_else(|| ImportError::NoColumn { column: title.to_owned() }));
+        let identifier = match map.column(ID_FIELD) {
+            Some(column) => map.has_column(ID_FIELD).then(|| columns.mapped(column)).transpose()?,
+            None => columns.identifier(),
+        };
+        let mut table = Self {
+            kind,
+            hints,
+            schema: Schema::of(kind),
+            columns,
+            sample,
+            map,
+            is_remembered: false,
+            unsure: BTreeSet::new(),
+            money: None,
+            when: None,
+            states: Vec::new(),
+            identifier,
+            about: about.transpose()?,
+            told_by: Vec::new(),
+            above,
+        };
+        table.name_columns()?;
+        let (columns, schema) = (&table.columns, table.schema);
+        table.when = match schema {
             // Named records need no date.
             Some(schema) if !schema.key.is_empty() => None,
             Some(_) => DAYS.iter().find_map(|field| columns.of(field)),
             None => columns.0.iter().position(|column| column.seen.are_days()),
         };
-        let id = map.and_then(|map| map.columns.iter().find(|(name, _)| name.is_id()));
-        let state = columns.0.iter().position(|column| WORDS.columns.state.contains(&column.plain));
-        let state = state.filter(|_| money.is_some());
-        let identifier = match id {
-            Some((_, column)) => Some(columns.mapped(column)?),
-            None => columns.identifier(),
+        let is_state = |index: &usize| {
+            let (column, cells) = (&columns.0[*index], &WORDS.cells);
+            let is_text =
+                PAYMENT_TEXTS.iter().chain(&["category", "date"]).any(|field| columns.of(field) == Some(*index));
+            let tells = column.seen.values().iter().any(|value| cells.is_undone(value) || cells.is_pending(value));
+            table.money.is_some() && (WORDS.columns.state.contains(&column.plain) || tells && !is_text)
         };
-        let about = hints
-            .about
-            .map(|title| columns.titled(title).ok_or_else(|| ImportError::NoColumn { column: title.to_owned() }));
+        table.states = (0..columns.0.len()).filter(is_state).collect();
         let of = |fields: &[&str]| fields.iter().filter_map(|field| columns.of(field)).collect::<Vec<_>>();
-        let told_by = match (&money, schema) {
+        table.told_by = match (&table.money, schema) {
             (Some(_), _) => {
                 let texts = of(&PAYMENT_TEXTS);
                 if texts.is_empty() { columns.longest_text().into_iter().collect() } else { texts }
@@ -134,7 +143,37 @@ impl<'k> Table<'k> {
             (None, Some(schema)) if schema.kind.as_str() == "consumption" => of(&READING_TOLD_BY),
             (None, _) => Vec::new(),
         };
-        Ok(Self { kind, schema, about: about.transpose()?, columns, money, when, state, identifier, told_by, above })
+        Ok(table)
+    }
+
+    fn name_columns(&mut self) -> Result<(), ImportError> {
+        self.columns.follow(&self.map, self.schema)?;
+        if let Some(schema) = self.schema {
+            self.columns.name_known(schema, &self.map);
+            if is_money(schema) {
+                self.find_roles(schema)?;
+            } else if schema.key.is_empty() && !self.columns.have_days() {
+                self.columns.infer(schema, "date", Seen::are_days);
+            }
+        }
+        self.columns.name_rest(self.schema, &self.map);
+        if let Some(money) = &self.money {
+            money.are_decimals(&mut self.columns);
+        }
+        self.columns.agree(&mut self.map, &self.sample, &mut self.unsure);
+        Ok(())
+    }
+
+    /// Whether its rows are payments.
+    pub(super) fn is_money(&self) -> bool {
+        self.schema.is_some_and(is_money)
+    }
+
+    /// What the map says about a topic. If it says nothing, it gets the guess, and the topic is unsure.
+    pub(super) fn answer<T: Copy>(&mut self, topic: Topic, key: fn(&mut TableMap) -> &mut Option<T>, guess: T) -> T {
+        let said = key(&mut self.map);
+        self.unsure.extend(said.is_none().then_some(topic));
+        *said.get_or_insert(guess)
     }
 
     /// The titles of the columns, each with the field that it became.
@@ -148,13 +187,13 @@ impl<'k> Table<'k> {
 
     /// Whether a column's cells go into the amount.
     pub(super) fn takes(&self, column: usize) -> bool {
-        self.money.as_ref().is_some_and(|money| money.takes(column))
+        self.money.as_ref().is_some_and(|money| money.amounts.takes(column))
     }
 
     /// The day of a row, if that column tells one.
     pub(super) fn day(&self, cells: &StringRecord, column: usize) -> Option<String> {
-        let (cell, Column { days, century, .. }) = (cells.get(column)?, &self.columns.0[column]);
-        let day = days.date(without_hour(cell).0, century.or(Some(20))).map(|day| day.to_string());
+        let (cell, column) = (cells.get(column)?, &self.columns.0[column]);
+        let day = column.date(cell, column.century.or(Some(20))).map(|day| day.to_string());
         day.or_else(|| instant(cell)?.to_string().get(..10).map(str::to_owned))
     }
 
@@ -193,7 +232,7 @@ impl<'k> Table<'k> {
         }
         let paid = self.money.as_ref().and_then(|money| money.of(columns, &row.cells));
         if let Some(money) = self.money.as_ref().filter(|_| paid.is_none()) {
-            let written = money.cells(&row.cells).next().map(str::trim);
+            let written = money.cells(&row.cells).max_by_key(|cell| cell.len()).map(str::trim);
             if let Some(cell) = written {
                 collected.skip(place.clone(), Reason::StaysText { column: "amount".to_owned() });
                 fields.push((field_name("amount"), Value::text(cell.to_owned())));
@@ -237,6 +276,9 @@ impl<'k> Table<'k> {
 
     /// Fills in a missing date, currency, unit or account, also from the column titles and the lines above the table.
     fn complete(&self, fields: &mut Vec<(FieldName, Value)>, paid: Option<&Paid>, cells: &StringRecord) {
+        if let Some(money) = &self.money {
+            self.settle_currency(money, fields, paid);
+        }
         let lacks = |fields: &[(FieldName, Value)], name: &str| fields.iter().all(|(field, _)| field.as_str() != name);
         let mut add = |name: &str, value: Option<Value>| {
             if let Some(value) = value.filter(|_| lacks(fields, name)) {
@@ -244,19 +286,35 @@ impl<'k> Table<'k> {
             }
         };
         let text = |text: &str| Value::text(text.to_owned());
-        if let Some(money) = &self.money {
+        if self.money.is_some() {
             let day = self.when.and_then(|when| self.day(cells, when)).and_then(|day| Date::parse(&day));
             add("date", day.map(|day| Value::Scalar(Scalar::Date(day))));
-            let currency = paid.and_then(Paid::currency).filter(|measure| is_currency(measure));
-            let currency = currency.or_else(|| money.titled_currency(&self.columns)).or(self.above.currency.as_deref());
-            add("currency", currency.map(text));
             add("account", self.above.account.as_deref().map(text));
         } else if self.schema.is_some_and(|schema| schema.fields.iter().any(|field| field.name.as_str() == "unit")) {
             let unit = |column: usize| {
                 let written = self.columns.0[column].numbers.amount(cells.get(column)?)?.measure;
-                written.or_else(|| self.columns.0[column].measure())
+                written.or(self.columns.0[column].measure)
             };
             add("unit", self.columns.of("amount").and_then(unit).map(text));
+        }
+    }
+
+    /// What stands in the amount's own cell or title wins over a column of currencies, which may name the foreign one.
+    /// A sign that several currencies share stays a sign, unless something else in the file or the map names the code.
+    fn settle_currency(&self, money: &Money, fields: &mut Vec<(FieldName, Value)>, paid: Option<&Paid>) {
+        let own =
+            fields.iter().position(|(name, _)| name.as_str() == "currency").map(|at| fields.remove(at).1.to_string());
+        let in_column = own.as_deref().map(|own| measure(own.trim()).unwrap_or(own));
+        let in_cell = paid.and_then(|paid| paid.amount.measure).filter(|measure| is_currency(measure));
+        let said = self.map.currency.as_deref().and_then(measure);
+        let all = [in_cell, money.titled_currency(&self.columns), in_column, self.above.currency.as_deref(), said];
+        let Some(first) = all.into_iter().flatten().next() else { return };
+        let is_meant = |code: &&str| is_code(code) && WORDS.may_stand_for(first, code);
+        let currency = all.into_iter().flatten().find(is_meant).unwrap_or(first);
+        fields.push((field_name("currency"), Value::text(currency.to_owned())));
+        let has_local = fields.iter().any(|(name, _)| name.as_str() == "local_currency");
+        if let Some(other) = in_column.filter(|other| !has_local && !WORDS.may_stand_for(other, currency)) {
+            fields.push((field_name("local_currency"), Value::text(other.to_owned())));
         }
     }
 
@@ -271,17 +329,6 @@ impl<'k> Table<'k> {
             content.part(letters(cell).as_bytes());
         }
         content.finish()
-    }
-
-    /// Makes records of all rows, now that they are read.
-    pub(super) fn take(&self, mut drafts: Vec<RowDraft>, collected: &mut Collected) -> Result<(), ImportError> {
-        let signs = Signs::of(drafts.iter().filter_map(|draft| draft.paid.as_ref()));
-        for draft in &mut drafts {
-            draft.amount = draft.paid.map(|paid| signs.amount(paid));
-            draft.fields.extend(draft.amount.map(|sum| (field_name("amount"), Value::Scalar(Scalar::Decimal(sum)))));
-        }
-        check_balances(&drafts, collected);
-        take_settled(self.kind, drafts, collected)
     }
 }
 
@@ -300,28 +347,8 @@ pub(super) fn take_settled(kind: &Kind, drafts: Vec<RowDraft>, collected: &mut C
     Ok(())
 }
 
-fn field_name(name: &str) -> FieldName {
+pub(super) fn field_name(name: &str) -> FieldName {
     FieldName::parse(name).expect("this is a name")
-}
-
-fn check_balances(drafts: &[RowDraft], collected: &mut Collected) {
-    let held = |draft: &RowDraft| {
-        draft.fields.iter().find(|(name, _)| name.as_str() == "balance").and_then(|(_, value)| match value {
-            Value::Scalar(Scalar::Decimal(balance)) => Some(*balance),
-            _ => None,
-        })
-    };
-    let lines = drafts.iter().filter_map(|draft| {
-        Some(balance::Line { line: draft.line, account: &draft.account, amount: draft.amount?, balance: held(draft) })
-    });
-    let lines: Vec<_> = lines.collect();
-    match balance::check(&lines) {
-        Verdict::Follows => {}
-        Verdict::Gaps(lines) => {
-            lines.into_iter().for_each(|line| collected.skip(Position::Line(line), Reason::BalanceGap {}));
-        }
-        Verdict::Unrelated => collected.skip(Position::Line(lines[0].line), Reason::BalancesUnrelated {}),
-    }
 }
 
 impl Column {
@@ -332,7 +359,7 @@ impl Column {
             Some(Type::Decimal) => self.numbers.amount(trimmed).map(|amount| Scalar::Decimal(amount.signed())),
             Some(Type::Integer) => trimmed.parse().ok().map(Scalar::Integer),
             Some(Type::Boolean) => trimmed.to_ascii_lowercase().parse().ok().map(Scalar::Boolean),
-            Some(Type::Date) => self.days.date(without_hour(trimmed).0, self.century).map(Scalar::Date),
+            Some(Type::Date) => self.date(trimmed, self.century).map(Scalar::Date),
             Some(Type::Instant) => instant(trimmed).map(Scalar::Instant),
             Some(Type::List) => return Value::List(vec![Scalar::Text(cell.to_owned())]),
             Some(Type::Text | Type::Bytes | Type::Map) | None => None,

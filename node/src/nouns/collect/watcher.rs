@@ -279,11 +279,7 @@ impl<'v> Visit<'v> {
         });
         let Imported { format, records, .. } = match read.await {
             Ok(Ok(read)) => read,
-            Ok(Err(
-                ImportError::WhichDay { .. } | ImportError::WhichPoint { .. } | ImportError::WhichColumn { .. },
-            )) => {
-                return Ok(Some(Why::Question));
-            }
+            Ok(Err(ImportError::Unsure(_))) => return Ok(Some(Why::Question)),
             Ok(Err(ImportError::Stopped { file, why })) => {
                 return Why::of(why).map(Some).ok_or_else(|| why.failure(&file));
             }

@@ -23,13 +23,14 @@ use tokio::{fs::File, io::AsyncReadExt};
 
 use super::{
     files::{Content, Files, Found},
+    questions::UNSURE,
     routes::{ImportedFileJson, ImportedJson},
-    table_map::{self, WHICH_DAY},
+    table_map,
 };
 use crate::{
     cli::{Done, Ending, Session, answers, asking, progress::with_progress},
     client::{Body, Client, ClientError, IMPORT_DEADLINE, Url},
-    import::{Format, LooksLike, mail::Survey},
+    import::{Format, LooksLike, Topic, Understood, mail::Survey},
     messages::{Facts, plain},
 };
 
@@ -51,8 +52,19 @@ const LEFT_OUT_SHOWN: u64 = 20;
 pub struct Batch<'c> {
     session: &'c Session,
     args: &'c ImportArgs,
-    /// The files of which something was held back, by place and name, each with what the person said about its dates.
-    held: BTreeMap<(usize, String), Option<&'static str>>,
+    /// The files of which something was held back, by place and name, each with the map that the person confirmed.
+    held: BTreeMap<(usize, String), Option<String>>,
+}
+
+/// Why a file is sent.
+#[derive(Clone, Copy)]
+enum Sending<'m> {
+    /// For the first time, as the options say.
+    First,
+    /// To see how this map reads it.
+    Preview(&'m str),
+    /// With the person's answers: the map that was confirmed, and whether what others have may change.
+    Answered { map: Option<&'m str>, yes: bool },
 }
 
 impl<'c> Batch<'c> {
@@ -69,6 +81,7 @@ impl<'c> Batch<'c> {
             }
         };
         let (mut all, mut failed, mut left_out) = (ImportedJson::default(), None, 0);
+        let mut may_be_payments = None;
         let mut found = Files::behind(&self.args.file);
         for place in 0.. {
             let Some(file) = found.next(screen).await? else { break };
@@ -77,6 +90,7 @@ impl<'c> Batch<'c> {
                 return Ok((Some(answer?), None));
             }
             let name = plain(&file.name);
+            let table = answer.as_ref().map_or_else(table_map::of_refusal, |answer| answer.table.clone());
             let (state, records) = match answer {
                 Ok(answer) => {
                     let records = answer.records;
@@ -96,18 +110,25 @@ impl<'c> Batch<'c> {
                     } else if left_out <= LEFT_OUT_SHOWN {
                         note(format!("{name}: {what}"));
                     }
-                    failed = failed.or((file.is_named || self.args.strict).then_some(Ending::Failed(failure)));
+                    let waits = table.as_ref().is_some_and(|table| self.is_worth_asking(&file, table));
+                    if file.is_named || self.args.strict || waits {
+                        failed = failed.or(Some(Ending::Failed(failure)));
+                    } else if failure.id() == UNSURE {
+                        may_be_payments = may_be_payments.or(Some(Ending::Failed(failure)));
+                    }
                     let is_known = matches!(file.content, Content::LeftOut(LooksLike::Pdf | LooksLike::Picture));
                     (if is_known { "known" } else { "unknown" }, 0)
                 }
                 Err(ending) => return Err(ending),
             };
-            all.files.push(ImportedFileJson { name: file.name, state: state.to_owned(), records });
+            all.files.push(ImportedFileJson { name: file.name, state: state.to_owned(), records, table });
         }
         if left_out > LEFT_OUT_SHOWN {
             note(screen.text("import-and-more", &Facts::none().number("count", left_out - LEFT_OUT_SHOWN)));
         }
-        Ok((Some(all).filter(|all| all.files.iter().any(|file| file.state == "read")), failed))
+        let all = Some(all).filter(|all| all.files.iter().any(|file| file.state == "read"));
+        let failed = failed.or(may_be_payments.filter(|_| all.is_none()));
+        Ok((all, failed))
     }
 
     /// Sends those files again of which something was held back, now that the person agreed.
@@ -116,41 +137,65 @@ impl<'c> Batch<'c> {
         let mut found = Files::behind(&self.args.file);
         for place in 0.. {
             let Some(file) = found.next(&self.session.screen).await? else { break };
-            if let Some(days) = self.held.get(&(place, file.name.clone())) {
-                answers.push(self.send(&file, *days, true, import).await?);
+            if let Some(map) = self.held.get(&(place, file.name.clone())) {
+                answers.push(self.send(&file, Sending::Answered { map: map.as_deref(), yes: true }, import).await?);
             }
         }
         Ok(answers)
     }
 
-    /// The order of day and month is asked for each file that leaves it open, since the next one may come from another country.
+    /// An archive may hold many tables with days and numbers that are no payments. They are named, and not asked about.
+    fn is_worth_asking(&self, file: &Found, table: &Understood) -> bool {
+        file.is_named || self.args.ask || !table.unsure.contains(&Topic::Kind)
+    }
+
+    /// Sends a file, and asks about it if it is a table that the node is not sure of.
     async fn ask_and_send(&mut self, place: usize, file: &Found, import: Option<&str>) -> Done<ImportedJson> {
-        let (screen, mut days) = (&self.session.screen, None);
-        let answer = match self.send(file, None, self.args.yes, import).await {
-            Err(Ending::Failed(refused)) if refused.id() == WHICH_DAY && asking::has_terminal() => {
-                screen.note(&format!("{}: {}", plain(&file.name), refused.two_lines(screen.lang()).0));
-                days = Some(table_map::ask_days(screen).await?);
-                self.send(file, days, self.args.yes, import).await?
+        let (screen, mut map) = (&self.session.screen, None);
+        let mut answer = self.send(file, Sending::First, import).await;
+        let table = answer.as_ref().err().and_then(table_map::of_refusal);
+        match table.filter(|table| self.is_worth_asking(file, table)) {
+            Some(table) if asking::has_terminal() => {
+                let id = if table.unsure.is_empty() { "table-asked" } else { "table-unsure" };
+                screen.note(&screen.text(id, &Facts::none().text("file", &file.name)));
+                let preview = async |map: String| match self.send(file, Sending::Preview(&map), None).await {
+                    Err(ending) => table_map::of_refusal(&ending).ok_or(ending),
+                    // A file that is no table has no rows to show.
+                    Ok(_) => Ok(Understood { map, ..Understood::default() }),
+                };
+                map = Some(table_map::ask(screen, table, preview).await?);
+                answer = self.send(file, Sending::Answered { map: map.as_deref(), yes: self.args.yes }, import).await;
+                // The person has just seen the rows.
+                answer.iter_mut().filter(|_| !screen.is_json()).for_each(|answer| answer.table = None);
             }
-            other => other?,
-        };
+            Some(table) if !screen.is_json() => table_map::explain(screen, &table),
+            _ => {}
+        }
+        let answer = answer?;
         if !answer.held_back.is_empty() {
-            self.held.insert((place, file.name.clone()), days);
+            self.held.insert((place, file.name.clone()), map);
         }
         Ok(answer)
     }
 
     /// One file to the node, and what the node made of it. `import` is the import that the file belongs to.
-    async fn send(&self, file: &Found, days: Option<&str>, yes: bool, import: Option<&str>) -> Done<ImportedJson> {
+    async fn send(&self, file: &Found, sending: Sending<'_>, import: Option<&str>) -> Done<ImportedJson> {
         let Self { session, args, .. } = self;
+        let (answered, ask, dry_run, yes) = match sending {
+            Sending::First => (None, args.ask, args.dry_run, args.yes),
+            Sending::Preview(map) => (Some(map), true, true, false),
+            Sending::Answered { map, yes } => (map, false, args.dry_run, yes),
+        };
+        let given = args.map.as_deref().map(table_map::text).transpose()?;
         let mut url = Url::new("/v1/import")
             .with("name", &file.name)
             .with_some("format", args.format.as_deref())
-            .with_some("kind", args.kind.as_deref())
-            .with_some("map", table_map::text(args.map.as_deref(), days)?.as_deref())
+            // An answered map says the kind itself.
+            .with_some("kind", args.kind.as_deref().filter(|_| answered.is_none()))
+            .with_some("map", answered.or(given.as_deref()))
             .with_some("about", args.about.as_deref())
             .with_some("import", import);
-        for (name, is_set) in [("dry_run", args.dry_run), ("me", args.me), ("yes", yes)] {
+        for (name, is_set) in [("dry_run", dry_run), ("me", args.me), ("yes", yes), ("ask", ask)] {
             if is_set {
                 url = url.with(name, "true");
             }
@@ -246,6 +291,8 @@ pub struct ImportArgs {
     pub kind: Option<String>,
     #[arg(long, value_name = "FILE")]
     pub map: Option<PathBuf>,
+    #[arg(long, conflicts_with = "undo")]
+    pub ask: bool,
     #[arg(long, value_name = "COLUMN")]
     pub about: Option<String>,
     #[arg(long, conflicts_with = "undo")]

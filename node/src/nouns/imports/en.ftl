@@ -44,15 +44,26 @@ node-import-needs-kind = What are the rows of this { $format } file?
     .try = allod import FILE --kind contact, if they are people; else transaction, consumption, document…
 node-import-no-header = Line { $line } should name the columns, but "{ $cell }" is not a name.
     .try = add a first line that names the columns, as date;amount;description
-node-import-which-day = "{ $cell }" in the column "{ $column }" can be read in two ways: the file does not say whether the day or the month comes first.
-    .try = echo days = \"day-first\" > map.toml; allod import FILE --map map.toml # or month-first
-node-import-which-point = "{ $cell }" in the column "{ $column }" can be read in two ways: the file does not show whether cents follow a point or a comma.
-    .try = echo decimal = \",\" > map.toml; allod import FILE --map map.toml # or .
-node-import-which-column = { $field ->
-    [date] It is not clear which column holds the day of each payment.
-   *[amount] It is not clear which column holds the amounts.
- }
-    .try = echo columns.{ $field } = \"TITLE OF THE COLUMN\" > map.toml; allod import FILE --map map.toml
+node-import-unsure = Nothing of this table was brought in: { $topic ->
+    [kind] it may hold payments, but Allod is not sure
+    [date] it is not clear which column holds the day
+    [days] its dates can be read in more than one way
+    [counterparty] it is not clear which column says who was paid
+    [amount] it is not clear which column holds the amount
+    [credit] it is not clear which way the money goes
+    [direction] it is not clear which way the money goes
+    [out] it is not clear which words mean that you paid
+    [signs] it is not clear which way the money goes
+    [credits] it has a minus in the column of money that came in
+    [decimal] it is not clear whether cents follow a point or a comma
+    [unit] its amounts may be in cents
+    [fee] it is not clear whether its amounts include the fees
+    [currency] it is not clear which column holds the currency
+   *[other] you asked to see it first
+ }.
+    .try = allod import FILE --ask at a terminal; or check its map, save it as map.toml, and add --map map.toml
+cli-table-unreadable = Allod finds no days or no amounts that it can read in this table.
+    .try = allod import FILE --kind document, if these are no payments; or say date_format in a file for --map
 node-import-no-column = The table has no column "{ $column }".
     .try = the name exactly as the file writes it
 node-import-bad-map = The file given with --map cannot be read: { $why }.
@@ -90,7 +101,76 @@ cli-import-skipped = { $count } { $count ->
 
 ## Output.
 
-ask-day-order = Does the day come first, or the month? [day/month]
+table-unsure = Allod is not sure how to read { $file }, and has brought in nothing of it yet.
+table-asked = Nothing of { $file } is brought in until you say yes.
+table-cells = The file begins like this:
+table-head-number = Column
+table-head-title = Title
+table-head-row = Row { $number }
+table-column = Column { $number }
+table-no-column = None
+table-guess = This is Allod’s guess:
+table-would-come = They would come in like this:
+table-read = Allod read the table like this:
+table-read-as-before = Allod read the table as you said for an earlier one:
+table-correct = If a table was read wrongly: { $again } --ask
+table-map = This map says the same. Lines with # ? are guesses, followed by the other answers:
+table-paid = you paid { $amount }
+table-received = you received { $amount }
+table-no-day = no day
+table-no-amount = no amount
+table-counts = In the whole file, { $paid ->
+    [0] no payment goes
+    [one] 1 payment goes
+   *[other] { $paid } payments go
+ } out and { $received ->
+    [0] none comes
+    [one] 1 comes
+   *[other] { $received } come
+ } in.
+table-type-number = Type its number
+table-type-numbers = Type their numbers, or 0 for none
+table-does-not-fit = Allod cannot read most rows that way.
+table-confirm = Bring them in like this? Type y for yes, c to change something, or n for no:
+table-ask-kind = What are the rows?
+table-answers-kind =
+    Payments
+    Contacts
+    Meter readings
+    Measurements
+    Something else
+table-ask-date = Which column is the day of the payment?
+table-ask-days = In which order are the dates written?
+table-answers-days =
+    The day first: 03/04 is 3 April
+    The month first: 03/04 is 4 March
+    The year first: 26/03/04 is 4 March 2026
+table-ask-counterparty = Which column says who was paid, or who paid you?
+table-ask-amount = Which column is the amount? If there are two, choose the one for money that went out.
+table-ask-credit = Does money that came in have a column of its own?
+table-ask-direction = Does a column say in words or letters which way the money went?
+table-ask-out = Which of these mean that you paid?
+table-ask-signs = Which amounts did you pay?
+table-answers-signs =
+    Those with a minus. The others came in.
+    Those without a minus, as on many card statements. The others came in.
+table-ask-credits = What does a minus mean in the column of money that came in?
+table-answers-credits =
+    Nothing: I received that money.
+    The bank took that money back.
+table-ask-decimal = What stands before the cents?
+table-answers-decimal =
+    A point: 1,234 is more than a thousand
+    A comma: 1.234 is more than a thousand
+table-ask-unit = Are the amounts in cents?
+table-answers-unit =
+    No: 420 is 420.00
+    Yes: 420 is 4.20
+table-ask-fee = Does the amount include the fee?
+table-answers-fee =
+    Yes, it is included.
+    No, I paid the fee on top.
+table-ask-currency = Which column is the currency of that amount?
 import-things = { $count } { $kind ->
     [company] { $count ->
         [one] company
@@ -324,6 +404,8 @@ import-skip-short-row = has { $cells } { $cells ->
 import-skip-stays-text = "{ $column }" cannot be read as a number or a date, and was kept as text
 import-skip-broken-letter = one letter is damaged; the rest of the line came in
 import-skip-balance-gap = the balance does not follow from the line before; a payment may be missing
+import-skip-short-end = is shorter than the payments, and was taken for a balance
+import-skip-reversal = has the other sign than amounts of its sort, so it came in as a reversal
 import-skip-balances-unrelated = the balances do not follow from the amounts; payments may be missing
 import-skip-open-quote = a quotation mark that opens here never closes
 import-skip-open-quotes = a quotation mark that opens here never closes; skipped up to line { $last_line }
@@ -448,6 +530,7 @@ help-import-format = Read it in this format, such as csv or ofx [default: detect
 help-import-how = Say where to get such files: bank, contacts, energy, calendar or orders
 help-import-kind = Make records of this kind
 help-import-map = Read what the columns mean from this file, and remember it for similar tables
+help-import-ask = Show how a table of payments is read, and let me correct it first
 help-import-about = The column with the customer of each row: their account, a name that you typed, or their id
 help-export = Exports your own records, without what is lent to you
 help-export-format = json holds everything, vcard contacts, ics events, csv one kind [default: by the name of the file, else json]

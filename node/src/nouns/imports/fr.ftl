@@ -44,15 +44,26 @@ node-import-needs-kind = Que représentent les lignes de ce fichier { $format } 
     .try = allod import FICHIER --kind contact, si ce sont des personnes ; sinon transaction, consumption, document…
 node-import-no-header = La ligne { $line } devrait nommer les colonnes, mais « { $cell } » n’est pas un nom.
     .try = ajouter une première ligne qui nomme les colonnes, comme date;montant;description
-node-import-which-day = « { $cell } », dans la colonne « { $column } », peut se lire de deux façons : rien dans le fichier ne dit si le jour ou le mois vient en premier.
-    .try = echo days = \"day-first\" > map.toml; allod import FICHIER --map map.toml # ou month-first
-node-import-which-point = « { $cell } », dans la colonne « { $column } », peut se lire de deux façons : le fichier ne dit pas si les centimes suivent un point ou une virgule.
-    .try = echo decimal = \",\" > map.toml; allod import FICHIER --map map.toml # ou .
-node-import-which-column = { $field ->
-    [date] On ne voit pas quelle colonne donne le jour de chaque opération.
-   *[amount] On ne voit pas quelle colonne donne les montants.
- }
-    .try = echo columns.{ $field } = \"TITRE DE LA COLONNE\" > map.toml; allod import FICHIER --map map.toml
+node-import-unsure = Rien de ce tableau n’a été ajouté : { $topic ->
+    [kind] ce sont peut-être des paiements, mais Allod n’en est pas sûr
+    [date] on ne voit pas quelle colonne donne le jour
+    [days] ses dates peuvent se lire de plusieurs façons
+    [counterparty] on ne voit pas quelle colonne dit qui a été payé
+    [amount] on ne voit pas quelle colonne donne le montant
+    [credit] on ne voit pas dans quel sens va l’argent
+    [direction] on ne voit pas dans quel sens va l’argent
+    [out] on ne voit pas quels mots désignent une dépense
+    [signs] on ne voit pas dans quel sens va l’argent
+    [credits] la colonne des sommes reçues contient un signe moins
+    [decimal] on ne voit pas si les centimes suivent un point ou une virgule
+    [unit] ses montants sont peut-être en centimes
+    [fee] on ne voit pas si les montants comprennent les frais
+    [currency] on ne voit pas quelle colonne donne la devise
+   *[other] vous avez demandé à le voir d’abord
+ }.
+    .try = allod import FICHIER --ask dans un terminal ; ou vérifier sa description, l’enregistrer sous map.toml et ajouter --map map.toml
+cli-table-unreadable = Allod ne trouve dans ce tableau aucun jour ou aucun montant qu’il sache lire.
+    .try = allod import FICHIER --kind document, si ce ne sont pas des paiements ; sinon indiquer date_format dans un fichier pour --map
 node-import-no-column = Le tableau n’a pas de colonne « { $column } ».
     .try = le nom tel qu’il est écrit dans le fichier
 node-import-bad-map = Le fichier donné avec --map ne se lit pas : { $why }.
@@ -90,7 +101,74 @@ cli-import-skipped = { $count } { $count ->
 
 ## Affichage.
 
-ask-day-order = Le jour vient-il en premier, ou le mois ? [jour/mois]
+table-unsure = Allod ne sait pas bien comment lire { $file }, et n’en a encore rien ajouté.
+table-asked = Rien de { $file } n’est ajouté sans votre oui.
+table-cells = Le fichier commence ainsi :
+table-head-number = Colonne
+table-head-title = Titre
+table-head-row = Ligne { $number }
+table-column = Colonne { $number }
+table-no-column = Aucune
+table-guess = Voici ce qu’Allod suppose :
+table-would-come = Voici ce qui serait ajouté :
+table-read = Allod a lu le tableau ainsi :
+table-read-as-before = Allod a lu le tableau comme vous l’aviez indiqué pour un précédent :
+table-correct = Si un tableau a été mal lu : { $again } --ask
+table-map = Cette description dit la même chose. Les lignes avec # ? sont des suppositions, suivies des autres réponses :
+table-paid = vous avez payé { $amount }
+table-received = vous avez reçu { $amount }
+table-no-day = sans date
+table-no-amount = sans montant
+table-counts = Le fichier entier compte { $paid ->
+    [one] { $paid } sortie
+   *[other] { $paid } sorties
+ } d’argent et { $received ->
+    [one] { $received } entrée
+   *[other] { $received } entrées
+ }.
+table-type-number = Tapez son numéro
+table-type-numbers = Tapez leurs numéros, ou 0 pour aucun
+table-does-not-fit = La plupart des lignes ne se lisent pas ainsi.
+table-confirm = Les ajouter ainsi ? Tapez o pour oui, c pour corriger, n pour non :
+table-ask-kind = Que représentent les lignes ?
+table-answers-kind =
+    Des paiements
+    Des contacts
+    Des relevés de compteur
+    Des mesures
+    Autre chose
+table-ask-date = Quelle colonne donne le jour du paiement ?
+table-ask-days = Dans quel ordre les dates sont-elles écrites ?
+table-answers-days =
+    Le jour d’abord : 03/04 est le 3 avril
+    Le mois d’abord : 03/04 est le 4 mars
+    L’année d’abord : 26/03/04 est le 4 mars 2026
+table-ask-counterparty = Quelle colonne dit à qui va l’argent, ou de qui il vient ?
+table-ask-amount = Quelle colonne donne le montant ? S’il y en a deux, choisissez celle des dépenses.
+table-ask-credit = L’argent reçu a-t-il sa propre colonne ?
+table-ask-direction = Une colonne indique-t-elle, par un mot ou une lettre, le sens du paiement ?
+table-ask-out = Lesquels désignent une dépense ?
+table-ask-signs = Quels montants avez-vous payés ?
+table-answers-signs =
+    Ceux qui ont un signe moins. Les autres ont été reçus.
+    Ceux sans signe moins, comme sur bien des relevés de carte. Les autres ont été reçus.
+table-ask-credits = Que veut dire un signe moins dans la colonne de l’argent reçu ?
+table-answers-credits =
+    Rien : j’ai bien reçu cet argent.
+    La banque a repris cet argent.
+table-ask-decimal = Quel signe précède les centimes ?
+table-answers-decimal =
+    Un point : 1,234 fait plus de mille
+    Une virgule : 1.234 fait plus de mille
+table-ask-unit = Les montants sont-ils en centimes ?
+table-answers-unit =
+    Non : 420 vaut 420,00
+    Oui : 420 vaut 4,20
+table-ask-fee = Le montant comprend-il les frais ?
+table-answers-fee =
+    Oui, ils sont compris.
+    Non, j’ai payé les frais en plus.
+table-ask-currency = Quelle colonne donne la devise de ce montant ?
 import-things = { $count } { $kind ->
     [company] { $count ->
         [one] entreprise
@@ -324,6 +402,8 @@ import-skip-short-row = a { $cells } { $cells ->
 import-skip-stays-text = « { $column } » ne se lit ni comme un nombre ni comme une date, et reste du texte
 import-skip-broken-letter = une lettre est abîmée ; le reste de la ligne a été lu
 import-skip-balance-gap = le solde ne concorde pas avec la ligne précédente ; il manque peut-être une opération
+import-skip-short-end = est plus courte que les paiements, et a été prise pour un solde
+import-skip-reversal = n’a pas le même signe que les montants semblables, et compte donc comme une annulation
 import-skip-balances-unrelated = les soldes ne concordent pas avec les montants ; il manque peut-être des opérations
 import-skip-open-quote = un guillemet s’ouvre ici et ne se ferme jamais
 import-skip-open-quotes = un guillemet s’ouvre ici et ne se ferme jamais ; sauté jusqu’à la ligne { $last_line }
@@ -452,6 +532,7 @@ help-import-format = Le lire dans ce format, par exemple csv ou ofx [par défaut
 help-import-how = Dire où trouver ces fichiers : bank, contacts, energy, calendar ou orders
 help-import-kind = Créer des fiches de cette catégorie
 help-import-map = Lire le sens des colonnes dans ce fichier, et le retenir pour les tableaux semblables
+help-import-ask = Montrer comment un tableau de paiements est lu, et me laisser corriger d’abord
 help-import-about = La colonne qui désigne le client de chaque ligne : son compte, un nom saisi par vous ou son identifiant
 help-export = Exporte vos fiches, sans ce qu’on vous prête
 help-export-format = json contient tout, vcard les contacts, ics l’agenda, csv une sorte de fiches [par défaut : selon le nom du fichier, sinon json]

@@ -4,6 +4,7 @@
 //! Repeating an import changes nothing, so one that was cut off between two pages is simply run again.
 
 mod me;
+mod tables;
 mod unknown;
 
 use std::collections::{BTreeSet, HashMap};
@@ -37,7 +38,7 @@ use crate::{
         node::blocking,
     },
     failure::{Failure, NodeRefusal},
-    import::{self, Format, Hints, Imported, Position, Reason, Skipped, TableMap, TableMaps},
+    import::{self, Format, Hints, ImportError, Imported, Position, Reason, Skipped, TableMap, TableMaps, Understood},
     json,
     messages::Lang,
 };
@@ -72,6 +73,9 @@ pub struct ImportedJson {
     /// How much more is held back than listed.
     pub held_back_more: u64,
     pub skipped: Vec<SkippedJson>,
+    /// How a table of payments was understood, or one that was read by a map.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub table: Option<Understood>,
     /// The command adds how many mails it read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mails: Option<u64>,
@@ -107,6 +111,10 @@ pub struct ImportedFileJson {
     /// `read`, `known` or `unknown`.
     pub state: String,
     pub records: u64,
+    /// How it was understood, if it is a table. It has the schema `Table`.
+    #[schema(value_type = Option<Object>)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub table: Option<Understood>,
 }
 
 /// A record that an import made or changed.
@@ -253,6 +261,7 @@ impl From<Skipped> for SkippedJson {
         ("format" = Option<String>, Query, description = "A word of `allod import --format`, such as `csv`; found out unless given"),
         ("kind" = Option<String>, Query, description = "What the records are, where the format does not say"),
         ("map" = Option<String>, Query, description = "TOML that says what the columns of a table are; kept for others of its shape"),
+        ("ask" = Option<bool>, Query, description = "Refuses a table of payments as if it were unsure, to show how it is understood"),
         ("about" = Option<String>, Query, description = "The column that says whom each record is about, as `about` of `/v1/set` does"),
         ("me" = Option<bool>, Query, description = "One card is the person's own: it goes to `contact/me`, where no other one goes"),
         ("yes" = Option<bool>, Query, description = "Also changes what others have, which else is held back"),
@@ -274,19 +283,19 @@ async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Re
 
     let wants_reserved = has_mine || kind.as_ref().is_some_and(allod_protocol::path::Kind::is_reserved);
     let writing = Writing { name: name.clone(), import, dry_run, yes };
-    let home = api.node().home().to_owned();
+    let (home, has_map) = (api.node().home().to_owned(), map.is_some());
     let read = move || {
-        let mut maps = TableMaps::load(&home);
-        let (map, about) = (map.as_ref(), about.as_deref());
-        let hints = Hints { map, maps: Some(&maps), about, ..Hints::of(&name, format, kind.as_ref()) };
-        let imported = import::confined::read(&file, hints)?;
-        if let (Some(map), Some(shape), false) = (map, &imported.shape, dry_run) {
-            let map = TableMap { kind: kind.or_else(|| map.kind.clone()), ..map.clone() };
-            maps.remember(&home, shape.clone(), map).map_err(|error| unwritten(&home, &error))?;
-        }
-        Ok(imported)
+        let (maps, map, about) = (TableMaps::load(&home), map.as_ref(), about.as_deref());
+        Ok(import::confined::read(
+            &file,
+            Hints { map, maps: Some(&maps), about, ..Hints::of(&name, format, kind.as_ref()) },
+        )?)
     };
-    let Imported { format, mut records, mut skipped, .. } = blocking(read).await?;
+    let Imported { format, mut records, mut skipped, notes, shape } = blocking(read).await?;
+    let table = match notes.table {
+        Some(table) if parameters.flag("ask")? => return Err(ImportError::Unsure(Box::new(table)).into()),
+        table => table,
+    };
     // An export names its records itself, so a company could plant a rule or replace the person's own details with one.
     if from.is_some() && (format == Format::Allod || records.iter().any(|item| item.record.kind.is_reserved())) {
         return Err(NodeRefusal::ImportForeignExport {}.into());
@@ -304,8 +313,11 @@ async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Re
         false => None,
     };
     let imported = writing.write(&api, format.as_str(), mine, records).await?;
+    if let (Some(table), Some(shape), false) = (&table, shape, dry_run) {
+        tables::remember(&api, shape, table, has_map, imported.import.clone()).await?;
+    }
     let skipped = skipped.into_iter().map(SkippedJson::from).chain(imported.skipped).collect();
-    Ok(Json(ImportedJson { skipped, ..imported }))
+    Ok(Json(ImportedJson { table, skipped, ..imported }))
 }
 
 /// Any file may be a stranger's export under another name, made to change a rule or the address to which a letter goes.
@@ -398,10 +410,6 @@ impl Writing {
     }
 }
 
-fn unwritten(home: &std::path::Path, error: &std::io::Error) -> Failure {
-    NodeRefusal::HomeIo { path: home.display().to_string(), detail: error.to_string() }.into()
-}
-
 fn add(all: &mut ImportedView, page: ImportedView) {
     all.counts.records += page.counts.records;
     all.counts.new += page.counts.new;
@@ -475,9 +483,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
         kept += page.kept;
         hold_back(&mut held_back, &mut held_back_more, page.held_back, page.held_back_more);
         if page.next.is_none() {
-            let home = api.node().home().to_owned();
-            let forget = move || TableMaps::load(&home).forget_days(&home).map_err(|error| unwritten(&home, &error));
-            blocking(forget).await?;
+            tables::forget(api, page.import.import.long()).await?;
             // The index is rebuilt, since any record may have changed.
             *api.index().lock().await = None;
             return Ok(UndoneJson {

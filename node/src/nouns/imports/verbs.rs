@@ -9,6 +9,7 @@ use super::{
     batch::{Batch, ImportArgs},
     how,
     routes::{BroughtJson, HeldBackJson, ImportJson, ImportedJson, SkippedJson, UndoneJson},
+    table_map,
 };
 use crate::{
     cli::{Done, Ending, Page, Pages, Row, Screen, Session, answers, asking, forms},
@@ -179,7 +180,24 @@ fn show(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
             kind => screen.say("import-look-at-kind", &Facts::none().text("kind", kind))?,
         },
     }
+    show_tables(screen, args, answer)?;
     show_skipped(screen, args, answer)
+}
+
+/// How tables were read without a question, and how to correct that. A single one shows its first payments.
+fn show_tables(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
+    let any_read = answer.files.iter().any(|file| file.state == "read" && file.table.is_some());
+    let is_shown = args.ask || answer.new + answer.changed == 0;
+    match &answer.table {
+        _ if is_shown => return Ok(()),
+        Some(table) if !table.rows.is_empty() => {
+            let heading = if table.remembered { "table-read-as-before" } else { "table-read" };
+            screen.print(&table_map::payments(screen, table, heading))?;
+        }
+        None if any_read => {}
+        _ => return Ok(()),
+    }
+    screen.say("table-correct", &Facts::none().text("again", typed_again(args)))
 }
 
 /// The kind of all these records, if they have one in common.

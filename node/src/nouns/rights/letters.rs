@@ -41,7 +41,7 @@ allod_protocol::refusals! {
 
 impl From<LetterRefusal> for crate::failure::Failure {
     fn from(refusal: LetterRefusal) -> Self {
-        Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts() }
+        Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts(), table: None }
     }
 }
 

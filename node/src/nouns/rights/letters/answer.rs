@@ -156,7 +156,9 @@ impl Filing<'_> {
         let url =
             Url::new("/v1/import").with("name", name).with("from", who).with_some("import", self.import.as_deref());
         let mut imported = self.send(&url, bytes.clone()).await;
-        if matches!(&imported, Err(ClientError::Answered(error)) if error["id"] == "node-import-needs-kind") {
+        // A table that could be payments only by a guess is kept as the company's own rows, which enter no sum.
+        let is_open = |id: &str| id == "node-import-needs-kind" || id == "node-import-unsure";
+        if matches!(&imported, Err(ClientError::Answered(error)) if is_open(text(&error["id"]))) {
             imported = self.send(&url.with("kind", &kind(who, name)), bytes).await;
         }
         let imported = match imported {
