@@ -224,7 +224,7 @@ mod tests {
 
     #[test]
     fn an_archive_of_many_small_bombs_is_given_up_and_leaves_nothing() {
-        let table = b"1;1\n".repeat(2 << 20);
+        let table = [b"1;1\n".repeat(20_000), vec![b'x'; 8 << 20]].concat();
         let bytes = archive(&[&[MAIL][..], &[&table[..]; 10]].concat(), false);
         let upload = streamed(&bytes);
         assert_eq!(upload.stopped, [("file".to_owned(), Stopped::Output)], "{} bytes", bytes.len());
