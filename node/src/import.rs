@@ -33,6 +33,7 @@ pub mod opening;
 mod power;
 mod qif;
 mod reasons;
+mod references;
 mod text;
 mod vcard;
 mod words;

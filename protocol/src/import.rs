@@ -5,6 +5,7 @@
 //! (`holders`). On a company's node a row never writes to a record about somebody else, and no consent changes that.
 
 mod holders;
+mod payment;
 mod places;
 #[cfg(test)]
 mod tests;

@@ -27,6 +27,10 @@ const TELLING: [&str; 6] = ["email", "phone", "birthday", "birthday_text", "stre
 pub(super) const PHONE_DIGITS: usize = 7;
 /// Metadata of the exporting program, which changes even if the record does not.
 const WRITERS_OWN: [&str; 3] = ["vcard_version", "prodid", "revised"];
+/// The names that the versions of one card may have. An identifier with more stands for several people. Count.
+const NAMES_OF_ONE_MAX: usize = 3;
+/// The length of a UUID as text. Bytes.
+const UUID_BYTES: usize = 36;
 
 /// A record and its position in the file.
 pub(super) struct Draft {
@@ -37,6 +41,28 @@ pub(super) struct Draft {
     pub(super) number: Option<String>,
     pub(super) content: Digest,
     pub(super) place: Position,
+}
+
+impl Draft {
+    /// The digits of the day or moment of its last revision, which sort by time. Empty if it names none.
+    fn revised(&self) -> String {
+        let written = text_of(&self.fields, "revised").or_else(|| text_of(&self.fields, "revised_text"));
+        written.unwrap_or_default().chars().filter(char::is_ascii_digit).collect()
+    }
+
+    /// Whether two cards with one identifier are about one person. Some programs give all cards the same one.
+    ///
+    /// Under another name, a card must have been revised earlier and have something else in common with the newer one.
+    fn is_version_of(&self, newest: &Self) -> bool {
+        let (name, new_name) = (name_of(&self.fields), name_of(&newest.fields));
+        let is_uuid = self.given.as_ref().is_some_and(|given| given.len() >= UUID_BYTES);
+        let shares_word = || name.split(' ').any(|word| new_name.split(' ').any(|other| other == word));
+        let shares_detail = || people(&self.fields, "").iter().any(|one| people(&newest.fields, "").contains(one));
+        let is_earlier = || self.revised() < newest.revised();
+        (name == new_name && !name.is_empty())
+            || self.place == newest.place
+            || (is_earlier() && (is_uuid || shares_word() || shares_detail()))
+    }
 }
 
 /// The drafts of one file.
@@ -57,6 +83,33 @@ impl<'k> Drafts<'k> {
         }
         self.all.push(draft);
         Ok(())
+    }
+
+    /// Keeps the version of each card that was revised last, or else the last in the file, and names the others.
+    pub(super) fn keep_newest(&mut self, collected: &mut Collected) {
+        let mut bearers: HashMap<&str, Vec<(usize, &Draft)>> = HashMap::new();
+        for (at, draft) in self.all.iter().enumerate() {
+            draft.given.iter().for_each(|given| bearers.entry(given).or_default().push((at, draft)));
+        }
+        let mut replaced_by = HashMap::new();
+        for same in bearers.values().filter(|same| same.len() > 1) {
+            let Some((_, newest)) = same.iter().max_by_key(|(_, draft)| draft.revised()) else { continue };
+            let names: HashSet<String> = same.iter().map(|(_, draft)| name_of(&draft.fields)).collect();
+            if let Position::Line(line) = newest.place
+                && names.len() <= NAMES_OF_ONE_MAX
+                && same.iter().all(|(_, draft)| draft.is_version_of(newest))
+            {
+                // An equal card is named as such when the ids are assigned.
+                let older = same.iter().filter(|(_, draft)| draft.content != newest.content);
+                replaced_by.extend(older.map(|(at, _)| (*at, line)));
+            }
+        }
+        for (at, draft) in std::mem::take(&mut self.all).into_iter().enumerate() {
+            match replaced_by.remove(&at) {
+                Some(later_line) => collected.skip(draft.place, Reason::OlderVersion { later_line }),
+                None => self.all.push(draft),
+            }
+        }
     }
 
     /// Assigns the ids. Duplicates are skipped with the reason `repeated`.
@@ -197,6 +250,6 @@ pub(super) fn content_of(fields: &[(FieldName, Value)]) -> Digest {
 pub(super) fn uid(text: &str) -> String {
     let text = text.trim();
     let bare = text.get(..9).filter(|urn| urn.eq_ignore_ascii_case("urn:uuid:")).map_or(text, |urn| &text[urn.len()..]);
-    let is_uuid = bare.len() == 36 && bare.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
+    let is_uuid = bare.len() == UUID_BYTES && bare.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
     format!("uid:{}", if is_uuid { bare.to_ascii_lowercase() } else { bare.to_owned() })
 }

@@ -54,7 +54,7 @@ formats! {
     Ofx = "ofx", ofx::recognises, ofx::read, Some("bank");
     /// Payments: Quicken Interchange Format.
     Qif = "qif", qif::recognises, qif::read, Some("bank");
-    /// Payments: ISO 20022 camt.053.
+    /// Payments: ISO 20022 camt.052, camt.053 and camt.054.
     Camt = "camt053", camt::recognises, camt::read, Some("bank");
     /// Meter readings: NAESB ESPI.
     GreenButton = "green-button", green_button::recognises, green_button::read, Some("energy");

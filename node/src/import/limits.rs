@@ -32,6 +32,8 @@ pub const JSON_ITEM_MAX_BYTES: usize = 8 * 1024 * 1024;
 pub const PROPERTY_MAX_BYTES: usize = 1024 * 1024;
 /// Properties of one vCard: many times what a record holds. Count.
 pub const PROPERTIES_PER_CARD_MAX: usize = 4_096;
+/// Parts of one batch of payments that become fields. Each takes up to six of the 512 that a record has. Count.
+pub const BATCH_PARTS_MAX: usize = 80;
 /// Elements of an XML file: twenty years of quarter hours. Each takes about 150 bytes of memory. Count.
 pub const ELEMENTS_MAX: usize = 4_000_000;
 /// How many times its own size an archive may unpack to. Exports reach 30, and bombs 1,000. Ratio.

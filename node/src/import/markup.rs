@@ -101,6 +101,24 @@ impl<'d> Tree<'d> {
         path.split('/').fold(self, |tree, name| tree.all(&[name]).first().copied().unwrap_or_default())
     }
 
+    /// The first element of this name that is directly in it.
+    pub(super) fn child(self, name: &str) -> Self {
+        let mut rest = self.0.get(1..).unwrap_or_default();
+        while let Some(first) = rest.first() {
+            let (one, behind) = rest.split_at(1 + first.inside.unwrap_or_default());
+            if first.name == name {
+                return Self(one);
+            }
+            rest = behind;
+        }
+        Self::default()
+    }
+
+    /// The text of the element itself.
+    pub(super) fn own_text(self) -> &'d str {
+        self.0.first().map_or("", |element| element.text.trim())
+    }
+
     /// The first text that is in the element on this path, or below it.
     pub(super) fn text(self, path: &str) -> &'d str {
         self.first(path).leaves().next().map_or("", |leaf| leaf.text.trim())

@@ -9,6 +9,18 @@ use super::{
 
 /// The sections that hold payments.
 const PAYMENTS: [&str; 5] = ["type:bank", "type:cash", "type:ccard", "type:oth a", "type:oth l"];
+/// What programs call the entry that gives an account its first balance, in small letters.
+const OPENINGS: [&str; 9] = [
+    "opening balance",
+    "starting balance",
+    "initial balance",
+    "solde initial",
+    "solde d'ouverture",
+    "eröffnungssaldo",
+    "anfangssaldo",
+    "saldo inicial",
+    "beginsaldo",
+];
 
 /// The lines of one payment, each as its letter and the rest.
 struct Payment<'t> {
@@ -34,6 +46,10 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
     let numbers = hints.map.and_then(|map| map.point()).unwrap_or(numbers);
     let number = |text: &str| numbers.amount(text).map(|amount| amount.signed());
     for payment in payments {
+        if payment.is_opening_balance() {
+            entries.skip(payment.line, Reason::Balance {});
+            continue;
+        }
         let (day, amount) = (payment.day(), payment.amount());
         if days.is_unclear(&day) {
             return Err(Understood::ambiguous(Topic::Days, &day, hints.map));
@@ -41,14 +57,22 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
         if numbers.is_unclear(amount) {
             return Err(Understood::ambiguous(Topic::Decimal, amount, hints.map));
         }
-        // Quicken's files go back to the 1980s.
-        let is_old = matches!(day.as_bytes(), [.., b'/', b'8' | b'9', _]);
+        // Files go back to the 1980s. Quicken marks a year from 2000 on with an apostrophe.
+        let is_old = matches!(day.as_bytes(), [.., b'/' | b'.' | b'-', b'8' | b'9', _])
+            && !payment.part("D").is_some_and(|day| day.contains('\''));
         let mut entry = Entry::on(payment.line);
         entry.day("date", days.date(&day, Some(if is_old { 19 } else { 20 })));
         entry.number("amount", number(amount)).text("account", payment.account);
-        let mut split = 0;
+        entry.text("counterparty_account", payment.other_account().unwrap_or_default());
+        let (mut split, mut of_split) = (0, Vec::new());
         for (letter, text) in payment.parts {
-            split += usize::from(letter == "S");
+            // A part without a category has no `S`, and begins where a letter comes again.
+            if matches!(letter, "S" | "E" | "$") {
+                if letter == "S" || split == 0 || of_split.contains(&letter) {
+                    (split, of_split) = (split + 1, Vec::new());
+                }
+                of_split.push(letter);
+            }
             match letter {
                 "D" | "T" | "U" => continue,
                 "P" => entry.text("counterparty", text),
@@ -83,7 +107,11 @@ fn payments<'t>(text: &'t str, entries: &mut Entries) -> Vec<Payment<'t>> {
             Some(("^", _)) => payments.extend(open.take()),
             Some(("N", name)) if section == "account" => account = name,
             Some(part) if PAYMENTS.contains(&section.as_str()) => {
-                open.get_or_insert_with(|| Payment { line, account, parts: Vec::new() }).parts.push(part);
+                let payment = open.get_or_insert_with(|| Payment { line, account, parts: Vec::new() });
+                if part.0 == "T" && payment.part("T").is_some() {
+                    payments.push(payment.end_early(line));
+                }
+                payment.parts.push(part);
             }
             _ => {}
         }
@@ -102,6 +130,27 @@ impl<'t> Payment<'t> {
     /// `1/ 1' 5` is `1/01/05`.
     fn day(&self) -> String {
         self.part("D").unwrap_or_default().replace('\'', "/").replace("/ ", "/0")
+    }
+
+    /// Takes out the first of two payments between which the `^` is missing, and leaves the beginning of the second.
+    fn end_early(&mut self, line: u64) -> Self {
+        let mut days = self.parts.iter().enumerate().filter(|(_, (letter, _))| *letter == "D");
+        let second = days.nth(1).map_or(self.parts.len(), |(at, _)| at);
+        let next = Self { line, account: self.account, parts: self.parts.split_off(second) };
+        std::mem::replace(self, next)
+    }
+
+    /// The other account of a transfer, which stands in place of the category: `[Savings]`, or `[Savings]/Class`.
+    fn other_account(&self) -> Option<&'t str> {
+        let (name, _) = self.part("L")?.strip_prefix('[')?.split_once(']')?;
+        // The `L` of a split payment only repeats its first part.
+        (self.parts.iter().filter(|(letter, _)| *letter == "$").count() < 2).then_some(name)
+    }
+
+    /// It is called so, or it is a transfer from the account to itself.
+    fn is_opening_balance(&self) -> bool {
+        let is_called_so = self.part("P").is_some_and(|payee| OPENINGS.contains(&payee.to_lowercase().as_str()));
+        is_called_so || self.other_account().is_some_and(|other| other == self.account.trim())
     }
 
     fn amount(&self) -> &'t str {

@@ -170,6 +170,16 @@ allod_protocol::refusals! {
     OtherThing { what: Text } = "import-skip-other-thing";
     /// A time without a known zone; it came in as text.
     NoZone { } = "import-skip-no-zone";
+    /// An event or a card of which the file holds a later version.
+    OlderVersion { later_line: Number } = "import-skip-older-version";
+    /// The parts of a batch beyond the limit. The batch itself is imported with its whole amount.
+    BatchParts { parts: Number, most: Number } = "import-skip-batch-parts";
+    /// A file whose debits have no minus. They are imported as money out.
+    UnsignedDebits { } = "import-skip-unsigned-debits";
+    /// A correction of a payment that is not in this file.
+    Corrects { identifier: Text } = "import-skip-corrects";
+    /// A reading that lies between the meter's regular ones.
+    BetweenReadings { } = "import-skip-between-readings";
     /// A sheet from which no record could be read.
     NoTable { } = "import-skip-no-table";
     /// The number of further skips, which are not listed.

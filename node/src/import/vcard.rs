@@ -87,6 +87,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
             },
         }
     }
+    drafts.keep_newest(&mut collected);
     drafts.settle(&Reason::SameCard {}, &mut collected)?;
     Ok(collected.finish(Format::VCard, Notes { encoding: encoding.name(), ..Notes::default() }))
 }

@@ -14,7 +14,8 @@ const LEADING_WORDS: usize = 4;
 /// The fields in which a file names the type of a payment.
 const TYPE_FIELDS: [&str; 6] = ["type_code", "booking_text", "type", "mutatiesoort", "vorgang", "payment_method"];
 /// The fields that only a direct debit has.
-const MANDATE_FIELDS: [&str; 5] = ["mandate", "mandatsreferenz", "glaeubiger_id", "machtigingskenmerk", "incassant_id"];
+const MANDATE_FIELDS: [&str; 6] =
+    ["mandate", "creditor_id", "mandatsreferenz", "glaeubiger_id", "machtigingskenmerk", "incassant_id"];
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]

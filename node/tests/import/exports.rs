@@ -14,7 +14,7 @@ fn bytes_of(sample: &str) -> Vec<u8> {
 }
 
 #[track_caller]
-fn read(bytes: impl AsRef<[u8]>) -> Imported {
+pub(crate) fn read(bytes: impl AsRef<[u8]>) -> Imported {
     import::read(bytes.as_ref(), Hints::default()).unwrap()
 }
 

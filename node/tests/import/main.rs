@@ -1,12 +1,14 @@
 //! The importers, and how these tests look at what was read.
 
 mod amplified;
+mod calendars;
 mod contacts;
 mod damaged;
 mod exports;
 mod public;
 mod questions;
 mod samples;
+mod statements;
 mod tables;
 
 use allod_node::import::{self, Hints, ImportError, ImportItem, Imported, TableMap};

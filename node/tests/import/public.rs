@@ -14,7 +14,7 @@ use allod_protocol::value::Decimal;
 use serde_json::Value as Json;
 
 use crate::{
-    exports::{invents_nothing_when_cut_off, rows},
+    exports::{invents_nothing_when_cut_off, reasons, rows},
     kind,
     tables::is_the_same_when_rewritten,
 };
@@ -80,9 +80,9 @@ const STATEMENTS: [(&str, usize, &str); 33] = [
     ("ofx/bank_medium.ofx", 3, "-345.27"),
     ("ofx/checking.ofx", 3, "-59.5"),
     ("ofx/suncorp.ofx", 1, "-16.85"),
-    ("qif/quicken-mixed.qif", 6, "-35.5"),
+    ("qif/quicken-mixed.qif", 5, "-35.5"),
     ("qif/splits-short-year.qif", 1, "-10"),
-    ("qif/uk-dmy.qif", 4, "2077.44"),
+    ("qif/uk-dmy.qif", 3, "977.44"),
 ];
 
 struct Samples(PathBuf);
@@ -120,14 +120,16 @@ fn public_files_hold_what_an_independent_reader_found() {
         let counted = FOLDERS.iter().find(|(folder, _)| name.split('/').next() == Some(folder));
         let Some(count) = counted.and_then(|(_, word)| found[word].as_u64()) else { continue };
         let read = samples.read(name);
-        // The other reader also counts payments that are not booked yet.
-        let pending =
-            |imported: &Imported| imported.skipped.iter().filter(|skip| skip.reason == Reason::Pending {}).count();
-        if read.as_ref().map_or(0, |imported| (imported.records.len() + pending(imported)) as u64) != count {
+        // The other reader also counts payments that are not booked yet, and opening balances in QIF.
+        let is_counted = |reason: &Reason| {
+            matches!(reason, Reason::Pending {}) || (name.starts_with("qif/") && matches!(reason, Reason::Balance {}))
+        };
+        let left_out = read.iter().flat_map(reasons).filter(is_counted).count();
+        if read.as_ref().map_or(0, |imported| (imported.records.len() + left_out) as u64) != count {
             wrong.push(format!("{name}: not {count} records: {:?}", read.map(|imported| imported.skipped)));
             continue;
         }
-        let Some(imported) = read.ok().filter(|imported| pending(imported) == 0) else { continue };
+        let (Ok(imported), 0) = (read, left_out) else { continue };
         for pair in found["values"].as_array().into_iter().flatten() {
             let key = pair[0].as_str().unwrap();
             let numbered = key.split_once('.').and_then(|(at, what)| Some((at.parse().ok()?, what)));

@@ -9,7 +9,7 @@ use std::{cmp::Reverse, collections::BTreeMap};
 
 use serde::{Deserialize, Serialize};
 
-use super::places::Place;
+use super::{payment::is_another, places::Place};
 use crate::{
     about,
     codec::Coded,
@@ -132,7 +132,13 @@ impl Who {
             })
         };
         let rows = |mark: &[u8; 16]| -> Result<Vec<Known>, StoreFault> {
-            Ok(tx.get::<IdentityRow>(&Key::identity(*mark))?.unwrap_or_default().0)
+            let mut fitting = Vec::new();
+            for known in tx.get::<IdentityRow>(&Key::identity(*mark))?.unwrap_or_default().0 {
+                if !is_another(tx, known.record, item)? {
+                    fitting.push(known);
+                }
+            }
+            Ok(fitting)
         };
         if around.is_me {
             let known = given.map_or(Ok(Vec::new()), |given| rows(&given.whole))?;
@@ -211,6 +217,7 @@ impl Who {
                     true
                 }
                 Some(_) if is_path => true,
+                Some(_) if is_another(tx, tag, item)? => false,
                 Some(row) => {
                     !around.is_anothers(tx, &who.record)? && !other_people.contains(&tag) && could_be(tx, row, item)?
                 }

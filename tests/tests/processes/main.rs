@@ -21,6 +21,7 @@ mod customers;
 mod denied;
 mod desktop;
 mod domain;
+mod downloads;
 mod faults;
 mod gifts;
 mod home;

@@ -30,6 +30,8 @@ pub(in crate::import) struct Entry {
     fields: Vec<(FieldName, Value)>,
     /// The type and value of the identifier that the source gave this row.
     pub(in crate::import) given: Option<(String, String)>,
+    /// The text that identifies the row, in place of its fields' texts.
+    pub(in crate::import) told_by: Option<String>,
 }
 
 impl Entry {
@@ -69,6 +71,10 @@ impl Entry {
             rest => rest.strip_prefix('_')?.parse::<u32>().ok(),
         };
         numbered(name, self.fields.iter().filter_map(number).max().map_or(1, |last| last as usize + 1))
+    }
+
+    pub(in crate::import) const fn line(&self) -> u64 {
+        self.line
     }
 
     /// The value of a field as text; empty if there is none.
@@ -118,6 +124,7 @@ impl Entries {
         }
         let texts = self.told_by.iter().map(|field| letters(&entry.get(field))).filter(|text| !text.is_empty());
         let told_by = texts.take(if is_payment { 1 } else { usize::MAX }).collect::<Vec<_>>().join("|");
+        let told_by = entry.told_by.as_deref().map_or(told_by, letters);
         let (account, place) = (letters(&entry.get("account")), Position::Line(entry.line));
         let checked = |(name, value): (FieldName, Value)| {
             self.collected.checked(value, &place, name.as_str()).map(|value| (name, value))

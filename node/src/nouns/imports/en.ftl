@@ -471,6 +471,11 @@ import-skip-pending = is not booked yet; a later file brings it
 import-skip-cut-off = the file is cut off or damaged here
 import-skip-other-thing = begins a part that Allod does not read ({ $what })
 import-skip-no-zone = the time has no known time zone, and was kept as text
+import-skip-older-version = is an older version; the one on line { $later_line } was taken
+import-skip-batch-parts = a batch has { $parts } payments; its whole amount counts, but only the first { $most } are listed in it
+import-skip-unsigned-debits = is a debit without a minus, like all in this file; they count as money out. Please check the signs
+import-skip-corrects = replaces or cancels the payment "{ $identifier }", which is not in this file; if you have that payment, remove it
+import-skip-between-readings = lies between two regular readings, which cover its time
 import-skip-no-table = holds no table that Allod recognises
 import-file-read = { $name }: { $count ->
     [one] 1 record

@@ -473,6 +473,11 @@ import-skip-pending = n’est pas encore comptabilisée ; un prochain fichier l
 import-skip-cut-off = le fichier est coupé ou abîmé à cet endroit
 import-skip-other-thing = ouvre une partie qu’Allod ne lit pas ({ $what })
 import-skip-no-zone = l’heure n’a pas de fuseau connu ; elle est gardée comme texte
+import-skip-older-version = est une ancienne version ; celle de la ligne { $later_line } a été retenue
+import-skip-batch-parts = un lot compte { $parts } opérations ; tout son montant est compté, mais seules les { $most } premières y sont détaillées
+import-skip-unsigned-debits = est un débit sans signe moins, comme tous ceux du fichier ; ils comptent comme des sorties d’argent. Vérifiez les signes
+import-skip-corrects = remplace ou annule l’opération « { $identifier } », absente de ce fichier ; si vous l’avez déjà, retirez-la
+import-skip-between-readings = tombe entre deux relevés réguliers, qui couvrent déjà ce moment
 import-skip-no-table = ne contient aucun tableau qu’Allod reconnaisse
 import-file-read = { $name } : { $count ->
     [one] { $count } fiche lue
