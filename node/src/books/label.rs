@@ -149,6 +149,19 @@ pub(super) fn is_savings(category: &str) -> bool {
     has(&phrases(&key(category)), &LISTS.savings)
 }
 
+/// Whether the name of an account is that of a card.
+pub(super) fn is_card_account(name: &str) -> bool {
+    let name = key(name);
+    let said = phrases(&name);
+    let is_brand = LISTS.brands.iter().flatten().any(|brand| said.contains(&brand.as_str()));
+    is_brand || [&LISTS.card, &LISTS.issuers, &LISTS.repayment_alone].iter().any(|set| has(&said, set))
+}
+
+/// Whether the name of an account says that money which goes there is not saved, as a loan's does.
+pub(super) fn is_not_savings(name: &str) -> bool {
+    has(&phrases(&key(name)), &LISTS.not_savings)
+}
+
 /// A label without the words that say that it is a refund, so that it names the payee as the purchase did.
 pub(super) fn without_refund(text: &str) -> String {
     let says_so = |word: &&str| LISTS.refund.contains(&key(word)) || key(word) == "gutschrift";

@@ -102,7 +102,13 @@ impl Movements {
             .unwrap_or(if payee.as_ref().is_some_and(|payee| payee.is_transfer) { "transfers" } else { "other" });
         let is_charge = matches!(category, "cash" | "bank");
         let is_own = label.means != Means::Card && !is_charge && (label.party == Party::Owner || label.is_savings);
+        // QIF marks a transfer between the owner's accounts: the other one stands in brackets as the category.
+        let other = row.text("counterparty_account");
+        let is_marked =
+            company.is_none() && !other.is_empty() && row.text("category").starts_with(&format!("[{other}]"));
         let role = match is_credit {
+            _ if is_marked && label::is_card_account(other) => Role::Repayment,
+            _ if is_marked && !label::is_not_savings(other) => Role::Own,
             _ if label.is_repayment && !is_charge && company.is_none() => Role::Repayment,
             _ if is_own || label::is_savings(row.label("category")) => Role::Own,
             true => Role::Income,

@@ -129,6 +129,14 @@ fn a_transfer_to_oneself_is_known_in_any_spelling_and_a_relative_is_somebody_els
 }
 
 #[test]
+fn a_transfer_that_its_file_marks_is_no_spending_unless_it_repays_a_debt() {
+    for (account, expected) in [("Holiday jar", "0"), ("Blue Card", "80"), ("Mortgage", "80")] {
+        let line = format!("11-03;-80;;category=[{account}];counterparty_account={account}");
+        assert_eq!(spent(&books(&line)), expected, "{account}");
+    }
+}
+
+#[test]
 fn a_transfer_is_known_by_an_own_account_or_by_its_other_end() {
     let other = "account=FR76 1111 2222 3333 4444 5555 666";
     for (debit, credit, expected) in [
