@@ -31,3 +31,5 @@ pub mod store;
 pub mod time_text;
 pub mod typed;
 pub mod web;
+
+pub use nouns::agents::mcp::serve as serve_mcp;

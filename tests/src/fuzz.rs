@@ -13,7 +13,7 @@ pub mod wire;
 pub type Target = fn(&[u8]);
 
 /// All of them, by the names of their corpora.
-pub const TARGETS: [(&str, Target); 15] = [
+pub const TARGETS: &[(&str, Target)] = &[
     ("invitation", wire::invitation),
     ("pairing", wire::pairing),
     ("session", wire::session),
@@ -28,5 +28,16 @@ pub const TARGETS: [(&str, Target); 15] = [
     ("csv", files::csv),
     ("json", files::json),
     ("frames", frames::frames),
+    ("ics", files::ics),
+    ("ofx", files::ofx),
+    ("qif", files::qif),
+    ("mt940", files::mt940),
+    ("camt", files::camt),
+    ("espi", files::espi),
+    ("xlsx", files::xlsx),
+    ("exports", files::exports),
+    ("archive", files::archive),
+    ("mail", files::mail),
+    ("mcp", files::mcp),
     ("engines", engines::engines),
 ];

@@ -1,8 +1,11 @@
-//! What people bring: files to import, and JSON on the control socket.
+//! What people bring: files to import, JSON on the control socket, and an assistant's lines.
+
+use std::io::Cursor;
 
 use allod_node::{
+    client::Client,
     failure::Failure,
-    import::{self, Format, Hints},
+    import::{self, Archive, Format, Hints, mail::Survey},
     json,
     messages::{Lang, Messages},
 };
@@ -11,6 +14,7 @@ use allod_protocol::{
     path::Kind,
     value::{Type, Value},
 };
+use tokio::io::AsyncReadExt;
 
 /// Reads it twice: the same bytes give the same records, each within the limits of records.
 fn imported(bytes: &[u8], format: Option<Format>, name: &str, kind: &str) {
@@ -51,6 +55,54 @@ pub fn csv(bytes: &[u8]) {
 pub fn json(bytes: &[u8]) {
     imported(bytes, Some(Format::Json), "things.json", "document");
     imported(bytes, None, "something", "consumption");
+}
+
+/// Makes a target for each of these readers.
+macro_rules! readers {
+    ($( $target:ident: $($format:ident),+; )*) => { $(
+        #[doc = concat!("Files read as ", stringify!($($format),+), ".")]
+        pub fn $target(bytes: &[u8]) {
+            $( imported(bytes, Some(Format::$format), "file", "transaction"); )+
+        }
+    )* };
+}
+
+readers! {
+    ics: Calendar;
+    ofx: Ofx;
+    qif: Qif;
+    mt940: Mt940;
+    camt: Camt;
+    espi: GreenButton;
+    xlsx: Xlsx;
+    exports: Enedis, Edf, GoogleContacts, Amazon;
+}
+
+/// ZIP archives. What is unpacked stays within 200 times their size.
+pub fn archive(bytes: &[u8]) {
+    let members = Archive::open(Cursor::new(bytes), bytes.len() as u64).into_iter().flatten();
+    let unpacked: usize = members.filter_map(|member| member.content.ok()).map(|content| content.len()).sum();
+    assert!(unpacked <= 200 * bytes.len());
+}
+
+/// Mail archives. No mail is counted for two senders.
+pub fn mail(mut bytes: &[u8]) {
+    let survey = Survey::read(&mut bytes).expect("memory can be read");
+    assert!(survey.senders.values().map(|sender| u64::from(sender.mails)).sum::<u64>() <= survey.mails);
+}
+
+/// What an assistant's program writes to `allod mcp`. The server ends with its input, and writes only JSON-RPC lines.
+pub fn mcp(bytes: &[u8]) {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    let (output, mut written) = tokio::io::duplex(1 << 16);
+    let (client, mut lines) = (Client::inside(), String::new());
+    let serving = allod_node::serve_mcp(client, (Cursor::new(bytes.to_vec()), output));
+    let (_, read) = runtime.block_on(async { tokio::join!(serving, written.read_to_string(&mut lines)) });
+    read.expect("it writes UTF-8");
+    for line in lines.lines() {
+        let message: serde_json::Value = serde_json::from_str(line).expect("each line is JSON");
+        assert_eq!(message["jsonrpc"], "2.0");
+    }
 }
 
 /// Values in the JSON of the control socket.

@@ -20,6 +20,7 @@ use rmcp::{
     service::{RequestContext, ServerInitializeError},
 };
 use serde_json::{Value, json};
+use tokio::io::{AsyncRead, AsyncWrite};
 
 use super::tools::{FIELDS_MAX, NOT_RUNNING, REASON_MAX_CHARS};
 use crate::{
@@ -57,11 +58,22 @@ pub async fn mcp(session: &Session, args: McpArgs) -> Done {
     if !socket.exists() && !socket.parent().is_some_and(Path::exists) {
         return Err(Refusal::NoAgent { name: args.name }.into());
     }
-    let server = Server { client: Client::at(socket), tools: tools() };
+    let client = Client::at(socket);
     // The first call tells the page that the program was set up right. The node may also be started later.
-    let client = server.client.clone();
-    tokio::spawn(async move { client.post(&Url::new("/lent"), json!({})).await });
-    match server.serve(rmcp::transport::stdio()).await {
+    let first = client.clone();
+    tokio::spawn(async move { first.post(&Url::new("/lent"), json!({})).await });
+    serve(client, rmcp::transport::stdio()).await
+}
+
+/// Answers the JSON-RPC lines of the first stream on the second, until the first ends.
+///
+/// # Errors
+/// A usage error if the other side does not begin as an MCP client does.
+pub async fn serve(
+    client: Client,
+    streams: (impl AsyncRead + Send + Unpin + 'static, impl AsyncWrite + Send + Unpin + 'static),
+) -> Done {
+    match (Server { client, tools: tools() }).serve(streams).await {
         Ok(running) => running.waiting().await.map(drop).map_err(Ending::internal),
         Err(ServerInitializeError::ConnectionClosed(_)) => Ok(()),
         Err(_) => Err(Ending::failed(Code::Usage, "agent-not-mcp", Facts::none())),
