@@ -198,7 +198,8 @@ impl Table<'_> {
         let odd = sizes.iter().filter(|size| size.len() > 2 && !size.ends_with("00")).count();
         let currency = drafts.first().and_then(|draft| text_of(&draft.fields, "currency"));
         let has_cents = currency.is_none_or(|currency| WORDS.has_cents(&currency));
-        if !is_titled && !(has_cents && odd >= 3 && odd * 3 >= sizes.len() * 2) {
+        let looks_like_cents = has_cents && odd >= 3 && odd * 3 >= sizes.len() * 2;
+        if !is_titled && !looks_like_cents {
             self.map.unit.get_or_insert(Unit::Whole);
         }
         if self.answer(Topic::Unit, |map| &mut map.unit, Unit::Cents) == Unit::Whole {

@@ -95,7 +95,7 @@ impl Register {
             return Ok(Vec::new());
         }
         let mut entries = Self::join(sources.with_peers(api).await?).listed();
-        entries.retain(|entry| !entry.is_connected() && !(entry.keys.is_empty() && entry.typed.is_empty()));
+        entries.retain(|entry| !entry.is_connected() && (!entry.keys.is_empty() || !entry.typed.is_empty()));
         Ok(entries)
     }
 
