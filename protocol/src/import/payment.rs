@@ -44,9 +44,11 @@ pub(super) fn is_another(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> Re
     }
     let texts = TEXTS.iter().find_map(|name| both(name).transpose()).transpose()?;
     let [stored, brought] = texts.map(|texts| texts.map(|text| text.to_string().to_lowercase())).unwrap_or_default();
-    // The same shop on the next day, as the first payment of the next download.
-    let is_repeated = days > 0 && stored == brought && item.identity.given.as_deref().is_some_and(is_counter);
-    Ok(is_repeated || (amounts_differ && !is_within(&stored, &brought) && !is_within(&brought, &stored)))
+    let is_other_name = !is_within(&stored, &brought) && !is_within(&brought, &stored);
+    // The first payment of the next download may have the same amount, at the same shop or at another.
+    let is_counted = days > 0 && item.identity.given.as_deref().is_some_and(is_counter);
+    let is_next = stored == brought || (is_other_name && !is_pending(&stored) && !is_pending(&brought));
+    Ok((is_counted && is_next) || (amounts_differ && is_other_name))
 }
 
 fn days_apart([one, other]: &[Value; 2]) -> Option<u64> {
@@ -56,6 +58,10 @@ fn days_apart([one, other]: &[Value; 2]) -> Option<u64> {
 
 fn is_counter(given: &str) -> bool {
     given.rsplit(':').next().and_then(|id| id.parse::<u32>().ok()).is_some_and(|number| number < COUNTER_MAX)
+}
+
+fn is_pending(text: &str) -> bool {
+    text.split(|letter: char| !letter.is_alphabetic()).any(|word| matches!(word, "pending" | "hold" | "authorization"))
 }
 
 /// Whether each word of the short text is in the full one, as `sq *lark` is in `lark bakery portland`.
