@@ -88,6 +88,8 @@ fn a_transfer_to_oneself_is_known_in_any_spelling_and_a_relative_is_somebody_els
         "PRLV PEL 0412",
         "VIR SEPA BOURSORAMA EPARGNE",
         "TRANSFER TO SAVINGS",
+        "Online Transfer to SAV ...5678 transaction#: 1122",
+        "Zelle payment to Camille Roussel 998",
         "Umbuchung Tagesgeld",
         "Naar Oranje spaarrekening X123",
         "VIR 123;category=Épargne",
@@ -203,6 +205,8 @@ fn a_card_repayment_is_left_out_only_where_the_cards_own_payments_are_here() {
         "RELEVE CARTE 10/26",
         "DEBIT MENSUEL CARTE",
         "CREDIT CARD PAYMENT",
+        "DISCOVER E-PAYMENT 4411 WEB ID: 2510020270",
+        "Payment to Chase card ending in 1234 09/25",
         "Kreditkartenabrechnung;counterparty=Sparkasse Nord",
         "Incasso;counterparty=International Card Services",
     ] {
