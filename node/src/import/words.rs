@@ -62,7 +62,7 @@ pub(super) struct Cells {
     repayment: Vec<String>,
     memo: HashSet<String>,
     total: HashSet<String>,
-    balance: HashSet<String>,
+    pub(super) balance: HashSet<String>,
     undone: HashSet<String>,
     pending: HashSet<String>,
     nothing: HashSet<String>,

@@ -384,8 +384,9 @@ impl Days {
     /// other cells say. A year of two digits needs the century that the field's schema knows.
     pub(super) fn date(self, text: &str, century: Option<u8>) -> Option<Date> {
         let text = unwrapped(text);
-        let compact =
-            text.split_once([' ', 'T']).filter(|(_, time)| are_digits(time, &[4, 6])).map_or(text, |(day, _)| day);
+        // OFX writes the zone in brackets, and some banks copy that into their tables.
+        let timed = text.split_once([' ', 'T']).filter(|(_, time)| are_digits(time, &[4, 6]));
+        let compact = timed.or_else(|| text.split_once('[')).map_or(text, |(day, _)| day);
         if are_digits(compact, &[8, 12, 14])
             && let Some(day) = date(&compact[..4], &compact[4..6], &compact[6..8], None)
         {

@@ -254,3 +254,24 @@ fn a_file_that_is_no_table_asks_the_same_way() {
     let qif = "!Type:Bank\nD04/03/2026\nT-3.10\nPTea\n^\n";
     assert_eq!(rows(qif, &question(read(qif, "")).map, "date"), "2026-03-04");
 }
+
+#[test]
+fn what_is_proposed_follows_the_evidence_in_the_table() {
+    let card = "Post Date,Description,Amount\n03/20/2026,Payment Thank You,30\n03/21/2026,Oak Books,-30\n";
+    let days = "Date,Description,Amount\n03/02/2026,Oak,-1\n03/04/2026,Elm,-2\n03/09/2026,Ash,-3\n";
+    let wallet = "Date,Note,Amount,Ending Balance\n2026-03-14,Lunch,-4.50,\n2026-03-15,Tea,-2.00,\n,,,93.50\n";
+    let zoned = "Date,Description,Amount\n20260314120000[0:GMT],Oak,-1.50\n";
+    for (table, expected) in [
+        (card, "2026-03-20 30|2026-03-21 -30"),
+        (days, "2026-03-02 -1|2026-03-04 -2|2026-03-09 -3"),
+        (wallet, "2026-03-14 -4.5|2026-03-15 -2"),
+        (zoned, "2026-03-14 -1.5"),
+    ] {
+        let map = match read(table, "") {
+            Err(ImportError::Unsure(asked)) => asked.map,
+            _ => String::new(),
+        };
+        assert_eq!(rows(table, &map, "date amount"), expected, "{table}");
+    }
+    assert_eq!(rows("Date;Text;Amount;Currency\n2026-03-14;Oak;-1,50;RUR\n", "", "currency"), "RUB");
+}

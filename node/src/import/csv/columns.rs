@@ -440,7 +440,13 @@ impl Columns {
                 {
                     let reads =
                         |day_first| unclear().all(|cell| Days::in_order(day_first).date(cell, Some(20)).is_some());
-                    map.days = Some(if reads(true) || !reads(false) { DayOrder::Dmy } else { DayOrder::Mdy });
+                    // The days of a statement lie close together.
+                    let months = |day_first| {
+                        let days = unclear().filter_map(|cell| Days::in_order(day_first).date(cell, Some(20)));
+                        days.map(|day| day.to_string()[..7].to_owned()).collect::<HashSet<_>>().len()
+                    };
+                    let is_month_first = reads(false) && (!reads(true) || months(false) + 1 < months(true));
+                    map.days = Some(if is_month_first { DayOrder::Mdy } else { DayOrder::Dmy });
                 }
                 unsure.extend(map.days.map(|_| Topic::Days));
             }

@@ -200,7 +200,9 @@ impl Table<'_> {
         let mut others = self.free(|column| column.seen.are_figures());
         others.retain(|index| !amounts.takes(*index));
         let rest = |own: usize| {
-            let is_money = |other: &usize| columns.0[*other].seen.may_be_money();
+            let is_money = |other: &usize| {
+                columns.0[*other].seen.may_be_money() && !columns.0[*other].has_word(&WORDS.cells.balance)
+            };
             let has = |other: &usize| rows.iter().any(|row| size(columns, row, *other).is_some());
             let apart = |other: &usize| {
                 rows.iter().all(|row| size(columns, row, own).and(size(columns, row, *other)).is_none())

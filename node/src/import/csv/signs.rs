@@ -86,11 +86,14 @@ impl Table<'_> {
         let is_apart = matches!(amounts, Amounts::Apart { .. });
         let [out, into, bare] = [Some(Way::Out), Some(Way::In), None].map(|way| Count::of(drafts, way));
         let has_words = !is_apart && out.all() + into.all() > 0;
-        let is_repayment = |draft: &&RowDraft| {
-            draft.paid.is_some_and(|paid| paid.amount.is_negative && paid.amount.way.is_none())
-                && draft.told_by.as_ref().is_some_and(|text| WORDS.cells.is_repayment(text))
+        let repayments_with = |minus: bool| {
+            let is_repayment = |draft: &&RowDraft| {
+                draft.paid.is_some_and(|paid| paid.amount.is_negative == minus && paid.amount.way.is_none())
+                    && draft.told_by.as_ref().is_some_and(|text| WORDS.cells.is_repayment(text))
+            };
+            drafts.iter().filter(is_repayment).count()
         };
-        let repayments = drafts.iter().filter(is_repayment).count();
+        let (repayments, is_repaid_with_plus) = (repayments_with(true), repayments_with(false) > 0);
         let spent = out.all() + bare.minus - repayments;
         let is_card = self.columns.0.iter().any(|column| WORDS.columns.card.contains(&column.bare));
         // Most rows of an account are money out. A card with as many of each sign may write them either way.
@@ -120,7 +123,7 @@ impl Table<'_> {
             if (leans_out && !was_turned) || self.hints.about.is_some() {
                 self.map.signs.get_or_insert(Sign::MinusIsOut);
             }
-            let looks_turned = was_turned || is_card || repayments > 0 || bare.minus == 0;
+            let looks_turned = was_turned || (is_card && !is_repaid_with_plus) || repayments > 0 || bare.minus == 0;
             let guess = if looks_turned { Sign::PlusIsOut } else { Sign::MinusIsOut };
             if self.map.signs.is_none() && bare.minus == 0 {
                 self.ask_columns(&[Topic::Credit, Topic::Direction]);

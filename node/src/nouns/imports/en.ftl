@@ -38,6 +38,7 @@ node-import-too-many-columns = The table has { $columns } columns. The limit is 
 node-import-unknown = This is { import-looks-like }, which Allod cannot read.
     .try = { $looks_like ->
         [pdf] for a statement, get the CSV file from your bank: allod import --how bank
+        [old-office] open it in a spreadsheet program, and save it as .xlsx or CSV
        *[other] allod import FILE --format vcard|csv|json, if it is one of these
     }
 node-import-needs-kind = What are the rows of this { $format } file?
@@ -405,7 +406,7 @@ import-skip-stays-text = "{ $column }" cannot be read as a number or a date, and
 import-skip-broken-letter = one letter is damaged; the rest of the line came in
 import-skip-balance-gap = the balance does not follow from the line before; a payment may be missing
 import-skip-short-end = is shorter than the payments, and was taken for a balance
-import-skip-reversal = has the other sign than amounts of its sort, so it came in as a reversal
+import-skip-reversal = has the opposite sign of the others in its column, so it counts as a payment that was reversed
 import-skip-balances-unrelated = the balances do not follow from the amounts; payments may be missing
 import-skip-open-quote = a quotation mark that opens here never closes
 import-skip-open-quotes = a quotation mark that opens here never closes; skipped up to line { $last_line }

@@ -38,6 +38,7 @@ node-import-too-many-columns = Le tableau a { $columns } colonnes. Le maximum es
 node-import-unknown = Le fichier semble être { import-looks-like }. Allod ne sait pas le lire.
     .try = { $looks_like ->
         [pdf] pour un relevé, prendre le fichier CSV de votre banque : allod import --how bank
+        [old-office] l’ouvrir dans un tableur, puis l’enregistrer en .xlsx ou en CSV
        *[other] allod import FICHIER --format vcard|csv|json, si c’en est un
     }
 node-import-needs-kind = Que représentent les lignes de ce fichier { $format } ?
