@@ -48,7 +48,8 @@ use allod_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use self::budget::{Budget, TOO_MUCH};
+pub(crate) use self::budget::Budget;
+use self::budget::TOO_MUCH;
 use self::limits::{COLUMNS_MAX, FILE_MAX_BYTES, JSON_ITEM_MAX_BYTES, RECORDS_MAX, SKIPS_MAX, SKIPS_MAX_BYTES};
 use crate::{
     failure::{Failure, NodeRefusal},

@@ -9,7 +9,7 @@ use allod_protocol::{
 
 use super::{
     ImportError, ImportItem,
-    limits::{LABEL_MAX_BYTES, PRODUCED_BYTES},
+    limits::{COLLECTED_RATIO_MAX, LABEL_MAX_BYTES, PRODUCED_BYTES},
 };
 use crate::sandbox::Stopped;
 
@@ -21,7 +21,7 @@ const PART_BYTES: usize = 32;
 pub(super) const TOO_MUCH: ImportError = ImportError::Stopped { file: String::new(), why: Stopped::Output };
 
 /// How much more a file may become.
-pub(super) struct Budget {
+pub struct Budget {
     /// `None` once it is exceeded.
     left_bytes: Option<u64>,
 }
@@ -29,6 +29,17 @@ pub(super) struct Budget {
 impl Budget {
     pub(super) fn of(file_bytes: usize) -> Self {
         Self { left_bytes: Some(PRODUCED_BYTES.of(file_bytes as u64)) }
+    }
+
+    /// The budget that all files in a collected file share. Nobody chose to import it, so it gets less than they would.
+    #[must_use]
+    pub fn of_collected(file_bytes: u64) -> Self {
+        Self { left_bytes: Some(PRODUCED_BYTES.of(file_bytes.saturating_mul(COLLECTED_RATIO_MAX))) }
+    }
+
+    /// Counts whole records, and returns whether the budget still holds.
+    pub fn takes_all(&mut self, items: &[ImportItem]) -> bool {
+        items.iter().all(|item| self.takes_record(item) && item.fields.iter().all(|(_, value)| self.takes_value(value)))
     }
 
     /// Counts a value, and returns whether the budget still holds.

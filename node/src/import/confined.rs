@@ -85,10 +85,11 @@ pub fn receive(
         let mut fields = Vec::with_capacity(count as usize);
         for _ in 0..count {
             let Field(name, value) = Field::decode(&stream.bytes(Field::MAX_BYTES)?).map_err(|_| Stopped::Crashed)?;
+            let value = value.checked().map_err(|_| Stopped::Crashed)?;
             if !budget.takes_value(&value) {
                 return Err(Stopped::Output);
             }
-            fields.push((name, value.checked().map_err(|_| Stopped::Crashed)?));
+            fields.push((name, value));
         }
         let item = ImportItem { record, fields, identity: Identity { given, likely }, about };
         if !budget.takes_record(&item) || imported.records.len() == RECORDS_MAX {

@@ -54,15 +54,17 @@ pub const MEMBER_NAME_MAX_BYTES: usize = 1024;
 pub const OUTCOME_MAX_BYTES: usize = 8 * 1024 * 1024;
 
 /// What the records of a file may take in memory. Bank rows take 15 times their bytes, and terse readings or a
-/// compressed workbook up to 60 times. Bytes.
-pub const PRODUCED_BYTES: Allowance = Allowance { base: 64 * MIB, per_mib: 64 * MIB, most: 4_096 * MIB };
+/// compressed workbook up to 60 times. The base is small, since each file of an archive gets it anew. Bytes.
+pub const PRODUCED_BYTES: Allowance = Allowance { base: MIB / 4, per_mib: 96 * MIB, most: 4_096 * MIB };
+/// All files of a collected archive may together become as much as one file of this many times its size. Ratio.
+pub const COLLECTED_RATIO_MAX: u64 = 4;
 /// Optimised, a MiB of rows takes under a second, and one of a workbook a few. Seconds.
 const PROCESSOR_SECONDS: Allowance = Allowance { base: 30, per_mib: 30, most: 1_800 };
 /// The child that reads records. While it works, a reader holds up to three times what it produces.
 pub const READING: Limits = Limits {
     memory_bytes: Allowance { base: 512 * MIB, per_mib: 192 * MIB, most: 12_288 * MIB },
     processor_seconds: PROCESSOR_SECONDS,
-    output_bytes: PRODUCED_BYTES,
+    output_bytes: Allowance { base: 64 * MIB, ..PRODUCED_BYTES },
     children: 2,
 };
 /// The child that unpacks archives and sums up mail. It holds one member, in a buffer that doubles as it grows.

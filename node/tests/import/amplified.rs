@@ -53,3 +53,10 @@ fn skips_that_each_quote_a_long_title_are_counted_instead() {
     assert!(imported.skipped.len() < 50, "{}", imported.skipped.len());
     assert!(matches!(imported.skipped.last().unwrap().reason, Reason::More { .. }));
 }
+
+#[test]
+fn a_tiny_file_gets_no_budget_of_megabytes() {
+    let addresses: String = (0..200).map(|number| format!("EMAIL:{number}@a.example\n")).collect();
+    let card = format!("BEGIN:VCARD\nFN:{}\n{addresses}END:VCARD\n", "n".repeat(20_000));
+    assert_eq!(read(&card).err(), Some(ImportError::Stopped { file: String::new(), why: Stopped::Output }));
+}

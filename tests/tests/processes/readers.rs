@@ -114,6 +114,25 @@ fn small_files_that_become_gigabytes_stop_no_node_and_are_not_read_again() {
 }
 
 #[test]
+fn the_files_of_a_collected_archive_share_one_budget() {
+    const PACK: &str = "import sys, zipfile
+with zipfile.ZipFile(sys.argv[1], 'w', zipfile.ZIP_DEFLATED) as all:
+    for day in range(10, 28):
+        rows = ''.join(f'2024-01-{day};x;-{row % 7 + 1},50\\n' for row in range(1_500))
+        all.writestr(f'{day}.csv', 'Date;Label;Amount\\n' + rows)";
+    if !allod_tests::process::has_tool("python3") {
+        return;
+    }
+    let world = World::new(Engine::Sled);
+    let (ana, packed) = (collecting(&world), world.place().join("packed"));
+    assert!(std::process::Command::new("python3").args(["-c", PACK]).arg(&packed).status().unwrap().success());
+    fs::rename(packed, world.place().join("in/all.zip")).unwrap();
+    until("it is given up", 600, || waiting(&ana).iter().any(|file| file.ends_with("output")));
+    let records = ana.items("collect list")[0]["records"].as_u64().unwrap();
+    assert!((1_500..9_000).contains(&records), "{records} of 27,000 came in");
+}
+
+#[test]
 fn a_file_that_is_given_up_is_named_on_each_way_in() {
     let world = World::new(Engine::Sled);
     let (ana, cards) = (world.person("ana"), swelling_cards(3));

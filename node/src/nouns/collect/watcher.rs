@@ -29,7 +29,7 @@ use crate::{
         node::{blocking, reached},
     },
     failure::Failure,
-    import::{self, Format, Hints, ImportError, Imported, TableMaps, mail::Survey, opening::Opener},
+    import::{self, Budget, Format, Hints, ImportError, Imported, TableMaps, mail::Survey, opening::Opener},
     nouns::{
         companies::mail::{self, SendersRequest},
         imports::{
@@ -202,6 +202,7 @@ impl<'v> Visit<'v> {
         mut cut: Option<String>,
     ) -> Result<Option<Waiting>, Failure> {
         let (mut import, mut waits, mut given_up) = (None, None, None);
+        let mut budget = Budget::of_collected(seen.size_bytes);
         while let (Some(Found { name, content, .. }), rest) = blocking(move || Ok((files.next(), files))).await? {
             files = rest;
             let is_whole_file = name == seen.file.name;
@@ -225,7 +226,7 @@ impl<'v> Visit<'v> {
                 _ => continue,
             };
             let is_open_ended = is_whole_file && !bytes.ends_with(b"\n");
-            let why = match self.bring(&name, bytes, &mut import, cut.take()).await {
+            let why = match self.bring(&name, bytes, &mut budget, &mut import, cut.take()).await {
                 // One file that the engine refuses must not keep the others waiting.
                 Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => Some(Why::Question),
                 outcome => outcome?,
@@ -269,6 +270,7 @@ impl<'v> Visit<'v> {
         &mut self,
         name: &str,
         bytes: Vec<u8>,
+        budget: &mut Budget,
         import: &mut Option<String>,
         cut: Option<String>,
     ) -> Result<Option<Why>, Failure> {
@@ -289,6 +291,9 @@ impl<'v> Visit<'v> {
         if format == Format::Allod || records.iter().any(|item| item.record.kind.is_reserved() || item.about.is_some())
         {
             return Ok(None);
+        }
+        if !budget.takes_all(&records) {
+            return Ok(Some(Why::Output));
         }
         let dry_run = would_leave(self.api, &records).await?;
         if let Some(cut) = cut.filter(|_| !dry_run) {
