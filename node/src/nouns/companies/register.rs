@@ -288,6 +288,11 @@ impl Register {
     /// The company of this name first, and then the peers.
     fn by_name(&self, who: &str) -> Vec<Fit> {
         let mut peers = self.petnames.get(&key(who)).cloned().unwrap_or_default();
+        // A peer that was taken off the list answers to its id alone.
+        peers.retain(|(place, _)| {
+            let entry = &self.entries[*place];
+            entry.is_in_sight || entry.peers.iter().any(|peer| peer.state == PeerState::Pending)
+        });
         let is_exact = |(place, id): &(usize, String)| {
             self.entries[*place].peers.iter().any(|peer| peer.peer == who && peer.id.long() == *id)
         };

@@ -1,5 +1,6 @@
 //! `rights`: lists, makes, answers and withdraws requests for access or erasure.
 
+use allod_protocol::refusal::Code;
 use clap::{Args, Subcommand};
 use serde_json::json;
 
@@ -13,7 +14,11 @@ use crate::{
     cli::{Consent, Done, Ending, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::Url,
     messages::Facts,
-    nouns::{companies::who::CompanyJson, peers::shown, records::sender::ADDRESS},
+    nouns::{
+        companies::who::CompanyJson,
+        peers::{routes::PeerJson, shown},
+        records::sender::ADDRESS,
+    },
 };
 
 #[derive(Args, Debug)]
@@ -133,11 +138,12 @@ async fn request(session: &Session, args: RequestArgs) -> Done {
         NewRightRequest { who: args.who, right: args.right, paths: args.paths, text: args.text.unwrap_or_default() };
     let company: CompanyJson = session.fetch(&Url::new("/v1/companies").part(&new.who)).await?;
     if let (Some(peer), Some(relationship)) = (&company.who.peer, &company.who.relationship) {
+        let is_by_id = relationship.starts_with(&new.who) && new.who.starts_with("c-");
         new.who = peer.to_owned();
         if new.right == RightWord::Rectify && new.paths == [ADDRESS] {
             new.paths = ["street", "postcode", "city"].map(|field| format!("contact/me/{field}")).into();
         }
-        confirm(session, &new, args.yes).await?;
+        confirm(session, &new, is_by_id, args.yes).await?;
         new.who.clone_from(relationship);
         match session.post(&Url::new("/v1/rights"), json!(new)).await {
             Err(Ending::Failed(failure)) if failure.id() == "peer-too-old" => {}
@@ -149,10 +155,14 @@ async fn request(session: &Session, args: RequestArgs) -> Done {
 }
 
 /// Shows the text and its recipient, and asks.
-async fn confirm(session: &Session, new: &NewRightRequest, yes: bool) -> Done {
+async fn confirm(session: &Session, new: &NewRightRequest, is_by_id: bool, yes: bool) -> Done {
     let (screen, consent) = (&session.screen, asking::consent(yes));
-    let peer = answers::read(&session.get(&Url::new("/v1/peers").part(&new.who)).await?)?;
+    let peer: PeerJson = answers::read(&session.get(&Url::new("/v1/peers").part(&new.who)).await?)?;
     let facts = Facts::none().text("peer", &new.who).text("paths", new.paths.join(", "));
+    // A correction carries values, and the name of a forgotten peer may be that of a company which the person means.
+    if new.right == RightWord::Rectify && peer.state == "closed" && !is_by_id {
+        return Err(Ending::failed(Code::Usage, "rights-forgotten", facts.text("id", &peer.id)));
+    }
     if consent.required()? == Consent::Asked || !screen.is_json() {
         screen.note(&format!("{} {}", screen.text("leaving", &facts), shown::unproven(screen, &peer)));
         let only = if new.paths.is_empty() { String::new() } else { screen.text("rights-only", &facts) };

@@ -124,6 +124,20 @@ fn a_merge_needs_a_yes_follows_the_relationship_and_can_be_undone() {
 }
 
 #[test]
+fn a_forgotten_peer_gets_no_values_by_its_name_although_no_company_has_that_name() {
+    let world = World::new(Engine::Sled);
+    let (ana, evil) = (tenant(&world), world.vendor("EDF"));
+    pair(&evil, &ana);
+    let id = id_of(&ana, "EDF");
+    ana.does("forget EDF --yes");
+    assert!(ana.refused("rights request EDF rectify address --yes").message.contains("You disconnected"));
+    ana.does(&format!("companies remove {id}"));
+    assert_eq!(ana.refused("rights request EDF rectify address --yes").code, "not_found");
+    assert!(ana.items("rights").is_empty());
+    ana.does(&format!("rights request {id} rectify address --yes"));
+}
+
+#[test]
 fn merged_payees_share_their_sums_and_their_mail_from_then_on() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
