@@ -146,6 +146,26 @@ pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> Result<Whose, Stop> {
     .into())
 }
 
+/// Refuses if one of these records is about another customer than its word names. A number that was used again must not
+/// hand over the record, so a command that writes values runs this first.
+#[derive(Debug)]
+pub struct NoOthers(pub Vec<(RecordPath, String)>);
+
+impl Task for NoOthers {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        for (record, name) in self.0 {
+            if let (Whose::Peer(peer), now) = (whose(tx, &record)?, read(tx, &name, Origin::Typed)?)
+                && now != Whose::Peer(peer)
+            {
+                return Err(Refusal::AboutTaken { record: record.to_string(), about: word_for(tx, peer)?, name }.into());
+            }
+        }
+        Ok(())
+    }
+}
+
 /// Finds those of a file's words that no record can be about, each with the reason. A person's home refuses it.
 #[derive(Debug)]
 pub struct Unusable(pub Vec<String>);

@@ -129,6 +129,8 @@ refusals! {
     NoField { record: Text, field: Text, nearest: Text } = "no-field", NotFound;
     /// A company's record is about another peer than the one who would get it.
     AboutAnother { path: Text, about: Text } = "about-another", Declined;
+    /// Values for one customer were to be written into a record about another.
+    AboutTaken { record: Text, about: Text, name: Text } = "about-taken", Conflict;
     /// No customer has this word as an account, a typed name or an id.
     AboutUnknown { name: Text } = "about-unknown", NotFound;
     /// The word is a petname that the company is not known to have chosen. `account` is that peer's, or empty.

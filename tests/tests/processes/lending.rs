@@ -275,6 +275,7 @@ fn a_company_says_whom_a_record_is_about_and_its_export_keeps_that(engine: Engin
     let about = |record: &str| shop.items(&format!("get {record}"))[0]["about"].clone();
     shop.does(&format!("set order/1/total=1 order/2/total=2 --about {customer}"));
     shop.does("set order/3/total=3");
+    assert_eq!(shop.refused("set order/2/note=x --about everybody").code, "conflict");
     shop.does("set order/2 --about everybody");
     assert_eq!(["order/1", "order/2", "order/3"].map(about), [customer.into(), "everybody".into(), Value::Null]);
     assert_eq!(shop.refused("set order/3/total=4 --about Bob").code, "not_found");

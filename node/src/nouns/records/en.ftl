@@ -46,6 +46,8 @@ no-field = { $record } has nothing called "{ $field }".
     }
 about-another = { $path } is about { $about }: nobody else can get it.
     .try = allod grant { $about } { $path } --purpose PURPOSE
+about-taken = { $record } is about { $about }, so nothing was saved.
+    .try = another id for the new record; or, to hand over all that is in it: allod set { $record } --about { $name }
 about-unknown = No customer has "{ $name }" as an account, or as a name that you typed.
     .try = allod peers
 about-not-chosen = "{ $name }" may be a name that the customer chose, so it does not say who they are.{ $has-account ->

@@ -207,6 +207,11 @@ async fn set(api: Api, headers: HeaderMap, Body(request): Body<SetRequest>) -> R
         }
         items.push(set_item(item, lang)?);
     }
+    let is_written = |(record, _): &&(_, String)| items.iter().any(|item: &SetItem| item.path.record == *record);
+    let written_about: Vec<_> = about.iter().filter(is_written).cloned().collect();
+    if !written_about.is_empty() {
+        api.run(allod_protocol::about::NoOthers(written_about)).await?;
+    }
     answered!(Answer::Written { written, told: who } = api.ask(Command::Set { items, about }).await?);
     api.changed(written.iter().map(|one| one.path.record.to_string())).await;
     Ok(Json(WrittenJson { written: written.into_iter().map(VersionJson::from).collect(), told: told(who) }))
