@@ -180,7 +180,7 @@ fn bank_tables_become_transactions() {
     assert_eq!(paths(&dutch)[..2], ["transaction/2026-02-11-e900a218bb46", "transaction/2026-02-12-ea04bcb49b20"]);
     holds(
         &dutch.records[0],
-        &[("date", Date, "2026-02-11"), ("amount", Decimal, "-4.62"), ("name", Text, "LANTERN HOSTING")],
+        &[("date", Date, "2026-02-11"), ("amount", Decimal, "-4.62"), ("counterparty", Text, "LANTERN HOSTING")],
     );
 
     let german = read("csv/german-quoted.csv", "transaction");
