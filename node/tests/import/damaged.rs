@@ -324,7 +324,7 @@ fn what_would_fill_the_memory_is_refused() {
             "line 5006: the property has 2,097,163 bytes; the limit is 1,048,576"
         ]
     );
-    let short = read(&format!("a,b\n{}{}", "1,2\n".repeat(60), "1\n".repeat(10_003)), "x.csv").unwrap();
+    let short = read(&format!("a,b\n{}{}", "1,2\n".repeat(60), "1234567\n".repeat(10_003)), "x.csv").unwrap();
     assert_eq!(short.skipped.len(), 10_001);
     assert_eq!(short.skipped[10_000].reason, Reason::More { count: 3 });
     assert_eq!(skips(&short)[10_000], "further on: 3 more were left out for reasons like these");
