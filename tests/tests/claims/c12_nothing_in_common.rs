@@ -7,7 +7,7 @@
 
 use std::collections::HashSet;
 
-use allod_crypto::Vault;
+use allod_crypto::{Role, Vault};
 use allod_protocol::{
     case::Case,
     command::NodeKind,
@@ -103,14 +103,17 @@ fn tags(world: &World, vendor: NodeId) -> HashSet<Vec<u8>> {
 }
 
 /// The same life in each world but for what is drawn.
-fn live(seed: u64) -> (World, [(NodeId, Vault); 2]) {
+fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
     let mut world = World::seeded(seed);
     // Only a node that can be dialled sends hints. Its address is the same in every world.
     let person = world.node("ana", NodeKind::Person, Reach::Anyone);
     let vendors = ["shop", "bank"].map(|name| world.vendor(name));
     for vendor in vendors {
         world.expose(vendor);
-        world.pair(person, vendor);
+        match her_role {
+            Role::Inviter => world.pair(person, vendor),
+            Role::Scanner => world.pair(vendor, person),
+        }
     }
     for vendor in vendors {
         world.task(vendor, Sets::Accept(vec![TERMS.to_owned()])).expect("it is a company");
@@ -162,8 +165,17 @@ fn live(seed: u64) -> (World, [(NodeId, Vault); 2]) {
 
 #[test]
 fn what_two_vendors_have_of_one_person_they_also_have_of_any_other() {
+    nothing_links(Role::Inviter);
+}
+
+#[test]
+fn that_holds_too_when_she_scans_their_codes() {
+    nothing_links(Role::Scanner);
+}
+
+fn nothing_links(her_role: Role) {
     let pools = |seed| {
-        let (world, vendors) = live(seed);
+        let (world, vendors) = live(seed, her_role);
         vendors.map(|(vendor, vault)| pool(&world, vendor, vault))
     };
     let anybody: Windows = (12_001..=12_006).flat_map(pools).flatten().collect();
@@ -173,7 +185,7 @@ fn what_two_vendors_have_of_one_person_they_also_have_of_any_other() {
     // Where two vendors were told one mailbox, or drew one, by chance, that is a byte beside her name: it has a test of its own.
     let seeds: Vec<u64> = (12_010..12_030)
         .filter(|seed| {
-            let (world, [(one, _), (other, _)]) = live(*seed);
+            let (world, [(one, _), (other, _)]) = live(*seed, her_role);
             let mailboxes = |vendor| of_ana(&world, vendor, |ana| [ana.mailbox, ana.their_profile.mailbox]);
             let [theirs, hers] = mailboxes(one);
             mailboxes(other)[0] != theirs && mailboxes(other)[1] != hers
@@ -216,7 +228,7 @@ fn two_vendors_are_told_one_mailbox_no_more_often_than_strangers_are() {
 /// An unsalted hash would be the same for other people too, so the first test would let it pass.
 #[test]
 fn the_same_terms_have_other_hashes_at_each_vendor() {
-    let (world, vendors) = live(12_101);
+    let (world, vendors) = live(12_101, Role::Inviter);
     let [one, other] =
         vendors.map(|(vendor, _)| world.inspect(vendor, |tx| Proposal::all(tx).expect("it reads").remove(0)));
     assert_eq!(one.body.text().clauses, other.body.text().clauses);
@@ -226,7 +238,7 @@ fn the_same_terms_have_other_hashes_at_each_vendor() {
 
 #[test]
 fn a_lent_column_tells_no_record_id() {
-    let (world, vendors) = live(12_100);
+    let (world, vendors) = live(12_100, Role::Inviter);
     for (vendor, vault) in vendors {
         let spoils = plunder(&world.loot(vendor, vec![vault]), Search::Keys);
         assert!(spoils.knows("another value that both were lent"));
