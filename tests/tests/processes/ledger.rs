@@ -72,12 +72,14 @@ fn payment(number: usize) -> Payment {
     let number = number - usize::from(number % 11 == 1);
     let (bank, turn) = (number % BANKS.len(), number / BANKS.len());
     let cents = (1 + number * 7919 % 250_000) as i64 * if turn.is_multiple_of(5) { 1 } else { -1 };
+    // Money that came back from the shop would be a refund.
+    let other_side = if cents < 0 { "Épicerie & fils" } else { "Salaire Atelier" };
     Payment {
         bank,
         month: 1 + turn % 6,
         day: 1 + turn / 6 % 28,
         cents,
-        text: format!("Épicerie & fils {bank} n°{}", turn % 9),
+        text: format!("{other_side} {bank} n°{}", turn % 9),
     }
 }
 
