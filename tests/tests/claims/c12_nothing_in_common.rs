@@ -187,8 +187,7 @@ fn nothing_links(her_role: Role) {
         .filter(|seed| {
             let (world, [(one, _), (other, _)]) = live(*seed, her_role);
             let mailboxes = |vendor| of_ana(&world, vendor, |ana| [ana.mailbox, ana.their_profile.mailbox]);
-            let [theirs, hers] = mailboxes(one);
-            mailboxes(other)[0] != theirs && mailboxes(other)[1] != hers
+            mailboxes(one).iter().all(|mailbox| !mailboxes(other).contains(mailbox))
         })
         .take(4)
         .collect();
