@@ -176,6 +176,8 @@ impl Ids {
 
     /// `base` for the first that asks for it, `base-2` for the second.
     pub(super) fn numbered(&mut self, base: String) -> RecordId {
+        // A cell that should hold a day may hold any text.
+        let base = if RecordId::parse(&base).is_ok() { base } else { super::record_name(&base) };
         let number = self.last_number.entry(base.clone()).or_insert(0);
         loop {
             *number += 1;
