@@ -401,14 +401,35 @@ page-company-frozen = <b>Your data here is an older copy than the one { $peer } 
 page-company-paused = <b>What you lend to { $peer } is paused</b> because your data was restored from a copy.
 page-company-pending = <b>Not connected yet:</b> it has not said yes.
 page-resume = Lend it again
+page-untold-title = { $peer } has not heard that it no longer gets { $things }
+page-untold-line = { $peer } could not be reached { $since }. { $reading ->
+    [until] Its copy can still be read { $until }.
+    [over] Its copy could be read { $until }, and that time is over.
+   *[open] Its copy can be read until the news arrives.
+ }
+page-untold-do = Allod keeps trying while it runs. You can also write to { $peer } and tell it to stop using this. If it has moved, ask it for a new code.
+page-untold-what = What you can do
+page-untold-notice = { $peer } has not heard that you took something back
+page-untold-notice-then = Allod keeps trying. See what else you can do.
+page-ended-early = The clock of this computer ran ahead, and that ended your loan of { $things } to { $peer } before its time. You can lend it again.
+page-moved-link = I have a new code from { $peer }
+page-moved-which = Is this a company that you know, at a new address?
+page-moved-which-how = Then don’t connect it a second time. These can’t be reached at present:
+page-moved-choose = This is { $peer }, which I know
+page-moved-title = Find { $peer } again
+page-moved-lead = If { $peer } has moved, any new code of its own tells Allod where it is now.
+page-moved-proof = Only the real { $peer } can answer. All that you lent or took back stays as it is.
+page-moved-shows = Whoever made the code learns that you look for a company that you know. Unless it is { $peer }, it learns nothing that you lend.
+page-moved-do = Yes, this code is from { $peer }
+page-moved-done = { $peer } has proved who it is. You are connected as before.
 page-doubt-paused = { $peer } says it restored its data from a copy. In case that copy was stolen, it gets nothing from you until { $at }. Before you say yes, ask { $peer } whether it did this.
 page-doubt-backup-waits = A computer says it is { $peer }, restored from a copy that last heard from you on { $at }. It gets nothing unless you say yes. Before you say yes, ask { $peer } whether it did this.
-page-doubt-rival = On { $at } a second computer said it was { $peer }, and was turned away. Somebody may have a copy of that data. Ask { $peer }. If a copy was stolen, end the connection and connect again.
+page-doubt-rival = On { $at } a second computer said it was { $peer }, and did not take its place. Somebody may have a copy of that data. Ask { $peer }. If a copy was stolen, end the connection and connect again.
 page-doubt-rival-let-in = On { $at } two computers said they were { $peer }, and a restored copy has since taken its place. If you do nothing, it gets what you lend within three days. Ask { $peer }.
 page-doubt-contested = Two computers say they are { $peer }. Nothing more is shared with either of them. End the connection, then connect again with the real { $peer }.
 page-doubt-we-are-replaced = { $peer } says that another computer has taken your place with a copy of your data. Nothing more is shared with { $peer }. Tell { $peer }. End the connection on both sides, then connect again.
 page-doubt-we-are-contested = { $peer } has met two computers that say they are you, and shares nothing more with either. Stop Allod on your old computer. End the connection, then connect again.
-page-doubt-we-have-a-rival = On { $at } { $peer } turned away a second computer that said it was you. That computer has a copy of your data. If it is your new computer, stop Allod on this one. If not, end the connection and connect again.
+page-doubt-we-have-a-rival = On { $at } { $peer } met a second computer that said it was you. That computer has a copy of your data. If it is yours, stop Allod on the one that you no longer use. If not, end the connection and connect again.
 page-doubt-we-are-paused = Because you restored your data, { $peer } lends you nothing until { $at }. Wait, or tell { $peer } that it was you.
 page-doubt-we-are-connected = { $peer } is still connected to another computer of yours, and does not let this one in. Stop Allod on your old computer. If that one is not running, tell { $peer }.
 page-doubt-we-need-a-yes = { $peer } has to say yes to this copy of your data: it is very old, was restored too often, or is in use elsewhere. Tell { $peer } that it was you, and leave Allod running.

@@ -400,14 +400,35 @@ page-company-frozen = <b>Vos données ici sont une copie plus ancienne que celle
 page-company-paused = <b>Ce que vous prêtez à { $peer } est en pause</b> depuis que vos données ont été restaurées.
 page-company-pending = <b>Pas encore reliée :</b> elle n’a pas dit oui.
 page-resume = Prêter de nouveau
+page-untold-title = { $peer } ne sait pas encore que le prêt de { $things } est fini
+page-untold-line = { $peer } est injoignable { $since }. { $reading ->
+    [until] Sa copie reste lisible { $until }.
+    [over] Sa copie était lisible { $until }, et ce délai est passé.
+   *[open] Sa copie reste lisible tant que la nouvelle n’est pas arrivée.
+ }
+page-untold-do = Allod réessaie tant qu’il tourne. Vous pouvez aussi écrire à { $peer } de ne plus s’en servir. Si elle a déménagé, demandez-lui un nouveau code.
+page-untold-what = Ce que vous pouvez faire
+page-untold-notice = { $peer } ne sait pas encore que vous avez repris quelque chose
+page-untold-notice-then = Allod réessaie. Voyez ce que vous pouvez faire d’autre.
+page-ended-early = L’horloge de cet ordinateur a pris de l’avance, ce qui a mis fin trop tôt à votre prêt de { $things } à { $peer }. Vous pouvez le prêter de nouveau.
+page-moved-link = J’ai un nouveau code de { $peer }
+page-moved-which = Est-ce une entreprise que vous connaissez, à une nouvelle adresse ?
+page-moved-which-how = Alors ne la reliez pas une seconde fois. Celles-ci sont injoignables en ce moment :
+page-moved-choose = C’est { $peer }, que je connais
+page-moved-title = Retrouver { $peer }
+page-moved-lead = Si { $peer } a déménagé, n’importe lequel de ses nouveaux codes dit à Allod où la trouver.
+page-moved-proof = Personne d’autre ne peut répondre au nom de { $peer }. Ce que vous avez prêté ou repris reste tel quel.
+page-moved-shows = L’auteur du code apprend que vous cherchez une entreprise que vous connaissez. Si ce n’est pas { $peer }, il n’apprend rien de ce que vous prêtez.
+page-moved-do = Oui, ce code vient de { $peer }
+page-moved-done = { $peer } a prouvé son identité. Votre relation continue comme avant.
 page-doubt-paused = { $peer } dit avoir restauré ses données à partir d’une copie. Au cas où cette copie aurait été volée, vos prêts sont en pause jusqu’au { $at }. Avant de dire oui, vérifiez auprès de { $peer }.
 page-doubt-backup-waits = Un ordinateur dit être { $peer }, restauré à partir d’une copie dont le dernier échange avec vous date du { $at }. Il ne reçoit rien sans votre accord. Avant de dire oui, vérifiez auprès de { $peer }.
-page-doubt-rival = Le { $at }, un deuxième ordinateur a dit être { $peer } et a été refusé. Quelqu’un a peut-être une copie de ses données. Demandez à { $peer }. Si une copie a été volée, mettez fin à la relation, puis reliez-vous de nouveau.
+page-doubt-rival = Le { $at }, un deuxième ordinateur a dit être { $peer }, sans prendre sa place. Quelqu’un a peut-être une copie de ses données. Demandez à { $peer }. Si une copie a été volée, mettez fin à la relation, puis reliez-vous de nouveau.
 page-doubt-rival-let-in = Le { $at }, deux ordinateurs disaient être { $peer }, et une copie restaurée a pris sa place depuis. Si vous ne faites rien, elle recevra ce que vous prêtez d’ici trois jours. Demandez à { $peer }.
 page-doubt-contested = Deux ordinateurs disent être { $peer }. Plus rien n’est partagé, ni avec l’un ni avec l’autre. Mettez fin à la relation, puis reliez-vous de nouveau directement à { $peer }.
 page-doubt-we-are-replaced = { $peer } dit qu’un autre ordinateur a pris votre place avec une copie de vos données. Plus rien n’est partagé avec { $peer }. Prévenez { $peer }. Mettez fin à la relation des deux côtés, puis reliez-vous de nouveau.
 page-doubt-we-are-contested = { $peer } a rencontré deux ordinateurs qui disent être vous, et ne partage plus rien avec eux. Arrêtez Allod sur votre ancien ordinateur. Mettez fin à la relation, puis reliez-vous de nouveau.
-page-doubt-we-have-a-rival = Le { $at }, { $peer } a refusé un deuxième ordinateur qui disait être vous. Cet ordinateur a une copie de vos données. Si c’est votre nouvel ordinateur, arrêtez Allod sur celui-ci. Sinon, mettez fin à la relation, puis reliez-vous de nouveau.
+page-doubt-we-have-a-rival = Le { $at }, { $peer } a rencontré un deuxième ordinateur qui disait être vous. Cet ordinateur a une copie de vos données. S’il est à vous, arrêtez Allod sur celui qui ne sert plus. Sinon, mettez fin à la relation, puis reliez-vous de nouveau.
 page-doubt-we-are-paused = Comme vous avez restauré vos données, { $peer } ne vous prête rien jusqu’au { $at }. Attendez, ou dites à { $peer } que c’était bien vous.
 page-doubt-we-are-connected = Un autre de vos ordinateurs est encore relié à { $peer }, qui refuse donc celui-ci. Arrêtez Allod sur votre ancien ordinateur. S’il est déjà arrêté, prévenez { $peer }.
 page-doubt-we-need-a-yes = { $peer } doit accepter cette copie de vos données : elle est très ancienne, a été restaurée trop souvent, ou sert ailleurs. Dites à { $peer } que c’était bien vous, et laissez Allod tourner.

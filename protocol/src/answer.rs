@@ -39,6 +39,7 @@ pub enum Answer {
     Exported(Listing<ExportedRecord>),
     Invited { id: InvitationId, text: String, expires: Timestamp },
     Pairing(PairingView),
+    Moved { peer: String, addresses: Vec<String>, told: Vec<Told> },
     Invitations(Vec<InvitationView>),
     Peers(Vec<PeerView>),
     Peer(Box<PeerView>),
@@ -77,6 +78,8 @@ pub struct StatusView {
     pub due: u64,
     /// Peers that know more of this home than it does itself: it is an older copy.
     pub older_than: Vec<String>,
+    /// Where peers are told that this node is.
+    pub addresses: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -111,7 +114,7 @@ pub struct VerifiedView {
 pub struct Happening {
     pub at: Timestamp,
     /// `field_changed`, `granted`, `revoked`, `gave_back`, `asked`, `answered`, `declined`, `withdrawn`, `purged`, `used`, `peer_online`,
-    /// `peer_offline`, `paired`, `closed`, `forked`, `pairing`, `peer_restored`, `doubt`, `resumed`, `notice`.
+    /// `peer_offline`, `paired`, `closed`, `forked`, `pairing`, `peer_restored`, `doubt`, `resumed`, `notice`, `peer_unreached`.
     pub event: &'static str,
     pub peer: Option<String>,
     pub grant: Option<String>,

@@ -219,6 +219,11 @@ pub enum Command {
         text: String,
         petname: Option<String>,
     },
+    /// Our person says that this invitation comes from a peer that we know. It is looked for at the invitation's addresses.
+    Moved {
+        text: String,
+        peer: String,
+    },
     /// Answers once the pairing has gone past `seen`.
     AwaitPairing {
         id: InvitationId,

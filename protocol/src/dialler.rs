@@ -19,6 +19,10 @@ use crate::{
 
 const FIRST: Duration = Duration::from_secs(1);
 const LONGEST: Duration = Duration::from_secs(300);
+/// The wait between two dials while a peer has to hear of an end, without its jitter.
+const PRESSED: Duration = Duration::from_secs(20);
+/// How many failed dials are followed by that shorter wait.
+const PRESSED_CALLS: u32 = 64;
 /// How many peers are kept in memory at once.
 const CONTACTS_MAX: usize = 1_024;
 /// How many of these places go to peers taking their turn. The rest are for peers with new entries.
@@ -172,11 +176,24 @@ impl Dialler {
         }
     }
 
-    /// The index of the address to try first. Each leads twice in a row, because the second hello uses other keys.
+    /// A number that says which address leads. Each does twice in a row, because the second hello uses other keys.
     #[must_use]
-    pub fn first_of(&self, peer: RelationshipId, addresses: usize) -> usize {
-        let calls = self.wanted.get(&peer).map_or(0, |contact| contact.calls / 2);
-        usize::try_from(calls).unwrap_or_default().checked_rem(addresses).unwrap_or_default()
+    pub fn turn_of(&self, peer: RelationshipId) -> usize {
+        self.wanted.get(&peer).and_then(|contact| usize::try_from(contact.calls / 2).ok()).unwrap_or_default()
+    }
+
+    /// Whether a node has answered in the peer's place since the last sync, and refused our hello or hung up.
+    #[must_use]
+    pub fn met_stranger(&self, peer: RelationshipId) -> bool {
+        self.wanted.get(&peer).is_some_and(|contact| contact.refusals > 0 || contact.brief > 1)
+    }
+
+    /// Shortens the wait after a failure, because the peer has to hear of an end. That lasts some forty minutes.
+    pub fn press(&mut self, peer: RelationshipId, running: Duration) {
+        if let Some(contact) = self.wanted.get_mut(&peer).filter(|contact| contact.failures <= PRESSED_CALLS) {
+            // A share of the wait is kept, and with it the jitter.
+            contact.next = contact.next.map(|next| next.min(running + PRESSED + next.saturating_sub(running) / 16));
+        }
     }
 
     /// Whether a dial to a peer is under way.
@@ -459,7 +476,7 @@ mod tests {
         let mut dialler = Dialler::of(NodeKind::Vendor, Duration::ZERO);
         for first in [0, 1] {
             dialler.take_turn(&peers[..TURNS_MAX], Duration::ZERO);
-            assert_eq!(dialler.first_of(peers[0], 2), first);
+            assert_eq!(dialler.turn_of(peers[0]), first);
             for peer in &peers[..TURNS_MAX] {
                 dialler.failed(*peer, "peer-unreachable", now, &mut rng);
                 dialler.failed(*peer, "peer-unreachable", now, &mut rng);

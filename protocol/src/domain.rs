@@ -11,11 +11,13 @@ use serde::{Deserialize, Serialize};
 pub use crate::answer::{DomainState as State, DomainView as Standing};
 use crate::{
     about,
+    address::{dial_address, multiaddr},
     codec::Coded,
     command::{NodeKind, PeerState},
     happening,
     id::RelationshipId,
-    limits::DOMAIN_MAX_BYTES,
+    limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, DOMAIN_MAX_BYTES},
+    log,
     refusal::Refusal,
     relationship::Relationship,
     secret::StoredKey,
@@ -30,6 +32,10 @@ use crate::{
 const DAY: Duration = Duration::from_secs(86_400);
 /// The wait after the first check that proves nothing. It doubles each time, up to a day.
 const RETRY: Duration = Duration::from_secs(10);
+
+/// The least time between two readings of a file for its addresses, while an end of a grant waits and otherwise.
+const PRESSED_REREAD: Duration = Duration::from_secs(20);
+const REREAD: Duration = Duration::from_secs(60);
 
 /// A domain, and the key that its file has to name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -168,6 +174,10 @@ struct Checks {
     /// Checks in a row that proved nothing. A new claim does not reset it, so a peer cannot make us call host after host.
     failures: u8,
     next: Timestamp,
+    /// When the file was last fetched.
+    fetched: Timestamp,
+    /// The peer was not reached, and the file is to be read for its addresses.
+    is_sought: bool,
 }
 
 impl Coded for Checks {}
@@ -205,6 +215,25 @@ pub(crate) fn plan_check(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Sto
         }
         tx.put(&Checks::key(peer.id), &checks);
         happening::of_case(tx, peer, "domain_named", claim.domain);
+    }
+    Ok(())
+}
+
+/// Has the file of a proven domain read again after a dial failed, since it may list where the peer is now. The longer that lasts, the
+/// rarer this is, down to once a day. `untold` is the time of the newest end that the peer has to hear of.
+pub(crate) fn unreached(tx: &mut Tx<'_>, peer: &Relationship, untold: Option<Timestamp>) -> Result<(), StoreFault> {
+    let Some(claim) = claim_of(tx, peer) else { return Ok(()) };
+    let (mut checks, now) = (Checks::of(tx, peer.id)?, tx.wall());
+    if checks.is_sought || checks.proven.as_ref().is_none_or(|(proven, _)| *proven != claim) {
+        return Ok(());
+    }
+    let absent = now.since(log::theirs(tx, peer)?.last_seen.unwrap_or(peer.since));
+    let wait = untold.map_or((absent / 4).max(REREAD), |ended| (now.since(ended) / 60).max(PRESSED_REREAD));
+    // A clock that went back must not put this off.
+    if checks.fetched > now || now.since(checks.fetched) >= wait.min(DAY) {
+        checks.is_sought = true;
+        tx.put(&Checks::key(peer.id), &checks);
+        happening::of_case(tx, peer, "peer_unreached", claim.domain);
     }
     Ok(())
 }
@@ -253,11 +282,13 @@ impl Task for Due {
             return Ok(check(Relationship::named(tx, &name)?, Duration::ZERO));
         }
         let mut rows = tx.scan::<Checks>(&Checks::all(), None, usize::MAX)?;
-        rows.sort_by_key(|(_, checks)| checks.next);
+        rows.sort_by_key(|(_, checks)| (!checks.is_sought, checks.next));
         for (key, checks) in rows {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
-            if peer.state != PeerState::Closed
-                && let Some(check) = check(peer, checks.next.since(tx.wall()))
+            // After the end the file is read only to find a company that has not heard of it.
+            let wait = if checks.is_sought { Duration::ZERO } else { checks.next.since(tx.wall()) };
+            if (peer.state != PeerState::Closed || checks.is_sought)
+                && let Some(check) = check(peer, wait)
             {
                 return Ok(Some(check));
             }
@@ -266,18 +297,41 @@ impl Task for Due {
     }
 }
 
-/// Stores the result of a check, and plans the next one.
+/// Stores the result of a check with the addresses that the file lists, and plans the next one.
 #[derive(Debug)]
-pub struct Checked(pub Check, pub Found);
+pub struct Checked(pub Check, pub Found, pub Vec<String>);
+
+/// The first [`ADDRESSES_MAX`] of a file's addresses that can be dialled, in their usual spelling.
+#[must_use]
+pub fn usable(listed: &[String]) -> Vec<String> {
+    let usable = listed.iter().filter_map(|address| dial_address(address)).map(|address| multiaddr(&address));
+    usable.filter(|address| address.len() <= ADDRESS_MAX_BYTES).take(ADDRESSES_MAX).collect()
+}
 
 impl Task for Checked {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
-        let Self(Check { peer, claim, .. }, mut found) = self;
-        let Some(peer) = Relationship::find(tx, peer)? else { return Ok(()) };
+        let Self(Check { peer, claim, .. }, mut found, listed) = self;
+        let Some(mut peer) = Relationship::find(tx, peer)? else { return Ok(()) };
         let (mut checks, now) = (Checks::of(tx, peer.id)?, tx.wall());
         let before = checks.found(&claim);
+        checks.fetched = now;
+        if std::mem::take(&mut checks.is_sought) && found == Found::NoAnswer && now < checks.next {
+            // Our own network may be down, which says nothing about the domain.
+            tx.put(&Checks::key(peer.id), &checks);
+            return Ok(());
+        }
+        let is_current = claim_of(tx, &peer).as_ref() == Some(&claim);
+        let listed = if found == Found::Named && is_current { usable(&listed) } else { Vec::new() };
+        if found != Found::NoAnswer && peer.whereabouts.listed != listed {
+            let is_news = listed.iter().any(|address| !peer.addresses().contains(address));
+            peer.whereabouts.listed = listed;
+            peer.save(tx);
+            if is_news {
+                tx.touch(peer.id);
+            }
+        }
         // Silence neither lifts a denial nor passes an earlier proof on to another claim.
         if found == Found::NoAnswer && before.map_or(checks.proven.is_some(), |before| before == Found::NotNamed) {
             found = Found::NotNamed;

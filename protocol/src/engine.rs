@@ -18,6 +18,7 @@ mod hostile;
 mod incoming;
 mod jobs;
 mod links;
+mod moving;
 #[cfg(test)]
 mod new_keys;
 mod presence;
@@ -65,6 +66,7 @@ use crate::{
 use first_word::FirstWord;
 use former_homes::Probes;
 use links::{is_over, wants_contact};
+use moving::Search;
 use sync::Heard;
 use waits::Waits;
 
@@ -104,6 +106,8 @@ struct Live {
     uses: Uses,
     hints: Hints,
     probes: Probes,
+    /// By the errand of the dial, and then by that of the hello.
+    searches: BTreeMap<Errand, Search>,
     listening: Vec<String>,
     /// When peers are told where we listen, if that changed.
     settles_at: Option<Duration>,
@@ -166,6 +170,7 @@ impl Engine {
             uses: Uses::default(),
             hints: Hints::default(),
             probes: Probes::default(),
+            searches: BTreeMap::new(),
             listening: Vec::new(),
             settles_at: None,
             links: BTreeSet::new(),
@@ -325,7 +330,7 @@ impl Live {
                 if erase_unconfirmed(tx, &relationship, tx.now)? {
                     continue;
                 }
-                if !relationship.their_profile.addresses.is_empty() && wants_contact(tx, &relationship)? {
+                if relationship.can_be_dialled() && wants_contact(tx, &relationship)? {
                     self.dialler.want(relationship.id, tx.now.running);
                 }
             }
@@ -349,11 +354,17 @@ impl Live {
                 self.probe_ended(tx, errand, None)
             }
             Event::Answered { errand, bytes } if self.probes.has(errand) => self.probe_ended(tx, errand, Some(&bytes)),
-            Event::LinkUp { link, errand } => self.link_up(tx, link, errand),
-            Event::LinkDown { link } => {
-                self.link_down(tx, link);
-                Ok(())
+            Event::LinkUp { link, errand: Some(errand) } if self.searches.contains_key(&errand) => {
+                self.search_connected(tx, link, errand)
             }
+            Event::DialFailed { errand } | Event::Failed { errand } if self.searches.contains_key(&errand) => {
+                self.search_ended(tx, errand, None)
+            }
+            Event::Answered { errand, bytes } if self.searches.contains_key(&errand) => {
+                self.search_ended(tx, errand, Some(&bytes))
+            }
+            Event::LinkUp { link, errand } => self.link_up(tx, link, errand),
+            Event::LinkDown { link } => self.link_down(tx, link),
             Event::DialFailed { errand } => self.dial_failed(tx, errand),
             Event::Request { link, exchange, channel: Channel::Pair, bytes } => {
                 self.pair_request(tx, link, exchange, &bytes)
@@ -402,15 +413,14 @@ impl Live {
             if is_over && tx.has(&Key::waiting(id))? {
                 tx.delete(&Key::waiting(id));
             }
-            let addresses = Relationship::find(tx, id)?.map(|relationship| relationship.their_profile.addresses);
-            let Some(mut addresses) = addresses.filter(|addresses| !is_over && !addresses.is_empty()) else {
+            let Some(relationship) = Relationship::find(tx, id)?.filter(|peer| !is_over && peer.can_be_dialled())
+            else {
                 self.dialler.forget(id);
                 self.release_reads_of(tx, id)?;
                 continue;
             };
-            // The first address that answers wins, and on another private network it may be a different node. So the order rotates.
-            let first = self.dialler.first_of(id, addresses.len());
-            addresses.rotate_left(first);
+            let (turn, met_stranger) = (self.dialler.turn_of(id), self.dialler.met_stranger(id));
+            let addresses = relationship.whereabouts.to_dial(&relationship.their_profile.addresses, turn, met_stranger);
             let errand = self.errand();
             self.dialler.dialling(errand, id);
             tx.effect(Effect::Dial { errand, addresses });
@@ -429,6 +439,7 @@ impl Live {
     fn dial_failed(&mut self, tx: &mut Tx<'_>, errand: Errand) -> Result<(), Stop> {
         if let Some(id) = self.dialler.dialled(errand) {
             self.dialler.failed(id, "peer-unreachable", tx.now, &mut *tx.rng);
+            self.unreached(tx, id)?;
             self.release_reads_of(tx, id)?;
         } else if let Some(id) = self.pairings.take_errand(errand) {
             self.pairings.unanswered(tx, id);
@@ -475,7 +486,7 @@ impl Live {
                 continue;
             }
             let Some(relationship) = Relationship::find(tx, id)? else { continue };
-            if !relationship.their_profile.addresses.is_empty() {
+            if relationship.can_be_dialled() {
                 self.dialler.hurry(id, tx.now.running);
                 self.wait_for(tx, &relationship)?;
             }

@@ -282,7 +282,7 @@ pub(crate) fn remove(
 pub(crate) fn log_line(grant: &Grant, of_a_loan: &'static str) -> &'static str {
     match (grant.mode, of_a_loan) {
         (Mode::Give, "log-granted") => "log-gift",
-        (Mode::Give, "log-revoked") => "log-gift-stopped",
+        (Mode::Give, "log-revoked" | "log-expired") => "log-gift-stopped",
         (Mode::Give, "log-gave-back") => "log-gift-refused",
         (Mode::Give, "log-purged") => "log-gift-ended",
         _ => of_a_loan,

@@ -14,6 +14,7 @@ use crate::{
     command::{Direction, GrantState, GrantView, Mode, Purge, Unconfirmed},
     id::{AskId, GrantId, LogId, Pseudonym, RelationshipId, Scoped},
     limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN, SELECTORS_MAX},
+    log::OwnLog,
     path::{FieldPath, RecordPath, Selector},
     purpose::Purpose,
     refusal::Refusal,
@@ -59,7 +60,7 @@ pub struct Grant {
     pub reads: ReadCount,
     /// The id that people see: `id`, unless a peer chose one that was in use here.
     pub shown: GrantId,
-    /// Where its newest `Revoked` stands in our log.
+    /// Where its newest `Revoked` or its `Expired` stands in our log.
     pub revoked_in: Option<(LogId, u64)>,
     /// Selectors that ended, and that the holder did not state after a restore: no `Purged` may ever come for them.
     pub lost: Vec<u16>,
@@ -287,6 +288,7 @@ impl Grant {
             state,
             ended_at: self.ended_at().or(self.not_after.filter(|_| state == GrantState::Expired)),
             given_back: self.given_back,
+            ended_early: self.ended_early(now),
             // Of a gift only the keys are dropped, and nobody may read that as the values being gone.
             purge: if self.mode == Mode::Give { Purge::None } else { self.purge },
             purged_at: self.purged_at.filter(|_| self.mode != Mode::Give),
@@ -302,6 +304,26 @@ impl Grant {
     #[must_use]
     pub fn ended_at(&self) -> Option<Timestamp> {
         self.ended.map(|(Ended::Revoked { at } | Ended::Expired { at })| at)
+    }
+
+    /// Whether our clock ended it, and has gone back to before its end since.
+    #[must_use]
+    pub fn ended_early(&self, now: Timestamp) -> bool {
+        matches!(self.ended, Some(Ended::Expired { at }) if now < at)
+    }
+
+    /// Whether we ended all or part of it before its time, and the holder has a copy and has not heard of that.
+    pub(crate) fn is_untold(&self, own: &OwnLog, now: Timestamp) -> bool {
+        let has_copy = matches!(self.mode, Mode::Follow | Mode::Once) && self.delivered_through > 0;
+        let is_agreed = matches!(self.ended, Some(Ended::Expired { at }) if at <= now);
+        let is_unheard = match self.revoked_in {
+            Some((log, sequence)) if log == own.log => own.acknowledged < sequence,
+            // The first entry of a later log states what goes on.
+            Some(_) => own.acknowledged == 0,
+            None => self.ended_early(now),
+        };
+        let is_awaited = self.direction == Direction::Given && self.purge == Purge::Awaited && !self.given_back;
+        is_awaited && has_copy && is_unheard && !is_agreed
     }
 
     /// Whether it ended and its holder said to have dropped all of it.

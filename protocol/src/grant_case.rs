@@ -5,14 +5,14 @@ use allod_crypto::SecretKey;
 use crate::{
     case::{Case, Shelf},
     command::{Direction, Mode, PeerState, Purge},
-    delivery,
+    delivery, expiry,
     field_keys::{keys_payload, next_epoch},
     flight, give_back,
     grant::{Ended, Grant},
     holding,
     id::{GrantId, RelationshipId},
     job::Announce,
-    lending::{close_expired, take_back},
+    lending::take_back,
     limits::EPOCH_MAX,
     log,
     refusal::Refusal,
@@ -67,8 +67,8 @@ impl Case for Grant {
     fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
         let Some(end) = self.not_after else { return Ok(()) };
         if self.is_ours() {
-            close_expired(tx, peer, &mut self, end)?;
-            // The other side keeps its keys until it gets a head dated after the end.
+            expiry::end(tx, peer, &mut self, end)?;
+            // An older holder keeps its keys until it gets a head dated after the end.
             tx.touch(peer.id);
         } else if log::theirs(tx, peer)?.head.is_some_and(|head| head.at >= end) {
             holding::drop_all(tx, peer, &mut self, Ended::Expired { at: end }, Announce::Tell)?;

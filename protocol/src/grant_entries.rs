@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::{
     case::Case,
     command::{Direction, Mode, PeerState},
-    give_back,
+    expiry, give_back,
     grant::Grant,
     happening, holding,
     id::GrantId,
@@ -144,6 +144,7 @@ impl Said for Purged {
                 grant.save(tx);
                 return Ok(());
             }
+            expiry::ended_there(tx, peer, &mut grant, (selectors, said.at()))?;
             grant.purged(tx, selectors);
         }
         if grant.mode != Mode::Give {

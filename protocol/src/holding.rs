@@ -13,9 +13,7 @@ use crate::{
     field_keys::{FieldKeyRow, destroy_keys, destroy_older_keys, field_key},
     gift,
     grant::{Ended, Grant, forget_end},
-    happening,
-    id::GrantId,
-    incarnation,
+    happening, incarnation,
     job::{Announce, Job},
     limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN},
     log,
@@ -295,23 +293,4 @@ pub(crate) fn mark_purged(tx: &mut Tx<'_>, grant: &mut Grant) {
     grant.purge = Purge::Confirmed;
     grant.purged_at = Some(tx.wall());
     grant.save(tx);
-}
-
-/// Ends that one step looks at.
-const ENDS_AT_ONCE: usize = 64;
-
-/// Ends the held grants that expired by our clock, once the lender's head dated `at` confirms it.
-pub fn confirm_ends(tx: &mut Tx<'_>, relationship: &Relationship, at: Timestamp) -> Result<(), StoreFault> {
-    for (key, _) in tx.scan_raw(&Key::overdue_of(relationship.id), None, ENDS_AT_ONCE)? {
-        let end = Timestamp::from_millis(key.number(16));
-        if end > at {
-            break;
-        }
-        tx.delete(&key);
-        let grant = Grant::find(tx, relationship.id, GrantId::from_bytes(key.sixteen(24)))?;
-        if let Some(mut grant) = grant.filter(|grant| grant.ended.is_none()) {
-            drop_all(tx, relationship, &mut grant, Ended::Expired { at: end }, Announce::Tell)?;
-        }
-    }
-    Ok(())
 }

@@ -93,6 +93,7 @@ kinds! {
     24 => Doubt(Doubt),
     25 => RightFetch(crate::rights::Fetch),
     26 => RightPart(crate::rights::Part),
+    27 => Expired(body::Expired),
     #[cfg(test)]
     9_000 => Greeted(crate::made_up::Greeted),
 }

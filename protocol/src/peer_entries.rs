@@ -109,7 +109,7 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
     relationship.state = PeerState::Closed;
     relationship.save(tx);
     crate::rights::parcel::release(tx, relationship)?;
-    tx.note(Note::Closed(relationship.id));
+    tx.note(Note::Ended(relationship.id));
     if !was_closed {
         happening::of_peer(tx, relationship, "closed");
     }

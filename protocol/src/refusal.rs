@@ -273,8 +273,6 @@ refusals! {
     GrantIsOver { id: Text, state: Text } = "grant-is-over", Conflict;
     /// The grant ended as agreed.
     GrantExpired { peer: Text, path: Text, at: Time } = "grant-expired", Expired;
-    /// The grant's time has not begun.
-    GrantNotYet { peer: Text, path: Text, at: Time } = "grant-not-yet", NoGrant;
     /// Nothing was heard for so long that the grant may not be read.
     LeaseOver { peer: Text, heard: Time, ended: Time } = "lease-over", LeaseOver;
     /// The lender is connected, but its clock is too far from ours to renew the lease.
@@ -338,6 +336,10 @@ refusals! {
     InvitationOwn { } = "invitation-own", Invalid;
     /// Nobody answered at the invitation's addresses.
     InviterSilent { } = "inviter-silent", Unreachable;
+    /// Whoever answered at an invitation's addresses did not prove to be this peer.
+    NotThatPeer { peer: Text } = "moved-not-proved", Declined;
+    /// Nobody answered where this peer was looked for.
+    MovedSilent { peer: Text } = "moved-silent", Unreachable;
     /// This node listens on no address that could stand in an invitation.
     NoAddress { } = "no-address", Failed;
     /// The other side is not who the invitation says, or the handshake broke.

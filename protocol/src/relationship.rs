@@ -22,8 +22,10 @@ use crate::{
     table::{Key, Table},
     time::Timestamp,
     tx::{Stop, Tx},
+    whereabouts::Whereabouts,
     wire::{
         body::Profile,
+        doubt::Doubt,
         extras::{AcceptedTerms, DomainProof, Extras},
         header::Hash,
     },
@@ -125,6 +127,9 @@ pub struct Relationship {
     /// The ready sets of terms that their newest profile accepts.
     pub their_terms: AcceptedTerms,
     pub doubts: Doubts,
+    pub whereabouts: Whereabouts,
+    /// A node with the peer's keys lacked entries that the peer had signed. If one that has them is heard next, there are two.
+    pub(crate) met_older_copy: bool,
 }
 
 impl Coded for Relationship {}
@@ -225,6 +230,8 @@ impl Relationship {
             their_terms: AcceptedTerms::default(),
             pseudonym_key: StoredKey::keep(&allod_crypto::SecretKey::random(&mut *tx.rng)),
             doubts: Doubts::default(),
+            whereabouts: Whereabouts::default(),
+            met_older_copy: false,
         }
     }
 
@@ -244,10 +251,31 @@ impl Relationship {
 
     /// Takes the peer's profile and its extras in place of the ones before.
     pub(crate) fn describe(&mut self, profile: Profile, extras: &Extras) {
+        if profile.addresses != self.their_profile.addresses {
+            self.whereabouts = Whereabouts::default();
+        }
         self.their_profile = profile;
         self.their_domain =
             extras.get::<DomainProof>().filter(|proof| proof.is_for(&self.tag, self.side.role().other()));
         self.their_terms = extras.get().unwrap_or_default();
+    }
+
+    /// Every address at which the peer may be.
+    #[must_use]
+    pub fn addresses(&self) -> Vec<String> {
+        self.whereabouts.all(&self.their_profile.addresses)
+    }
+
+    /// Whether any address of the peer is known.
+    #[must_use]
+    pub fn can_be_dialled(&self) -> bool {
+        !self.their_profile.addresses.is_empty() || self.whereabouts != Whereabouts::default()
+    }
+
+    /// Whether the peer has met two nodes in our name, and takes nothing new from either.
+    #[must_use]
+    pub fn is_contested_there(&self) -> bool {
+        matches!(self.doubts.theirs, Some((Doubt::Contested, _)))
     }
 
     /// Whether the engine may add a notice or its list of kinds to our log. It may after the end too.
@@ -361,6 +389,7 @@ impl Relationship {
         let relationship = Self::named(tx, petname)?;
         let peer = petname.to_owned();
         match relationship.state {
+            PeerState::Paired if relationship.is_contested_there() => Err(Refusal::Contested { peer }.into()),
             PeerState::Paired => Ok(relationship),
             PeerState::Pending => Err(Refusal::PeerPending { peer }.into()),
             PeerState::Closed => Err(Refusal::PeerClosed { peer }.into()),
@@ -444,7 +473,7 @@ impl Relationship {
     /// Whether values may go to the peer.
     #[must_use]
     pub fn gets_values(&self) -> bool {
-        self.state == PeerState::Paired && self.doubts.paused_until.is_none()
+        self.state == PeerState::Paired && self.doubts.paused_until.is_none() && !self.is_contested_there()
     }
 
     /// The keys of a generation, if they are still, or already, good for a session.

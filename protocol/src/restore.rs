@@ -164,7 +164,7 @@ fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) ->
     if relationship.state == PeerState::Closed {
         log::append(tx, &relationship, &Closed {}, None)?;
     }
-    if kind == NodeKind::Vendor && !relationship.their_profile.addresses.is_empty() {
+    if kind == NodeKind::Vendor && relationship.can_be_dialled() {
         tx.put(&Key::waiting(relationship.id), &PeerRef(relationship.id));
     }
     Ok(())
@@ -173,6 +173,7 @@ fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) ->
 /// Cancels any running key change, makes the next one due, and has our profile resent.
 fn forget_what_was_told(relationship: &mut Relationship) {
     relationship.rekey = None;
+    relationship.met_older_copy = false;
     relationship.rekeyed_at = Timestamp::from_millis(0);
     if let Some(told) = &mut relationship.told_profile {
         told.addresses.clear();

@@ -86,6 +86,12 @@ pub struct Session {
     pub objection: Option<Objection>,
     /// Another node offered to take this one's place. An answer to our request of this counter, or to a later one, shows that there are two.
     challenged: Option<u64>,
+    /// How far we had the peer's log when our newest request was built. The peer itself never answers with less.
+    pub floor: u64,
+    /// A request is to go out here, even if this is not the peer's newest session.
+    is_asked: bool,
+    /// It was asked once because entries came over another session.
+    is_probed: bool,
 }
 
 /// All sessions, and the hellos that wait for an answer.
@@ -158,6 +164,37 @@ impl Sessions {
         session.wanted = true;
         self.newest.insert(peer, id);
         self.stirred.push(id);
+    }
+
+    /// Asks for a request in each established session of a peer that a filter picks. Two of them may lead to two copies of its home.
+    fn ask(&mut self, peer: RelationshipId, picks: impl Fn(SessionRef, &mut Session) -> bool) {
+        let mut asked = Vec::new();
+        for (id, session) in self.established(peer) {
+            if picks(*id, session) {
+                session.is_asked = true;
+                asked.push(*id);
+            }
+        }
+        self.stirred.extend(asked);
+    }
+
+    /// Asks for a request in every session of a peer.
+    pub fn ask_all(&mut self, peer: RelationshipId) {
+        self.ask(peer, |_, _| true);
+    }
+
+    /// Asks for a request in the other sessions of this one's peer.
+    pub fn ask_others(&mut self, id: SessionRef) {
+        if let Some(peer) = self.live.get(&id).map(|session| session.relationship) {
+            self.ask(peer, |other, _| other != id);
+        }
+    }
+
+    /// The same, once in each session's life.
+    pub fn probe_others(&mut self, id: SessionRef) {
+        if let Some(peer) = self.live.get(&id).map(|session| session.relationship) {
+            self.ask(peer, |other, session| other != id && !std::mem::replace(&mut session.is_probed, true));
+        }
     }
 
     /// Whether the answer to this request is such a sign of life.
@@ -297,11 +334,10 @@ impl Sessions {
         let mut wanted = Vec::new();
         for id in stirred {
             if let Some(session) = self.live.get_mut(&id)
-                && self.newest.get(&session.relationship) == Some(&id)
-                && session.wanted
+                && (session.is_asked || session.wanted && self.newest.get(&session.relationship) == Some(&id))
                 && !session.under_way
             {
-                session.wanted = false;
+                (session.wanted, session.is_asked) = (false, false);
                 session.under_way = true;
                 wanted.push((id, session.relationship, session.link));
             }
@@ -448,6 +484,7 @@ impl Sessions {
                 let counter = session.counter;
                 session.counter += 1;
                 session.had = session.have;
+                session.floor = if restore { 0 } else { their.next - 1 };
                 if let Some(errand) = errand {
                     self.requests.insert(errand, (id, counter));
                 }

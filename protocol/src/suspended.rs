@@ -44,7 +44,7 @@ pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), Stop> {
         let relationship = Relationship::load(tx, grant.relationship)?;
         take_back(tx, &relationship, &mut grant, &places)?;
         tx.put(&key(&grant), &SuspendedRow(selectors));
-        if kind == NodeKind::Vendor && !relationship.their_profile.addresses.is_empty() {
+        if kind == NodeKind::Vendor && relationship.can_be_dialled() {
             tx.put(&Key::waiting(relationship.id), &PeerRef(relationship.id));
         }
     }

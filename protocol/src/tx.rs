@@ -90,8 +90,8 @@ pub enum Note {
     Rekeyed(RelationshipId),
     /// What we tell peers about ourselves has changed.
     ProfileChanged,
-    /// The peer ended the relationship.
-    Closed(RelationshipId),
+    /// The relationship or a grant of ours has ended, and the peer is to be dialled until it has our entries.
+    Ended(RelationshipId),
     /// It answered a live read. The value has no path yet, and a forged one counts only if a read waits for it.
     Served { peer: RelationshipId, body: Served, value: Option<Box<Result<FieldView, Stop>>> },
 }

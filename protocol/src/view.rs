@@ -14,7 +14,7 @@ use crate::{
     case::Case,
     command::{
         AskDirection, AskView, Direction, DoubtView, EntryView, FieldView, GrantState, GrantView, Listing, LogQuery,
-        Missing, Page, PeerState, PeerView, Purge, Unconfirmed, Whose,
+        Missing, Page, PeerState, PeerView, Purge, Unconfirmed, Untold, Whose,
     },
     delivery,
     dialler::Dialler,
@@ -34,6 +34,7 @@ use crate::{
     store::StoreFault,
     suspended,
     table::{Key, Table},
+    task::Task,
     time::Timestamp,
     tx::{Stop, Tx},
     wire::body::{Paired, Profile},
@@ -113,10 +114,62 @@ pub fn peer(
         knows_newer: relationship.frozen == Some(Freeze::WeAreOlder),
         needs_letters: confirmed && crate::rights::needs_letters(tx, relationship)?,
         doubts: doubts(relationship, tx.wall()),
-        addresses: relationship.their_profile.addresses.clone(),
+        addresses: relationship.addresses(),
         concerns: crate::concern::about(tx, relationship)?,
         last_problem: dialler.problem(relationship.id),
+        untold: untold(tx, relationship)?,
     })
+}
+
+/// What a peer can still read, because it has not heard that it was taken back.
+pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<Untold>, StoreFault> {
+    let (own, now) = (log::own(tx, relationship)?, tx.wall());
+    let waits = own.acknowledged + 1 < own.next || !tx.scan_raw(&Key::overdue_of(relationship.id), None, 1)?.is_empty();
+    // An older copy of a home knows neither what the peer has heard nor how long it reads, and says so in other words.
+    if !waits || matches!(relationship.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced)) {
+        return Ok(None);
+    }
+    let since = log::theirs(tx, relationship)?.last_seen.unwrap_or(relationship.since);
+    let mut all: Option<Untold> = None;
+    for grant in Grant::with(tx, relationship.id)?.iter().filter(|grant| grant.is_untold(&own, now)) {
+        let Some(until) = grant.readable_until(Some((since, Timestamp::NEVER))) else { continue };
+        let none = Timestamp::default();
+        let untold = all.get_or_insert(Untold {
+            selectors: Vec::new(),
+            ended: none,
+            since: since.min(now),
+            readable_until: none,
+        });
+        untold.readable_until = untold.readable_until.max(until);
+        for lent in grant.awaited().into_iter().filter_map(|place| grant.lent(place)) {
+            untold.ended = untold.ended.max(lent.taken_back.unwrap_or(now).min(now));
+            if !untold.selectors.contains(&lent.selector) {
+                untold.selectors.push(lent.selector.clone());
+            }
+        }
+    }
+    Ok(all)
+}
+
+/// The peers that have not heard that something was taken back, by petname. Only those that lack an entry of ours are read.
+#[derive(Debug)]
+pub struct AllUntold;
+
+impl Task for AllUntold {
+    type Output = BTreeMap<String, Untold>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let logs = tx.scan::<log::OwnLog>(&Key::table(Table::OwnLogs), None, usize::MAX)?;
+        let behind = logs.into_iter().filter(|(_, own)| own.acknowledged + 1 < own.next).map(|(key, _)| key);
+        let overdue = tx.scan_raw(&Key::table(Table::Overdue), None, usize::MAX)?.into_iter().map(|(key, _)| key);
+        let mut all = BTreeMap::new();
+        for key in behind.chain(overdue) {
+            if let Some(peer) = Relationship::find(tx, RelationshipId::from_bytes(key.sixteen(0)))? {
+                all.extend(untold(tx, &peer)?.map(|untold| (peer.petname, untold)));
+            }
+        }
+        Ok(all)
+    }
 }
 
 fn doubts(relationship: &Relationship, now: Timestamp) -> Vec<DoubtView> {
@@ -156,7 +209,9 @@ impl<'a, 'tx> Peers<'a, 'tx> {
             Some(relationship) => {
                 let their = log::theirs(self.tx, &relationship)?;
                 let their_heard = their.head.map(|head| (head.at, head.until));
-                let suspended = relationship.state == PeerState::Restored || relationship.doubts.paused_until.is_some();
+                let suspended = relationship.state == PeerState::Restored
+                    || relationship.doubts.paused_until.is_some()
+                    || relationship.is_contested_there();
                 Some(PeerFacts { petname: relationship.petname, state: relationship.state, suspended, their_heard })
             }
             None => None,
@@ -173,11 +228,15 @@ impl<'a, 'tx> Peers<'a, 'tx> {
             Direction::Given => self.given_heard(grant)?,
         };
         let mut view = grant.view(&facts.petname, self.tx.wall(), heard);
-        if let Some((log, sequence)) = grant.revoked_in.filter(|_| view.purge == Purge::Awaited && !grant.is_lost()) {
-            let own: Option<log::OwnLog> = self.tx.get(&Key::own_log(grant.relationship))?;
-            let is_heard = own.is_some_and(|own| own.log == log && own.acknowledged >= sequence);
-            let expired = matches!(grant.ended, Some(Ended::Expired { .. }));
-            view.unconfirmed = (is_heard && !expired).then_some(Unconfirmed::Heard);
+        if view.purge == Purge::Awaited
+            && !grant.is_lost()
+            && let Some(own) = self.tx.get::<log::OwnLog>(&Key::own_log(grant.relationship))?
+        {
+            let is_heard =
+                grant.revoked_in.is_some_and(|(log, sequence)| own.log == log && own.acknowledged >= sequence);
+            let expired = matches!(grant.ended, Some(Ended::Expired { .. })) && !view.ended_early;
+            let untold = grant.is_untold(&own, self.tx.wall()).then_some(Unconfirmed::Untold);
+            view.unconfirmed = untold.or((is_heard && !expired).then_some(Unconfirmed::Heard));
         }
         let goes_on = facts.suspended && view.state == GrantState::Active;
         if grant.direction == Direction::Given && (goes_on || suspended::is(self.tx, grant)?) {
@@ -332,6 +391,7 @@ fn log_entries(
             && let Ok(Some((ours, _))) =
                 kinds::kept_body(tx, relationship, wire.acknowledged.log, wire.acknowledged.sequence)
             && wire.at < ours.at
+            && ours.at <= tx.wall()
         {
             wire.at = ours.at.after(std::time::Duration::from_millis(1));
         }

@@ -2,6 +2,7 @@
 
 mod at_once;
 mod giving;
+mod moving;
 mod rare;
 mod rights;
 mod telling;
@@ -113,6 +114,7 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("telling", 3, telling::act),
     ("rights", 8, rights::act),
     ("terms", 12, terms::act),
+    ("moving", 20, moving::act),
 ];
 
 /// Those who act.

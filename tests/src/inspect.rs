@@ -96,7 +96,7 @@ impl World {
                     state: relationship.state,
                     waits: intact(Incarnation::of(tx, &relationship)).is_some_and(|row| row.waits()),
                     paused: relationship.doubts.paused_until.is_some(),
-                    addresses: relationship.their_profile.addresses.clone(),
+                    addresses: relationship.addresses(),
                     queued: own.next - 1 - own.acknowledged,
                 }
             });

@@ -554,8 +554,7 @@ impl Life {
             }
             let over = given.ended.is_some() || given.selectors[usize::from(place)].taken_back.is_some();
             if over {
-                let revoked = !matches!(given.ended, Some(Ended::Expired { .. }));
-                assert!(!revoked || cells == 0, "{peer} kept {cells} cells of {selector}, which {owner} took back");
+                assert_eq!(cells, 0, "{peer} kept cells of {selector}, which {owner} lends no more");
             } else if facts.mode == Mode::Follow && given.is_active(self.world.wall(facts.owner)) && !closed {
                 self.check_followed(facts, &at_peer.petname, selector, cells);
             } else if facts.mode == Mode::Give && given.is_active(self.world.wall(facts.owner)) && !closed {

@@ -139,13 +139,13 @@ fn on_their_way(tx: &Tx<'_>, relationship: &Relationship, grants: &[Grant]) -> O
 fn untold(tx: &Tx<'_>, relationship: &Relationship) -> Option<String> {
     // After a restore both sides state what goes on: nothing is taken back by an entry alone.
     let began_anew = intact(incarnation::logs(tx, relationship)).len() > 2;
-    let can_be_called = !relationship.their_profile.addresses.is_empty();
+    let can_be_called = relationship.can_be_dialled();
     if began_anew || !can_be_called || intact(tx.has(&Key::waiting(relationship.id))) {
         return None;
     }
     let own = intact(log::own(tx, relationship));
     let takes_back = |sequence: &u64| match intact(kinds::kept_body(tx, relationship, own.log, *sequence)) {
-        Some((_, Body::Revoked(_) | Body::Closed(_))) => true,
+        Some((_, Body::Revoked(_) | Body::Expired(_) | Body::Closed(_))) => true,
         Some((_, Body::Cells(cells))) => cells.cells.iter().any(|cell| cell.gone),
         _ => false,
     };

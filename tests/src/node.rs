@@ -36,6 +36,8 @@ pub struct SimNode {
     pub reach: Reach,
     /// Which of its addresses it has: a new one each time that it moves.
     pub moved: u32,
+    /// Addresses that another node has left, at which this one answers too.
+    pub took_over: Vec<String>,
     pub disk: SimDisk,
     pub engine: Option<Engine>,
     pub rng: TestRng,
@@ -74,6 +76,7 @@ impl SimNode {
             kind,
             reach,
             moved: 0,
+            took_over: Vec::new(),
             disk,
             engine: None,
             rng,
@@ -97,6 +100,7 @@ impl SimNode {
     pub fn stopped_copy(&self) -> Self {
         Self {
             name: self.name.clone(),
+            took_over: self.took_over.clone(),
             disk: self.disk.clone(),
             engine: None,
             rng: self.rng.clone(),

@@ -7,10 +7,13 @@ mod scenarios {
     mod asking;
     mod assistants;
     mod calling;
+    mod clocks;
     mod companies;
+    mod copied;
     mod corpus;
     mod crashing;
     mod customers;
+    mod finding;
     mod giving;
     mod giving_back;
     mod going_on;

@@ -351,6 +351,7 @@ BODIES = {
     21: Struct(open=Many(Struct(case=U16, id=ID, mine=Bool(), state=Many(Tuple(U16, U32))))),
     22: SPEAKS,
     23: Struct(grant=ID),
+    27: Struct(grant=ID),
     25: Struct(request=ID, part=U32),
     26: Struct(request=ID, part=U32, gone=Bool()),
     24: Enum(Lifted=None, Rival=None, Paused=Struct(until=U64), Contested=None),

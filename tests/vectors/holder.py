@@ -279,8 +279,6 @@ class Holder:
             now = max(now, self.head["at"])
         if grant["not_after"] is not None and now >= grant["not_after"]:
             return "expired"
-        if now + AHEAD_MS < grant["not_before"]:
-            return "not_yet"
         if grant["lease_ms"] is not None:
             lease = min(max(grant["lease_ms"], 10_000), 7_776_000_000)
             if not self.head or now > min(self.head["at"] + lease, self.head["until"]):

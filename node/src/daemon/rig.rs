@@ -246,6 +246,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         addresses: Vec::new(),
         last_problem: None,
         concerns: Vec::new(),
+        untold: None,
     }
 }
 

@@ -5,6 +5,7 @@ pub mod doubts;
 pub mod page;
 pub mod routes;
 pub mod shown;
+pub mod untold;
 pub mod verbs;
 
 use self::routes::PeerJson;

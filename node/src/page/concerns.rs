@@ -16,7 +16,7 @@ pub fn about(speech: &Speech, peer: &Value) -> Option<Markup> {
 
 /// Why the company has not confirmed that it dropped one of these grants, if more is known than that it was not reached.
 pub fn unconfirmed(speech: &Speech, grants: &[Value]) -> Option<Markup> {
-    let grant = grants.iter().find(|grant| grant["unconfirmed"].is_string())?;
+    let grant = grants.iter().find(|grant| matches!(text(&grant["unconfirmed"]), "heard" | "lost"))?;
     let id = if grant["unconfirmed"] == "lost" { "purge-unconfirmed-lost" } else { "purge-unconfirmed-heard" };
     Some(html! { (speech.terminal(id, &Facts::none().text("peer", text(&grant["peer"])))?) })
 }

@@ -10,13 +10,16 @@ use crate::{
     client::Url,
     import::mail::key,
     nouns::{
-        agents::page as assistants, asks::page::needs, companies::page as register, grants::page::values,
-        peers::page::views,
+        agents::page as assistants,
+        asks::page::needs,
+        companies::page as register,
+        grants::page::values,
+        peers::{page::views, untold},
     },
     page::{
-        Guest, Holding, LINES, Lent, Page, Room, Sent, Shown, Speech, back, bdi, company, company_path, company_places,
-        covers, get, get_post, go, happened, items, marked, number, post, search_form, take_back_path, tally, text,
-        texts,
+        Guest, Holding, LINES, Lent, Page, Room, Sent, Shown, Speech, Trouble, back, bdi, company, company_path,
+        company_places, covers, get, get_post, go, happened, items, marked, mention_own, number, post, search_form,
+        take_back_path, tally, text, texts,
         things::{self, gather, of_fields},
         time, usual,
     },
@@ -98,7 +101,7 @@ async fn all(guest: Guest, wanted: Sent) -> Shown {
                     @for ask in asks.iter().filter(|ask| text(&ask["peer"]) == name).take(1) {
                         p { b { (speech.say("page-company-it-asks", [("count", crate::nouns::asks::page::things(speech, ask, &[]).len().into())])) } " " a href={ "/asks/" (text(&ask["ask"])) } { (speech.word("page-ask-see")) } }
                     }
-                    @if let Some(state) = crate::nouns::peers::page::first(speech, peer).or_else(|| standing(speech, peer)) { p { (state) } }
+                    @if let Some(state) = crate::nouns::peers::page::first(speech, peer).or_else(|| untold::short(speech, peer)).or_else(|| standing(speech, peer)) { p { (state) } }
                     @else if let Some(at) = last_use(name) { p { (speech.say("page-company-used", [("when", speech.moment(at).into())])) } }
                 }
             }
@@ -150,6 +153,7 @@ async fn one(guest: Guest, name: String) -> Shown {
     let held = guest.all(&Url::new("/v1/grants").with("direction", "held").with("peer", &name), 1_000).await?;
     let told = told_us(&guest, &name, &held).await;
     let holding = lent.by_company().pop();
+    let ended_early = ended_early(&guest, &name, holding.as_ref()).await?;
     let values = values(&guest, &lent).await?;
     let speech = &guest.speech;
     let values = gather(speech, values.iter().map(|(selector, value)| (selector.as_str(), value.as_ref())).collect());
@@ -167,8 +171,11 @@ async fn one(guest: Guest, name: String) -> Shown {
             }
             (crate::nouns::peers::page::notes(&guest, &peer))
             @if is_company { (register::same::namesakes(&guest, &entry)) }
-            @if let Some(state) = standing(speech, &peer) { div.note {
+            @if let Some(note) = untold::note(speech, &peer) { (note) }
+            @if let Some(ended) = ended_early { div.note { p { (ended) } } }
+            @if let Some(state) = standing(speech, &peer).filter(|_| peer["untold"].is_null() || peer["state"] != "paired") { div.note {
                 p { (state) }
+                @if is_company && peer["last_problem"].is_object() && peer["untold"].is_null() { p { a href=(untold::moved_path(&name)) { (speech.about("page-moved-link", &name)) } } }
                 @if peer["state"] == "restored" { form.actions method="post" action=(guest.to(&format!("{}/resume", company_path(&name)))) { button { (speech.word("page-resume")) } } }
             } }
         }
@@ -209,6 +216,18 @@ async fn one(guest: Guest, name: String) -> Shown {
         }
     };
     Ok(guest.screen(Room::Companies, &name, &content))
+}
+
+/// Says what a clock that ran ahead has ended, unless that is lent again.
+async fn ended_early(guest: &Guest, peer: &str, holding: Option<&Holding>) -> Result<Option<Markup>, Trouble> {
+    let overview = guest.overview().await?;
+    let grants = overview.companies.get(peer).into_iter().flat_map(|company| &company.grants);
+    let mut ended: Vec<&str> =
+        grants.filter(|grant| grant["ended_early"] == true).flat_map(|grant| texts(&grant["selectors"])).collect();
+    ended.retain(|selector| holding.is_none_or(|holding| holding.selectors.iter().all(|lent| lent != selector)));
+    let things = mention_own(&guest.speech, &ended);
+    Ok((!ended.is_empty())
+        .then(|| guest.speech.say("page-ended-early", [("peer", peer.into()), ("things", things.into())])))
 }
 
 /// Until when and for what.

@@ -14,6 +14,7 @@ pub fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientErr
         nouns::rights::queue_page::news(reader).boxed(),
         nouns::rules::page::news(reader).boxed(),
         nouns::watching::page::news(reader).boxed(),
+        nouns::peers::untold::news(reader).boxed(),
         nouns::domain::page::news(reader).boxed(),
         nouns::gifts::page::news(reader).boxed(),
         nouns::insights::news::news(reader).boxed(),

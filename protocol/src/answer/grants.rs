@@ -89,6 +89,8 @@ words! {
     /// What is known of a copy whose holder has not signed that it dropped it.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Unconfirmed {
+        /// The end has not arrived there, so the holder can still read its copy.
+        Untold = "untold",
         /// The revocation arrived there.
         Heard = "heard",
         /// Since a restore the holder's node does not know the grant. Another copy of its data may.
@@ -113,6 +115,8 @@ pub struct GrantView {
     pub ended_at: Option<Timestamp>,
     /// Its holder ended it.
     pub given_back: bool,
+    /// Our clock ran ahead and ended it. `ended_at` is the end that was agreed, which has not come yet.
+    pub ended_early: bool,
     pub purge: Purge,
     pub purged_at: Option<Timestamp>,
     pub unconfirmed: Option<Unconfirmed>,

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     id::{InvitationId, RelationshipId},
     limits::CLOCK_AHEAD_MAX,
+    path::Selector,
     refusal::Refusal,
     time::Timestamp,
     wire::body::NodeKind,
@@ -142,6 +143,19 @@ pub struct PeerView {
     /// Why the last dial failed, as a message id, and when.
     pub last_problem: Option<(&'static str, Timestamp)>,
     pub concerns: Vec<Concern>,
+    pub untold: Option<Untold>,
+}
+
+/// What was taken back from a peer that has not heard of it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Untold {
+    pub selectors: Vec<Selector>,
+    /// When the newest of them ended.
+    pub ended: Timestamp,
+    /// When the peer was last heard.
+    pub since: Timestamp,
+    /// Until when an honest peer reads its copies, which may have passed; [`Timestamp::NEVER`] if nothing else ends that.
+    pub readable_until: Timestamp,
 }
 
 /// One thing to tell a person about a peer.

@@ -80,6 +80,7 @@ impl Live {
                 Answer::Invited { id, text, expires }
             }
             Command::Accept { text, petname } => return self.accept(tx, ticket, &text, petname),
+            Command::Moved { text, peer } => return self.search(tx, ticket, &text, &peer),
             Command::AwaitPairing { id, seen } => return self.pairings.watch(tx, id, seen, ticket),
             Command::Confirm { id, words } => return self.confirm(tx, ticket, id, words),
             Command::Invitations => Answer::Invitations(self.pairings.invitations(tx)?),
@@ -226,7 +227,7 @@ impl Live {
     }
 
     /// The delivery that an answer waits for. It waits only for a connected peer.
-    fn telling(&self, relationship: &Relationship, sequence: u64) -> Telling {
+    pub(super) fn telling(&self, relationship: &Relationship, sequence: u64) -> Telling {
         let because = match relationship.frozen {
             // The peer holds other entries of ours at these sequences, and accepts no replacements.
             Some(Freeze::WeAreOlder) => Hindrance::OlderCopy,
@@ -258,6 +259,7 @@ impl Live {
             grants_held: active(Direction::Held),
             due: delivery::count_due(tx, &grants, 10_000)?,
             older_than,
+            addresses: self.reachable(),
         })))
     }
 
@@ -317,7 +319,7 @@ impl Live {
         for relationship in relationships {
             match self.sessions.of(relationship.id).and_then(|id| self.sessions.get_mut(id)) {
                 Some(session) => session.wanted = true,
-                None if relationship.their_profile.addresses.is_empty() => {}
+                None if !relationship.can_be_dialled() => {}
                 None => self.dialler.hurry(relationship.id, tx.now.running),
             }
             peers.push(view::peer(tx, &relationship, &self.sessions, &self.dialler)?);

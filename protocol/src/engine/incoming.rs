@@ -72,7 +72,9 @@ impl Live {
             match SessionAnswer::decode(bytes) {
                 Ok(SessionAnswer::Sealed { sealed }) => match self.sessions.open_answer(session, counter, &sealed) {
                     Ok(said) => {
+                        let height = said.sync.heads.last().map(|head| head.sequence());
                         self.said(tx, session, said, Asking::Us)?;
+                        height.map_or(Ok(()), |height| self.note_older_copy(tx, session, height))?;
                         self.note_rival(tx, session, counter)?;
                         self.part(tx, session)?;
                     }

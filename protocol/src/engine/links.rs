@@ -14,7 +14,7 @@ use crate::{
     happening,
     id::{Errand, Link, RelationshipId},
     log,
-    relationship::Relationship,
+    relationship::{KeySet, Relationship},
     restore,
     store::StoreFault,
     tx::{Stop, Tx},
@@ -46,17 +46,22 @@ impl Live {
     }
 
     pub(super) fn hello(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, link: Link) -> Result<(), StoreFault> {
-        let errand = self.errand();
-        if let Some(greeted) = self.dialled.get_mut(&link) {
-            greeted.insert(relationship.id);
-        }
         // A peer that refuses us may have been restored and know only the pairing's keys. Every second hello uses those.
         let refused = self.dialler.refusals(relationship.id) % 2 == 1;
         let keys = restore::keys_to_ask(tx, relationship, refused)?;
-        if let Some(bytes) = self.sessions.hello(tx, relationship, &keys, link, errand) {
-            tx.effect(Effect::Send { errand, link, channel: Channel::Session, message: Message::Bytes(bytes) });
-        }
+        self.greet(tx, relationship, &keys, link);
         Ok(())
+    }
+
+    /// Sends a hello under these keys, and returns its errand.
+    pub(super) fn greet(&mut self, tx: &mut Tx<'_>, peer: &Relationship, keys: &KeySet, link: Link) -> Option<Errand> {
+        let errand = self.errand();
+        if let Some(greeted) = self.dialled.get_mut(&link) {
+            greeted.insert(peer.id);
+        }
+        let bytes = self.sessions.hello(tx, peer, keys, link, errand)?;
+        tx.effect(Effect::Send { errand, link, channel: Channel::Session, message: Message::Bytes(bytes) });
+        Some(errand)
     }
 
     /// Whether a hello of this relationship is answered over this link. A company that we dialled could otherwise pass on the hello of another
@@ -67,18 +72,21 @@ impl Live {
             || self.pairings.began_over(link, id)
     }
 
-    pub(super) fn link_down(&mut self, tx: &mut Tx<'_>, link: Link) {
+    pub(super) fn link_down(&mut self, tx: &mut Tx<'_>, link: Link) -> Result<(), Stop> {
         self.links.remove(&link);
         self.dialled.remove(&link);
         self.pairings.link_down(link);
         for id in self.sessions.link_down(link) {
             self.dialler.lost(id, tx.now.running, &mut *tx.rng);
+            self.unreached(tx, id)?;
         }
+        self.searches_cut(tx, link)
     }
 
     /// Handles a hello that was refused or not answered.
     pub(super) fn not_welcome(&mut self, tx: &mut Tx<'_>, id: RelationshipId, link: Link) -> Result<(), Stop> {
         self.dialler.refused(id, tx.now, &mut *tx.rng);
+        self.unreached(tx, id)?;
         self.let_go(tx, link, Some(id));
         if self.dialler.refused_for(id, tx.now.running) >= DISOWNED_AFTER
             && self.dialler.refusals(id) >= DISOWNED_CALLS
@@ -143,7 +151,7 @@ impl Live {
         self.dialler.lost(id, tx.now.running, &mut *tx.rng);
         if let Some(relationship) = Relationship::find(tx, id)? {
             let own = log::own(tx, &relationship)?;
-            if own.acknowledged + 1 < own.next && !relationship.their_profile.addresses.is_empty() {
+            if own.acknowledged + 1 < own.next && relationship.can_be_dialled() {
                 // The peer still lacks entries, and may not know our present address.
                 self.dialler.want(id, tx.now.running);
                 self.wait_for(tx, &relationship)?;

@@ -8,8 +8,9 @@ use crate::{
     concern::{Noted, Quota},
     delivery, domain, door,
     effect::{Effect, SessionRef},
+    expiry,
     grant::Grant,
-    happening, holding,
+    happening,
     id::{AskId, Link, RelationshipId},
     limits::{ALL_QUOTAS_BYTES, QUOTA_BYTES},
     log::{
@@ -19,13 +20,15 @@ use crate::{
     refusal::Refusal,
     rekey,
     relationship::{Freeze, PeerRef, Relationship},
-    restore, speaks,
+    restore::{self, claim},
+    speaks,
     store::StoreFault,
     table::Key,
     tx::{Misbehaviour, Note, Stop, Tx},
     usage,
     wire::{
         body::{Paired, Served, ServedOutcome},
+        doubt::Doubt,
         extras::Extras,
         session::Sync,
     },
@@ -92,6 +95,7 @@ impl Live {
             domain::plan_check(tx, &relationship)?;
             self.tell_profile(tx, Relationship::load(tx, id)?)?;
             usage::report(tx, &relationship)?;
+            expiry::tell_early_ends(tx, &relationship)?;
             delivery::leaves(tx, &relationship)?;
             self.cut_all(tx, &relationship)?;
             rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?;
@@ -171,7 +175,7 @@ impl Live {
     /// Puts a peer on a vendor's stored waiting list, so that it is dialled, also after a restart, until it has all our entries.
     pub(super) fn wait_for(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
         let waits = Key::waiting(relationship.id);
-        let by_itself = self.settings.kind == NodeKind::Vendor && !relationship.their_profile.addresses.is_empty();
+        let by_itself = self.settings.kind == NodeKind::Vendor && relationship.can_be_dialled();
         if by_itself && !tx.has(&waits)? {
             tx.put(&waits, &PeerRef(relationship.id));
         }
@@ -247,6 +251,7 @@ impl Live {
                 Received::New(verified) => {
                     door::admit(tx, &mut relationship, *verified)?;
                     self.read_notes(tx)?;
+                    self.sessions.probe_others(session);
                 }
                 Received::Known => {}
                 Received::TooEarly => break,
@@ -282,6 +287,9 @@ impl Live {
             match received {
                 HeadReceived::Level | HeadReceived::Old | HeadReceived::FromTheFuture => {
                     self.heard.push(Heard::Word(id));
+                    if relationship.met_older_copy && head.sequence() + 1 == log::theirs(tx, &relationship)?.next {
+                        self.met_both_copies(tx, &mut relationship)?;
+                    }
                 }
                 // It sends what is missing once it hears how far we are. A lower one came late, or from a home that was restored.
                 HeadReceived::Ahead | HeadReceived::Lower => {}
@@ -293,7 +301,7 @@ impl Live {
         }
         if let Some(head) = log::theirs(tx, &relationship)?.head {
             self.sessions.heard(id, head.at, tx.now.running);
-            holding::confirm_ends(tx, &relationship, head.at)?;
+            expiry::confirm(tx, &relationship, head.at, sync.heads.last().map(|head| head.at()))?;
         }
         noted.save(tx, &relationship, &noted_before);
         self.quotas_used_bytes += noted.quota.used_bytes.saturating_sub(noted_before.quota.used_bytes);
@@ -354,14 +362,50 @@ impl Live {
     }
 
     /// Freezes the relationship, or erases it if the pairing was never confirmed.
-    fn freeze(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship, why: Freeze) -> Result<(), StoreFault> {
+    fn freeze(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship, why: Freeze) -> Result<(), Stop> {
         if relationship.state == PeerState::Pending {
             self.sessions.drop_peer(relationship.id);
-            return relationship.erase(tx);
+            return Ok(relationship.erase(tx)?);
         }
         if relationship.frozen.is_none() {
+            if why == Freeze::Forked && claim::is_open(relationship) {
+                // The copy whose history we kept can't see the fork, and would believe that we take its changes.
+                claim::say(tx, relationship, Doubt::Contested)?;
+                self.sessions.ask_all(relationship.id);
+            }
             relationship.freeze(tx, why);
             happening::of_peer(tx, relationship, "forked");
+        }
+        Ok(())
+    }
+
+    /// Notes that an answer came from an older copy of the peer's home: its head is below what we had when we asked.
+    pub(super) fn note_older_copy(&mut self, tx: &mut Tx<'_>, session: SessionRef, height: u64) -> Result<(), Stop> {
+        let Some(id) =
+            self.sessions.get_mut(session).filter(|known| height < known.floor).map(|known| known.relationship)
+        else {
+            return Ok(());
+        };
+        if let Some(mut relationship) =
+            Relationship::find(tx, id)?.filter(|peer| claim::is_open(peer) && !peer.met_older_copy)
+        {
+            relationship.met_older_copy = true;
+            relationship.save(tx);
+            self.sessions.ask_others(session);
+        }
+        Ok(())
+    }
+
+    /// The newer of two copies was heard after the older one. The older knows from our `have`, and the newer is told here.
+    fn met_both_copies(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
+        relationship.met_older_copy = false;
+        relationship.save(tx);
+        let before = log::own(tx, relationship)?.next;
+        if relationship.doubts.paused_until.is_none() {
+            claim::rival_seen(tx, relationship)?;
+        }
+        if log::own(tx, relationship)?.next > before {
+            self.sessions.ask_all(relationship.id);
         }
         Ok(())
     }
@@ -375,7 +419,7 @@ impl Live {
                 Note::Confirmed(id) => self.pair_if_both(tx, Relationship::load(tx, id)?)?,
                 Note::Rekeyed(id) => self.hints.learn(&Relationship::load(tx, id)?, tx),
                 Note::ProfileChanged => self.tell_where_we_are(tx)?,
-                Note::Closed(id) => self.wait_for(tx, &Relationship::load(tx, id)?)?,
+                Note::Ended(id) => self.wait_for(tx, &Relationship::load(tx, id)?)?,
                 Note::Served { peer, body, value } => {
                     self.read_served(tx, &Relationship::load(tx, peer)?, &body, value.map(|value| *value))?
                 }
@@ -412,7 +456,7 @@ impl Live {
 
     /// Keeps dialling this peer if we are a person. Vendors wait to be called.
     fn keep_in_touch(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
-        if self.settings.kind == NodeKind::Person && !relationship.their_profile.addresses.is_empty() {
+        if self.settings.kind == NodeKind::Person && relationship.can_be_dialled() {
             self.dialler.want(relationship.id, tx.now.running);
         }
     }

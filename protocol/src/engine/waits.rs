@@ -212,6 +212,7 @@ impl Wait {
             Answer::Written { told: place, .. }
             | Answer::Removed { told: place, .. }
             | Answer::Task { told: place, .. }
+            | Answer::Moved { told: place, .. }
             | Answer::GaveBack { told: place, .. }
             | Answer::Forgotten { told: place, .. } => *place = told,
             Answer::Granted(view) => view.told = told,

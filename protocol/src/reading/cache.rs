@@ -309,7 +309,7 @@ impl ReadCache {
         let mut peer = Lender {
             petname: relationship.petname.clone(),
             state: relationship.state,
-            dialable: !relationship.their_profile.addresses.is_empty(),
+            dialable: relationship.can_be_dialled(),
             tag: relationship.tag,
             log: relationship.their_log,
             head,

@@ -103,7 +103,6 @@ impl Question<'_> {
         let (peer, path) = (self.peer.to_owned(), self.path.to_string());
         let counting = candidates.clone().filter(|candidate| self.counts(candidate));
         match counting.filter_map(|candidate| self.barred(&candidate)).max() {
-            Some(Barred::NotYet { from }) => Refusal::GrantNotYet { peer, path, at: from },
             Some(Barred::Gift) => Refusal::IsGift { peer, path, kind: self.path.record.kind.to_string() },
             Some(Barred::TakenBack { at, by_us: true }) => Refusal::GivenBack { peer, path, at },
             Some(Barred::TakenBack { at, by_us: false }) => Refusal::TakenBack { peer, path, at },
@@ -123,13 +122,13 @@ impl Question<'_> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Barred {
     Gift,
-    NotYet { from: Timestamp },
     TakenBack { at: Timestamp, by_us: bool },
     Expired { at: Timestamp },
     LeaseOver { ended: Timestamp, heard: Timestamp },
 }
 
-/// Whether this selector of a grant may be read now: it is not taken back, its time has come and is not over, and its lease holds.
+/// Whether this selector of a grant may be read now: it is not taken back, its time is not over, and its lease holds.
+/// A grant begins when it arrives, whatever its lender's clock showed.
 pub(super) fn why_not(grant: &Grant, place: u16, now: Timestamp, head: Option<KnownHead>) -> Option<Barred> {
     if grant.mode == Mode::Give {
         return Some(Barred::Gift);
@@ -144,9 +143,6 @@ pub(super) fn why_not(grant: &Grant, place: u16, now: Timestamp, head: Option<Kn
     }
     if let Some(at) = grant.not_after.filter(|end| now >= *end) {
         return Some(Barred::Expired { at });
-    }
-    if now.after(crate::limits::CLOCK_AHEAD_MAX) < grant.not_before {
-        return Some(Barred::NotYet { from: grant.not_before });
     }
     if grant.lease_ms.is_some() {
         let end = grant.lease_until(head.map(|head| (head.at, head.until)));

@@ -38,7 +38,7 @@ impl FormerHome {
     pub(super) fn of(relationship: &Relationship, now: Timestamp) -> Self {
         let mut sets: Vec<KeySet> = relationship.key_sets.iter().map(KeySet::duplicate).collect();
         sets.sort_by_key(|set| set.generation != relationship.speaks);
-        Self { sets, addresses: relationship.their_profile.addresses.clone(), until: now.after(FORMER_KEYS_KEPT) }
+        Self { sets, addresses: relationship.addresses(), until: now.after(FORMER_KEYS_KEPT) }
     }
 }
 

@@ -179,6 +179,9 @@ impl Sessions {
             reports: 0,
             objection: None,
             challenged: None,
+            floor: 0,
+            is_asked: false,
+            is_probed: false,
         };
         self.live.insert(id, session);
     }

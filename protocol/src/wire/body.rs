@@ -434,6 +434,12 @@ impl WithinLimits for Rekey {
     }
 }
 
+impl WithinLimits for Expired {
+    fn is_within_limits(&self) -> bool {
+        true
+    }
+}
+
 impl WithinLimits for GaveBack {
     fn is_within_limits(&self) -> bool {
         true
@@ -494,6 +500,12 @@ pub fn entry_aad(part: &'static [u8], relationship: &Hash, log: LogId, sequence:
 /// The holder wants nothing more under this grant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GaveBack {
+    pub grant: GrantId,
+}
+
+/// The grant's time is over by its lender's clock, and nothing more comes under it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Expired {
     pub grant: GrantId,
 }
 

@@ -191,6 +191,12 @@ impl SignedHead {
         self.head.at
     }
 
+    /// How long it says that the log is, before anything is verified.
+    #[must_use]
+    pub fn sequence(&self) -> u64 {
+        self.head.sequence
+    }
+
     /// Which log it speaks of, before anything is verified.
     #[must_use]
     pub fn log(&self) -> LogId {

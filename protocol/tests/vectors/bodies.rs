@@ -14,9 +14,9 @@ use allod_protocol::{
     value::Value,
     wire::{
         body::{
-            Acknowledged, Answered, AskEnd, Asked, CellContent, CellRef, Cells, CellsPayload, Closed, GaveBack,
-            Granted, KeysChanged, KeysPayload, Paired, Profile, Purged, Read, Rekey, RekeyStep, Resumed, Revoked,
-            Served, ServedOutcome, ServedPayload, Stated, UseLine, Used, WireBody,
+            Acknowledged, Answered, AskEnd, Asked, CellContent, CellRef, Cells, CellsPayload, Closed, Expired,
+            GaveBack, Granted, KeysChanged, KeysPayload, Paired, Profile, Purged, Read, Rekey, RekeyStep, Resumed,
+            Revoked, Served, ServedOutcome, ServedPayload, Stated, UseLine, Used, WireBody,
         },
         doubt::Doubt,
         notice::Notice,
@@ -136,6 +136,7 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
         one("RightFetch", rights::Fetch { request: bytes16("request").into(), part: 300 }, Body::RightFetch),
         one("RightPart", rights::Part { request: bytes16("request").into(), part: 300, gone: false }, Body::RightPart),
         one("GaveBack", GaveBack { grant: grant() }, Body::GaveBack),
+        one("Expired", Expired { grant: grant() }, Body::Expired),
         one("Terms", negotiation(&[Verb::Proffer], false), Body::Terms),
         one("LoanSigned", LoanSigned { grant: grant(), signature: vec![7; 64] }, Body::LoanSigned),
         one("Keys", KeysChanged { grant: grant(), keys: vec![(0, 1), (255, 70_000)] }, Body::Keys),

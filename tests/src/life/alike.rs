@@ -74,14 +74,14 @@ impl Life {
         }
     }
 
-    /// A grant whose time is over has ended on both sides, and nothing is left of it at its holder, which said so.
+    /// Whatever a clock did, a grant has ended on both sides or on neither, and on both if its time is over. Then nothing is left of it at its holder, which said so.
     fn check_end(&self, (owner, given): (NodeId, &Grant), (peer, held): (NodeId, &Grant)) {
-        let over = given.not_after.is_some_and(|end| end.after(HEARD_AFTER) < self.world.wall(owner));
-        // An end that came by a wrong clock is heard with the next word, whenever that is.
-        if !over || [owner, peer].iter().any(|node| !self.model.had_the_right_time(*node)) {
+        let (name, reader) = (self.world.name(owner), self.world.name(peer));
+        let ended = [given, held].map(|grant| grant.ended.is_some());
+        assert_eq!(ended[0], ended[1], "{name} and {reader} do not agree on whether {} has ended", given.id);
+        if given.not_after.is_none_or(|end| self.world.wall(owner) <= end.after(HEARD_AFTER)) && !ended[0] {
             return;
         }
-        let (name, reader) = (self.world.name(owner), self.world.name(peer));
         assert!(given.ended.is_some(), "{name} did not end {}, whose time is over", given.id);
         assert!(held.ended.is_some(), "{reader} did not end {}, whose time is over", given.id);
         let cells = self.world.inspect(peer, |tx| {

@@ -164,6 +164,20 @@ impl Node {
         panic!("{}: {path} of {peer} was not refused with {code}; last: {last:?}", self.name);
     }
 
+    /// The same node, listening nowhere: nobody can dial it.
+    ///
+    /// # Panics
+    /// When it has no home yet.
+    #[must_use]
+    pub fn only_dialling(mut self) -> Self {
+        self.listen.clear();
+        let settings = self.home.join("config.toml");
+        let text = fs::read_to_string(&settings).expect("init writes it");
+        let lines = text.lines().map(|line| if line.starts_with("listen") { "listen = []" } else { line });
+        fs::write(&settings, lines.collect::<Vec<_>>().join("\n")).expect("it is ours");
+        self
+    }
+
     /// The same node with its daemon running.
     #[must_use]
     pub fn started(mut self) -> Self {

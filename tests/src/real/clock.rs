@@ -33,10 +33,14 @@ const BEFORE_1970: &str = "-150y";
 /// A node looks at its clock every few seconds.
 const ENDS_WITHIN: Duration = Duration::from_secs(30);
 
+fn library() -> Option<&'static Path> {
+    LIBRARIES.iter().map(Path::new).find(|path| path.is_file())
+}
+
 /// Jumps of both sides, by years and by an hour.
 #[must_use]
 pub fn run(plan: &Plan) -> Findings {
-    let Some(library) = LIBRARIES.iter().map(Path::new).find(|path| path.is_file()) else {
+    let Some(library) = library() else {
         plan.left_out.note(Extent::Whole, "libfaketime is not at hand");
         return Findings::new();
     };
@@ -65,24 +69,37 @@ pub fn run(plan: &Plan) -> Findings {
 }
 
 /// A node whose clock is what its file says.
-struct Clock(PathBuf);
+pub struct Clock(PathBuf);
 
 impl Clock {
     fn of(node: &mut Node, library: &Path) -> Self {
-        let clock = Self(node.home.with_extension("clock"));
+        let (clock, environment) = Self::with(library, &node.home);
+        node.environment = environment;
+        clock
+    }
+
+    /// A clock for the node of a home, and the variables that make its daemon follow it; none without libfaketime.
+    #[must_use]
+    pub fn beside(home: &Path) -> Option<(Self, Vec<(String, String)>)> {
+        library().map(|library| Self::with(library, home))
+    }
+
+    fn with(library: &Path, home: &Path) -> (Self, Vec<(String, String)>) {
+        let clock = Self(home.with_extension("clock"));
         clock.set("+0");
         let set = |name: &str, value: &str| (name.to_owned(), value.to_owned());
-        node.environment = vec![
+        let environment = vec![
             set("LD_PRELOAD", &library.display().to_string()),
             set("FAKETIME_TIMESTAMP_FILE", &clock.0.display().to_string()),
             set("FAKETIME_NO_CACHE", "1"),
             set("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
             set("DONT_FAKE_MONOTONIC", "1"),
         ];
-        clock
+        (clock, environment)
     }
 
-    fn set(&self, shift: &str) {
+    /// Moves it against the true time, such as by `+400d`.
+    pub fn set(&self, shift: &str) {
         // Replaced whole: the node reads it at any moment.
         let new = self.0.with_extension("new");
         fs::write(&new, format!("{shift}\n")).and_then(|()| fs::rename(&new, &self.0)).expect("a file can be replaced");

@@ -235,7 +235,10 @@ impl World {
             }
             Effect::Refuse { exchange } => self.answer(process, exchange, None),
             Effect::Dial { errand, addresses } => {
-                let to = self.nodes.iter().find(|node| node.addresses().iter().any(|has| addresses.contains(has)));
+                let to = self
+                    .nodes
+                    .iter()
+                    .find(|node| node.addresses().iter().chain(&node.took_over).any(|has| addresses.contains(has)));
                 let to = to.map(|node| node.id);
                 let wait = 3 * self.network.lines.delay_us(&mut self.chance);
                 self.plan(wait, Coming::Dialled { from: process, to, errand });

@@ -2,7 +2,8 @@
 
 use std::{fs, process::Command};
 
-use allod_tests::process::{Engine, Outcome, Running, World, has_tool, pair, until};
+use allod_tests::process::{Engine, Node, Outcome, Running, World, has_tool, pair, until};
+use serde_json::Value;
 
 /// Serves the folder `www`. The certificate holds for all hosts but `wrong.example`.
 const WEB: &str = r#"
@@ -32,22 +33,61 @@ print("ready")
 server.serve_forever()'
 "#;
 
-#[test]
-fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
+/// A web server in a network of its own; none where that can't be made.
+fn web(world: &World) -> Option<Running> {
     if !["unshare", "nsenter", "ip", "openssl", "python3"].into_iter().all(has_tool)
         || Outcome::of(Command::new("unshare").args(["-nm", "true"]), b"").exit != 0
     {
-        return println!("skipped: network namespaces need root");
+        println!("skipped: network namespaces need root");
+        return None;
     }
-    let world = World::new(Engine::Sled);
     let mut web = Running::start(Command::new("unshare").args(["-nm", "sh", "-c", WEB]).current_dir(world.place()));
     web.line_with("ready");
-    let [ana, shop, fake] = [("ana", "person"), ("shop", "vendor"), ("fake", "vendor")].map(|(name, kind)| {
-        let mut node = world.home(name, kind);
-        node.inside = ["nsenter", "-n", "-m", "-t", &web.id().to_string()].map(str::to_owned).to_vec();
-        node.environment.push(("SSL_CERT_FILE".to_owned(), world.place().join("root.pem").display().to_string()));
-        node.started()
-    });
+    Some(web)
+}
+
+/// A home whose node runs in the web server's network, and trusts its root.
+fn home(world: &World, web: &Running, name: &str, kind: &str) -> Node {
+    let mut node = world.home(name, kind);
+    node.inside = ["nsenter", "-n", "-m", "-t", &web.id().to_string()].map(str::to_owned).to_vec();
+    node.environment.push(("SSL_CERT_FILE".to_owned(), world.place().join("root.pem").display().to_string()));
+    node
+}
+
+#[test]
+fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
+    let world = World::new(Engine::Sled);
+    let Some(web) = web(&world) else { return };
+    let ana = home(&world, &web, "ana", "person").only_dialling().started();
+    let mut shop = home(&world, &web, "shop", "vendor");
+    shop.listen = vec!["/ip4/203.0.113.7/tcp/4001".to_owned()];
+    shop.start();
+    let publish =
+        |own: Value| fs::write(world.place().join("www/.well-known/allod.json"), own["file"].as_str().unwrap());
+    publish(shop.does("domain prove shop.example")).unwrap();
+    pair(&shop, &ana);
+    until("it is proven", 60, || ana.does("peers show shop")["domain"]["state"] == "proven");
+    ana.does("set contact/me/city=Lyon");
+    ana.does("grant shop contact/me/city --purpose delivery --yes");
+    shop.awaits("contact/me/city", "ana", "Lyon");
+
+    shop.stop();
+    shop.listen = vec!["/ip4/203.0.113.7/tcp/5001".to_owned()];
+    shop.start();
+    ana.does("revoke shop --yes");
+    let own = shop.does("domain");
+    assert_eq!(own["is_outdated"], true, "{own}");
+    publish(own).unwrap();
+    until("the shop has lost it", 120, || ana.does("peers show shop")["untold"].is_null());
+    shop.awaits_refusal("contact/me/city", "ana", "revoked");
+}
+
+#[test]
+fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
+    let world = World::new(Engine::Sled);
+    let Some(mut web) = web(&world) else { return };
+    let [ana, shop, fake] = [("ana", "person"), ("shop", "vendor"), ("fake", "vendor")]
+        .map(|(name, kind)| home(&world, &web, name, kind).started());
     let file = world.place().join("www/.well-known/allod.json");
     let own = shop.does("domain prove shop.example");
     assert_eq!(own["state"], "denied");

@@ -14,6 +14,7 @@ macro_rules! on_both_engines {
 
 mod agents;
 mod answering;
+mod arriving;
 mod backup;
 mod browser;
 mod contract;

@@ -150,14 +150,7 @@ fn a_changed_address_is_told_and_used(engine: Engine) {
 
 fn a_person_that_nobody_can_call_lends_and_takes_back(engine: Engine) {
     let world = World::new(engine);
-    let mut alice = world.home("alice", "person");
-    alice.listen.clear();
-    let settings = alice.home.join("config.toml");
-    let text = fs::read_to_string(&settings).unwrap();
-    let lines: Vec<&str> =
-        text.lines().map(|line| if line.starts_with("listen") { "listen = []" } else { line }).collect();
-    fs::write(&settings, lines.join("\n")).unwrap();
-    let mut alice = alice.started();
+    let mut alice = world.home("alice", "person").only_dialling().started();
     let mut shop = world.vendor("shop");
     assert_eq!(alice.refused("invite --yes").exit, 1);
     let names = pair(&shop, &alice);

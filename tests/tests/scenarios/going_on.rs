@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    command::{Answer, Command, Delivery, Direction, GrantState, PeerState, Purge, Unconfirmed},
+    command::{Answer, Command, Delivery, Direction, GrantState, Hindrance, PeerState, Purge, Unconfirmed},
     incarnation,
     kinds::Body,
     refusal::Code,
@@ -236,7 +236,11 @@ fn nothing_that_was_said_in_a_log_that_ended_is_called_delivered() {
             }
         };
         // What stood in the log that ended reached nobody; it is lent again in the new one.
-        assert_eq!(granted.told[0].state, Delivery::Queued);
+        assert_eq!(
+            (granted.told[0].state, granted.told[0].because),
+            (Delivery::Queued, Some(Hindrance::Offline)),
+            "{seed}"
+        );
         world.settle();
         world.run_for(Duration::from_secs(800));
         world.resume(alice, shop);

@@ -37,6 +37,7 @@ fn lives_that_failed_once_do_not_fail_again() {
         940_000_041,
         940_000_225,
         950_005_789,
+        7_712_250_001_127,
     ] {
         Life::of(seed).live();
     }

@@ -275,7 +275,7 @@ fn what_speaks_of_selectors_that_never_were_or_brings_another_number_of_keys_is_
 }
 
 #[test]
-fn a_grant_is_good_from_its_beginning_and_for_no_longer_than_a_lease_may_be() {
+fn a_grant_is_good_from_its_arrival_and_for_no_longer_than_a_lease_may_be() {
     let (mut world, alice, shop, _) = lent(306, Terms::default());
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     for (number, lease, held) in [(1, u64::MAX, LEASE_MAX), (2, 1, LEASE_MIN)] {
@@ -288,7 +288,7 @@ fn a_grant_is_good_from_its_beginning_and_for_no_longer_than_a_lease_may_be() {
     let granted = Granted { selectors: vec!["contact/me/phone".parse().unwrap()], ..grants(3, later) };
     assert!(is_taken(&evil.tells(&mut world, &Body::Granted(granted), Some(&keys(1)))));
     let refused = world.read(shop, alice, "contact/me/phone").unwrap_err();
-    assert!(matches!(refused, Refusal::GrantNotYet { at, .. } if at == later), "{refused:?}");
+    assert!(matches!(refused, Refusal::NotArrived { .. }), "it holds already, and has no value yet: {refused:?}");
 }
 
 #[test]

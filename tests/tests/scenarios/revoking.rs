@@ -315,6 +315,7 @@ fn what_a_clock_that_leapt_ended_can_be_taken_back_until_its_holder_dropped_it()
         let terms = Terms { until: Some(Duration::from_secs(3 * 3_600)), ..Terms::default() };
         let grant = world.grant_on(alice, shop, ["contact/me/city"], terms);
         world.settle();
+        world.cut(alice, shop);
         world.set_clock_ahead(alice, 86_400_000);
         world.run_for(Duration::from_secs(120));
         assert_eq!(world.grant_of(alice, &grant).state, GrantState::Expired);
@@ -327,7 +328,8 @@ fn what_a_clock_that_leapt_ended_can_be_taken_back_until_its_holder_dropped_it()
             world.revoke(alice, &grant);
         }
         assert_eq!(world.grant_of(alice, &grant).state, GrantState::Revoked);
-        world.settle();
+        world.heal();
+        world.run_for(Duration::from_secs(60));
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
         assert_eq!(rows(&world, shop, Table::Cells), 0);
         assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);

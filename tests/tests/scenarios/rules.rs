@@ -73,7 +73,7 @@ impl Night {
 
     fn finds(&mut self, found: Found) -> State {
         let check = self.world.task(self.alice, Due(None)).unwrap().unwrap();
-        self.world.task(self.alice, Checked(check, found)).unwrap();
+        self.world.task(self.alice, Checked(check, found, Vec::new())).unwrap();
         self.world.peer(self.alice, self.shop).domain.unwrap().state
     }
 }

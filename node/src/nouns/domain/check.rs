@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::domain::{Check, Checked, Claim, Due, Found};
 use serde_json::Value;
-use tokio::time::timeout;
+use tokio::time::sleep;
 
 use crate::{
     api::Api,
@@ -24,26 +24,29 @@ pub fn url(claim: &Claim) -> String {
     format!("https://{}/.well-known/allod.json", claim.domain)
 }
 
-pub async fn fetch(claim: &Claim) -> Found {
+/// Whether the file names the key, and the addresses that it lists.
+pub async fn fetch(claim: &Claim) -> (Found, Vec<String>) {
     // These names are never public, and should not reach a name server (RFC 6761).
     if claim.domain.ends_with(".localhost") {
-        return Found::NoAnswer;
+        return (Found::NoAnswer, Vec::new());
     }
     match web::get(&url(claim), FILE_MAX_BYTES, ANSWER_WITHIN, Reach::PublicOnly).await {
         Ok(bytes) => {
             let (file, key): (Value, _) = (serde_json::from_slice(&bytes).unwrap_or_default(), key_text(&claim.key));
             let is_named = file["keys"].as_array().is_some_and(|keys| keys.iter().any(|named| *named == key));
-            if is_named && file["format"] == 1 { Found::Named } else { Found::NotNamed }
+            let listed = file["addresses"].as_array().into_iter().flatten().filter_map(Value::as_str);
+            let found = if is_named && file["format"] == 1 { Found::Named } else { Found::NotNamed };
+            (found, listed.map(str::to_owned).collect())
         }
-        Err(WebError::Status(404 | 410) | WebError::Redirected | WebError::TooLarge) => Found::NotNamed,
-        _ => Found::NoAnswer,
+        Err(WebError::Status(404 | 410) | WebError::Redirected | WebError::TooLarge) => (Found::NotNamed, Vec::new()),
+        _ => (Found::NoAnswer, Vec::new()),
     }
 }
 
 /// Checks one claim and stores the result.
 pub async fn run(api: &Api, check: Check) -> Result<(), Failure> {
-    let found = fetch(&check.claim).await;
-    api.run(Checked(check, found)).await.map(drop)
+    let (found, listed) = fetch(&check.claim).await;
+    api.run(Checked(check, found, listed)).await.map(drop)
 }
 
 /// Runs the checks that are due, one at a time, until the node stops.
@@ -52,7 +55,11 @@ pub async fn keep_checking(api: Api) {
     let checking = async {
         let (mut seen, mut wait) = (0, LATER);
         loop {
-            let _ = timeout(wait, ring.next_of("domain_named", seen)).await;
+            tokio::select! {
+                _ = ring.next_of("domain_named", seen) => {}
+                _ = ring.next_of("peer_unreached", seen) => {}
+                () = sleep(wait) => {}
+            }
             seen = ring.newest();
             wait = match api.run(Due(None)).await {
                 Ok((Some(check), _)) if check.wait.is_zero() => {

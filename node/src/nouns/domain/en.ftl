@@ -21,12 +21,14 @@ domain-own-proven = Your customers see “{ $site }, checked today”. Keep this
 domain-own-denied = { $site } does not confirm you yet. Publish this file at { $url }
 domain-own-unchecked = { $site } gave no answer over HTTPS at a public address. Publish this file at { $url }
 domain-own-next = Until then your customers may see a warning. When the file is there, check it: allod domain
+domain-own-outdated = The file on your web site does not list your present addresses. Publish this one, so that customers find you after a move.
 domain-remove-ask = Your customers will see a warning until you prove a web site again. Drop the proof?
 domain-removed = You no longer prove a web site. Take the old key out of its file too.
 
 ## Events.
 
 event-domain-named = { $peer } names a web site, and Allod will check it
+event-peer-unreached = { $peer } was not reached, and Allod looks for its addresses on { $id }
 event-domain-gone = { $peer } no longer proves that { $id } is its web site
 
 ## The page.

@@ -21,12 +21,14 @@ domain-own-proven = Vos clients voient « { $site }, vérifié aujourd’hui �
 domain-own-denied = { $site } ne vous confirme pas encore. Publiez ce fichier à l’adresse { $url }
 domain-own-unchecked = { $site } n’a pas répondu en HTTPS à une adresse publique. Publiez ce fichier à l’adresse { $url }
 domain-own-next = D’ici là, vos clients peuvent voir un avertissement. Une fois le fichier en place, vérifiez : allod domain
+domain-own-outdated = Le fichier de votre site ne donne pas vos adresses actuelles. Publiez celui-ci, pour que vos clients vous retrouvent après un déménagement.
 domain-remove-ask = Vos clients verront un avertissement tant que vous n’aurez pas prouvé un site. Retirer la preuve ?
 domain-removed = Vous ne prouvez plus de site. Retirez aussi l’ancienne clé de son fichier.
 
 ## Events.
 
 event-domain-named = { $peer } indique un site, qu’Allod va vérifier
+event-peer-unreached = { $peer } est injoignable, et Allod cherche ses adresses sur { $id }
 event-domain-gone = { $peer } ne prouve plus que { $id } est son site
 
 ## The page.

@@ -2,7 +2,7 @@
 
 use allod_protocol::{
     command::{Answer, Command},
-    domain::{Due, Found, Lost, Ours},
+    domain::{Due, Found, Lost, Ours, usable},
     refusal::Refusal,
 };
 use axum::Json;
@@ -41,6 +41,8 @@ pub struct OwnDomainJson {
     pub file: String,
     /// What this node found there just now: `proven`, `denied`, or `unchecked` if there was no answer.
     pub state: String,
+    /// The file that is published names the key, but lists other addresses than `file` does, or none.
+    pub is_outdated: bool,
 }
 
 /// A peer whose proof is gone.
@@ -52,14 +54,18 @@ pub struct LostDomainJson {
 
 async fn own(api: &Api, task: Ours) -> Reply<OwnDomainJson> {
     let claim = api.run(task).await?.0.ok_or(Refusal::NoDomain {})?;
-    let state = match check::fetch(&claim).await {
+    answered!(Answer::Status(status) = api.ask(Command::Status).await?);
+    let (addresses, (found, listed)) = (usable(&status.addresses), check::fetch(&claim).await);
+    let listed = usable(&listed);
+    let is_outdated = found == Found::Named && !addresses.iter().all(|address| listed.contains(address));
+    let state = match found {
         Found::Named => "proven",
         Found::NotNamed => "denied",
         Found::NoAnswer => "unchecked",
     };
     let (key, url) = (key_text(&claim.key), check::url(&claim));
-    let file = json!({ "format": 1, "keys": [key] }).to_string();
-    Ok(Json(OwnDomainJson { domain: claim.domain, key, url, file, state: state.to_owned() }))
+    let file = json!({ "format": 1, "keys": [key], "addresses": addresses }).to_string();
+    Ok(Json(OwnDomainJson { domain: claim.domain, key, url, file, state: state.to_owned(), is_outdated }))
 }
 
 /// Names our domain to all peers from now on, and looks whether its file is in place.

@@ -58,6 +58,8 @@ pub async fn domain(session: &Session, args: DomainArgs) -> Done {
     screen.print(&own.file)?;
     if own.state != "proven" {
         screen.note(&screen.word("domain-own-next"));
+    } else if own.is_outdated {
+        screen.note(&screen.word("domain-own-outdated"));
     }
     Ok(())
 }

@@ -7,7 +7,7 @@ use crate::{
     cli::{Done, Ending, Page, Pages, Screen, Session, forms},
     client::Url,
     messages::Facts,
-    nouns::peers::shown,
+    nouns::peers::{routes::PeerJson, shown, untold},
 };
 
 #[derive(Args, Debug)]
@@ -30,7 +30,8 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
     let mut pages = Pages::whole(session, url, &args.page);
     let Some(all) = pages.json_or::<GrantJson>().await? else { return Ok(()) };
     let has = |grant: &GrantJson| matches!(grant.state.as_str(), "active" | "suspended");
-    if !all.iter().any(|grant| has(grant) && grant.direction != "held") {
+    let reads_on = |grant: &GrantJson| is_untold(grant) && untold::reading(grant.readable_until()) != "over";
+    if !all.iter().any(|grant| has(grant) && grant.direction != "held" || reads_on(grant)) {
         screen.say("no-access", &Facts::none().text("thing", forms::thing(screen, path)))?;
     }
     for grant in &all {
@@ -48,23 +49,28 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
     Ok(())
 }
 
+fn is_untold(grant: &GrantJson) -> bool {
+    grant.unconfirmed.as_deref() == Some("untold")
+}
+
 fn sentence(screen: &Screen, path: &str, grant: &GrantJson) -> String {
     let facts = Facts::none()
         .text("peer", &grant.peer)
         .text("thing", forms::thing(screen, path))
         .text("until", screen.time(&grant.until))
-        .text("ended", screen.time(&grant.ended_at))
-        .text("readable", screen.time(&grant.lease_until));
+        .text("ended", screen.time(&grant.ended_at));
     let id = match (grant.direction.as_str(), grant.state.as_str()) {
         ("held", _) if grant.mode == "give" => "access-given-to-us",
         _ if grant.mode == "give" => "access-given",
         ("held", _) => "access-held",
         (_, "active") => "access-has",
         (_, "suspended") => "access-suspended",
+        _ if is_untold(grant) => "access-untold",
+        _ if grant.ended_early => "access-ended-early",
         _ if grant.purge == "awaited" => "access-had-and-has",
         _ => "access-had",
     };
-    screen.text(id, &facts)
+    screen.text(id, &verbs::reading(screen, grant, facts))
 }
 
 async fn of_peer(session: &Session, args: AccessArgs) -> Done {
@@ -84,8 +90,9 @@ async fn of_peer(session: &Session, args: AccessArgs) -> Done {
         ]
     };
     if !session.screen.is_json() {
-        let peer = session.fetch(&Url::new("/v1/peers").part(&args.target)).await?;
+        let peer: PeerJson = session.fetch(&Url::new("/v1/peers").part(&args.target)).await?;
         session.screen.print(&shown::about(&session.screen, &peer))?;
+        untold::say(&session.screen, &peer.peer, peer.untold.as_ref())?;
     }
     let url = Url::new("/v1/access").with("peer", &args.target);
     Pages::whole(session, url, &args.page).show(row, "no-grants").await

@@ -38,8 +38,6 @@ grant-is-over = Loan { $id } is over: { $state ->
     .try = allod grants show { $id }
 grant-expired = { $peer } lent you { $path } until { $at }. That time is over.
     .try = allod ask { $peer } { $path } --purpose PURPOSE, if you still need it
-grant-not-yet = { $peer } lends you { $path } only from { $at }.
-    .try = again after that time
 clocks-differ = You cannot read your copy, because the clock of { $peer } and yours are { $minutes } minutes apart.
     .try = check the date and time on this computer; if they are right, tell { $peer }
 lease-over = You have not heard from { $peer } since { $heard }, so your copy could only be read until { $ended }.
@@ -142,6 +140,12 @@ access-has = { $peer } gets { $thing } { $has-until ->
 access-suspended = { $peer } has { $thing }, and gets nothing newer: what you lend it is paused.
 access-had = { $peer } had { $thing } until { $ended } and may remember it.
 access-had-and-has = { $peer } had { $thing } until { $ended } and may remember it. It has not yet said that it dropped its copy.
+access-untold = { $peer } has not been told that it no longer gets { $thing }. { $reading ->
+    [until] It can still read its copy, until { $readable } at the latest.
+    [over] Its time to read its copy ran out on { $readable }.
+   *[open] It can read its copy until it hears of this.
+ }
+access-ended-early = { $peer } had { $thing } and may remember it. The clock of this computer ran ahead, which ended the loan before { $until }. You can lend it again.
 access-held = { $peer } lends you { $thing }.
 used-by-them = read { $count } { $count ->
     [1] time
@@ -158,6 +162,12 @@ purge-not-said = { $peer } has not yet said that it dropped its copy.{ $has-unti
     [yes] {" "}It can read it until { $until } at the latest.
    *[no] {""}
  }
+purge-untold = not told yet
+purge-unconfirmed-untold = { $peer } has not been told yet. { $reading ->
+    [until] It can still read its copy, until { $readable } at the latest.
+    [over] Its time to read its copy ran out on { $readable }.
+   *[open] It can read its copy until it hears of this.
+ }
 purge-heard = told, not confirmed in writing
 purge-lost = lost in a restore, not confirmed
 purge-unconfirmed-heard = { $peer } has been told, but has not confirmed in writing that it dropped its copy.
@@ -171,6 +181,7 @@ grant-state-active = active
 grant-state-suspended = paused
 grant-state-revoked = taken back
 grant-state-expired = ended as agreed
+grant-state-early = ended early by a wrong clock
 mode-follow = with later changes
 mode-once = as it is now
 mode-reference = read here each time
@@ -196,6 +207,7 @@ log-cells = { $count } { $count ->
    *[other] {" "}({ $gone } removed)
  }
 log-revoked = took back { $selectors }
+log-expired = said that the loan of { $selectors } is over
 log-gave-back = gave back { $selectors }
 log-gift = gave { $selectors } to keep
 log-gift-stopped = stopped sending changes of { $selectors }

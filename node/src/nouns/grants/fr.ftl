@@ -38,8 +38,6 @@ grant-is-over = Le prêt { $id } est terminé : { $state ->
     .try = allod grants show { $id }
 grant-expired = { $peer } vous prêtait { $path } jusqu’au { $at }. Ce prêt est terminé.
     .try = allod ask { $peer } { $path } --purpose FINALITÉ, si vous en avez encore besoin
-grant-not-yet = { $peer } ne vous prête { $path } qu’à partir du { $at }.
-    .try = de nouveau après cette date
 clocks-differ = Vous ne pouvez pas lire votre copie, car l’horloge de { $peer } et la vôtre ont { $minutes } minutes d’écart.
     .try = vérifiez la date et l’heure de cet ordinateur ; si elles sont justes, prévenez { $peer }
 lease-over = Sans nouvelles de { $peer } depuis le { $heard }, votre copie n’était lisible que jusqu’au { $ended }.
@@ -142,6 +140,12 @@ access-has = { $peer } reçoit { $thing } { $has-until ->
 access-suspended = { $peer } a { $thing }, et ne reçoit rien de plus récent : ce que vous lui prêtez est en pause.
 access-had = { $peer } avait { $thing } jusqu’au { $ended } et peut s’en souvenir.
 access-had-and-has = { $peer } avait { $thing } jusqu’au { $ended } et peut s’en souvenir, mais n’a pas encore dit avoir supprimé sa copie.
+access-untold = { $peer } ne sait pas encore que le prêt de { $thing } est fini. { $reading ->
+    [until] Sa copie reste lisible, jusqu’au { $readable } au plus tard.
+    [over] Sa copie n’était lisible que jusqu’au { $readable }.
+   *[open] Sa copie reste lisible tant que la nouvelle n’est pas arrivée.
+ }
+access-ended-early = { $peer } a eu { $thing } et peut s’en souvenir. L’horloge de cet ordinateur a pris de l’avance, ce qui a mis fin au prêt avant le { $until }. Vous pouvez le prêter de nouveau.
 access-held = { $peer } vous prête { $thing }.
 used-by-them = lu { $count } fois
 used-kept = conservé dans sa propre base, où les lectures ne sont pas comptées
@@ -151,6 +155,12 @@ purge-said = { $peer } a dit le { $at } avoir supprimé sa copie.
 purge-not-said = { $peer } n’a pas encore dit avoir supprimé sa copie.{ $has-until ->
     [yes] {" "}Elle reste lisible jusqu’au { $until } au plus tard.
    *[no] {""}
+ }
+purge-untold = pas encore au courant
+purge-unconfirmed-untold = { $peer } ne le sait pas encore. { $reading ->
+    [until] Sa copie reste lisible, jusqu’au { $readable } au plus tard.
+    [over] Sa copie n’était lisible que jusqu’au { $readable }.
+   *[open] Sa copie reste lisible tant que la nouvelle n’est pas arrivée.
  }
 purge-heard = demande reçue, sans confirmation écrite
 purge-lost = perdue à la restauration, sans confirmation
@@ -165,6 +175,7 @@ grant-state-active = en cours
 grant-state-suspended = en pause
 grant-state-revoked = repris
 grant-state-expired = arrivé à son terme
+grant-state-early = fini trop tôt, l’horloge avançait
 mode-follow = avec les changements à venir
 mode-once = sans les changements à venir
 mode-reference = lu ici à chaque fois
@@ -191,6 +202,7 @@ log-cells = { $count } { $count ->
    *[other] {" "}({ $gone } retirées)
  }
 log-revoked = a repris { $selectors }
+log-expired = a dit que le prêt de { $selectors } est fini
 log-gave-back = a rendu { $selectors }
 log-gift = a donné { $selectors } pour de bon
 log-gift-stopped = n’envoie plus les changements de { $selectors }

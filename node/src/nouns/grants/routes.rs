@@ -77,10 +77,13 @@ pub struct GrantJson {
     pub ended_at: Option<String>,
     /// Its holder ended it.
     pub given_back: bool,
+    /// Our clock ran ahead and ended it. `ended_at` is the end that was agreed, which has not come yet.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub ended_early: bool,
     /// `none`, `awaited` or `confirmed`: whether the holder said that it dropped keys and values.
     pub purge: String,
     pub purged_at: Option<String>,
-    /// While the purge is awaited: `heard` if the revocation arrived, `lost` if the holder has no record of the grant since a restore.
+    /// While the purge is awaited: `untold` if the end has not arrived, `heard` if it has, `lost` if the holder has no record of the grant since a restore.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unconfirmed: Option<String>,
     /// Hex of the agreement's hash.
@@ -88,6 +91,14 @@ pub struct GrantJson {
     pub last_delivery: Option<String>,
     pub last_use: Option<String>,
     pub uses: u64,
+}
+
+impl GrantJson {
+    /// Until when a holder that has not heard of the end can read its copy; none if it can until it hears.
+    #[must_use]
+    pub fn readable_until(&self) -> Option<&str> {
+        self.lease_until.as_deref().or(self.until.as_deref())
+    }
 }
 
 impl From<GrantView> for GrantJson {
@@ -106,6 +117,7 @@ impl From<GrantView> for GrantJson {
             state: grant.state.as_str().into(),
             ended_at: grant.ended_at.and_then(time),
             given_back: grant.given_back,
+            ended_early: grant.ended_early,
             purge: grant.purge.as_str().into(),
             purged_at: grant.purged_at.and_then(time),
             unconfirmed: grant.unconfirmed.map(|why| why.as_str().to_owned()),

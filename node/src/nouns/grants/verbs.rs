@@ -15,7 +15,11 @@ use crate::{
     cli::{Consent, Done, Ending, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
     client::Url,
     messages::{Facts, for_shell},
-    nouns::{log, peers::shown, records::routes::FieldJson},
+    nouns::{
+        log,
+        peers::{shown, untold},
+        records::routes::FieldJson,
+    },
 };
 
 /// Values shown before they leave; of a longer column the count is said.
@@ -176,6 +180,7 @@ pub fn state(screen: &Screen, grant: &GrantJson) -> String {
         ("revoked", true, true) => "refused",
         ("revoked", true, false) => "stopped",
         ("revoked", false, true) => "returned",
+        ("expired", ..) if grant.ended_early => "early",
         (state, ..) => state,
     };
     screen.term("grant-state", state)
@@ -188,7 +193,13 @@ pub fn copy(screen: &Screen, grant: &GrantJson) -> String {
     }
     let purge = grant.unconfirmed.as_ref().unwrap_or(&grant.purge);
     // For an active grant, the purge only concerns the selectors that were revoked.
-    if grant.state == "active" { String::new() } else { screen.term("purge", &forms::text(purge)) }
+    if grant.state == "active" && purge != "untold" { String::new() } else { screen.term("purge", &forms::text(purge)) }
+}
+
+/// Adds the facts that say how long a holder that has not heard can read.
+pub fn reading(screen: &Screen, grant: &GrantJson, facts: Facts) -> Facts {
+    let until = grant.readable_until();
+    facts.text("reading", untold::reading(until)).text("readable", screen.time(&until.map(str::to_owned)))
 }
 
 /// The same in a sentence.
@@ -202,6 +213,9 @@ fn purge(screen: &Screen, grant: &GrantJson) -> String {
         ("confirmed", _) => screen.text("purge-said", &facts),
         _ if grant.unconfirmed.as_deref() == Some("heard") => screen.text("purge-unconfirmed-heard", &facts),
         _ if grant.unconfirmed.as_deref() == Some("lost") => screen.text("purge-unconfirmed-lost", &facts),
+        _ if grant.unconfirmed.as_deref() == Some("untold") => {
+            screen.text("purge-unconfirmed-untold", &reading(screen, grant, facts))
+        }
         ("awaited", _) => screen.text("purge-not-said", &facts),
         _ => String::new(),
     }
@@ -251,7 +265,7 @@ async fn show(session: &Session, id: &str) -> Done {
         ("column-until", forms::until(screen, &grant.until)),
         (if grant.direction == "held" { "column-readable" } else { "column-lease" }, screen.time(&grant.lease_until)),
         ("column-state", state(screen, &grant)),
-        ("column-ended", screen.time(&grant.ended_at)),
+        ("column-ended", screen.time(&grant.ended_at.clone().filter(|_| !grant.ended_early))),
         ("column-purge", purge(screen, &grant)),
         ("column-last-delivery", screen.time(&grant.last_delivery)),
         ("column-last-use", screen.time(&grant.last_use)),

@@ -9,13 +9,16 @@ use axum::{
     routing,
 };
 use maud::{Markup, PreEscaped, html};
+use serde::Deserialize;
 use serde_json::{Value, json};
 
+use super::routes::MOVED_DEADLINE;
 use crate::{
-    client::{ANSWER_DEADLINE, ClientError, Url},
+    client::{ANSWER_DEADLINE, Body, ClientError, Url},
+    nouns::peers::routes::PeerJson,
     page::{
-        Choice, Field, Guest, Page, Room, Sent, Shown, Speech, Trouble, back, company_path, company_places,
-        document::bare, get, go, locked, number, post, text, texts, time,
+        Choice, Field, Guest, LINES, Page, Room, Sent, Shown, Speech, Trouble, back, bdi, company_path, company_places,
+        document::bare, get, go, items, locked, number, post, text, texts, time,
     },
     qr,
     sandbox::Stopped,
@@ -40,22 +43,92 @@ pub fn routes() -> Router<Page> {
 async fn choose(guest: Guest, given: Sent) -> Shown {
     // A locked node refuses this, so the passphrase is asked for before a code is scanned.
     guest.get(&Url::new("/v1/invitations")).await?;
-    choose_page(&guest, given.exact("text").trim_start_matches("web+allod:"), None).await
+    choose_page(&guest, given.exact("text").trim_start_matches("web+allod:"), given.some("moved"), None).await
 }
 
-async fn choose_page(guest: &Guest, typed: &str, wrong: Option<String>) -> Shown {
+/// The fields for a code of theirs.
+fn code_fields(speech: &Speech, typed: &str) -> Markup {
+    html! {
+        div.field data-camera=(speech.text("page-connect-camera", [])) data-failed=(speech.text("page-connect-no-camera", [])) { label for="photo" { (speech.word("page-connect-picture")) } input type="file" id="photo" name="photo" accept="image/*" capture="environment"; }
+        div.field { label for="text" { (speech.word("page-connect-text")) } input.code id="text" name="text" placeholder="ALLOD:" autocomplete="off" spellcheck="false" value=(typed); }
+    }
+}
+
+/// Offers the companies that are not reached. The list is the same whatever code was given, so that no inviter steers the choice.
+async fn missed(guest: &Guest, typed: &str) -> Result<Markup, Trouble> {
+    let peers = guest.get(&Url::new("/v1/peers")).await?;
+    let missed: Vec<PeerJson> =
+        items(&peers).iter().flat_map(PeerJson::deserialize).filter(PeerJson::is_missed).collect();
+    let link = |peer| {
+        Url::new("/connect").with("moved", peer).with_some("text", Some(typed).filter(|typed| !typed.is_empty()))
+    };
+    Ok(html! {
+        @if !missed.is_empty() { div.note {
+            p { b { (guest.speech.word("page-moved-which")) } " " (guest.speech.word("page-moved-which-how")) }
+            @for one in missed.iter().take(LINES) {
+                p { a href=(link(&one.peer).as_str()) { (guest.speech.about("page-moved-choose", &one.peer)) } }
+            }
+        } }
+    })
+}
+
+/// Asks for the new code of a company that the person knows, and says what using it shows.
+async fn moved_page(guest: &Guest, peer: &str, typed: &str, wrong: Option<String>) -> Shown {
+    let known = guest.peer(peer).await?;
+    let (speech, peer) = (&guest.speech, text(&known["peer"]));
+    let content = html! {
+        (back(&company_path(peer), bdi(peer)))
+        div.top { h1 { (speech.about("page-moved-title", peer)) } p.lead { (speech.about("page-moved-lead", peer)) } }
+        @if let Some(wrong) = &wrong { div.note.bad role="alert" { p { b { (wrong) } } p { (speech.word("page-connect-new-code")) } } }
+        ul.terms {
+            li { span { (speech.about("page-moved-proof", peer)) } }
+            li { span { (speech.about("page-moved-shows", peer)) } }
+        }
+        form.part method="post" enctype="multipart/form-data" action=(guest.to("/connect")) data-still {
+            input type="hidden" name="moved" value=(peer);
+            (code_fields(speech, typed))
+            div.actions { button { span { (speech.about("page-moved-do", peer)) } } a href=(company_path(peer)) { (speech.word("page-later")) } }
+        }
+    };
+    let status = if wrong.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };
+    let title = speech.text("page-moved-title", [("peer", peer.into())]);
+    Ok((status, guest.question(Room::Companies, &title, &content)).into_response())
+}
+
+/// Looks for a known company at the addresses of a code.
+async fn find_moved(guest: &Guest, peer: &str, typed: &str) -> Shown {
+    let (url, body) = (Url::new("/v1/peers").part(peer).word("moved"), Body::Json(json!({ "text": typed })));
+    let speech = &guest.speech;
+    match guest.page.client().call(hyper::Method::POST, &url, body, MOVED_DEADLINE).await {
+        Ok(_) => Ok(guest.done(&company_path(peer), speech.about("page-moved-done", peer))),
+        Err(ClientError::Answered(error)) if error["code"] != "locked" => {
+            let why = match text(&error["code"]) {
+                "usage" | "invalid" => speech.text("page-connect-not-a-code", []),
+                _ => guest.reason(&error),
+            };
+            moved_page(guest, peer, typed, Some(why)).await
+        }
+        Err(error) => Err(guest.trouble(&error)),
+    }
+}
+
+async fn choose_page(guest: &Guest, typed: &str, moved: Option<&str>, wrong: Option<String>) -> Shown {
+    if let Some(peer) = moved {
+        return moved_page(guest, peer, typed, wrong).await;
+    }
+    let missed = missed(guest, typed).await?;
     let is_reachable = guest.get(&Url::new("/v1/status")).await?["reachable"] == true;
     let speech = &guest.speech;
     let content = html! {
         div.top { h1 { (speech.word("page-connect-title")) } (company_places(speech, "/connect")) p.lead { (speech.word("page-connect-lead")) } }
         @if let Some(wrong) = &wrong { div.note.bad role="alert" { p { b { (wrong) } } p { (speech.word("page-connect-wrong")) } } }
+        (missed)
         div.sides.even data-still {
             section.part {
                 h2 { (speech.word("page-connect-theirs")) }
                 p { (speech.word("page-connect-where")) }
                 form.part method="post" enctype="multipart/form-data" action=(guest.to("/connect")) {
-                    div.field data-camera=(speech.text("page-connect-camera", [])) data-failed=(speech.text("page-connect-no-camera", [])) { label for="photo" { (speech.word("page-connect-picture")) } input type="file" id="photo" name="photo" accept="image/*" capture="environment"; }
-                    div.field { label for="text" { (speech.word("page-connect-text")) } input.code id="text" name="text" placeholder="ALLOD:" autocomplete="off" spellcheck="false" value=(typed); }
+                    (code_fields(speech, typed))
                     div.actions { button { (speech.word("page-go-on")) } }
                 }
                 p.small.soft { (speech.word("page-connect-link")) }
@@ -78,14 +151,14 @@ async fn choose_page(guest: &Guest, typed: &str, wrong: Option<String>) -> Shown
 async fn read(guest: Guest, form: Multipart) -> Shown {
     let (sent, mut files) = Sent::with_files(form).await.unwrap_or_default();
     let Some((name, picture)) = files.pop().filter(|(_, bytes)| !bytes.is_empty()) else {
-        return accept(&guest, sent.exact("text")).await;
+        return accept(&guest, sent.exact("text"), sent.some("moved")).await;
     };
     let why = match scan(picture).await {
-        Ok(Some(found)) => return accept(&guest, &found).await,
+        Ok(Some(found)) => return accept(&guest, &found, sent.some("moved")).await,
         Ok(None) => guest.speech.text("page-connect-no-code", []),
         Err(why) => guest.speech.stopped(&name, why).0,
     };
-    choose_page(&guest, sent.exact("text"), Some(why)).await
+    choose_page(&guest, sent.exact("text"), sent.some("moved"), Some(why)).await
 }
 
 async fn scan(picture: Bytes) -> Result<Option<String>, Stopped> {
@@ -93,7 +166,10 @@ async fn scan(picture: Bytes) -> Result<Option<String>, Stopped> {
     scanned.map(Result::ok)
 }
 
-async fn accept(guest: &Guest, typed: &str) -> Shown {
+async fn accept(guest: &Guest, typed: &str, moved: Option<&str>) -> Shown {
+    if let Some(peer) = moved {
+        return find_moved(guest, peer, typed).await;
+    }
     // A link of a web site may carry the text, and a mail breaks it into lines.
     let text: String =
         typed.trim_start_matches("web+allod:").chars().filter(|letter| !letter.is_whitespace()).collect();
@@ -105,7 +181,7 @@ async fn accept(guest: &Guest, typed: &str) -> Shown {
                 "unreachable" => guest.speech.text("page-connect-no-answer", []),
                 _ => guest.reason(&error),
             };
-            choose_page(guest, typed, Some(why)).await
+            choose_page(guest, typed, None, Some(why)).await
         }
         Err(error) => Err(guest.trouble(&error)),
     }
@@ -133,8 +209,7 @@ async fn show(guest: Guest, sent: Sent) -> Shown {
 /// A code that is no longer shown no longer works.
 async fn stop(guest: Guest) -> Shown {
     let url = Url::new("/v1/invitations");
-    let cancelled =
-        guest.page.client().call(hyper::Method::DELETE, &url, crate::client::Body::None, ANSWER_DEADLINE).await;
+    let cancelled = guest.page.client().call(hyper::Method::DELETE, &url, Body::None, ANSWER_DEADLINE).await;
     cancelled.map_err(|error| guest.trouble(&error))?;
     locked(&guest.page.kept::<Codes>().0).clear();
     Ok(go("/connect"))
@@ -186,7 +261,8 @@ async fn stage(guest: Guest, id: String, renamed: Sent) -> Shown {
     let peer = renamed.some("name").unwrap_or_else(|| text(&view["peer"]));
     let content = match text(&view["stage"]) {
         "comparing" => {
-            compare(&guest, &id, &view, &crate::nouns::domain::page::checked(&guest, text(&view["peer"])).await?)
+            let company = crate::nouns::domain::page::checked(&guest, text(&view["peer"])).await?;
+            html! { (compare(&guest, &id, &view, &company)) (missed(&guest, "").await?) }
         }
         "waiting" => waiting(speech, &guest.here.to_string(), peer),
         "paired" => return Ok(guest.done(&company_path(peer), speech.about("page-connected", peer))),

@@ -15,6 +15,7 @@ use allod_protocol::{
     command::{Answer, Command, EmojiView, InvitationView, PairingStage, PairingView, WordsAre},
     id::InvitationId,
     limits::INVITATION_LIFETIME,
+    pairing::invitation::read_invitation,
     refusal::Refusal,
 };
 use axum::Json;
@@ -23,7 +24,7 @@ use utoipa::ToSchema;
 
 use crate::{
     api::{
-        Api, Body, Items, Parameters, PathPart, Reply, Routes, answered,
+        Api, Body, Items, Parameters, PathPart, Reply, Routes, ToldJson, answered,
         errors::{ErrorBody, ErrorJson},
         known_time, routes,
     },
@@ -31,8 +32,11 @@ use crate::{
     failure::Failure,
 };
 
+/// How long a caller waits for `POST /v1/peers/{name}/moved`: a dial and two hellos may each run into their own limit.
+pub const MOVED_DEADLINE: Duration = Duration::from_secs(120);
+
 pub fn routes() -> Routes {
-    routes!("pairing", [invite, invitations, cancel, accept, pairing, confirm])
+    routes!("pairing", [invite, invitations, cancel, accept, moved, pairing, confirm])
 }
 
 /// What `POST /v1/invitations` takes.
@@ -247,6 +251,36 @@ async fn accept(api: Api, Body(request): Body<AcceptRequest>) -> Reply<PairingJs
     }
     let command = Command::Accept { text: request.text, petname: request.name };
     view(&api, api.ask(command).await?)
+}
+
+/// What `POST /v1/peers/{name}/moved` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct MovedRequest {
+    /// An invitation that is said to be this peer's. It may be used or expired.
+    text: String,
+}
+
+/// A peer that was found again.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct MovedJson {
+    pub peer: String,
+    /// The invitation's addresses, at one of which it has proved itself.
+    pub addresses: Vec<String>,
+    /// Whether it now has what was waiting for it; left out if nothing was.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub told: Vec<ToldJson>,
+}
+
+/// Looks for a peer at an invitation's addresses. Nothing changes unless it proves itself there.
+#[utoipa::path(post, path = "/v1/peers/{name}/moved", request_body = MovedRequest,
+    responses((status = 200, body = MovedJson)))]
+async fn moved(api: Api, PathPart(name): PathPart, Body(request): Body<MovedRequest>) -> Reply<MovedJson> {
+    api.node().expect(read_invitation(&request.text)?.addresses().iter().map(multiaddr).collect()).await;
+    answered!(
+        Answer::Moved { peer, addresses, told } = api.ask(Command::Moved { text: request.text, peer: name }).await?
+    );
+    Ok(Json(MovedJson { peer, addresses, told: told.into_iter().map(ToldJson::from).collect() }))
 }
 
 /// Waits until a pairing has gone past the stage that was seen last, or for 25 seconds.

@@ -12,6 +12,7 @@ use std::{
 };
 
 use allod_protocol::{
+    address::multiaddr,
     pairing::invitation::read_invitation,
     refusal::{Code, Refusal},
 };
@@ -20,14 +21,14 @@ use serde_json::json;
 use tokio::{fs::File, io::AsyncReadExt};
 use unicode_width::UnicodeWidthStr;
 
-use super::routes::{InvitationJson, InvitedJson, PairingJson};
+use super::routes::{InvitationJson, InvitedJson, MOVED_DEADLINE, MovedJson, PairingJson};
 use crate::{
     cli::{Consent, Done, Ending, Page, Pages, Screen, Session, answers, asking, ending::Failure, forms},
     client::{Body, Url},
     messages::{Facts, Lang},
     nouns::{
         node::routes::{ListeningJson, StatusJson},
-        peers::shown,
+        peers::{routes::PeerJson, shown},
     },
     qr,
 };
@@ -56,7 +57,7 @@ pub async fn invite(session: &Session, args: InviteArgs) -> Done {
     let mut for_here = is_for_here(session, consent).await?;
     if for_here && consent == Consent::Asked {
         if choose_way(session).await? == Way::Accept {
-            let args = AcceptArgs { text: Vec::new(), image: None, name: None, yes: false };
+            let args = AcceptArgs { text: Vec::new(), image: None, name: None, moved: None, yes: false };
             return accept(session, args).await;
         }
         let answer = session.post(&Url::new("/v1/reachable"), json!({})).await?;
@@ -174,6 +175,8 @@ pub struct AcceptArgs {
     pub image: Option<PathBuf>,
     #[arg(long, value_name = "PETNAME")]
     pub name: Option<String>,
+    #[arg(long, value_name = "PEER", conflicts_with = "name")]
+    pub moved: Option<String>,
     #[arg(long, short)]
     pub yes: bool,
 }
@@ -184,6 +187,9 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
         None => read_text(session, args.text.concat()).await?,
     };
     let consent = asking::consent(args.yes);
+    if let Some(peer) = &args.moved {
+        return find_moved(session, peer, &text, consent).await;
+    }
     if consent == Consent::Missing {
         read_invitation(&text)?;
     }
@@ -194,7 +200,40 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
     let id = forms::text(&view.id);
     give_up_on_interrupt(session, &id);
     let view = await_stage(session, &id, "open", Some(view)).await?;
+    if !session.screen.is_json() {
+        recall_missed(session).await;
+    }
     compare(session, &id, view, consent).await
+}
+
+/// Names the companies that are not reached. It says the same whoever invites, so that no inviter's choice of a name steers the person.
+async fn recall_missed(session: &Session) {
+    let peers = session.get(&Url::new("/v1/peers")).await.and_then(|peers| answers::items::<PeerJson>(&peers));
+    let missed: Vec<String> = peers.into_iter().flatten().filter(PeerJson::is_missed).map(|peer| peer.peer).collect();
+    if !missed.is_empty() {
+        session.screen.remark("accept-missed", &Facts::none().text("peers", forms::cell(forms::texts(&missed))));
+    }
+}
+
+/// Looks for a known peer at an invitation's addresses, once the person has said yes to what that shows the inviter.
+async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent) -> Done {
+    let (screen, url) = (&session.screen, Url::new("/v1/peers").part(name));
+    let addresses: Vec<String> = read_invitation(text)?.addresses().iter().map(multiaddr).collect();
+    let known: PeerJson = session.fetch(&url).await?;
+    let facts = Facts::none().text("peer", &known.peer).text("addresses", forms::texts(&addresses));
+    if consent == Consent::Asked {
+        screen.note(&screen.text("moved-how", &facts));
+    }
+    asking::confirm_or_end(session, consent, "moved-ask", &facts).await?;
+    let body = Body::Json(json!({ "text": text }));
+    let answer = session.call(hyper::Method::POST, &url.word("moved"), body, MOVED_DEADLINE).await?;
+    let Some(moved) = screen.json_or::<MovedJson>(&answer)? else { return Ok(()) };
+    screen.say("moved-done", &facts)?;
+    match moved.told.first().map(|told| told.state == "delivered") {
+        Some(true) => screen.say("moved-caught-up", &facts),
+        Some(false) => forms::say_with_try(screen, "moved-not-caught-up", &facts),
+        None => Ok(()),
+    }
 }
 
 /// The invitation that was typed, else what stdin or the person says. What was pasted with a line break in it comes in several lines.

@@ -46,7 +46,7 @@ impl DoubtJson {
 #[must_use]
 pub fn state(doubts: &[DoubtJson]) -> Option<&'static str> {
     doubts.iter().find_map(|doubt| match doubt.id.as_str() {
-        "doubt-contested" | "doubt-we-are-replaced" => Some("contested"),
+        "doubt-contested" | "doubt-we-are-replaced" | "doubt-we-are-contested" => Some("contested"),
         PAUSED => Some("paused"),
         _ => None,
     })

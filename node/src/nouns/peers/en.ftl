@@ -6,7 +6,7 @@ doubt-backup-waits = A computer says it is { $peer }, restored from a copy that 
     .try = ask { $peer } whether it did this, then: allod resume { $peer } --backup
 doubt-rival-let-in = On { $at } two computers said they were { $peer }, and a restored copy has since taken its place. If you do nothing, it gets what you lend within three days.
     .try = ask { $peer }; if a copy was stolen: allod forget { $peer }
-doubt-rival = On { $at } a second computer said it was { $peer }, and was turned away. Somebody may have a copy of that data.
+doubt-rival = On { $at } a second computer said it was { $peer }, and did not take its place. Somebody may have a copy of that data.
     .try = ask { $peer }; if a copy was stolen: allod forget { $peer }
 doubt-contested = Two computers say they are { $peer }. Nothing more is shared with either of them.
     .try = allod forget { $peer }, then connect again; if nothing was stolen, { $peer } can restore once more and ask for your yes
@@ -14,8 +14,8 @@ doubt-we-are-replaced = { $peer } says that another computer has taken your plac
     .try = tell { $peer } to end the connection, type allod forget { $peer }, then connect again
 doubt-we-are-contested = { $peer } has met two computers that say they are you, and shares nothing more with either.
     .try = stop Allod on your old computer, type allod forget { $peer }, then connect again
-doubt-we-have-a-rival = On { $at } { $peer } turned away a second computer that said it was you. That computer has a copy of your data.
-    .try = if it is your new computer: allod stop; if not: allod forget { $peer }, then connect again
+doubt-we-have-a-rival = On { $at } { $peer } met a second computer that said it was you. That computer has a copy of your data.
+    .try = if it is yours, allod stop on the one that you no longer use; if not: allod forget { $peer }, then connect again
 doubt-we-are-paused = Because you restored your data, { $peer } lends you nothing until { $at }.
     .try = wait, or tell { $peer } that it was you: it can end the pause
 doubt-we-are-connected = { $peer } is still connected to another computer of yours, and does not let this one in.
@@ -36,7 +36,7 @@ peer-state-paused = paused: it restored a copy
 peer-state-contested = stopped: two computers in one name
 event-doubt = a second computer says it is { $peer }, or you; allod peers show tells more
 log-doubt-lifted = ended the pause after a restore
-log-doubt-rival = turned away a second computer that used the other side's name
+log-doubt-rival = met a second computer that used the other side's name
 log-doubt-paused = paused lending, because the other side restored a copy
 log-doubt-contested = stopped sharing, because two computers used the other side's name
 
@@ -101,6 +101,15 @@ sync-started = { $has-peer ->
  }
 no-grants-with = Nothing is lent between you and { $peer }.
 peer-state-paired = connected
+peer-state-offline = offline
+peer-state-unreached = not reached
+peer-state-unanswered = has not answered
+peer-untold = { $peer } has not heard that it no longer gets { $things }: it was not reached since { $since }. { $reading ->
+    [until] It can still read its copy, until { $until } at the latest.
+    [over] Its time to read its copy ran out on { $until }.
+   *[open] It can read its copy until it hears of this.
+ }
+    .try = leave Allod running, and it keeps trying; if they have moved, ask them for a new invitation, then: allod accept --moved { SHELL($peer) }
 peer-state-pending = not confirmed yet
 peer-state-frozen = stopped: your histories differ
 peer-state-older = stopped: your data is an older copy
@@ -157,6 +166,7 @@ help-sync = Sends and fetches changes now
 
 ## The page, where the other side is a person.
 
+page-untold-do-person = Allod keeps trying while it runs. You can also tell { $peer } yourself. If they have a new computer or address, ask them for a new code.
 page-calls-itself-person = They call themselves “{ $name }”; nobody has checked this.
 page-company-it-asks-person = They ask for { $count ->
     [one] one thing

@@ -6,7 +6,7 @@ doubt-backup-waits = Un ordinateur dit être { $peer }, restauré à partir d’
     .try = vérifiez auprès de { $peer }, puis : allod resume { $peer } --backup
 doubt-rival-let-in = Le { $at }, deux ordinateurs disaient être { $peer }, et une copie restaurée a pris sa place depuis. Si vous ne faites rien, elle recevra ce que vous prêtez d’ici trois jours.
     .try = demandez à { $peer } ; si une copie a été volée : allod forget { $peer }
-doubt-rival = Le { $at }, un deuxième ordinateur a dit être { $peer } et a été refusé. Quelqu’un a peut-être une copie de ses données.
+doubt-rival = Le { $at }, un deuxième ordinateur a dit être { $peer }, sans prendre sa place. Quelqu’un a peut-être une copie de ses données.
     .try = demandez à { $peer } ; si une copie a été volée : allod forget { $peer }
 doubt-contested = Deux ordinateurs disent être { $peer }. Plus rien n’est partagé, ni avec l’un ni avec l’autre.
     .try = allod forget { $peer }, puis reliez-vous de nouveau ; si rien n’a été volé, { $peer } peut refaire une restauration et demander votre accord
@@ -14,8 +14,8 @@ doubt-we-are-replaced = { $peer } dit qu’un autre ordinateur a pris votre plac
     .try = demandez à { $peer } de mettre fin à la relation, tapez allod forget { $peer }, puis reliez-vous de nouveau
 doubt-we-are-contested = { $peer } a rencontré deux ordinateurs qui disent être vous, et ne partage plus rien avec eux.
     .try = arrêtez Allod sur votre ancien ordinateur, tapez allod forget { $peer }, puis reliez-vous de nouveau
-doubt-we-have-a-rival = Le { $at }, { $peer } a refusé un deuxième ordinateur qui disait être vous. Cet ordinateur a une copie de vos données.
-    .try = si c’est votre nouvel ordinateur : allod stop ; sinon : allod forget { $peer }, puis reliez-vous de nouveau
+doubt-we-have-a-rival = Le { $at }, { $peer } a rencontré un deuxième ordinateur qui disait être vous. Cet ordinateur a une copie de vos données.
+    .try = s’il est à vous, allod stop sur celui qui ne sert plus ; sinon : allod forget { $peer }, puis reliez-vous de nouveau
 doubt-we-are-paused = Comme vous avez restauré vos données, { $peer } ne vous prête rien jusqu’au { $at }.
     .try = attendez, ou dites à { $peer } que c’était bien vous : la pause peut être levée
 doubt-we-are-connected = Un autre de vos ordinateurs est encore relié à { $peer }, qui refuse donc celui-ci.
@@ -36,7 +36,7 @@ peer-state-paused = en pause : une copie a été restaurée
 peer-state-contested = arrêté : deux ordinateurs sous un même nom
 event-doubt = un deuxième ordinateur dit être { $peer }, ou vous ; allod peers show en dit plus
 log-doubt-lifted = a levé la pause qui suit une restauration
-log-doubt-rival = a refusé un deuxième ordinateur qui se présentait au nom de l’autre partie
+log-doubt-rival = a rencontré un deuxième ordinateur qui utilisait le nom de l’autre côté
 log-doubt-paused = a mis ses prêts en pause, car l’autre partie a restauré une copie
 log-doubt-contested = a cessé de partager, car deux ordinateurs se présentaient au nom de l’autre partie
 
@@ -101,6 +101,15 @@ sync-started = { $has-peer ->
  }
 no-grants-with = Rien n’est prêté entre vous et { $peer }.
 peer-state-paired = en relation
+peer-state-offline = hors ligne
+peer-state-unreached = injoignable
+peer-state-unanswered = n’a pas répondu
+peer-untold = { $peer } ne sait pas encore que le prêt de { $things } est fini : aucun contact depuis le { $since }. { $reading ->
+    [until] Sa copie reste lisible, jusqu’au { $until } au plus tard.
+    [over] Sa copie n’était lisible que jusqu’au { $until }.
+   *[open] Sa copie reste lisible tant que la nouvelle n’est pas arrivée.
+ }
+    .try = laissez Allod tourner, il réessaie ; en cas de déménagement, demandez une nouvelle invitation, puis : allod accept --moved { SHELL($peer) }
 peer-state-pending = pas encore confirmé
 peer-state-frozen = à l’arrêt : vos historiques divergent
 peer-state-older = arrêté : vos données sont une copie plus ancienne
@@ -157,6 +166,7 @@ help-sync = Envoie et reçoit les changements sans attendre
 
 ## La page, quand l’autre est une personne.
 
+page-untold-do-person = Allod réessaie tant qu’il tourne. Vous pouvez aussi prévenir { $peer } vous-même. En cas de nouvel ordinateur ou de nouvelle adresse, demandez-lui un nouveau code.
 page-calls-itself-person = Cette personne se présente comme « { $name } » ; rien ne le prouve.
 page-company-it-asks-person = Cette personne vous demande { $count ->
     [one] une information

@@ -3,12 +3,17 @@
 use allod_protocol::{
     command::{Answer, Command, Direction, GrantView, Page, PeerView},
     naming::SetAccount,
+    view::AllUntold,
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{domain::DomainJson, doubts::DoubtJson};
+use super::{
+    domain::DomainJson,
+    doubts::DoubtJson,
+    untold::{UntoldJson, UntoldPeerJson},
+};
 use crate::{
     api::{
         Api, Body, DoneJson, Items, Parameters, PathPart, Reply, Routes, answered, known_time, routes, time, unexpected,
@@ -19,7 +24,7 @@ use crate::{
 };
 
 pub fn routes() -> Routes {
-    routes!("peers", [peers, changes, peer, rename, peer_account, sync])
+    routes!("peers", [peers, untold, changes, peer, rename, peer_account, sync])
 }
 
 /// One relationship.
@@ -69,6 +74,9 @@ pub struct PeerJson {
     /// Problems that do not stop the relationship.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub concerns: Vec<ConcernJson>,
+    /// What was taken back, if it has not heard of that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub untold: Option<UntoldJson>,
 }
 
 /// One thing that is wrong with a peer.
@@ -105,6 +113,14 @@ impl ProblemJson {
     }
 }
 
+impl PeerJson {
+    /// Whether it is a company that we are looking for in vain.
+    #[must_use]
+    pub fn is_missed(&self) -> bool {
+        self.kind.as_deref() == Some("vendor") && !self.online && self.last_problem.is_some()
+    }
+}
+
 impl From<PeerView> for PeerJson {
     fn from(peer: PeerView) -> Self {
         let concerns = peer.concerns.iter().map(|concern| concern.line());
@@ -130,6 +146,7 @@ impl From<PeerView> for PeerJson {
             due: peer.due,
             addresses: peer.addresses,
             concerns: concerns.map(|(id, count)| ConcernJson { id: id.to_owned(), count }).collect(),
+            untold: peer.untold.map(Into::into),
             last_problem: peer.last_problem.map(|(id, at)| ProblemJson::of(id, &Facts::none(), at)),
         }
     }
@@ -163,6 +180,14 @@ pub struct SyncRequest {
 async fn peers(api: Api) -> Reply<Items<PeerJson>> {
     answered!(Answer::Peers(peers) = api.ask(Command::Peers).await?);
     Ok(Json(Items::all(peers)))
+}
+
+/// The peers that have not heard that something was taken back.
+#[utoipa::path(get, path = "/v1/untold", responses((status = 200, body = Items<UntoldPeerJson>)))]
+async fn untold(api: Api) -> Reply<Items<UntoldPeerJson>> {
+    let all =
+        api.run(AllUntold).await?.0.into_iter().map(|(peer, untold)| UntoldPeerJson { peer, untold: untold.into() });
+    Ok(Json(Items::all(all.collect())))
 }
 
 /// What changed.

@@ -3,9 +3,14 @@
 use clap::{Args, Subcommand};
 use serde_json::json;
 
-use super::{doubts, routes::PeerJson, shown};
+use super::{
+    doubts,
+    routes::PeerJson,
+    shown,
+    untold::{self, UntoldPeerJson},
+};
 use crate::{
-    cli::{Done, Page, Pages, Row, Screen, Session, forms},
+    cli::{Done, Page, Pages, Row, Screen, Session, answers, forms},
     client::Url,
     messages::Facts,
 };
@@ -64,8 +69,14 @@ fn online(screen: &Screen, peer: &PeerJson) -> String {
 }
 
 fn state(screen: &Screen, peer: &PeerJson) -> String {
-    let state = if peer.knows_newer { "older".to_owned() } else { forms::text(&peer.state) };
-    screen.term("peer-state", doubts::state(&peer.doubts).unwrap_or(&state))
+    let state = match peer.state.as_str() {
+        _ if peer.knows_newer => "older",
+        "paired" if peer.online && peer.untold.is_some() => "unanswered",
+        "paired" if !peer.online && peer.last_problem.is_some() => "unreached",
+        "paired" if !peer.online => "offline",
+        state => state,
+    };
+    screen.term("peer-state", doubts::state(&peer.doubts).unwrap_or(state))
 }
 
 pub fn row(screen: &Screen, peer: &PeerJson) -> Row {
@@ -83,7 +94,12 @@ pub fn row(screen: &Screen, peer: &PeerJson) -> Row {
 }
 
 async fn list(session: &Session, page: &Page) -> Done {
-    Pages::whole(session, Url::new("/v1/peers"), page).show(row, "no-peers").await
+    Pages::whole(session, Url::new("/v1/peers"), page).show(row, "no-peers").await?;
+    if session.screen.is_json() {
+        return Ok(());
+    }
+    let all: Vec<UntoldPeerJson> = answers::items(&session.get(&Url::new("/v1/untold")).await?)?;
+    all.iter().try_for_each(|one| untold::say(&session.screen, &one.peer, Some(&one.untold)))
 }
 
 async fn show(session: &Session, name: &str) -> Done {
@@ -110,6 +126,7 @@ async fn show(session: &Session, name: &str) -> Done {
         let facts = Facts::none().text("peer", &peer.peer).text("id", forms::short(&peer.id));
         forms::say_with_try(screen, "peer-self-named", &facts)?;
     }
+    untold::say(screen, &peer.peer, peer.untold.as_ref())?;
     doubts::say(screen, name, &peer.doubts)?;
     for concern in &peer.concerns {
         let facts = Facts::none().number("count", concern.count).text("peer", &peer.peer);

@@ -40,7 +40,7 @@ impl Live {
         }
         let relationship = Relationship::named(tx, &peer)?;
         let id = relationship.id;
-        let can_be_asked = relationship.state == PeerState::Paired && !relationship.their_profile.addresses.is_empty();
+        let can_be_asked = relationship.state == PeerState::Paired && relationship.can_be_dialled();
         if can_be_asked && self.first_word.is_awaited(id) {
             self.first_word.wait(ticket, id, peer, paths, why, tx.now.running);
             if !self.sessions.is_live(id) {

@@ -144,6 +144,7 @@ impl Live {
             (_, Some(Freeze::WeAreOlder)) => Hindrance::OlderCopy,
             (_, Some(Freeze::Forked)) => Hindrance::Forked,
             (_, Some(Freeze::Contested | Freeze::ContestedWhileRestored | Freeze::Replaced)) => Hindrance::Contested,
+            _ if relationship.is_contested_there() => Hindrance::Contested,
             (PeerState::Restored, None) => Hindrance::Suspended,
             _ if relationship.doubts.paused_until.is_some() => Hindrance::Paused,
             _ => self.absence(relationship.id),

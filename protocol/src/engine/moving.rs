@@ -1,0 +1,135 @@
+//! Finding a peer again that moved: at an invitation's addresses when our person says whose it is, or by its domain's file.
+//!
+//! No pairing takes place. We say hello as in any other dial, so the inviter sees one relationship's route and nothing of the others, and
+//! only the peer itself can answer. Nothing is stored unless it does.
+
+use std::time::Duration;
+
+use super::Live;
+use crate::{
+    address::multiaddr,
+    codec::Coded,
+    command::{Answer, PeerState, Ticket},
+    domain,
+    effect::Effect,
+    id::{Errand, Link, RelationshipId},
+    limits::ADDRESSES_MAX,
+    log,
+    pairing::invitation::read_invitation,
+    refusal::Refusal,
+    relationship::Relationship,
+    restore,
+    tx::{Stop, Tx},
+    view,
+    wire::session::SessionAnswer,
+};
+
+/// Searches that are under way at once.
+const SEARCHES_MAX: usize = 8;
+/// A hello that fails sooner than this was refused. A later failure is silence.
+const REFUSED_WITHIN: Duration = Duration::from_secs(10);
+
+/// A look for a peer at an invitation's addresses.
+pub(super) struct Search {
+    ticket: Ticket,
+    peer: RelationshipId,
+    addresses: Vec<String>,
+    /// The link of our hello and when that left; none during the dial.
+    greeted: Option<(Link, Duration)>,
+    /// The hello uses the keys of a restore, after the present ones were refused.
+    is_second: bool,
+}
+
+impl Live {
+    /// Dials an invitation's addresses for a peer that we know. Its secret is not used, so it may have expired.
+    pub(super) fn search(&mut self, tx: &mut Tx<'_>, ticket: Ticket, text: &str, peer: &str) -> Result<(), Stop> {
+        let relationship = Relationship::named(tx, peer)?;
+        if relationship.state == PeerState::Pending {
+            return Err(Refusal::PeerPending { peer: relationship.petname }.into());
+        }
+        if !super::wants_contact(tx, &relationship)? {
+            return Err(Refusal::PeerClosed { peer: relationship.petname }.into());
+        }
+        let addresses: Vec<String> =
+            read_invitation(text)?.addresses().iter().take(ADDRESSES_MAX).map(multiaddr).collect();
+        if self.searches.len() >= SEARCHES_MAX {
+            return Err(Refusal::Busy {}.into());
+        }
+        let errand = self.errand();
+        tx.effect(Effect::Dial { errand, addresses: addresses.clone() });
+        self.searches
+            .insert(errand, Search { ticket, peer: relationship.id, addresses, greeted: None, is_second: false });
+        Ok(())
+    }
+
+    pub(super) fn search_connected(&mut self, tx: &mut Tx<'_>, link: Link, dial: Errand) -> Result<(), Stop> {
+        self.link_up(tx, link, Some(dial))?;
+        self.searches.remove(&dial).map_or(Ok(()), |search| self.search_greets(tx, search, link))
+    }
+
+    fn search_greets(&mut self, tx: &mut Tx<'_>, search: Search, link: Link) -> Result<(), Stop> {
+        let Some(relationship) = Relationship::find(tx, search.peer)? else { return self.give_up(tx, &search, false) };
+        let keys = restore::keys_to_ask(tx, &relationship, search.is_second)?;
+        let search = Search { greeted: Some((link, tx.now.running)), ..search };
+        match self.greet(tx, &relationship, &keys, link) {
+            Some(errand) => drop(self.searches.insert(errand, search)),
+            None => self.give_up(tx, &search, false)?,
+        }
+        Ok(())
+    }
+
+    /// A search's dial or hello failed, or the hello got this answer.
+    pub(super) fn search_ended(&mut self, tx: &mut Tx<'_>, errand: Errand, answer: Option<&[u8]>) -> Result<(), Stop> {
+        let Some(search) = self.searches.remove(&errand) else { return Ok(()) };
+        let (Some((link, at)), Some(hello)) = (search.greeted, self.sessions.take_hello(errand)) else {
+            return self.give_up(tx, &search, false);
+        };
+        if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)
+            && let Ok(session) = self.sessions.welcomed(hello, &noise, tx.now.running)
+        {
+            self.proved(tx, session)?;
+            let mut relationship = Relationship::load(tx, search.peer)?;
+            relationship.whereabouts.invited.clone_from(&search.addresses);
+            relationship.save(tx);
+            // The answer waits for what the peer has missed, so that it can say whether that arrived.
+            let own = log::own(tx, &relationship)?;
+            let telling = (own.acknowledged + 1 < own.next).then(|| self.telling(&relationship, own.next - 1));
+            let answer = Answer::Moved { peer: relationship.petname, addresses: search.addresses, told: Vec::new() };
+            self.waits.tell(tx, search.ticket, answer, telling.into_iter().collect());
+            return Ok(());
+        }
+        let is_refused = self.links.contains(&link) && (answer.is_some() || tx.now.running < at + REFUSED_WITHIN);
+        if is_refused && !search.is_second {
+            // A company that moved may have come there from a backup.
+            return self.search_greets(tx, Search { is_second: true, ..search }, link);
+        }
+        self.give_up(tx, &search, is_refused)
+    }
+
+    /// Ends the searches whose hello went over a link that is gone.
+    pub(super) fn searches_cut(&mut self, tx: &mut Tx<'_>, link: Link) -> Result<(), Stop> {
+        let cut = self.searches.extract_if(.., |_, search| search.greeted.is_some_and(|(its, _)| its == link));
+        cut.collect::<Vec<_>>().iter().try_for_each(|(_, search)| self.give_up(tx, search, false))
+    }
+
+    fn give_up(&mut self, tx: &mut Tx<'_>, search: &Search, is_refused: bool) -> Result<(), Stop> {
+        if let Some((link, _)) = search.greeted {
+            self.let_go(tx, link, None);
+            self.dial_again_later(tx, search.peer);
+        }
+        let peer = Relationship::find(tx, search.peer)?.map(|relationship| relationship.petname).unwrap_or_default();
+        let refusal = if is_refused { Refusal::NotThatPeer { peer } } else { Refusal::MovedSilent { peer } };
+        tx.reply(search.ticket, Err(refusal));
+        Ok(())
+    }
+
+    /// A dial did not lead to a peer. Its domain's file is read again, and both are repeated sooner while an end of a grant waits.
+    pub(super) fn unreached(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
+        let Some(relationship) = Relationship::find(tx, id)? else { return Ok(()) };
+        let untold = view::untold(tx, &relationship)?;
+        if untold.is_some() {
+            self.dialler.press(id, tx.now.running);
+        }
+        Ok(domain::unreached(tx, &relationship, untold.map(|untold| untold.ended))?)
+    }
+}
