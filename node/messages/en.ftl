@@ -70,9 +70,15 @@ node-socket-path-too-long = The path { $path } is too long for a socket. The lim
 node-secrets-would-be-logged = SSLKEYLOGFILE is set: the keys of all connections would be written to that file.
     .try = env -u SSLKEYLOGFILE allod run
 node-bad-listen = "{ $address }" is not an address to listen at.
-    .try = allod run --listen /ip4/0.0.0.0/tcp/0, or --listen /ip4/0.0.0.0/udp/0/quic-v1
+    .try = the form /ip4/0.0.0.0/tcp/PORT or /ip4/0.0.0.0/udp/PORT/quic-v1, with your usual port; a name belongs in --announce
+node-bad-announce = "{ $address }" is not an address that others can call.
+    .try = the form /dns/NAME/tcp/PORT or /ip4/ADDRESS/udp/PORT/quic-v1, with the name or address and the port that they see
+node-too-many-announced = Allod can announce at most { $most } addresses.
+    .try = fewer --announce; one name can stand for several addresses
+node-own-port-taken = Another program on this computer already listens on port { $port }. A company keeps its port, because its customers call there.
+    .try = stop that program; ss -tulpn sport = :{ $port } names it
 node-network-failed = The network could not start: { $why }.
-    .try = allod run --listen /ip4/0.0.0.0/tcp/0
+    .try = in --listen or config.toml, keep the port and write 0.0.0.0 as the address; an outer address belongs in --announce
 node-port-taken = Another program on this computer already listens on port { $port }.
     .try = allod run --listen { $listen }
 node-no-vault = The file with your keys (vault) is missing from { $home }.

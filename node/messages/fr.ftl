@@ -71,9 +71,15 @@ node-socket-path-too-long = Le chemin { $path } est trop long pour un socket. Le
 node-secrets-would-be-logged = SSLKEYLOGFILE est défini : les clés de toutes les connexions seraient écrites dans ce fichier.
     .try = env -u SSLKEYLOGFILE allod run
 node-bad-listen = « { $address } » n’est pas une adresse où écouter.
-    .try = allod run --listen /ip4/0.0.0.0/tcp/0, ou --listen /ip4/0.0.0.0/udp/0/quic-v1
+    .try = la forme /ip4/0.0.0.0/tcp/PORT ou /ip4/0.0.0.0/udp/PORT/quic-v1, avec votre port habituel ; un nom se met dans --announce
+node-bad-announce = « { $address } » n’est pas une adresse que d’autres peuvent appeler.
+    .try = la forme /dns/NOM/tcp/PORT ou /ip4/ADRESSE/udp/PORT/quic-v1, avec le nom ou l’adresse et le port vus de l’extérieur
+node-too-many-announced = Allod peut annoncer { $most } adresses au plus.
+    .try = moins de --announce ; un seul nom peut désigner plusieurs adresses
+node-own-port-taken = Un autre programme de cet ordinateur écoute déjà sur le port { $port }. Une entreprise garde son port, car c’est là que ses clients l’appellent.
+    .try = arrêter ce programme ; ss -tulpn sport = :{ $port } donne son nom
 node-network-failed = Le réseau n’a pas pu démarrer : { $why }.
-    .try = allod run --listen /ip4/0.0.0.0/tcp/0
+    .try = dans --listen ou config.toml, garder le port et mettre 0.0.0.0 comme adresse ; une adresse extérieure se met dans --announce
 node-port-taken = Un autre programme de cet ordinateur écoute déjà sur le port { $port }.
     .try = allod run --listen { $listen }
 node-no-vault = Le fichier de vos clés (vault) manque dans { $home }.

@@ -1,8 +1,8 @@
 //! The content of a backup. It is written and read as a stream, since it may be larger than memory.
 //!
 //! ```text
-//! content = version:u32 ‖ at:u64 ‖ node ‖ name ‖ kind:u8 ‖ carry:u8 ‖ records:u64 ‖ peers:u64 ‖ listen ‖ length:u32 ‖ vault
-//!           ‖ row × n ‖ 0:u8 ‖ n:u64
+//! content = version:u32 ‖ at:u64 ‖ node ‖ name ‖ kind:u8 ‖ carry:u8 ‖ records:u64 ‖ peers:u64 ‖ listen ‖ announce
+//!           ‖ length:u32 ‖ vault ‖ row × n ‖ 0:u8 ‖ n:u64
 //! row     = 1:u8 ‖ length:u8 ‖ key ‖ length:u32 ‖ value
 //! ```
 //! [`allod_crypto::backup`] cuts the content into sealed parts, and `docs/PROTOCOL.md` specifies every byte. Rows are in key order and stay
@@ -34,7 +34,9 @@ const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;
 const ROW: u8 = 1;
 const END: u8 = 0;
 /// The newest content version. Version 1 has no listen addresses.
-const VERSION: u32 = 2;
+const VERSION: u32 = 3;
+/// The version without announced addresses. It is written where there are none, so that older programs read it.
+const VERSION_UNANNOUNCED: u32 = 2;
 
 /// The metadata that precedes the rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,6 +52,8 @@ pub struct About {
     pub carry: Option<bool>,
     /// The listen addresses, which version 1 lacks.
     pub listen: Option<Vec<String>>,
+    /// The addresses that are announced in their place.
+    pub announce: Vec<String>,
     pub records: u64,
     /// Paired peers.
     pub peers: u64,
@@ -75,7 +79,8 @@ impl<W: Write> BackupWriter<W> {
         let kind = u8::from(about.kind == KindWord::Vendor);
         let carry = about.carry.map_or(0, |carry| 1 + u8::from(carry));
         let listen = about.listen.as_deref().unwrap_or_default().join("\n");
-        writer.push(&VERSION.to_le_bytes(), rng)?;
+        let version = if about.announce.is_empty() { VERSION_UNANNOUNCED } else { VERSION };
+        writer.push(&version.to_le_bytes(), rng)?;
         writer.push(&about.at.as_millis().to_le_bytes(), rng)?;
         writer.push_long(about.node.as_bytes(), PETNAME_MAX_BYTES, rng)?;
         writer.push_long(about.name.as_bytes(), PETNAME_MAX_BYTES, rng)?;
@@ -83,6 +88,9 @@ impl<W: Write> BackupWriter<W> {
         writer.push(&about.records.to_le_bytes(), rng)?;
         writer.push(&about.peers.to_le_bytes(), rng)?;
         writer.push_long(listen.as_bytes(), CONFIG_MAX_BYTES as usize, rng)?;
+        if version > VERSION_UNANNOUNCED {
+            writer.push_long(about.announce.join("\n").as_bytes(), CONFIG_MAX_BYTES as usize, rng)?;
+        }
         writer.push_long(vault, VAULT_MAX_BYTES as usize, rng)?;
         Ok(writer)
     }
@@ -206,10 +214,14 @@ impl<R: Read> ClosedBackup<R> {
             records: u64::from_le_bytes(rows.array()?),
             peers: u64::from_le_bytes(rows.array()?),
             listen: None,
+            announce: Vec::new(),
         };
         if version > 1 {
             let listen = rows.text(CONFIG_MAX_BYTES as usize)?;
             about.listen = Some(listen.lines().map(str::to_owned).collect());
+        }
+        if version > VERSION_UNANNOUNCED {
+            about.announce = rows.text(CONFIG_MAX_BYTES as usize)?.lines().map(str::to_owned).collect();
         }
         let vault = Zeroizing::new(rows.long(VAULT_MAX_BYTES as usize)?);
         Ok(OpenBackup { about, vault, rows })
@@ -344,6 +356,7 @@ mod tests {
             kind: KindWord::Vendor,
             carry: Some(false),
             listen: Some(vec!["/ip4/127.0.0.1/tcp/0".to_owned(), "/ip4/127.0.0.1/udp/0/quic-v1".to_owned()]),
+            announce: Vec::new(),
             records: 3,
             peers: 2,
         }
@@ -401,8 +414,9 @@ mod tests {
 
     #[test]
     fn each_kind_of_home_comes_back_as_what_it_was() {
-        for kind in [KindWord::Person, KindWord::Vendor] {
-            let about = About { kind, carry: None, listen: Some(Vec::new()), ..about() };
+        let names = ["/dns/shop.example/tcp/1", "/dns/shop.example/udp/1/quic-v1"].map(str::to_owned).to_vec();
+        for (kind, announce) in [(KindWord::Person, Vec::new()), (KindWord::Vendor, names)] {
+            let about = About { kind, carry: None, listen: Some(Vec::new()), announce, ..about() };
             let (vault, phrase) = Vault::create(Protection::None, &mut rng());
             let rng = &mut rng();
             let writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about, b"the vault", rng).unwrap();

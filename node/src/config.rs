@@ -9,7 +9,12 @@ use std::{
     path::Path,
 };
 
-use allod_protocol::{command::NodeKind, limits::PETNAME_MAX_BYTES};
+use allod_crypto::pairing::{Host, Transport};
+use allod_protocol::{
+    address::{dial_address, multiaddr},
+    command::NodeKind,
+    limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, PETNAME_MAX_BYTES},
+};
 use serde::{Deserialize, Deserializer, Serialize, de::Error};
 use unicode_normalization::UnicodeNormalization;
 
@@ -51,6 +56,9 @@ pub struct Settings {
     /// Multiaddrs to listen on.
     #[serde(default = "listen_default")]
     pub listen: Vec<String>,
+    /// Multiaddrs that invitations and profiles name in place of those, unless there are none.
+    #[serde(default, deserialize_with = "read_announced")]
+    pub announce: Vec<String>,
     /// Whether the node forwards other nodes' hints. By default a vendor's node does, and a person's does not.
     pub carry: Option<bool>,
     #[serde(default)]
@@ -131,6 +139,45 @@ fn read_name<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
     own_name(&String::deserialize(from)?).ok_or_else(refused)
 }
 
+/// Normalises and validates addresses to announce. They go into signed entries, and peers refuse a log with too many or
+/// too long ones.
+pub fn announced(addresses: &[String]) -> Result<Vec<String>, NodeRefusal> {
+    let is_somebodys = |host: &Host| match host {
+        Host::Ip4(ip) => !(ip.is_unspecified() || ip.is_multicast() || ip.is_broadcast()),
+        Host::Ip6(ip) => !(ip.is_unspecified() || ip.is_multicast() || ip.is_unicast_link_local()),
+        Host::Dns(_) => true,
+    };
+    let mut all = Vec::new();
+    for address in addresses {
+        let normal = dial_address(address).filter(|read| is_somebodys(&read.host)).map(|read| multiaddr(&read));
+        let normal = normal.filter(|normal| normal.len() <= ADDRESS_MAX_BYTES);
+        let normal = normal.ok_or_else(|| NodeRefusal::BadAnnounce { address: address.clone() })?;
+        if !all.contains(&normal) {
+            all.push(normal);
+        }
+    }
+    if all.len() > ADDRESSES_MAX {
+        return Err(NodeRefusal::TooManyAnnounced { most: ADDRESSES_MAX as u64 });
+    }
+    Ok(all)
+}
+
+fn read_announced<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::Error> {
+    announced(&Vec::deserialize(from)?).map_err(|refusal| match refusal {
+        NodeRefusal::BadAnnounce { address } => D::Error::custom(format!(
+            "others can't call {address:?}: write /dns/NAME/tcp/PORT or /ip4/ADDRESS/udp/PORT/quic-v1"
+        )),
+        _ => D::Error::custom(format!("at most {ADDRESSES_MAX} addresses can be announced")),
+    })
+}
+
+/// The port of the first address that has one, and a TCP port before any other.
+#[must_use]
+pub fn port_of<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Option<u16> {
+    let read = addresses.into_iter().filter_map(|address| dial_address(address));
+    read.min_by_key(|address| address.transport != Transport::Tcp).map(|address| address.port)
+}
+
 impl Settings {
     /// The settings of a new home. A person's node listens on loopback, and a company's on all interfaces at `port`.
     #[must_use]
@@ -139,7 +186,8 @@ impl Settings {
             KindWord::Person => LISTEN_HERE.map(str::to_owned).to_vec(),
             KindWord::Vendor => listen_everywhere(port),
         };
-        Self { format: FORMAT, node, name, kind, listen, carry: None, store: StoreSettings::default() }
+        let store = StoreSettings::default();
+        Self { format: FORMAT, node, name, kind, listen, announce: Vec::new(), carry: None, store }
     }
 
     /// Whether the node listens for this machine alone.
@@ -226,6 +274,8 @@ impl Settings {
              kind = {kind}\n\
              # Where to listen: only this machine reaches 127.0.0.1. The system chooses a port 0 once, and the node keeps it.\n\
              listen = {listen}\n\
+             # Where others are told to call, if that is a name or the outer address of a forwarded port.\n\
+             {announce}\n\
              # Whether hints of others are carried; a vendor's node does unless told not to.\n\
              {carry}\n\
              \n\
@@ -237,6 +287,10 @@ impl Settings {
             kind = quoted(self.kind.into_kind().as_str()),
             carry = self.carry.map_or_else(|| "# carry = true".to_owned(), |carry| format!("carry = {carry}")),
             listen = list(&self.listen),
+            announce = match self.announce.as_slice() {
+                [] => "# announce = [\"/dns/shop.example/tcp/4001\"]".to_owned(),
+                addresses => format!("announce = {}", list(addresses)),
+            },
             engine = quoted(self.store.engine.as_str()),
         )
     }
@@ -268,7 +322,7 @@ fn read_small(path: &Path) -> io::Result<String> {
 }
 
 /// The port that the system chose for each address with port 0. It is reused, so that peers find the node again.
-#[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Ports(BTreeMap<String, u16>);
 
@@ -286,6 +340,22 @@ impl Ports {
         let Some((port, chosen)) = remembered.or_else(|| try_port(address, 0)) else { return address.to_owned() };
         self.0.insert(address.to_owned(), port);
         chosen
+    }
+
+    /// Replaces port 0 by the remembered port, even if that is taken: a company's customers call there. A new address
+    /// gets the port of the others, or else `first`.
+    pub fn keep(&mut self, address: &str, first: u16) -> String {
+        let ends = [("/tcp/0", "tcp", ""), ("/udp/0/quic-v1", "udp", "/quic-v1")];
+        let Some((end, transport, suffix)) = ends.into_iter().find(|(end, ..)| address.ends_with(end)) else {
+            return address.to_owned();
+        };
+        let host = &address[..address.len() - end.len()];
+        if !host.starts_with("/ip") || dial_address(&format!("{host}/tcp/{first}")).is_none() {
+            return address.to_owned();
+        }
+        let of_others = self.0.iter().find(|(other, _)| other.ends_with(end)).map(|(_, port)| *port);
+        let port = self.0.entry(address.to_owned()).or_insert(of_others.unwrap_or(first));
+        format!("{host}/{transport}/{port}{suffix}")
     }
 
     /// Forgets the port of this address.
@@ -470,6 +540,34 @@ mod tests {
         assert_ne!(other, first);
         assert!(other.starts_with("/ip4/127.0.0.1/tcp/"));
         assert_ne!(other, address);
+    }
+
+    #[test]
+    fn a_company_keeps_its_port_also_at_another_address() {
+        let mut ports = Ports::default();
+        assert_eq!(ports.keep("/ip4/127.0.0.1/tcp/0", 12_345), "/ip4/127.0.0.1/tcp/12345");
+        assert_eq!(ports.keep("/ip4/127.0.0.1/tcp/0", 23_456), "/ip4/127.0.0.1/tcp/12345");
+        assert_eq!(ports.keep("/ip6/::/tcp/0", 23_456), "/ip6/::/tcp/12345");
+        assert_eq!(ports.keep("/ip6/::/udp/0/quic-v1", 23_456), "/ip6/::/udp/23456/quic-v1");
+        for other in ["/ip4/127.0.0.1/tcp/4001", "/dns/x/tcp/0", "junk", "/ip4/::1/tcp/0"] {
+            assert_eq!(ports.keep(other, 23_456), other);
+        }
+    }
+
+    #[test]
+    fn only_what_others_can_call_and_a_profile_holds_is_announced() {
+        let with = |announce: &[String]| read(&Settings { announce: announce.to_vec(), ..settings("shop") }.to_text());
+        let twice = ["/dns4/Shop.Example/tcp/4001", "/dns/shop.example/tcp/4001"].map(str::to_owned);
+        assert_eq!(with(&twice).unwrap().announce, twice[1..]);
+        let long = format!("/dns/{}/tcp/1", ["a"; 127].join("."));
+        for bad in ["shop.example:4001", "/dns/shop.example/tcp/0", "/ip4/0.0.0.0/tcp/1", "/ip6/fe80::1/tcp/1", &long] {
+            let failure = with(&[bad.to_owned()]).unwrap_err();
+            let Fact::Text(why) = &failure.facts[1].1 else { panic!("a text") };
+            assert!(why.starts_with("line 11: others can't call") && why.contains(bad), "{why}");
+        }
+        let many: Vec<String> = (0..=ADDRESSES_MAX).map(|host| format!("/ip4/192.0.2.{host}/tcp/1")).collect();
+        assert_eq!(with(&many[1..]).unwrap().announce, many[1..]);
+        assert_eq!(with(&many).unwrap_err().id, "node-bad-settings");
     }
 
     #[test]

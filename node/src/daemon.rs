@@ -32,6 +32,7 @@ use allod_protocol::store::StoreFault;
 use rand_core::{CryptoRng, UnwrapErr};
 
 use crate::{
+    config::KindWord,
     failure::{Failure, NodeRefusal},
     network::{self, StartError},
     store::home::HomeError,
@@ -98,17 +99,19 @@ impl From<StoreFault> for Failure {
     }
 }
 
-impl From<StartError> for Failure {
-    fn from(error: StartError) -> Self {
-        match error {
-            StartError::SecretsWouldBeLogged => NodeRefusal::SecretsWouldBeLogged {}.into(),
-            StartError::BadAddress { address } => NodeRefusal::BadListen { address }.into(),
-            StartError::PortTaken { address, port } => {
-                let free = network::ports::free(&mut rng());
-                let listen = address.replace(&format!("/{port}"), &format!("/{free}"));
-                NodeRefusal::PortTaken { port: port.into(), listen }.into()
-            }
-            error => NodeRefusal::NetworkFailed { why: error.to_string() }.into(),
+/// Why a node of this kind could not listen.
+pub(crate) fn not_listening(error: StartError, kind: KindWord) -> Failure {
+    match error {
+        StartError::SecretsWouldBeLogged => NodeRefusal::SecretsWouldBeLogged {}.into(),
+        StartError::BadAddress { address } => NodeRefusal::BadListen { address }.into(),
+        StartError::PortTaken { port, .. } if kind == KindWord::Vendor => {
+            NodeRefusal::OwnPortTaken { port: port.into() }.into()
         }
+        StartError::PortTaken { address, port } => {
+            let free = network::ports::free(&mut rng());
+            let listen = address.replace(&format!("/{port}"), &format!("/{free}"));
+            NodeRefusal::PortTaken { port: port.into(), listen }.into()
+        }
+        error => NodeRefusal::NetworkFailed { why: error.to_string() }.into(),
     }
 }

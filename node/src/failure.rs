@@ -35,6 +35,10 @@ allod_protocol::refusals! {
     BadListen { address: Text } = "node-bad-listen", Usage;
     /// `listen` is the same address with a free port.
     PortTaken { port: Number, listen: Text } = "node-port-taken", Conflict;
+    /// A company's port is taken. No other is proposed, since its customers would not find it there.
+    OwnPortTaken { port: Number } = "node-own-port-taken", Conflict;
+    BadAnnounce { address: Text } = "node-bad-announce", Usage;
+    TooManyAnnounced { most: Number } = "node-too-many-announced", Usage;
     NetworkFailed { why: Text } = "node-network-failed", Failed;
 
     // The vault.

@@ -250,6 +250,7 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
     RunOptions {
         home: session.home.clone(),
         listen: args.listen,
+        announce: args.announce,
         passphrase_file: args.passphrase_file,
         prompt: asking::prompt(passphrase_question(session)),
         locked: args.locked,

@@ -29,7 +29,7 @@ use crate::{
         self,
         server::{Pace, Socket},
     },
-    config::{Ports, Settings},
+    config::{KindWord, Ports, Settings, announced},
     daemon::{
         Farewell, LISTENING_WITHIN, MakeOpener, Node, Prompt, SOCKET,
         background::Background,
@@ -42,7 +42,7 @@ use crate::{
         limits::{GOODBYE, NETWORK_EVENTS_MAX, PREDECESSOR},
         logging,
         node::{Stages, blocking, reached},
-        notice,
+        not_listening, notice,
         passphrase::Ways,
         premises::Premises,
         ring::Ring,
@@ -70,6 +70,8 @@ pub struct RunOptions {
     pub home: PathBuf,
     /// Listen addresses that override the settings, unless the list is empty.
     pub listen: Vec<String>,
+    /// Addresses to announce that override the settings, unless the list is empty.
+    pub announce: Vec<String>,
     pub passphrase_file: Option<PathBuf>,
     /// Asks for the passphrase, if there is a terminal.
     pub prompt: Option<Prompt>,
@@ -103,6 +105,8 @@ pub struct Parts {
     pub home: PathBuf,
     /// Listen addresses that override the settings, unless the list is empty.
     pub listen: Vec<String>,
+    /// Addresses to announce that override the settings, unless the list is empty.
+    pub announce: Vec<String>,
     pub passphrase: Ways,
     /// Whether it starts without its keys.
     pub locked: bool,
@@ -118,6 +122,7 @@ impl From<RunOptions> for Parts {
         Self {
             home: options.home,
             listen: options.listen,
+            announce: options.announce,
             passphrase: Ways { file: options.passphrase_file, prompt: options.prompt },
             locked: options.locked,
             page: None,
@@ -130,12 +135,13 @@ impl From<RunOptions> for Parts {
 impl Daemon {
     /// Starts a node, and returns when it can answer callers. After a failure nothing is left running.
     pub async fn start(parts: Parts) -> Result<Self, Failure> {
-        let Parts { home: dir, listen, passphrase, locked, page, memory_max_bytes, make_opener } = parts;
+        let Parts { home: dir, listen, announce, passphrase, locked, page, memory_max_bytes, make_opener } = parts;
         if init::is_half_made(&dir) {
             return Err(NodeRefusal::HomeHalfMade { home: dir.display().to_string() }.into());
         }
         clock::confirm()?;
         let settings = Settings::load(&dir)?;
+        let announce = if announce.is_empty() { settings.announce.clone() } else { announced(&announce)? };
         let make_opener = make_opener(&settings);
         let home = take(&dir).await?;
         let vault_file = Arc::new(VaultFile::of(&dir));
@@ -159,9 +165,9 @@ impl Daemon {
         let wanted = network_config(&settings, listen.clone(), memory_max_bytes);
         let background = Background::start()
             .map_err(|error| NodeRefusal::Internal { what: format!("no threads can be started: {error}") })?;
-        let network = start_network(background.handle(), &dir, &wanted, &events_in)?;
+        let network = start_network(background.handle(), &dir, settings.kind, &wanted, &events_in)?;
         let clock = Clock::start();
-        let listening = Listening::default();
+        let listening = Listening::announcing(announce);
         let ring = Arc::new(Ring::new(format!("{:x}", clock.now().wall.as_millis())));
         let under = dir.clone();
         let driver = Driver {
@@ -338,14 +344,20 @@ async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
 }
 
 fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io::Result<()> {
-    let listen = daemon.node().listening();
+    let (listen, announce) = (daemon.node().listening(), daemon.node().announced());
     if json {
-        let line = json!({ "ready": true, "listen": listen, "socket": daemon.socket().display().to_string() });
+        let mut line = json!({ "ready": true, "listen": listen, "socket": daemon.socket().display().to_string() });
+        if !announce.is_empty() {
+            line["announce"] = announce.into();
+        }
         writeln!(out, "{line}")?;
     } else {
         writeln!(out, "{}", Messages::of(lang).word("run-ready"))?;
         for address in listen {
             writeln!(out, "  {address}")?;
+        }
+        if !announce.is_empty() {
+            writeln!(out, "{}\n  {}", Messages::of(lang).word("run-announced"), announce.join("\n  "))?;
         }
     }
     out.flush()
@@ -428,28 +440,38 @@ fn network_config(settings: &Settings, listen: Vec<String>, memory_max_bytes: us
 fn start_network(
     background: &Handle,
     dir: &Path,
+    kind: KindWord,
     wanted: &NetworkConfig,
     events: &mpsc::Sender<network::NetworkEvent>,
 ) -> Result<mpsc::Sender<NetworkCommand>, Failure> {
     const TRIES: u32 = 3;
     let _there = background.enter();
-    let mut ports = Ports::load(dir);
+    let remembered = Ports::load(dir);
+    let mut ports = remembered.clone();
     for left in (0..TRIES).rev() {
-        let listen: Vec<_> = wanted.listen.iter().map(|address| ports.choose(address)).collect();
-        let chose = listen != wanted.listen;
+        let listen: Vec<_> = match kind {
+            KindWord::Person => wanted.listen.iter().map(|address| ports.choose(address)).collect(),
+            KindWord::Vendor => {
+                let first = network::ports::free(&mut rng());
+                wanted.listen.iter().map(|address| ports.keep(address, first)).collect()
+            }
+        };
+        let may_choose_again = left > 0 && kind == KindWord::Person;
         let config = NetworkConfig { listen, ..wanted.clone() };
         match network::start(config, events.clone()) {
             Ok(network) => {
-                ports.save(dir).map_err(|error| Failure::io(dir, &error))?;
+                if ports != remembered {
+                    ports.save(dir).map_err(|error| Failure::io(dir, &error))?;
+                }
                 return Ok(network);
             }
             // Another process took the port between choosing and binding it.
             Err(StartError::Listen { address, .. } | StartError::PortTaken { address, .. })
-                if left > 0 && chose && !wanted.listen.contains(&address) =>
+                if may_choose_again && !wanted.listen.contains(&address) =>
             {
                 wanted.listen.iter().for_each(|address| ports.forget(address));
             }
-            Err(error) => return Err(error.into()),
+            Err(error) => return Err(not_listening(error, kind)),
         }
     }
     Err(NodeRefusal::NetworkFailed { why: "no port was free".to_owned() }.into())

@@ -13,7 +13,7 @@ pub enum Event {
     Command { ticket: Ticket, command: Command },
     /// The time that the engine asked to be woken at has come, or something else passed.
     Tick,
-    /// All addresses that this node listens on.
+    /// All addresses that this node listens on, or those that it announces in their place.
     Listening { addresses: Vec<String> },
     /// A node is connected; `errand` is the dial that led to it.
     LinkUp { link: Link, errand: Option<Errand> },

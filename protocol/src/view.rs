@@ -114,6 +114,7 @@ pub fn peer(
         needs_letters: confirmed && crate::rights::needs_letters(tx, relationship)?,
         doubts: doubts(relationship, tx.wall()),
         addresses: relationship.their_profile.addresses.clone(),
+        told_addresses: relationship.told_profile.as_ref().map(|told| told.addresses.clone()).unwrap_or_default(),
         concerns: crate::concern::about(tx, relationship)?,
         last_problem: dialler.problem(relationship.id),
     })

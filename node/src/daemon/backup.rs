@@ -93,6 +93,7 @@ mod tests {
             kind: KindWord::Person,
             carry: None,
             listen: None,
+            announce: Vec::new(),
             records: 0,
             peers: 0,
         };

@@ -15,20 +15,41 @@ use crate::network::{Errand, Link, NetworkCommand, NetworkEvent};
 const ERRAND_BITS: u32 = 48;
 const ERRAND_MASK: u64 = (1 << ERRAND_BITS) - 1;
 
-/// The shared list of our listen addresses.
+/// The shared list of our listen addresses, and those that we announce in their place.
 #[derive(Clone, Debug, Default)]
-pub struct Listening(watch::Sender<Vec<String>>);
+pub struct Listening {
+    bound: watch::Sender<Vec<String>>,
+    announced: Vec<String>,
+}
 
 impl Listening {
-    /// The addresses at this moment.
+    /// A list that is empty until the network is up.
+    #[must_use]
+    pub fn announcing(announced: Vec<String>) -> Self {
+        Self { announced, ..Self::default() }
+    }
+
+    /// The listen addresses at this moment.
     #[must_use]
     pub fn get(&self) -> Vec<String> {
-        self.0.borrow().clone()
+        self.bound.borrow().clone()
+    }
+
+    /// The addresses that the owner wants announced.
+    #[must_use]
+    pub fn announced(&self) -> &[String] {
+        &self.announced
+    }
+
+    /// Where others are told to call.
+    #[must_use]
+    pub fn told(&self) -> Vec<String> {
+        if self.announced.is_empty() { self.get() } else { self.announced.clone() }
     }
 
     /// Waits until the addresses satisfy `wanted`, or the time is up.
     pub async fn until(&self, wanted: impl Fn(&[String]) -> bool, at_most: Duration) {
-        let mut changes = self.0.subscribe();
+        let mut changes = self.bound.subscribe();
         let _ = tokio::time::timeout(at_most, changes.wait_for(|addresses| wanted(addresses))).await;
     }
 }
@@ -56,18 +77,18 @@ impl Bridge {
         self.engine += 1;
     }
 
-    /// The addresses we listen on.
+    /// Where others are told to call.
     #[must_use]
     pub fn listening(&self) -> Vec<String> {
-        self.listening.get()
+        self.listening.told()
     }
 
     /// Translates a network event. Returns `None` if it does not concern the running engine.
     pub fn event(&mut self, event: NetworkEvent, engine_runs: bool) -> Option<Event> {
         let event = match event {
             NetworkEvent::Listening { addresses } => {
-                self.listening.0.send_replace(addresses.clone());
-                Event::Listening { addresses }
+                self.listening.bound.send_replace(addresses);
+                Event::Listening { addresses: self.listening.told() }
             }
             NetworkEvent::LinkUp { link, dialled } => {
                 if !engine_runs {

@@ -14,7 +14,7 @@ use allod_protocol::{
 
 use super::{hygiene, node::Node, rng, room::Space, vault_file};
 use crate::{
-    config::{self, KindWord},
+    config::{self, KindWord, port_of},
     network::{any_public, only_here, ports},
     store::home::{HomeError, confirm_private},
 };
@@ -60,18 +60,25 @@ pub async fn examine(node: &Node) -> Vec<Check> {
         Ok(Answer::Peers(peers)) => Some(peers),
         _ => None,
     };
-    let checks = vec![
+    let known = peers.as_deref().unwrap_or_default();
+    let (bound, kind) = (node.listening(), node.settings().kind);
+    // A company is never advised to take a port other than the one that it has, or had.
+    let told = known.iter().flat_map(|peer| &peer.told_addresses);
+    let port = port_of(&bound).or_else(|| port_of(&node.settings().listen)).or_else(|| port_of(told));
+    let port = port.unwrap_or_else(|| ports::free(&mut rng()));
+    let reachability = listening(&bound, node.announced(), kind, port);
+    let left = left_behind(known, &[&bound, node.announced()].concat()).filter(|_| kind == KindWord::Vendor);
+    let reachability = (!reachability.ok || left.is_none()).then_some(reachability).into_iter().chain(left);
+    let checks = [
         home(node.home()),
         vault(node.vault_file()),
         store(node).await,
         disk(Space::under(node.home())),
         logs(node).await,
         clock(node.home()),
-        listening(&node.listening(), node.settings().kind),
-        reached(peers.as_deref()),
-        memory(),
     ];
-    checks.into_iter().flat_map(|check| with_concerns(check, peers.as_deref().unwrap_or_default())).collect()
+    let checks = checks.into_iter().chain(reachability).chain([reached(peers.as_deref()), memory()]);
+    checks.flat_map(|check| with_concerns(check, known)).collect()
 }
 
 /// Adds the concerns about single peers to a check. They replace a check that passed.
@@ -212,24 +219,38 @@ fn clock_problem(now: SystemTime, newest: SystemTime) -> Option<Check> {
     (back > CLOCK_BACK_MAX).then(|| Check::bad(NAME, "doctor-clock-back").number("seconds", back.as_secs()))
 }
 
-fn listening(addresses: &[String], kind: KindWord) -> Check {
+fn listening(bound: &[String], announced: &[String], kind: KindWord, port: u16) -> Check {
     const NAME: &str = "reachability";
-    let free = || ports::free(&mut rng()).into();
-    if addresses.is_empty() {
-        return Check::bad(NAME, "doctor-listen-none").number("port", free());
+    let bad = |id| Check::bad(NAME, id).number("port", port.into());
+    if bound.is_empty() {
+        return bad("doctor-listen-none");
     }
-    if only_here(addresses) {
-        return match kind {
-            // This is the default: a person's node dials companies itself.
-            KindWord::Person => Check::ok(NAME, "doctor-listen-here"),
-            KindWord::Vendor => Check::bad(NAME, "doctor-listen-local").number("port", free()),
-        };
-    }
+    let told = if announced.is_empty() { bound } else { announced };
     match kind {
-        _ if any_public(addresses) => Check::ok(NAME, "doctor-listen-public"),
+        // This is the default: a person's node dials companies itself.
+        KindWord::Person if only_here(told) => Check::ok(NAME, "doctor-listen-here"),
+        KindWord::Vendor if only_here(told) => bad("doctor-listen-local"),
+        _ if only_here(bound) => bad("doctor-announce-local"),
+        _ if any_public(announced) => Check::ok(NAME, "doctor-announce-public").text("addresses", told.join(", ")),
+        _ if any_public(told) => Check::ok(NAME, "doctor-listen-public"),
         KindWord::Person => Check::ok(NAME, "doctor-listen-nearby"),
-        KindWord::Vendor => Check::bad(NAME, "doctor-listen-private"),
+        KindWord::Vendor => bad("doctor-listen-private"),
     }
+}
+
+/// The finding that customers were told only addresses which are not among the `present` ones.
+fn left_behind(peers: &[PeerView], present: &[String]) -> Option<Check> {
+    let host = |address: &str| address.split('/').nth(2).map(str::to_owned);
+    let old_address = |peer: &PeerView| {
+        let first = peer.told_addresses.first()?;
+        // A container's bridge keeps its address wherever the machine goes, and no customer calls there.
+        let matters = |told: &&String| host(told) == host(first) || any_public(std::slice::from_ref(told));
+        (!peer.told_addresses.iter().filter(matters).any(|told| present.contains(told))).then(|| first.clone())
+    };
+    let away = peers.iter().filter(|peer| peer.state == PeerState::Paired && !peer.online);
+    let old: Vec<String> = away.filter_map(old_address).collect();
+    let check = Check::bad("reachability", "doctor-moved").text("address", old.first()?);
+    Some(check.number("count", old.len() as u64))
 }
 
 fn reached(peers: Option<&[PeerView]>) -> Check {
@@ -367,9 +388,49 @@ mod tests {
     }
 
     #[test]
+    fn what_is_announced_decides_who_can_reach_a_company() {
+        let inside = "/ip4/172.17.0.2/tcp/1";
+        for (bound, announced, id) in [
+            (inside, "/dns/shop.example/tcp/2", "doctor-announce-public"),
+            (inside, "/ip4/203.0.113.7/tcp/2", "doctor-announce-public"),
+            (inside, "/dns/shop.local/tcp/2", "doctor-listen-private"),
+            (inside, "/dns/192.168.1.2/tcp/2", "doctor-listen-private"),
+            (inside, "/dns/localhost/tcp/2", "doctor-listen-local"),
+            ("/ip4/127.0.0.1/tcp/1", "/dns/shop.example/tcp/2", "doctor-announce-local"),
+        ] {
+            assert_eq!(
+                listening(&[bound.to_owned()], &[announced.to_owned()], KindWord::Vendor, 1).id,
+                id,
+                "{announced}"
+            );
+        }
+    }
+
+    #[test]
+    fn customers_who_know_only_addresses_that_were_left_are_counted() {
+        let at = |host: &str| format!("/ip4/{host}/tcp/1");
+        let told = |hosts: &[&str], state| PeerView {
+            online: false,
+            told_addresses: hosts.iter().copied().map(at).collect(),
+            ..peer("Ana", state)
+        };
+        let peers = [
+            told(&["203.0.113.7"], PeerState::Paired),
+            told(&["203.0.113.7", "172.17.0.1"], PeerState::Paired),
+            told(&["203.0.113.7", "203.0.113.8"], PeerState::Paired),
+            told(&["203.0.113.7"], PeerState::Closed),
+            told(&[], PeerState::Paired),
+        ];
+        let present = ["203.0.113.8", "172.17.0.1"].map(at);
+        let facts = left_behind(&peers, &present).unwrap().facts;
+        assert_eq!(facts, [("address", Fact::Text(at("203.0.113.7"))), ("count", Fact::Number(2))]);
+        assert_eq!(left_behind(&peers[2..], &present), None);
+    }
+
+    #[test]
     fn a_node_that_only_this_machine_or_its_network_reaches_is_told() {
         let looked_at = |list: &[&str], kind| {
-            let check = listening(&list.iter().map(|text| (*text).to_owned()).collect::<Vec<_>>(), kind);
+            let check = listening(&list.iter().map(|text| (*text).to_owned()).collect::<Vec<_>>(), &[], kind, 1);
             (check.ok, check.id)
         };
         let unseen = ["/ip4/127.0.0.1/tcp/1", "/ip6/::1/tcp/1", "/ip6/fe80::1/tcp/1"];

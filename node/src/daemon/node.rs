@@ -21,13 +21,13 @@ use super::{
     engine::MakeOpener,
     gate::{Gate, fingerprint},
     handle::EngineHandle,
-    passphrase,
+    not_listening, passphrase,
     ring::Ring,
     rng,
     vault_file::{self, Key, VaultFile},
 };
 use crate::{
-    config::Settings,
+    config::{KindWord, Settings, port_of},
     failure::{Failure, NodeRefusal},
     network::{NetworkCommand, only_here, ports},
 };
@@ -90,6 +90,12 @@ impl Node {
     #[must_use]
     pub fn listening(&self) -> Vec<String> {
         self.listening.get()
+    }
+
+    /// The addresses that it tells others in place of those, if any.
+    #[must_use]
+    pub fn announced(&self) -> &[String] {
+        self.listening.announced()
     }
 
     /// The way to the engine.
@@ -182,7 +188,7 @@ impl Node {
     /// Whether others can reach this node from their machines.
     #[must_use]
     pub fn is_reachable(&self) -> bool {
-        !only_here(&self.listening.get())
+        !only_here(&self.listening.told())
     }
 
     /// Listens on all interfaces, now and after restarts, and returns the addresses. After a failure the setting may already be saved.
@@ -190,12 +196,16 @@ impl Node {
         let _turn = self.turn.lock().await;
         if !self.is_reachable() {
             if Settings::load(&self.home)?.is_for_here() {
-                Settings::let_others_reach(&self.home, ports::free(&mut rng()))?;
+                let own = port_of(&self.listening.get()).filter(|_| self.settings.kind == KindWord::Vendor);
+                Settings::let_others_reach(&self.home, own.unwrap_or_else(|| ports::free(&mut rng())))?;
             }
             let (done, listens) = oneshot::channel();
             let command = NetworkCommand::Listen { addresses: Settings::load(&self.home)?.listens(), done };
             self.network.send(command).await.map_err(|_| NodeRefusal::Stopping {})?;
-            listens.await.map_err(|_| NodeRefusal::Stopping {})??;
+            listens
+                .await
+                .map_err(|_| NodeRefusal::Stopping {})?
+                .map_err(|error| not_listening(error, self.settings.kind))?;
             // An invitation names one address of each kind.
             let reaches = |addresses: &[String], kind: &str| {
                 addresses.iter().any(|address| address.contains(kind) && !only_here(std::slice::from_ref(address)))

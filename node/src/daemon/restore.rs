@@ -113,6 +113,7 @@ fn settings_of(about: &About, engine: EngineName) -> Settings {
     if let Some(listen) = &about.listen {
         settings.listen.clone_from(listen);
     }
+    settings.announce.clone_from(&about.announce);
     settings.store = StoreSettings { engine };
     settings
 }

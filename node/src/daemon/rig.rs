@@ -244,6 +244,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         needs_letters: false,
         doubts: Vec::new(),
         addresses: Vec::new(),
+        told_addresses: Vec::new(),
         last_problem: None,
         concerns: Vec::new(),
     }
@@ -309,6 +310,7 @@ impl TestHome {
             page: None,
             home: self.dir(),
             listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],
+            announce: Vec::new(),
             passphrase: Ways { file, prompt: None },
             locked: false,
             memory_max_bytes: SHARED_MEMORY_MAX_BYTES,

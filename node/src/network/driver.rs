@@ -231,9 +231,21 @@ impl SwarmLoop {
             // Others reach us as soon as this machine has a network.
             return Ok(());
         }
-        let former: HashSet<ListenerId> = self.listening.iter().map(|(listener, _)| *listener).collect();
-        self.listens_locally = listen(&mut self.swarm, addresses, false)?;
-        for listener in former {
+        // While a loopback listener has a port, the system refuses the wildcard address at it. That listener stays, and
+        // each interface gets one beside it.
+        let mut former = self.listening.clone();
+        let mut wanted = Vec::new();
+        for address in addresses {
+            let parsed = address.parse::<Multiaddr>().ok();
+            let overlaps = |own: &Multiaddr| parsed.as_ref().is_some_and(|parsed| ports::covers(parsed, own));
+            match parsed.as_ref().filter(|_| self.listening.iter().any(|(_, own)| overlaps(own))) {
+                Some(wildcard) => wanted.extend(reach::on_each_interface(wildcard)),
+                None => wanted.push(address.clone()),
+            }
+            former.retain(|(_, own)| !overlaps(own));
+        }
+        self.listens_locally = listen(&mut self.swarm, &wanted, false)?;
+        for (listener, _) in former {
             self.swarm.remove_listener(listener);
         }
         Ok(())

@@ -37,6 +37,12 @@ fn bind_alone(at: SocketAddr, kind: Type) -> io::Result<()> {
     socket.bind(&at.into())
 }
 
+/// Whether a listener at the first address, a wildcard, would also take the calls for the second.
+pub(super) fn covers(wildcard: &Multiaddr, other: &Multiaddr) -> bool {
+    let (Some((all, kind)), Some((one, other_kind))) = (bound(wildcard), bound(other)) else { return false };
+    all.ip().is_unspecified() && (all.is_ipv4(), all.port(), kind) == (one.is_ipv4(), one.port(), other_kind)
+}
+
 /// The port of this address, if another program has it.
 pub(super) fn taken(address: &Multiaddr) -> Option<u16> {
     let (at, kind) = bound(address).filter(|(at, _)| at.port() != 0)?;

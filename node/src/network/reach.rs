@@ -45,6 +45,16 @@ impl Reach {
             IpAddr::V6(_) => Self::World,
         }
     }
+
+    /// The scope that a name is meant for. It is not looked up, since it may lead elsewhere for others.
+    fn of_name(name: &str) -> Self {
+        match (name.parse(), name.rsplit_once('.')) {
+            (Ok(address), _) => Self::of(address),
+            _ if name.rsplit('.').next() == Some("localhost") => Self::Machine,
+            (_, None | Some((_, "local" | "internal" | "lan" | "arpa"))) => Self::Network,
+            _ => Self::World,
+        }
+    }
 }
 
 /// The IP address at the beginning of a multiaddr.
@@ -75,7 +85,28 @@ pub fn any_public(addresses: &[String]) -> bool {
 }
 
 fn reaches(addresses: &[String]) -> impl Iterator<Item = Reach> {
-    addresses.iter().filter_map(|address| ip(&address.parse().ok()?)).map(Reach::of)
+    addresses.iter().filter_map(|address| {
+        let address: Multiaddr = address.parse().ok()?;
+        match address.iter().next()? {
+            Protocol::Dns(name) => Some(Reach::of_name(&name)),
+            _ => ip(&address).map(Reach::of),
+        }
+    })
+}
+
+/// A wildcard address, spelled out for each of our addresses of its family that others can dial.
+pub(super) fn on_each_interface(wildcard: &Multiaddr) -> Vec<String> {
+    let own = running().into_iter().filter(|own| ip(wildcard).is_some_and(|all| all.is_ipv4() == own.is_ipv4()));
+    own.filter_map(|own| wildcard.replace(0, |_| Some(own.into()))).map(|address| address.to_string()).collect()
+}
+
+/// Our addresses that others can dial, on interfaces that are up and have a carrier.
+pub(super) fn running() -> Vec<IpAddr> {
+    let mut own = on_interfaces(libc::IFF_UP | libc::IFF_RUNNING);
+    own.retain(|address| matches!(Reach::of(*address), Reach::Network | Reach::World));
+    own.sort_unstable();
+    own.dedup();
+    own
 }
 
 /// Whether we may dial an address that a peer gave us. It must be unicast. Loopback is allowed only if `we_are_local`, so that a peer can't
@@ -107,7 +138,7 @@ impl Routes {
                 socket.connect(there).ok()?;
                 Some(socket.local_addr().ok()?.ip())
             });
-        Self { out: out.collect(), tunnels: tunnels() }
+        Self { out: out.collect(), tunnels: on_interfaces(libc::IFF_POINTOPOINT) }
     }
 
     /// Whether there is no default route.
@@ -144,9 +175,10 @@ impl Routes {
     }
 }
 
-/// Our addresses on interfaces that lead to one other machine.
+/// Our addresses on the interfaces that have all of these flags.
 #[expect(unsafe_code, reason = "the standard library knows nothing of interfaces")]
-fn tunnels() -> Vec<IpAddr> {
+fn on_interfaces(flags: libc::c_int) -> Vec<IpAddr> {
+    let flags = flags.cast_unsigned();
     let mut first = std::ptr::null_mut();
     // SAFETY: it writes one pointer, to a list that is ours until it is given back below.
     if unsafe { libc::getifaddrs(&raw mut first) } != 0 {
@@ -157,7 +189,7 @@ fn tunnels() -> Vec<IpAddr> {
     // SAFETY: each element is null at the end or valid until the list is given back.
     while let Some(one) = unsafe { next.as_ref() } {
         next = one.ifa_next;
-        if one.ifa_flags & libc::IFF_POINTOPOINT as libc::c_uint == 0 || one.ifa_addr.is_null() {
+        if one.ifa_flags & flags != flags || one.ifa_addr.is_null() {
             continue;
         }
         // SAFETY: the address is not null, and its family says which type it is.

@@ -16,7 +16,7 @@ use crate::cli::{
 super::verbs! {
     Init(verbs::InitArgs) => verbs::init, Notes::keys(r#"{"node","name","phrase":[24 words],"home"}"#);
     Open(arguments::Open) => open::open, Notes::json::<OpenedJson>();
-    Run(verbs::RunArgs) => started_apart, Notes::keys(r#"{"ready":true,"listen":[…],"socket"}"#);
+    Run(verbs::RunArgs) => started_apart, Notes::keys(r#"{"ready":true,"listen":[…],"announce"?:[…],"socket"}"#);
     Status(NoArgs) => verbs::status, Notes::json::<StatusJson>().reminding();
     Stop(NoArgs) => verbs::stop, Notes::json::<StoppedJson>();
     Lock(NoArgs) => verbs::lock, Notes::json::<VaultJson>();

@@ -52,6 +52,7 @@ fn a_node_that_a_person_starts_makes_no_connection_over_the_limit_of_memory() {
     let options = RunOptions {
         home: "home".into(),
         listen: Vec::new(),
+        announce: Vec::new(),
         passphrase_file: None,
         prompt: None,
         locked: false,

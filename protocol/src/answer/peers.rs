@@ -139,6 +139,8 @@ pub struct PeerView {
     /// Doubts about who one of the two sides is, after somebody restored a backup.
     pub doubts: Vec<DoubtView>,
     pub addresses: Vec<String>,
+    /// The addresses of ours that it was told last.
+    pub told_addresses: Vec<String>,
     /// Why the last dial failed, as a message id, and when.
     pub last_problem: Option<(&'static str, Timestamp)>,
     pub concerns: Vec<Concern>,

@@ -77,10 +77,28 @@ impl Network {
             let address = self.address(*other);
             rules.push_str(&format!("add rule inet door out ip daddr {address} ct state new drop\n"));
         }
+        self.firewall(host, &rules);
+    }
+
+    /// Adds rules to a host's firewall.
+    ///
+    /// # Panics
+    /// When it does not take them.
+    pub fn firewall(&self, host: usize, rules: &str) {
         let mut nft = Command::new("ip");
         nft.args(["netns", "exec", &self.hosts[host], "nft", "-f", "-"]);
         let outcome = super::Outcome::of(&mut nft, rules.as_bytes());
         assert_eq!(outcome.exit, 0, "{outcome}");
+    }
+
+    /// Runs a line of the shell on a host.
+    ///
+    /// # Panics
+    /// When it fails.
+    pub fn on(&self, host: usize, line: &str) {
+        let mut shell = Command::new("ip");
+        let outcome = super::Outcome::of(shell.args(["netns", "exec", &self.hosts[host], "sh", "-ec", line]), b"");
+        assert_eq!(outcome.exit, 0, "{line}: {outcome}");
     }
 }
 

@@ -31,6 +31,7 @@ mod ledger;
 mod lending;
 mod letters;
 mod page;
+mod reach;
 mod readers;
 mod records;
 mod register;

@@ -37,6 +37,7 @@ impl Running {
             kind: settings.kind,
             carry: settings.carry,
             listen: Some(settings.listen.clone()),
+            announce: settings.announce.clone(),
             records: counts.records,
             peers: counts.peers_paired,
         };

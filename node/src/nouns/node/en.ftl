@@ -32,6 +32,7 @@ init-ask-name = { $kind ->
  }{" "}
 init-ask-name-again = Type a short name.
 run-ready = ready
+run-announced = Others are told to call:
 run-locked = Allod is locked. Nobody can reach you until you open it: allod unlock
 run-stays = Leave this window open: Allod runs as long as it does. To start it with your computer: allod service install
 service-installed = Allod starts when you log in.
@@ -47,6 +48,7 @@ status-sealed = Allod is locked. To open it: allod unlock
 status-disk-short = The disk is nearly full, so others can send you very little. See: allod doctor
 status-problem = Last problem: { $problem }
 status-records = Records
+status-announced = Announced
 status-records-value = { $records } with { $fields } { $fields ->
     [one] thing
    *[other] things
@@ -122,7 +124,15 @@ doctor-clock-back = The clock is { $seconds } seconds behind Allod's newest file
 doctor-listen-public = Allod listens at a public address. It has not checked whether a firewall lets others in.
 doctor-listen-nearby = Only computers in your own network can reach you, but you can reach others.
 doctor-listen-private = Only computers in your own network can reach you, since all your addresses are private. Customers elsewhere can't connect, and what they take back does not arrive.
-    .try = run Allod on a computer with a public address
+    .try = forward port { $port } to this computer, then: allod run --announce /dns/YOUR-NAME/tcp/{ $port } (or /ip4/OUTER-ADDRESS/tcp/{ $port })
+doctor-announce-public = Others are told to call { $addresses }. Allod has not checked whether that leads to this computer.
+doctor-announce-local = Others are told an outer address, but Allod listens for this computer alone. Their calls arrive only if a program here passes them on.
+    .try = add --listen /ip4/0.0.0.0/tcp/{ $port } to allod run
+doctor-moved = { $count ->
+    [one] { $count } customer knows only an old address of yours
+   *[other] { $count } customers know only an old address of yours
+ }, such as { $address }. Unless it still leads here, they can't call you to take something back.
+    .try = listen at the old address too (if it is forwarded here, name it in --announce), and announce a name for the next move; or list your addresses in your proven domain's file, which allod domain show prints; or send a new invitation, which the customer takes with allod accept --moved
 doctor-listen-local = Nobody can reach you from another computer.
     .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-listen-here = Nobody can reach you from another computer, but you can reach others. To let them reach you: allod invite
@@ -176,6 +186,7 @@ help-init-no-passphrase = Use no passphrase: anyone who can read the folder can 
 help-init-more = Allod asks for a passphrase. Without a terminal, give --passphrase-file or --no-passphrase, or it exits with 6. Your 24 words are shown only once.
 help-run = Runs Allod in this window until you press Ctrl-C
 help-run-listen = Listen at this multiaddr; can be repeated [default: as in config.toml]
+help-run-announce = Tell others to call this multiaddr instead, such as /dns/NAME/tcp/PORT; can be repeated [default: as in config.toml]
 help-run-first-visit = If Allod is not set up yet, start with the setup page
 help-run-locked = Start locked, and wait for allod unlock
 help-service = Starts Allod with your computer, or says whether it does

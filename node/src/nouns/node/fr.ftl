@@ -32,6 +32,7 @@ init-ask-name = { $kind ->
  }{" "}
 init-ask-name-again = Tapez un nom court.
 run-ready = prêt
+run-announced = Les autres sont invités à appeler :
 run-locked = Allod est verrouillé. Personne ne peut vous joindre tant que vous ne l’ouvrez pas : allod unlock
 run-stays = Laissez cette fenêtre ouverte : Allod tourne tant qu’elle l’est. Pour le démarrer avec votre ordinateur : allod service install
 service-installed = Allod démarre à l’ouverture de votre session.
@@ -47,6 +48,7 @@ status-sealed = Allod est verrouillé. Pour l’ouvrir : allod unlock
 status-disk-short = Le disque est presque plein : les autres ne peuvent presque plus rien vous envoyer. Voir : allod doctor
 status-problem = Dernier problème : { $problem }
 status-records = Fiches
+status-announced = Annoncées
 status-records-value = { $records } avec { $fields } { $fields ->
     [one] information
    *[other] informations
@@ -122,7 +124,15 @@ doctor-clock-back = L’horloge a { $seconds } secondes de retard sur le fichier
 doctor-listen-public = Allod écoute à une adresse publique. Il n’a pas vérifié qu’un pare-feu laisse entrer les autres.
 doctor-listen-nearby = Seuls les ordinateurs de votre réseau peuvent vous joindre, mais vous pouvez joindre les autres.
 doctor-listen-private = Seuls les ordinateurs de votre réseau peuvent vous joindre, car toutes vos adresses sont privées. Depuis ailleurs, vos clients ne peuvent ni se relier à vous, ni vous faire savoir qu’ils reprennent une information.
-    .try = faire tourner Allod sur un ordinateur qui a une adresse publique
+    .try = rediriger le port { $port } vers cet ordinateur, puis : allod run --announce /dns/VOTRE-NOM/tcp/{ $port } (ou /ip4/ADRESSE-EXTÉRIEURE/tcp/{ $port })
+doctor-announce-public = Les autres sont invités à appeler { $addresses }. Allod n’a pas vérifié que cela mène à cet ordinateur.
+doctor-announce-local = Les autres reçoivent une adresse extérieure, mais Allod n’écoute que pour cet ordinateur. Leurs appels n’arrivent que si un programme d’ici les transmet.
+    .try = ajouter --listen /ip4/0.0.0.0/tcp/{ $port } à allod run
+doctor-moved = { $count ->
+    [one] { $count } client ne connaît qu’une de vos anciennes adresses
+   *[other] { $count } clients ne connaissent qu’une de vos anciennes adresses
+ }, par exemple { $address }. Si elle ne mène plus ici, il est impossible de vous y appeler pour reprendre une information.
+    .try = écouter aussi à l’ancienne adresse (si elle est redirigée ici, la mettre dans --announce), et annoncer un nom pour le prochain déménagement ; ou mettre vos adresses dans le fichier de votre domaine prouvé, que donne allod domain show ; ou envoyer une nouvelle invitation, que le client accepte avec allod accept --moved
 doctor-listen-local = Personne ne peut vous joindre depuis un autre ordinateur.
     .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-listen-here = Personne ne peut vous joindre depuis un autre ordinateur, mais vous pouvez joindre les autres. Pour qu’on puisse vous joindre : allod invite
@@ -176,6 +186,7 @@ help-init-no-passphrase = Se passer de phrase de passe : l’accès au dossier s
 help-init-more = Allod demande une phrase de passe. Sans terminal, indiquez --passphrase-file ou --no-passphrase (sinon, code 6). Vos 24 mots ne s’affichent qu’une fois.
 help-run = Lance Allod dans cette fenêtre, jusqu’à Ctrl-C
 help-run-listen = Écouter à cette multiaddr ; peut être répété [par défaut : selon config.toml]
+help-run-announce = Dire aux autres d’appeler plutôt cette multiaddr, comme /dns/NOM/tcp/PORT ; peut être répété [par défaut : selon config.toml]
 help-run-first-visit = Commencer par la page d’accueil si Allod n’est pas encore prêt
 help-run-locked = Démarrer verrouillé, et attendre allod unlock
 help-service = Démarre Allod avec votre ordinateur, ou dit s’il le fait

@@ -39,7 +39,10 @@ pub struct StatusJson {
     pub version: String,
     pub uptime_s: u64,
     pub listen: Vec<String>,
-    /// Whether it listens beyond this machine. The address may be a private one: `doctor` tells.
+    /// The addresses that others are told in place of those.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub announce: Vec<String>,
+    /// Whether others are told an address beyond this machine. The address may be a private one: `doctor` tells.
     pub reachable: bool,
     /// Absent while the vault is sealed, as all counts are.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -114,6 +117,7 @@ async fn status(api: Api) -> Reply<StatusJson> {
         version: env!("CARGO_PKG_VERSION").into(),
         uptime_s: node.clock().now().running.as_secs(),
         listen: node.listening(),
+        announce: node.announced().to_vec(),
         reachable: node.is_reachable(),
         peers: counts.as_ref().map(|c| PeerCounts { paired: c.peers_paired, online: c.peers_online }),
         records: count(|c| c.records),

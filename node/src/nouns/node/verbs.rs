@@ -105,6 +105,8 @@ fn show_new(screen: &Screen, made: &daemon::Initialised, kind: Kind, home: &str,
 pub struct RunArgs {
     #[arg(long, value_name = "MULTIADDR")]
     pub listen: Vec<String>,
+    #[arg(long, value_name = "MULTIADDR")]
+    pub announce: Vec<String>,
     #[arg(long, value_name = "FILE")]
     pub passphrase_file: Option<PathBuf>,
     #[arg(long, conflicts_with = "passphrase_file")]
@@ -156,6 +158,7 @@ pub async fn status(session: &Session, _: NoArgs) -> Done {
     let (paired, online) = status.peers.map(|peers| (peers.paired, peers.online)).unzip();
     screen.properties(&[
         ("column-addresses", forms::texts(&status.listen)),
+        ("status-announced", forms::texts(&status.announce)),
         ("status-records", counted("status-records-value", &[("records", status.records), ("fields", status.fields)])),
         ("status-grants", counted("status-grants-value", &[("given", given), ("held", held)])),
         ("status-peers", counted("status-peers-value", &[("paired", paired), ("online", online)])),

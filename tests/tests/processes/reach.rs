@@ -1,0 +1,130 @@
+//! A shop is reached on real networks, and what is taken back arrives there. The store plays no part, so each story
+//! runs on one engine.
+
+use std::{fs, net::TcpListener};
+
+use allod_tests::process::{Engine, Node, Outcome, Paired, World, control::request, namespace::Network, pair, until};
+use serde_json::{Value, json};
+
+const CITY: &str = "contact/me/city";
+
+/// A person on a host of her own. She listens on loopback, as every new home does.
+fn person(world: &World, network: &Network, host: usize) -> Node {
+    let mut alice = world.home("alice", "person");
+    (alice.listen, alice.inside) = (Vec::new(), network.inside(host));
+    alice
+}
+
+/// A shop that listens at port 4001 of all IPv4 addresses of its host.
+fn vendor(world: &World, network: &Network, host: usize) -> Node {
+    let mut shop = world.home("shop", "vendor");
+    (shop.listen, shop.inside) = (both("/ip4/0.0.0.0", 4001), network.inside(host));
+    shop
+}
+
+fn both(host: &str, port: u16) -> Vec<String> {
+    vec![format!("{host}/udp/{port}/quic-v1"), format!("{host}/tcp/{port}")]
+}
+
+fn announcing(addresses: &[String]) -> Vec<String> {
+    addresses.iter().flat_map(|address| ["--announce".to_owned(), address.clone()]).collect()
+}
+
+fn lend(alice: &Node, shop: &Node, names: &Paired) {
+    alice.does(&format!("set {CITY}=Paris"));
+    alice.does(&format!("grant shop {CITY} --purpose care --yes"));
+    shop.awaits(CITY, &names.scanner, "Paris");
+}
+
+fn take_back(alice: &Node, shop: &Node, names: &Paired) {
+    alice.does("revoke shop --yes");
+    shop.awaits_refusal(CITY, &names.scanner, "revoked");
+}
+
+fn finding(node: &Node, id: &str) -> Option<Value> {
+    node.does("doctor")["checks"].as_array().unwrap().iter().find(|check| check["id"] == id).cloned()
+}
+
+#[test]
+fn a_shop_behind_a_forwarded_port_is_reached_at_the_address_that_it_announces() {
+    let Some(network) = Network::new(3) else { return };
+    let (router, outer) = (1, network.address(1));
+    network.on(2, "ip addr flush dev eth0; ip addr add 192.168.50.2/24 dev eth0");
+    network.on(router, "ip addr add 192.168.50.1/24 dev eth0; echo 1 > /proc/sys/net/ipv4/ip_forward");
+    network.firewall(
+        router,
+        "add table ip nat
+         add chain ip nat before { type nat hook prerouting priority -100; }
+         add chain ip nat after { type nat hook postrouting priority 100; }
+         add rule ip nat before tcp dport 5001 dnat to 192.168.50.2:4001
+         add rule ip nat before udp dport 5001 dnat to 192.168.50.2:4001
+         add rule ip nat after ip daddr 192.168.50.2 snat to 192.168.50.1\n",
+    );
+    let world = World::new(Engine::Sled);
+    let (alice, mut shop) = (person(&world, &network, 0).started(), vendor(&world, &network, 2));
+    shop.run_with = announcing(&[format!("{outer}:5001")]);
+    assert_eq!(Outcome::of(&mut shop.daemon_command(), b"").exit, 2);
+    let announced = both(&format!("/ip4/{outer}"), 5001);
+    shop.run_with = announcing(&announced);
+    assert_eq!(shop.start()["announce"], json!(announced));
+    assert_eq!(shop.does("status")["announce"], json!(announced));
+    let names = pair(&shop, &alice);
+    assert_eq!(alice.does("peers show shop")["addresses"], json!(announced));
+    lend(&alice, &shop, &names);
+    take_back(&alice, &shop, &names);
+}
+
+#[test]
+fn a_shop_that_moved_hears_how_many_customers_know_only_the_old_address() {
+    let world = World::new(Engine::Sled);
+    let (mut alice, mut shop) = (world.person("alice"), world.vendor("shop"));
+    pair(&shop, &alice);
+    alice.stop();
+    let old = shop.listen.clone();
+    let new: Vec<String> = old.iter().map(|address| address.replace("/4002", "/5002")).collect();
+    for (listen, count) in [(new.clone(), Some(json!(1))), ([new, old].concat(), None)] {
+        shop.stop();
+        shop.listen = listen;
+        shop.start();
+        assert_eq!(finding(&shop, "doctor-moved").map(|check| check["facts"]["count"].clone()), count);
+        assert_eq!(finding(&shop, "doctor-listen-local").unwrap()["facts"]["port"].as_u64().unwrap() % 1000, 2);
+    }
+}
+
+#[test]
+fn a_shop_whose_port_is_taken_neither_takes_nor_proposes_another() {
+    let world = World::new(Engine::Sled);
+    let mut shop = world.home("shop", "vendor");
+    let host = shop.listen[0].split('/').nth(2).unwrap().to_owned();
+    shop.listen = vec![format!("/ip4/{host}/tcp/0")];
+    let first = shop.start()["listen"].clone();
+    shop.stop();
+    let port = first[0].as_str().unwrap().rsplit('/').next().unwrap();
+    let other = TcpListener::bind(format!("{host}:{port}")).unwrap();
+    let refused = Outcome::of(&mut shop.daemon_command(), b"").json().unwrap_err();
+    assert_eq!(refused.code, "conflict", "{refused:?}");
+    assert!(refused.attempt.contains(port) && !refused.attempt.contains("--listen"), "{refused:?}");
+    drop(other);
+    assert_eq!(shop.start()["listen"], first);
+}
+
+#[test]
+fn a_shop_that_opens_up_to_other_computers_keeps_its_port() {
+    let Some(network) = Network::new(2) else { return };
+    let world = World::new(Engine::Sled);
+    let (alice, mut shop) = (person(&world, &network, 0).started(), vendor(&world, &network, 1));
+    let settings = shop.home.join("config.toml");
+    let here = format!("listen = {}", json!(both("/ip4/127.0.0.1", 4001)));
+    let text = fs::read_to_string(&settings).unwrap();
+    let lines: Vec<&str> = text.lines().map(|line| if line.starts_with("listen") { &here } else { line }).collect();
+    fs::write(&settings, lines.join("\n")).unwrap();
+    shop.listen.clear();
+    shop.start();
+    assert_eq!(request(&shop, "POST", "/v1/reachable", "{}").json()["reachable"], true);
+    pair(&shop, &alice);
+    let outer = both(&format!("/ip4/{}", network.address(1)), 4001);
+    let has_both = |list: &Value| outer.iter().all(|address| list.as_array().unwrap().contains(&json!(address)));
+    assert!(has_both(&alice.does("peers show shop")["addresses"]));
+    shop.crash();
+    until("it listens there again", 20, || has_both(&shop.does("status")["listen"]));
+}
