@@ -27,6 +27,7 @@ mod fresh_keys;
 mod gossip;
 pub mod limits;
 mod links;
+mod names;
 mod outbox;
 pub mod ports;
 mod reach;
@@ -53,7 +54,7 @@ const fn frame_max_bytes(channel: Channel) -> usize {
 pub enum DialFailure {
     /// No address was given.
     NoAddress,
-    /// No address is permitted and has a supported form: `/ip4` or `/ip6`, with `/tcp` or `/udp/../quic-v1`.
+    /// No address is permitted and has a supported form: `/ip4`, `/ip6` or `/dns`, with `/tcp` or `/udp/../quic-v1`.
     BadAddress,
     /// The address is our own.
     Ourselves,

@@ -3,10 +3,16 @@
 //! libp2p takes a list of addresses only for a peer whose key is known, and ours are thrown away at each start. So each
 //! address is a dial of its own here: the best first (QUIC before TCP, its TLS agrees on a post-quantum key), the next
 //! one beside it when the first has not answered within a moment or has failed, and the first to connect wins.
+//!
+//! A host name stands for the addresses that it has at this dial. They take its place in the list, and pass the same
+//! checks as the others.
 
 use std::collections::{HashMap, HashSet, VecDeque};
+use std::net::IpAddr;
 use std::time::Instant;
 
+use allod_crypto::pairing::{DialAddress, Host};
+use allod_protocol::address::{dial_address, multiaddr};
 use libp2p::Multiaddr;
 use libp2p::multiaddr::Protocol;
 use libp2p::swarm::ConnectionId;
@@ -15,6 +21,14 @@ use super::{DialFailure, Errand, limits, reach};
 
 /// An attempt that the engine asked for.
 struct Attempt {
+    /// The addresses as the engine gave them.
+    given: Vec<String>,
+    we_are_local: bool,
+    /// The addresses of each name among them; none while it is looked up.
+    names: HashMap<String, Option<Vec<IpAddr>>>,
+    /// When the names without an answer are passed over.
+    names_until: Instant,
+    tried: Vec<Multiaddr>,
     waiting: VecDeque<Multiaddr>,
     under_way: HashSet<ConnectionId>,
     next_at: Instant,
@@ -22,6 +36,55 @@ struct Attempt {
 }
 
 impl Attempt {
+    fn new(given: &[String], we_are_local: bool, now: Instant) -> Self {
+        let name = |address: &String| named(address).map(|(name, _)| name);
+        let names = given.iter().filter_map(name).take(limits::DIAL_ADDRESSES).map(|name| (name, None)).collect();
+        // A name that comes first gets a head start. Otherwise a stranger at an old address would always answer before
+        // it.
+        let is_led_by_name = given.first().and_then(name).is_some();
+        let mut attempt = Self {
+            given: given.to_vec(),
+            we_are_local,
+            names,
+            names_until: now + limits::LOOKUP_TIMEOUT,
+            tried: Vec::new(),
+            waiting: VecDeque::new(),
+            under_way: HashSet::new(),
+            next_at: if is_led_by_name { now + limits::DIAL_STAGGER } else { now },
+            won: false,
+        };
+        attempt.line_up();
+        attempt
+    }
+
+    /// Lists what is known by now and has not been tried.
+    fn line_up(&mut self) {
+        let spelled_out = |address: &String| {
+            let Some((name, read)) = named(address) else { return vec![address.clone()] };
+            let at = |ip: &IpAddr| {
+                let host = match *ip {
+                    IpAddr::V4(ip) => Host::Ip4(ip),
+                    IpAddr::V6(ip) => Host::Ip6(ip),
+                };
+                multiaddr(&DialAddress { host, ..read.clone() })
+            };
+            self.names.get(&name).into_iter().flatten().flatten().map(at).collect()
+        };
+        let known: Vec<String> = self.given.iter().flat_map(spelled_out).collect();
+        let untried = ranked(&known, self.we_are_local).into_iter().filter(|address| !self.tried.contains(address));
+        self.waiting = untried.take(limits::DIAL_ADDRESSES.saturating_sub(self.tried.len())).collect();
+    }
+
+    /// The names that it waits for.
+    fn open_names(&self) -> impl Iterator<Item = &String> {
+        self.names.iter().filter(|(_, found)| !self.won && found.is_none()).map(|(name, _)| name)
+    }
+
+    /// Whether nothing more can come of it.
+    fn is_over(&self) -> bool {
+        self.under_way.is_empty() && (self.won || self.waiting.is_empty()) && self.open_names().next().is_none()
+    }
+
     /// Whether its next address may be dialled. If it already has a dial in flight, the lower limit `beside` applies.
     fn may_dial(&self, under_way: usize, beside: usize) -> bool {
         let places = if self.under_way.is_empty() { limits::PENDING_OUT } else { beside };
@@ -48,7 +111,7 @@ pub(super) struct Dialling {
 }
 
 impl Dialling {
-    /// Begins an attempt; [`Self::due`] then names its first address.
+    /// Begins an attempt; [`Self::due`] then names its first address, and [`Self::open_names`] what to look up.
     pub(super) fn begin(
         &mut self,
         errand: Errand,
@@ -59,16 +122,44 @@ impl Dialling {
         if addresses.is_empty() {
             return Err(DialFailure::NoAddress);
         }
-        let waiting = ranked(addresses, we_are_local);
-        if waiting.is_empty() {
+        let attempt = Attempt::new(addresses, we_are_local, now);
+        if attempt.is_over() {
             return Err(DialFailure::BadAddress);
         }
         if self.attempts.len() >= limits::PENDING_OUT || self.attempts.contains_key(&errand) {
             return Err(DialFailure::Busy);
         }
-        let attempt = Attempt { waiting, under_way: HashSet::new(), next_at: now, won: false };
         self.attempts.insert(errand, attempt);
         Ok(())
+    }
+
+    /// The names that attempts wait for.
+    pub(super) fn open_names(&self) -> impl Iterator<Item = &String> {
+        self.attempts.values().flat_map(Attempt::open_names)
+    }
+
+    /// A lookup ended. Follow with [`Self::take_hopeless`].
+    pub(super) fn found(&mut self, name: &str, addresses: &[IpAddr], now: Instant) {
+        for attempt in self.attempts.values_mut() {
+            let Some(open @ None) = attempt.names.get_mut(name) else { continue };
+            *open = Some(addresses.to_vec());
+            attempt.line_up();
+            if attempt.open_names().next().is_none() && attempt.under_way.is_empty() {
+                attempt.next_at = now;
+            }
+        }
+    }
+
+    /// Passes over the names whose time is up, and ends the attempts that have nothing left to dial.
+    pub(super) fn take_hopeless(&mut self, now: Instant) -> Vec<(Errand, DialFailure)> {
+        for attempt in self.attempts.values_mut().filter(|attempt| attempt.names_until <= now) {
+            attempt.names.retain(|_, found| found.is_some());
+        }
+        let why = |attempt: &Attempt| {
+            let was_forbidden = attempt.tried.is_empty() && attempt.names.values().flatten().flatten().next().is_some();
+            if was_forbidden { DialFailure::BadAddress } else { DialFailure::Unreachable }
+        };
+        self.attempts.extract_if(|_, attempt| attempt.is_over()).map(|(errand, over)| (errand, why(&over))).collect()
     }
 
     /// The next address whose time has come.
@@ -79,14 +170,18 @@ impl Dialling {
         // Attempts without a dial in flight come first.
         let (errand, attempt) = ready.min_by_key(|(_, attempt)| !attempt.under_way.is_empty())?;
         attempt.next_at = now + limits::DIAL_STAGGER;
-        attempt.waiting.pop_front().map(|address| (*errand, address))
+        let address = attempt.waiting.pop_front()?;
+        attempt.tried.push(address.clone());
+        Some((*errand, address))
     }
 
-    /// When [`Self::due`] is worth asking again, unless a dial ends before.
+    /// When [`Self::due`] or [`Self::take_hopeless`] is worth asking again, unless a dial or a lookup ends before.
     pub(super) fn next_at(&self) -> Option<Instant> {
         let (under_way, beside) = (self.by_connection.len(), self.places_beside());
         let waits = |attempt: &&Attempt| attempt.may_dial(under_way, beside);
-        self.attempts.values().filter(waits).map(|attempt| attempt.next_at).min()
+        let looking_up = self.attempts.values().filter(|attempt| attempt.open_names().next().is_some());
+        let dials = self.attempts.values().filter(waits).map(|attempt| attempt.next_at);
+        dials.chain(looking_up.map(|attempt| attempt.names_until)).min()
     }
 
     /// The total of dials up to which an attempt may dial several addresses in parallel. Half of the slots are reserved for first dials, so
@@ -117,8 +212,7 @@ impl Dialling {
         let attempt = self.attempts.get_mut(&errand)?;
         attempt.under_way.remove(&connection);
         attempt.next_at = now;
-        let over = attempt.under_way.is_empty() && (attempt.won || attempt.waiting.is_empty());
-        let won = attempt.won;
+        let (over, won) = (attempt.is_over(), attempt.won);
         if over {
             self.attempts.remove(&errand);
         }
@@ -143,6 +237,13 @@ impl Dialling {
     }
 }
 
+/// The host name of an address that has one, and the whole address.
+fn named(address: &str) -> Option<(String, DialAddress)> {
+    let read = dial_address(address)?;
+    let Host::Dns(name) = &read.host else { return None };
+    Some((name.clone(), read))
+}
+
 /// The addresses that can be dialled, best first, without the key that some of them name.
 fn ranked(addresses: &[String], we_are_local: bool) -> VecDeque<Multiaddr> {
     let mut ranked: Vec<(u8, Multiaddr)> = Vec::new();
@@ -154,8 +255,10 @@ fn ranked(addresses: &[String], we_are_local: bool) -> VecDeque<Multiaddr> {
             ranked.push((rank, address));
         }
     }
+    // The list is cut before it is sorted, or many QUIC addresses would leave no place for TCP.
+    ranked.truncate(limits::DIAL_ADDRESSES);
     ranked.sort_by_key(|(rank, _)| *rank);
-    ranked.into_iter().map(|(_, address)| address).take(limits::DIAL_ADDRESSES).collect()
+    ranked.into_iter().map(|(_, address)| address).collect()
 }
 
 /// Ranks a permitted QUIC or TCP address, and strips its peer id. Returns `None` for any other address.
@@ -186,6 +289,7 @@ mod tests {
 
     const TCP: &str = "/ip4/192.0.2.1/tcp/4001";
     const QUIC: &str = "/ip4/192.0.2.1/udp/4001/quic-v1";
+    const NAME: &str = "/dns/shop.example/tcp/4001";
     const KEY: &str = "12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5SA";
 
     fn strings(addresses: &[&str]) -> Vec<String> {
@@ -203,6 +307,50 @@ mod tests {
         .map(Multiaddr::to_string)
         .collect();
         assert_eq!(order, [QUIC, TCP]);
+    }
+
+    #[test]
+    fn a_name_leads_only_where_its_address_may_lead() {
+        let (now, errand) = (Instant::now(), Errand(1));
+        for (ip, we_are_local, is_dialled) in [
+            ("192.0.2.1", false, true),
+            ("127.0.0.1", false, false),
+            ("127.0.0.1", true, true),
+            ("0.0.0.0", true, false),
+        ] {
+            let mut dialling = Dialling::default();
+            dialling.begin(errand, &strings(&[NAME]), we_are_local, now).unwrap();
+            assert_eq!(dialling.open_names().collect::<Vec<_>>(), ["shop.example"]);
+            dialling.found("shop.example", &[ip.parse().unwrap()], now);
+            let refused = dialling.take_hopeless(now);
+            assert_eq!(refused, Vec::from_iter((!is_dialled).then_some((errand, DialFailure::BadAddress))), "{ip}");
+            let address = format!("/ip4/{ip}/tcp/4001").parse().unwrap();
+            assert_eq!(dialling.due(now), is_dialled.then_some((errand, address)), "{ip}");
+        }
+    }
+
+    #[test]
+    fn a_name_that_comes_first_is_dialled_first() {
+        let (mut dialling, now, errand) = (Dialling::default(), Instant::now(), Errand(1));
+        dialling.begin(errand, &strings(&[NAME, TCP]), false, now).unwrap();
+        assert_eq!(dialling.due(now), None);
+        dialling.found("shop.example", &["192.0.2.9".parse().unwrap()], now);
+        assert_eq!(dialling.due(now), Some((errand, "/ip4/192.0.2.9/tcp/4001".parse().unwrap())));
+    }
+
+    #[test]
+    fn a_name_without_an_answer_holds_up_no_address_and_ends_its_attempt() {
+        let (mut dialling, start, errand) = (Dialling::default(), Instant::now(), Errand(1));
+        dialling.begin(errand, &strings(&[NAME, TCP]), false, start).unwrap();
+        let (now, connection) = (start + limits::DIAL_STAGGER, ConnectionId::new_unchecked(1));
+        assert_eq!(dialling.due(now), Some((errand, TCP.parse().unwrap())));
+        dialling.started(errand, connection);
+        assert_eq!(dialling.failed(errand, connection, DialFailure::Unreachable, now), None);
+        assert_eq!(dialling.take_hopeless(now), []);
+        let end = start + limits::LOOKUP_TIMEOUT;
+        assert_eq!(dialling.next_at(), Some(end));
+        assert_eq!(dialling.take_hopeless(end), [(errand, DialFailure::Unreachable)]);
+        assert_eq!(dialling.next_at(), None);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! The loop that owns the swarm.
 //!
-//! It waits only for the swarm, a command, space in the event channel, and the clock. No branch blocks, so pings continue whatever the
-//! engine does.
+//! It waits only for the swarm, a command, a name's addresses, space in the event channel, and the clock. No branch
+//! blocks, so pings continue whatever the engine does.
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
@@ -24,6 +24,7 @@ use super::codec::{Frame, Reservation};
 use super::dialling::Dialling;
 use super::gossip::{self, EverSubscribed};
 use super::links::Links;
+use super::names::Names;
 use super::outbox::Outbox;
 use super::ports;
 use super::reach::{self, Routes};
@@ -50,6 +51,7 @@ pub(super) struct SwarmLoop {
     outbox: Outbox,
     links: Links,
     dialling: Dialling,
+    names: Names,
     pacing: Pacing,
     carries: bool,
     subscribed: EverSubscribed,
@@ -102,6 +104,7 @@ impl SwarmLoop {
             outbox: Outbox::new(events),
             links: Links::default(),
             dialling: Dialling::default(),
+            names: Names::default(),
             pacing: config.pacing,
             carries: config.carry_for_others,
             subscribed,
@@ -134,6 +137,10 @@ impl SwarmLoop {
                     Some(command) => self.on_command(command),
                     None => return self.shut_down(None).await,
                 },
+                (name, addresses) = self.names.next() => {
+                    self.dialling.found(&name, &addresses, Instant::now());
+                    self.dial_due(Instant::now());
+                }
                 () = self.outbox.ready() => self.outbox.push(),
                 () = sleep_until(wake_at) => self.on_clock(),
             }
@@ -251,8 +258,14 @@ impl SwarmLoop {
         Ok(())
     }
 
-    /// Hands every address that is due to libp2p.
+    /// Hands every name to the resolver, and every address that is due to libp2p.
     fn dial_due(&mut self, now: Instant) {
+        for (errand, reason) in self.dialling.take_hopeless(now) {
+            self.outbox.must(NetworkEvent::DialFailed { errand, reason });
+        }
+        for name in self.dialling.open_names() {
+            self.names.ask(name.clone());
+        }
         while let Some((errand, address)) = self.dialling.due(now) {
             let options = DialOpts::unknown_peer_id().address(address).allocate_new_port().build();
             let connection = options.connection_id();

@@ -122,7 +122,13 @@ pub const PING_TIMEOUT: Duration = Duration::from_secs(20);
 /// How long closing a connection may take. On a dead line the system would retry for a quarter of an hour.
 pub const CLOSE_GRACE: Duration = Duration::from_secs(2);
 
-/// Addresses tried in one dial; a pairing code holds two and a profile a handful.
+/// How long a dial waits for the addresses of a name: one round of the system's resolver.
+pub const LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
+/// Names being looked up, each on a thread: four for each of the engine's dials.
+pub const LOOKUPS_AT_ONCE: usize = 64;
+/// IPv4 addresses of one name that are dialled, and as many of IPv6. With both transports they fill one dial.
+pub const NAME_ADDRESSES_PER_FAMILY: usize = 2;
+/// Addresses tried in one dial; a pairing code and a profile hold a handful.
 pub const DIAL_ADDRESSES: usize = 8;
 /// How long the better address has before the next one is tried beside it.
 pub const DIAL_STAGGER: Duration = Duration::from_millis(300);
@@ -195,6 +201,9 @@ mod tests {
     /// Each limit with its unit, what happens beyond it, and its test, in the order in which a peer meets them.
     #[rustfmt::skip]
     const TABLE: &[Limit] = table! {
+        LOOKUP_TIMEOUT ["ms"] "the name is passed over": "a_name_without_an_answer_holds_up_no_address_and_ends_its_attempt";
+        LOOKUPS_AT_ONCE ["names"] "not looked up": "a_name_is_looked_up_once_at_a_time_and_only_so_many_at_once";
+        NAME_ADDRESSES_PER_FAMILY ["addresses"] "not dialled": "many_addresses_of_one_family_leave_room_for_the_other";
         DIAL_ADDRESSES ["addresses"] "not dialled": "more_addresses_than_the_limit_are_not_dialled";
         DIAL_STAGGER ["ms"] "the next address is tried beside it": "a_dead_address_before_a_live_one_is_no_obstacle";
         PENDING_OUT ["dials"] "DialFailed(Busy)": "a_dial_more_than_the_limit_fails_at_once";
@@ -267,6 +276,7 @@ mod tests {
         include_str!("dialling.rs"),
         include_str!("gossip.rs"),
         include_str!("links.rs"),
+        include_str!("names.rs"),
         include_str!("outbox.rs"),
         include_str!("streams.rs"),
         include_str!("tests/hints.rs"),

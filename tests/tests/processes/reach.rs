@@ -128,3 +128,26 @@ fn a_shop_that_opens_up_to_other_computers_keeps_its_port() {
     shop.crash();
     until("it listens there again", 20, || has_both(&shop.does("status")["listen"]));
 }
+
+#[test]
+fn a_shop_with_a_name_is_found_after_it_moved() {
+    let Some(network) = Network::new(3) else { return };
+    let world = World::new(Engine::Sled);
+    let hosts = world.place().join("hosts");
+    let name_leads_to = |host| fs::write(&hosts, format!("{} shop.example\n", network.address(host))).unwrap();
+    name_leads_to(1);
+    let (mut alice, mut shop) = (person(&world, &network, 0), vendor(&world, &network, 1));
+    let own_hosts = ["unshare", "--mount", "sh", "-c", r#"mount --bind "$0" /etc/hosts && exec "$@""#];
+    alice.inside.extend(own_hosts.into_iter().chain(hosts.to_str()).map(str::to_owned));
+    shop.run_with = announcing(&both("/dns/shop.example", 4001));
+    alice.start();
+    shop.start();
+    let names = pair(&shop, &alice);
+    lend(&alice, &shop, &names);
+    shop.stop();
+    name_leads_to(2);
+    shop.inside = network.inside(2);
+    shop.start();
+    assert_eq!(finding(&shop, "doctor-moved"), None);
+    take_back(&alice, &shop, &names);
+}

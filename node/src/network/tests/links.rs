@@ -18,7 +18,7 @@ async fn a_dial_that_cannot_succeed_says_why() {
     let own = node.addresses.clone();
     assert_eq!(node.dial(&[]).await, Err(DialFailure::NoAddress));
     for nobodys in
-        ["/dns4/example.org/tcp/1", "/ip4/0.0.0.0/tcp/1", "/ip4/127.0.0.1/tcp/0", "/ip4/224.0.0.1/udp/1/quic-v1"]
+        ["/dns4/example.org/tcp/0", "/ip4/0.0.0.0/tcp/1", "/ip4/127.0.0.1/tcp/0", "/ip4/224.0.0.1/udp/1/quic-v1"]
     {
         assert_eq!(node.dial(&[nobodys.to_owned()]).await, Err(DialFailure::BadAddress), "{nobodys}");
     }
@@ -27,6 +27,15 @@ async fn a_dial_that_cannot_succeed_says_why() {
     let port = held.local_addr().unwrap().port();
     drop(held);
     assert_eq!(node.dial(&[format!("/ip4/127.0.0.1/tcp/{port}")]).await, Err(DialFailure::Unreachable));
+}
+
+#[tokio::test]
+async fn a_name_is_looked_up_and_dialled() {
+    let mut shop = Node::listening(&[TCP]).await;
+    let mut alice = Node::listening(&[]).await;
+    let link = alice.dial(&[shop.addresses[0].replace("/ip4/127.0.0.1", "/dns/localhost")]).await.unwrap();
+    shop.link_up().await;
+    speak(&mut alice, link, &mut shop).await;
 }
 
 #[tokio::test]
