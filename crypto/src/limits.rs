@@ -32,11 +32,18 @@ pub const REPLAY_WINDOW_MESSAGES: u64 = 1024;
 /// Longest payload in the answer to a session's first message: Noise ends at 65,535 bytes, and the answer needs 48 of them.
 pub const SESSION_PAYLOAD_MAX_BYTES: usize = 32 * 1024;
 
-/// An invitation names at most this many addresses: a QR must stay easy to scan.
-pub const INVITATION_ADDRESSES_MAX: usize = 2;
+/// The addresses in an invitation of version 1.
+pub const INVITATION_V1_ADDRESSES_MAX: usize = 2;
+
+/// The ways in an invitation of version 2: a name and both families over two transports are six, and later kinds need
+/// room.
+pub const INVITATION_WAYS_MAX: usize = 16;
 
 /// Longest host name in an invitation's address, as DNS has it.
 pub const HOST_NAME_MAX_BYTES: usize = 253;
 
-/// Longest text read as an invitation: two addresses with the longest host names take 957 characters.
-pub const INVITATION_TEXT_MAX_BYTES: usize = 1024;
+/// Longest text of an invitation: six addresses, two of them with the longest host name, take 1,075 characters.
+pub const INVITATION_TEXT_MAX_BYTES: usize = 2048;
+
+/// Longest text that is searched for an invitation: a long mail.
+pub const INVITATION_SEARCHED_MAX_BYTES: usize = 64 * 1024;

@@ -111,6 +111,7 @@ fn an_invitation_that_was_written_or_read_leaves_nothing_behind() {
     let text = invitation.to_text();
     assert_eq!(left_by(&text.as_bytes()[12..], || invitation.to_text()), 0);
     assert_eq!(left_by(secret.expose(), || Invitation::parse(&text).expect("it is whole")), 0);
+    assert_eq!(left_by(&text.as_bytes()[12..], || Invitation::find(&text).expect("it is whole")), 0);
 }
 
 #[test]

@@ -215,9 +215,13 @@ fn invitations_keep_to_their_vectors() {
         Invitation::new(sha256(&[b"vector bundle"]), addresses, 1_795_000_000, &mut TestRng::given(&secret)).unwrap()
     };
     let mut vectors = Vec::new();
-    for (name, addresses) in
-        [("no address", vec![]), ("IPv4", vec![ip4.clone()]), ("IPv6 and a name", vec![ip6, dns.clone()])]
-    {
+    for (name, addresses) in [
+        ("no address", vec![]),
+        ("IPv4", vec![ip4.clone()]),
+        ("IPv6 and a name", vec![ip6.clone(), dns.clone()]),
+        ("version 2: a name alone", vec![dns.clone()]),
+        ("version 2: three addresses", vec![ip4.clone(), ip6, dns.clone()]),
+    ] {
         let shown: Vec<Value> = addresses.iter().map(shown).collect();
         let invitation = made(addresses);
         let read = Invitation::parse(&invitation.to_text()).unwrap();
@@ -245,6 +249,28 @@ fn invitations_keep_to_their_vectors() {
         raw
     };
     let count = 73;
+    let address = &raw[count + 1..raw.len() - 4];
+    let with_ways = |ways: &[(u8, &[u8])]| {
+        let mut bytes = changed(0, 2)[..count].to_vec();
+        bytes.push(u8::try_from(ways.len()).unwrap());
+        for (kind, body) in ways {
+            bytes.extend([&[*kind][..], &u16::try_from(body.len()).unwrap().to_le_bytes(), body].concat());
+        }
+        text(&summed([bytes, vec![0; 4]].concat()))
+    };
+    let mut found = Vec::new();
+    for (name, text) in [
+        ("a box and an unknown kind are skipped", with_ways(&[(2, b"a box"), (1, address), (200, b"")])),
+        ("an unknown host is skipped", with_ways(&[(1, &[9, 1, 2, 3]), (1, address)])),
+        ("an unknown transport is skipped", with_ways(&[(1, &[4, 192, 0, 2, 8, 3, 1]), (1, address)])),
+        ("in a link's fragment", format!("https://shop.example/allod#{}", good.replace(':', "%3A"))),
+        ("in a sentence", format!("Your code for Allod: {good} is good for 2 minutes.")),
+        ("quoted and wrapped", format!("> `{}\n> {}`.", &good[..60], &good[60..])),
+    ] {
+        let read = Invitation::find(&text).unwrap();
+        assert_eq!(read.addresses(), std::slice::from_ref(&ip4), "{name}");
+        found.push(json!({ "name": name, "text": text, "addresses": [shown(&ip4)], "hash": hex(&read.hash()) }));
+    }
     let cases = vec![
         ("nothing", String::new(), "NotAnInvitation"),
         ("a web address", "https://example.org".into(), "NotAnInvitation"),
@@ -259,13 +285,18 @@ fn invitations_keep_to_their_vectors() {
         ("secret changed", text(&changed(1, raw[1] ^ 1)), "Damaged"),
         ("sum changed", text(&changed(raw.len() - 1, raw[raw.len() - 1] ^ 1)), "Damaged"),
         ("version 0", text(&summed(changed(0, 0))), "Damaged"),
-        ("version 2", text(&summed(changed(0, 2))), "Newer"),
-        ("version 2 with the sum of version 1", text(&changed(0, 2)), "Damaged"),
+        ("version 3", text(&summed(changed(0, 3))), "Newer"),
+        ("version 3 with the sum of version 1", text(&changed(0, 3)), "Damaged"),
+        ("version 2 with unknown ways alone", with_ways(&[(2, b"a box")]), "Newer"),
+        ("version 2 with seventeen ways", with_ways(&[(1, address); 17]), "Damaged"),
+        ("version 2 with a way too short for its address", with_ways(&[(1, &address[..7])]), "Damaged"),
+        ("version 2 with a byte after an address", with_ways(&[(1, &[address, &[0]].concat())]), "Damaged"),
+        ("version 2 cut inside a way", with_ways(&[(1, address)])[..134].to_owned(), "CutShort"),
         ("three addresses", text(&summed(changed(count, 3))), "Damaged"),
         ("an address of no kind", text(&summed(changed(count + 1, 5))), "Damaged"),
         ("a transport of no kind", text(&summed(changed(count + 6, 3))), "Damaged"),
         ("port 0", text(&summed([&raw[..count + 7], &[0; 6]].concat())), "Damaged"),
-        ("more than 1,024 characters", format!("{good}{}", "A".repeat(1024)), "TooLong"),
+        ("more than 2,048 characters", format!("{good}{}", "A".repeat(2048)), "TooLong"),
     ];
     let mut refused = Vec::new();
     for (name, text, refusal) in cases {
@@ -273,7 +304,7 @@ fn invitations_keep_to_their_vectors() {
             Err(InvitationError::NotAnInvitation { .. }) => "NotAnInvitation",
             Err(InvitationError::CutShort) => "CutShort",
             Err(InvitationError::Damaged) => "Damaged",
-            Err(InvitationError::Newer { version: 2 }) => "Newer",
+            Err(InvitationError::Newer { .. }) => "Newer",
             Err(InvitationError::TooLong) => "TooLong",
             other => panic!("{name}: {other:?}"),
         };
@@ -283,8 +314,9 @@ fn invitations_keep_to_their_vectors() {
     check(
         "invitation.json",
         json!({
-            "about": "Invitations, as raw bytes and as text. `hash` is SHA-256 of the raw bytes.",
+            "about": "Invitations, as raw bytes and as text. `hash` is SHA-256 of the raw bytes. Each text of `found` is searched.",
             "vectors": vectors,
+            "found": found,
             "refused": refused,
         }),
     );

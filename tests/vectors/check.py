@@ -132,11 +132,12 @@ def crypto_chain(check, file, _):
 
 def crypto_invitation(check, file, _):
     for case in file["vectors"]:
-        made = b"\1" + un(case["secret"]) + un(case["bundle_hash"]) + u64(case["expires_unix_s"])
-        made += bytes([len(case["addresses"])])
-        for address in case["addresses"]:
-            made += _host(address["host"]) + bytes([{"tcp": 1, "quic": 2}[address["transport"]]])
-            made += address["port"].to_bytes(2, "little")
+        ways = [_way(address) for address in case["addresses"]]
+        version = 2 if len(ways) > 2 or ways and all(way[0] == 1 for way in ways) else 1
+        made = bytes([version]) + un(case["secret"]) + un(case["bundle_hash"]) + u64(case["expires_unix_s"])
+        made += bytes([len(ways)])
+        for way in ways:
+            made += way if version == 1 else b"\1" + len(way).to_bytes(2, "little") + way
         made += sha256(made)[:4]
         check.same(case["name"], made, case["raw"])
         number = int.from_bytes(made, "big") << -8 * len(made) % 5
@@ -148,6 +149,17 @@ def crypto_invitation(check, file, _):
             check.same(case["name"], read[name], case[name])
     for case in file["refused"]:
         check.refused(case["name"], case["refusal"], read_invitation, case["text"])
+    for case in file["found"]:
+        read = pairing.find_invitation(case["text"])
+        check.same(case["name"], read["hash"], case["hash"])
+        ways = [bytes([kind]) + host + bytes([transport]) + port.to_bytes(2, "little")
+                for kind, host, transport, port in read["addresses"]]
+        check.same(case["name"], b"".join(ways), b"".join(map(_way, case["addresses"])).hex())
+
+
+def _way(address):
+    transport = {"tcp": 1, "quic": 2}[address["transport"]]
+    return _host(address["host"]) + bytes([transport]) + address["port"].to_bytes(2, "little")
 
 
 def _host(host):

@@ -1,5 +1,7 @@
 """Sections 5 and 6 of docs/PROTOCOL.md: invitations, bundles, and the handshake from both sides' secrets."""
 
+import re
+
 from primitives import (Noise, Refused, derive, hkdf, hmac, is_usable_key, sha256, sign, verify_key, x25519, xwing_encapsulate,
                         xwing_expand, xwing_is_usable)
 from sealing import aad, schedule, sealed_with, u64
@@ -18,7 +20,7 @@ def _is_host_name(name):
 
 def read_invitation(text):
     text = text.strip()
-    if len(text.encode()) > 1024:
+    if len(text.encode()) > 2048:
         raise Refused("TooLong")
     if text[:6].upper() != "ALLOD:":
         raise Refused("NotAnInvitation")
@@ -39,37 +41,71 @@ def read_invitation(text):
     return invitation
 
 
-def _parse_invitation(data):
-    summed = len(data) >= 4 and sha256(data[:-4])[:4] == data[-4:]
-    if data and data[0] != 1:
-        raise Refused("Newer" if data[0] > 1 and summed else "Damaged")
-    place = 0
+def find_invitation(text):
+    filler = r"[\s>\u00ad\u200b\u2060\ufeff]"
+    prefix = "|".join(f"{filler}*".join(letters) for letters in ("allod:", "allod%3a"))
+    for start in re.finditer(prefix, text, re.IGNORECASE):
+        taken = "ALLOD:"
+        for word in re.split(filler, re.match(f"(?:[A-Za-z2-7]|{filler})*", text[start.end():])[0]):
+            taken += word
+            try:
+                return read_invitation(taken)
+            except Refused:
+                pass
+    raise Refused("NotAnInvitation")
+
+
+def _taker(data, refusal):
+    rest = bytearray(data)
 
     def take(count):
-        nonlocal place
-        if count > len(data) - place:
-            raise Refused("CutShort")
-        place += count
-        return data[place - count:place]
+        if count > len(rest):
+            raise Refused(refusal)
+        taken = bytes(rest[:count])
+        del rest[:count]
+        return taken
 
-    take(1)
+    return take, rest
+
+
+def _address(take):
+    """None if the kind of host or the transport is unknown."""
+    kind = take(1)[0]
+    if kind not in (1, 4, 6):
+        return None
+    host = take({4: 4, 6: 16}[kind]) if kind != 1 else take(take(1)[0])
+    transport = take(1)[0]
+    return (kind, host, transport, int.from_bytes(take(2), "little")) if transport in (1, 2) else None
+
+
+def _parse_invitation(data):
+    summed = len(data) >= 4 and sha256(data[:-4])[:4] == data[-4:]
+    if data and data[0] not in (1, 2):
+        raise Refused("Newer" if data[0] > 2 and summed else "Damaged")
+    take, rest = _taker(data, "CutShort")
+    version = take(1)[0]
     secret, bundle_hash, expires = take(32), take(32), int.from_bytes(take(8), "little")
     count, addresses = take(1)[0], []
-    if count > 2:
+    if count > (2 if version == 1 else 16):
         raise Refused("Damaged")
     for _ in range(count):
-        kind = take(1)[0]
-        if kind not in (1, 4, 6):
-            raise Refused("Damaged")
-        host = take({4: 4, 6: 16}[kind]) if kind != 1 else take(take(1)[0])
-        transport = take(1)[0]
-        if transport not in (1, 2):
-            raise Refused("Damaged")
-        addresses.append((kind, host, transport, int.from_bytes(take(2), "little")))
+        if version == 1:
+            address = _address(take)
+            if not address:
+                raise Refused("Damaged")
+        else:
+            kind = take(1)[0]
+            take_of_body, left = _taker(take(int.from_bytes(take(2), "little")), "Damaged")
+            address = _address(take_of_body) if kind == 1 else None
+            if address and left:
+                raise Refused("Damaged")
+        addresses += [address] if address else []
     take(4)
     names = [host.decode("utf-8", "replace") for kind, host, _, _ in addresses if kind == 1]
-    if place != len(data) or not summed or any(port == 0 for *_, port in addresses) or not all(map(_is_host_name, names)):
+    if rest or not summed or any(port == 0 for *_, port in addresses) or not all(map(_is_host_name, names)):
         raise Refused("Damaged")
+    if count and not addresses:
+        raise Refused("Newer")
     return {"raw": data, "secret": secret, "bundle_hash": bundle_hash, "expires": expires, "addresses": addresses,
             "hash": sha256(data), "psk": derive(secret, b"allod/pair/psk/1")}
 

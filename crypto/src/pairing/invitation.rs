@@ -2,7 +2,9 @@
 //!
 //! ```text
 //! text    = "ALLOD:" ‖ Base32(raw), upper case, no padding
-//! raw     = version:u8 ‖ secret:32 ‖ bundle hash:32 ‖ expires:u64 ‖ count:u8 ‖ address × count ‖ SHA256(all before)[..4]
+//! raw     = version:u8 ‖ secret:32 ‖ bundle hash:32 ‖ expires:u64 ‖ count:u8 ‖ way × count ‖ SHA256(all before)[..4]
+//! way     = address                        in version 1
+//!         | kind:u8 ‖ length:u16 ‖ body    in version 2; the body of kind 1 is an address, and unknown ways are skipped
 //! address = host ‖ transport:u8 (1 TCP, 2 QUIC) ‖ port:u16
 //! host    = 4 ‖ IPv4:4  |  6 ‖ IPv6:16  |  1 ‖ length:u8 ‖ name
 //! ```
@@ -18,11 +20,18 @@ use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
 use crate::key::{SecretKey, sha256};
-use crate::limits::{HOST_NAME_MAX_BYTES, INVITATION_ADDRESSES_MAX, INVITATION_TEXT_MAX_BYTES};
+use crate::limits::{HOST_NAME_MAX_BYTES, INVITATION_TEXT_MAX_BYTES, INVITATION_V1_ADDRESSES_MAX, INVITATION_WAYS_MAX};
 use crate::reader::Reader;
 
+mod find;
+
 const PREFIX: &str = "ALLOD:";
-const VERSION: u8 = 1;
+/// The newest version.
+const VERSION: u8 = 2;
+/// The kind of way that is an address. Kind 2 is reserved for a market's box.
+const WAY_ADDRESS: u8 = 1;
+/// The most bytes that the longest text holds.
+const RAW_MAX_BYTES: usize = (INVITATION_TEXT_MAX_BYTES - PREFIX.len()) * 5 / 8;
 const CHECKSUM_BYTES: usize = 4;
 /// How much of an invalid text is quoted in the error.
 const BEGINS_CHARACTERS: usize = 12;
@@ -37,7 +46,8 @@ pub enum InvitationError {
     CutShort,
     #[error("this invitation has wrong characters in it")]
     Damaged,
-    #[error("this invitation has version {version}, which is newer than this program")]
+    /// Its version is unknown, or all of its ways are.
+    #[error("this invitation of version {version} was made by a newer program")]
     Newer { version: u8 },
     #[error("this is longer than any invitation")]
     TooLong,
@@ -46,7 +56,7 @@ pub enum InvitationError {
 /// Why an address is not allowed in an invitation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AddressError {
-    #[error("an invitation holds at most {INVITATION_ADDRESSES_MAX} addresses")]
+    #[error("an invitation holds at most {INVITATION_WAYS_MAX} addresses, in {INVITATION_TEXT_MAX_BYTES} characters")]
     TooMany,
     #[error("port 0 can't be dialled")]
     NoPort,
@@ -78,6 +88,8 @@ pub enum Transport {
 
 /// An invitation, which is valid for one attempt within two minutes.
 pub struct Invitation {
+    /// The bytes as they were written, with the ways that we don't know: the handshake binds all of them.
+    raw: Zeroizing<Vec<u8>>,
     secret: SecretKey,
     bundle_hash: [u8; 32],
     addresses: Vec<DialAddress>,
@@ -85,22 +97,50 @@ pub struct Invitation {
 }
 
 impl Invitation {
+    /// Makes an invitation, in version 1 wherever that holds it, since older programs refuse version 2. They can't dial
+    /// names, so an invitation with nothing else is of version 2, and they tell their person why it fails.
+    ///
     /// # Errors
-    /// [`AddressError`] if an address can't be written, or there are more than two.
+    /// [`AddressError`] if an address can't be written, or there are too many.
     pub fn new(
         bundle_hash: [u8; 32],
         addresses: Vec<DialAddress>,
         expires_unix_s: u64,
         rng: &mut dyn CryptoRng,
     ) -> Result<Invitation, AddressError> {
-        if addresses.len() > INVITATION_ADDRESSES_MAX {
+        addresses.iter().try_for_each(DialAddress::check)?;
+        let is_name = |address: &DialAddress| matches!(address.host, Host::Dns(_));
+        let has_only_names = !addresses.is_empty() && addresses.iter().all(is_name);
+        let version = if addresses.len() > INVITATION_V1_ADDRESSES_MAX || has_only_names { VERSION } else { 1 };
+        let mut ways = Vec::new();
+        for address in &addresses {
+            let mut body = Vec::new();
+            address.push(&mut body);
+            if version > 1 {
+                ways.push(WAY_ADDRESS);
+                ways.extend(u16::try_from(body.len()).expect("a checked address has 258 bytes at most").to_le_bytes());
+            }
+            ways.extend(body);
+        }
+        let size_bytes = 1 + 32 + 32 + 8 + 1 + ways.len() + CHECKSUM_BYTES;
+        if addresses.len() > INVITATION_WAYS_MAX || size_bytes > RAW_MAX_BYTES {
             return Err(AddressError::TooMany);
         }
-        addresses.iter().try_for_each(DialAddress::check)?;
-        Ok(Invitation { secret: SecretKey::random(rng), bundle_hash, addresses, expires_unix_s })
+        let secret = SecretKey::random(rng);
+        // The buffer never grows, since reallocating would leave the secret behind.
+        let mut raw = Zeroizing::new(Vec::with_capacity(size_bytes));
+        raw.push(version);
+        raw.extend_from_slice(secret.expose());
+        raw.extend_from_slice(&bundle_hash);
+        raw.extend_from_slice(&expires_unix_s.to_le_bytes());
+        raw.push(u8::try_from(addresses.len()).expect("there are sixteen at most"));
+        raw.extend_from_slice(&ways);
+        let checksum = checksum(&raw);
+        raw.extend_from_slice(&checksum);
+        Ok(Invitation { raw, secret, bundle_hash, addresses, expires_unix_s })
     }
 
-    /// Parses the text of an invitation. The caller checks whether it has expired.
+    /// Parses a text that is an invitation and nothing else. The caller checks whether it has expired.
     pub fn parse(text: &str) -> Result<Invitation, InvitationError> {
         let text = text.trim();
         if text.len() > INVITATION_TEXT_MAX_BYTES {
@@ -118,24 +158,34 @@ impl Invitation {
 
     /// Parses the raw bytes, in which an open invitation is stored.
     pub fn from_bytes(raw: &[u8]) -> Result<Invitation, InvitationError> {
-        match raw.first() {
+        if raw.len() > RAW_MAX_BYTES {
+            return Err(InvitationError::TooLong);
+        }
+        let (version, count_max) = match raw.first() {
             None => return Err(InvitationError::CutShort),
-            Some(&VERSION) => {}
+            Some(1) => (1, INVITATION_V1_ADDRESSES_MAX),
+            Some(&VERSION) => (VERSION, INVITATION_WAYS_MAX),
             // Each version ends with the checksum, so that a later one is told from a mistyped one.
             Some(&version) if version > VERSION && has_checksum(raw) => {
                 return Err(InvitationError::Newer { version });
             }
             Some(_) => return Err(InvitationError::Damaged),
-        }
+        };
         let mut reader = Reader { rest: &raw[1..], error: InvitationError::CutShort };
         let secret = SecretKey::from_bytes(reader.array()?);
         let bundle_hash = reader.array()?;
         let expires_unix_s = u64::from_le_bytes(reader.array()?);
         let count = usize::from(reader.u8()?);
-        if count > INVITATION_ADDRESSES_MAX {
+        if count > count_max {
             return Err(InvitationError::Damaged);
         }
-        let addresses = (0..count).map(|_| reader.address()).collect::<Result<Vec<_>, _>>()?;
+        let mut addresses = Vec::new();
+        for _ in 0..count {
+            match version {
+                1 => addresses.push(reader.address()?.ok_or(InvitationError::Damaged)?),
+                _ => addresses.extend(reader.way()?),
+            }
+        }
         reader.array::<CHECKSUM_BYTES>()?;
         if !reader.rest.is_empty() || !has_checksum(raw) {
             return Err(InvitationError::Damaged);
@@ -143,23 +193,15 @@ impl Invitation {
         if addresses.iter().any(|address| address.check().is_err()) {
             return Err(InvitationError::Damaged);
         }
-        Ok(Invitation { secret, bundle_hash, addresses, expires_unix_s })
+        if count > 0 && addresses.is_empty() {
+            return Err(InvitationError::Newer { version });
+        }
+        Ok(Invitation { raw: Zeroizing::new(raw.to_vec()), secret, bundle_hash, addresses, expires_unix_s })
     }
 
     /// The raw bytes, to be sealed while the invitation is open.
     pub fn to_bytes(&self) -> Zeroizing<Vec<u8>> {
-        let mut raw = Zeroizing::new(Vec::with_capacity(INVITATION_TEXT_MAX_BYTES));
-        raw.push(VERSION);
-        raw.extend_from_slice(self.secret.expose());
-        raw.extend_from_slice(&self.bundle_hash);
-        raw.extend_from_slice(&self.expires_unix_s.to_le_bytes());
-        raw.push(u8::try_from(self.addresses.len()).expect("there are two addresses at most"));
-        for address in &self.addresses {
-            address.push(&mut raw);
-        }
-        let checksum = checksum(&raw);
-        raw.extend_from_slice(&checksum);
-        raw
+        self.raw.clone()
     }
 
     /// The text that the QR holds.
@@ -173,7 +215,7 @@ impl Invitation {
 
     /// SHA-256 of the raw bytes: both sides put it into the handshake, so that they speak of one invitation.
     pub fn hash(&self) -> [u8; 32] {
-        sha256(&[&self.to_bytes()])
+        sha256(&[&self.raw])
     }
 
     /// SHA-256 of the inviter's bundle. Only that bundle's owner can answer.
@@ -293,19 +335,33 @@ fn decode_base32(text: &str) -> Result<(Zeroizing<Vec<u8>>, Tail), InvitationErr
 }
 
 impl Reader<'_, InvitationError> {
-    fn address(&mut self) -> Result<DialAddress, InvitationError> {
+    /// A way of version 2; none if it is not an address that we know.
+    fn way(&mut self) -> Result<Option<DialAddress>, InvitationError> {
+        let kind = self.u8()?;
+        let length = usize::from(u16::from_le_bytes(self.array()?));
+        let body = self.rest.split_off(..length).ok_or(InvitationError::CutShort)?;
+        if kind != WAY_ADDRESS {
+            return Ok(None);
+        }
+        let mut body = Reader { rest: body, error: InvitationError::Damaged };
+        let Some(address) = body.address()? else { return Ok(None) };
+        body.end().map(|()| Some(address))
+    }
+
+    /// An address; none if its kind of host or its transport is unknown.
+    fn address(&mut self) -> Result<Option<DialAddress>, InvitationError> {
         let host = match self.u8()? {
             4 => Host::Ip4(Ipv4Addr::from(self.array::<4>()?)),
             6 => Host::Ip6(Ipv6Addr::from(self.array::<16>()?)),
             1 => Host::Dns(self.host_name()?),
-            _ => return Err(InvitationError::Damaged),
+            _ => return Ok(None),
         };
         let transport = match self.u8()? {
             1 => Transport::Tcp,
             2 => Transport::Quic,
-            _ => return Err(InvitationError::Damaged),
+            _ => return Ok(None),
         };
-        Ok(DialAddress { host, transport, port: u16::from_le_bytes(self.array()?) })
+        Ok(Some(DialAddress { host, transport, port: u16::from_le_bytes(self.array()?) }))
     }
 
     fn host_name(&mut self) -> Result<String, InvitationError> {

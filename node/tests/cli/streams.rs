@@ -80,12 +80,12 @@ fn a_line_that_is_no_text_is_kept_as_its_bytes() {
 }
 
 #[test]
-fn of_an_invitation_on_stdin_no_more_is_read_than_any_has() {
+fn of_an_invitation_on_stdin_no_more_is_read_than_is_searched() {
     let refused = Answer { status: 400, ..answer("POST", "/v1/accept", &json!({ "error": {} })) };
     let fake = Fake::answering([refused]);
     fake.run(&mut fake.command(&arguments("accept - --yes"), "C"), "ALLOD:A".repeat(10_000).as_bytes());
     let requests = fake.requests();
-    assert!((8_000..9_000).contains(&requests[0].body.len()), "{}", requests[0].body.len());
+    assert!((65_000..66_000).contains(&requests[0].body.len()), "{}", requests[0].body.len());
 }
 
 fn send(signal: &str, process: u32) {

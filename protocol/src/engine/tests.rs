@@ -69,6 +69,9 @@ fn a_node_that_listens_everywhere_names_addresses_that_others_can_dial() {
     assert_eq!(named(&[&line, &world]), [world]);
     let [first, second] = [7, 8].map(|host| format!("/ip4/192.0.2.{host}/tcp/4001"));
     let quic = "/ip4/192.0.2.7/udp/4001/quic-v1".to_owned();
+    let [six, name] = ["ip6/2001:db8::7", "dns/shop.example"].map(|host| format!("/{host}/tcp/4001"));
+    assert_eq!(named(&[&first, &second, &six, &name, &quic]), [quic.clone(), first.clone(), six, name]);
+    assert_eq!(named(&[&first, &second]), [first.clone(), second.clone()]);
     assert_eq!(named(&[&first, &second, &quic]), [quic, first], "one of each kind: either may be blocked");
 }
 

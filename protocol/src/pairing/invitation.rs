@@ -42,7 +42,7 @@ impl Drop for InvitationRow {
 /// # Errors
 /// The refusal for each way in which it is none.
 pub fn read_invitation(text: &str) -> Result<Invitation, Refusal> {
-    Invitation::parse(text).map_err(|error| match error {
+    Invitation::find(text).map_err(|error| match error {
         InvitationError::NotAnInvitation { begins } => Refusal::NotAnInvitation { begins },
         InvitationError::CutShort => Refusal::InvitationCut {},
         InvitationError::Damaged => Refusal::InvitationDamaged {},

@@ -1,9 +1,10 @@
 //! The inviter's side of a pairing: it makes invitations and answers the scanner's messages.
 
-use std::time::Duration;
+use std::{mem::discriminant, time::Duration};
 
 use allod_crypto::{
     Role,
+    limits::INVITATION_V1_ADDRESSES_MAX,
     pairing::{BundleSecrets, DialAddress, Invitation, Inviter, Transport, first_message_is_genuine},
 };
 
@@ -29,6 +30,22 @@ use crate::{
     },
 };
 
+/// The addresses for an invitation: the first name, IPv4 and IPv6 address of each transport, since the scanner may be
+/// able to use only one of them. A second place that stays free goes to the next address.
+fn to_name(addresses: &[String]) -> Vec<DialAddress> {
+    let sort = |address: &DialAddress| (discriminant(&address.host), address.transport);
+    let (mut chosen, mut others) = (Vec::new(), Vec::new());
+    for address in addresses.iter().filter_map(|text| dial_address(text)) {
+        let is_first = chosen.iter().all(|known| sort(known) != sort(&address));
+        if is_first { &mut chosen } else { &mut others }.push(address);
+    }
+    others.truncate(INVITATION_V1_ADDRESSES_MAX.saturating_sub(chosen.len()));
+    chosen.extend(others);
+    // QUIC comes first, because its handshake is hybrid.
+    chosen.sort_by_key(|address| address.transport != Transport::Quic);
+    chosen
+}
+
 impl Pairings {
     /// Opens an invitation.
     pub fn invite(
@@ -48,14 +65,7 @@ impl Pairings {
         if open >= INVITATIONS_MAX || self.under_way() >= PENDING_MAX {
             return Err(Refusal::TooManyOpen { most: INVITATIONS_MAX as u64 }.into());
         }
-        // QUIC first: its handshake is hybrid. One of each kind, so that one that is blocked does no harm.
-        let dialable: Vec<DialAddress> = addresses.iter().filter_map(|text| dial_address(text)).collect();
-        let quic = dialable.iter().find(|address| address.transport == Transport::Quic).cloned();
-        let tcp = dialable.iter().find(|address| address.transport == Transport::Tcp).cloned();
-        let chosen: Vec<DialAddress> = match (quic, tcp) {
-            (Some(quic), Some(tcp)) => vec![quic, tcp],
-            _ => dialable.into_iter().take(2).collect(),
-        };
+        let chosen = to_name(addresses);
         if chosen.is_empty() {
             return Err(Refusal::NoAddress {}.into());
         }

@@ -1,5 +1,6 @@
 //! Whatever comes from the other side or from the disk: read, and written again to the same bytes.
 
+use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_crypto::{Bundle, Invitation, Vault, VerifyKey};
 use allod_protocol::{
     ask::Ask,
@@ -38,7 +39,11 @@ pub fn invitation(bytes: &[u8]) {
         let again = Invitation::parse(&read.to_text()).expect("what we write, we read");
         assert_eq!(again.hash(), read.hash());
     }
-    if let Ok(read) = Invitation::parse(&String::from_utf8_lossy(bytes)) {
+    let text = String::from_utf8_lossy(bytes);
+    let found = Invitation::find(&text);
+    let is_whole = text.len() <= INVITATION_SEARCHED_MAX_BYTES && Invitation::parse(&text).is_ok();
+    assert!(found.is_ok() || !is_whole, "a search finds what is an invitation as a whole");
+    if let Ok(read) = found {
         let again = Invitation::parse(&read.to_text()).expect("what we write, we read");
         assert_eq!(again.hash(), read.hash());
     }

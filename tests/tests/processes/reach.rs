@@ -151,3 +151,44 @@ fn a_shop_with_a_name_is_found_after_it_moved() {
     assert_eq!(finding(&shop, "doctor-moved"), None);
     take_back(&alice, &shop, &names);
 }
+
+#[test]
+fn a_person_with_only_ipv6_connects_with_a_shop_that_has_both_families() {
+    let Some(network) = Network::new(2) else { return };
+    network.on(0, "ip addr flush dev eth0 scope global; ip addr add 2001:db8::a/64 dev eth0 nodad");
+    // The default route puts IPv4 first among the shop's addresses.
+    network.on(1, "ip addr add 2001:db8::b/64 dev eth0 nodad; ip route add default dev eth0");
+    let world = World::new(Engine::Sled);
+    let (alice, mut shop) = (person(&world, &network, 0).started(), vendor(&world, &network, 1));
+    shop.listen.extend(both("/ip6/::", 4001));
+    shop.start();
+    until("it listens in both families", 20, || {
+        let listen = shop.does("status")["listen"].to_string();
+        [network.address(1).as_str(), "2001:db8::b"].iter().all(|host| listen.matches(host).count() == 2)
+    });
+    let names = pair(&shop, &alice);
+    lend(&alice, &shop, &names);
+    take_back(&alice, &shop, &names);
+}
+
+#[test]
+fn an_invitation_is_accepted_inside_a_mail_a_sentence_and_a_link() {
+    let world = World::new(Engine::Sled);
+    let shop = world.vendor("shop");
+    for way in ["mail", "sentence", "link"] {
+        let person = world.person(way);
+        let mut inviting = shop.begins("invite --yes --json");
+        let text = inviting.next_json()["invitation"].as_str().unwrap().to_owned();
+        match way {
+            "mail" => {
+                let mail = format!("{}> `{}\n> {}`.\n", "Dear Ana,\n".repeat(1_000), &text[..70], &text[70..]);
+                person.types_with("accept --yes --json", &mail).json().unwrap();
+            }
+            "sentence" => drop(person.does(&format!("accept Please use {text} today --yes"))),
+            _ => {
+                let body = json!({ "text": format!("https://shop.example/#{text}") }).to_string();
+                assert_eq!(request(&person, "POST", "/v1/accept", &body).json()["stage"], "comparing");
+            }
+        }
+    }
+}

@@ -109,7 +109,7 @@ fn only_a_message_by_somebody_who_holds_the_invitation_is_an_attempt() {
 fn an_invitation_that_was_changed_on_the_way_pairs_nobody() {
     let world = World::seeded(7);
     // The thief of a QR turns the scanner to an address of their own; the secret is the same.
-    let address = DialAddress { host: Host::Dns("thief.example".into()), transport: Transport::Tcp, port: 1 };
+    let address = DialAddress { host: Host::Ip4([192, 0, 2, 66].into()), transport: Transport::Tcp, port: 1 };
     let mut raw = world.invitation.to_bytes().to_vec();
     let count = 1 + 32 + 32 + 8;
     raw.truncate(count);

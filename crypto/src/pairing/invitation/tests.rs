@@ -1,4 +1,5 @@
 use super::*;
+use crate::limits::INVITATION_SEARCHED_MAX_BYTES;
 use crate::rng::SeededRng;
 
 const EXPIRES: u64 = 1_795_000_000;
@@ -13,6 +14,23 @@ fn dns(name: &str) -> DialAddress {
 
 fn invitation(addresses: Vec<DialAddress>) -> Invitation {
     Invitation::new([5; 32], addresses, EXPIRES, &mut SeededRng::new(1)).unwrap()
+}
+
+/// The bytes of [`ip4`].
+const IP4: [u8; 8] = [4, 192, 0, 2, 7, 2, 0xa1, 0x0f];
+
+/// The raw bytes of version 2 with these kinds and bodies.
+fn with_ways(ways: &[(u8, &[u8])]) -> Vec<u8> {
+    let mut raw = invitation(vec![]).to_bytes()[..73].to_vec();
+    raw[0] = 2;
+    raw.push(u8::try_from(ways.len()).unwrap());
+    for (kind, body) in ways {
+        raw.push(*kind);
+        raw.extend(u16::try_from(body.len()).unwrap().to_le_bytes());
+        raw.extend(*body);
+    }
+    raw.extend(checksum(&raw));
+    raw
 }
 
 fn refused(text: &str) -> Option<InvitationError> {
@@ -39,10 +57,85 @@ fn an_invitation_reads_back_whatever_a_messenger_does_to_it() {
 }
 
 #[test]
+fn version_1_is_written_wherever_an_older_program_can_use_it() {
+    let name = || dns("node.example.org");
+    for (addresses, version) in [
+        (vec![], 1),
+        (vec![ip4(), ip4()], 1),
+        (vec![name(), ip4()], 1),
+        (vec![name()], 2),
+        (vec![ip4(), ip4(), name()], 2),
+    ] {
+        let raw = invitation(addresses.clone()).to_bytes();
+        assert_eq!(raw[0], version, "{addresses:?}");
+        assert_eq!(Invitation::from_bytes(&raw).unwrap().addresses(), addresses);
+    }
+}
+
+#[test]
+fn unknown_ways_are_skipped_and_still_bound_by_the_hash() {
+    let unknown: [(u8, &[u8]); 4] = [(2, b"a box"), (200, b""), (1, &[9, 9, 9]), (1, &[4, 192, 0, 2, 7, 3, 1])];
+    let raw = with_ways(&[&unknown[..], &[(1, &IP4[..])]].concat());
+    let read = Invitation::from_bytes(&raw).unwrap();
+    assert_eq!((read.addresses(), read.hash()), (&[ip4()][..], sha256(&[&raw])));
+    assert_eq!(Invitation::from_bytes(&with_ways(&unknown)).err(), Some(InvitationError::Newer { version: 2 }));
+    let longer = [&IP4[..], &[0]].concat();
+    for ways in [vec![(1, &IP4[..7])], vec![(1, &longer[..])], vec![(1, &IP4[..]); INVITATION_WAYS_MAX + 1]] {
+        assert_eq!(Invitation::from_bytes(&with_ways(&ways)).err(), Some(InvitationError::Damaged), "{ways:?}");
+    }
+}
+
+#[test]
+fn an_invitation_is_found_in_what_links_mail_and_chat_put_around_it() {
+    for made in [invitation(vec![ip4()]), invitation(vec![dns("node.example.org")])] {
+        let text = made.to_text().to_string();
+        let wrapped = |width: usize, between: &str| {
+            text.as_bytes().chunks(width).map(|line| str::from_utf8(line).unwrap()).collect::<Vec<_>>().join(between)
+        };
+        for sent in [
+            format!("https://shop.example/allod#{text}"),
+            format!("<https://shop.example/#code={}&lang=fr>", text.replace(':', "%3a")),
+            format!("web+allod:{text}"),
+            format!("Your code for Allod: {text} and it works for 2 minutes"),
+            format!("Voilà : « {text} ». À bientôt"),
+            format!("Use {}.", text.to_lowercase()),
+            format!("`{text}`"),
+            format!("```\n{text}\n```"),
+            format!("> > Hello\r\n> > {}\r\n> > Thanks", wrapped(60, "\r\n> > ")),
+            wrapped(4, "\u{a0}\u{200b}"),
+            format!("The first was cut: {}. Again: {text}", &text[..90]),
+        ] {
+            assert_eq!(Invitation::find(&sent).map(|found| found.hash()), Ok(made.hash()), "{sent}");
+        }
+    }
+}
+
+#[test]
+fn a_search_says_what_is_wrong_with_the_nearest_thing_to_an_invitation() {
+    let text = invitation(vec![ip4()]).to_text().to_string();
+    let newer = format!("{PREFIX}{}", BASE32_NOPAD.encode(&with_ways(&[(2, b"a box")])));
+    let padded = |size_bytes: usize| format!("{text}{}", " ".repeat(size_bytes - text.len()));
+    assert!(Invitation::find(&padded(INVITATION_SEARCHED_MAX_BYTES)).is_ok());
+    for (sent, error) in [
+        (" Hello".to_owned(), InvitationError::NotAnInvitation { begins: "Hello".to_owned() }),
+        (format!("For Allod: `{}`. Allod: thanks", &text[..90]), InvitationError::CutShort),
+        (format!("{}0{}", &text[..90], &text[91..]), InvitationError::Damaged),
+        (format!("{text}A"), InvitationError::Damaged),
+        (format!("{PREFIX}{}", "A ".repeat(INVITATION_TEXT_MAX_BYTES)), InvitationError::Damaged),
+        (format!("Use {newer} today"), InvitationError::Newer { version: 2 }),
+        (padded(INVITATION_SEARCHED_MAX_BYTES + 1), InvitationError::TooLong),
+    ] {
+        assert_eq!(Invitation::find(&sent).err(), Some(error), "{sent:.200}");
+    }
+}
+
+#[test]
 fn every_shorter_text_is_cut_short() {
     let text = invitation(vec![ip4(), dns("node.example.org")]).to_text();
-    for length in PREFIX.len()..text.len() {
-        assert_eq!(refused(&text[..length]), Some(InvitationError::CutShort), "{length} of {}", text.len());
+    for text in [&text, &invitation(vec![dns("node.example.org")]).to_text()] {
+        for length in PREFIX.len()..text.len() {
+            assert_eq!(refused(&text[..length]), Some(InvitationError::CutShort), "{length} of {}", text.len());
+        }
     }
     for length in 0..PREFIX.len() {
         assert!(matches!(refused(&text[..length]), Some(InvitationError::NotAnInvitation { .. })), "{length}");
@@ -100,14 +193,14 @@ fn what_is_no_invitation_is_named_by_its_beginning() {
 #[test]
 fn a_later_version_is_named_if_its_text_is_whole() {
     let mut raw = invitation(vec![]).to_bytes().to_vec();
-    raw[0] = 2;
+    raw[0] = 3;
     let end = raw.len() - CHECKSUM_BYTES;
     let sum = checksum(&raw[..end]);
     assert_eq!(Invitation::from_bytes(&raw).err(), Some(InvitationError::Damaged), "its sum is version 1's");
     raw[end..].copy_from_slice(&sum);
-    assert_eq!(Invitation::from_bytes(&raw).err(), Some(InvitationError::Newer { version: 2 }));
+    assert_eq!(Invitation::from_bytes(&raw).err(), Some(InvitationError::Newer { version: 3 }));
     let text = format!("{PREFIX}{}", BASE32_NOPAD.encode(&raw));
-    assert_eq!(refused(&text), Some(InvitationError::Newer { version: 2 }));
+    assert_eq!(refused(&text), Some(InvitationError::Newer { version: 3 }));
     raw[0] = 0;
     assert_eq!(Invitation::from_bytes(&raw).err(), Some(InvitationError::Damaged));
 }
@@ -118,11 +211,13 @@ fn a_text_longer_than_any_invitation_is_not_even_decoded() {
     let longest = dns(&[label.as_str(); 4].join("."));
     let Host::Dns(name) = &longest.host else { unreachable!() };
     assert_eq!(name.len(), 247);
-    let text = invitation(vec![longest.clone(), longest]).to_text();
+    let text = invitation(vec![longest.clone(); 4]).to_text();
     assert!(text.len() <= INVITATION_TEXT_MAX_BYTES && Invitation::parse(&text).is_ok());
-    // The longest host name that there is: 253 bytes.
-    let raw_max = 1 + 32 + 32 + 8 + 1 + INVITATION_ADDRESSES_MAX * (1 + 1 + HOST_NAME_MAX_BYTES + 1 + 2) + 4;
-    assert!(PREFIX.len() + BASE32_NOPAD.encode_len(raw_max) <= INVITATION_TEXT_MAX_BYTES);
+    let too_long = Invitation::new([5; 32], vec![longest; 5], EXPIRES, &mut SeededRng::new(1));
+    assert_eq!(too_long.err(), Some(AddressError::TooMany));
+    let of_size = |size_bytes: usize| with_ways(&[(WAY_ADDRESS, &IP4), (9, &vec![0; size_bytes - 92])]);
+    assert!(Invitation::parse(&Invitation::from_bytes(&of_size(RAW_MAX_BYTES)).unwrap().to_text()).is_ok());
+    assert_eq!(Invitation::from_bytes(&of_size(RAW_MAX_BYTES + 1)).err(), Some(InvitationError::TooLong));
     let over = format!("{PREFIX}{}", "A".repeat(INVITATION_TEXT_MAX_BYTES));
     assert_eq!(refused(&over), Some(InvitationError::TooLong));
 }
@@ -130,7 +225,8 @@ fn a_text_longer_than_any_invitation_is_not_even_decoded() {
 #[test]
 fn addresses_that_cannot_be_dialled_stand_in_no_invitation() {
     let make = |addresses| Invitation::new([5; 32], addresses, EXPIRES, &mut SeededRng::new(1)).map(|_| ());
-    assert_eq!(make(vec![ip4(), ip4(), ip4()]), Err(AddressError::TooMany));
+    assert_eq!(make(vec![ip4(); INVITATION_WAYS_MAX]), Ok(()));
+    assert_eq!(make(vec![ip4(); INVITATION_WAYS_MAX + 1]), Err(AddressError::TooMany));
     assert_eq!(make(vec![DialAddress { port: 0, ..ip4() }]), Err(AddressError::NoPort));
     let long_label = "a".repeat(64);
     let long_name = [["a"; 127].join(".").as_str(), "b"].join(".");
@@ -177,13 +273,14 @@ proptest::proptest! {
     #[test]
     fn any_text_is_read_or_refused(text: String, tail in "[a-z2-7 ]{0,400}") {
         let _ = Invitation::parse(&text);
+        let _ = Invitation::find(&format!("{text}allod:{tail}{text}"));
         let _ = Invitation::parse(&format!("ALLOD:{text}"));
         let _ = Invitation::parse(&format!("ALLOD:AE{tail}"));
     }
 
     #[test]
-    fn what_any_bytes_read_as_writes_the_same_bytes(mut bytes: Vec<u8>) {
-        bytes.insert(0, VERSION);
+    fn what_any_bytes_read_as_writes_the_same_bytes(mut bytes: Vec<u8>, version in 1..=VERSION) {
+        bytes.insert(0, version);
         let sum = checksum(&bytes);
         bytes.extend_from_slice(&sum);
         if let Ok(invitation) = Invitation::from_bytes(&bytes) {

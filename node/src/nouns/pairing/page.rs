@@ -94,13 +94,10 @@ async fn scan(picture: Bytes) -> Result<Option<String>, Stopped> {
 }
 
 async fn accept(guest: &Guest, typed: &str) -> Shown {
-    // A link of a web site may carry the text, and a mail breaks it into lines.
-    let text: String =
-        typed.trim_start_matches("web+allod:").chars().filter(|letter| !letter.is_whitespace()).collect();
-    match guest.try_post(&Url::new("/v1/accept"), json!({ "text": text })).await {
-        Ok(view) => Ok(go(&format!("/connect/{}", self::text(&view["id"])))),
+    match guest.try_post(&Url::new("/v1/accept"), json!({ "text": typed })).await {
+        Ok(view) => Ok(go(&format!("/connect/{}", text(&view["id"])))),
         Err(ClientError::Answered(error)) if error["code"] != "locked" => {
-            let why = match self::text(&error["code"]) {
+            let why = match text(&error["code"]) {
                 "usage" | "invalid" => guest.speech.text("page-connect-not-a-code", []),
                 "unreachable" => guest.speech.text("page-connect-no-answer", []),
                 _ => guest.reason(&error),

@@ -75,7 +75,7 @@ impl From<InvitationView> for InvitationJson {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AcceptRequest {
-    /// The invitation: `ALLOD:…`.
+    /// The invitation, `ALLOD:…`, or a link or a message that holds it.
     text: String,
     /// What the peer is to be called here.
     name: Option<String>,
@@ -242,7 +242,7 @@ async fn cancel(api: Api) -> Reply<Items<InvitationJson>> {
 #[utoipa::path(post, path = "/v1/accept", request_body = AcceptRequest, responses((status = 200, body = PairingJson)))]
 async fn accept(api: Api, Body(request): Body<AcceptRequest>) -> Reply<PairingJson> {
     // The engine refuses a text that is no invitation.
-    if let Ok(invitation) = Invitation::parse(&request.text) {
+    if let Ok(invitation) = Invitation::find(&request.text) {
         api.node().expect(invitation.addresses().iter().map(multiaddr).collect()).await;
     }
     let command = Command::Accept { text: request.text, petname: request.name };

@@ -11,6 +11,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_protocol::{
     pairing::invitation::read_invitation,
     refusal::{Code, Refusal},
@@ -31,9 +32,6 @@ use crate::{
     },
     qr,
 };
-
-/// The longest text that can be an invitation, with room. Bytes.
-const TEXT_MAX_BYTES: u64 = 8 * 1024;
 
 #[derive(Args, Debug)]
 pub struct InviteArgs {
@@ -168,7 +166,7 @@ fn write_picture(path: &Path, bytes: &[u8]) -> Done {
 
 #[derive(Args, Debug)]
 pub struct AcceptArgs {
-    /// Several where a line break or a blank came into it.
+    /// Several where a line break or a blank came into it, or a sentence stands around it.
     pub text: Vec<String>,
     #[arg(long, value_name = "FILE", conflicts_with = "text")]
     pub image: Option<PathBuf>,
@@ -181,12 +179,15 @@ pub struct AcceptArgs {
 pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
     let text = match &args.image {
         Some(picture) => read_picture(picture).await?,
-        None => read_text(session, args.text.concat()).await?,
+        None => read_text(session, args.text.join(" ")).await?,
     };
     let consent = asking::consent(args.yes);
-    if consent == Consent::Missing {
-        read_invitation(&text)?;
-    }
+    // The node gets the invitation without the message around it.
+    let text = match read_invitation(&text) {
+        Ok(invitation) => invitation.to_text().to_string(),
+        Err(refusal) if consent == Consent::Missing => return Err(refusal.into()),
+        Err(_) => text,
+    };
     let consent = consent.required_by_node(session).await?;
     let request = forms::without_nulls(json!({ "text": text.trim(), "name": args.name }));
     let view: PairingJson = answers::read(&session.post(&Url::new("/v1/accept"), request).await?)?;
@@ -214,12 +215,11 @@ async fn read_text(session: &Session, typed: String) -> Done<String> {
     if !text.is_empty() {
         return Ok(text);
     }
-    io::stdin()
-        .lock()
-        .take(TEXT_MAX_BYTES)
-        .read_to_string(&mut text)
-        .map_err(|error| Ending::file(Path::new("-"), &error))?;
-    Ok(text)
+    // A mail need not be in UTF-8, and the invitation in it is ASCII.
+    let mut bytes = Vec::new();
+    let mut stdin = io::stdin().lock().take(INVITATION_SEARCHED_MAX_BYTES as u64);
+    stdin.read_to_end(&mut bytes).map_err(|error| Ending::file(Path::new("-"), &error))?;
+    Ok(bytes.utf8_chunks().map(|chunk| chunk.valid()).collect::<Vec<_>>().join(" "))
 }
 
 async fn read_picture(path: &Path) -> Done<String> {
@@ -240,12 +240,11 @@ async fn read_picture(path: &Path) -> Done<String> {
             Ending::failed(Code::Invalid, "cli-no-code", facts)
         }
     })?;
-    let begins: String = text.chars().take(6).collect();
-    if begins.eq_ignore_ascii_case("ALLOD:") {
-        Ok(text)
-    } else {
-        Err(Ending::failed(Code::Invalid, "cli-other-code", Facts::none().text("begins", begins)))
+    if matches!(read_invitation(&text), Err(Refusal::NotAnInvitation { .. })) {
+        let begins: String = text.chars().take(6).collect();
+        return Err(Ending::failed(Code::Invalid, "cli-other-code", Facts::none().text("begins", begins)));
     }
+    Ok(text)
 }
 
 /// Waits until the pairing is past `seen`, and returns it. One that ended is an error.
