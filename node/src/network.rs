@@ -35,6 +35,7 @@ mod streams;
 #[cfg(test)]
 mod tests;
 mod throttle;
+mod watch;
 
 pub use allod_protocol::effect::Channel;
 pub use allod_protocol::id::{Errand, Exchange, Link};
@@ -90,6 +91,8 @@ pub enum RequestFailure {
 pub enum NetworkEvent {
     /// All our listen addresses, without the peer id. The most widely reachable come first.
     Listening { addresses: Vec<String> },
+    /// This machine's addresses or routes changed, so dials that failed may work now.
+    Changed,
     /// A peer is connected. `dialled` is set if a dial of ours made the link.
     LinkUp { link: Link, dialled: Option<Errand> },
     /// The peer is gone. Failures of its requests may still follow.
@@ -139,6 +142,7 @@ impl std::fmt::Debug for NetworkEvent {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::Listening { addresses } => write!(f, "Listening({} addresses)", addresses.len()),
+            Self::Changed => f.write_str("Changed"),
             Self::LinkUp { link, dialled } => write!(f, "LinkUp({link:?}, {dialled:?})"),
             Self::LinkDown { link } => write!(f, "LinkDown({link:?})"),
             Self::DialFailed { errand, reason } => write!(f, "DialFailed({errand:?}, {reason:?})"),

@@ -141,9 +141,10 @@ impl Dialler {
         }
     }
 
-    /// Resets every backoff, because our own network has changed.
+    /// Resets every backoff, because our own network has changed. The best address leads again.
     pub fn hurry_all(&mut self, running: Duration, rng: &mut dyn CryptoRng) {
         for contact in self.wanted.values_mut() {
+            contact.calls = 0;
             contact.start_over(running, running + backoff(0, rng));
         }
     }
@@ -389,6 +390,22 @@ mod tests {
             dialler.hurry(peer, now);
             now += wait;
         }
+    }
+
+    #[test]
+    fn on_another_network_the_best_address_is_called_within_a_second() {
+        let (mut rng, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
+        let now = Now { wall: Timestamp::default(), running: Duration::ZERO };
+        let mut dialler = Dialler::default();
+        dialler.want(peer, now.running);
+        for call in 0..10 {
+            dialler.dialling(Errand(call), peer);
+            dialler.dialled(Errand(call));
+            dialler.failed(peer, "peer-unreachable", now, &mut rng);
+        }
+        assert_eq!((dialler.take_due(FIRST), dialler.first_of(peer, 2)), (None, 1));
+        dialler.hurry_all(now.running, &mut rng);
+        assert_eq!((dialler.take_due(FIRST), dialler.first_of(peer, 2)), (Some(peer), 0));
     }
 
     #[test]

@@ -342,6 +342,10 @@ impl Live {
                 self.listening(tx, addresses);
                 Ok(())
             }
+            Event::NetworkChanged => {
+                self.dialler.hurry_all(tx.now.running, &mut *tx.rng);
+                Ok(())
+            }
             Event::LinkUp { link, errand: Some(errand) } if self.probes.has(errand) => {
                 self.probe_connected(tx, link, errand)
             }

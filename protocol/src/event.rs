@@ -15,6 +15,8 @@ pub enum Event {
     Tick,
     /// All addresses that this node listens on, or those that it announces in their place.
     Listening { addresses: Vec<String> },
+    /// This machine's addresses or routes changed, so peers that were not reached may be now.
+    NetworkChanged,
     /// A node is connected; `errand` is the dial that led to it.
     LinkUp { link: Link, errand: Option<Errand> },
     /// A link was closed.

@@ -90,6 +90,7 @@ impl Bridge {
                 self.listening.bound.send_replace(addresses);
                 Event::Listening { addresses: self.listening.told() }
             }
+            NetworkEvent::Changed => Event::NetworkChanged,
             NetworkEvent::LinkUp { link, dialled } => {
                 if !engine_runs {
                     self.send(NetworkCommand::Close { link });

@@ -133,6 +133,20 @@ impl Dialling {
         Ok(())
     }
 
+    /// Begins each open attempt anew, because our network has changed. Its dials in flight go on, since they can't be
+    /// withdrawn.
+    pub(super) fn restart(&mut self, we_are_local: impl Fn(&[String]) -> bool, now: Instant) {
+        for attempt in self.attempts.values_mut().filter(|attempt| !attempt.won) {
+            let under_way = std::mem::take(&mut attempt.under_way);
+            *attempt = Attempt { under_way, ..Attempt::new(&attempt.given, we_are_local(&attempt.given), now) };
+        }
+    }
+
+    /// Whether any attempt is open.
+    pub(super) fn is_busy(&self) -> bool {
+        self.attempts.values().any(|attempt| !attempt.won)
+    }
+
     /// The names that attempts wait for.
     pub(super) fn open_names(&self) -> impl Iterator<Item = &String> {
         self.attempts.values().flat_map(Attempt::open_names)
@@ -351,6 +365,24 @@ mod tests {
         assert_eq!(dialling.next_at(), Some(end));
         assert_eq!(dialling.take_hopeless(end), [(errand, DialFailure::Unreachable)]);
         assert_eq!(dialling.next_at(), None);
+    }
+
+    #[test]
+    fn an_attempt_that_restarts_dials_again_and_looks_its_names_up_again() {
+        let (mut dialling, now, errand) = (Dialling::default(), Instant::now(), Errand(1));
+        dialling.begin(errand, &strings(&[TCP, NAME]), true, now).unwrap();
+        dialling.found("shop.example", &[], now);
+        let [before, after] = [1, 2].map(ConnectionId::new_unchecked);
+        assert!(dialling.due(now).is_some());
+        dialling.started(errand, before);
+        dialling.restart(|_| false, now);
+        assert_eq!(dialling.open_names().count(), 1);
+        assert_eq!(dialling.due(now), Some((errand, TCP.parse().unwrap())));
+        dialling.started(errand, after);
+        dialling.found("shop.example", &["127.0.0.1".parse().unwrap()], now);
+        assert_eq!(dialling.due(now + limits::DIAL_STAGGER), None, "loopback was allowed only without a network");
+        assert_eq!(dialling.failed(errand, before, DialFailure::Unreachable, now), None);
+        assert_eq!(dialling.established(after), Established::Won(errand));
     }
 
     #[test]

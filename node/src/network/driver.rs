@@ -28,11 +28,13 @@ use super::names::Names;
 use super::outbox::Outbox;
 use super::ports;
 use super::reach::{self, Routes};
+use super::watch::Watch;
 use super::{
     Channel, DialFailure, Errand, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, Pacing, RequestFailure,
     StartError, frame_max_bytes, limits,
 };
 
+mod change;
 mod inbound;
 
 /// A request of a peer that the engine has not answered.
@@ -64,6 +66,9 @@ pub(super) struct SwarmLoop {
     /// The addresses that the user typed last. They may be on this machine.
     expected: Vec<String>,
     routes: Routes,
+    watch: Watch,
+    /// Doubted links with a request of a session, and when each is given up unless it answers.
+    on_trial: HashMap<Link, Instant>,
     listening: Vec<(ListenerId, Multiaddr)>,
     requests: HashMap<(Channel, OutboundRequestId), (Errand, Link)>,
     open: HashMap<Exchange, Open>,
@@ -113,6 +118,8 @@ impl SwarmLoop {
             listens_locally,
             expected: Vec::new(),
             routes: Routes::now(),
+            watch: Watch::new(Instant::now()),
+            on_trial: HashMap::new(),
             listening: Vec::new(),
             requests: HashMap::new(),
             open: HashMap::new(),
@@ -152,11 +159,16 @@ impl SwarmLoop {
         if self.sweep_at.is_none() && self.links.need_a_sweep() {
             self.sweep_at = Some(Instant::now() + (self.pacing.stranger_idle / 4).min(Duration::from_secs(5)));
         }
-        self.sweep_at.into_iter().chain(self.dialling.next_at()).chain(self.closing.values().copied()).min()
+        let timers = [self.sweep_at, self.dialling.next_at(), self.look_at()].into_iter().flatten();
+        timers.chain(self.closing.values().chain(self.on_trial.values()).copied()).min()
     }
 
     fn on_clock(&mut self) {
         let now = Instant::now();
+        if self.look_at().is_some() {
+            self.look_for_change(now);
+        }
+        self.give_up_silent_links(now);
         self.dial_due(now);
         for (link, _) in self.closing.extract_if(|_, at| *at <= now) {
             if let Some((peer, _)) = self.links.of_link(link) {
@@ -181,12 +193,13 @@ impl SwarmLoop {
             NetworkCommand::Dial { errand, addresses } => {
                 self.poll_routes();
                 let now = Instant::now();
-                let is_expected = addresses.iter().any(|address| self.expected.contains(address));
-                let we_are_local = is_expected || self.is_local() || self.routes.lead_nowhere();
-                match self.dialling.begin(errand, &addresses, we_are_local, now) {
-                    Ok(()) => self.dial_due(now),
-                    Err(reason) => self.outbox.must(NetworkEvent::DialFailed { errand, reason }),
+                // A change that came before this dial is no reason to repeat it, or to doubt its link.
+                self.look_for_change(now);
+                let we_are_local = self.may_dial_itself()(&addresses);
+                if let Err(reason) = self.dialling.begin(errand, &addresses, we_are_local, now) {
+                    self.dial_failed(errand, reason);
                 }
+                self.dial_due(now);
             }
             NetworkCommand::Request { errand, link, channel, bytes } => {
                 if let Err(reason) = self.request(errand, link, channel, bytes) {
@@ -233,6 +246,17 @@ impl SwarmLoop {
         self.dials_itself || self.listens_locally
     }
 
+    /// The test of whether a dial of some addresses may lead to this machine.
+    fn may_dial_itself(&self) -> impl Fn(&[String]) -> bool + use<> {
+        let (always, expected) = (self.is_local() || self.routes.lead_nowhere(), self.expected.clone());
+        move |addresses| always || addresses.iter().any(|address| expected.contains(address))
+    }
+
+    fn dial_failed(&mut self, errand: Errand, reason: DialFailure) {
+        self.watch.failed(Instant::now());
+        self.outbox.must(NetworkEvent::DialFailed { errand, reason });
+    }
+
     fn listen_instead(&mut self, addresses: &[String]) -> Result<(), StartError> {
         if !self.listens_locally {
             // Others reach us as soon as this machine has a network.
@@ -261,12 +285,15 @@ impl SwarmLoop {
     /// Hands every name to the resolver, and every address that is due to libp2p.
     fn dial_due(&mut self, now: Instant) {
         for (errand, reason) in self.dialling.take_hopeless(now) {
-            self.outbox.must(NetworkEvent::DialFailed { errand, reason });
+            self.dial_failed(errand, reason);
         }
         for name in self.dialling.open_names() {
             self.names.ask(name.clone());
         }
         while let Some((errand, address)) = self.dialling.due(now) {
+            if let Some(destination) = reach::ip(&address) {
+                self.watch.dialling(destination);
+            }
             let options = DialOpts::unknown_peer_id().address(address).allocate_new_port().build();
             let connection = options.connection_id();
             self.dialling.started(errand, connection);
@@ -274,7 +301,7 @@ impl SwarmLoop {
             if let Err(error) = self.swarm.dial(options)
                 && let Some(reason) = self.dialling.failed(errand, connection, dial_failure(&error), now)
             {
-                self.outbox.must(NetworkEvent::DialFailed { errand, reason });
+                self.dial_failed(errand, reason);
             }
         }
     }
@@ -297,6 +324,9 @@ impl SwarmLoop {
         }
         state.requests += 1;
         state.used = Instant::now();
+        if state.is_doubted && channel == Channel::Session {
+            self.on_trial.entry(link).or_insert(state.used + limits::DOUBTED_ANSWER);
+        }
         let request = self.exchanges(channel).request(&peer, bytes);
         self.requests.insert((channel, request), (errand, link));
         Ok(())

@@ -133,6 +133,17 @@ pub const DIAL_ADDRESSES: usize = 8;
 /// How long the better address has before the next one is tried beside it.
 pub const DIAL_STAGGER: Duration = Duration::from_millis(300);
 
+/// How often the machine's addresses and routes are polled. With the engine's wait of up to a second, a dial follows a
+/// change within two.
+pub const WATCH_INTERVAL: Duration = Duration::from_secs(1);
+/// How long they are polled after a failure: a little more than the engine's longest wait between two dials.
+pub const WATCH_AFTER_FAILURE: Duration = Duration::from_secs(330);
+/// Dialled addresses whose own routes are polled, at four system calls each.
+pub const WATCHED_DESTINATIONS: usize = 64;
+/// How long a link from before a change has to answer a request of a session. A new dial then still fits into five
+/// seconds.
+pub const DOUBTED_ANSWER: Duration = Duration::from_millis(1500);
+
 /// Commands waiting for the driver.
 pub const COMMANDS_WAITING: usize = 256;
 /// Events the driver keeps when the engine does not take them; past it no stranger is let in.
@@ -260,6 +271,10 @@ mod tests {
         HINTS_ALL_PER_SECOND ["hints/s"] "strangers with many are silenced": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
         HINTS_HEAVY ["hints"] "silenced while too many come": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
         FLOOD_SILENCE ["ms"] "heard again": "a_silenced_peer_is_heard_again_when_its_time_is_over";
+        WATCH_INTERVAL ["ms"] "a look": "a_change_is_seen_at_the_next_look_and_not_before";
+        WATCH_AFTER_FAILURE ["ms"] "no more looks": "the_network_is_watched_only_while_something_waits_for_it";
+        WATCHED_DESTINATIONS ["addresses"] "the oldest is forgotten": "the_routes_of_the_latest_destinations_are_watched";
+        DOUBTED_ANSWER ["ms"] "LinkDown": "after_a_change_a_link_that_does_not_answer_is_given_up_and_others_stay";
         COMMANDS_WAITING ["commands"] "the engine waits": "commands_wait_in_a_channel_that_ends";
         EVENTS_KEPT ["events"] "no stranger is let in": "the_number_of_kept_events_is_told";
         SHUTDOWN_LINGER ["ms"] "the connection closes": "a_shutdown_flushes_the_last_answer_and_declines_the_rest";
@@ -274,6 +289,7 @@ mod tests {
         include_str!("behaviour.rs"),
         include_str!("codec.rs"),
         include_str!("dialling.rs"),
+        include_str!("driver/change.rs"),
         include_str!("gossip.rs"),
         include_str!("links.rs"),
         include_str!("names.rs"),
@@ -284,6 +300,7 @@ mod tests {
         include_str!("tests/muxer.rs"),
         include_str!("tests/seats.rs"),
         include_str!("tests/windows.rs"),
+        include_str!("watch.rs"),
     ];
 
     #[test]

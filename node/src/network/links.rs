@@ -24,6 +24,8 @@ pub(super) struct LinkState {
     pub(super) used: Instant,
     /// Our last answer in a pairing may be on its way until then.
     pub(super) lingers_until: Option<Instant>,
+    /// Our network changed, and the peer has not been heard since.
+    pub(super) is_doubted: bool,
     pub(super) hints: Bucket,
     pub(super) asks: Bucket,
     /// A flooding peer is muted until then.
@@ -58,6 +60,7 @@ impl Links {
             exchanges: 0,
             used: now,
             lingers_until: None,
+            is_doubted: false,
             hints: Bucket::full(limits::HINTS_BURST, limits::HINTS_PER_SECOND, now),
             asks: Bucket::full(limits::STRANGER_REQUESTS_BURST, limits::STRANGER_REQUESTS_PER_SECOND, now),
             silent_until: None,
@@ -81,6 +84,13 @@ impl Links {
     pub(super) fn of_link(&mut self, link: Link) -> Option<(PeerId, &mut LinkState)> {
         let peer = *self.by_link.get(&link)?;
         self.by_peer.get_mut(&peer).map(|state| (peer, state))
+    }
+
+    /// Our network changed, so any link may be dead.
+    pub(super) fn doubt_all(&mut self) {
+        for state in self.by_peer.values_mut() {
+            state.is_doubted = true;
+        }
     }
 
     /// Whether any link has a timer running.

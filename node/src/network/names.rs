@@ -16,8 +16,10 @@ use super::limits;
 /// The lookups under way.
 #[derive(Default)]
 pub(super) struct Names {
-    lookups: FuturesUnordered<BoxFuture<'static, (String, Vec<IpAddr>)>>,
+    lookups: FuturesUnordered<BoxFuture<'static, (u64, String, Vec<IpAddr>)>>,
     asked: HashSet<String>,
+    /// How often our network has changed. Each lookup carries the count at its start.
+    changes: u64,
 }
 
 impl Names {
@@ -26,18 +28,29 @@ impl Names {
         if self.lookups.len() >= limits::LOOKUPS_AT_ONCE || !self.asked.insert(name.clone()) {
             return;
         }
+        let changes = self.changes;
         self.lookups.push(Box::pin(async move {
             let found = tokio::net::lookup_host((name.as_str(), 0)).await.into_iter().flatten();
             let found = first_of_each_family(found.map(|address| address.ip()));
-            (name, found)
+            (changes, name, found)
         }));
+    }
+
+    /// Disregards the lookups under way, which asked on a network that is gone.
+    pub(super) fn start_over(&mut self) {
+        self.changes += 1;
+        self.asked.clear();
     }
 
     /// The next name whose lookup ended, with its addresses; none if it failed. Dropping this future loses nothing.
     pub(super) async fn next(&mut self) -> (String, Vec<IpAddr>) {
-        let Some((name, found)) = self.lookups.next().await else { return std::future::pending().await };
-        self.asked.remove(&name);
-        (name, found)
+        while let Some((changes, name, found)) = self.lookups.next().await {
+            if changes == self.changes {
+                self.asked.remove(&name);
+                return (name, found);
+            }
+        }
+        std::future::pending().await
     }
 }
 
@@ -68,6 +81,17 @@ mod tests {
             names.ask(format!("{number}.example"));
         }
         assert_eq!(names.lookups.len(), limits::LOOKUPS_AT_ONCE);
+    }
+
+    #[tokio::test]
+    async fn a_lookup_from_before_a_change_is_neither_waited_for_nor_believed() {
+        let mut names = Names::default();
+        names.asked.insert("192.0.2.1".to_owned());
+        names.lookups.push(Box::pin(async { (0, "192.0.2.1".to_owned(), Vec::new()) }));
+        names.start_over();
+        names.ask("192.0.2.1".to_owned());
+        assert_eq!(names.lookups.len(), 2);
+        assert_eq!(names.next().await.1, [IpAddr::from([192, 0, 2, 1])]);
     }
 
     #[test]

@@ -119,6 +119,22 @@ pub(super) fn may_be_dialled(address: IpAddr, port: u16, we_are_local: bool) -> 
     }
 }
 
+/// The source addresses of the default routes.
+pub(super) fn ways_out() -> Vec<IpAddr> {
+    // These are documentation addresses, for which no machine has a route of their own.
+    let far = [IpAddr::from([198, 51, 100, 1]), IpAddr::from([0x2001, 0xdb8, 0, 0, 0, 0, 0, 1])];
+    far.into_iter().filter_map(source_for).collect()
+}
+
+/// The address from which we would call this one; none without a route. Connecting a UDP socket selects a route and
+/// sends nothing.
+pub(super) fn source_for(destination: IpAddr) -> Option<IpAddr> {
+    let any = if destination.is_ipv4() { IpAddr::from(Ipv4Addr::UNSPECIFIED) } else { Ipv6Addr::UNSPECIFIED.into() };
+    let socket = UdpSocket::bind((any, 0)).ok()?;
+    socket.connect((destination, 9)).ok()?;
+    Some(socket.local_addr().ok()?.ip())
+}
+
 /// This machine's routing information.
 #[derive(Default, PartialEq)]
 pub(super) struct Routes {
@@ -131,14 +147,7 @@ pub(super) struct Routes {
 impl Routes {
     /// Asks the system for the current state.
     pub(super) fn now() -> Self {
-        // These are documentation addresses. Connecting a UDP socket selects a route and sends nothing.
-        let out =
-            [("0.0.0.0:0", "198.51.100.1:9"), ("[::]:0", "[2001:db8::1]:9")].into_iter().filter_map(|(own, there)| {
-                let socket = UdpSocket::bind(own).ok()?;
-                socket.connect(there).ok()?;
-                Some(socket.local_addr().ok()?.ip())
-            });
-        Self { out: out.collect(), tunnels: on_interfaces(libc::IFF_POINTOPOINT) }
+        Self { out: ways_out(), tunnels: on_interfaces(libc::IFF_POINTOPOINT) }
     }
 
     /// Whether there is no default route.

@@ -255,6 +255,25 @@ fn each_address_of_a_peer_has_the_first_turn_until_one_leads_to_it() {
 }
 
 #[test]
+fn a_change_of_the_network_ends_the_wait_for_the_next_call() {
+    let (mut ours, mut peer) = with_one(Side::Inviter);
+    let profile = peer.step(|_, relationship| relationship.their_profile);
+    let found = Profile { addresses: vec!["/ip4/192.0.2.7/tcp/4001".to_owned()], ..profile };
+    peer.claims(&mut ours, &Body::Profile(found), None).unwrap();
+    ours.loses(&peer);
+    let calls_after = |ours: &mut Ours, seconds| {
+        ours.late += Duration::from_secs(seconds);
+        let dial = |effect| if let Effect::Dial { errand, .. } = effect { Some(errand) } else { None };
+        let errand = ours.takes(Event::Tick).effects.into_iter().find_map(dial);
+        errand.map(|errand| ours.takes(Event::DialFailed { errand })).is_some()
+    };
+    assert!((0..10).all(|_| calls_after(&mut ours, 600)));
+    assert!(!calls_after(&mut ours, 1));
+    ours.takes(Event::NetworkChanged);
+    assert!(calls_after(&mut ours, 1));
+}
+
+#[test]
 fn a_node_subscribes_to_all_mailboxes_or_none_whoever_its_peers_are() {
     for (kind, mailboxes) in [(NodeKind::Vendor, hint::MAILBOXES), (NodeKind::Person, 0)] {
         let (mut ours, _) = with_one(Side::Inviter);

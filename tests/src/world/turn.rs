@@ -306,6 +306,7 @@ fn in_words(event: &Event) -> String {
         Event::Command { ticket, .. } => format!("command {}", ticket.0),
         Event::Tick => "a tick".to_owned(),
         Event::Listening { addresses } => format!("its addresses {addresses:?}"),
+        Event::NetworkChanged => "a change of its network".to_owned(),
         Event::LinkUp { link, errand } => format!("link {link} up for {errand:?}"),
         Event::LinkDown { link } => format!("link {link} down"),
         Event::DialFailed { errand } => format!("failed dial {errand}"),

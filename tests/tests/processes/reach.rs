@@ -192,3 +192,43 @@ fn an_invitation_is_accepted_inside_a_mail_a_sentence_and_a_link() {
         }
     }
 }
+
+/// A person notices that her network is back although she listens on loopback, and her revocation leaves. Both are
+/// lines of the shell, in which `NET` stands for the first three numbers of her address.
+fn a_revocation_waits_through(outage: &str, end: &str) {
+    let Some(network) = Network::new(2) else { return };
+    let net = network.address(0).rsplit_once('.').unwrap().0.to_owned();
+    let world = World::new(Engine::Sled);
+    let (mut alice, mut shop) = (person(&world, &network, 0), vendor(&world, &network, 1));
+    // A dead TCP connection stays for a minute, where QUIC's ends by itself.
+    shop.listen.retain(|address| address.contains("/tcp/"));
+    alice.environment.push(("ALLOD_LOG".to_owned(), "debug".to_owned()));
+    alice.start();
+    shop.start();
+    let names = pair(&shop, &alice);
+    lend(&alice, &shop, &names);
+    network.on(0, &outage.replace("NET", &net));
+    alice.does("revoke shop --yes");
+    let said = |what: &str| alice.daemon_said().matches(what).count();
+    until("she gave the link up and calls in vain", 20, || said("a dial came to nothing") > 0);
+    assert_eq!(shop.reads(CITY, &names.scanner).unwrap(), "Paris");
+    let changes = said("the network changed");
+    network.on(0, &end.replace("NET", &net));
+    until("she notices", 20, || said("the network changed") > changes);
+    shop.awaits_refusal(CITY, &names.scanner, "revoked");
+}
+
+#[test]
+fn a_revocation_leaves_when_the_interface_is_up_again() {
+    a_revocation_waits_through("ip link set eth0 down", "ip link set eth0 up");
+}
+
+#[test]
+fn a_revocation_leaves_when_there_is_an_address_again() {
+    a_revocation_waits_through("ip addr del NET.1/24 dev eth0", "ip addr add NET.9/24 dev eth0");
+}
+
+#[test]
+fn a_revocation_leaves_when_there_is_a_route_again() {
+    a_revocation_waits_through("ip route del NET.0/24", "ip route add NET.0/24 dev eth0");
+}

@@ -14,6 +14,7 @@ impl fmt::Display for Event<'_> {
             Event::Command { ticket, command } => write!(f, "command {} {}", ticket.0, name(command)),
             Event::Tick => f.write_str("tick"),
             Event::Listening { addresses } => write!(f, "listening at {} addresses", addresses.len()),
+            Event::NetworkChanged => f.write_str("network changed"),
             Event::LinkUp { link, errand } => write!(f, "link {link} up {errand:?}"),
             Event::LinkDown { link } => write!(f, "link {link} down"),
             Event::DialFailed { errand } => write!(f, "errand {errand}: dial failed"),

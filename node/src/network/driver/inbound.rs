@@ -39,7 +39,7 @@ impl SwarmLoop {
                     && let Some(reason) =
                         self.dialling.failed(errand, connection_id, dial_failure(&error), Instant::now())
                 {
-                    self.outbox.must(NetworkEvent::DialFailed { errand, reason });
+                    self.dial_failed(errand, reason);
                 }
             }
             SwarmEvent::NewListenAddr { listener_id, address } => {
@@ -105,7 +105,7 @@ impl SwarmLoop {
         }
     }
 
-    fn on_closed(&mut self, peer: PeerId) {
+    pub(super) fn on_closed(&mut self, peer: PeerId) {
         let Some(state) = self.links.remove(&peer) else { return };
         let exchanges: Vec<Exchange> =
             self.open.iter().filter(|(_, open)| open.link == state.link).map(|(exchange, _)| *exchange).collect();
@@ -122,9 +122,14 @@ impl SwarmLoop {
             rr::Event::Message {
                 peer, message: rr::Message::Request { request_id, request, channel: reply }, ..
             } => {
+                self.heard_from(&peer);
                 self.on_request(peer, channel, request_id, request, reply);
             }
-            rr::Event::Message { message: rr::Message::Response { request_id, response }, .. } => {
+            rr::Event::Message { peer, message: rr::Message::Response { request_id, response }, .. } => {
+                self.heard_from(&peer);
+                if matches!(response, Frame::Refused) {
+                    self.watch.failed(Instant::now());
+                }
                 let Some(errand) = self.settle(channel, request_id) else { return };
                 let failed = |reason| NetworkEvent::Failed { errand, reason };
                 self.outbox.must(match response {
@@ -137,6 +142,7 @@ impl SwarmLoop {
             }
             rr::Event::OutboundFailure { request_id, error, .. } => {
                 let Some(errand) = self.settle(channel, request_id) else { return };
+                self.watch.failed(Instant::now());
                 let reason = match error {
                     OutboundFailure::DialFailure => RequestFailure::Gone,
                     OutboundFailure::Timeout => RequestFailure::Timeout,
