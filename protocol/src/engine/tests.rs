@@ -69,6 +69,9 @@ fn a_node_that_listens_everywhere_names_addresses_that_others_can_dial() {
     assert_eq!(named(&[&line, &world]), [world]);
     let [first, second] = [7, 8].map(|host| format!("/ip4/192.0.2.{host}/tcp/4001"));
     let quic = "/ip4/192.0.2.7/udp/4001/quic-v1".to_owned();
+    let [six, name] = ["ip6/2001:db8::7", "dns/shop.example"].map(|host| format!("/{host}/tcp/4001"));
+    assert_eq!(named(&[&first, &second, &six, &name, &quic]), [quic.clone(), first.clone(), six, name]);
+    assert_eq!(named(&[&first, &second]), [first.clone(), second.clone()]);
     assert_eq!(named(&[&first, &second, &quic]), [quic, first], "one of each kind: either may be blocked");
 }
 
@@ -249,6 +252,25 @@ fn each_address_of_a_peer_has_the_first_turn_until_one_leads_to_it() {
         }
     }
     assert_eq!(tried, [private.clone(), private.clone(), public.clone(), public, private]);
+}
+
+#[test]
+fn a_change_of_the_network_ends_the_wait_for_the_next_call() {
+    let (mut ours, mut peer) = with_one(Side::Inviter);
+    let profile = peer.step(|_, relationship| relationship.their_profile);
+    let found = Profile { addresses: vec!["/ip4/192.0.2.7/tcp/4001".to_owned()], ..profile };
+    peer.claims(&mut ours, &Body::Profile(found), None).unwrap();
+    ours.loses(&peer);
+    let calls_after = |ours: &mut Ours, seconds| {
+        ours.late += Duration::from_secs(seconds);
+        let dial = |effect| if let Effect::Dial { errand, .. } = effect { Some(errand) } else { None };
+        let errand = ours.takes(Event::Tick).effects.into_iter().find_map(dial);
+        errand.map(|errand| ours.takes(Event::DialFailed { errand })).is_some()
+    };
+    assert!((0..10).all(|_| calls_after(&mut ours, 600)));
+    assert!(!calls_after(&mut ours, 1));
+    ours.takes(Event::NetworkChanged);
+    assert!(calls_after(&mut ours, 1));
 }
 
 #[test]
