@@ -94,9 +94,10 @@ pub fn consent(yes: bool) -> Consent {
     }
 }
 
-/// Asks yes or no; an empty answer is no.
+/// Asks yes or no; an empty answer is no. Nothing is asked if what came before the question has reached nobody.
 pub async fn confirm(session: &Session, id: &str, facts: &Facts) -> Done<bool> {
     let screen = &session.screen;
+    screen.still_read().map_err(|_| Ending::failed(Code::Failed, "cli-question-unseen", Facts::none()))?;
     let question = format!("{} {} ", screen.text(id, facts), screen.word("ask-yes-no"));
     loop {
         let answer = line(question.clone()).await?.trim().to_lowercase();

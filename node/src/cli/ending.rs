@@ -31,7 +31,7 @@ pub enum Ending {
     Interrupted,
     /// The system ended the command, with this exit code.
     Terminated(u8),
-    /// Nobody reads our output any more: `allod list | head`. Not a failure, and nothing to say.
+    /// Nobody reads a command that only shows something: `allod list | head`. Not a failure, and nothing to say.
     PipeClosed,
 }
 
@@ -173,11 +173,10 @@ impl From<NodeFailure> for Ending {
     }
 }
 
-/// Our own output failed: quiet if nobody reads it, two lines if the disk behind it is full.
+/// Our own output failed, as when the disk behind it is full.
 impl From<io::Error> for Ending {
     fn from(error: io::Error) -> Self {
         match error.kind() {
-            io::ErrorKind::BrokenPipe => Self::PipeClosed,
             io::ErrorKind::Interrupted => Self::Interrupted,
             _ => Self::failed(Code::Failed, "cli-output-failed", Facts::none().text("why", error.to_string())),
         }

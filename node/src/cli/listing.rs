@@ -70,6 +70,7 @@ impl<'a> Pages<'a> {
         while let Some(items) = self.next().await? {
             any |= !items.is_empty();
             screen.table(screen.table_of(items.iter().map(|item| row(screen, item)).collect::<Done<_>>()?))?;
+            screen.still_read()?;
         }
         if !any {
             screen.say(empty, &Facts::none())?;
@@ -92,6 +93,7 @@ impl<'a> Pages<'a> {
                 separator = ",";
             }
             self.session.screen.write(std::mem::take(&mut text).as_bytes())?;
+            self.session.screen.still_read()?;
         }
         let next = self.rest().map(|next| format!(",\"next\":{}", json!(next))).unwrap_or_default();
         self.session.screen.print(&format!("{text}]{next}}}"))

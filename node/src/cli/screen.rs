@@ -3,8 +3,14 @@
 //! One value decides how: JSON or text, which language, whether there is a terminal and how wide it is, whether colour may be used, and
 //! whether the reader asked for text that a screen reader can follow (`ALLOD_ACCESSIBLE`, `ACCESSIBLE`, `TERM=dumb`): no boxes, no
 //! redraws, tables as `name: value` lines.
+//!
+//! A reader that goes away ends no command by itself, since exit 0 has to mean that the command was done. A command that only
+//! shows something, or whose output must be seen, asks [`Screen::still_read`].
 
-use std::io::{self, IsTerminal, Write};
+use std::{
+    io::{self, IsTerminal, Write},
+    sync::atomic::{AtomicBool, Ordering},
+};
 
 use allod_protocol::{id::abridged, purpose::Purpose, time::Timestamp};
 use comfy_table::{Attribute, Cell, ColumnConstraint, ContentArrangement, Table as Drawn, Width, presets};
@@ -17,6 +23,7 @@ use super::{
     ending::{Done, Ending},
 };
 use crate::{
+    daemon::hygiene,
     messages::{Facts, Lang, Messages, plain},
     time_text,
 };
@@ -42,6 +49,8 @@ pub struct Screen {
     /// Columns of the terminal that stdout is; none for a pipe or a file, which is never wrapped.
     columns: Option<u16>,
     zone: TimeZone,
+    /// Whether stdout was closed from the start, or its reader has gone.
+    is_unread: AtomicBool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -127,6 +136,7 @@ impl Screen {
             colour: io::stdout().is_terminal() && !named("NO_COLOR") && !dumb,
             columns,
             zone: TimeZone::system(),
+            is_unread: hygiene::began_without_stdout().into(),
         }
     }
 
@@ -230,16 +240,26 @@ impl Screen {
 
     /// A line on stdout, at once.
     pub fn print(&self, line: &str) -> Done {
-        let mut out = io::stdout().lock();
-        writeln!(out, "{line}")?;
-        out.flush().map_err(Ending::from)
+        self.put(|out| writeln!(out, "{line}"))
     }
 
     /// Bytes on stdout, at once.
     pub fn write(&self, bytes: &[u8]) -> Done {
+        self.put(|out| out.write_all(bytes))
+    }
+
+    fn put(&self, write: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Done {
         let mut out = io::stdout().lock();
-        out.write_all(bytes)?;
-        out.flush().map_err(Ending::from)
+        match write(&mut out).and_then(|()| out.flush()) {
+            Err(error) if error.kind() == io::ErrorKind::BrokenPipe => self.is_unread.store(true, Ordering::Relaxed),
+            written => written?,
+        }
+        Ok(())
+    }
+
+    /// Fails with [`Ending::PipeClosed`] if some of stdout has reached nobody.
+    pub fn still_read(&self) -> Done {
+        if self.is_unread.load(Ordering::Relaxed) { Err(Ending::PipeClosed) } else { Ok(()) }
     }
 
     /// A sentence on stdout.
@@ -364,7 +384,15 @@ mod tests {
 
     fn screen(layout: Layout, columns: Option<u16>) -> Screen {
         let messages = Messages::of(Lang::English);
-        Screen { form: Form::Text, messages, layout, colour: false, columns, zone: TimeZone::UTC }
+        Screen {
+            form: Form::Text,
+            messages,
+            layout,
+            colour: false,
+            columns,
+            zone: TimeZone::UTC,
+            is_unread: false.into(),
+        }
     }
 
     fn table(screen: &Screen) -> Table {

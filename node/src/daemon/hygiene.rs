@@ -138,6 +138,27 @@ pub fn survive_file_limits() {
     unsafe { libc::signal(libc::SIGXFSZ, libc::SIG_IGN) };
 }
 
+/// Whether the process was started with its stdout closed.
+static WITHOUT_STDOUT: AtomicBool = AtomicBool::new(false);
+
+/// The loader calls this before the standard library puts `/dev/null` in the place of a closed stdout.
+#[cfg(target_os = "linux")]
+#[used]
+#[unsafe(link_section = ".init_array")]
+static LOOK_AT_STDOUT: extern "C" fn() = {
+    extern "C" fn look() {
+        // SAFETY: it only asks for a descriptor's flags, and takes no pointer.
+        WITHOUT_STDOUT.store(unsafe { libc::fcntl(libc::STDOUT_FILENO, libc::F_GETFD) } == -1, Ordering::Relaxed);
+    }
+    look
+};
+
+/// Whether stdout was closed at the start, as by `>&-`. Writes to it succeed all the same.
+#[must_use]
+pub fn began_without_stdout() -> bool {
+    WITHOUT_STDOUT.load(Ordering::Relaxed)
+}
+
 /// The terminal, and its settings from before a hidden prompt.
 static TERMINAL: OnceLock<(File, libc::termios)> = OnceLock::new();
 /// Whether a hidden prompt is open.

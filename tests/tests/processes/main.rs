@@ -41,3 +41,4 @@ mod strangers;
 mod tables;
 mod taking_back;
 mod terms;
+mod unread;

@@ -39,8 +39,11 @@ pub async fn watch(session: &Session, args: WatchArgs) -> Done {
             }
             screen.print(&words)?;
         }
-        if args.until.as_deref().is_some_and(|name| event.event == name) {
-            return Ok(());
+        match &args.until {
+            Some(name) if event.event == *name => return Ok(()),
+            // Exit 0 says that the event came, whether or not anybody reads along.
+            Some(_) => {}
+            None => screen.still_read()?,
         }
     }
     Err(Ending::failed(Code::NotRunning, "cli-node-stopped", Facts::none()))

@@ -41,7 +41,11 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
     let mut pages = Pages::new(session, url, &Page::default());
     let Some(to) = args.to else {
         let mut out = io::stdout();
-        let records = write_document(session, format, &mut pages, &mut out, |error| error.into()).await?;
+        let failed = |error: io::Error| match error.kind() {
+            io::ErrorKind::BrokenPipe => Ending::PipeClosed,
+            _ => error.into(),
+        };
+        let records = write_document(session, format, &mut pages, &mut out, failed).await?;
         say_if_nothing(session, records);
         return Ok(());
     };

@@ -90,6 +90,7 @@ async fn follow(session: &Session, url: &Url, page: &Page) -> Done {
                     if screen.is_json() { screen.json(json)? } else { show_line(screen, &entry)? }
                 }
             }
+            screen.still_read()?;
             match answer.next.as_deref() {
                 Some(next) if Some(next) != cursor.as_deref() => cursor = Some(next.to_owned()),
                 _ => break,

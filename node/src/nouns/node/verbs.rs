@@ -64,6 +64,7 @@ pub async fn init(session: &Session, args: InitArgs) -> Done {
         // If the phrase can't be printed, no home is made.
         let unseen = || Ending::failed(Code::Failed, "cli-phrase-unseen", Facts::none().text("home", &home));
         show_new(screen, made, args.kind, &home, if args.no_passphrase { "init-phrase-alone" } else { "init-phrase" })
+            .and_then(|()| screen.still_read())
             .map_err(|_| unseen())
     })
 }

@@ -61,6 +61,8 @@ ask-invitation = Invitation (the text that begins with ALLOD:):{" "}
 ask-invitation-rest = The end is missing. The rest of it:{" "}
 invite-how = Show this to the other person, or send it. They type: allod accept
     It works until { $expires }, while this command runs.
+invite-unseen = The invitation could not be shown, because the output is closed. It was withdrawn.
+    .try = allod invite, with its output on the screen or in a file
 invite-too-small = This window is too small for the QR code: allod invite --png FILE
 invite-here = Nobody outside this computer can use this code.
 invite-ways = Do you want to

@@ -61,6 +61,8 @@ ask-invitation = Invitation (le texte qui commence par ALLOD:) :{" "}
 ask-invitation-rest = La fin manque. La suite :{" "}
 invite-how = Montrez ceci à l’autre personne, ou envoyez-le-lui. Elle tapera : allod accept
     Valable jusqu’au { $expires }, tant que cette commande tourne.
+invite-unseen = L’invitation n’a pas pu s’afficher : la sortie est fermée. Elle a été retirée.
+    .try = allod invite, avec sa sortie à l’écran ou dans un fichier
 invite-too-small = Cette fenêtre est trop petite pour le code QR : allod invite --png FICHIER
 invite-here = Personne ne peut utiliser ce code depuis un autre ordinateur.
 invite-ways = Voulez-vous

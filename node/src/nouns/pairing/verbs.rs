@@ -65,10 +65,9 @@ pub async fn invite(session: &Session, args: InviteArgs) -> Done {
     let answer: InvitedJson = answers::read(&session.post(&Url::new("/v1/invitations"), request).await?)?;
     let id = forms::text(&answer.id);
     give_up_on_interrupt(session, &id);
-    if let Err(ending) = show_invitation(session, &args, &answer, for_here) {
-        crate::cli::give_up(session).await;
-        return Err(ending);
-    }
+    let unseen = |_| Ending::failed(Code::Failed, "invite-unseen", Facts::none());
+    let shown = show_invitation(session, &args, &answer, for_here);
+    or_give_up(session, shown.and_then(|()| session.screen.still_read().map_err(unseen))).await?;
     let view = await_stage(session, &id, "open", None).await?;
     compare(session, &id, view, consent).await
 }
@@ -106,6 +105,14 @@ async fn choose_way(session: &Session) -> Done<Way> {
 fn give_up_on_interrupt(session: &Session, id: &str) {
     let url = Url::new("/v1/pairings").part(id).word("confirm");
     session.on_interrupt.replace(Some((url, json!({ "same": false }))));
+}
+
+/// A failure on this screen is a no as well.
+async fn or_give_up<T>(session: &Session, done: Done<T>) -> Done<T> {
+    if done.is_err() {
+        crate::cli::give_up(session).await;
+    }
+    done
 }
 
 fn show_invitation(session: &Session, args: &InviteArgs, answer: &InvitedJson, for_here: bool) -> Done {
@@ -266,11 +273,12 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
     let screen = &session.screen;
     let url = Url::new("/v1/pairings").part(id).word("confirm");
     if view.stage == "comparing" {
-        show_words(screen, &view, consent)?;
+        or_give_up(session, show_words(screen, &view, consent)).await?;
         if consent == Consent::Asked {
             screen.note(&introduced(session, "pairing-with", &view).await);
         }
-        let same = consent == Consent::Given || asking::confirm(session, "pairing-ask", &Facts::none()).await?;
+        let same = consent == Consent::Given
+            || or_give_up(session, asking::confirm(session, "pairing-ask", &Facts::none()).await).await?;
         let answer = session.post(&url, json!({ "same": same })).await;
         if !same {
             return Err(Refusal::WordsDiffer {}.into());
