@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use super::home;
 
 /// The largest store that is kept in memory. Larger ones are only read. Bytes.
-const KEPT_MAX_BYTES: u64 = 64 * 1024 * 1024;
+pub(super) const KEPT_MAX_BYTES: u64 = 64 * 1024 * 1024;
 /// The chunk in which files are read, compared and written. Bytes.
 const PIECE_BYTES: usize = 1024 * 1024;
 
@@ -47,16 +47,21 @@ impl Former {
         Ok(Self { dir: dir.to_owned(), files: keep.then_some(files) })
     }
 
+    /// Whether the files can be restored.
+    pub(super) fn holds_files(&self) -> bool {
+        self.files.is_some()
+    }
+
     /// Restores the files as far as the disk allows. It follows another failure, so it ignores its own errors.
-    pub(super) fn restore(self) {
-        let Some(files) = self.files else { return };
+    pub(super) fn restore(&self) {
+        let Some(files) = &self.files else { return };
         for entry in fs::read_dir(&self.dir).into_iter().flatten().flatten() {
             let is_new = files.iter().all(|(path, _)| *path != entry.path());
             if is_new && entry.file_type().is_ok_and(|kind| kind.is_file()) {
                 let _ = fs::remove_file(entry.path());
             }
         }
-        for (path, content) in &files {
+        for (path, content) in files {
             let _ = write_back(path, content);
         }
         let _ = home::sync_directory(&self.dir);

@@ -8,13 +8,14 @@
 //! writes a [`Mark`]. Its commit count is compared with the shutdown note and the [`Tally`], which reveals a truncated log. Its [`Content`]
 //! checksum reveals a gap in the middle. A small store is verified at each open, and a large one in the background after an unclean
 //! shutdown. If an open fails or loses commits, [`Former`] restores the files. Half-written snapshots are deleted first
-//! ([`remove_unfinished_snapshots`]).
+//! ([`remove_unfinished_snapshots`]). A snapshot only saves reading the log, so one that can't be read is dropped too, if the
+//! store then passes all those checks ([`SledStore::recover`]).
 
 use std::cell::Cell;
 use std::fs::{self, File};
 use std::io;
 use std::ops::Bound;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use allod_protocol::store::{Batch, Counted, Row, Store, StoreFault, View};
 
@@ -23,7 +24,7 @@ use super::content::Content;
 use super::former::Former;
 use super::home::Pinned;
 use super::slices::{self, Head};
-use super::tally::Tally;
+use super::tally::{self, Tally};
 use super::{RESERVED_TABLE, damaged, ending, fault_of, home, past_the_lock};
 
 /// Where sled keeps its log, in its directory.
@@ -32,6 +33,10 @@ pub(super) const DATA_FILE: &str = "db";
 /// The prefix of sled's snapshot files, and the suffix of unfinished ones.
 const SNAPSHOT: &str = "snap.";
 const UNFINISHED: &str = ".generating";
+/// A snapshot ends with its length and its CRC-32. Bytes.
+const SNAPSHOT_END_BYTES: usize = 12;
+/// The directory, within the store's, of a copy on which a recovery is tried.
+const TRIAL: &str = "trial";
 
 /// Pages that sled keeps in memory: with 4 or 64 MiB, reads among a million rows differ by less than a sixth. Bytes.
 const CACHE_BYTES: u64 = 16 * 1024 * 1024;
@@ -71,12 +76,57 @@ struct Count {
     content: Content,
 }
 
+/// When the rows of a large store are verified.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Verified {
+    Later,
+    AtOnce,
+}
+
 impl SledStore {
     /// Opens what is in `dir`, or makes it unless it `must_exist`.
     pub(super) fn open(dir: &Path, must_exist: bool) -> Result<Self, StoreFault> {
         let former = Former::read(dir).map_err(|error| fault_of(&error))?;
+        match Self::open_or_restore(dir, must_exist, Verified::Later, &former) {
+            Err(damage @ StoreFault::Damaged { .. }) => match Self::recover(dir, &former) {
+                Ok(Some(store)) => Ok(store),
+                Ok(None) | Err(StoreFault::Damaged { .. }) => Err(damage),
+                // A disk that is too full for the attempt is no reason to send anybody to a backup.
+                Err(fault) => Err(fault),
+            },
+            opened => opened,
+        }
+    }
+
+    /// Opens the store without its unreadable snapshots, if it has any, and if a count of commits can prove that nothing
+    /// is lost. After a failure the files are as they were.
+    fn recover(dir: &Path, former: &Former) -> Result<Option<Self>, StoreFault> {
+        let io = |error: io::Error| fault_of(&error);
+        let unreadable = unreadable_snapshots(dir).map_err(io)?;
+        let is_counted = ending::read(dir).map_err(io)?.is_some() || tally::at_least(dir).map_err(io)? > 0;
+        if unreadable.is_empty() || !is_counted {
+            return Ok(None);
+        }
+        if !former.holds_files() {
+            let trial = dir.join(TRIAL);
+            let tried = copy_without(dir, &unreadable, &trial)
+                .map_err(io)
+                .and_then(|()| Self::try_open(&trial, true, Verified::AtOnce, &Cell::default()).map(drop));
+            let removed = home::remove(&trial).map_err(io);
+            tried.and(removed)?;
+        }
+        unreadable.iter().try_for_each(fs::remove_file).map_err(io).inspect_err(|_| former.restore())?;
+        let store = Self::open_or_restore(dir, true, Verified::AtOnce, former)?;
+        tracing::warn!(
+            files = unreadable.len(),
+            "an unreadable snapshot of the database was removed: all data was read from its log and checked, and nothing is lost"
+        );
+        Ok(Some(store))
+    }
+
+    fn open_or_restore(dir: &Path, must_exist: bool, verified: Verified, former: &Former) -> Result<Self, StoreFault> {
         let elsewhere = Cell::new(false);
-        Self::try_open(dir, must_exist, &elsewhere).inspect_err(|_| {
+        Self::try_open(dir, must_exist, verified, &elsewhere).inspect_err(|_| {
             // If another process has the store open, we changed nothing, and our copy may be stale.
             if !elsewhere.get() {
                 former.restore();
@@ -85,7 +135,7 @@ impl SledStore {
     }
 
     /// `elsewhere` is set if another process has the store open.
-    fn try_open(dir: &Path, must_exist: bool, elsewhere: &Cell<bool>) -> Result<Self, StoreFault> {
+    fn try_open(dir: &Path, must_exist: bool, verified: Verified, elsewhere: &Cell<bool>) -> Result<Self, StoreFault> {
         let place = Pinned::of(dir).map_err(|error| fault_of(&error))?;
         let ended = ending::read(dir).map_err(|error| fault_of(&error))?;
         let tally = Tally::open(dir).map_err(|error| fault_of(&error))?;
@@ -122,7 +172,7 @@ impl SledStore {
         let mut store = Self { db: Some(db), data, place, mark, tally, count: None, health };
         store.health.run(|| store.data.sync_all().map_err(|error| fault_of(&error)))?;
         // This also runs after a clean shutdown, since one failed read can make sled skip part of its log.
-        if store.size_bytes() <= COUNTED_AT_OPEN_MAX_BYTES {
+        if verified == Verified::AtOnce || store.size_bytes() <= COUNTED_AT_OPEN_MAX_BYTES {
             store.check()?;
         } else if ended.is_none() {
             store.count = Some(Count::default());
@@ -331,6 +381,43 @@ fn remove_unfinished_snapshots(dir: &Path) -> io::Result<()> {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         if name.starts_with(SNAPSHOT) && name.ends_with(UNFINISHED) {
             fs::remove_file(&path)?;
+        }
+    }
+    Ok(())
+}
+
+/// The snapshots that sled refuses to read. There are none while the store is open anywhere, since it could not be opened again.
+fn unreadable_snapshots(dir: &Path) -> io::Result<Vec<PathBuf>> {
+    let mut unreadable = Vec::new();
+    let Some(data) = home::if_found(File::open(dir.join(DATA_FILE)))? else { return Ok(unreadable) };
+    if past_the_lock(|| data.try_lock(), |_| true).is_err() {
+        return Ok(unreadable);
+    }
+    for entry in fs::read_dir(dir)? {
+        let entry = entry?;
+        let is_snapshot = entry.file_name().to_string_lossy().starts_with(SNAPSHOT) && entry.file_type()?.is_file();
+        if is_snapshot && !is_whole_snapshot(&fs::read(entry.path())?) {
+            unreadable.push(entry.path());
+        }
+    }
+    Ok(unreadable)
+}
+
+fn is_whole_snapshot(bytes: &[u8]) -> bool {
+    let Some((content, end)) = bytes.split_last_chunk::<SNAPSHOT_END_BYTES>() else { return false };
+    let mut crc = flate2::Crc::new();
+    crc.update(content);
+    !content.is_empty() && end.ends_with(&crc.sum().to_le_bytes())
+}
+
+/// Copies the files of `dir`, except those `left_out`, to a directory that a killed attempt may have left behind.
+fn copy_without(dir: &Path, left_out: &[PathBuf], to: &Path) -> io::Result<()> {
+    home::remove(to)?;
+    home::create_directory(to)?;
+    for entry in fs::read_dir(dir)? {
+        let entry = entry?;
+        if entry.file_type()?.is_file() && !left_out.contains(&entry.path()) {
+            fs::copy(entry.path(), to.join(entry.file_name()))?;
         }
     }
     Ok(())

@@ -27,7 +27,7 @@ impl Tally {
     pub(super) fn open(dir: &Path) -> io::Result<Self> {
         let path = dir.join(FILE);
         let stored = stored(dir)?;
-        let at_least = stored.chunks(SLOT_BYTES).take(2).filter_map(read_slot).max().unwrap_or(0);
+        let at_least = highest(&stored);
         let file = OpenOptions::new().write(true).create(true).truncate(false).mode(0o600).open(&path)?;
         if stored.len() != 2 * SLOT_BYTES {
             // The space is allocated now, since the disk may be full later.
@@ -54,6 +54,15 @@ pub(super) fn counts_nothing(dir: &Path) -> io::Result<bool> {
     // After a crash the file may be short, or have its length but only zeros.
     let is_unwritten = |piece: &[u8]| slot(0).starts_with(piece) || piece.iter().all(|byte| *byte == 0);
     Ok(stored(dir)?.chunks(SLOT_BYTES).all(is_unwritten))
+}
+
+/// How many commits were counted in `dir`, or 0 if the count is missing or damaged.
+pub(super) fn at_least(dir: &Path) -> io::Result<u64> {
+    Ok(highest(&stored(dir)?))
+}
+
+fn highest(stored: &[u8]) -> u64 {
+    stored.chunks(SLOT_BYTES).take(2).filter_map(read_slot).max().unwrap_or(0)
 }
 
 fn stored(dir: &Path) -> io::Result<Vec<u8>> {

@@ -76,6 +76,28 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
     }
 }
 
+#[test]
+fn an_empty_snapshot_of_sled_costs_no_value_and_no_revocation() {
+    let world = World::new(Engine::Sled);
+    let (mut alice, _shop, _) = alice_and_shop(&world);
+    let grant = lent(&alice.does("grant shop contact/me/city --purpose care --yes"));
+    alice.does(&format!("revoke {grant}"));
+    let ends: [fn(&mut Node); 2] = [Node::kill, |alice| drop(alice.stop())];
+    alice.crash();
+    for end in ends {
+        end(&mut alice);
+        let files = fs::read_dir(alice.home.join("store")).unwrap().flatten();
+        for snapshot in files.filter(|file| file.file_name().to_string_lossy().starts_with("snap.")) {
+            fs::write(snapshot.path(), "").unwrap();
+        }
+        alice.start();
+        until("it says what it did", 20, || alice.daemon_said().contains("an unreadable snapshot"));
+        assert_eq!(alice.get("contact/me/city"), "Paris");
+        assert_eq!(alice.does(&format!("grants show {grant}"))["state"], "revoked");
+        assert_eq!(alice.does("log --verify")["ok"], true);
+    }
+}
+
 /// A small file system of its own, which goes with this.
 struct SmallDisk(std::path::PathBuf);
 

@@ -10,6 +10,7 @@ use allod_protocol::store::{Batch, Counted, Store, StoreFault};
 
 use super::damage::{Damage, copy};
 use super::{EngineName, ON_DISK, ended_cleanly, open, put};
+use crate::store::former::KEPT_MAX_BYTES;
 
 /// Commits after the last open: revocations, as it were.
 const LATE: u8 = 40;
@@ -93,6 +94,88 @@ fn a_snapshot_that_a_kill_cut_off_is_no_damage() {
         assert!(!unfinished.exists());
         fs::remove_dir_all(&left).unwrap();
     }
+}
+
+fn snapshot_of(dir: &Path) -> PathBuf {
+    let mut paths = fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path());
+    paths.find(|path| path.file_name().unwrap().to_string_lossy().starts_with("snap.")).unwrap()
+}
+
+/// Makes the files too large to be kept in memory, and to be verified at each open.
+fn enlarge(dir: &Path) {
+    fs::File::create(dir.join("ballast")).unwrap().set_len(KEPT_MAX_BYTES).unwrap();
+}
+
+#[test]
+fn an_unreadable_snapshot_is_dropped_where_nothing_is_lost() {
+    let dir = tempfile::tempdir().unwrap();
+    let (killed, live) = killed(EngineName::Sled, dir.path(), 500);
+    drop(live);
+    let ended = dir.path().join("live");
+    // The note of a clean end is proof enough.
+    fs::remove_file(ended.join("commits")).unwrap();
+    for sound in [killed, ended] {
+        let whole = fs::read(snapshot_of(&sound)).unwrap();
+        let flipped = [&[!whole[0]], &whole[1..]].concat();
+        for (left, is_large) in [(&[][..], false), (&[0; 12], false), (&flipped, false), (&[], true)] {
+            let damaged = dir.path().join("damaged");
+            copy(&sound, &damaged);
+            fs::write(snapshot_of(&damaged), left).unwrap();
+            if is_large {
+                enlarge(&damaged);
+            }
+            for _ in 0..2 {
+                assert_eq!(loss(EngineName::Sled, &damaged), None, "{} bytes, large: {is_large}", left.len());
+            }
+            assert!(!damaged.join("trial").exists());
+            fs::remove_dir_all(&damaged).unwrap();
+        }
+    }
+}
+
+#[test]
+fn an_unreadable_snapshot_stays_where_something_is_lost_or_nothing_can_be_proved() {
+    let dir = tempfile::tempdir().unwrap();
+    let (killed, _live) = killed(EngineName::Sled, dir.path(), 500);
+    let cut: fn(&Path) = |dir| Damage::Cut { length: written(&dir.join("db")) - 2_000 }.apply(&dir.join("db"));
+    let uncounted: fn(&Path) = |dir| fs::write(dir.join("commits"), [7; 32]).unwrap();
+    // The count of commits is right, and only the sum of the rows can tell.
+    let row_gone: fn(&Path) = |dir| {
+        let db = ::sled::Config::new().path(dir).mode(::sled::Mode::LowSpace).flush_every_ms(None).open().unwrap();
+        db.remove(7_u32.to_be_bytes()).unwrap().unwrap();
+        db.flush().unwrap();
+    };
+    for (number, damage) in [cut, uncounted, row_gone].into_iter().enumerate() {
+        for is_large in [false, true] {
+            let damaged = dir.path().join(format!("damaged-{number}-{is_large}"));
+            copy(&killed, &damaged);
+            damage(&damaged);
+            fs::write(snapshot_of(&damaged), "").unwrap();
+            if is_large {
+                enlarge(&damaged);
+            }
+            let before = files(&damaged);
+            let fault = open(EngineName::Sled, &damaged, true).err();
+            assert!(matches!(fault, Some(StoreFault::Damaged { .. })), "{}: {fault:?}", damaged.display());
+            assert!(files(&damaged) == before && !damaged.join("trial").exists(), "{}", damaged.display());
+        }
+    }
+}
+
+#[test]
+fn a_log_whose_segments_were_used_again_needs_no_snapshot() {
+    let dir = tempfile::tempdir().unwrap();
+    for round in 0..3 {
+        let mut store = open(EngineName::Sled, dir.path(), round > 0).unwrap();
+        for turn in 0..100 {
+            let mut batch = put(&late(turn % LATE), &[turn % LATE; 300]);
+            batch.put(vec![b'x', turn % 5], vec![turn; 60_000]);
+            store.commit(&batch).unwrap();
+        }
+    }
+    assert!(fs::metadata(dir.path().join("db")).unwrap().len() < 300 * 60_000, "no segment was used again");
+    fs::write(snapshot_of(dir.path()), "").unwrap();
+    assert_eq!(loss(EngineName::Sled, dir.path()), None);
 }
 
 #[test]
