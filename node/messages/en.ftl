@@ -116,6 +116,17 @@ node-store-damaged = The database is damaged and was not opened: { $detail }.
     .try = allod restore FILE with a new --home; without such a file, use an earlier copy of this folder and connect again
 node-store-io = The database could not be read or written: { $detail }.
     .try = allod doctor
+node-outcome-unknown = { $cause ->
+    [full] The disk is full, and Allod is stopping.
+   *[other] Allod could not write to the disk and is stopping.
+    } It does not know whether this change was saved.
+    .try = allod doctor; then start Allod again, and see whether the change is there (allod grants, allod log)
+node-no-room-to-start = Allod cannot start, because the disk is full.
+    .try = free some space, then allod run
+node-stopped-full = Allod stopped, because the disk is full.
+    .try = free some space, then allod run
+node-import-cut-short = The disk became full during the import, so only a part of it may have come in.
+    .try = free some space, then the same import again; nothing comes in twice
 node-stopping = Allod is stopping.
     .try = allod run
 node-engine-fault = Allod stopped because of an internal problem: { $detail }.

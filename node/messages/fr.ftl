@@ -117,6 +117,17 @@ node-store-damaged = La base est abîmée et n’a pas été ouverte : { $detail
     .try = allod restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
 node-store-io = La base n’a pas pu être lue ou écrite : { $detail }.
     .try = allod doctor
+node-outcome-unknown = { $cause ->
+    [full] Le disque est plein, et Allod s’arrête.
+   *[other] Allod n’a pas pu écrire sur le disque et s’arrête.
+    } Il ne sait pas si ce changement a été enregistré.
+    .try = allod doctor ; puis relancer Allod, et regarder si le changement est là (allod grants, allod log)
+node-no-room-to-start = Allod ne peut pas démarrer, car le disque est plein.
+    .try = libérer de la place, puis allod run
+node-stopped-full = Allod s’est arrêté, car le disque est plein.
+    .try = libérer de la place, puis allod run
+node-import-cut-short = Le disque s’est rempli pendant l’import, qui n’est peut-être entré qu’en partie.
+    .try = libérer de la place, puis refaire le même import ; rien n’entre deux fois
 node-stopping = Allod est en train de s’arrêter.
     .try = allod run
 node-engine-fault = Allod s’est arrêté à cause d’un problème interne : { $detail }.

@@ -51,6 +51,7 @@ page-trouble-away = The company can’t be reached now
 page-trouble-damaged = Some of your data is damaged, or differs from the other side’s
 page-trouble-refused = Allod couldn’t do that
 page-trouble-safe = Everything is as it was before.
+page-trouble-unsure = If you were changing something, it may or may not have been saved. Open Allod again and look.
 
 page-kind-contact = Contacts
 page-kind-address = Addresses

@@ -51,6 +51,7 @@ page-trouble-away = L’entreprise est injoignable pour l’instant
 page-trouble-damaged = Une partie de vos données est abîmée, ou diffère de celles d’en face
 page-trouble-refused = Allod n’a pas pu le faire
 page-trouble-safe = Tout est comme avant.
+page-trouble-unsure = Si vous faisiez un changement, il a peut-être été enregistré, peut-être pas. Rouvrez Allod pour le vérifier.
 
 page-kind-contact = Contacts
 page-kind-address = Adresses

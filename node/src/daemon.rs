@@ -18,6 +18,7 @@ pub(crate) mod node;
 pub mod notice;
 pub mod passphrase;
 pub(crate) mod premises;
+pub mod reserve;
 pub mod restore;
 #[cfg(test)]
 pub(crate) mod rig;

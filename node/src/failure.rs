@@ -60,6 +60,10 @@ allod_protocol::refusals! {
     OtherStore { path: Text, wanted: Text, found: Text } = "node-other-store", Usage;
     StoreDamaged { detail: Text } = "node-store-damaged", Damaged;
     StoreIo { detail: Text } = "node-store-io", Failed;
+    /// The store failed after the engine had handled the command. `cause` is `full` or `other`.
+    OutcomeUnknown { cause: Text } = "node-outcome-unknown", Failed;
+    NoRoomToStart { } = "node-no-room-to-start", Failed;
+    StoppedFull { } = "node-stopped-full", Failed;
     Stopping { } = "node-stopping", Failed;
     EngineFault { detail: Text } = "node-engine-fault", Failed;
 
@@ -114,6 +118,8 @@ allod_protocol::refusals! {
     ImportNewer { version: Text } = "node-import-newer", Invalid;
     /// `skip` is empty, or the reason why the first item was left out. Its facts are added to these.
     ImportNothing { looks_like: Text, skip: Text } = "node-import-nothing", Invalid;
+    /// The disk became full between two pages of an import.
+    ImportCutShort { } = "node-import-cut-short", Failed;
     /// A company's file names its own records, or holds a reserved kind.
     ImportForeignExport { } = "node-import-foreign-export", Invalid;
     /// A company's file holds records that a loan would pass on.

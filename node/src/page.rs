@@ -40,7 +40,13 @@ use std::{
     time::Duration,
 };
 
-use axum::{Router, http::Extensions, middleware};
+use axum::{
+    Router,
+    extract::{Request, State},
+    http::Extensions,
+    middleware::{self, Next},
+    response::Response,
+};
 use hyper::server::conn::http1;
 use hyper_util::{
     rt::{TokioIo, TokioTimer},
@@ -51,7 +57,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use tokio::{
     net::{TcpListener, TcpStream},
-    sync::{Mutex as AsyncMutex, Semaphore},
+    sync::{Mutex as AsyncMutex, RwLock, Semaphore},
     task::{JoinSet, spawn_blocking},
 };
 use zeroize::Zeroizing;
@@ -71,7 +77,7 @@ pub use self::first_visit::FirstVisit;
 pub(crate) use self::{
     door::Guest,
     form::{Choice, Field, search_form},
-    frame::{Room, Shown, Trouble, back, company, company_path, go, late, lent_row, nothing_there, tally},
+    frame::{Room, Shown, Trouble, back, company, company_path, go, is_refusal, late, lent_row, nothing_there, tally},
     happened::{mention, mention_own, mention_theirs},
     json::{items, list, number, text, texts, time},
     lent::{Holding, Lent, covers},
@@ -143,6 +149,8 @@ struct Inner {
     place: Mutex<Place>,
     /// The tasks that listen; none until the page is opened for the first time.
     listening: AsyncMutex<JoinSet<()>>,
+    /// Each request holds this for reading until it has its answer.
+    answering: RwLock<()>,
     first: FirstVisit,
     screens: fn() -> Router<Page>,
     kept: Mutex<Extensions>,
@@ -161,6 +169,7 @@ impl Page {
             door: Door::default(),
             place: Mutex::new(place),
             listening: AsyncMutex::new(JoinSet::new()),
+            answering: RwLock::default(),
             first,
             screens,
             kept: Mutex::default(),
@@ -213,6 +222,11 @@ impl Page {
         self.0.door.forget_said();
         self.0.door.forget_proofs();
         *self.0.overview.lock().await = None;
+    }
+
+    /// Returns when the requests that are under way have their answers.
+    pub async fn answered(&self) {
+        drop(self.0.answering.write().await);
     }
 
     /// Takes no more callers.
@@ -377,7 +391,13 @@ fn router(page: Page) -> Router {
         .route("/in/{ticket}", axum::routing::get(door::enter))
         .fallback(frame::nothing_there)
         .layer(middleware::from_fn_with_state(page.clone(), door::guard))
+        .layer(middleware::from_fn_with_state(page.clone(), under_way))
         .with_state(page)
+}
+
+async fn under_way(State(page): State<Page>, request: Request, next: Next) -> Response {
+    let _answering = page.0.answering.read().await;
+    next.run(request).await
 }
 
 /// Locks state that stays valid even if a screen panicked while holding it.

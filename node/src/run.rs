@@ -14,7 +14,7 @@ use std::{
 use allod_crypto::{ProtectionKind, Vault};
 use allod_protocol::{
     command::{Answer, Command},
-    store::Store,
+    store::{Store, StoreFault},
 };
 use serde_json::json;
 use tokio::{
@@ -45,6 +45,7 @@ use crate::{
         notice,
         passphrase::Ways,
         premises::Premises,
+        reserve::Reserve,
         ring::Ring,
         rng,
         room::{DiskWatch, Space},
@@ -64,6 +65,9 @@ use crate::{
 
 /// How long an unfinished first visit stays open.
 const FIRST_VISIT_MAX: Duration = Duration::from_secs(6 * 3_600);
+
+/// A start writes sled's snapshot, which is smaller than one part in this many of the store. Count.
+const SNAPSHOT_SHARE: u64 = 64;
 
 /// How the daemon is started.
 pub struct RunOptions {
@@ -160,6 +164,8 @@ impl Daemon {
         let background = Background::start()
             .map_err(|error| NodeRefusal::Internal { what: format!("no threads can be started: {error}") })?;
         let network = start_network(background.handle(), &dir, &wanted, &events_in)?;
+        let reserve = Reserve::of(&dir);
+        reserve.refill();
         let clock = Clock::start();
         let listening = Listening::default();
         let ring = Arc::new(Ring::new(format!("{:x}", clock.now().wall.as_millis())));
@@ -174,6 +180,7 @@ impl Daemon {
             rng: Box::new(rng()),
             vault_file: Arc::clone(&vault_file),
             room: DiskWatch::new(move || Space::under(&under)),
+            reserve,
         };
         let (engine, mut end, _) = driver.start(Handle::current());
         let opened = match vault {
@@ -199,7 +206,10 @@ impl Daemon {
         });
         let socket = match opened {
             Ok(()) => Socket::bind(&socket_path),
-            Err(_) => Err(end_failure((&mut end).await.unwrap_or(ThreadExit::Engine("it did not start".to_owned())))),
+            Err(_) => Err(match (&mut end).await.unwrap_or(ThreadExit::Engine("it did not start".to_owned())) {
+                ThreadExit::Store(fault) => start_failure(fault),
+                ended => end_failure(ended),
+            }),
         };
         let socket = match socket {
             Ok(socket) => socket,
@@ -249,6 +259,10 @@ impl Daemon {
         let logged = |failure: &Failure| tracing::error!(id = failure.id, "the node cannot go on and stops");
         let ended = ended.inspect_err(logged);
         notify(&[sd_notify::NotifyState::Stopping]);
+        if ended.is_err() {
+            // Whoever was changing something on the page is told what became of it.
+            let _ = timeout(GOODBYE, self.page.answered()).await;
+        }
         self.page.close().await;
         self.node.engine.stop().await;
         let ended = match ended {
@@ -389,7 +403,10 @@ fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Pa
         let path = dir.join(crate::config::FILE).display().to_string();
         return Err(NodeRefusal::OtherStore { path, wanted: engine.to_string(), found: found.to_string() }.into());
     }
-    let open = |must_exist| store::open(engine, &store_dir, must_exist);
+    let open = |must_exist| {
+        let _released = Reserve::of(dir).release(store::size_of_files_bytes(&store_dir) / SNAPSHOT_SHARE);
+        store::open(engine, &store_dir, must_exist).map_err(start_failure)
+    };
     let Some(key) = key else {
         let store_is_new = store::is_absent(engine, &store_dir);
         file.recreate_if_removed()?;
@@ -409,9 +426,14 @@ fn thread_gone() -> ThreadExit {
     ThreadExit::Engine("its thread is gone".to_owned())
 }
 
+fn start_failure(fault: StoreFault) -> Failure {
+    if fault == StoreFault::Full { NodeRefusal::NoRoomToStart {}.into() } else { fault.into() }
+}
+
 fn end_failure(ended: ThreadExit) -> Failure {
     match ended {
         ThreadExit::Stopped => NodeRefusal::Stopping {}.into(),
+        ThreadExit::Store(StoreFault::Full) => NodeRefusal::StoppedFull {}.into(),
         ThreadExit::Store(fault) => fault.into(),
         ThreadExit::Vault(failure) => failure,
         ThreadExit::Engine(detail) => NodeRefusal::EngineFault { detail }.into(),
@@ -440,6 +462,7 @@ fn start_network(
         let config = NetworkConfig { listen, ..wanted.clone() };
         match network::start(config, events.clone()) {
             Ok(network) => {
+                let _released = Reserve::of(dir).release(0);
                 ports.save(dir).map_err(|error| Failure::io(dir, &error))?;
                 return Ok(network);
             }

@@ -168,7 +168,7 @@ fn fault_of(error: &io::Error) -> StoreFault {
 }
 
 /// The sizes of all files below `dir`.
-fn size_of_files_bytes(dir: &Path) -> u64 {
+pub(crate) fn size_of_files_bytes(dir: &Path) -> u64 {
     let Ok(entries) = fs::read_dir(dir) else { return 0 };
     entries
         .flatten()

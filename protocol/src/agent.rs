@@ -185,6 +185,9 @@ pub(crate) enum Change {
 impl Task for Change {
     type Output = ();
 
+    // Forgetting an assistant ends with a change. Adding one is refused at its invitation.
+    const MAY_USE_RESERVE: bool = true;
+
     fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         match self {
             Self::MakeRoom(name) => return make_room(tx, name),

@@ -273,6 +273,8 @@ pub struct Checked(pub Check, pub Found);
 impl Task for Checked {
     type Output = ();
 
+    const MAY_USE_RESERVE: bool = true;
+
     fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         let Self(Check { peer, claim, .. }, mut found) = self;
         let Some(peer) = Relationship::find(tx, peer)? else { return Ok(()) };

@@ -127,6 +127,8 @@ struct Live {
     is_short_of_room: bool,
     /// What the entries of all peers have written since then.
     quotas_used_bytes: u64,
+    /// The disk is full, and what is held in reserve is for taking back.
+    is_disk_full: bool,
     /// The next stored deadline.
     ends_at: Option<Timestamp>,
     next_pairing: Option<Duration>,
@@ -180,6 +182,7 @@ impl Engine {
             rotation: Rotation::Idle,
             is_short_of_room: false,
             quotas_used_bytes: 0,
+            is_disk_full: false,
             ends_at: Some(Timestamp::from_millis(0)),
             next_pairing: None,
             next_renewal: None,
@@ -365,6 +368,10 @@ impl Live {
             Event::Failed { errand } => self.failed(tx, errand),
             Event::Hint { bytes, .. } => self.hinted(tx, &bytes),
             Event::Room { is_short } => self.room(tx, is_short),
+            Event::Full { is_full } => {
+                self.is_disk_full = is_full;
+                Ok(())
+            }
             Event::VaultReplaced => Ok(()),
             Event::Closing => self.write_uses(tx),
         }

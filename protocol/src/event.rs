@@ -31,6 +31,8 @@ pub enum Event {
     Hint { topic: u8, bytes: Vec<u8> },
     /// Whether the disk is nearly full: while it is, each peer is held to a small quota. It begins with room.
     Room { is_short: bool },
+    /// Whether the disk is full: while it is, our side's commands that add something are refused. It begins with room.
+    Full { is_full: bool },
     /// The vault file on the disk is the newest.
     VaultReplaced,
     /// The node is about to stop: what is only in memory and worth keeping is written.

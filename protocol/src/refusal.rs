@@ -365,9 +365,9 @@ refusals! {
     NoSuchPairing { } = "no-such-pairing", NotFound;
     /// The invitation was cancelled here.
     PairingCancelled { } = "pairing-cancelled", Declined;
-    /// The store failed: nothing of this was kept.
+    /// The disk is full: nothing of this was kept.
     DiskFull { } = "disk-full", Failed;
-    /// The store failed: the node stops.
+    /// The store failed before this was handled: the node stops.
     StoreFailed { } = "store-failed", Failed;
     /// The store is damaged.
     Damaged { } = "damaged", Damaged;

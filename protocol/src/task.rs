@@ -14,16 +14,26 @@ use crate::{
 pub trait Task: Debug + Send + Sync + 'static {
     type Output: Send + Sync + 'static;
 
+    /// Whether it may write on a full disk, because taking back depends on it.
+    const MAY_USE_RESERVE: bool = false;
+
     fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop>;
 }
 
 /// A task of any type, on its way to the engine.
 pub trait AnyTask: Debug + Send + Sync {
     fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> Result<AnyOutput, Stop>;
+
+    /// See [`Task::MAY_USE_RESERVE`].
+    fn may_use_reserve(&self) -> bool;
 }
 
 impl<T: Task> AnyTask for T {
     fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> Result<AnyOutput, Stop> {
         Ok(Box::new(self.run(tx)?))
+    }
+
+    fn may_use_reserve(&self) -> bool {
+        T::MAY_USE_RESERVE
     }
 }

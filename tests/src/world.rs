@@ -267,6 +267,11 @@ impl World {
         }
     }
 
+    /// Tells a node's running engine that its disk is full.
+    pub fn fill_disk(&mut self, id: NodeId) {
+        self.receive(id, Event::Full { is_full: true });
+    }
+
     /// Whether a node's disk is nearly full.
     #[must_use]
     pub fn is_short_of_room(&self, id: NodeId) -> bool {

@@ -12,7 +12,7 @@ use allod_protocol::{
     store::StoreFault,
 };
 
-use super::{hygiene, node::Node, rng, room::Space, vault_file};
+use super::{hygiene, limits::RELEASED_MIN_BYTES, node::Node, reserve::Reserve, rng, room::Space, vault_file};
 use crate::{
     config::{self, KindWord},
     network::{any_public, only_here, ports},
@@ -64,7 +64,7 @@ pub async fn examine(node: &Node) -> Vec<Check> {
         home(node.home()),
         vault(node.vault_file()),
         store(node).await,
-        disk(Space::under(node.home())),
+        disk(Space::under(node.home()), Reserve::of(node.home()).held_bytes()),
         logs(node).await,
         clock(node.home()),
         listening(&node.listening(), node.settings().kind),
@@ -101,7 +101,7 @@ pub fn examine_offline(dir: &Path) -> Vec<Check> {
     vec![
         home(dir),
         vault(&vault_file::VaultFile::of(dir)),
-        disk(Space::under(dir)),
+        disk(Space::under(dir), Reserve::of(dir).held_bytes()),
         clock(dir),
         Check::bad("node", "doctor-not-running"),
     ]
@@ -166,11 +166,18 @@ async fn store(node: &Node) -> Check {
     }
 }
 
-fn disk(space: Option<Space>) -> Check {
+fn disk(space: Option<Space>, reserve_bytes: u64) -> Check {
     const NAME: &str = "disk";
     const MIB: u64 = 1 << 20;
     let Some(space) = space else { return Check::ok(NAME, "doctor-disk-unknown") };
     let free = space.free_bytes / MIB;
+    let has_reserve = reserve_bytes >= RELEASED_MIN_BYTES.min(space.reserve_bytes() / 2);
+    match (space.is_full(), has_reserve) {
+        (true, true) => return Check::bad(NAME, "doctor-disk-full").number("reserve", reserve_bytes / 1024),
+        (true, false) => return Check::bad(NAME, "doctor-disk-used-up"),
+        (false, false) => return Check::bad(NAME, "doctor-disk-no-reserve").number("free", free),
+        (false, true) => {}
+    }
     if space.is_short() {
         return Check::bad(NAME, "doctor-disk-short").number("free", free).number("kept", space.kept_bytes() / MIB);
     }
@@ -362,8 +369,12 @@ mod tests {
     #[test]
     fn a_disk_that_is_nearly_full_is_named() {
         let space = |free_mib: u64| Some(Space { free_bytes: free_mib << 20, whole_bytes: 1 << 40 });
-        assert_eq!(disk(space(255)).facts, [("free", Fact::Number(255)), ("kept", Fact::Number(256))]);
-        assert_eq!((disk(space(255)).ok, disk(space(256)).ok, disk(None).ok), (false, true, true));
+        let with_reserve = |space| disk(space, 8 << 20);
+        assert_eq!(with_reserve(space(255)).facts, [("free", Fact::Number(255)), ("kept", Fact::Number(256))]);
+        assert_eq!([space(255), space(256), None].map(|space| with_reserve(space).ok), [false, true, true]);
+        assert_eq!(with_reserve(space(1)).id, "doctor-disk-full");
+        assert_eq!(disk(space(1), 4_096).id, "doctor-disk-used-up");
+        assert_eq!(disk(space(256), 0).id, "doctor-disk-no-reserve");
     }
 
     #[test]

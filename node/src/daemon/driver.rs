@@ -7,8 +7,8 @@
 //! ```
 //!
 //! Up to [`BATCH_EVENTS_MAX`] waiting events form a batch and share one commit. Effects are performed, and messages are read from the log,
-//! only after that commit is durable. If it fails, the effects are dropped, every caller gets an error, and the thread ends, because the
-//! engine's memory is then ahead of the disk.
+//! only after that commit is durable. If it fails, the effects are dropped and the thread ends, because the engine's memory may then be
+//! ahead of the disk. A failed commit may still be found at the next start, so its callers are told that the outcome is unknown.
 //!
 //! The thread outlives the engine. `lock` drops the engine with its keys and closes every link. Commands are then refused until `unlock`
 //! supplies a new engine.
@@ -48,6 +48,7 @@ use super::{
     handle::{EngineHandle, Order, Reply, StoreState},
     hygiene,
     limits::{BATCH_EVENTS_MAX, BATCH_MAX_BYTES, ORDERS_MAX, ROOM_LOOKED_AT, TICKETS_MAX},
+    reserve::Reserve,
     ring::Ring,
     room::DiskWatch,
     vault_file::{self, VaultFile},
@@ -79,7 +80,18 @@ pub enum ThreadExit {
 }
 
 impl ThreadExit {
-    /// The failure that waiting callers get.
+    /// The failure for a command that the engine has handled: its commit may have happened.
+    fn after_handling(&self) -> Failure {
+        match self {
+            Self::Store(StoreFault::Full) => NodeRefusal::OutcomeUnknown { cause: "full".to_owned() }.into(),
+            Self::Store(StoreFault::Io { .. }) | Self::Vault(_) => {
+                NodeRefusal::OutcomeUnknown { cause: "other".to_owned() }.into()
+            }
+            _ => self.last_word(),
+        }
+    }
+
+    /// The failure for an order that changed no row.
     fn last_word(&self) -> Failure {
         match self {
             Self::Store(StoreFault::Full) => Refusal::DiskFull {}.into(),
@@ -108,6 +120,7 @@ pub struct Driver {
     pub rng: Box<dyn CryptoRng + Send>,
     pub vault_file: Arc<VaultFile>,
     pub room: DiskWatch,
+    pub reserve: Reserve,
     pub gate: Arc<Gate>,
 }
 
@@ -137,7 +150,10 @@ impl Driver {
                 Err(_) => (ThreadExit::Engine("a step panicked".to_owned()), None),
             };
             running.refuse_everyone(&ended);
+            // Closing the store writes too.
+            let released = running.driver.reserve.release(0);
             drop(running);
+            drop(released);
             let _ = end_told.send(ended);
             if let Some(done) = done {
                 let _ = done.send(());
@@ -248,12 +264,13 @@ impl Running {
         Ok(control)
     }
 
-    /// The engine is told when the disk is nearly full, and when it is not any more.
+    /// The engine is told when the disk is nearly full or full, and when it is not any more.
     fn look_at_room(&mut self, together: &mut Together) -> Result<(), ThreadExit> {
-        if self.machine.is_some()
-            && let Some(is_short) = self.driver.room.news()
-        {
-            self.step(Event::Room { is_short }, together)?;
+        self.driver.reserve.refill();
+        if self.machine.is_some() {
+            for event in self.driver.room.news() {
+                self.step(event, together)?;
+            }
         }
         Ok(())
     }
@@ -297,7 +314,9 @@ impl Running {
     fn finish(&mut self, together: Together) -> Result<(), ThreadExit> {
         for writes in std::iter::once(together.writes).chain(together.overflow) {
             if !writes.is_empty() {
+                let released = self.driver.reserve.release(writes.size_bytes() as u64);
                 self.driver.store.commit(&writes).map_err(ThreadExit::Store)?;
+                drop(released);
                 self.driver.ring.changes.note(&writes);
                 if writes.writes().any(|(key, _)| Table::of(key) == Some(Table::Agents)) {
                     self.driver.gate.follow(&*self.driver.store)?;
@@ -358,6 +377,7 @@ impl Running {
 
     fn replace_vault(&mut self) -> Result<(), ThreadExit> {
         let Some(machine) = &mut self.machine else { return Ok(()) };
+        let _released = self.driver.reserve.release(0);
         self.driver.vault_file.replace(machine.vault(), &mut *self.driver.rng).map_err(ThreadExit::Vault)
     }
 
@@ -386,7 +406,10 @@ impl Running {
                 let _ = told.send(StoreState { engine, size_bytes, locked: self.machine.is_none() });
             }
             Order::CheckStore { told } => {
-                let _ = told.send(self.driver.store.check());
+                let released = self.driver.reserve.release(0);
+                let checked = self.driver.store.check();
+                drop(released);
+                let _ = told.send(checked);
             }
             Order::Backup { file, settings, told } => return tell(told, self.backup(file, &settings)),
             Order::Command { .. } | Order::Stop { .. } => unreachable!("the turn and the loop take these"),
@@ -495,7 +518,7 @@ impl Running {
     /// Fails all waiting commands.
     fn refuse_everyone(&mut self, ended: &ThreadExit) {
         for (_, told) in self.tickets.drain() {
-            let _ = told.send(Err(ended.last_word()));
+            let _ = told.send(Err(ended.after_handling()));
         }
         self.orders.close();
         while let Ok(order) = self.orders.try_recv() {
@@ -515,6 +538,7 @@ fn sleep_for(wake_in: Option<Duration>, rest_in: Duration, look_in: Duration) ->
 fn tell<T>(told: Reply<T>, outcome: Result<Result<T, Failure>, ThreadExit>) -> Result<(), ThreadExit> {
     let (outcome, ended) = match outcome {
         Ok(outcome) => (outcome, Ok(())),
+        Err(ended @ ThreadExit::Store(StoreFault::Full)) => (Err(NodeRefusal::StoppedFull {}.into()), Err(ended)),
         Err(ended) => (Err(ended.last_word()), Err(ended)),
     };
     let _ = told.send(outcome);

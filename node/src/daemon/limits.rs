@@ -63,6 +63,14 @@ pub const ROOM_KEPT_SHARE: u64 = 20;
 pub const ROOM_KEPT_MIN_BYTES: u64 = 16 * 1024 * 1024;
 /// The largest reserve: some hundred thousand entries, or the backup of a usual home. Bytes.
 pub const ROOM_KEPT_MAX_BYTES: u64 = 256 * 1024 * 1024;
+/// The disk is full while less than this is free, or less than an eighth of a small disk. Bytes.
+pub const FULL_BELOW_BYTES: u64 = 2 * 1024 * 1024;
+/// The file that is held for taking back on a full disk, or a quarter of a small disk. Bytes.
+pub const RESERVE_MAX_BYTES: u64 = 8 * 1024 * 1024;
+/// What any write gets from that file: two segments of sled's log, since a commit may end one and begin the next. Bytes.
+pub const RELEASED_MIN_BYTES: u64 = 1024 * 1024;
+/// A write gets this many times its own size on top, since the stores rewrite whole pages. Count.
+pub const RELEASED_FACTOR: u64 = 4;
 /// How often an idle node with a nearly full disk checks for free space.
 pub const ROOM_LOOKED_AT: Duration = Duration::from_secs(2);
 /// How often the node checks that its home has not been moved or removed.

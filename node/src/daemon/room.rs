@@ -1,9 +1,11 @@
 //! Free disk space. The last part is reserved for the owner. Otherwise a peer could fill the disk, and the node could no longer revoke
-//! anything.
+//! anything. Against other programs that fill it, there is [`super::reserve`].
 
 use std::path::Path;
 
-use super::limits::{ROOM_KEPT_MAX_BYTES, ROOM_KEPT_MIN_BYTES, ROOM_KEPT_SHARE};
+use allod_protocol::event::Event;
+
+use super::limits::{FULL_BELOW_BYTES, RESERVE_MAX_BYTES, ROOM_KEPT_MAX_BYTES, ROOM_KEPT_MIN_BYTES, ROOM_KEPT_SHARE};
 
 /// The disk under a home.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,37 +28,50 @@ impl Space {
         Self { free_bytes: bytes(told.f_bavail), whole_bytes: bytes(told.f_blocks) }
     }
 
-    /// The owner's reserve, or 0 if the file system reports no size.
+    /// The free space that peers must leave to the owner, or 0 if the file system reports no size.
     #[must_use]
     pub fn kept_bytes(self) -> u64 {
         let share = self.whole_bytes / ROOM_KEPT_SHARE;
         if share == 0 { 0 } else { share.clamp(ROOM_KEPT_MIN_BYTES, ROOM_KEPT_MAX_BYTES) }
     }
 
-    /// Whether less than the reserve is free.
+    /// Whether less than that is free.
     #[must_use]
     pub fn is_short(self) -> bool {
         self.free_bytes < self.kept_bytes()
     }
+
+    /// Whether so little is free that nothing new is saved.
+    #[must_use]
+    pub fn is_full(self) -> bool {
+        self.free_bytes < FULL_BELOW_BYTES.min(self.whole_bytes / 8)
+    }
+
+    /// The size of a whole [`super::reserve::Reserve`] on this disk.
+    #[must_use]
+    pub fn reserve_bytes(self) -> u64 {
+        RESERVE_MAX_BYTES.min(self.whole_bytes / 4)
+    }
 }
 
-/// Tracks whether the engine knows that the disk is nearly full.
+/// Tracks whether the engine knows that the disk is nearly full, or full.
 pub struct DiskWatch {
     look: Box<dyn Fn() -> Option<Space> + Send>,
     /// The state that was last reported to the engine.
     is_short: bool,
+    is_full: bool,
 }
 
 impl DiskWatch {
     /// Measures the disk with `look`. Unknown space counts as enough.
     #[must_use]
     pub fn new(look: impl Fn() -> Option<Space> + Send + 'static) -> Self {
-        Self { look: Box::new(look), is_short: false }
+        Self { look: Box::new(look), is_short: false, is_full: false }
     }
 
     /// Resets the state for a new engine, which assumes that there is enough space.
     pub fn begin(&mut self) {
-        self.is_short = false;
+        (self.is_short, self.is_full) = (false, false);
     }
 
     /// Whether a shortage was reported. The disk must then be polled even while the node is idle.
@@ -65,21 +80,30 @@ impl DiskWatch {
         self.is_short
     }
 
-    /// Measures the disk, and returns whether space is short if that has changed.
-    pub fn news(&mut self) -> Option<bool> {
+    /// Measures the disk, and returns what the engine does not know yet.
+    pub fn news(&mut self) -> Vec<Event> {
         let space = (self.look)();
-        let is_short = space.is_some_and(Space::is_short);
-        if is_short == self.is_short {
-            return None;
-        }
-        self.is_short = is_short;
+        let (is_short, is_full) = (space.is_some_and(Space::is_short), space.is_some_and(Space::is_full));
         let free_bytes = space.map_or(0, |space| space.free_bytes);
-        if is_short {
-            tracing::warn!(free_bytes, "the disk is nearly full: each peer is held to a small quota");
-        } else {
-            tracing::info!(free_bytes, "the disk has room again");
+        let mut news = Vec::new();
+        if is_short != std::mem::replace(&mut self.is_short, is_short) {
+            if is_short {
+                tracing::warn!(free_bytes, "the disk is nearly full: each peer is held to a small quota");
+            } else {
+                tracing::info!(free_bytes, "the disk has room again");
+            }
+            news.push(Event::Room { is_short });
         }
-        Some(is_short)
+        if is_full != std::mem::replace(&mut self.is_full, is_full) {
+            if is_full {
+                tracing::warn!(
+                    free_bytes,
+                    "the disk is full: nothing new is saved, and the reserve is for taking back"
+                );
+            }
+            news.push(Event::Full { is_full });
+        }
+        news
     }
 }
 
@@ -109,13 +133,18 @@ mod tests {
         let seen = Arc::clone(&free);
         let look = move || Some(Space { free_bytes: seen.load(Relaxed), whole_bytes: 1 << 40 });
         let mut room = DiskWatch::new(look);
-        assert_eq!(room.news(), None);
-        free.store(1, Relaxed);
-        assert_eq!((room.news(), room.news()), (Some(true), None));
+        let told = |room: &mut DiskWatch, free_bytes| {
+            free.store(free_bytes, Relaxed);
+            format!("{:?}", room.news())
+        };
+        assert_eq!(told(&mut room, 1 << 39), "[]");
+        assert_eq!(told(&mut room, FULL_BELOW_BYTES), "[Room { is_short: true }]");
+        assert_eq!(told(&mut room, FULL_BELOW_BYTES - 1), "[Full { is_full: true }]");
+        assert_eq!(told(&mut room, 1), "[]");
         room.begin();
-        assert_eq!(room.news(), Some(true));
-        free.store(1 << 39, Relaxed);
-        assert_eq!((room.news(), room.is_short()), (Some(false), false));
+        assert_eq!(told(&mut room, 1), "[Room { is_short: true }, Full { is_full: true }]");
+        assert_eq!(told(&mut room, 1 << 39), "[Room { is_short: false }, Full { is_full: false }]");
+        assert!(!room.is_short());
     }
 
     #[test]

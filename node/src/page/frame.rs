@@ -135,6 +135,7 @@ impl Guest {
             ClientError::Answered(error) => {
                 let code = Code::parse(text(&error["code"])).unwrap_or(Code::Failed);
                 let id = match code {
+                    _ if error["id"] == "node-outcome-unknown" => "page-trouble-stopped",
                     Code::NotFound => "page-trouble-gone",
                     Code::Unreachable => "page-trouble-away",
                     Code::Damaged | Code::Forked => "page-trouble-damaged",
@@ -151,11 +152,17 @@ impl Guest {
             }
             ClientError::Silent(_) | ClientError::Broken(_) => ("page-trouble-silent", StatusCode::BAD_GATEWAY, None),
         };
+        let outcome = match error {
+            ClientError::Answered(error) if error["id"] == "node-import-cut-short" => None,
+            ClientError::Answered(error) if may_have_changed(error) => Some("page-trouble-unsure"),
+            ClientError::Silent(_) | ClientError::Broken(_) => Some("page-trouble-unsure"),
+            _ => Some("page-trouble-safe"),
+        };
         let content = html! {
             div.top { h1 { (speech.word(id)) } }
             div.note.bad role="alert" {
                 @if let Some(why) = why { p { b { (bdi(&why)) } } }
-                p { (speech.word("page-trouble-safe")) }
+                @if let Some(outcome) = outcome { p { (speech.word(outcome)) } }
             }
             div.actions { a.button href="/" { (speech.word("page-back-today")) } }
         };
@@ -172,7 +179,7 @@ impl Guest {
     /// Why the node refused a form, to be shown beside it. Any other error gets a screen of its own.
     pub fn refusal(&self, error: &ClientError) -> Result<String, Trouble> {
         match error {
-            ClientError::Answered(error) if error["code"] != "locked" => Ok(self.reason(error)),
+            ClientError::Answered(error) if is_refusal(error) => Ok(self.reason(error)),
             error => Err(self.trouble(error)),
         }
     }
@@ -181,6 +188,19 @@ impl Guest {
     pub fn refused(&self, path: &str, error: &ClientError) -> Trouble {
         self.refusal(error).map_or_else(|trouble| trouble, |why| self.tell(path, late(why)).into())
     }
+}
+
+/// Whether the node turned a request down and changed nothing, so that its form can be shown again.
+pub fn is_refusal(error: &Value) -> bool {
+    error["code"] != "locked" && !may_have_changed(error)
+}
+
+/// Whether the node failed in the middle of a request.
+fn may_have_changed(error: &Value) -> bool {
+    matches!(
+        text(&error["id"]),
+        "node-outcome-unknown" | "node-import-cut-short" | "node-engine-fault" | "node-stopping" | "damaged"
+    )
 }
 
 /// Redirects to a screen.

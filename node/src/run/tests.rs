@@ -346,9 +346,9 @@ async fn a_node_that_cannot_write_its_last_words_does_not_say_that_all_is_well()
         };
         let (ended, (status, said)) =
             timeout(PATIENCE, async { tokio::join!(daemon.until(told), stop) }).await.unwrap();
-        assert_eq!(ended.unwrap_err().id, "disk-full");
+        assert_eq!(ended.unwrap_err().id, "node-stopped-full");
         if asked {
-            assert!(status != 200 && said["error"]["id"] == "disk-full", "{status} {said}");
+            assert!(status != 200 && said["error"]["id"] == "node-stopped-full", "{status} {said}");
         }
     }
 }

@@ -19,8 +19,8 @@ use crate::{
     messages::Facts,
     nouns::imports::batch::send_survey,
     page::{
-        Guest, Page, Room, Sent, Shown, Speech, Upload, back, bdi, data_places, get, get_post, go, items, list, locked,
-        marked, number, text, texts, things, time,
+        Guest, Page, Room, Sent, Shown, Speech, Upload, back, bdi, data_places, get, get_post, go, is_refusal, items,
+        list, locked, marked, number, text, texts, things, time,
     },
 };
 
@@ -205,9 +205,7 @@ async fn bring(guest: &Guest, url: Url, name: String, bytes: Bytes, kind: &str) 
     let understood = |answer: &Value| serde_json::from_value::<Understood>(answer["table"].clone()).ok();
     let (understood, read) = match guest.page.client().call(hyper::Method::POST, &url, body, IMPORT_DEADLINE).await {
         Ok(answer) => (understood(&answer).filter(|_| bytes.len() <= CORRECTED_MAX_BYTES), Ok(answer)),
-        Err(ClientError::Answered(error)) if error["code"] != "locked" => {
-            (understood(&error), Err(guest.reason(&error)))
-        }
+        Err(ClientError::Answered(error)) if is_refusal(&error) => (understood(&error), Err(guest.reason(&error))),
         Err(error) => return Err(error),
     };
     Ok(Outcome { name, read, is_packed: false, table: understood.map(|understood| Table { bytes, understood }) })

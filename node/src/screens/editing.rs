@@ -8,8 +8,8 @@ use super::data::{ADDED, title_of};
 use crate::{
     client::{ClientError, Url},
     page::{
-        Field, Guest, Lent, Page, Room, Sent, Shown, Speech, Trouble, back, covers, get_post, go, items, list, post,
-        record_path, text,
+        Field, Guest, Lent, Page, Room, Sent, Shown, Speech, Trouble, back, covers, get_post, go, is_refusal, items,
+        list, post, record_path, text,
         things::{self, ME, field_label, parts},
     },
 };
@@ -27,7 +27,7 @@ pub fn routes() -> Router<Page> {
 pub async fn write(guest: &Guest, fields: &[(String, &str)], then: &str) -> Result<Value, Trouble> {
     let items: Vec<Value> = fields.iter().map(|(path, value)| json!({ "path": path, "text": value })).collect();
     guest.try_post(&Url::new("/v1/set"), json!({ "items": items })).await.map_err(|error| match error {
-        ClientError::Answered(error) if error["code"] != "locked" => not_kept(guest, fields, &error, then).into(),
+        ClientError::Answered(error) if is_refusal(&error) => not_kept(guest, fields, &error, then).into(),
         error => guest.trouble(&error),
     })
 }

@@ -109,11 +109,8 @@ impl Home {
         if let Err(TryLockError::WouldBlock) = place.found.try_lock() {
             return Err(HomeError::InUse { process: None });
         }
-        // The process id is only informative, so it needs no sync.
-        lock.set_len(0)
-            .and_then(|()| lock.rewind())
-            .and_then(|()| writeln!(lock, "{}", std::process::id()))
-            .map_err(|error| io_error(&path, &error))?;
+        // The process id is only informative, so it needs no sync, and a full disk may refuse it.
+        let _ = lock.set_len(0).and_then(|()| lock.rewind()).and_then(|()| writeln!(lock, "{}", std::process::id()));
         Ok(Self { place, _lock: lock })
     }
 

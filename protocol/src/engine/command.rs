@@ -9,8 +9,8 @@ use crate::{
     ask::{self, Ask},
     case::Case,
     command::{
-        Answer, AskDirection, AskState, Command, Delivery, Direction, FieldView, GrantedView, Hindrance, Lending,
-        Listing, Missing, Mode, Page, PairingStage, PeerState, StatusView, Ticket, WordsAre,
+        Answer, AskDirection, AskState, Command, Delivery, Direction, FieldView, GrantedView, Hindrance, ImportPage,
+        Lending, Listing, Missing, Mode, Page, PairingStage, PeerState, StatusView, Ticket, WordsAre,
     },
     delivery,
     effect::Effect,
@@ -38,8 +38,28 @@ use crate::{
     wire::body::AskEnd,
 };
 
+/// Whether a full disk refuses this command. A task is judged by what it writes.
+fn needs_room(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Set { .. }
+            | Command::Import(ImportPage { dry_run: false, .. })
+            | Command::UndoImport { .. }
+            | Command::Invite { .. }
+            | Command::Accept { .. }
+            | Command::Ask { .. }
+            | Command::AnswerAsk { .. }
+            | Command::Grant { .. }
+            | Command::Resume { .. }
+            | Command::Rename { .. }
+    )
+}
+
 impl Live {
     pub(super) fn command(&mut self, tx: &mut Tx<'_>, ticket: Ticket, command: Command) -> Result<(), Stop> {
+        if self.is_disk_full && needs_room(&command) {
+            return Err(Refusal::DiskFull {}.into());
+        }
         let answer = match command {
             Command::Task(task) => return self.task(tx, ticket, task),
             // Only a `Host` has room for assistants, and it takes these commands itself.
@@ -211,7 +231,11 @@ impl Live {
 
     /// Runs a task, and answers once the peers that it wrote to have received that, or cannot now.
     fn task(&mut self, tx: &mut Tx<'_>, ticket: Ticket, task: Box<dyn AnyTask>) -> Result<(), Stop> {
+        let (may_write, before) = (!self.is_disk_full || task.may_use_reserve(), tx.written());
         let output = task.run_boxed(tx)?;
+        if !may_write && tx.written() != before {
+            return Err(Refusal::DiskFull {}.into());
+        }
         let removed = std::mem::take(&mut tx.removed);
         self.withdraw(tx, removed)?;
         let mut telling = Vec::new();

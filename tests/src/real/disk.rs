@@ -22,7 +22,7 @@ use super::{
     kill::{begin, spoke_of_a_panic, verified},
     oracle::Oracle,
     pairing::pair,
-    process::{Ended, Node, NotReady, copy_home, tail},
+    process::{Ended, Node, NotReady, copy_home},
     workload::{self, TEXT_MAX_BYTES},
 };
 
@@ -299,48 +299,29 @@ fn on_small_disk(plan: &Plan, engine: &str, disk: &Path, enlarge: &dyn Fn() -> b
     alice.log = disk.with_extension("stderr");
     let oracle = Mutex::new(Oracle::default());
     let mut writes = 0;
-    let ended = match alice.start() {
-        Ok(()) => loop {
-            let path = format!("note/{}/text", writes % 40);
-            let content = oracle.lock().unwrap_or_else(PoisonError::into_inner).fresh(3_000 + writes * 997 % 60_000);
-            match workload::set(&alice.api(), &path, content, &oracle) {
-                Ok(()) if writes > 2_000 => return vec![format!("{engine}: 4 MiB were never full")],
-                Ok(()) => writes += 1,
-                Err(Fault::Hung) => return vec![format!("{engine}: a write to a full disk was never answered")],
-                Err(_) => break alice.wait(ENDED_WITHIN),
-            }
-        },
-        Err(NotReady::Hung) => None,
-        Err(NotReady::Ended(ended)) => Some(ended),
-    };
-    let how = match ended.as_ref().map(|ended| plain(ended, false)) {
-        Some(Ok(how)) => how,
-        Some(Err(what)) => {
-            findings.push(format!("{engine}, a small disk: {what}"));
-            String::new()
-        }
-        None => {
-            findings.push(format!("{engine}, a small disk: it neither works nor ends"));
-            alice.kill();
-            String::new()
+    if let Err(what) = begin(&mut alice) {
+        return vec![format!("{engine}, a small disk: {what}")];
+    }
+    let refused = loop {
+        let path = format!("note/{writes}/text");
+        let content = oracle.lock().unwrap_or_else(PoisonError::into_inner).fresh(3_000 + writes * 997 % 60_000);
+        match workload::set(&alice.api(), &path, content, &oracle) {
+            Ok(()) if writes > 2_000 => return vec![format!("{engine}: 4 MiB were never full")],
+            Ok(()) => writes += 1,
+            Err(fault) => break fault,
         }
     };
-    // On the full disk it starts or says why not; either way nothing is lost.
-    let again = match alice.start() {
-        Ok(()) => {
-            findings.extend(oracle.lock().unwrap_or_else(PoisonError::into_inner).compare(&alice.api(), true));
-            alice.kill();
-            "starts".to_owned()
-        }
-        Err(NotReady::Ended(ended)) => plain(&ended, false).unwrap_or_else(|what| {
-            findings.push(format!("{engine}, a full disk: {what}"));
-            tail(&ended.said)
-        }),
-        Err(NotReady::Hung) => {
-            findings.push(format!("{engine}, a full disk: it hung at its start"));
-            String::new()
-        }
-    };
+    if !matches!(&refused, Fault::Refused { id, .. } if id == "disk-full") {
+        findings.push(format!("{engine}, a small disk: a write ended with {refused:?}"));
+    }
+    // It goes on, and it starts again on the full disk.
+    findings.extend(oracle.lock().unwrap_or_else(PoisonError::into_inner).compare(&alice.api(), true));
+    alice.kill();
+    match begin(&mut alice) {
+        Err(what) => findings.push(format!("{engine}, a full disk: {what}")),
+        Ok(()) => findings.extend(oracle.lock().unwrap_or_else(PoisonError::into_inner).compare(&alice.api(), true)),
+    }
+    alice.kill();
     if !enlarge() {
         findings.push(format!("{engine}: the small disk can't be enlarged"));
     }
@@ -353,9 +334,6 @@ fn on_small_disk(plan: &Plan, engine: &str, disk: &Path, enlarge: &dyn Fn() -> b
             let _ = alice.stop();
         }
     }
-    println!(
-        "disk {engine}, 4 MiB: full after {writes} writes: {how}; while full: {again}; findings: {}",
-        findings.len()
-    );
+    println!("disk {engine}, 4 MiB: full after {writes} writes; findings: {}", findings.len());
     findings
 }

@@ -339,7 +339,8 @@ pub fn copy_home(from: &Path, to: &Path) {
         let kind = entry.file_type().expect("a file has a type");
         if kind.is_dir() {
             copy_home(&path, &target);
-        } else if kind.is_file() {
+        } else if kind.is_file() && entry.file_name() != "reserve" {
+            // A node makes its reserve again, which is faster than copying it.
             fs::copy(&path, &target).expect("a file can be copied");
         }
     }

@@ -152,7 +152,7 @@ pub fn revoke(api: &Api, grant: &str, oracle: &Mutex<Oracle>) -> Result<(), Faul
     finish(done, || lock().revoked(grant), || lock().not_revoked(grant)).map(drop)
 }
 
-/// A refusal for want of room or of a sound store comes from a node that stops: what it did last is not known.
+/// A refusal for want of a sound store comes from a node that stops: what it did last is not known.
 fn finish<T>(done: Result<T, Fault>, acknowledged: impl FnOnce(), refused: impl FnOnce()) -> Result<T, Fault> {
     match &done {
         Ok(_) => acknowledged(),
@@ -165,6 +165,6 @@ fn finish<T>(done: Result<T, Fault>, acknowledged: impl FnOnce(), refused: impl 
 /// Whether a node says so that can't go on.
 #[must_use]
 pub fn is_last_word(fault: &Fault) -> bool {
-    const LAST: [&str; 5] = ["disk-full", "store-failed", "store-damaged", "node-stopping", "busy"];
+    const LAST: [&str; 5] = ["outcome-unknown", "store-failed", "store-damaged", "node-stopping", "busy"];
     matches!(fault, Fault::Refused { id, code, .. } if code == "damaged" || LAST.iter().any(|last| id.contains(last)))
 }

@@ -318,6 +318,7 @@ fn in_words(event: &Event) -> String {
         Event::Room { is_short } => {
             (if *is_short { "a disk that is nearly full" } else { "a disk with room" }).to_owned()
         }
+        Event::Full { is_full } => format!("a disk that is full: {is_full}"),
         Event::VaultReplaced => "its vault is replaced".to_owned(),
         Event::Closing => "closing".to_owned(),
     }

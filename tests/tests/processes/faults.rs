@@ -1,19 +1,16 @@
-//! Faults that a user meets: kills at any moment, a full disk, a clock that moves, Ctrl-C in the middle.
+//! Faults that a user meets: kills at any moment, a snapshot that is empty, a clock that moves, Ctrl-C in the middle.
 
 use std::{
-    fs,
-    process::Command,
-    thread,
+    fs, thread,
     time::{Duration, Instant},
 };
 
-use allod_tests::process::{Engine, Node, World, eventually, has_tool, until};
+use allod_tests::process::{Engine, Node, World, eventually, until};
 
 use crate::lending::{alice_and_shop, lent};
 
 on_both_engines![
     twenty_kills_of_either_node_lose_nothing_that_was_acknowledged,
-    a_full_disk_is_told_in_plain_words_and_loses_nothing,
     a_clock_that_runs_ahead_is_named_and_nothing_of_it_is_believed,
     a_lease_and_an_end_are_kept_when_the_clock_moves_on,
     a_clock_that_was_turned_back_makes_no_lease_longer,
@@ -96,76 +93,6 @@ fn an_empty_snapshot_of_sled_costs_no_value_and_no_revocation() {
         assert_eq!(alice.does(&format!("grants show {grant}"))["state"], "revoked");
         assert_eq!(alice.does("log --verify")["ok"], true);
     }
-}
-
-/// A small file system of its own, which goes with this.
-struct SmallDisk(std::path::PathBuf);
-
-impl SmallDisk {
-    fn mounted(world: &World, size: &str) -> Option<Self> {
-        let place = world.place().join("disk");
-        fs::create_dir(&place).unwrap();
-        if !has_tool("mount") {
-            return None;
-        }
-        let mut mount = Command::new("mount");
-        mount.args(["-t", "tmpfs", "-o", &format!("size={size},mode=700"), "tmpfs"]).arg(&place);
-        if !mount.output().is_ok_and(|output| output.status.success()) {
-            println!("skipped: mounting needs root");
-            return None;
-        }
-        Some(Self(place))
-    }
-}
-
-impl Drop for SmallDisk {
-    fn drop(&mut self) {
-        drop(Command::new("umount").arg("-l").arg(&self.0).status());
-    }
-}
-
-fn a_full_disk_is_told_in_plain_words_and_loses_nothing(engine: Engine) {
-    let world = World::new(engine);
-    let Some(disk) = SmallDisk::mounted(&world, "24m") else { return };
-    let mut alice = world.nowhere("alice");
-    alice.home = disk.0.join("alice");
-    alice.init(&["--no-passphrase"]);
-    alice.start();
-    // Some of what is left is taken, so that it fills soon.
-    let value = "x".repeat(200_000);
-    let mut kept = 0;
-    let refused = loop {
-        let outcome = alice.types_with(&format!("set thing/t{kept}/a --json"), &value);
-        match outcome.json() {
-            Ok(_) => kept += 1,
-            Err(refused) => break refused,
-        }
-        if kept == 20 {
-            fs::write(disk.0.join("other"), vec![0; 12 << 20]).ok();
-        }
-        assert!(kept < 400, "24 MiB never fill");
-    };
-    assert_eq!(refused.exit, 1, "{refused:?}");
-    assert!(refused.message.contains("disk is full"), "{refused:?}");
-    // It goes on, or it ended and said why; either way what it acknowledged is there once there is room.
-    fs::remove_file(disk.0.join("other")).ok();
-    if alice.tries("status").is_err() {
-        let (exit, said) = alice.ended();
-        assert_eq!(exit, 1, "{said}");
-        assert!(said.contains("disk is full") && !said.contains("panicked"), "{said}");
-    } else {
-        alice.stop();
-    }
-    fs::remove_file(disk.0.join("other")).ok();
-    alice.start();
-    for number in [0, kept / 2, kept - 1] {
-        assert_eq!(alice.get(&format!("thing/t{number}/a")).as_str().map(str::len), Some(200_000));
-    }
-    assert_eq!(alice.items("list thing --limit 1000").len(), kept);
-    alice.does("set contact/me/city=Paris");
-    assert_eq!(alice.get("contact/me/city"), "Paris");
-    alice.stop();
-    drop(disk);
 }
 
 /// The library that moves a process's clock.

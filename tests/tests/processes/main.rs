@@ -23,6 +23,7 @@ mod desktop;
 mod domain;
 mod downloads;
 mod faults;
+mod full_disk;
 mod gifts;
 mod home;
 mod ids;

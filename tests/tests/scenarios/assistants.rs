@@ -154,6 +154,20 @@ fn an_assistant_gets_no_copy_no_column_no_more_than_a_day_and_nothing_unasked() 
 }
 
 #[test]
+fn on_a_full_disk_an_assistant_can_be_removed_and_none_can_be_added() {
+    let mut home = Home::with_max();
+    home.lend(CITY, None, None).unwrap();
+    home.handle(Event::Full { is_full: true });
+    assert!(home.reads());
+    home.does(Command::Forget { peer: "Max".into() }).unwrap();
+    assert_eq!(home.add().unwrap_err(), "disk-full");
+    home.wait(10 * MINUTE);
+    for table in [Table::Agents, Table::AgentVaults, Table::AgentRows] {
+        assert_eq!(home.store.scan(&[table.byte()], None, 1).unwrap(), []);
+    }
+}
+
+#[test]
 fn removing_restoring_or_dropping_the_passphrase_leaves_nothing_to_the_next_assistant_of_that_name() {
     let ends: [fn(&mut Home); 3] = [
         |home| drop(home.does(Command::Forget { peer: "Max".into() }).unwrap()),

@@ -199,6 +199,16 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
 }
 
 #[test]
+fn on_a_full_disk_a_domain_is_still_checked_and_no_other_task_writes() {
+    let mut night = Night::falls(3);
+    night.proves(Ours::Prove("shop.example".to_owned()));
+    night.world.fill_disk(night.alice);
+    let rule = Rule { things: vec!["contact/*".to_owned()], ..Rule::default() };
+    assert_eq!(night.world.task(night.alice, Add(rule)).unwrap_err(), Refusal::DiskFull {});
+    assert_eq!(night.finds(Found::Named), State::Proven);
+}
+
+#[test]
 fn a_refusal_wins_and_no_rule_answers_an_assistant() {
     let mut night = Night::falls(4);
     let (alice, shop, agent) = (night.alice, night.shop, night.world.node("agent", NodeKind::Agent, Reach::Anyone));

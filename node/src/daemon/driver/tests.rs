@@ -132,6 +132,7 @@ impl Rig {
             rng: Box::new(rng()),
             vault_file: Arc::clone(&vault_file),
             room: DiskWatch::new(look),
+            reserve: Reserve::of(outside.path()),
         };
         let (engine, end, _) = driver.start(Handle::current());
         Self {
@@ -374,7 +375,7 @@ async fn a_failed_commit_drops_its_effects_tells_all_who_wait_and_ends_the_threa
     *rig.store.fault.lock().unwrap() = Some(StoreFault::Full);
     rig.events.send(request(1, 9, b"ask")).await.unwrap();
     assert_eq!((&mut rig.end).await.unwrap(), ThreadExit::Store(StoreFault::Full));
-    assert_eq!(waiting.await.unwrap().unwrap_err().id, "disk-full");
+    assert_eq!(waiting.await.unwrap().unwrap_err().id, "node-outcome-unknown");
     assert!(rig.commands.recv().await.is_none(), "an effect left without its commit");
     assert_eq!(rig.engine.ask(Command::Status).await.unwrap_err().id, "node-stopping");
 }
@@ -382,15 +383,32 @@ async fn a_failed_commit_drops_its_effects_tells_all_who_wait_and_ends_the_threa
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_failed_commit_of_a_command_is_what_its_caller_is_told() {
     for (fault, id) in [
-        (StoreFault::Full, "disk-full"),
+        (StoreFault::Full, "node-outcome-unknown"),
         (StoreFault::Damaged { detail: String::new() }, "damaged"),
-        (StoreFault::Io { detail: String::new() }, "store-failed"),
+        (StoreFault::Io { detail: String::new() }, "node-outcome-unknown"),
     ] {
         let rig = Rig::open().await;
         *rig.store.fault.lock().unwrap() = Some(fault);
         assert_eq!(rig.engine.ask(set()).await.unwrap_err().id, id);
         assert_eq!(rig.ring.newest(), 0, "a watcher heard of what was not kept");
         assert!(rig.store.get(&row_key(1)).unwrap().is_none());
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_command_that_waited_behind_a_failed_commit_is_known_not_to_be_saved() {
+    for (fault, id) in [(StoreFault::Full, "disk-full"), (StoreFault::Io { detail: String::new() }, "store-failed")] {
+        let rig = Rig::open().await;
+        *rig.store.fault.lock().unwrap() = Some(fault);
+        // The first step waits for this lock, and an order that is no command ends its batch.
+        let held = rig.script.write_bytes.lock().unwrap();
+        let ((first, handled), (second, behind)) = (oneshot::channel(), oneshot::channel());
+        rig.engine.0.try_send(Order::Command { command: set(), told: first }).unwrap();
+        rig.engine.0.try_send(Order::Store { told: oneshot::channel().0 }).unwrap();
+        rig.engine.0.try_send(Order::Command { command: set(), told: second }).unwrap();
+        drop(held);
+        assert_eq!(handled.await.unwrap().unwrap_err().id, "node-outcome-unknown");
+        assert_eq!(behind.await.unwrap().unwrap_err().id, id);
     }
 }
 
@@ -503,7 +521,7 @@ async fn what_an_errand_of_a_former_engine_brings_is_dropped() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_engine_knows_before_anything_else_that_the_disk_is_nearly_full_and_when_it_is_not() {
     let rig = Rig::open().await;
-    rig.free_bytes.store(1, Ordering::SeqCst);
+    rig.free_bytes.store(1 << 24, Ordering::SeqCst);
     rig.events.send(request(1, 4, b"hello")).await.unwrap();
     rig.engine.ask(Command::Status).await.unwrap();
     // The two come over channels of their own, in any order.
@@ -557,7 +575,7 @@ async fn a_rotation_that_does_not_reach_the_vault_file_ends_the_thread() {
     // Nothing is put in the place of a directory.
     std::fs::create_dir(rig.vault_file.path()).unwrap();
     let path = "contact/me/city".parse().map(allod_protocol::path::Path::Field).unwrap();
-    assert_eq!(rig.engine.ask(Command::Remove { path }).await.unwrap_err().id, "node-home-io");
+    assert_eq!(rig.engine.ask(Command::Remove { path }).await.unwrap_err().id, "node-outcome-unknown");
     let seen = rig.script.seen();
     assert!(!seen.contains(&"VaultReplaced".to_owned()), "rows would be sealed under a key that is in no file");
     assert!(matches!(rig.end.await.unwrap(), ThreadExit::Vault(_)));

@@ -24,6 +24,7 @@ impl fmt::Display for Event<'_> {
             Event::Failed { errand } => write!(f, "errand {errand}: failed"),
             Event::Hint { topic, .. } => write!(f, "hint in topic {topic}"),
             Event::Room { is_short } => write!(f, "room: short {is_short}"),
+            Event::Full { is_full } => write!(f, "room: full {is_full}"),
             Event::VaultReplaced => f.write_str("vault replaced"),
             Event::Closing => f.write_str("closing"),
         }

@@ -380,12 +380,16 @@ impl Writing {
         let superseded = (found - records.len()) as u64;
         let mut all = ImportedView { so_far: ImportSoFar::of(import), ..ImportedView::default() };
         let mine = mine.into_iter().map(|item| (vec![item], true));
-        for (items, is_me) in mine.chain(pages(records).map(|items| (items, false))) {
+        for (place, (items, is_me)) in mine.chain(pages(records).map(|items| (items, false))).enumerate() {
             let consent = if yes { Consent::Given } else { Consent::Missing };
             let so_far = std::mem::take(&mut all.so_far);
             let command =
                 Command::Import(ImportPage { items, source: source.clone(), dry_run, consent, is_me, so_far });
-            answered!(Answer::Imported(page) = api.ask(command).await?);
+            let cut_short = |failure: Failure| match failure.id {
+                "disk-full" if place > 0 => NodeRefusal::ImportCutShort {}.into(),
+                _ => failure,
+            };
+            answered!(Answer::Imported(page) = api.ask(command).await.map_err(cut_short)?);
             if !dry_run {
                 api.changed(page.brought.iter().map(|brought| brought.record.to_string())).await;
             }

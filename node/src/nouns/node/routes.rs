@@ -100,8 +100,9 @@ async fn status(api: Api) -> Reply<StatusJson> {
     };
     let store = node.engine().store().await.ok_or(NodeRefusal::Stopping {})?;
     let few = counts.as_ref().is_some_and(|counts| (1..=PEERS_LOOKED_AT_MAX).contains(&counts.peers_paired));
-    let last_problem = if Space::under(node.home()).is_some_and(Space::is_short) {
-        Some(ProblemJson::of("status-disk-short", &Facts::none(), node.clock().now().wall))
+    let last_problem = if let Some(space) = Space::under(node.home()).filter(|space| space.is_short()) {
+        let id = if space.is_full() { "status-disk-full" } else { "status-disk-short" };
+        Some(ProblemJson::of(id, &Facts::none(), node.clock().now().wall))
     } else if few {
         last_problem(&api).await?
     } else {

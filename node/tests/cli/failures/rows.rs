@@ -589,6 +589,14 @@ pub fn refused_rows() -> Vec<Row> {
             "free some space, then again",
         ),
         row(
+            "set contact/me/city=Paris",
+            Refused("POST", "/v1/set", NodeRefusal::OutcomeUnknown { cause: "full".to_owned() }.into()),
+            1,
+            "failed",
+            "The disk is full, and Allod is stopping. It does not know whether this change was saved.",
+            "allod doctor; then start Allod again, and see whether the change is there (allod grants, allod log)",
+        ),
+        row(
             "set contact/me/age:integer=seven",
             Fresh(
                 "POST",

@@ -1,0 +1,175 @@
+//! A disk that is full: nothing new is saved, and the person still starts Allod, takes back and forgets.
+
+use std::{
+    fs::{self, File},
+    io::Write,
+    path::PathBuf,
+    process::Command,
+};
+
+use allod_tests::process::{Engine, Node, World, has_tool, http::Http, pair, until};
+
+use crate::lending::lent;
+
+on_both_engines![
+    a_full_disk_is_told_in_plain_words_and_loses_nothing,
+    on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets,
+    without_its_reserve_a_node_says_what_it_does_not_know,
+];
+
+/// A small file system of its own, which goes with this.
+struct SmallDisk(PathBuf);
+
+impl SmallDisk {
+    /// The disk, and a person's running node on it.
+    fn with_alice(world: &World) -> Option<(Self, Node)> {
+        let place = world.place().join("disk");
+        fs::create_dir(&place).unwrap();
+        if !has_tool("mount") {
+            return None;
+        }
+        let mut mount = Command::new("mount");
+        mount.args(["-t", "tmpfs", "-o", "size=32m,mode=700", "tmpfs"]).arg(&place);
+        if !mount.output().is_ok_and(|output| output.status.success()) {
+            println!("skipped: mounting needs root");
+            return None;
+        }
+        let mut alice = world.nowhere("alice");
+        alice.home = place.join("alice");
+        alice.init(&["--no-passphrase"]);
+        Some((Self(place), alice.started()))
+    }
+
+    /// Another program takes every byte that is free.
+    fn fill(&self) {
+        let mut other = File::options().create(true).append(true).open(self.0.join("other")).unwrap();
+        while other.write_all(&[1; 65_536]).is_ok() {}
+    }
+
+    /// Waits until the node has taken back all that it released, so that no other program can get it.
+    fn is_left_full_by(&self, node: &Node) {
+        until("the reserve has all that is free", 20, || {
+            let free = Command::new("stat").args(["-f", "-c", "%a"]).arg(&self.0).output().unwrap().stdout;
+            free == b"0\n" || reserve_bytes(node) == 8 << 20
+        });
+    }
+
+    fn free(&self) {
+        fs::remove_file(self.0.join("other")).unwrap();
+    }
+}
+
+impl Drop for SmallDisk {
+    fn drop(&mut self) {
+        drop(Command::new("umount").arg("-l").arg(&self.0).status());
+    }
+}
+
+fn reserve_bytes(node: &Node) -> u64 {
+    fs::metadata(node.home.join("reserve")).unwrap().len()
+}
+
+/// The id of what `doctor` says of the disk.
+fn examined(node: &Node) -> String {
+    let checks = node.does("doctor")["checks"].as_array().unwrap().clone();
+    checks.iter().find(|check| check["name"] == "disk").unwrap()["id"].as_str().unwrap().to_owned()
+}
+
+fn a_full_disk_is_told_in_plain_words_and_loses_nothing(engine: Engine) {
+    let world = World::new(engine);
+    let Some((disk, mut alice)) = SmallDisk::with_alice(&world) else { return };
+    fs::write(disk.0.join("other"), vec![0; 16 << 20]).unwrap();
+    // Her own import fills what is left.
+    let file = world.place().join("many.vcf");
+    let card = |number| format!("BEGIN:VCARD\nVERSION:4.0\nFN:P{number}\nNOTE:{}\nEND:VCARD\n", "x".repeat(50_000));
+    fs::write(&file, (0..160).map(card).collect::<String>()).unwrap();
+    let refused = alice.refused(&format!("import {}", file.display()));
+    assert!(refused.exit == 1 && refused.message.contains("only a part"), "{refused:?}");
+    let kept = alice.does("status")["records"].clone();
+    alice.crash();
+    assert_eq!(alice.does("status")["records"], kept);
+    disk.free();
+    alice.does(&format!("import {}", file.display()));
+    assert_eq!(alice.items("list contact").len(), 160);
+}
+
+fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engine: Engine) {
+    let world = World::new(engine);
+    let Some((disk, mut alice)) = SmallDisk::with_alice(&world) else { return };
+    let shop = world.vendor("shop");
+    let from = pair(&shop, &alice).scanner;
+    let paths: Vec<String> = (0..9).map(|number| format!("thing/t{number}/a")).collect();
+    let lend = |path: &String| {
+        alice.does(&format!("set {path}=value"));
+        let grant = lent(&alice.does(&format!("grant shop {path} --purpose care --yes")));
+        shop.awaits(path, &from, "value");
+        grant
+    };
+    let grants: Vec<String> = paths.iter().map(lend).collect();
+    shop.does("set offer/one/price=12");
+    let held = lent(&shop.does(&format!("grant {from} offer/one/price --purpose care --yes")));
+    alice.awaits("offer/one/price", "shop", "12");
+
+    disk.fill();
+    let lend_again = format!("grant shop {} --purpose delivery --yes", paths[0]);
+    let folder = format!("collect add {}", world.place().display());
+    for line in ["set thing/new/a=1", &lend_again, "peers rename shop other", "invite --yes", &folder] {
+        assert_eq!(alice.refused(line).message, "The disk is full. This change was not saved.", "{line}");
+    }
+    assert_eq!(alice.does("status")["last_problem"]["id"], "status-disk-full");
+    for round in 0..8 {
+        match round % 3 {
+            0 => {}
+            1 => alice.kill(),
+            _ => assert_eq!(alice.stop().0, 0),
+        }
+        if round % 3 != 0 {
+            disk.fill();
+            alice.start();
+        }
+        alice.does(&format!("revoke {}", grants[round]));
+        disk.is_left_full_by(&alice);
+        shop.awaits_refusal(&paths[round], &from, "revoked");
+        assert_eq!(examined(&alice), "doctor-disk-full", "round {round}");
+        assert_eq!(alice.get(&paths[round]), "value");
+    }
+    alice.does(&format!("give-back {held}"));
+    alice.does("forget shop --yes");
+    until("the shop has lost the last value", 30, || shop.reads(&paths[8], &from).is_err());
+    alice.kill();
+    disk.fill();
+    alice.start();
+    assert!(alice.items("grants").iter().all(|grant| grant["state"] != "active"));
+    assert_eq!(alice.does("log --verify")["ok"], true);
+
+    disk.free();
+    alice.does("set thing/new/a=1");
+    assert_eq!(reserve_bytes(&alice), 8 << 20);
+}
+
+fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
+    let world = World::new(engine);
+    let Some((disk, mut alice)) = SmallDisk::with_alice(&world) else { return };
+    // Something that is no file keeps the reserve from being made again.
+    fs::remove_file(alice.home.join("reserve")).unwrap();
+    fs::create_dir(alice.home.join("reserve")).unwrap();
+    assert_eq!(examined(&alice), "doctor-disk-no-reserve");
+    // Removing it writes more than the room that is left inside the store's files.
+    let fields: String = (0..250).map(|number| format!(" thing/large/f{number}=value")).collect();
+    alice.does(&format!("set{fields}"));
+    let mut page = Http::entering(alice.does("open")["url"].as_str().unwrap());
+    disk.fill();
+    let failed = page.submit("/settings", "/remove", "path=thing/large").body;
+    assert!(failed.contains("may or may not") && !failed.contains("as it was"), "{failed}");
+    let (exit, said) = alice.ended();
+    assert!(exit == 1 && said.contains("Allod stopped, because the disk is full"), "{said}");
+    disk.fill();
+    assert_eq!(examined(&alice), "doctor-disk-used-up");
+    if engine == Engine::Sled {
+        // It writes a snapshot at each start, while redb may find room inside its file.
+        assert_eq!(alice.refused("run").message, "Allod cannot start, because the disk is full.");
+    }
+    disk.free();
+    alice.start();
+    assert_eq!(alice.does("log --verify")["ok"], true);
+}
