@@ -311,6 +311,8 @@ pub fn usable(listed: &[String]) -> Vec<String> {
 impl Task for Checked {
     type Output = ();
 
+    const MAY_USE_RESERVE: bool = true;
+
     fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
         let Self(Check { peer, claim, .. }, mut found, listed) = self;
         let Some(mut peer) = Relationship::find(tx, peer)? else { return Ok(()) };

@@ -305,10 +305,12 @@ impl Sessions {
         unreached
     }
 
-    /// Whether a link carries a session or a hello of any relationship, but for this one.
+    /// Whether a link carries a session or a hello of any relationship, but for this one. When that one gives up, a session that nobody
+    /// proved does not count: a replayed hello would keep the link open, and the peer would never learn that its session is gone.
     #[must_use]
     pub fn is_used(&self, link: Link, but: Option<RelationshipId>) -> bool {
-        let sessions = self.live.values().map(|session| (session.link, session.relationship));
+        let counts = |session: &&Session| but.is_none() || session.proved || session.objection.is_some();
+        let sessions = self.live.values().filter(counts).map(|session| (session.link, session.relationship));
         let mut all = sessions.chain(self.hellos.values().map(|hello| (hello.link, hello.relationship)));
         all.any(|(its, relationship)| its == link && Some(relationship) != but)
     }

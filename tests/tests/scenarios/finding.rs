@@ -159,3 +159,26 @@ fn a_stranger_at_the_old_address_does_not_keep_the_new_one_from_being_dialled() 
     world.run_for(Duration::from_secs(60));
     assert!(world.peer(alice, shop).online);
 }
+
+#[test]
+fn a_replayed_hello_does_not_hide_from_a_person_that_the_company_gave_up_her_session() {
+    let (mut world, alice, shop, _) = lent(2_808);
+    let bob = world.person_behind_nat("bob");
+    world.pair(shop, bob);
+    world.stop(bob);
+    world.settle();
+    world.wiretap = Some(Vec::new());
+    world.start(bob);
+    world.settle();
+    let hello = world.wiretap.take().unwrap().into_iter().find(|frame| frame.from == bob).unwrap();
+    let link = world.network.between(world.nodes[alice.0].process(), world.nodes[shop.0].process()).unwrap();
+    world.inject_over(shop, link, hello.channel, hello.bytes);
+    world.settle();
+    // One request of the shop is lost, and the line is whole again before anybody finds it dead.
+    world.cut(alice, shop);
+    world.done(shop, Command::Sync { peer: Some("alice".to_owned()) });
+    world.run_for(Duration::from_secs(1));
+    world.heal();
+    world.run_for(Duration::from_secs(60));
+    assert!(world.peer(shop, alice).online);
+}

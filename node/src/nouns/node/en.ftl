@@ -46,6 +46,7 @@ unlock-done = Allod is unlocked.
 status-up = { $name }'s Allod has been running for { $up } (version { $version }).
 status-sealed = Allod is locked. To open it: allod unlock
 status-disk-short = The disk is nearly full, so others can send you very little. See: allod doctor
+status-disk-full = The disk is full, so Allod saves nothing new. See: allod doctor
 status-problem = Last problem: { $problem }
 status-records = Records
 status-announced = Announced
@@ -102,6 +103,12 @@ doctor-store-unreadable = The database cannot be read: { $detail }
 doctor-disk-ok = { $free } MiB free
 doctor-disk-short = Only { $free } MiB of the disk are free. Others can send you very little until { $kept } MiB are free again.
     .try = free some space; you can still change your data and take things back
+doctor-disk-full = The disk is full, so Allod saves nothing new. It holds { $reserve } KiB in reserve for taking things back.
+    .try = free some space; until then you can read your data, and take things back while the reserve lasts
+doctor-disk-used-up = The disk is full, and Allod's reserve is used up or missing. Starting Allod and taking things back may fail.
+    .try = free some space; 10 MiB are enough to take things back
+doctor-disk-no-reserve = { $free } MiB are free, but Allod holds none in reserve. On a full disk you could not take things back.
+    .try = allod run, which makes the reserve; if Allod is running, its disk cannot reserve space, so keep some free
 doctor-disk-unknown = the free space is unknown
 doctor-logs-ok = intact ({ $entries } { $entries ->
     [one] entry
@@ -132,7 +139,7 @@ doctor-moved = { $count ->
     [one] { $count } customer knows only an old address of yours
    *[other] { $count } customers know only an old address of yours
  }, such as { $address }. Unless it still leads here, they can't call you to take something back.
-    .try = listen at the old address too (if it is forwarded here, name it in --announce), and announce a name for the next move; or list your addresses in your proven domain's file, which allod domain show prints; or send a new invitation, which the customer takes with allod accept --moved
+    .try = listen at the old address too (if it is forwarded here, name it in --announce), and announce a name for the next move; or list your addresses in your proven domain's file, which allod domain prints; or send a new invitation, which the customer takes with allod accept --moved
 doctor-listen-local = Nobody can reach you from another computer.
     .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-listen-here = Nobody can reach you from another computer, but you can reach others. To let them reach you: allod invite

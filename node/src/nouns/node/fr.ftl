@@ -46,6 +46,7 @@ unlock-done = Allod est déverrouillé.
 status-up = { $name } : Allod est en marche depuis { $up } (version { $version }).
 status-sealed = Allod est verrouillé. Pour l’ouvrir : allod unlock
 status-disk-short = Le disque est presque plein : les autres ne peuvent presque plus rien vous envoyer. Voir : allod doctor
+status-disk-full = Le disque est plein : Allod n’enregistre plus rien de nouveau. Voir : allod doctor
 status-problem = Dernier problème : { $problem }
 status-records = Fiches
 status-announced = Annoncées
@@ -102,6 +103,12 @@ doctor-store-unreadable = La base est illisible : { $detail }
 doctor-disk-ok = { $free } Mio libres
 doctor-disk-short = Il ne reste que { $free } Mio sur le disque. Les autres ne peuvent presque plus rien vous envoyer tant qu’il n’y a pas { $kept } Mio de libres.
     .try = libérer de la place ; vous pouvez toujours modifier et reprendre vos informations
+doctor-disk-full = Le disque est plein : Allod n’enregistre plus rien de nouveau. Il garde { $reserve } Kio en réserve pour reprendre vos informations.
+    .try = libérer de la place ; d’ici là vous pouvez lire vos informations, et les reprendre tant que dure la réserve
+doctor-disk-used-up = Le disque est plein, et la réserve d’Allod est épuisée ou absente. Démarrer Allod et reprendre vos informations peut échouer.
+    .try = libérer de la place ; 10 Mio suffisent pour reprendre vos informations
+doctor-disk-no-reserve = Il reste { $free } Mio, mais Allod n’en garde pas en réserve. Sur un disque plein, vous ne pourriez rien reprendre.
+    .try = allod run, qui crée la réserve ; si Allod est en marche, son disque ne sait pas réserver de place : gardez-en de libre
 doctor-disk-unknown = espace libre inconnu
 doctor-logs-ok = intact ({ $entries } { $entries ->
     [one] entrée
@@ -132,7 +139,7 @@ doctor-moved = { $count ->
     [one] { $count } client ne connaît qu’une de vos anciennes adresses
    *[other] { $count } clients ne connaissent qu’une de vos anciennes adresses
  }, par exemple { $address }. Si elle ne mène plus ici, il est impossible de vous y appeler pour reprendre une information.
-    .try = écouter aussi à l’ancienne adresse (si elle est redirigée ici, la mettre dans --announce), et annoncer un nom pour le prochain déménagement ; ou mettre vos adresses dans le fichier de votre domaine prouvé, que donne allod domain show ; ou envoyer une nouvelle invitation, que le client accepte avec allod accept --moved
+    .try = écouter aussi à l’ancienne adresse (si elle est redirigée ici, la mettre dans --announce), et annoncer un nom pour le prochain déménagement ; ou mettre vos adresses dans le fichier de votre domaine prouvé, que donne allod domain ; ou envoyer une nouvelle invitation, que le client accepte avec allod accept --moved
 doctor-listen-local = Personne ne peut vous joindre depuis un autre ordinateur.
     .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-listen-here = Personne ne peut vous joindre depuis un autre ordinateur, mais vous pouvez joindre les autres. Pour qu’on puisse vous joindre : allod invite
