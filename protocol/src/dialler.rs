@@ -420,9 +420,9 @@ mod tests {
             dialler.dialled(Errand(call));
             dialler.failed(peer, "peer-unreachable", now, &mut rng);
         }
-        assert_eq!((dialler.take_due(FIRST), dialler.first_of(peer, 2)), (None, 1));
+        assert_eq!((dialler.take_due(FIRST), dialler.turn_of(peer) % 2), (None, 1));
         dialler.hurry_all(now.running, &mut rng);
-        assert_eq!((dialler.take_due(FIRST), dialler.first_of(peer, 2)), (Some(peer), 0));
+        assert_eq!((dialler.take_due(FIRST), dialler.turn_of(peer) % 2), (Some(peer), 0));
     }
 
     #[test]

@@ -119,6 +119,7 @@ impl Puppet {
                 grants_held: 0,
                 due: 0,
                 older_than: Vec::new(),
+                addresses: Vec::new(),
             }))),
             Command::Import(page) => {
                 let records = page.items.len() as u64;

@@ -175,7 +175,7 @@ async fn one(guest: Guest, name: String) -> Shown {
             @if let Some(ended) = ended_early { div.note { p { (ended) } } }
             @if let Some(state) = standing(speech, &peer).filter(|_| peer["untold"].is_null() || peer["state"] != "paired") { div.note {
                 p { (state) }
-                @if is_company && peer["last_problem"].is_object() && peer["untold"].is_null() { p { a href=(untold::moved_path(&name)) { (speech.about("page-moved-link", &name)) } } }
+                @if is_company && peer["last_problem"].is_object() && peer["untold"].is_null() { p { a href=(untold::moved_path(&name)) { (speech.about("page-relocated-link", &name)) } } }
                 @if peer["state"] == "restored" { form.actions method="post" action=(guest.to(&format!("{}/resume", company_path(&name)))) { button { (speech.word("page-resume")) } } }
             } }
         }

@@ -64,9 +64,9 @@ async fn missed(guest: &Guest, typed: &str) -> Result<Markup, Trouble> {
     };
     Ok(html! {
         @if !missed.is_empty() { div.note {
-            p { b { (guest.speech.word("page-moved-which")) } " " (guest.speech.word("page-moved-which-how")) }
+            p { b { (guest.speech.word("page-relocated-which")) } " " (guest.speech.word("page-relocated-which-how")) }
             @for one in missed.iter().take(LINES) {
-                p { a href=(link(&one.peer).as_str()) { (guest.speech.about("page-moved-choose", &one.peer)) } }
+                p { a href=(link(&one.peer).as_str()) { (guest.speech.about("page-relocated-choose", &one.peer)) } }
             }
         } }
     })
@@ -78,20 +78,20 @@ async fn moved_page(guest: &Guest, peer: &str, typed: &str, wrong: Option<String
     let (speech, peer) = (&guest.speech, text(&known["peer"]));
     let content = html! {
         (back(&company_path(peer), bdi(peer)))
-        div.top { h1 { (speech.about("page-moved-title", peer)) } p.lead { (speech.about("page-moved-lead", peer)) } }
+        div.top { h1 { (speech.about("page-relocated-title", peer)) } p.lead { (speech.about("page-relocated-lead", peer)) } }
         @if let Some(wrong) = &wrong { div.note.bad role="alert" { p { b { (wrong) } } p { (speech.word("page-connect-new-code")) } } }
         ul.terms {
-            li { span { (speech.about("page-moved-proof", peer)) } }
-            li { span { (speech.about("page-moved-shows", peer)) } }
+            li { span { (speech.about("page-relocated-proof", peer)) } }
+            li { span { (speech.about("page-relocated-shows", peer)) } }
         }
         form.part method="post" enctype="multipart/form-data" action=(guest.to("/connect")) data-still {
             input type="hidden" name="moved" value=(peer);
             (code_fields(speech, typed))
-            div.actions { button { span { (speech.about("page-moved-do", peer)) } } a href=(company_path(peer)) { (speech.word("page-later")) } }
+            div.actions { button { span { (speech.about("page-relocated-do", peer)) } } a href=(company_path(peer)) { (speech.word("page-later")) } }
         }
     };
     let status = if wrong.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };
-    let title = speech.text("page-moved-title", [("peer", peer.into())]);
+    let title = speech.text("page-relocated-title", [("peer", peer.into())]);
     Ok((status, guest.question(Room::Companies, &title, &content)).into_response())
 }
 
@@ -100,7 +100,7 @@ async fn find_moved(guest: &Guest, peer: &str, typed: &str) -> Shown {
     let (url, body) = (Url::new("/v1/peers").part(peer).word("moved"), Body::Json(json!({ "text": typed })));
     let speech = &guest.speech;
     match guest.page.client().call(hyper::Method::POST, &url, body, MOVED_DEADLINE).await {
-        Ok(_) => Ok(guest.done(&company_path(peer), speech.about("page-moved-done", peer))),
+        Ok(_) => Ok(guest.done(&company_path(peer), speech.about("page-relocated-done", peer))),
         Err(ClientError::Answered(error)) if error["code"] != "locked" => {
             let why = match text(&error["code"]) {
                 "usage" | "invalid" => speech.text("page-connect-not-a-code", []),

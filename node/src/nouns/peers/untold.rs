@@ -111,7 +111,7 @@ pub fn note(speech: &Speech, peer: &Value) -> Option<Markup> {
             p { b { (untold.title(speech, name)) } }
             p { (untold.line(speech, name)) }
             p { (speech.about("page-untold-do", name)) }
-            p { a href=(moved_path(name)) { (speech.about("page-moved-link", name)) } }
+            p { a href=(moved_path(name)) { (speech.about("page-relocated-link", name)) } }
         }
     })
 }
