@@ -203,6 +203,8 @@ fn a_vendor_calls_all_for_whom_there_is_something_however_many_they_are() {
                 relationship.their_profile.addresses = vec![format!("/ip4/192.0.2.1/tcp/{number}")];
                 relationship.told_profile = Some(relationship.their_profile.clone());
                 relationship.save(tx);
+                let chain = || crate::secret::StoredKey::from_bytes(&[1; 32]);
+                crate::log::create(tx, &relationship, chain(), chain());
                 if !moves {
                     tx.put(&Key::waiting(relationship.id), &PeerRef(relationship.id));
                 }

@@ -64,7 +64,7 @@ fn a_revocation_is_heard_by_a_have_and_confirmed_only_by_an_entry_which_cannot_b
     ours.late = Duration::from_secs(86_400);
     ours.does(Command::RevokeGrant { grant: grant.long() }).unwrap();
     let purge = |view: GrantView| (view.purge, view.unconfirmed);
-    assert_eq!(purge(shown(&mut ours, &peer, grant)), (Purge::Awaited, None));
+    assert_eq!(purge(shown(&mut ours, &peer, grant)), (Purge::Awaited, Some(Unconfirmed::Untold)));
     fetches(&mut ours, &mut peer);
     assert_eq!(purge(shown(&mut ours, &peer, grant)), (Purge::Awaited, Some(Unconfirmed::Heard)));
     peer.claims(&mut ours, &Body::Purged(Purged::Selectors { grant, selectors: vec![0] }), None).unwrap();
