@@ -327,6 +327,12 @@ fn read_small(path: &Path) -> io::Result<String> {
 pub struct Ports(BTreeMap<String, u16>);
 
 impl Ports {
+    /// Whether a home has the file.
+    #[must_use]
+    pub fn is_saved(home: &Path) -> bool {
+        home.join(PORTS_FILE).exists()
+    }
+
     /// Loads the remembered ports. An unreadable file counts as empty, so new ports are chosen.
     #[must_use]
     pub fn load(home: &Path) -> Self {

@@ -482,7 +482,7 @@ fn start_network(
         let config = NetworkConfig { listen, ..wanted.clone() };
         match network::start(config, events.clone()) {
             Ok(network) => {
-                if ports != remembered {
+                if ports != remembered || !Ports::is_saved(dir) {
                     let _released = Reserve::of(dir).release(0);
                     ports.save(dir).map_err(|error| Failure::io(dir, &error))?;
                 }

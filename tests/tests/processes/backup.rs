@@ -199,7 +199,7 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
     let left = fs::read_dir(&alice.home).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
     let mut left: Vec<_> = left.collect();
     left.sort();
-    assert_eq!(left, ["config.toml", "control.sock", "lock", "log", "reserve", "store", "vault"]);
+    assert_eq!(left, ["config.toml", "control.sock", "lock", "log", "ports.toml", "reserve", "store", "vault"]);
     // Afterwards: none of it is in the backup.
     alice.does("set contact/me/city=Nantes contact/later/city=Brest");
     alice.does("remove note/0 --yes");
