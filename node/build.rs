@@ -2,7 +2,7 @@
 
 use std::{env, fs, io, path::Path};
 
-const FOLDERS: [&str; 2] = ["messages", "src/nouns"];
+const FOLDERS: [&str; 2] = ["messages", "src/features"];
 
 fn main() -> io::Result<()> {
     let out = env::var_os("OUT_DIR").expect("cargo sets it");

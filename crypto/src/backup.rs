@@ -11,10 +11,12 @@
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
-use crate::key::{SecretKey, ct_eq, sha256};
-use crate::limits::{BACKUP_PART_MAX_BYTES, SEAL_CHUNK_BYTES};
-use crate::phrase::Phrase;
-use crate::seal::{Aad, Domain, OpenError, Padding, SEAL_OVERHEAD_BYTES, open, seal, seal_behind};
+use crate::{
+    key::{SecretKey, ct_eq, sha256},
+    limits::{BACKUP_PART_MAX_BYTES, SEAL_CHUNK_BYTES},
+    phrase::Phrase,
+    seal::{Aad, Domain, OpenError, Padding, SEAL_OVERHEAD_BYTES, open, seal, seal_behind},
+};
 
 const MAGIC: &[u8; 8] = b"ALLODBAK";
 const VERSION: u16 = 1;

@@ -42,12 +42,11 @@ pub use key::{ExtractedKey, SecretKey, ct_eq, hkdf, hmac16, hmac32, sha256};
 pub use noise::HandshakeError;
 pub use pairing::{Bundle, BundleSecrets, Invitation, InvitationError, Paired, PairingRefused, Sas};
 pub use phrase::{Phrase, PhraseError};
+/// The random source. Passing it as `&mut dyn CryptoRng` keeps our types free of generics.
+pub use rand_core::CryptoRng;
 pub use relationship::{KeySchedule, RelationshipSecret, Role};
 pub use seal::{Aad, Domain, OpenError, Padding, SealedKey, open, seal, seal_behind};
 pub use session::{MessageKind, ReplayWindow, SessionInitiator, SessionKeys};
 pub use vault::{Bucket, LockedVault, Protection, ProtectionKind, UnlockError, Vault, VaultError};
 pub use xwing::{BadXWing, XWingSecret};
-
-/// The random source. Passing it as `&mut dyn CryptoRng` keeps our types free of generics.
-pub use rand_core::CryptoRng;
 pub use zeroize::Zeroizing;

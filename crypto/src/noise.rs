@@ -4,14 +4,18 @@
 //! X25519 refuses an all-zero shared secret. Hash and cipher come from `ring`.
 
 use rand_core::CryptoRng;
-use snow::params::{CipherChoice, DHChoice, HashChoice, NoiseParams};
-use snow::resolvers::{CryptoResolver, RingResolver};
-use snow::types::{Cipher, Dh, Hash, Random};
-use snow::{Builder, HandshakeState};
+use snow::{
+    Builder, HandshakeState,
+    params::{CipherChoice, DHChoice, HashChoice, NoiseParams},
+    resolvers::{CryptoResolver, RingResolver},
+    types::{Cipher, Dh, Hash, Random},
+};
 use zeroize::Zeroizing;
 
-use crate::identity::AgreementIdentity;
-use crate::key::{SecretKey, hmac32};
+use crate::{
+    identity::AgreementIdentity,
+    key::{SecretKey, hmac32},
+};
 
 pub(crate) const DH_BYTES: usize = 32;
 pub(crate) const TAG_BYTES: usize = 16;

@@ -7,8 +7,7 @@ use bip39::{Language, Mnemonic};
 use rand_core::CryptoRng;
 use zeroize::{Zeroize, Zeroizing};
 
-use crate::key::SecretKey;
-use crate::limits::PHRASE_TEXT_MAX_BYTES;
+use crate::{key::SecretKey, limits::PHRASE_TEXT_MAX_BYTES};
 
 const WORDS: usize = 24;
 

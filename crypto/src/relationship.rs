@@ -6,8 +6,10 @@
 //! [`RelationshipSecret::schedule`] consumes the secret: once its keys are out, it is gone. The next one comes from the rekey
 //! key *and* from two fresh X-Wing secrets, so that a thief who copied a state and then only listens is shut out.
 
-use crate::chain::ChainValue;
-use crate::key::{SecretKey, sha256};
+use crate::{
+    chain::ChainValue,
+    key::{SecretKey, sha256},
+};
 
 /// Our role in the pairing. It never changes, and decides for example who starts a rekey.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

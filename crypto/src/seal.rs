@@ -18,8 +18,10 @@ use chacha20poly1305::{AeadInOut, ChaCha20Poly1305, KeyInit, Nonce, Tag};
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
-use crate::key::{SecretKey, ct_eq, hkdf, hmac32, sha256};
-use crate::limits::{MESSAGE_SIZES_BYTES, PADDED_MIN_BYTES, SEAL_CHUNK_BYTES};
+use crate::{
+    key::{SecretKey, ct_eq, hkdf, hmac32, sha256},
+    limits::{MESSAGE_SIZES_BYTES, PADDED_MIN_BYTES, SEAL_CHUNK_BYTES},
+};
 
 const VERSION: u8 = 1;
 const NONCE_BYTES: usize = 24;

@@ -8,11 +8,13 @@
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
-use crate::identity::AgreementIdentity;
-use crate::key::SecretKey;
-use crate::limits::{REPLAY_WINDOW_MESSAGES, SESSION_PAYLOAD_MAX_BYTES};
-use crate::noise::{DH_BYTES, Handshake, HandshakeError, Split, TAG_BYTES, Turn};
-use crate::seal::{Aad, Domain, OpenError, Padding, open, seal};
+use crate::{
+    identity::AgreementIdentity,
+    key::SecretKey,
+    limits::{REPLAY_WINDOW_MESSAGES, SESSION_PAYLOAD_MAX_BYTES},
+    noise::{DH_BYTES, Handshake, HandshakeError, Split, TAG_BYTES, Turn},
+    seal::{Aad, Domain, OpenError, Padding, open, seal},
+};
 
 const PATTERN: &str = "Noise_KKpsk0_25519_ChaChaPoly_SHA256";
 

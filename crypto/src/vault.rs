@@ -18,15 +18,17 @@ mod passphrase;
 
 use std::{cell::RefCell, collections::VecDeque};
 
+use file::{OpenSlot, VaultFile};
+use passphrase::{Cost, PassphraseKey};
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
-use crate::identity::SigningIdentity;
-use crate::key::{SecretKey, ct_eq};
-use crate::phrase::Phrase;
-use crate::seal::{Domain, OpenError, Padding, open, seal};
-use file::{OpenSlot, VaultFile};
-use passphrase::{Cost, PassphraseKey};
+use crate::{
+    identity::SigningIdentity,
+    key::{SecretKey, ct_eq},
+    phrase::Phrase,
+    seal::{Domain, OpenError, Padding, open, seal},
+};
 
 pub const BUCKETS: usize = 256;
 

@@ -10,8 +10,7 @@ use x_wing::{
 };
 use zeroize::{Zeroize, Zeroizing};
 
-use crate::identity::is_contributory;
-use crate::key::SecretKey;
+use crate::{identity::is_contributory, key::SecretKey};
 
 pub const PUBLIC_BYTES: usize = x_wing::ENCAPSULATION_KEY_SIZE;
 pub const CIPHERTEXT_BYTES: usize = x_wing::CIPHERTEXT_SIZE;

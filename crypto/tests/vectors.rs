@@ -4,15 +4,19 @@
 //! the file instead. A difference means that what was sealed yesterday does not open today: change a layout's version, never
 //! a vector.
 
-use std::convert::Infallible;
-use std::net::{Ipv4Addr, Ipv6Addr};
-use std::path::Path;
+use std::{
+    convert::Infallible,
+    net::{Ipv4Addr, Ipv6Addr},
+    path::Path,
+};
 
-use allod_crypto::backup::BACKUP_HEADER_BYTES;
-use allod_crypto::pairing::{BundleSecrets, DialAddress, Host, Inviter, Paired, Scanner, Transport};
 use allod_crypto::{
     Aad, BackupHeader, BackupSealer, ChainValue, Domain, Invitation, InvitationError, KeySchedule, Padding, PartPlace,
-    Phrase, Protection, RelationshipSecret, SecretKey, Vault, VaultError, open, seal, sha256,
+    Phrase, Protection, RelationshipSecret, SecretKey, Vault, VaultError,
+    backup::BACKUP_HEADER_BYTES,
+    open,
+    pairing::{BundleSecrets, DialAddress, Host, Inviter, Paired, Scanner, Transport},
+    seal, sha256,
 };
 use data_encoding::{BASE32_NOPAD, HEXLOWER};
 use rand_core::{TryCryptoRng, TryRng, utils};

@@ -9,7 +9,16 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use allod_protocol::{
+use allod_core::{
+    daemon::{
+        Node,
+        event_buffer::Ring,
+        limits::{BACKUPS_MAX, WATCHERS_MAX},
+    },
+    failure::Failure,
+    index::Index,
+};
+use allod_protocol::step::{
     command::{Answer, Command, Told},
     task::Task,
 };
@@ -18,16 +27,6 @@ use axum::{
     http::{Extensions, Uri, request::Parts},
 };
 use tokio::sync::{Semaphore, watch::Receiver};
-
-use crate::{
-    daemon::{
-        Node,
-        limits::{BACKUPS_MAX, WATCHERS_MAX},
-        ring::Ring,
-    },
-    failure::Failure,
-    index::Index,
-};
 
 pub mod document;
 pub mod errors;
@@ -38,14 +37,15 @@ pub(crate) mod rows;
 mod rules;
 pub mod server;
 
+pub use self::{
+    errors::ApiError,
+    input::{Body, Paged, Parameters, PathPart},
+    reply::{DoneJson, Items, Reply, ToldJson},
+};
 pub(crate) use self::{
     errors::{read_time, unexpected},
     input::bad_parameter,
     reply::{known_time, time, told},
-};
-pub use self::{
-    input::{Body, Paged, Parameters, PathPart},
-    reply::{DoneJson, Items, Reply, ToldJson},
 };
 
 /// Routes with their part of the OpenAPI document.
@@ -62,7 +62,7 @@ pub(crate) use routes;
 /// Binds the engine's answer as `let` does. An answer of another variant is a bug, and fails the request.
 macro_rules! answered {
     ($variant:pat = $answer:expr) => {
-        let $variant = $answer else { return Err($crate::api::unexpected(stringify!($variant))) };
+        let $variant = $answer else { return Err($crate::api::unexpected(stringify!($variant)).into()) };
     };
 }
 pub(crate) use answered;

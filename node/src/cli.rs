@@ -7,7 +7,7 @@
 pub mod answers;
 pub mod arguments;
 pub mod asking;
-pub mod ending;
+pub mod error;
 pub mod forms;
 pub mod listing;
 pub mod new_file;
@@ -18,21 +18,20 @@ pub mod service;
 
 use std::{cell::RefCell, path::PathBuf, time::Duration};
 
-use allod_protocol::refusal::Code;
+use allod_protocol::model::refusal::Code;
 use serde_json::Value;
 
-use self::ending::Failure;
-use crate::{
-    client::{Body, Client, ClientError, Url},
-    messages::Facts,
-};
-
+use self::error::Failure;
 pub use self::{
     arguments::Page,
     asking::Consent,
-    ending::{Done, Ending},
+    error::{Done, Ending},
     listing::{Pages, Row},
     screen::{Screen, Table},
+};
+use crate::{
+    client::{Body, Client, ClientError, Url},
+    messages::Facts,
 };
 
 /// How long a cancelled command may take to tell the node so.

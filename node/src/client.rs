@@ -11,6 +11,7 @@ use std::{
     time::Duration,
 };
 
+use allod_core::daemon::{SOCKET, limits::LONG_POLL};
 use http_body_util::{BodyExt, Full, Limited, combinators::UnsyncBoxBody};
 use hyper::{
     Method, Request, Response,
@@ -29,11 +30,7 @@ use tokio::{
 };
 use zeroize::Zeroizing;
 
-use crate::{
-    api::gate,
-    daemon::{SOCKET, limits::LONG_POLL},
-    messages::Lang,
-};
+use crate::{api::gate, messages::Lang};
 
 /// Connecting on one machine is immediate, unless the node hangs.
 const CONNECT_DEADLINE: Duration = Duration::from_secs(5);

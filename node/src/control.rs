@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, OnceLock};
 
+use allod_core::{daemon::Node, failure::NodeRefusal};
 use axum::{
     Router,
     http::Uri,
@@ -16,9 +17,8 @@ use crate::{
         errors::{ErrorBody, ErrorJson},
         shown,
     },
-    daemon::Node,
-    failure::{Failure, NodeRefusal},
-    nouns::{self, records::search},
+    features,
+    features::records::search,
     page::Page,
 };
 
@@ -34,7 +34,7 @@ fn with_routes() -> Routes {
         .build();
     let errors = ComponentsBuilder::new().schema_from::<ErrorJson>().schema_from::<ErrorBody>().build();
     Routes::with_openapi(OpenApiBuilder::new().info(info).components(Some(errors)).build())
-        .merge(nouns::routes())
+        .merge(features::routes())
         .routes(routes!(this_document))
 }
 
@@ -51,10 +51,10 @@ pub fn router(node: Arc<Node>, page: Page) -> Router {
     let api = Api::new(node, document.to_string());
     let router = document::enforced(router, document);
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
-    tokio::spawn(nouns::domain::check::keep_checking(api.clone()));
-    tokio::spawn(nouns::collect::watcher::watch(api.clone()));
+    tokio::spawn(features::domain::check::keep_checking(api.clone()));
+    tokio::spawn(features::collect::watcher::watch(api.clone()));
     tokio::spawn(search::prepare(api.clone()));
-    nouns::agents::sockets::start(api.clone());
+    features::agents::sockets::start(api.clone());
     let node = Arc::clone(api.node());
     crate::api::gate::around(router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api), node)
 }
@@ -65,11 +65,11 @@ async fn this_document(api: Api) -> Response {
     ([("content-type", "application/json")], api.document().to_owned()).into_response()
 }
 
-async fn no_route(uri: Uri) -> Failure {
+async fn no_route(uri: Uri) -> crate::api::ApiError {
     NodeRefusal::NoRoute { path: shown(&uri) }.into()
 }
 
-async fn no_method(uri: Uri) -> Failure {
+async fn no_method(uri: Uri) -> crate::api::ApiError {
     NodeRefusal::NoMethod { path: shown(&uri) }.into()
 }
 

@@ -21,7 +21,7 @@ use utoipa::ToSchema;
 
 use crate::{
     cli::{
-        ending::{Done, Ending},
+        error::{Done, Ending},
         new_file::{Former, NewFile},
         screen::Screen,
     },

@@ -7,14 +7,15 @@
 
 use std::{borrow::Cow, io, sync::LazyLock};
 
-use allod_protocol::{refusal::Fact, time::Timestamp};
+use allod_formats::time_text;
+pub use allod_formats::{
+    lang::Lang,
+    text::{plain, plain_lines},
+};
+use allod_protocol::model::{refusal::Fact, time::Timestamp};
 use fluent::{FluentArgs, FluentResource, FluentValue, concurrent::FluentBundle};
 use jiff::tz::TimeZone;
 use serde_json::Value;
-
-use crate::time_text;
-
-pub use crate::lang::Lang;
 
 /// The facts of a sentence, by name.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -263,29 +264,11 @@ pub fn english(id: &str, facts: &Facts) -> (String, String) {
     Messages::of(Lang::English).two_lines(id, facts)
 }
 
-/// Strips untrusted text of characters that could move a cursor, change colours or reverse text. Line ends become spaces.
+/// Says where and why a part of a file was left out, from the id and the facts of its skip. Neither has a full stop.
 #[must_use]
-pub fn plain(text: &str) -> String {
-    text.chars()
-        .filter_map(|character| match character {
-            '\n' | '\r' | '\t' | '\u{2028}' | '\u{2029}' => Some(' '),
-            character if is_unsafe(character) => None,
-            character => Some(character),
-        })
-        .collect()
-}
-
-/// As [`plain`], but with line ends and tabs: for a value shown alone.
-#[must_use]
-pub fn plain_lines(text: &str) -> String {
-    text.chars().filter(|character| matches!(character, '\n' | '\t') || !is_unsafe(*character)).collect()
-}
-
-fn is_unsafe(character: char) -> bool {
-    character.is_control()
-        || matches!(character,
-            '\u{061c}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}'
-            | '\u{feff}' | '\u{fff9}'..='\u{fffb}' | '\u{e0000}'..='\u{e007f}' | '\u{2028}' | '\u{2029}')
+pub fn skipped(lang: Lang, id: &str, facts: &Facts) -> (String, String) {
+    let messages = Messages::of(lang);
+    (messages.text("import-where", facts), messages.text(id, facts))
 }
 
 fn grouped(value: &FluentValue, separator: char) -> Option<String> {
@@ -324,13 +307,11 @@ pub(crate) fn french_spaces(text: &str) -> Cow<'_, str> {
 mod tests {
     use std::collections::{BTreeMap, BTreeSet};
 
-    use allod_protocol::{purpose::Purpose, refusal::Refusal, value::Type};
+    use allod_core::failure::NodeRefusal;
+    use allod_formats::import::{JsonFault, LooksLike, Reason};
+    use allod_protocol::model::{purpose::Purpose, refusal::Refusal, value::Type};
 
     use super::*;
-    use crate::{
-        failure::NodeRefusal,
-        import::{JsonFault, LooksLike, Reason},
-    };
 
     /// What a catalogue says under each id, and under `ID.try`: which facts it uses.
     fn facts_used(lang: Lang) -> BTreeMap<String, BTreeSet<String>> {
@@ -358,7 +339,7 @@ mod tests {
         Refusal::CASES
             .iter()
             .chain(NodeRefusal::CASES)
-            .chain(crate::nouns::rights::letters::LetterRefusal::CASES)
+            .chain(crate::features::rights::letters::LetterRefusal::CASES)
             .copied()
     }
 
@@ -380,7 +361,7 @@ mod tests {
     fn each_line_of_a_listing_stands_in_both_languages_made_of_facts_that_it_has() {
         for lang in Lang::ALL {
             let used = facts_used(lang);
-            for (id, facts) in allod_protocol::view::lines() {
+            for (id, facts) in allod_protocol::operations::view::lines() {
                 let wanted = used.get(*id).cloned().unwrap_or_default();
                 assert!(Messages::of(lang).has(id), "{lang:?} lacks {id}");
                 let unknown: Vec<_> = wanted.iter().filter(|fact| !facts.contains(&fact.as_str())).collect();
@@ -425,11 +406,37 @@ mod tests {
     }
 
     #[test]
+    fn whoever_types_the_words_is_told_in_french_too_which_one_is_wrong() {
+        use allod_core::failure::Failure;
+        use allod_crypto::PhraseError;
+        let said = |lang, error| {
+            let failure = Failure::from(NodeRefusal::bad_phrase(error));
+            Messages::of(lang).two_lines(failure.id, &failure.facts.into()).0
+        };
+        let unknown = PhraseError::UnknownWord { position: 7 };
+        assert!(said(Lang::English, unknown).starts_with("Word 7 is not in Allod's list"));
+        assert!(said(Lang::French, unknown).starts_with("Le mot 7 est inconnu"));
+        let few = PhraseError::WordCount { found: 23 };
+        assert_eq!(said(Lang::French, few), "Il faut 24 mots, et vous en avez donné 23.");
+    }
+
+    #[test]
+    fn each_group_of_payments_has_a_name_in_both_languages() {
+        for group in allod_core::finance::groups() {
+            assert!(
+                Lang::ALL.iter().all(|lang| Messages::of(*lang).has(&format!("insights-group-{group}"))),
+                "{group}"
+            );
+        }
+    }
+
+    #[test]
     fn each_id_that_the_program_names_stands_in_the_catalogues() {
         let known = facts_used(Lang::English).into_keys().collect();
         let mut named = BTreeSet::new();
-        let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
-        let mut folders = vec![root];
+        let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));
+        let crates = ["", "core", "formats", "network", "platform", "store"];
+        let mut folders = crates.map(|name| root.join(name).join("src")).to_vec();
         while let Some(folder) = folders.pop() {
             for entry in std::fs::read_dir(folder).unwrap() {
                 let path = entry.unwrap().path();

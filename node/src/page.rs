@@ -8,11 +8,10 @@
 //! Every web site and every program on this computer can reach a port of it. So the page has a name that nobody can guess and a port of its
 //! own, both kept in `page.toml`; a visitor needs a one-time link from `allod open`; and `door` checks each request first.
 
-mod caller;
+pub(crate) mod auth;
 mod calls;
 pub(crate) mod concerns;
 pub(crate) mod document;
-pub(crate) mod door;
 pub(crate) mod first_visit;
 mod form;
 pub(crate) mod frame;
@@ -20,6 +19,7 @@ pub(crate) mod happened;
 pub(crate) mod json;
 pub(crate) mod lent;
 pub(crate) mod live;
+pub(crate) mod locale;
 pub(crate) mod news;
 pub(crate) mod overview;
 pub(crate) mod paging;
@@ -27,7 +27,6 @@ pub(crate) mod places;
 pub(crate) mod records;
 mod route;
 mod sent;
-pub(crate) mod speech;
 pub(crate) mod things;
 pub(crate) mod upload;
 pub(crate) mod usual;
@@ -40,6 +39,15 @@ use std::{
     time::Duration,
 };
 
+use allod_core::{
+    daemon,
+    daemon::keyring,
+    failure::{Failure, NodeRefusal},
+};
+use allod_platform::{
+    desktop::autostart::Autostart,
+    home::{open_file, replace_file},
+};
 use axum::{
     Router,
     extract::{Request, State},
@@ -62,33 +70,28 @@ use tokio::{
 };
 use zeroize::Zeroizing;
 
-use self::door::Door;
-use crate::{
-    api::Api,
-    client::{Client, Url},
-    daemon,
-    desktop::{autostart::Autostart, keyring},
-    failure::{Failure, NodeRefusal},
-    messages::Lang,
-    store::home::{open_file, replace_file},
-};
-
+use self::auth::Door;
 pub use self::first_visit::FirstVisit;
 pub(crate) use self::{
-    door::Guest,
+    auth::Guest,
     form::{Choice, Field, search_form},
     frame::{Room, Shown, Trouble, back, company, company_path, go, is_refusal, late, lent_row, nothing_there, tally},
     happened::{mention, mention_own, mention_theirs},
     json::{items, list, number, text, texts, time},
     lent::{Holding, Lent, covers},
+    locale::{Speech, bdi, marked},
     news::{Item, NEAR, Rank, Reader},
     paging::LINES,
     places::{company_places, data_places, record_path, take_back_path},
     records::{beside, indexed, own_details},
     route::{get, get_post, post},
     sent::Sent,
-    speech::{Speech, bdi, marked},
     upload::Upload,
+};
+use crate::{
+    api::Api,
+    client::{Client, Url},
+    messages::Lang,
 };
 
 /// Where the page is, in the home.
@@ -274,7 +277,7 @@ impl Page {
 
     /// A copy of everything was saved now.
     pub(crate) fn copied(&self) {
-        self.place().copied = Some(crate::time_text::rfc3339(crate::time_text::now()));
+        self.place().copied = Some(allod_formats::time_text::rfc3339(allod_formats::time_text::now()));
         self.settle();
     }
 
@@ -365,10 +368,10 @@ async fn serve(listener: TcpListener, router: Router, room: Arc<Semaphore>) {
         };
         let router = router.clone();
         connections.spawn(async move {
-            if caller::is_owner(&stream).await {
+            if allod_platform::caller::is_owner(&stream).await {
                 answer(stream, router).await;
             } else {
-                caller::refuse(stream);
+                allod_platform::caller::refuse(stream);
             }
             drop(seat);
         });
@@ -388,9 +391,9 @@ async fn answer(stream: TcpStream, router: Router) {
 
 fn router(page: Page) -> Router {
     (page.0.screens)()
-        .route("/in/{ticket}", axum::routing::get(door::enter))
+        .route("/in/{ticket}", axum::routing::get(auth::enter))
         .fallback(frame::nothing_there)
-        .layer(middleware::from_fn_with_state(page.clone(), door::guard))
+        .layer(middleware::from_fn_with_state(page.clone(), auth::guard))
         .layer(middleware::from_fn_with_state(page.clone(), under_way))
         .with_state(page)
 }
@@ -408,6 +411,6 @@ pub(crate) fn locked<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
 /// Random letters, as many as 160 bits take.
 pub(crate) fn letters() -> String {
     let mut bytes = [0; 20];
-    daemon::rng().fill_bytes(&mut bytes);
+    allod_platform::rng().fill_bytes(&mut bytes);
     data_encoding::BASE32_NOPAD.encode(&bytes).to_ascii_lowercase()
 }

@@ -5,42 +5,39 @@ mod usage;
 
 use std::{cell::RefCell, ffi::OsString, io::Write, path::PathBuf, process::ExitCode};
 
-use allod_protocol::refusal::Code;
+use allod_platform::{
+    sandbox,
+    sandbox::Job,
+    signals::{Farewell, Signals, StopSignal},
+};
+use allod_protocol::model::refusal::Code;
 use clap::{Args, FromArgMatches, Parser, Subcommand, ValueEnum};
 
 use crate::{
     cli::{
-        Session,
-        asking::{self, passphrase_question},
-        ending::{Done, Ending},
+        Session, asking,
+        asking::passphrase_question,
+        error::{Done, Ending},
         give_up,
         screen::{Form, Screen},
     },
     client::Client,
-    daemon::{
-        self, Farewell,
-        signals::{Signals, StopSignal},
+    demo, features,
+    features::{
+        asks, backup, node,
+        node::commands::{RunArgs, older_than},
     },
-    demo,
     messages::{Facts, Lang, Messages},
-    nouns::{
-        self, asks, backup,
-        node::{
-            self,
-            verbs::{RunArgs, older_than},
-        },
-    },
     run::RunOptions,
-    sandbox::{self, Job},
 };
 
 /// All that parses a stranger's file.
 pub(crate) static JOBS: [&Job; 5] = [
-    &crate::import::confined::RECORDS,
-    &crate::import::opening::OPEN,
-    &crate::qr::PICTURE,
-    &nouns::companies::directory::LIST,
-    &nouns::rights::letters::answer::WORDS,
+    &allod_formats::import::confined::RECORDS,
+    &allod_formats::import::opening::OPEN,
+    &allod_formats::qr::PICTURE,
+    &features::companies::directory::LIST,
+    &features::rights::letters::answer::WORDS,
 ];
 
 #[derive(Parser, Debug)]
@@ -73,7 +70,7 @@ enum Language {
 #[derive(Subcommand, Debug)]
 enum Verb {
     #[command(flatten)]
-    Of(Box<nouns::Verb>),
+    Of(Box<features::Verb>),
     Completions(help::Completions),
     Man(help::Man),
 }
@@ -86,11 +83,11 @@ pub fn main() -> ExitCode {
     {
         sandbox::serve(&JOBS, &job.to_string_lossy());
     }
-    daemon::hygiene::survive_file_limits();
-    daemon::hygiene::fit_address_space();
+    allod_platform::process::survive_file_limits();
+    allod_platform::process::fit_address_space();
     let mut typed = usage::with_help_as_option(std::env::args_os().collect());
     // A start without arguments on a desktop opens the page.
-    if typed.len() == 1 && crate::desktop::has_display() {
+    if typed.len() == 1 && allod_platform::desktop::has_display() {
         typed.push("open".into());
     }
     let form = if usage::names_json(&typed) { Form::Json } else { Form::Text };
@@ -156,15 +153,15 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
     };
     if matches!(
         verb,
-        nouns::Verb::node(node::Verb::Init(_) | node::Verb::Unlock(_))
-            | nouns::Verb::backup(backup::Verb::Restore(_) | backup::Verb::Passphrase(_))
+        features::Verb::node(node::Verb::Init(_) | node::Verb::Unlock(_))
+            | features::Verb::backup(backup::Verb::Restore(_) | backup::Verb::Passphrase(_))
     ) {
         // The passphrase or the recovery phrase passes through this process.
-        daemon::hygiene::keep_out_others().map_err(Ending::internal)?;
+        allod_platform::process::keep_out_others().map_err(Ending::internal)?;
     }
     match verb {
         // The daemon watches for signals itself.
-        nouns::Verb::node(node::Verb::Run(args)) => {
+        features::Verb::node(node::Verb::Run(args)) => {
             let threads = threads()?;
             let farewell = threads.block_on(crate::run::run(run_options(&session, args)));
             // The runtime waits for its threads, and one of them may be waiting for a reader.
@@ -174,7 +171,7 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
                 Farewell::Asked | Farewell::Terminated => Ok(()),
             }
         }
-        nouns::Verb::node(node::Verb::Demo(args)) => {
+        features::Verb::node(node::Verb::Demo(args)) => {
             let afterwards = if args.keep { demo::Afterwards::Keep } else { demo::Afterwards::Stop };
             let shown = demo::run(afterwards, Messages::of(lang), &mut std::io::stdout());
             shown.map_err(|failed| {
@@ -185,13 +182,13 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
         verb => {
             let runtime =
                 tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(Ending::internal)?;
-            let tells_of_asks = matches.subcommand_name().is_some_and(|name| nouns::notes(name).reminds);
+            let tells_of_asks = matches.subcommand_name().is_some_and(|name| features::notes(name).reminds);
             let outcome = runtime.block_on(async {
                 let work = async {
-                    nouns::agents::verbs::before(&session, matches.subcommand_name().unwrap_or_default()).await?;
+                    features::agents::commands::before(&session, matches.subcommand_name().unwrap_or_default()).await?;
                     let outcome = verb.run(&session).await;
                     if outcome.is_ok() && tells_of_asks {
-                        asks::verbs::say_waiting(&session).await;
+                        asks::commands::say_waiting(&session).await;
                     }
                     outcome
                 };
@@ -205,7 +202,7 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
             });
             // A thread that waits for a line from the terminal is not waited for.
             runtime.shutdown_background();
-            daemon::hygiene::restore_terminal();
+            allod_platform::process::restore_terminal();
             outcome
         }
     }

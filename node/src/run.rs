@@ -4,6 +4,7 @@
 //! thread, and binds the socket. It then reports readiness on stdout and to systemd. On shutdown the engine finishes its batch, the store
 //! and the connections are closed, callers get their last answers, and the socket is removed.
 
+mod notice;
 use std::{
     io::{self, IsTerminal, Write},
     path::{Path, PathBuf},
@@ -11,8 +12,39 @@ use std::{
     time::Duration,
 };
 
+use allod_core::{
+    config::{KindWord, Ports, Settings, announced},
+    daemon::{
+        LISTENING_WITHIN, MakeOpener, Node, Prompt, SOCKET,
+        background::Background,
+        bridge::{Bridge, Listening},
+        clock,
+        clock::Clock,
+        disk_reserve::Reserve,
+        disk_space::{DiskWatch, Space},
+        driver::{Driver, ThreadExit},
+        engine,
+        event_buffer::Ring,
+        gate::{Gate, fingerprint},
+        home_watch::Premises,
+        init,
+        limits::{GOODBYE, NETWORK_EVENTS_MAX, PREDECESSOR},
+        logging,
+        node::{Stages, blocking, reached},
+        not_listening,
+        passphrase::Ways,
+        vault_file::{Key, VaultFile},
+    },
+    failure::{Failure, NodeRefusal},
+};
 use allod_crypto::{ProtectionKind, Vault};
-use allod_protocol::{
+use allod_network::{NetworkCommand, NetworkConfig, StartError};
+use allod_platform::{
+    home::{Home, HomeError, own_user},
+    process, rng,
+    signals::{Farewell, Signals},
+};
+use allod_protocol::step::{
     command::{Answer, Command},
     store::{Store, StoreFault},
 };
@@ -25,42 +57,11 @@ use tokio::{
 };
 
 use crate::{
-    api::{
-        self,
-        server::{Pace, Socket},
-    },
-    config::{KindWord, Ports, Settings, announced},
-    daemon::{
-        Farewell, LISTENING_WITHIN, MakeOpener, Node, Prompt, SOCKET,
-        background::Background,
-        bridge::{Bridge, Listening},
-        clock::{self, Clock},
-        driver::{Driver, ThreadExit},
-        engine,
-        gate::{Gate, fingerprint},
-        hygiene, init,
-        limits::{GOODBYE, NETWORK_EVENTS_MAX, PREDECESSOR},
-        logging,
-        node::{Stages, blocking, reached},
-        not_listening, notice,
-        passphrase::Ways,
-        premises::Premises,
-        reserve::Reserve,
-        ring::Ring,
-        rng,
-        room::{DiskWatch, Space},
-        signals::Signals,
-        vault_file::{Key, VaultFile},
-    },
-    failure::{Failure, NodeRefusal},
+    api,
+    api::server::{Pace, Socket},
     messages::{Lang, Messages},
-    network::{self, NetworkCommand, NetworkConfig, StartError},
     page::{FirstVisit, Page},
     screens,
-    store::{
-        self,
-        home::{Home, HomeError, own_user},
-    },
 };
 
 /// How long an unfinished first visit stays open.
@@ -130,7 +131,7 @@ impl From<RunOptions> for Parts {
             passphrase: Ways { file: options.passphrase_file, prompt: options.prompt },
             locked: options.locked,
             page: None,
-            memory_max_bytes: network::limits::MEMORY_MAX_BYTES,
+            memory_max_bytes: allod_network::limits::MEMORY_MAX_BYTES,
             make_opener: Box::new(engine::make_opener),
         }
     }
@@ -161,8 +162,8 @@ impl Daemon {
         let known = vault.as_ref().map(|vault| fingerprint(vault).into()).unwrap_or_default();
         let gate = Arc::new(Gate { vault: known, from_file: from_file.into(), ..Gate::default() });
         gate.follow(&*store)?;
-        let store_place =
-            store::place(settings.store.engine, &dir.join(init::STORE)).map_err(|error| Failure::io(&dir, &error))?;
+        let store_place = allod_store::place(settings.store.engine, &dir.join(init::STORE))
+            .map_err(|error| Failure::io(&dir, &error))?;
 
         let listen = if listen.is_empty() { settings.listens() } else { listen };
         let (events_in, events) = mpsc::channel(NETWORK_EVENTS_MAX);
@@ -290,11 +291,11 @@ impl Daemon {
 /// Runs a node until it is told to stop.
 pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     logging::start();
-    hygiene::harden()?;
+    allod_core::daemon::hardening::harden()?;
     let (json, lang, locked) = (options.json, options.lang, options.locked);
     let warn = options.warn.take().unwrap_or_else(|| Box::new(|_| {}));
-    let is_first =
-        options.first_visit && (!options.home.join(crate::config::FILE).exists() || init::is_half_made(&options.home));
+    let is_first = options.first_visit
+        && (!options.home.join(allod_core::config::FILE).exists() || init::is_half_made(&options.home));
     let unattended = !options.first_visit;
     let mut parts = Parts::from(options);
     if is_first {
@@ -305,13 +306,13 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     let signals = Signals::listen()
         .map_err(|error| NodeRefusal::Internal { what: format!("no signals can be listened to: {error}") })?;
     // Reading the store's files and checking the passphrase used memory that is free again.
-    hygiene::give_back_memory();
+    process::give_back_memory();
     // A closed stdout is no reason to stop.
     let _ = say_ready(&daemon, json, lang, &mut io::stdout().lock());
     let in_window = io::stdout().is_terminal() && !json;
     let telling = in_window.then(|| tokio::spawn(notice::tell(daemon.node().ring(), Messages::of(lang), locked)));
     // `open` and the service start a node locked; one that a program runs for its JSON stays silent.
-    let on_desktop = (locked || !json && !in_window) && crate::desktop::has_bus();
+    let on_desktop = (locked || !json && !in_window) && allod_platform::desktop::has_bus();
     let speaking = on_desktop.then(|| tokio::spawn(daemon.page.clone().speak_up(unattended && !in_window)));
     let warning = tokio::spawn(warn_of_an_older_copy(Arc::clone(daemon.node()), warn));
     notify(&[sd_notify::NotifyState::Ready]);
@@ -411,16 +412,16 @@ struct Opened {
 /// Opens the vault and the store. The vault records that a store exists, so a missing store is later reported instead of recreated.
 fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Path) -> Result<Opened, Failure> {
     let (engine, store_dir) = (settings.store.engine, dir.join(init::STORE));
-    if let Some(found) = store::kept_by_other(engine, &store_dir) {
-        let path = dir.join(crate::config::FILE).display().to_string();
+    if let Some(found) = allod_store::kept_by_other(engine, &store_dir) {
+        let path = dir.join(allod_core::config::FILE).display().to_string();
         return Err(NodeRefusal::OtherStore { path, wanted: engine.to_string(), found: found.to_string() }.into());
     }
     let open = |must_exist| {
-        let _released = Reserve::of(dir).release(store::size_of_files_bytes(&store_dir) / SNAPSHOT_SHARE);
-        store::open(engine, &store_dir, must_exist).map_err(start_failure)
+        let _released = Reserve::of(dir).release(allod_store::size_of_files_bytes(&store_dir) / SNAPSHOT_SHARE);
+        allod_store::open(engine, &store_dir, must_exist).map_err(start_failure)
     };
     let Some(key) = key else {
-        let store_is_new = store::is_absent(engine, &store_dir);
+        let store_is_new = allod_store::is_absent(engine, &store_dir);
         file.recreate_if_removed()?;
         return Ok(Opened { vault: None, store: open(!store_is_new)?, store_is_new });
     };
@@ -464,7 +465,7 @@ fn start_network(
     dir: &Path,
     kind: KindWord,
     wanted: &NetworkConfig,
-    events: &mpsc::Sender<network::NetworkEvent>,
+    events: &mpsc::Sender<allod_network::NetworkEvent>,
 ) -> Result<mpsc::Sender<NetworkCommand>, Failure> {
     const TRIES: u32 = 3;
     let _there = background.enter();
@@ -474,13 +475,13 @@ fn start_network(
         let listen: Vec<_> = match kind {
             KindWord::Person => wanted.listen.iter().map(|address| ports.choose(address)).collect(),
             KindWord::Vendor => {
-                let first = network::ports::free(&mut rng());
+                let first = allod_network::ports::free(&mut rng());
                 wanted.listen.iter().map(|address| ports.keep(address, first)).collect()
             }
         };
         let may_choose_again = left > 0 && kind == KindWord::Person;
         let config = NetworkConfig { listen, ..wanted.clone() };
-        match network::start(config, events.clone()) {
+        match allod_network::start(config, events.clone()) {
             Ok(network) => {
                 if ports != remembered || !Ports::is_saved(dir) {
                     let _released = Reserve::of(dir).release(0);

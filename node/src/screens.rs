@@ -16,13 +16,13 @@ mod today;
 use axum::Router;
 
 use crate::{
-    nouns,
+    features,
     page::{Page, happened, live},
 };
 
 /// All screens.
 pub fn routes() -> Router<Page> {
-    nouns::screens()
+    features::screens()
         .merge(today::routes())
         .merge(happened::routes())
         .merge(data::routes())

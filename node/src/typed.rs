@@ -2,7 +2,7 @@
 //!
 //! Ambiguous input is refused: an English `3/4/2026` is a day in March for some and in April for others.
 
-use allod_protocol::value::{Type, Value};
+use allod_protocol::model::value::{Type, Value};
 
 use crate::messages::Lang;
 

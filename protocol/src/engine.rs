@@ -12,7 +12,10 @@
 mod blame;
 mod command;
 mod first_word;
+#[cfg(test)]
+pub(crate) mod fixtures;
 mod former_homes;
+pub mod host;
 #[cfg(test)]
 mod hostile;
 mod incoming;
@@ -38,37 +41,44 @@ use std::{
 };
 
 use allod_crypto::Vault;
-use rand_core::CryptoRng;
-
-use crate::{
-    backlog::Backlog,
-    command::{NodeKind, PeerState},
-    dialler::{Dialler, TURNS_MAX},
-    effect::{Channel, Effect, Message},
-    engine::blame::Blame,
-    event::Event,
-    hints::Hints,
-    id::{Errand, Link, RelationshipId},
-    job::{Job, ResealStage},
-    pairing::{Pairings, erase_unconfirmed},
-    promise,
-    reading::ReadCache,
-    reassign, rekey,
-    relationship::{PeerRef, Relationship},
-    session::Sessions,
-    store::{Batch, StoreFault, View},
-    table::{Key, Table},
-    time::{Now, Timestamp},
-    tx::{Stop, Tx},
-    usage::{self, Uses},
-    wire::hint::MAILBOXES,
-};
 use first_word::FirstWord;
 use former_homes::Probes;
 use links::{is_over, wants_contact};
 use moving::Search;
+use rand_core::CryptoRng;
 use sync::Heard;
 use waits::Waits;
+
+use crate::{
+    engine::blame::Blame,
+    exchanges::rekey,
+    link::{
+        dialler::{Dialler, TURNS_MAX},
+        hints::Hints,
+        invariants,
+        session::Sessions,
+    },
+    model::{
+        id::{Errand, Link, RelationshipId},
+        time::{Now, Timestamp},
+    },
+    peer::{
+        backlog::Backlog,
+        pairing::{Pairings, erase_unconfirmed},
+        relationship::{PeerRef, Relationship},
+    },
+    sharing::{reading::ReadCache, reassign, usage, usage::Uses},
+    step::{
+        command::{NodeKind, PeerState},
+        effect::{Channel, Effect, Message},
+        event::Event,
+        job::{Job, ResealStage},
+        store::{Batch, StoreFault, View},
+        table::{Key, Table},
+        tx::{Stop, Tx},
+    },
+    wire::hint::MAILBOXES,
+};
 
 /// What a step writes, and what is done once that is durable.
 #[derive(Debug, Default)]
@@ -223,7 +233,7 @@ impl Engine {
         match outcome {
             Ok(()) => {
                 self.live.jobs |= tx.started_job();
-                promise::hold(&tx)?;
+                invariants::hold(&tx)?;
                 let (writes, effects) = tx.finish();
                 self.live.cache.forget(&writes);
                 Ok(Step { writes, effects })
@@ -320,8 +330,8 @@ impl Engine {
 impl Live {
     /// Resumes the work of an earlier run. A vendor's waiting peers are read later, by the dialler.
     fn take_up(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
-        crate::rescope::older_home(tx)?;
-        crate::gift::acceptance::older_home(tx)?;
+        crate::operations::migrate_ids::older_home(tx)?;
+        crate::sharing::gift::acceptance::older_home(tx)?;
         reassign::adopt_rule(tx, self.settings.kind)?;
         self.probes.next_at = Some(tx.now.running);
         if Backlog::next(tx, None)?.is_some() {
@@ -511,7 +521,7 @@ impl Live {
             let lends_for_a_time = self.sessions.get_mut(session).is_some_and(|session| session.renew_every.is_some());
             if lends_for_a_time && let Some(relationship) = Relationship::find(tx, peer)? {
                 // The head that leaves now lengthens its lease, also if a crash keeps us from hearing that it arrived.
-                crate::log::heard(tx, &relationship)?;
+                crate::peer::log::heard(tx, &relationship)?;
             }
             let errand = self.errand();
             let message = Message::Sync { session, errand };

@@ -3,29 +3,36 @@
 //! A record is one row with its present fields; each superseded version is a row of its own; values too long for a row stand apart. A
 //! version number is given once per record, also if the record is removed and made again.
 
-pub(crate) mod brought;
+pub(crate) mod import_digests;
 pub(crate) mod writing;
 
-pub(crate) use self::writing::write;
-pub use self::writing::{remove, set};
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+pub(crate) use self::writing::write;
+pub use self::writing::{remove, set};
 use crate::{
-    about::{self, AmongRow, is_companys},
-    alike,
-    codec::Coded,
-    command::{ExportedRecord, FieldView, Listing, Page, RecordView, Removed, Written},
-    id::RelationshipId,
-    limits::EXPORT_PAGE_MAX_BYTES,
-    path::{FieldName, FieldPath, Kind, RecordId, RecordPath},
-    refusal::Refusal,
-    store::StoreFault,
-    table::{Key, Table},
-    time::Timestamp,
-    tx::{Stop, Tx},
-    value::Value,
+    model::{
+        codec::Coded,
+        id::RelationshipId,
+        limits::EXPORT_PAGE_MAX_BYTES,
+        path::{FieldName, FieldPath, Kind, RecordId, RecordPath},
+        refusal::Refusal,
+        suggest,
+        time::Timestamp,
+        value::Value,
+    },
+    peer::{
+        about,
+        about::{AmongRow, is_companys},
+    },
+    step::{
+        command::{ExportedRecord, FieldView, Listing, Page, RecordView, Removed, Written},
+        store::StoreFault,
+        table::{Key, Table},
+        tx::{Stop, Tx},
+    },
 };
 
 /// An id never changes: one version for as long as the record stands.
@@ -197,7 +204,7 @@ fn field_of(tx: &Tx<'_>, row: &RecordRow, path: &FieldPath) -> Result<Option<Fie
 
 fn no_field(row: &RecordRow, path: &FieldPath) -> Refusal {
     let wanted = path.field.as_str();
-    let nearest = alike::nearest(wanted, row.fields.iter().map(|field| field.name.as_str()));
+    let nearest = suggest::nearest(wanted, row.fields.iter().map(|field| field.name.as_str()));
     Refusal::NoField { record: path.record.to_string(), field: wanted.to_owned(), nearest: nearest.unwrap_or_default() }
 }
 

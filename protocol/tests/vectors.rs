@@ -38,7 +38,7 @@ mod terms;
 use std::{collections::BTreeMap, convert::Infallible, path::PathBuf};
 
 use allod_crypto::{SecretKey, sha256};
-use allod_protocol::{
+use allod_protocol::step::{
     store::{Batch, Row, StoreFault, View},
     tx::{Misbehaviour, Stop},
 };

@@ -13,25 +13,26 @@ mod carving;
 mod entries;
 mod home;
 mod sessions;
-mod simulated;
+pub mod simulated;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use allod_crypto::{Domain, Padding, SecretKey, Vault, open};
 use allod_protocol::{
-    codec::Coded,
-    grant::Grant,
-    id::{GrantId, LogId, Pseudonym, Scoped},
-    path::Selector,
-    relationship::Relationship,
-    table::{Key, Sealing, Table},
+    model::{
+        codec::Coded,
+        id::{GrantId, LogId, Pseudonym, Scoped},
+        path::Selector,
+    },
+    peer::relationship::Relationship,
+    sharing::grant::Grant,
+    step::table::{Key, Sealing, Table},
     wire::{
         body::{CellContent, CellPlace},
         header::Hash,
         session::Sync,
     },
 };
-
 pub use carving::{Carved, carve};
 use entries::Entries;
 pub use home::{HomeError, Way, loot_home};

@@ -23,7 +23,7 @@ pub mod revoke;
 pub mod start;
 pub mod wire;
 
-use allod_node::store::EngineName;
+use allod_store::EngineName;
 
 /// Both engines of the daemon.
 pub const ENGINES: [EngineName; 2] = [EngineName::Sled, EngineName::Redb];

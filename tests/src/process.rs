@@ -55,10 +55,13 @@ pub fn cargo() -> Command {
     command
 }
 
-/// The release binary; built if need be, once.
+/// The binary that `ALLOD_BIN` names, or else the release binary, which is built once if need be.
 pub fn binary() -> &'static Path {
     static BINARY: OnceLock<PathBuf> = OnceLock::new();
     BINARY.get_or_init(|| {
+        if let Some(named) = std::env::var_os("ALLOD_BIN") {
+            return named.into();
+        }
         let status = cargo()
             .args(["build", "--release", "--bin", "allod", "--quiet"])
             .current_dir(root())

@@ -6,10 +6,12 @@
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
-use crate::identity::{AgreementIdentity, SigningIdentity, VerifyKey, is_contributory};
-use crate::key::sha256;
-use crate::reader::Reader;
-use crate::xwing::{self, PUBLIC_BYTES, XWingSecret};
+use crate::{
+    identity::{AgreementIdentity, SigningIdentity, VerifyKey, is_contributory},
+    key::sha256,
+    reader::Reader,
+    xwing::{self, PUBLIC_BYTES, XWingSecret},
+};
 
 /// One side's public keys and ids in one relationship.
 #[derive(Clone, PartialEq, Eq)]

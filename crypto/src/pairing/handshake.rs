@@ -19,16 +19,20 @@
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
-use super::bundle::{Bundle, BundleError, BundleSecrets};
-use super::invitation::Invitation;
-use super::words::{SAS_BYTES, Sas};
-use crate::identity::{AgreementIdentity, SigningIdentity};
-use crate::key::{SecretKey, ct_eq, hkdf, hmac32, sha256};
-use crate::noise::{Handshake, HandshakeError, Split, Turn};
-use crate::reader::Reader;
-use crate::relationship::{RelationshipSecret, Role};
-use crate::seal::{Aad, Domain, OpenError, Padding, open, seal};
-use crate::xwing::{self, BadXWing, CIPHERTEXT_BYTES};
+use super::{
+    bundle::{Bundle, BundleError, BundleSecrets},
+    invitation::Invitation,
+    words::{SAS_BYTES, Sas},
+};
+use crate::{
+    identity::{AgreementIdentity, SigningIdentity},
+    key::{SecretKey, ct_eq, hkdf, hmac32, sha256},
+    noise::{Handshake, HandshakeError, Split, Turn},
+    reader::Reader,
+    relationship::{RelationshipSecret, Role},
+    seal::{Aad, Domain, OpenError, Padding, open, seal},
+    xwing::{self, BadXWing, CIPHERTEXT_BYTES},
+};
 
 const PATTERN: &str = "Noise_XXpsk0_25519_ChaChaPoly_SHA256";
 const SIGNATURE_DOMAIN: &str = "allod/pair/signature/1";

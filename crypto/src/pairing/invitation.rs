@@ -19,9 +19,11 @@ use data_encoding::BASE32_NOPAD;
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
-use crate::key::{SecretKey, sha256};
-use crate::limits::{HOST_NAME_MAX_BYTES, INVITATION_TEXT_MAX_BYTES, INVITATION_V1_ADDRESSES_MAX, INVITATION_WAYS_MAX};
-use crate::reader::Reader;
+use crate::{
+    key::{SecretKey, sha256},
+    limits::{HOST_NAME_MAX_BYTES, INVITATION_TEXT_MAX_BYTES, INVITATION_V1_ADDRESSES_MAX, INVITATION_WAYS_MAX},
+    reader::Reader,
+};
 
 mod find;
 

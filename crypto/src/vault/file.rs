@@ -11,12 +11,13 @@
 
 use zeroize::Zeroizing;
 
-use super::passphrase::Cost;
-use super::{BUCKETS, Bucket, ProtectionKind, Vault, VaultError};
-use crate::key::{SecretKey, sha256};
-use crate::phrase::Phrase;
-use crate::reader::Reader;
-use crate::seal::{Aad, SEAL_OVERHEAD_BYTES};
+use super::{BUCKETS, Bucket, ProtectionKind, Vault, VaultError, passphrase::Cost};
+use crate::{
+    key::{SecretKey, sha256},
+    phrase::Phrase,
+    reader::Reader,
+    seal::{Aad, SEAL_OVERHEAD_BYTES},
+};
 
 const MAGIC: &[u8; 8] = b"ALLODVLT";
 const VERSION: u16 = 1;

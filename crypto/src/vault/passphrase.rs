@@ -3,10 +3,12 @@
 use argon2::{Algorithm, Argon2, Block, Params, Version};
 use zeroize::Zeroizing;
 
-use crate::key::SecretKey;
-use crate::limits::{
-    PASSPHRASE_LANES, PASSPHRASE_LANES_MAX, PASSPHRASE_MEMORY_KIB, PASSPHRASE_MEMORY_MAX_KIB, PASSPHRASE_PASSES,
-    PASSPHRASE_PASSES_MAX,
+use crate::{
+    key::SecretKey,
+    limits::{
+        PASSPHRASE_LANES, PASSPHRASE_LANES_MAX, PASSPHRASE_MEMORY_KIB, PASSPHRASE_MEMORY_MAX_KIB, PASSPHRASE_PASSES,
+        PASSPHRASE_PASSES_MAX,
+    },
 };
 
 /// Argon2's cost parameters.

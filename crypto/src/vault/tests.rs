@@ -1,7 +1,9 @@
 use super::*;
-use crate::key::sha256;
-use crate::limits::{PASSPHRASE_LANES_MAX, PASSPHRASE_MEMORY_MAX_KIB, PASSPHRASE_PASSES_MAX};
-use crate::rng::SeededRng;
+use crate::{
+    key::sha256,
+    limits::{PASSPHRASE_LANES_MAX, PASSPHRASE_MEMORY_MAX_KIB, PASSPHRASE_PASSES_MAX},
+    rng::SeededRng,
+};
 
 const PASSPHRASE: &[u8] = b"correct horse battery staple";
 /// The least that Argon2 takes, so that these tests take no seconds.

@@ -15,7 +15,6 @@ use super::{
     input::{Parameters, bad_parameter},
     rules::{combine, constrain},
 };
-use crate::failure::Failure;
 
 const REFUSED: &str = "Why it was not done. 400 wrong usage or unusable content, 403 refused, 404 not found, 409 conflict, \
                        413 too large, 423 locked, 500 failed or damaged, 504 no live answer";
@@ -54,10 +53,10 @@ async fn only_known(
     route: MatchedPath,
     Parameters(given): Parameters,
     request: Request,
-) -> Result<Request, Failure> {
+) -> Result<Request, super::ApiError> {
     let method = if request.method() == "HEAD" { "GET" } else { request.method().as_str() };
     match given.iter().find(|(name, _)| !known.contains(&format!("{method} {}?{name}", route.as_str()))) {
-        Some((name, _)) => Err(bad_parameter(name, "is none of this route's")),
+        Some((name, _)) => Err(bad_parameter(name, "is none of this route's").into()),
         None => Ok(request),
     }
 }

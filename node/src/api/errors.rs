@@ -3,7 +3,8 @@
 //! `message` and `try` are English whatever the caller speaks; `id` and `facts` let a program say the same two lines in another
 //! language, from the catalogue.
 
-use allod_protocol::{
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_protocol::model::{
     refusal::{Code, Fact},
     time::Timestamp,
     value::Moment,
@@ -18,10 +19,7 @@ use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
 use super::reply::time;
-use crate::{
-    failure::{Failure, NodeRefusal},
-    messages,
-};
+use crate::messages;
 
 /// Why a request was not done.
 #[derive(Debug, Serialize, ToSchema)]
@@ -85,15 +83,25 @@ pub const fn status(code: Code) -> StatusCode {
     }
 }
 
-impl IntoResponse for Failure {
+/// A failure as the response of a route.
+#[derive(Debug)]
+pub struct ApiError(pub Failure);
+
+impl<E: Into<Failure>> From<E> for ApiError {
+    fn from(error: E) -> Self {
+        Self(error.into())
+    }
+}
+
+impl IntoResponse for ApiError {
     fn into_response(self) -> Response {
         // HTTP has words of its own for these two.
-        let status = match self.id {
+        let status = match self.0.id {
             "node-no-method" => StatusCode::METHOD_NOT_ALLOWED,
             "node-too-slow" => StatusCode::REQUEST_TIMEOUT,
-            _ => status(self.code),
+            _ => status(self.0.code),
         };
-        (status, Json(ErrorJson::of(&self))).into_response()
+        (status, Json(ErrorJson::of(&self.0))).into_response()
     }
 }
 

@@ -4,7 +4,11 @@
 
 use std::sync::{Arc, atomic::Ordering};
 
-use allod_protocol::refusal::Refusal;
+use allod_core::{
+    daemon::Node,
+    failure::{Failure, NodeRefusal},
+};
+use allod_protocol::model::refusal::Refusal;
 use axum::{
     Router,
     body::{Body, HttpBody},
@@ -15,11 +19,6 @@ use axum::{
 use data_encoding::BASE64;
 use futures::StreamExt;
 use zeroize::Zeroizing;
-
-use crate::{
-    daemon::Node,
-    failure::{Failure, NodeRefusal},
-};
 
 /// The header with the passphrase, in Base64.
 pub const PASSPHRASE: &str = "allod-passphrase";
@@ -55,7 +54,7 @@ pub fn around(router: Router, node: Arc<Node>) -> Router {
     router.layer(middleware::from_fn_with_state(node, check))
 }
 
-async fn check(State(node): State<Arc<Node>>, mut request: Request, next: Next) -> Result<Response, Failure> {
+async fn check(State(node): State<Arc<Node>>, mut request: Request, next: Next) -> Result<Response, super::ApiError> {
     let route = request.extensions().get::<MatchedPath>().map_or("", MatchedPath::as_str);
     if OPEN.contains(&(request.method().as_str(), route)) {
         let from_file = matches!(route, "/v1/unlock" | "/v1/passphrase") && request.headers().contains_key(FROM_FILE);
@@ -76,7 +75,7 @@ async fn check(State(node): State<Arc<Node>>, mut request: Request, next: Next) 
     // A request or a stream that began before the first assistant was added ends at that moment.
     let response = tokio::select! {
         biased;
-        () = node.gate.closed() => return Err(refusal(&node).await),
+        () = node.gate.closed() => return Err(refusal(&node).await.into()),
         response = next.run(request) => response,
     };
     if response.body().size_hint().exact().is_some() {

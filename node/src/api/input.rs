@@ -5,11 +5,17 @@
 
 use std::{str::FromStr, sync::Arc};
 
+use allod_core::{
+    daemon::limits::{PAGE_DEFAULT, PAGE_MAX},
+    failure::{Failure, NodeRefusal},
+};
 use allod_protocol::{
-    command::{Mode, Page},
-    path::{FieldPath, Kind, Path, RecordPath, Selector},
-    purpose::Purpose,
-    refusal::Refusal,
+    model::{
+        path::{FieldPath, Kind, Path, RecordPath, Selector},
+        purpose::Purpose,
+        refusal::Refusal,
+    },
+    step::command::{Mode, Page},
 };
 use axum::{
     extract::{self, FromRequestParts, Query},
@@ -18,20 +24,16 @@ use axum::{
 use serde::de::DeserializeOwned;
 use zeroize::Zeroizing;
 
-use super::shown;
-use crate::{
-    daemon::limits::{PAGE_DEFAULT, PAGE_MAX},
-    failure::{Failure, NodeRefusal},
-};
+use super::{ApiError, shown};
 
 /// The body of a request, whole.
 #[derive(Clone)]
 pub struct Whole(pub Arc<Zeroizing<Vec<u8>>>);
 
 impl<S: Sync> FromRequestParts<S> for Whole {
-    type Rejection = Failure;
+    type Rejection = ApiError;
 
-    async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, Failure> {
+    async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, ApiError> {
         Ok(parts.extensions.get::<Self>().cloned().unwrap_or_else(|| Self(Arc::default())))
     }
 }
@@ -40,9 +42,9 @@ impl<S: Sync> FromRequestParts<S> for Whole {
 pub struct Body<T>(pub T);
 
 impl<T: DeserializeOwned, S: Sync> FromRequestParts<S> for Body<T> {
-    type Rejection = Failure;
+    type Rejection = ApiError;
 
-    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Failure> {
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, ApiError> {
         let Whole(bytes) = Whole::from_request_parts(parts, state).await?;
         let bytes: &[u8] = if bytes.trim_ascii().is_empty() { b"{}" } else { &bytes };
         // Serde would also read a struct from an array.
@@ -58,9 +60,9 @@ impl<T: DeserializeOwned, S: Sync> FromRequestParts<S> for Body<T> {
 pub struct PathPart(pub String);
 
 impl<S: Send + Sync> FromRequestParts<S> for PathPart {
-    type Rejection = Failure;
+    type Rejection = ApiError;
 
-    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Failure> {
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, ApiError> {
         let part = extract::Path::<String>::from_request_parts(parts, state).await;
         // The escaped bytes are not UTF-8, so they name nothing.
         part.map(|extract::Path(text)| Self(text)).map_err(|_| NodeRefusal::NoRoute { path: shown(&parts.uri) }.into())
@@ -72,9 +74,9 @@ impl<S: Send + Sync> FromRequestParts<S> for PathPart {
 pub struct Parameters(pub(super) Vec<(String, String)>);
 
 impl<S: Sync> FromRequestParts<S> for Parameters {
-    type Rejection = Failure;
+    type Rejection = ApiError;
 
-    async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, Failure> {
+    async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, ApiError> {
         Ok(Self(Query::try_from_uri(&parts.uri).map_err(|error| bad_parameter("?", &error.body_text()))?.0))
     }
 }

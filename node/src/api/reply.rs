@@ -1,16 +1,15 @@
 //! What many answers share: pages of a listing, times, and who was told.
 
-use allod_protocol::command::{Hindrance, Listing, Told};
+pub(crate) use allod_formats::time_text::{known_time, time};
+use allod_protocol::step::command::{Hindrance, Listing, Told};
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::failure::Failure;
-
-pub(crate) use crate::time_text::{known_time, time};
+use super::ApiError;
 
 /// What a handler answers.
-pub type Reply<T> = Result<Json<T>, Failure>;
+pub type Reply<T> = Result<Json<T>, ApiError>;
 
 /// A page of a listing.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
@@ -80,7 +79,7 @@ impl DoneJson {
 
 #[cfg(test)]
 mod tests {
-    use allod_protocol::time::Timestamp;
+    use allod_protocol::model::time::Timestamp;
 
     use super::*;
 

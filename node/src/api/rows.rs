@@ -1,14 +1,16 @@
 //! Sealed rows in which a noun keeps state that is no record of the person: it is neither searched nor exported, and no file can bring it in.
 
+use allod_core::failure::Failure;
 use allod_protocol::{
-    codec::Coded,
-    table::Key,
-    task::Task,
-    tx::{Stop, Tx},
+    model::codec::Coded,
+    step::{
+        table::Key,
+        task::Task,
+        tx::{Stop, Tx},
+    },
 };
 
 use super::Api;
-use crate::failure::Failure;
 
 type Work<T> = Box<dyn FnOnce(&mut Tx<'_>) -> Result<T, Stop> + Send + Sync>;
 

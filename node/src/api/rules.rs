@@ -2,21 +2,20 @@
 //!
 //! A name means the same in most requests, so each rule is stated once, by name.
 
+use allod_core::daemon::limits::{PAGE_MAX, PASSPHRASE_MAX_BYTES};
+use allod_formats::import::Format;
 use allod_protocol::{
-    limits::{
-        INVITATION_LIFETIME_MAX, LEASE_MAX, LEASE_MIN, PETNAME_MAX_BYTES, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES,
-        TEXT_MAX_BYTES,
+    model::{
+        limits::{
+            INVITATION_LIFETIME_MAX, LEASE_MAX, LEASE_MIN, PETNAME_MAX_BYTES, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES,
+            TEXT_MAX_BYTES,
+        },
+        purpose::Purpose,
+        value::Type,
     },
-    purpose::Purpose,
-    terms::sets,
-    value::Type,
+    sharing::terms::sets,
 };
 use serde_json::{Value, json};
-
-use crate::{
-    daemon::limits::{PAGE_MAX, PASSPHRASE_MAX_BYTES},
-    import::Format,
-};
 
 const NAME: &str = "[a-z][a-z0-9_.-]{0,63}";
 const ID: &str = r"[^/*=\s\x00-\x1f\x7f-\x9f]{1,128}";

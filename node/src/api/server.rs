@@ -12,6 +12,13 @@ use std::{
     time::Duration,
 };
 
+use allod_core::{
+    daemon::{
+        limits::{BODY_MAX_BYTES, CALLER_DEADLINE, CONNECTIONS_MAX, GOODBYE, HEAD_MAX_BYTES, IMPORT_MAX_BYTES},
+        logging::Seldom,
+    },
+    failure::{Failure, NodeRefusal},
+};
 use axum::{
     Router,
     body::Body,
@@ -32,13 +39,6 @@ use tower::ServiceExt;
 use zeroize::Zeroizing;
 
 use super::{errors::ErrorJson, input::Whole};
-use crate::{
-    daemon::{
-        limits::{BODY_MAX_BYTES, CALLER_DEADLINE, CONNECTIONS_MAX, GOODBYE, HEAD_MAX_BYTES, IMPORT_MAX_BYTES},
-        logging::Seldom,
-    },
-    failure::{Failure, NodeRefusal},
-};
 
 /// The limits on a client's time, on connections and on uploads. Tests lower them.
 #[derive(Clone, Copy, Debug)]
@@ -78,7 +78,7 @@ impl Socket {
     /// Binds the socket for its owner alone. One that a crash left is replaced: the caller holds the lock of the home, hence nobody
     /// listens there.
     pub fn bind(path: &Path) -> Result<Self, Failure> {
-        crate::daemon::init::confirm_socket_path(path)?;
+        allod_core::daemon::init::confirm_socket_path(path)?;
         let shown = || path.display().to_string();
         let bound = || -> io::Result<UnixListener> {
             match fs::remove_file(path) {
@@ -172,7 +172,7 @@ pub fn serve_inside(router: Router, stopping: watch::Receiver<bool>) -> mpsc::Se
         loop {
             tokio::select! {
                 Some(stream) = streams.recv() => tokio::spawn(connection(stream, router.clone(), Pace::default(), stopping.clone())),
-                () = crate::daemon::node::reached(stopping.clone()) => break,
+                () = allod_core::daemon::node::reached(stopping.clone()) => break,
             };
         }
     });
@@ -215,7 +215,7 @@ async fn answer(request: Request<Incoming>, router: Router, pace: Pace) -> Resul
         Ok(whole) => whole,
         Err(failure) => {
             // What is left of the body is not read: the connection ends here.
-            let mut response = failure.into_response();
+            let mut response = super::ApiError(failure).into_response();
             response.headers_mut().insert(CONNECTION, "close".parse().expect("a header's value"));
             return Ok(response);
         }
@@ -257,8 +257,9 @@ async fn take(parts: &Parts, mut body: Incoming, pace: Pace) -> Result<Zeroizing
 
 #[cfg(test)]
 mod tests {
+    use allod_core::daemon::init::SOCKET_PATH_MAX_BYTES;
+
     use super::*;
-    use crate::daemon::init::SOCKET_PATH_MAX_BYTES;
 
     #[test]
     fn a_socket_is_its_owners_alone_and_its_path_fits_a_sockets_name() {

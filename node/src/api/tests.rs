@@ -9,9 +9,11 @@ use std::{
     time::Duration,
 };
 
+use allod_core::daemon::limits::{BODY_MAX_BYTES, HEAD_MAX_BYTES, IMPORT_MAX_BYTES, WATCHERS_MAX};
+use allod_platform::{home::own_user, signals::Farewell};
 use allod_protocol::{
-    command::{PeerState, PeerView},
-    time::Timestamp,
+    model::time::Timestamp,
+    step::command::{PeerState, PeerView},
 };
 use http_body_util::BodyExt;
 use serde_json::{Value, json};
@@ -19,13 +21,8 @@ use tokio::{task::JoinHandle, time::timeout};
 
 use super::server::{Pace, Socket, serve};
 use crate::{
-    daemon::{
-        Farewell,
-        limits::{BODY_MAX_BYTES, HEAD_MAX_BYTES, IMPORT_MAX_BYTES, WATCHERS_MAX},
-        rig::{Caller, Script, TestHome, call, peer, silent},
-    },
+    fixtures::{Caller, Script, TestHome, call, peer, silent},
     run::Daemon,
-    store::home::own_user,
 };
 
 /// Far longer than anything here takes.

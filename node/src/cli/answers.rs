@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
-use super::ending::{Done, Ending};
+use super::error::{Done, Ending};
 
 /// A type that a route answers with.
 pub trait Answer: DeserializeOwned + ToSchema {}

@@ -11,24 +11,21 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use allod_core::{
+    daemon::passphrase::{CREDENTIAL, Prompt, read_file},
+    failure::{Failure, NodeRefusal},
+};
 use allod_crypto::Phrase;
-use allod_protocol::refusal::Code;
+use allod_platform::process;
+use allod_protocol::model::refusal::Code;
 use zeroize::Zeroizing;
 
 use super::{
     Session,
-    ending::{Done, Ending},
+    error::{Done, Ending},
     screen::Screen,
 };
-use crate::{
-    client::Url,
-    daemon::{
-        hygiene,
-        passphrase::{CREDENTIAL, Prompt, read_file},
-    },
-    failure::{Failure, NodeRefusal},
-    messages::Facts,
-};
+use crate::{client::Url, messages::Facts};
 
 /// 24 words and a line end, with room. Bytes.
 const PHRASE_MAX_BYTES: u64 = 4_096;
@@ -80,7 +77,7 @@ fn has_keyboard() -> bool {
 #[must_use]
 pub fn prompt(question: String) -> Option<Prompt> {
     has_keyboard().then(|| -> Prompt {
-        Box::new(move || hygiene::interrupted_after(|| rpassword::prompt_password(question)).map(Zeroizing::new))
+        Box::new(move || process::interrupted_after(|| rpassword::prompt_password(question)).map(Zeroizing::new))
     })
 }
 
@@ -178,7 +175,7 @@ impl Source {
     /// # Errors
     /// As [`Source::read`], and when both are not the same.
     pub async fn read_new(&self, screen: &Screen) -> Done<Zeroizing<String>> {
-        let new = crate::daemon::passphrase::checked(self.read(screen, screen.word("ask-new-passphrase")).await?)?;
+        let new = allod_core::daemon::passphrase::checked(self.read(screen, screen.word("ask-new-passphrase")).await?)?;
         if matches!(self, Self::Terminal) && hidden(screen.word("ask-passphrase-again")).await? != new {
             return Err(Ending::failed(Code::Locked, "cli-passphrases-differ", Facts::none()));
         }
@@ -204,7 +201,7 @@ pub fn warn_of_open_file(screen: &Screen, path: &Path) {
 
 /// Asks for a secret, without echo.
 pub async fn hidden(question: String) -> Done<Zeroizing<String>> {
-    blocking(move || hygiene::unseen(|| rpassword::prompt_password(question)).map(Zeroizing::new)).await
+    blocking(move || process::unseen(|| rpassword::prompt_password(question)).map(Zeroizing::new)).await
 }
 
 /// The 24 words: from this file, or the terminal, or stdin where it is a pipe.

@@ -2,14 +2,20 @@
 
 use std::time::Duration;
 
+use allod_formats::{
+    time_text,
+    time_text::{Meaning, now},
+};
 use allod_protocol::{
-    id::abridged,
-    path::{FieldPath, Path},
-    petname::EVERYBODY,
-    purpose::Purpose,
-    refusal::Refusal,
-    schema::Schema,
-    value::Type,
+    model::{
+        id::abridged,
+        path::{FieldPath, Path},
+        purpose::Purpose,
+        refusal::Refusal,
+        schema::Schema,
+        value::Type,
+    },
+    peer::petname::EVERYBODY,
 };
 use jiff::tz::TimeZone;
 use serde_json::Value;
@@ -17,13 +23,12 @@ use serde_json::Value;
 use super::{
     Session,
     answers::Text,
-    ending::{Done, Ending},
+    error::{Done, Ending},
     screen::Screen,
 };
 use crate::{
     api::reply::ToldJson,
     messages::{Facts, Lang, plain},
-    time_text::{self, Meaning, now},
     typed,
 };
 

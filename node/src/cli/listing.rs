@@ -9,7 +9,7 @@ use super::{
     Session,
     answers::{Answer, read},
     arguments::Page,
-    ending::{Done, Ending},
+    error::{Done, Ending},
     screen::{Screen, Table},
 };
 use crate::{client::Url, messages::Facts};

@@ -7,10 +7,10 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use allod_protocol::refusal::Code;
+use allod_protocol::model::refusal::Code;
 use tempfile::NamedTempFile;
 
-use super::ending::{Done, Ending};
+use super::error::{Done, Ending};
 use crate::messages::Facts;
 
 /// What becomes of a file that has the name already.

@@ -14,7 +14,7 @@ use std::{
 use serde_json::json;
 use tokio::time::interval;
 
-use super::{ending::Done, screen::Screen};
+use super::{error::Done, screen::Screen};
 use crate::messages::Facts;
 
 /// How progress is shown.

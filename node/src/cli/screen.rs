@@ -12,7 +12,9 @@ use std::{
     sync::atomic::{AtomicBool, Ordering},
 };
 
-use allod_protocol::{id::abridged, purpose::Purpose, time::Timestamp};
+use allod_formats::time_text;
+use allod_platform::process;
+use allod_protocol::model::{id::abridged, purpose::Purpose, time::Timestamp};
 use comfy_table::{Attribute, Cell, ColumnConstraint, ContentArrangement, Table as Drawn, Width, presets};
 use jiff::tz::TimeZone;
 use serde_json::Value;
@@ -20,13 +22,9 @@ use unicode_width::UnicodeWidthStr;
 
 use super::{
     answers::{Answer, Text, read},
-    ending::{Done, Ending},
+    error::{Done, Ending},
 };
-use crate::{
-    daemon::hygiene,
-    messages::{Facts, Lang, Messages, plain},
-    time_text,
-};
+use crate::messages::{Facts, Lang, Messages, plain};
 
 /// Blanks between two columns.
 const GAP: u16 = 2;
@@ -136,7 +134,7 @@ impl Screen {
             colour: io::stdout().is_terminal() && !named("NO_COLOR") && !dumb,
             columns,
             zone: TimeZone::system(),
-            is_unread: hygiene::began_without_stdout().into(),
+            is_unread: process::began_without_stdout().into(),
         }
     }
 

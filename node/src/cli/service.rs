@@ -2,22 +2,19 @@
 
 use std::{fs, io, path::Path, time::Duration};
 
-use allod_protocol::refusal::Code;
+use allod_core::config::Settings;
+use allod_platform::desktop::autostart::{Autostart, Manager};
+use allod_protocol::model::refusal::Code;
 use serde_json::json;
 use tokio::time::sleep;
 
 use super::{
-    Session,
-    arguments::{self, ServiceAction},
+    Session, arguments,
+    arguments::ServiceAction,
     asking,
-    ending::{Done, Ending},
+    error::{Done, Ending},
 };
-use crate::{
-    client::Url,
-    config::Settings,
-    desktop::autostart::{Autostart, Manager},
-    messages::Facts,
-};
+use crate::{client::Url, messages::Facts};
 
 /// How long a node that was started may take until it answers: it reads its store through after a loss of power.
 const START_DEADLINE: Duration = Duration::from_secs(20);
@@ -52,7 +49,7 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
         Ending::failed(Code::Failed, "cli-no-autostart", Facts::none().text("why", error.to_string()))
     };
     // An autostart entry is only read by a desktop.
-    if unit.manager == Manager::Xdg && !crate::desktop::has_display() && !session.screen.is_json() {
+    if unit.manager == Manager::Xdg && !allod_platform::desktop::has_display() && !session.screen.is_json() {
         session.screen.say("service-needs-desktop", &Facts::none())?;
     }
     unit.install(file.as_deref()).map_err(refused)?;

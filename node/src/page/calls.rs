@@ -5,7 +5,7 @@
 use futures::FutureExt;
 use serde_json::{Value, json};
 
-use super::{door::Guest, frame::Trouble, json::items};
+use super::{auth::Guest, frame::Trouble, json::items};
 use crate::client::{Client, ClientError, Url};
 
 impl Guest {

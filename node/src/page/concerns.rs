@@ -3,7 +3,7 @@
 use maud::{Markup, html};
 use serde_json::Value;
 
-use super::{json::text, speech::Speech};
+use super::{json::text, locale::Speech};
 use crate::messages::Facts;
 
 /// All that is wrong with a company although the relationship goes on.

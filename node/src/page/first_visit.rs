@@ -6,6 +6,8 @@ use std::{
     time::Duration,
 };
 
+use allod_core::daemon::{Initialised, init::Unfinished};
+use allod_platform::home::own_user;
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::{UnixListener, UnixStream},
@@ -14,10 +16,6 @@ use tokio::{
 use zeroize::Zeroizing;
 
 use super::{Page, locked};
-use crate::{
-    daemon::{Initialised, init::Unfinished},
-    store::home::own_user,
-};
 
 /// How long the node may take to start after its home is made.
 pub const START_WITHIN: Duration = Duration::from_secs(60);

@@ -2,7 +2,7 @@
 
 use maud::{Markup, Render, html};
 
-use super::{door::Guest, speech::Speech};
+use super::{auth::Guest, locale::Speech};
 
 /// A form that searches the list at `path`.
 pub fn search_form(speech: &Speech, path: &str, [label, example]: [&str; 2], value: &str) -> Markup {

@@ -1,6 +1,6 @@
 //! The frame around each screen, and what several screens are made of.
 
-use allod_protocol::refusal::Code;
+use allod_protocol::model::refusal::Code;
 use axum::{
     http::{
         StatusCode,
@@ -12,10 +12,10 @@ use maud::{Markup, PreEscaped, Render, html};
 use serde_json::Value;
 
 use super::{
+    auth::{Guest, IDLE_MAX},
     document::{LOGO, document},
-    door::{Guest, IDLE_MAX},
     json::text,
-    speech::{Speech, bdi},
+    locale::{Speech, bdi},
 };
 use crate::{
     client::{ClientError, Url},

@@ -6,15 +6,15 @@ use serde_json::Value;
 
 use super::{
     Page,
-    door::Guest,
+    auth::Guest,
     form::search_form,
     frame::{Room, Shown, Trouble, back, company_path},
     json::{number, text, texts, time},
+    locale::{Speech, bdi, marked},
     overview::LATEST,
     paging::LINES,
     route::get,
     sent::Sent,
-    speech::{Speech, bdi, marked},
     things, usual,
 };
 
@@ -180,8 +180,9 @@ async fn all(guest: Guest, asked: Sent) -> Shown {
         let entries = guest.latest(peer, skipped, LINES + 1).await?;
         (events(speech, &entries[..entries.len().min(LINES)]).collect(), skipped + entries.len())
     };
-    let month =
-        |event: &Event| crate::time_text::parse_rfc3339(&event.at).map(|at| speech.month(at)).unwrap_or_default();
+    let month = |event: &Event| {
+        allod_formats::time_text::parse_rfc3339(&event.at).map(|at| speech.month(at)).unwrap_or_default()
+    };
     let content = html! {
         (peer.map_or_else(|| back("/", speech.word("page-place-today")), |peer| back(&company_path(peer), bdi(peer))))
         div.top { h1 { (speech.word("page-happened-title")) } p.lead { (speech.word("page-happened-same")) } }

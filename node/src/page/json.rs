@@ -1,9 +1,8 @@
 //! The API's answers, read.
 
-use allod_protocol::time::Timestamp;
+use allod_formats::time_text;
+use allod_protocol::model::time::Timestamp;
 use serde_json::Value;
-
-use crate::time_text;
 
 /// A text; empty for none.
 pub fn text(value: &Value) -> &str {

@@ -2,11 +2,11 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use allod_protocol::time::Timestamp;
+use allod_protocol::model::time::Timestamp;
 use serde_json::Value;
 
 use super::{
-    door::Guest,
+    auth::Guest,
     frame::Trouble,
     json::{list, text, texts, time},
     things::parts,

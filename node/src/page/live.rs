@@ -14,14 +14,14 @@ use axum::{
 };
 use futures::{StreamExt, future::ready, stream};
 
-use super::{Page, document::come_in_first, door};
+use super::{Page, auth, document::come_in_first};
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/live", get(live))
 }
 
 async fn live(State(page): State<Page>, headers: HeaderMap) -> Response {
-    if !door::is_known(&page, &headers) {
+    if !auth::is_known(&page, &headers) {
         return come_in_first(&page);
     }
     let Ok(events) = page.0.client.watch(None).await else {
@@ -33,5 +33,5 @@ async fn live(State(page): State<Page>, headers: HeaderMap) -> Response {
         events.forget_ready();
         Some((Ok::<_, Infallible>(Event::default().event("news").data("1")), events))
     });
-    Sse::new(told.take_while(move |_| ready(door::is_known(&page, &headers)))).into_response()
+    Sse::new(told.take_while(move |_| ready(auth::is_known(&page, &headers)))).into_response()
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 use maud::{Markup, Render, html};
 use serde_json::Value;
 
-use super::{Page, door::Guest, speech::Speech};
+use super::{Page, auth::Guest, locale::Speech};
 use crate::client::{ClientError, Url};
 
 /// A deadline is near from this long before it.

@@ -9,7 +9,7 @@ use serde_json::Value;
 use tokio::sync::Mutex;
 
 use super::{
-    door::Guest,
+    auth::Guest,
     frame::Trouble,
     json::{list, number, text, texts},
 };

@@ -2,7 +2,7 @@
 
 use maud::Markup;
 
-use super::{frame::local, speech::Speech, things::parts};
+use super::{frame::local, locale::Speech, things::parts};
 use crate::client::Url;
 
 const COMPANY_PLACES: &[(&str, &str)] = &[

@@ -4,12 +4,13 @@ use maud::html;
 use serde_json::Value;
 
 use super::{
-    door::Guest,
+    auth::Guest,
     frame::{Room, Trouble},
     json::items,
+    locale::Speech,
     places::record_path,
-    speech::Speech,
-    things::{self, ME},
+    things,
+    things::ME,
 };
 use crate::client::Url;
 

@@ -11,7 +11,7 @@ use axum::{
 };
 use futures::{FutureExt, future::BoxFuture};
 
-use super::{Page, door::Guest, sent::Sent};
+use super::{Page, auth::Guest, sent::Sent};
 
 type Erased = Arc<dyn Fn(Guest, String, Sent) -> BoxFuture<'static, Response> + Send + Sync>;
 

@@ -1,6 +1,6 @@
 //! Fields as a person sees them: "Address", not `contact/me/street` and two others; "17 April 1991", not `1991-04-17`.
 
-use allod_protocol::{
+use allod_protocol::model::{
     path::{FieldName, Kind, Selector},
     schema::Schema,
 };
@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::{
     json::{text, time},
-    speech::{Speech, bdi},
+    locale::{Speech, bdi},
 };
 use crate::{
     letter::long_date,
@@ -59,7 +59,7 @@ pub fn schema(kind: &str) -> Option<&'static Schema> {
 /// What a field is called: by its schema, else by its own name as words. `phone_2` is the second phone.
 #[must_use]
 pub fn field_label(speech: &Speech, kind: &str, field: &str) -> String {
-    if let Some(concluded) = field.strip_suffix(allod_protocol::rights::CONCLUDED) {
+    if let Some(concluded) = field.strip_suffix(allod_protocol::exchanges::rights::CONCLUDED) {
         return speech.text("page-answer-criteria-of", [("thing", field_label(speech, kind, concluded).into())]);
     }
     let (base, number) = match field.rsplit_once('_') {

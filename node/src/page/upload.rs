@@ -2,21 +2,18 @@
 
 use std::io::{self, Cursor, Read, Seek};
 
+use allod_formats::import::{
+    LooksLike, Member, ZIP_ENTRY,
+    mail::Survey,
+    opening::{Inside, Opener},
+};
+use allod_platform::sandbox::{Forward, Stopped};
 use axum::{
     body::{Body, BodyDataStream, Bytes},
     extract::{FromRequest, Multipart, Request, multipart::Field},
 };
 use futures::{StreamExt, stream};
 use tokio::runtime::Handle;
-
-use crate::{
-    import::{
-        LooksLike, Member, ZIP_ENTRY,
-        mail::Survey,
-        opening::{Inside, Opener},
-    },
-    sandbox::{Forward, Stopped},
-};
 
 /// All that is kept of the files of one form. Bytes.
 const KEPT_MAX_BYTES: usize = 512 * 1024 * 1024;

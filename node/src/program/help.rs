@@ -17,10 +17,10 @@ use super::Arguments;
 use crate::{
     cli::{
         Session,
-        ending::{Done, Ending},
+        error::{Done, Ending},
     },
+    features,
     messages::{Facts, Lang, Messages},
-    nouns,
 };
 
 /// The whole command with its texts in that language.
@@ -110,7 +110,7 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
 
 /// What a script has to know.
 fn after_help(verb: &str, messages: &Messages) -> String {
-    let keys = nouns::notes(verb).json_keys();
+    let keys = features::notes(verb).json_keys();
     let mut text = String::new();
     let warning = format!("help-{verb}-more");
     if messages.has(&warning) {

@@ -9,11 +9,11 @@ use clap::{
 
 use crate::{
     cli::{
-        ending::{Done, Ending},
+        error::{Done, Ending},
         screen::{Form, Screen},
     },
+    features,
     messages::{Facts, Lang},
-    nouns,
 };
 
 /// The arguments that are options: those before `--`.
@@ -127,7 +127,7 @@ fn missing(option: &str, facts: Facts, help: &str) -> Ending {
     let named = option.split_once('<').map_or(option, |(_, value)| value);
     let what = named.split(['>', '[']).next().unwrap_or_default().to_lowercase().replace('|', "-");
     let verb = help.split(' ').nth(1).unwrap_or_default();
-    let example = nouns::notes(verb).example.unwrap_or(help);
+    let example = features::notes(verb).example.unwrap_or(help);
     Ending::usage(
         "cli-missing",
         facts.text("what", what).text("example", example).text("command", format!("allod {verb}")),

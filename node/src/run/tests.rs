@@ -2,22 +2,17 @@
 
 use std::{collections::BTreeMap, fs, path::Path, sync::Arc, time::Duration};
 
+use allod_core::{config::KindWord, daemon::*};
 use allod_crypto::ProtectionKind;
 use allod_protocol::{
-    command::Command,
-    refusal::{Code, Fact},
-    store::StoreFault,
+    model::refusal::{Code, Fact},
+    step::{command::Command, store::StoreFault},
 };
+use serde_json::Value;
 use tokio::time::timeout;
 
 use super::*;
-use crate::{
-    config::KindWord,
-    daemon::{
-        rig::{Script, TestHome, call},
-        *,
-    },
-};
+use crate::fixtures::{Script, TestHome, call};
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -61,7 +56,7 @@ fn a_node_that_a_person_starts_makes_no_connection_over_the_limit_of_memory() {
         lang: Lang::English,
         first_visit: false,
     };
-    assert_eq!(Parts::from(options).memory_max_bytes, network::limits::MEMORY_MAX_BYTES);
+    assert_eq!(Parts::from(options).memory_max_bytes, allod_network::limits::MEMORY_MAX_BYTES);
 }
 
 #[test]
@@ -88,7 +83,7 @@ async fn a_second_daemon_is_refused_with_the_process_of_the_first() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_home_of_a_newer_program_is_refused_untouched() {
     let home = TestHome::new(None);
-    let settings = home.dir().join(crate::config::FILE);
+    let settings = home.dir().join(allod_core::config::FILE);
     let text = fs::read_to_string(&settings).unwrap().replace("format = 1", "format = 2\nfleet = true");
     fs::write(&settings, text).unwrap();
     let before = files(&home.dir());
@@ -157,9 +152,9 @@ async fn a_restarted_node_listens_where_it_did() {
 async fn settings_that_name_another_engine_are_told_from_damage() {
     let home = TestHome::new(None);
     stopped(home.start(&script(), None).await).await;
-    let file = home.dir().join(crate::config::FILE);
+    let file = home.dir().join(allod_core::config::FILE);
     let settings = fs::read_to_string(&file).unwrap();
-    let found = crate::store::EngineName::default();
+    let found = allod_store::EngineName::default();
     fs::write(&file, settings.replace(found.as_str(), found.other().as_str())).unwrap();
     let failure = refused(home.parts(&script(), None)).await;
     assert_eq!((failure.id, failure.code.exit()), ("node-other-store", 2));
@@ -212,7 +207,7 @@ async fn whoever_hears_that_a_node_has_stopped_finds_its_store_closed() {
     let home = TestHome::new(None);
     let daemon = home.start(&script(), None).await;
     daemon.node().engine().stop().await;
-    assert!(store::ended_cleanly(&home.dir().join(init::STORE)));
+    assert!(allod_store::ended_cleanly(&home.dir().join(init::STORE)));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -237,7 +232,7 @@ async fn a_vault_that_is_gone_or_damaged_is_said_to_be() {
     bytes[middle] ^= 1;
     fs::write(&vault, bytes).unwrap();
     assert_eq!(refused(home.parts(&script(), None)).await.id, "node-vault-damaged");
-    fs::write(&vault, vec![0; usize::try_from(crate::config::VAULT_MAX_BYTES).unwrap() + 1]).unwrap();
+    fs::write(&vault, vec![0; usize::try_from(allod_core::config::VAULT_MAX_BYTES).unwrap() + 1]).unwrap();
     assert_eq!(refused(home.parts(&script(), None)).await.id, "node-vault-damaged");
     fs::remove_file(&vault).unwrap();
     let failure = refused(home.parts(&script(), None)).await;
@@ -273,7 +268,8 @@ fn the_catalogues_cover_what_the_node_and_its_doctor_say() {
     use crate::messages::{Lang, Messages};
     for lang in Lang::ALL {
         let messages = Messages::of(lang);
-        let checks = include_str!("../daemon/doctor.rs").split('"').filter(|text| text.starts_with("doctor-"));
+        let checks =
+            include_str!("../../core/src/daemon/doctor.rs").split('"').filter(|text| text.starts_with("doctor-"));
         let concerns = ["clock-ahead", "clock-behind", "false-claim", "old-keys", "older", "newer", "over-quota"];
         let concerns = concerns.map(|concern| format!("concern-{concern}"));
         let ids = NodeRefusal::CASES.iter().map(|case| case.0).chain(checks).map(str::to_owned).chain(concerns);
@@ -367,7 +363,7 @@ async fn an_old_passphrase_does_not_come_back_when_a_node_is_unlocked_while_it_i
     let (changed, _) = tokio::join!(changing, node.unlock(typed("first")));
     changed.unwrap();
     node.unlock(typed("second")).await.unwrap();
-    let path = "contact/me/city".parse().map(allod_protocol::path::Path::Field).unwrap();
+    let path = "contact/me/city".parse().map(allod_protocol::model::path::Path::Field).unwrap();
     node.engine().ask(Command::Remove { path }).await.unwrap();
     // The vault is replaced by now.
     node.engine().ask(Command::Status).await.unwrap();
@@ -400,7 +396,7 @@ async fn a_change_of_the_passphrase_comes_to_its_end_also_if_its_caller_hangs_up
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restored_home_is_the_one_that_was_backed_up_and_misses_its_store() {
     let home = TestHome::new(None);
-    let settings = home.dir().join(crate::config::FILE);
+    let settings = home.dir().join(allod_core::config::FILE);
     fs::write(&settings, fs::read_to_string(&settings).unwrap().replace("# carry =", "carry =")).unwrap();
     let daemon = home.start(&script(), None).await;
     let made = daemon.node().backup().await.unwrap();
@@ -408,7 +404,7 @@ async fn a_restored_home_is_the_one_that_was_backed_up_and_misses_its_store() {
     let other = home.dir().with_file_name("restored");
     let options = RestoreOptions {
         home: other.clone(),
-        engine: crate::store::EngineName::default(),
+        engine: allod_store::EngineName::default(),
         path: "backup".to_owned(),
         phrase: home.phrase.clone().into(),
         passphrase: None,
@@ -431,7 +427,7 @@ async fn nothing_is_restored_under_a_passphrase_that_is_none() {
     let other = home.dir().with_file_name("restored");
     let options = RestoreOptions {
         home: other.clone(),
-        engine: crate::store::EngineName::default(),
+        engine: allod_store::EngineName::default(),
         path: "backup".to_owned(),
         phrase: home.phrase.clone().into(),
         passphrase: Some(String::new().into()),
@@ -439,4 +435,24 @@ async fn nothing_is_restored_under_a_passphrase_that_is_none() {
     let refused = restore(restore::read_backup(made.file, "backup").unwrap(), options).unwrap_err();
     assert_eq!(refused.id, "node-bad-passphrase");
     assert!(!other.exists());
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn doctor_names_a_log_in_which_something_is_missing() {
+    let (home, script) = (TestHome::new(None), Arc::<Script>::default());
+    let _daemon = home.start(&script, None).await;
+    let logs = async || {
+        let report = call(&home.socket(), "GET", "/v1/doctor", Value::Null).await.1;
+        report["checks"].as_array().unwrap().iter().find(|check| check["name"] == "logs").unwrap().clone()
+    };
+    assert_eq!(logs().await["ok"], true);
+    *script.gap.lock().unwrap() = Some("a gap");
+    let check = logs().await;
+    assert!(check["ok"] == false && check["id"] == "doctor-logs-gaps", "{check}");
+}
+
+#[test]
+fn each_job_of_the_sandbox_has_a_name_of_its_own() {
+    let names = std::collections::BTreeSet::from(crate::program::JOBS.map(|job| job.name()));
+    assert_eq!(names.len(), crate::program::JOBS.len());
 }

@@ -4,6 +4,7 @@ mod table;
 
 use std::{collections::BTreeSet, sync::Mutex};
 
+use allod_formats::import::{EXPORTS, Member, Understood};
 use axum::{
     Router,
     body::Bytes,
@@ -15,9 +16,8 @@ use serde_json::{Value, json};
 
 use crate::{
     client::{Body, ClientError, IMPORT_DEADLINE, Url},
-    import::{EXPORTS, Member, Understood},
+    features::imports::batch::send_survey,
     messages::Facts,
-    nouns::imports::batch::send_survey,
     page::{
         Guest, Page, Room, Sent, Shown, Speech, Upload, back, bdi, data_places, get, get_post, go, is_refusal, items,
         list, locked, marked, number, text, texts, things, time,
@@ -83,7 +83,7 @@ async fn choose(guest: Guest) -> Shown {
     let imports = guest.get(&Url::new("/v1/imports").with("limit", "20")).await?;
     let brought = items(&imports).iter().filter(|import| number(&import["new"]) + number(&import["changed"]) > 0);
     let brought: Vec<&Value> = brought.collect();
-    let folders = crate::nouns::collect::page::section(&guest).await?;
+    let folders = crate::features::collect::page::section(&guest).await?;
     let speech = &guest.speech;
     let content = html! {
         div.top { h1 { (speech.word("page-import-title")) } (data_places(speech, "/import")) p.lead { (speech.word("page-import-lead")) } }
@@ -443,7 +443,7 @@ fn file(speech: &Speech, answer: &Value) -> Markup {
 fn left_out(speech: &Speech, part: &Value) -> String {
     let id = text(&part["id"]);
     if speech.has(id) {
-        let [place, why] = crate::import::said(speech.lang(), id, &Facts::of_json(&part["facts"])).into();
+        let [place, why] = crate::messages::skipped(speech.lang(), id, &Facts::of_json(&part["facts"])).into();
         return format!("{place}: {why}");
     }
     format!("{}: {}", text(&part["where"]), text(&part["why"]))

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use allod_formats::import::mail::key;
 use axum::Router;
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
 use crate::{
     client::Url,
-    import::mail::key,
-    nouns::{
+    features::{
         agents::page as assistants,
         asks::page::needs,
         companies::page as register,
@@ -19,8 +19,8 @@ use crate::{
     page::{
         Guest, Holding, LINES, Lent, Page, Room, Sent, Shown, Speech, Trouble, back, bdi, company, company_path,
         company_places, covers, get, get_post, go, happened, items, marked, mention_own, number, post, search_form,
-        take_back_path, tally, text, texts,
-        things::{self, gather, of_fields},
+        take_back_path, tally, text, texts, things,
+        things::{gather, of_fields},
         time, usual,
     },
 };
@@ -99,9 +99,9 @@ async fn all(guest: Guest, wanted: Sent) -> Shown {
                         p.end.until { (holdings.get(name).map_or_else(|| speech.word("page-has-nothing"), |holding| things_until(speech, holding))) }
                     }
                     @for ask in asks.iter().filter(|ask| text(&ask["peer"]) == name).take(1) {
-                        p { b { (speech.say("page-company-it-asks", [("count", crate::nouns::asks::page::things(speech, ask, &[]).len().into())])) } " " a href={ "/asks/" (text(&ask["ask"])) } { (speech.word("page-ask-see")) } }
+                        p { b { (speech.say("page-company-it-asks", [("count", crate::features::asks::page::things(speech, ask, &[]).len().into())])) } " " a href={ "/asks/" (text(&ask["ask"])) } { (speech.word("page-ask-see")) } }
                     }
-                    @if let Some(state) = crate::nouns::peers::page::first(speech, peer).or_else(|| untold::short(speech, peer)).or_else(|| standing(speech, peer)) { p { (state) } }
+                    @if let Some(state) = crate::features::peers::page::first(speech, peer).or_else(|| untold::short(speech, peer)).or_else(|| standing(speech, peer)) { p { (state) } }
                     @else if let Some(at) = last_use(name) { p { (speech.say("page-company-used", [("when", speech.moment(at).into())])) } }
                 }
             }
@@ -134,7 +134,7 @@ fn standing(speech: &Speech, peer: &Value) -> Option<Markup> {
 async fn one(guest: Guest, name: String) -> Shown {
     let guest = guest.about(&name).await;
     if assistants::all(&guest).await?.iter().any(|agent| agent.agent == name) {
-        return Ok(go(&crate::nouns::agents::shown::path(&name, "")));
+        return Ok(go(&crate::features::agents::shown::path(&name, "")));
     }
     let peer = guest.get_or_null(&Url::new("/v1/peers").part(&name)).await?;
     if peer.is_null() {
@@ -167,9 +167,9 @@ async fn one(guest: Guest, name: String) -> Shown {
             @if let Some(holding) = &holding { p.lead.sentence { (why(speech, &lent, holding)) } }
             p.soft {
                 (speech.say("page-company-since", [("since", since.into()), ("heard", heard.into())]))
-                " " (crate::nouns::domain::page::identity(speech, &peer))
+                " " (crate::features::domain::page::identity(speech, &peer))
             }
-            (crate::nouns::peers::page::notes(&guest, &peer))
+            (crate::features::peers::page::notes(&guest, &peer))
             @if is_company { (register::same::namesakes(&guest, &entry)) }
             @if let Some(note) = untold::note(speech, &peer) { (note) }
             @if let Some(ended) = ended_early { div.note { p { (ended) } } }
@@ -188,7 +188,7 @@ async fn one(guest: Guest, name: String) -> Shown {
         }
         (besides)
         (uses(speech, &name, &used))
-        (crate::nouns::watching::page::why_form(&guest, &name, &used))
+        (crate::features::watching::page::why_form(&guest, &name, &used))
         @if !told.is_empty() {
             // Each look at these values is counted and reported, so the page does not look by itself.
             section.part data-still {
@@ -198,7 +198,7 @@ async fn one(guest: Guest, name: String) -> Shown {
                 }
             }
         }
-        (crate::nouns::grants::gift_page::held(speech, &held))
+        (crate::features::grants::gift_page::held(speech, &held))
         @if !events.is_empty() {
             section.part {
                 h2 { (speech.word("page-happened-short")) }
@@ -207,7 +207,7 @@ async fn one(guest: Guest, name: String) -> Shown {
             }
         }
         @if is_company { (register::same::section(&guest, &entry)) }
-        @let new_name = crate::nouns::peers::page::name_field(speech, &peer);
+        @let new_name = crate::features::peers::page::name_field(speech, &peer);
         (guest.drawer(speech.word("page-company-rename"), &format!("{}/name", company_path(&name)), "page-save", new_name))
         section.note {
             h2 { (speech.about("page-end-short", &name)) }
@@ -243,7 +243,7 @@ fn why(speech: &Speech, lent: &Lent, holding: &Holding) -> Markup {
 }
 
 fn values_list(speech: &Speech, peer: &str, things: &[things::Thing], used: &[Value]) -> Markup {
-    let month = crate::time_text::rfc3339(crate::time_text::now());
+    let month = allod_formats::time_text::rfc3339(allod_formats::time_text::now());
     html! {
         dl.record {
             @for thing in things.iter().take(VALUES_SHOWN) {

@@ -9,11 +9,11 @@ use serde_json::{Value, json};
 
 use crate::{
     client::Url,
-    nouns::companies::page::{self as register, Holders},
+    features::companies::{page as register, page::Holders},
     page::{
         Field, Guest, LINES, Lent, Page, Room, Sent, Shown, Speech, back, bdi, beside, company, data_places, get, go,
-        indexed, items, marked, number, own_details, record_path, search_form, take_back_path, tally, text,
-        things::{self, ME, field_label, kind_label, of_fields, parts},
+        indexed, items, marked, number, own_details, record_path, search_form, take_back_path, tally, text, things,
+        things::{ME, field_label, kind_label, of_fields, parts},
         time,
     },
 };

@@ -96,7 +96,7 @@ fn field_named(speech: &Speech, kind: &str, words: &str) -> String {
         let is_it = |name: &str| field_label(speech, kind, name).to_lowercase() == wanted;
         schema.fields.iter().find(|field| is_it(field.name.as_str()) || field.also.contains(&wanted))
     });
-    known.map_or_else(|| crate::import::field_name(words), |field| field.name.as_str().to_owned())
+    known.map_or_else(|| allod_formats::import::field_name(words), |field| field.name.as_str().to_owned())
 }
 
 async fn add(guest: Guest, sent: Sent) -> Shown {
@@ -137,7 +137,7 @@ async fn added(guest: Guest, sent: Sent) -> Shown {
 
 /// An unused record id, made from this text.
 async fn free_id(guest: &Guest, kind: &str, like: &str) -> Result<String, Trouble> {
-    let base = crate::import::record_name(like);
+    let base = allod_formats::import::record_name(like);
     for number in 1..1_000 {
         let id = if number == 1 { base.clone() } else { format!("{base}-{number}") };
         let record = format!("{kind}/{id}");

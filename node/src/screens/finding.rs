@@ -11,7 +11,7 @@ use serde_json::json;
 use super::{bring::Brought, data::hits};
 use crate::{
     client::{ClientError, Url},
-    nouns::{companies::page as register, imports::batch::send_survey},
+    features::{companies::page as register, imports::batch::send_survey},
     page::{
         Choice, Field, Guest, Page, Room, Sent, Shown, Upload, back, bdi, company_path, get, get_post, go, items, late,
         locked, number, text,

@@ -6,7 +6,13 @@
 
 use std::{path::Path, time::Duration};
 
-use allod_protocol::command::NodeKind;
+use allod_core::{
+    daemon,
+    daemon::{InitOptions, RestoreOptions, init, restore::read_backup},
+    failure::Failure,
+};
+use allod_protocol::step::command::NodeKind;
+use allod_store::EngineName;
 use axum::{
     Router,
     extract::{DefaultBodyLimit, Multipart},
@@ -20,8 +26,6 @@ use zeroize::Zeroizing;
 
 use crate::{
     client::Url,
-    daemon::{self, InitOptions, RestoreOptions, init, restore::read_backup},
-    failure::Failure,
     messages::{Facts, Lang, Messages},
     page::{
         Field, Guest, Page, Sent, Shown, Speech, back,
@@ -29,7 +33,6 @@ use crate::{
         first_visit::{FirstVisit, START_WITHIN, Stage},
         get, get_post, go, late,
     },
-    store::EngineName,
 };
 
 /// A backup that is chosen here. Bytes.
@@ -121,7 +124,8 @@ async fn name(guest: Guest) -> Response {
 }
 
 async fn named(guest: Guest, sent: Sent) -> Response {
-    let typed = crate::config::own_name(sent.one("name")).filter(|name| allod_protocol::petname::is_own_name(name));
+    let typed =
+        allod_core::config::own_name(sent.one("name")).filter(|name| allod_protocol::peer::petname::is_own_name(name));
     match (&mut *guest.page.first().stage(), typed) {
         (Stage::Asking { name, .. }, Some(typed)) => *name = typed,
         (Stage::Asking { .. }, None) => return guest.tell("/first/name", guest.speech.word("page-first-name-none")),
@@ -179,7 +183,7 @@ fn make(visit: &FirstVisit, home: &Path, passphrase: Zeroizing<String>, keyring:
 
 fn three_of_24() -> [usize; 3] {
     let mut places = [0; 3];
-    let mut rng = daemon::rng();
+    let mut rng = allod_platform::rng();
     while places[0] == places[1] || places[1] == places[2] || places[0] == places[2] {
         places = [0; 3].map(|_| (rng.next_u32() % 24) as usize);
     }

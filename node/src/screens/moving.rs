@@ -7,11 +7,11 @@ use serde_json::Value;
 use super::{editing::write, today::address_fields};
 use crate::{
     client::Url,
-    nouns::rights::{letters::page::moving as letters, shown::correct_path},
+    features::rights::{letters::page::moving as letters, shown::correct_path},
     page::{
         Guest, Holding, Lent, Page, Room, Sent, Shown, back, bdi, company, covers, get, get_post, go, items,
-        own_details, take_back_path, text,
-        things::{self, ME, of_fields},
+        own_details, take_back_path, text, things,
+        things::{ME, of_fields},
         time,
     },
 };
@@ -109,7 +109,7 @@ async fn sent(guest: Guest) -> Shown {
     let paths = moved(&guest, &mine).await;
     let holders = holders(&lent.following(), &paths);
     let names: Vec<&str> = guest.paged(&holders).iter().map(|holding| holding.peer.as_str()).collect();
-    let peers = crate::nouns::peers::page::views(&guest, &names).await?;
+    let peers = crate::features::peers::page::views(&guest, &names).await?;
     let view = |name: &str| peers.iter().find(|peer| peer["peer"] == name);
     let has_it = |name: &str| view(name).is_some_and(|peer| peer["due"] == 0 && peer["queued"] == 0);
     let old = keep_the_old(&guest, &lent, &paths, &holders);

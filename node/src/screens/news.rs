@@ -4,23 +4,23 @@ use futures::{FutureExt, future::BoxFuture};
 
 use crate::{
     client::ClientError,
-    nouns,
+    features,
     page::{Item, Reader},
 };
 
 /// Each source's items, still to be awaited.
 pub fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientError>>> {
     vec![
-        nouns::rights::queue_page::news(reader).boxed(),
-        nouns::rules::page::news(reader).boxed(),
-        nouns::watching::page::news(reader).boxed(),
-        nouns::peers::untold::news(reader).boxed(),
-        nouns::domain::page::news(reader).boxed(),
-        nouns::gifts::page::news(reader).boxed(),
-        nouns::insights::news::news(reader).boxed(),
-        crate::nouns::rights::letters::news(reader).boxed(),
-        nouns::terms::page::news(reader).boxed(),
-        nouns::collect::page::news(reader).boxed(),
-        nouns::companies::page::news(reader).boxed(),
+        features::rights::queue_page::news(reader).boxed(),
+        features::rules::page::news(reader).boxed(),
+        features::watching::page::news(reader).boxed(),
+        features::peers::untold::news(reader).boxed(),
+        features::domain::page::news(reader).boxed(),
+        features::gifts::page::news(reader).boxed(),
+        features::insights::news::news(reader).boxed(),
+        crate::features::rights::letters::news(reader).boxed(),
+        features::terms::page::news(reader).boxed(),
+        features::collect::page::news(reader).boxed(),
+        features::companies::page::news(reader).boxed(),
     ]
 }

@@ -9,6 +9,8 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_formats::time_text;
+use allod_platform::{desktop, desktop::notification::Notification};
 use futures::future::join_all;
 use maud::Markup;
 use serde_json::Value;
@@ -17,9 +19,7 @@ use tokio::{runtime::Handle, sync::Semaphore, time::sleep};
 use super::news::sources;
 use crate::{
     client::{ClientError, Url},
-    desktop::{self, notification::Notification},
     page::{Item, NEAR, Page, Rank, Reader, Speech, company_path, text, time},
-    time_text,
 };
 
 /// A company that asks again within this time gets no second notification.
@@ -126,7 +126,7 @@ impl Page {
                 if ask["state"] == "open" && ask["direction"] == "in" {
                     told.insert(peer, Instant::now());
                     let speech = Speech::new(self.lang());
-                    let count = crate::nouns::asks::page::things(&speech, &ask, &[]).len();
+                    let count = crate::features::asks::page::things(&speech, &ask, &[]).len();
                     let title = speech
                         .text("page-company-asks", [("peer", text(&ask["peer"]).into()), ("count", count.into())]);
                     self.notify(title, speech.text("page-notice-asks", []), format!("/asks/{id}"));

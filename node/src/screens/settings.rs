@@ -1,5 +1,9 @@
 //! Settings: how Allod is doing, getting in, a copy of everything, leaving; and the locked screen.
 
+use allod_formats::{
+    export::{Document, ExportFormat},
+    time_text,
+};
 use axum::{
     Router,
     body::Body,
@@ -14,13 +18,11 @@ use serde_json::json;
 
 use crate::{
     client::{ClientError, Url},
-    export::{Document, ExportFormat},
     messages::{Facts, Lang},
     page::{
-        Field, Guest, Page, Room, Sent, Shown, back, document::bare, door::Sleeper, get, go, items, late, list, number,
+        Field, Guest, Page, Room, Sent, Shown, auth::Sleeper, back, document::bare, get, go, items, late, list, number,
         post, text,
     },
-    time_text,
 };
 
 /// After so many days a copy is old.
@@ -225,7 +227,7 @@ async fn lock(guest: Guest) -> Shown {
 impl Guest {
     /// Whether the home has a passphrase. This only chooses what a form shows: the node checks what is sent.
     fn is_protected(&self) -> bool {
-        let vault = crate::daemon::vault_file::VaultFile::of(self.page.home()).read();
+        let vault = allod_core::daemon::vault_file::VaultFile::of(self.page.home()).read();
         !vault.is_ok_and(|vault| vault.protection() == allod_crypto::ProtectionKind::None)
     }
 }

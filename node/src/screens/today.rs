@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::{companies::things_until, news::sources};
 use crate::{
     client::Url,
-    nouns::asks::page::{NEEDS_SHOWN, all_asks, ask_items},
+    features::asks::page::{NEEDS_SHOWN, all_asks, ask_items},
     page::{
         Field, Guest, Item, Lent, Page, Reader, Room, Shown, Speech, bdi, company, frame, get, happened, own_details,
         text, things::ME,
@@ -37,7 +37,7 @@ async fn today(guest: Guest) -> Shown {
     let asks = guest.overview().await?.asks.clone();
     let lent = Lent::all(&guest).await?;
     let events = happened::of_late(&guest, None, HAPPENED_SHOWN).await?;
-    let doubts = crate::nouns::peers::page::of_all(&guest).await?;
+    let doubts = crate::features::peers::page::of_all(&guest).await?;
     let has_address = find("street").is_some();
     let (mut news, is_complete) = gather(&guest).await;
     let pressing = asks.len() + news.iter().filter(|item| item.rank.is_pressing()).count();

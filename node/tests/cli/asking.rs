@@ -395,7 +395,7 @@ fn an_invitation_that_was_pasted_with_a_line_break_is_read_whole() {
     if !has_script() {
         return;
     }
-    let whole = Invitation::new([7; 32], Vec::new(), 1_800_000_000, &mut allod_node::daemon::rng()).unwrap().to_text();
+    let whole = Invitation::new([7; 32], Vec::new(), 1_800_000_000, &mut allod_platform::rng()).unwrap().to_text();
     let (first, rest) = whole.split_at(70);
     let order = ("POST", "/v1/accept");
     let ended = answer(order, r#"{"id": "v-1", "stage": "ended", "error": {"code": "expired"}}"#);

@@ -7,8 +7,9 @@ mod rows;
 
 use std::path::PathBuf;
 
-use allod_node::{failure::Failure, messages::english};
-use allod_protocol::refusal::Fact;
+use allod_core::failure::Failure;
+use allod_node::messages::english;
+use allod_protocol::model::refusal::Fact;
 use serde_json::{Value, json};
 
 use self::rows::{
@@ -27,7 +28,7 @@ fn error_body(failure: &Failure) -> String {
             let value = match fact {
                 Fact::Text(text) => json!(text),
                 Fact::Number(number) => json!(number),
-                Fact::Time(time) => json!(allod_node::time_text::known_time(*time)),
+                Fact::Time(time) => json!(allod_formats::time_text::known_time(*time)),
             };
             ((*name).to_owned(), value)
         })

@@ -1,12 +1,12 @@
 //! Who gets the answer when a step is refused.
 
 use crate::{
-    command::Ticket,
-    effect::Effect,
-    event::Event,
-    id::{Exchange, Link},
-    refusal::Refusal,
-    session::Sessions,
+    link::session::Sessions,
+    model::{
+        id::{Exchange, Link},
+        refusal::Refusal,
+    },
+    step::{command::Ticket, effect::Effect, event::Event},
 };
 
 /// The source of an event, which is told if the step is refused.

@@ -6,35 +6,42 @@ mod revoking;
 
 use super::{Live, waits::Telling};
 use crate::{
-    ask::{self, Ask},
-    case::Case,
-    command::{
-        Answer, AskDirection, AskState, Command, Delivery, Direction, FieldView, GrantedView, Hindrance, ImportPage,
-        Lending, Listing, Missing, Mode, Page, PairingStage, PeerState, StatusView, Ticket, WordsAre,
+    exchanges::rekey,
+    model::{
+        id::{InvitationId, RelationshipId},
+        limits::INVITATION_LIFETIME_MAX,
+        path::{Path, Selector},
+        purpose::Purpose,
+        refusal::Refusal,
+        time::Timestamp,
     },
-    delivery,
-    effect::Effect,
-    gift, give_back,
-    grant::{self, Grant, Terms},
-    happening,
-    id::{InvitationId, RelationshipId},
-    import, incarnation,
-    lending::give,
-    limits::INVITATION_LIFETIME_MAX,
-    log, naming,
-    path::{Path, Selector},
-    purpose::Purpose,
-    reading, record,
-    refusal::Refusal,
-    rekey,
-    relationship::{Freeze, Relationship},
-    restore, suspended,
-    task::AnyTask,
-    terms::{AgreementId, choice::agreement_for},
-    time::Timestamp,
-    tx::{Stop, Tx},
-    usage,
-    view::{self, check},
+    operations::{import, restore, view, view::check},
+    peer::{
+        case::Case,
+        incarnation, log, naming,
+        relationship::{Freeze, Relationship},
+    },
+    record,
+    sharing::{
+        ask,
+        ask::Ask,
+        delivery, gift, give_back, grant,
+        grant::{Grant, Terms},
+        grant_history,
+        lending::give,
+        reading, suspended,
+        terms::{AgreementId, choice::agreement_for},
+        usage,
+    },
+    step::{
+        command::{
+            Answer, AskDirection, AskState, Command, Delivery, Direction, FieldView, GrantedView, Hindrance,
+            ImportPage, Lending, Listing, Missing, Mode, Page, PairingStage, PeerState, StatusView, Ticket, WordsAre,
+        },
+        effect::Effect,
+        task::AnyTask,
+        tx::{Stop, Tx},
+    },
     wire::body::AskEnd,
 };
 
@@ -173,7 +180,7 @@ impl Live {
                     selectors,
                     purpose: ask.purpose.clone(),
                     mode: mode.unwrap_or(ask.mode),
-                    until: until.or(crate::agent::default_end(tx, &relationship, &ask)?),
+                    until: until.or(crate::sharing::agent::default_end(tx, &relationship, &ask)?),
                     lease: None,
                     ask: Some(ask.id),
                     agreement: Some(agreement_for(tx, &relationship, &ask.purpose, Some(ask.id), terms.as_deref())?),
@@ -288,7 +295,7 @@ impl Live {
     }
 
     fn accept(&mut self, tx: &mut Tx<'_>, ticket: Ticket, text: &str, petname: Option<String>) -> Result<(), Stop> {
-        if let Some(name) = petname.as_ref().filter(|name| !crate::petname::is_petname(name)) {
+        if let Some(name) = petname.as_ref().filter(|name| !crate::peer::petname::is_petname(name)) {
             return Err(Refusal::BadPetname { name: name.clone() }.into());
         }
         let sessions = &self.sessions;
@@ -412,7 +419,8 @@ impl Live {
         let sequence = log::own(tx, relationship)?.next - 1;
         let lease_until = row.lease_until(Some((tx.wall(), Timestamp::NEVER)));
         let view = GrantedView {
-            signed: (row.agreement != crate::agreement::built_in()).then(|| AgreementId::of(&row.agreement).long()),
+            signed: (row.agreement != crate::sharing::agreement::built_in())
+                .then(|| AgreementId::of(&row.agreement).long()),
             mode: row.mode,
             grant: row.id.to_string(),
             peer: relationship.petname.clone(),
@@ -447,7 +455,7 @@ impl Live {
             delivery::cut(tx, relationship, &mut row)?;
         }
         self.plan_renewal(tx, relationship)?;
-        happening::of_grant(tx, relationship, "granted", &row, tx.wall());
+        grant_history::of_grant(tx, relationship, "granted", &row, tx.wall());
         Ok(row)
     }
 }

@@ -7,9 +7,8 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use crate::{
-    command::{Ticket, Why},
-    id::RelationshipId,
-    path::Path,
+    model::{id::RelationshipId, path::Path},
+    step::command::{Ticket, Why},
 };
 
 /// How long a read waits for the peer's news.

@@ -6,14 +6,18 @@ use std::{collections::BTreeMap, time::Duration};
 
 use super::Live;
 use crate::{
-    codec::Coded,
-    effect::{Channel, Effect, Message, SessionRef},
-    id::{Errand, Link, RelationshipId, RouteId},
-    relationship::{KeySet, Relationship},
-    restore::{claim, former_keys::FormerKeys},
-    table::{Key, Table},
-    time::Timestamp,
-    tx::{Stop, Tx},
+    model::{
+        codec::Coded,
+        id::{Errand, Link, RelationshipId, RouteId},
+        time::Timestamp,
+    },
+    operations::restore::{claim, former_keys::FormerKeys},
+    peer::relationship::{KeySet, Relationship},
+    step::{
+        effect::{Channel, Effect, Message, SessionRef},
+        table::{Key, Table},
+        tx::{Stop, Tx},
+    },
     wire::{doubt::Objection, session::SessionAnswer},
 };
 

@@ -10,30 +10,38 @@ use std::time::Duration;
 use allod_crypto::{Domain, seal};
 
 use crate::{
-    agreement,
-    case::Case,
-    cell::{padding, record_key},
-    codec::Coded,
-    command::{Answer, Command, ImportItem, Input, Lending, LogQuery, Mode, Page, PeerState, SetItem},
-    event::Event,
-    grant::Grant,
-    id::{AskId, GrantId, Pseudonym, RelationshipId},
-    kinds::{self, Body},
-    limits::{ENTRY_MAX_BYTES, EPOCH_MAX, FIELDS_PER_RECORD_MAX, REKEY_EVERY, REKEYS_AHEAD_MAX, TEXT_MAX_BYTES},
-    log,
-    path::{FieldName, FieldPath, Path},
-    petname::EVERYBODY,
-    purpose::Purpose,
-    refusal::{Code, Refusal},
-    rekey,
-    relationship::{Relationship, Side},
-    rig::{Ours, Peer},
-    secret::StoredKey,
-    table::{Key, Table},
-    time::Timestamp,
-    tx::Stop,
-    value::Value,
-    view,
+    dispatch::{kinds, kinds::Body},
+    engine::fixtures::{Ours, Peer},
+    exchanges::rekey,
+    model::{
+        codec::Coded,
+        id::{AskId, GrantId, Pseudonym, RelationshipId},
+        limits::{ENTRY_MAX_BYTES, EPOCH_MAX, FIELDS_PER_RECORD_MAX, REKEY_EVERY, REKEYS_AHEAD_MAX, TEXT_MAX_BYTES},
+        path::{FieldName, FieldPath, Path},
+        purpose::Purpose,
+        refusal::{Code, Refusal},
+        time::Timestamp,
+        value::Value,
+    },
+    operations::view,
+    peer::{
+        case::Case,
+        log,
+        petname::EVERYBODY,
+        relationship::{Relationship, Side},
+    },
+    sharing::{
+        agreement,
+        cell::{padding, record_key},
+        grant::Grant,
+    },
+    step::{
+        command::{Answer, Command, ImportItem, Input, Lending, LogQuery, Mode, Page, PeerState, SetItem},
+        event::Event,
+        secret::StoredKey,
+        table::{Key, Table},
+        tx::Stop,
+    },
     wire::{
         body::{
             Answered, AskEnd, Asked, CellContent, CellPlace, CellRef, Cells, CellsPayload, Granted, KeysChanged,
@@ -540,7 +548,7 @@ fn a_record_reads_back_however_long_the_name_of_its_file_is() {
 #[test]
 fn a_peer_that_says_hello_without_end_takes_no_session_of_another() {
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one", "other"], PeerState::Paired);
-    for _ in 0..crate::limits::SESSIONS_MAX {
+    for _ in 0..crate::model::limits::SESSIONS_MAX {
         ours.greeted_by(&mut peers[0]);
         let message = peers[0].message(Vec::new());
         assert!(matches!(peers[0].says(&mut ours, &message), Some(SessionAnswer::Sealed { .. })));

@@ -2,12 +2,16 @@
 
 use super::{Live, resuming::Asking};
 use crate::{
-    codec::Coded,
-    effect::{Channel, Effect, Message, SessionRef},
-    id::{Errand, Exchange, InvitationId, Link},
-    relationship::Relationship,
-    restore,
-    tx::{Stop, Tx},
+    model::{
+        codec::Coded,
+        id::{Errand, Exchange, InvitationId, Link},
+    },
+    operations::restore,
+    peer::relationship::Relationship,
+    step::{
+        effect::{Channel, Effect, Message, SessionRef},
+        tx::{Stop, Tx},
+    },
     wire::{
         pair::{PairAnswer, PairRequest},
         session::{SessionAnswer, SessionRequest},

@@ -2,18 +2,15 @@
 
 use super::Live;
 use crate::{
-    backlog::Backlog,
-    case::Case,
-    cell::HeldCell,
-    delivery, door, field_keys,
-    grant::Grant,
-    holding,
-    job::{Announce, Job, ResealStage},
-    limits::SELECTORS_MAX,
-    log,
-    relationship::Relationship,
-    table::{Key, Sealing, Table},
-    tx::{Stop, Tx},
+    dispatch::admission,
+    model::limits::SELECTORS_MAX,
+    peer::{backlog::Backlog, case::Case, log, relationship::Relationship},
+    sharing::{cell::HeldCell, delivery, field_keys, grant::Grant, holding},
+    step::{
+        job::{Announce, Job, ResealStage},
+        table::{Key, Sealing, Table},
+        tx::{Stop, Tx},
+    },
     wire::body::Purged,
 };
 
@@ -49,7 +46,7 @@ impl Job {
             Self::Reread { after } => match Backlog::next(tx, after)? {
                 Some(id) => {
                     tx.put(key, &Self::Reread { after: Some(id) });
-                    door::reread(tx, id)?;
+                    admission::reread(tx, id)?;
                 }
                 None => tx.delete(key),
             },

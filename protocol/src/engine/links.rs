@@ -7,17 +7,23 @@ use std::time::Duration;
 
 use super::Live;
 use crate::{
-    cases,
-    codec::Coded,
-    command::{NodeKind, PeerState},
-    effect::{Channel, Effect, Message, SessionRef},
-    happening,
-    id::{Errand, Link, RelationshipId},
-    log,
-    relationship::{KeySet, Relationship},
-    restore,
-    store::StoreFault,
-    tx::{Stop, Tx},
+    dispatch::cases,
+    model::{
+        codec::Coded,
+        id::{Errand, Link, RelationshipId},
+    },
+    operations::restore,
+    peer::{
+        log,
+        relationship::{KeySet, Relationship},
+        watch_event,
+    },
+    step::{
+        command::{NodeKind, PeerState},
+        effect::{Channel, Effect, Message, SessionRef},
+        store::StoreFault,
+        tx::{Stop, Tx},
+    },
     wire::pair::PairRequest,
 };
 
@@ -160,7 +166,7 @@ impl Live {
                 self.dialler.forget(id);
             }
             log::heard(tx, &relationship)?;
-            happening::of_peer(tx, &relationship, "peer_offline");
+            watch_event::of_peer(tx, &relationship, "peer_offline");
         }
         Ok(())
     }

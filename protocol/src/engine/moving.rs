@@ -7,20 +7,20 @@ use std::time::Duration;
 
 use super::Live;
 use crate::{
-    address::multiaddr,
-    codec::Coded,
-    command::{Answer, PeerState, Ticket},
-    domain,
-    effect::Effect,
-    id::{Errand, Link, RelationshipId},
-    limits::ADDRESSES_MAX,
-    log,
-    pairing::invitation::read_invitation,
-    refusal::Refusal,
-    relationship::Relationship,
-    restore,
-    tx::{Stop, Tx},
-    view,
+    model::{
+        address::multiaddr,
+        codec::Coded,
+        id::{Errand, Link, RelationshipId},
+        limits::ADDRESSES_MAX,
+        refusal::Refusal,
+    },
+    operations::{restore, view},
+    peer::{domain, log, pairing::invitation::read_invitation, relationship::Relationship},
+    step::{
+        command::{Answer, PeerState, Ticket},
+        effect::Effect,
+        tx::{Stop, Tx},
+    },
     wire::session::SessionAnswer,
 };
 

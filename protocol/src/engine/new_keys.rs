@@ -4,28 +4,33 @@ use std::collections::BTreeSet;
 
 use allod_crypto::SecretKey;
 
+use super::hostile::{CITY, begins_a_change, lends, sets};
 use crate::{
-    case::Case,
-    command::{Command, Lending, Mode, NodeKind, PeerState, Ticket},
-    effect::Effect,
-    event::Event,
-    grant::Grant,
-    id::RouteId,
-    kinds::Body,
-    limits::{HINT_EVERY, REKEY_EVERY, REKEYS_AHEAD_MAX},
-    log,
-    purpose::Purpose,
-    relationship::{Relationship, Side},
-    rig::{Ours, Peer},
-    table::{Key, Table},
+    dispatch::kinds::Body,
+    engine::fixtures::{Ours, Peer},
+    model::{
+        id::RouteId,
+        limits::{HINT_EVERY, REKEY_EVERY, REKEYS_AHEAD_MAX},
+        purpose::Purpose,
+    },
+    peer::{
+        case::Case,
+        log,
+        relationship::{Relationship, Side},
+    },
+    sharing::grant::Grant,
+    step::{
+        command::{Command, Lending, Mode, NodeKind, PeerState, Ticket},
+        effect::Effect,
+        event::Event,
+        table::{Key, Table},
+    },
     wire::{
         body::{Profile, Rekey, RekeyStep},
         hint,
         session::SessionRequest,
     },
 };
-
-use super::hostile::{CITY, begins_a_change, lends, sets};
 
 /// One peer that can be dialled.
 fn one(side: Side) -> (Ours, Peer) {

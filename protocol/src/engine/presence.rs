@@ -4,11 +4,12 @@ use std::time::Duration;
 
 use super::Live;
 use crate::{
-    command::{NodeKind, PeerState},
-    id::RelationshipId,
-    limits::ADDRESSES_MAX,
-    relationship::Relationship,
-    tx::{Stop, Tx},
+    model::{id::RelationshipId, limits::ADDRESSES_MAX},
+    peer::relationship::Relationship,
+    step::{
+        command::{NodeKind, PeerState},
+        tx::{Stop, Tx},
+    },
     wire::{body::Profile, hint::MAILBOXES},
 };
 

@@ -1,19 +1,23 @@
 //! Sessions under the restore keys: the offer of a new log comes first, and ordinary syncs follow.
 
+use super::{Live, sync::Heard};
 use crate::{
-    effect::{Channel, Effect, Message, SessionRef},
-    id::RelationshipId,
-    incarnation, log, rekey,
-    relationship::Relationship,
-    restore::{self, Taken, claim},
-    tx::{Misbehaviour, Stop, Tx},
+    exchanges::rekey,
+    model::id::RelationshipId,
+    operations::{
+        restore,
+        restore::{Taken, claim},
+    },
+    peer::{incarnation, log, relationship::Relationship},
+    step::{
+        effect::{Channel, Effect, Message, SessionRef},
+        tx::{Misbehaviour, Stop, Tx},
+    },
     wire::{
         doubt::{Doubt, Objection},
         session::{RESTORE_GENERATION, Resumption},
     },
 };
-
-use super::{Live, sync::Heard};
 
 /// Which side sent the request. A request always gets an answer, and an answer may need no follow-up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,13 +2,11 @@
 
 use super::Live;
 use crate::{
-    ask::{self, Ask},
-    case::Case,
-    happening,
-    id::{AskId, RelationshipId},
-    relationship::Relationship,
-    rules::{self, Ruled},
-    tx::{Stop, Tx},
+    exchanges::{rules, rules::Ruled},
+    model::id::{AskId, RelationshipId},
+    peer::{case::Case, relationship::Relationship, watch_event},
+    sharing::{ask, ask::Ask},
+    step::tx::{Stop, Tx},
     wire::body::AskEnd,
 };
 
@@ -29,7 +27,7 @@ impl Live {
         match answered {
             Ok((event, id)) => {
                 Ruled::note(tx, &ask, rule);
-                happening::of_case(tx, &peer, event, id);
+                watch_event::of_case(tx, &peer, event, id);
                 self.read_notes(tx)
             }
             // The ask waits for the person. Failing here would block the peer's log.

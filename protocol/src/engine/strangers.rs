@@ -8,25 +8,30 @@ use allod_crypto::{
     seal,
 };
 
+use super::Step;
 use crate::{
-    address::dial_address,
-    codec::Coded,
-    command::{Answer, Command, NodeKind, PairingStage, PeerState, Ticket, WordsAre},
-    effect::{Channel, Effect, Message},
-    event::Event,
-    id::{Errand, Exchange, InvitationId, Link, LogId},
-    kinds::Body,
-    log,
-    relationship::{Relationship, Side},
-    rig::{Ours, TestRng},
-    table::Table,
+    dispatch::kinds::Body,
+    engine::fixtures::{Ours, TestRng},
+    model::{
+        address::dial_address,
+        codec::Coded,
+        id::{Errand, Exchange, InvitationId, Link, LogId},
+    },
+    peer::{
+        log,
+        relationship::{Relationship, Side},
+    },
+    step::{
+        command::{Answer, Command, NodeKind, PairingStage, PeerState, Ticket, WordsAre},
+        effect::{Channel, Effect, Message},
+        event::Event,
+        table::Table,
+    },
     wire::{
         body::Profile,
         pair::{Attempt, PairAnswer, PairRequest},
     },
 };
-
-use super::Step;
 
 /// Somebody at the other end of a pairing: over which link, and what it is called by.
 struct Stranger {

@@ -2,30 +2,30 @@
 
 use super::{Live, links::is_over};
 use crate::{
-    case::Case,
-    clauses::sets,
-    command::{Concern, Direction, FieldView, Mode, NodeKind, PeerState},
-    concern::{Noted, Quota},
-    delivery, domain, door,
-    effect::{Effect, SessionRef},
-    expiry,
-    grant::Grant,
-    happening,
-    id::{AskId, Link, RelationshipId},
-    limits::{ALL_QUOTAS_BYTES, QUOTA_BYTES},
-    log::{
-        self, HeadReceived, Received,
-        receipt::{self, Claim},
+    dispatch::{admission, capability_entries},
+    exchanges::rekey,
+    model::{
+        id::{AskId, Link, RelationshipId},
+        limits::{ALL_QUOTAS_BYTES, QUOTA_BYTES},
+        refusal::Refusal,
     },
-    refusal::Refusal,
-    rekey,
-    relationship::{Freeze, PeerRef, Relationship},
-    restore::{self, claim},
-    speaks,
-    store::StoreFault,
-    table::Key,
-    tx::{Misbehaviour, Note, Stop, Tx},
-    usage,
+    operations::{restore, restore::claim},
+    peer::{
+        case::Case,
+        concern::{Noted, Quota},
+        domain, log,
+        log::{HeadReceived, Received, receipt, receipt::Claim},
+        relationship::{Freeze, PeerRef, Relationship},
+        watch_event,
+    },
+    sharing::{clauses::sets, delivery, expiry, grant::Grant, usage},
+    step::{
+        command::{Concern, Direction, FieldView, Mode, NodeKind, PeerState},
+        effect::{Effect, SessionRef},
+        store::StoreFault,
+        table::Key,
+        tx::{Misbehaviour, Note, Stop, Tx},
+    },
     wire::{
         body::{Paired, Served, ServedOutcome},
         doubt::Doubt,
@@ -88,7 +88,7 @@ impl Live {
         self.dialler.connected(id);
         log::heard(tx, &relationship)?;
         if !was_live {
-            happening::of_peer(tx, &relationship, "peer_online");
+            watch_event::of_peer(tx, &relationship, "peer_online");
         }
         if matches!(relationship.state, PeerState::Paired | PeerState::Restored) {
             // An older program stored claims without checking them.
@@ -101,7 +101,7 @@ impl Live {
             rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?;
             rekey::reply_if_due(tx, &mut Relationship::load(tx, id)?)?;
         }
-        speaks::tell_if_changed(tx, &relationship)?;
+        capability_entries::tell_if_changed(tx, &relationship)?;
         // The cells just cut may take something back, so the peer stays on the waiting list until it has them.
         let own = log::own(tx, &relationship)?;
         if self.settings.kind == NodeKind::Vendor && own.acknowledged + 1 == own.next {
@@ -249,7 +249,7 @@ impl Live {
             wanted |= !matches!(received, Received::Fork);
             match received {
                 Received::New(verified) => {
-                    door::admit(tx, &mut relationship, *verified)?;
+                    admission::admit(tx, &mut relationship, *verified)?;
                     self.read_notes(tx)?;
                     self.sessions.probe_others(session);
                 }
@@ -374,7 +374,7 @@ impl Live {
                 self.sessions.ask_all(relationship.id);
             }
             relationship.freeze(tx, why);
-            happening::of_peer(tx, relationship, "forked");
+            watch_event::of_peer(tx, relationship, "forked");
         }
         Ok(())
     }
@@ -435,7 +435,7 @@ impl Live {
         }
         let profile = self.profile(&relationship);
         relationship.confirm(tx, profile.clone());
-        speaks::begin_log(tx, &relationship, &Paired { profile })?;
+        capability_entries::begin_log(tx, &relationship, &Paired { profile })?;
         self.keep_in_touch(tx, &relationship);
         self.pair_if_both(tx, relationship)
     }
@@ -450,7 +450,7 @@ impl Live {
         self.heard.push(Heard::Paired(relationship.id));
         self.hints.learn(&relationship, tx);
         self.keep_in_touch(tx, &relationship);
-        happening::of_peer(tx, &relationship, "paired");
+        watch_event::of_peer(tx, &relationship, "paired");
         Ok(())
     }
 

@@ -6,22 +6,27 @@ use allod_crypto::pairing::Invitation;
 
 use super::hostile::{CITY, begins_a_change, cell, cells, granted, lends, sets};
 use crate::{
-    address::multiaddr,
-    case::Case,
-    command::{Answer, Command, NodeKind, Page, PeerState, PeerView, Purge},
-    delivery,
-    effect::Effect,
-    event::Event,
-    grant::Grant,
-    id::{GrantId, RelationshipId},
-    kinds::{self, Body},
-    limits::ADDRESSES_MAX,
-    log,
-    path::Path,
-    refusal::Code,
-    relationship::{PeerRef, Relationship, Side},
-    rig::{Ours, Peer},
-    table::{Key, Table},
+    dispatch::{kinds, kinds::Body},
+    engine::fixtures::{Ours, Peer},
+    model::{
+        address::multiaddr,
+        id::{GrantId, RelationshipId},
+        limits::ADDRESSES_MAX,
+        path::Path,
+        refusal::Code,
+    },
+    peer::{
+        case::Case,
+        log,
+        relationship::{PeerRef, Relationship, Side},
+    },
+    sharing::{delivery, grant::Grant},
+    step::{
+        command::{Answer, Command, NodeKind, Page, PeerState, PeerView, Purge},
+        effect::Effect,
+        event::Event,
+        table::{Key, Table},
+    },
     wire::{
         body::{Granted, Profile, Purged, Revoked},
         hint,
@@ -203,8 +208,8 @@ fn a_vendor_calls_all_for_whom_there_is_something_however_many_they_are() {
                 relationship.their_profile.addresses = vec![format!("/ip4/192.0.2.1/tcp/{number}")];
                 relationship.told_profile = Some(relationship.their_profile.clone());
                 relationship.save(tx);
-                let chain = || crate::secret::StoredKey::from_bytes(&[1; 32]);
-                crate::log::create(tx, &relationship, chain(), chain());
+                let chain = || crate::step::secret::StoredKey::from_bytes(&[1; 32]);
+                crate::peer::log::create(tx, &relationship, chain(), chain());
                 if !moves {
                     tx.put(&Key::waiting(relationship.id), &PeerRef(relationship.id));
                 }

@@ -4,13 +4,15 @@ use std::time::Duration;
 
 use super::Live;
 use crate::{
-    cases,
-    command::PeerState,
-    rekey,
-    relationship::Relationship,
-    time::{Now, Timestamp},
-    tx::{Stop, Tx},
-    usage,
+    dispatch::cases,
+    exchanges::rekey,
+    model::time::{Now, Timestamp},
+    peer::relationship::Relationship,
+    sharing::usage,
+    step::{
+        command::PeerState,
+        tx::{Stop, Tx},
+    },
 };
 
 /// How long it is until a timer is due; none while it is not set.

@@ -5,10 +5,14 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use crate::{
-    command::{Answer, Delivery, FieldView, Hindrance, Ticket, Told},
-    id::{GrantId, Pseudonym, RelationshipId},
-    refusal::Refusal,
-    tx::Tx,
+    model::{
+        id::{GrantId, Pseudonym, RelationshipId},
+        refusal::Refusal,
+    },
+    step::{
+        command::{Answer, Delivery, FieldView, Hindrance, Ticket, Told},
+        tx::Tx,
+    },
 };
 
 /// How long an answer waits for peers that are connected.
@@ -229,7 +233,7 @@ impl Wait {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{command::PeerState, relationship::Side, rig::Ours};
+    use crate::{engine::fixtures::Ours, peer::relationship::Side, step::command::PeerState};
 
     #[test]
     fn what_one_peer_has_is_not_said_to_be_delivered_to_another() {

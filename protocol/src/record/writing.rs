@@ -5,18 +5,22 @@ use super::{
     no_field, row_of,
 };
 use crate::{
-    about,
-    codec::Coded,
-    command::{Input, Removed, SetItem, Whose, Written},
-    limits::FIELDS_PER_RECORD_MAX,
-    path::{CONCLUDED, FieldName, FieldPath, ID_FIELD, RecordPath},
-    record::brought::Brought,
-    refusal::Refusal,
-    store::StoreFault,
-    table::Key,
-    time::Timestamp,
-    tx::{Stop, Tx},
-    value::{Type, Value},
+    model::{
+        codec::Coded,
+        limits::FIELDS_PER_RECORD_MAX,
+        path::{CONCLUDED, FieldName, FieldPath, ID_FIELD, RecordPath},
+        refusal::Refusal,
+        time::Timestamp,
+        value::{Type, Value},
+    },
+    peer::about,
+    record::import_digests::Brought,
+    step::{
+        command::{Input, Removed, SetItem, Whose, Written},
+        store::StoreFault,
+        table::Key,
+        tx::{Stop, Tx},
+    },
 };
 
 /// Values whose encoding is longer than this are stored in a row of their own, in bytes: a record's row stays small whatever it holds.

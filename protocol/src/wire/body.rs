@@ -9,22 +9,23 @@ use allod_crypto::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::{
-    codec::Coded,
-    id::{AskId, GrantId, LogId, Pseudonym, RouteId},
-    limits::{
-        ADDRESS_MAX_BYTES, ADDRESSES_MAX, CELLS_PER_ENTRY_MAX, ENTRY_MAX_BYTES, EPOCH_MAX, PETNAME_MAX_BYTES,
-        SELECTORS_MAX, TEXT_MAX_BYTES,
-    },
-    path::Selector,
-    purpose::Purpose,
-    time::Timestamp,
-    value::Value,
-    wire::{doubt::Doubt, extras::WithinLimits, header::Hash, kind::EntryKind},
-    words::words,
-};
-
 pub use super::statement::{Resumed, Stated};
+use crate::{
+    model::{
+        codec::Coded,
+        id::{AskId, GrantId, LogId, Pseudonym, RouteId},
+        limits::{
+            ADDRESS_MAX_BYTES, ADDRESSES_MAX, CELLS_PER_ENTRY_MAX, ENTRY_MAX_BYTES, EPOCH_MAX, PETNAME_MAX_BYTES,
+            SELECTORS_MAX, TEXT_MAX_BYTES,
+        },
+        path::Selector,
+        purpose::Purpose,
+        time::Timestamp,
+        value::Value,
+        words::words,
+    },
+    wire::{doubt::Doubt, extras::WithinLimits, header::Hash, kind::EntryKind},
+};
 
 /// An acknowledgement that cannot be denied later: how far the writer had verified the other side's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

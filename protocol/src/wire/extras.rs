@@ -10,13 +10,16 @@ use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_bytes::ByteBuf;
 
 use crate::{
-    codec::{self, DecodeError},
-    limits::{
-        CLAUSES_MAX, DOMAIN_MAX_BYTES, EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES, PARTS_MAX,
-        SELECTORS_MAX, SHORT_TEXT_MAX_BYTES, SPOKEN_KINDS_MAX, TEXT_MAX_BYTES,
+    model::{
+        codec,
+        codec::DecodeError,
+        limits::{
+            CLAUSES_MAX, DOMAIN_MAX_BYTES, EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES, PARTS_MAX,
+            SELECTORS_MAX, SHORT_TEXT_MAX_BYTES, SPOKEN_KINDS_MAX, TEXT_MAX_BYTES,
+        },
+        path::{FieldName, Kind},
+        time::Timestamp,
     },
-    path::{FieldName, Kind},
-    time::Timestamp,
     wire::header::Hash,
 };
 

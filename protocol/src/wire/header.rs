@@ -8,7 +8,7 @@
 use allod_crypto::{SigningIdentity, VerifyKey, sha256};
 use serde::{Deserialize, Serialize};
 
-use crate::{codec::Coded, id::LogId, limits::ENTRY_MAX_BYTES, time::Timestamp};
+use crate::model::{codec::Coded, id::LogId, limits::ENTRY_MAX_BYTES, time::Timestamp};
 
 /// What an entry's signature covers, besides the header.
 pub const ENTRY_DOMAIN: &str = "allod/entry/1";

@@ -5,7 +5,7 @@
 
 use allod_crypto::{SecretKey, ct_eq, hmac16};
 
-use crate::time::Timestamp;
+use crate::model::time::Timestamp;
 
 /// Bytes of a hint.
 pub const HINT_BYTES: usize = 512;

@@ -1,11 +1,11 @@
 //! How the body of any kind of entry is written and read: version, parts, extras.
 
 use crate::{
-    codec::{self, DecodeError},
+    model::{codec, codec::DecodeError},
     wire::extras::{Extras, WithinLimits},
 };
 
-/// A body with a number. The table in [`crate::kinds`] implements it.
+/// A body with a number. The table in [`crate::dispatch::kinds`] implements it.
 pub trait EntryKind: WithinLimits {
     /// The number of its kind.
     const KIND: u16;

@@ -3,9 +3,11 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    id::GrantId,
-    limits::{SELECTORS_MAX, TEXT_MAX_BYTES},
-    time::Timestamp,
+    model::{
+        id::GrantId,
+        limits::{SELECTORS_MAX, TEXT_MAX_BYTES},
+        time::Timestamp,
+    },
     wire::extras::WithinLimits,
 };
 

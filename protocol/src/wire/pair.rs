@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::codec::Coded;
+use crate::model::codec::Coded;
 
 /// Bytes of the largest message on this channel.
 pub const PAIR_MAX_BYTES: usize = 16 * 1024;

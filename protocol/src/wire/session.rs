@@ -4,9 +4,11 @@ use serde::{Deserialize, Serialize};
 use zeroize::Zeroize;
 
 use crate::{
-    codec::Coded,
-    id::{LogId, RouteId},
-    limits::{ENTRIES_PER_SYNC_MAX, MESSAGE_MAX_BYTES},
+    model::{
+        codec::Coded,
+        id::{LogId, RouteId},
+        limits::{ENTRIES_PER_SYNC_MAX, MESSAGE_MAX_BYTES},
+    },
     wire::{
         body::Acknowledged,
         doubt::Objection,

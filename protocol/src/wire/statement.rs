@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    id::GrantId,
-    limits::{EPOCH_MAX, SELECTORS_MAX, STATED_IN_ALL_MAX, STATED_MAX, STATED_SELECTORS_MAX},
+    model::{
+        id::GrantId,
+        limits::{EPOCH_MAX, SELECTORS_MAX, STATED_IN_ALL_MAX, STATED_MAX, STATED_SELECTORS_MAX},
+    },
     wire::extras::WithinLimits,
 };
 

@@ -1,17 +1,19 @@
 //! The body of every kind of entry, every payload, and bodies beyond their limits.
 
 use allod_protocol::{
-    codec::Coded,
-    command::{Mode, NodeKind},
-    id::{AskId, GrantId, LogId, Pseudonym, RouteId},
-    kinds::Body,
-    limits::EPOCH_MAX,
-    path::Selector,
-    purpose::Purpose,
-    rights,
-    terms::{Verb, receipt::LoanSigned},
-    time::Timestamp,
-    value::Value,
+    dispatch::kinds::Body,
+    exchanges::rights,
+    model::{
+        codec::Coded,
+        id::{AskId, GrantId, LogId, Pseudonym, RouteId},
+        limits::EPOCH_MAX,
+        path::Selector,
+        purpose::Purpose,
+        time::Timestamp,
+        value::Value,
+    },
+    sharing::terms::{Verb, receipt::LoanSigned},
+    step::command::{Mode, NodeKind},
     wire::{
         body::{
             Acknowledged, Answered, AskEnd, Asked, CellContent, CellRef, Cells, CellsPayload, Closed, Expired,
@@ -71,7 +73,7 @@ fn granted(selectors: &[&str], mode: Mode, lease_ms: Option<u64>) -> Granted {
         not_after: Some(at(1_800_000_000_000)),
         lease_ms,
         reads_per_hour: 0,
-        agreement: allod_protocol::agreement::built_in(),
+        agreement: allod_protocol::sharing::agreement::built_in(),
     }
 }
 

@@ -2,11 +2,13 @@
 
 use allod_crypto::{Domain, Padding};
 use allod_protocol::{
-    codec::Coded,
-    command::Mode,
-    id::AskId,
-    kinds::Body,
-    value::{Scalar, Value},
+    dispatch::kinds::Body,
+    model::{
+        codec::Coded,
+        id::AskId,
+        value::{Scalar, Value},
+    },
+    step::command::Mode,
     wire::{
         body::{
             Asked, CellContent, CellRef, Cells, CellsPayload, Closed, GaveBack, KeysChanged, Paired, Revoked, WireBody,

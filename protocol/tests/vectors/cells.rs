@@ -2,13 +2,12 @@
 
 use allod_crypto::{Domain, open};
 use allod_protocol::{
-    agreement,
-    cell::{padding, record_key},
-    codec::Coded,
-    id::Pseudonym,
-    path::RecordPath,
-    relationship::Side,
-    time::Timestamp,
+    model::{codec::Coded, id::Pseudonym, path::RecordPath, time::Timestamp},
+    peer::relationship::Side,
+    sharing::{
+        agreement,
+        cell::{padding, record_key},
+    },
     wire::{body::CellContent, hint},
 };
 use serde_json::json;
@@ -51,7 +50,7 @@ fn cells_and_pseudonyms_keep_to_their_vectors() {
         ("another log", Cell { log: crate::home::Identity::of("holder").log, ..city.clone() }),
         (
             "another grant",
-            Cell { grant: allod_protocol::id::GrantId::from_bytes(bytes16("other grant")), ..city.clone() },
+            Cell { grant: allod_protocol::model::id::GrantId::from_bytes(bytes16("other grant")), ..city.clone() },
         ),
         ("another field", Cell { selector: "contact/me/name", ..city.clone() }),
         ("a column of that name", Cell { selector: "contact/*/city", ..city.clone() }),
@@ -82,7 +81,7 @@ fn cells_and_pseudonyms_keep_to_their_vectors() {
         }));
     }
     let highest = Pseudonym::from_bytes([0xff; 16]);
-    assert_eq!(allod_protocol::reading::parse_pseudonym(&highest.long()), Some(highest));
+    assert_eq!(allod_protocol::sharing::reading::parse_pseudonym(&highest.long()), Some(highest));
     let mut unreadable = Vec::new();
     for (name, text) in [
         ("a letter that is not of the alphabet", format!("p-{}u", &highest.long()[2..27])),
@@ -91,7 +90,7 @@ fn cells_and_pseudonyms_keep_to_their_vectors() {
         ("a letter short", highest.long()[..27].to_owned()),
         ("another prefix", grant().long()),
     ] {
-        assert_eq!(allod_protocol::reading::parse_pseudonym(&text), None, "{name}");
+        assert_eq!(allod_protocol::sharing::reading::parse_pseudonym(&text), None, "{name}");
         unreadable.push(json!({ "name": name, "text": text }));
     }
     check(

@@ -2,9 +2,11 @@
 
 use allod_crypto::sha256;
 use allod_protocol::{
-    codec::{Coded, DecodeError},
-    path::Selector,
-    value::{Date, Decimal, Moment, Scalar, Value},
+    model::{
+        codec::{Coded, DecodeError},
+        path::Selector,
+        value::{Date, Decimal, Moment, Scalar, Value},
+    },
     wire::{
         body::{Granted, Profile},
         pair::{PairAnswer, PairRequest},

@@ -2,9 +2,9 @@
 
 use allod_crypto::{Role, SigningIdentity};
 use allod_protocol::{
-    kinds::Body,
-    path::{FieldName, Kind},
-    rights::{AnswerKey, Outcome, Tally},
+    dispatch::kinds::Body,
+    exchanges::rights::{AnswerKey, Outcome, Tally},
+    model::path::{FieldName, Kind},
     wire::extras::{
         AcceptedTerms, Account, AskTerms, Clause, DomainProof, Extra, Extras, ReadReason, Speaks, Spoken, UseNote,
         UseNotes,

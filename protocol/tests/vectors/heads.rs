@@ -1,9 +1,9 @@
 //! Heads: what is relied on, what is refused, and until when a grant may be read on the strength of one.
 
 use allod_protocol::{
-    log::{self, HeadReceived},
-    refusal::Refusal,
-    tx::Stop,
+    model::refusal::Refusal,
+    peer::{log, log::HeadReceived},
+    step::tx::Stop,
     wire::header::{ENTRY_DOMAIN, Head, SignedHead},
 };
 use serde_json::{Value, json};

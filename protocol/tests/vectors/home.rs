@@ -4,11 +4,15 @@ use allod_crypto::{
     AgreementIdentity, KeySchedule, Protection, RelationshipSecret, SigningIdentity, Vault, pairing::BundleSecrets,
 };
 use allod_protocol::{
-    command::{NodeKind, PeerState},
-    id::{LogId, RelationshipId, RouteId},
-    relationship::{NewRelationship, Relationship, Side},
-    time::{Now, Timestamp},
-    tx::{Stop, Tx},
+    model::{
+        id::{LogId, RelationshipId, RouteId},
+        time::{Now, Timestamp},
+    },
+    peer::relationship::{NewRelationship, Relationship, Side},
+    step::{
+        command::{NodeKind, PeerState},
+        tx::{Stop, Tx},
+    },
     wire::body::Profile,
 };
 use rand_core::CryptoRng;

@@ -2,19 +2,23 @@
 
 use allod_crypto::{ChainValue, Domain, Padding, SecretKey, SigningIdentity, seal, sha256};
 use allod_protocol::{
-    cell::{padding, record_key},
-    codec::Coded,
-    command::Mode,
-    door,
-    id::{GrantId, LogId, Pseudonym},
-    kinds::Body,
-    log::{self, Received},
-    reading::{self, ReadOutcome},
-    relationship::Side,
-    said::Verdict,
-    time::Timestamp,
-    tx::{Note, Stop},
-    value::{Decimal, Scalar, Value},
+    dispatch::{admission, kinds::Body},
+    model::{
+        codec::Coded,
+        id::{GrantId, LogId, Pseudonym},
+        time::Timestamp,
+        value::{Decimal, Scalar, Value},
+    },
+    peer::{entry_handler::Verdict, log, log::Received, relationship::Side},
+    sharing::{
+        cell::{padding, record_key},
+        reading,
+        reading::ReadOutcome,
+    },
+    step::{
+        command::Mode,
+        tx::{Note, Stop},
+    },
     wire::{
         body::{
             Acknowledged, CellContent, CellPlace, CellRef, Cells, CellsPayload, Closed, Granted, KeysChanged,
@@ -71,7 +75,7 @@ impl Cell {
             record: None,
             epoch: 0,
             version,
-            agreement: allod_protocol::agreement::built_in(),
+            agreement: allod_protocol::sharing::agreement::built_in(),
             key: "city key 0",
             value: Value::text(text),
         }
@@ -163,7 +167,7 @@ pub fn granted(id: GrantId, selectors: &[&str], mode: Mode) -> Granted {
         not_after: follows.then_some(at(NOT_AFTER)),
         lease_ms: follows.then_some(LEASE_MS),
         reads_per_hour: if follows { 0 } else { 60 },
-        agreement: allod_protocol::agreement::built_in(),
+        agreement: allod_protocol::sharing::agreement::built_in(),
     }
 }
 
@@ -374,7 +378,7 @@ pub fn take(home: &mut Home, now: u64, entry: &WireEntry) -> Result<(&'static st
         Received::TooEarly => Ok(("too_early", None)),
         Received::Fork => Ok(("fork", None)),
         Received::New(verified) => {
-            let verdict = door::admit(tx, &mut relationship, *verified)?;
+            let verdict = admission::admit(tx, &mut relationship, *verified)?;
             let live = match tx.take_notes().pop() {
                 Some(Note::Served { value: Some(view), .. }) => Some((*view)?.value.to_string()),
                 _ => None,

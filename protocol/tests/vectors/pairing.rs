@@ -1,23 +1,22 @@
 //! Pairing as the channel carries it: the handshake of `crypto/vectors/pairing.json` in its requests and answers, and the profiles beside
 //! it. What is refused is sent to an engine that invited.
 
+use std::time::Duration;
+
 use allod_crypto::{
     Aad, Domain, Invitation, KeySchedule, Padding, SecretKey,
     pairing::{BundleSecrets, Inviter, Paired, Scanner},
     seal,
 };
 use allod_protocol::{
-    codec::Coded,
-    id::Link,
-    pairing::Pairings,
-    relationship::Side,
+    model::{codec::Coded, id::Link},
+    peer::{pairing::Pairings, relationship::Side},
     wire::{
         body::Profile,
         pair::{PairAnswer, PairRequest},
     },
 };
 use serde_json::json;
-use std::time::Duration;
 
 use crate::{
     TestRng,

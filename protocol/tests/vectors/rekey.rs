@@ -2,8 +2,8 @@
 
 use allod_crypto::{RelationshipSecret, Role, XWingSecret, sha256, xwing};
 use allod_protocol::{
-    id::RouteId,
-    kinds::Body,
+    dispatch::kinds::Body,
+    model::id::RouteId,
     wire::body::{Rekey, RekeyStep},
 };
 use serde_json::{Value, json};

@@ -2,10 +2,9 @@
 
 use allod_crypto::XWingSecret;
 use allod_protocol::{
-    codec::DecodeError,
-    kinds::Body,
-    rights::{AnswerKey, Contents, Item, Place, Requested, Right},
-    value::Value,
+    dispatch::kinds::Body,
+    exchanges::rights::{AnswerKey, Contents, Item, Place, Requested, Right},
+    model::{codec::DecodeError, value::Value},
 };
 use serde_json::json;
 

@@ -3,12 +3,14 @@
 
 use allod_crypto::{MessageKind, Role, SecretKey, SessionInitiator, SessionKeys, session};
 use allod_protocol::{
-    codec::Coded,
-    effect::SessionRef,
-    id::{Errand, Link, LogId},
-    relationship::Side,
-    restore,
-    session::Sessions,
+    link::session::Sessions,
+    model::{
+        codec::Coded,
+        id::{Errand, Link, LogId},
+    },
+    operations::restore,
+    peer::relationship::Side,
+    step::effect::SessionRef,
     wire::{
         body::Acknowledged,
         header::WireEntry,

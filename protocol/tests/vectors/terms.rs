@@ -2,10 +2,10 @@
 
 use allod_crypto::{Role, SigningIdentity};
 use allod_protocol::{
-    codec::Coded,
-    terms::{
-        DomainSignature, Negotiation, Parties, Party, SIGNED_AS, Text,
-        Verb::{self, Accept, Counter, Decline, Proffer},
+    model::codec::Coded,
+    sharing::terms::{
+        DomainSignature, Negotiation, Parties, Party, SIGNED_AS, Text, Verb,
+        Verb::{Accept, Counter, Decline, Proffer},
         clauses::Ready,
         text_hash,
     },

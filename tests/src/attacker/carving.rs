@@ -9,10 +9,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use allod_crypto::{Domain, Padding, SecretKey, Vault, hkdf, hmac16, open, sha256};
 use allod_protocol::{
-    codec::Coded,
-    grant::Grant,
-    id::{GrantId, Scoped},
-    table::{EntryPart, Key, Sealing, Table},
+    model::{
+        codec::Coded,
+        id::{GrantId, Scoped},
+    },
+    sharing::grant::Grant,
+    step::table::{EntryPart, Key, Sealing, Table},
     wire::{body::CellContent, header::Header},
 };
 

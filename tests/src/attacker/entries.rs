@@ -4,12 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use allod_crypto::{ChainValue, Domain, Padding, SecretKey, open};
 use allod_protocol::{
-    codec::Coded,
-    id::{GrantId, LogId, Pseudonym},
-    kinds::Body,
-    log::{OwnLog, TheirLog},
-    relationship::Relationship,
-    table::{EntryPart, Table},
+    dispatch::kinds::Body,
+    model::{
+        codec::Coded,
+        id::{GrantId, LogId, Pseudonym},
+    },
+    peer::{
+        log::{OwnLog, TheirLog},
+        relationship::Relationship,
+    },
+    step::table::{EntryPart, Table},
     wire::{
         body::{CellRef, CellsPayload, KeysPayload, ServedOutcome, ServedPayload, WireBody, entry_aad},
         header::{Hash, Header, WireEntry},

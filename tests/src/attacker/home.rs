@@ -6,8 +6,8 @@ use std::{
 };
 
 use allod_crypto::{Phrase, UnlockError, Vault};
-use allod_node::store::{self, EngineName};
-use allod_protocol::store::StoreFault;
+use allod_protocol::step::store::StoreFault;
+use allod_store::EngineName;
 
 use super::Loot;
 
@@ -63,7 +63,7 @@ pub fn loot_home(home: &Path, way: &Way) -> Result<(Loot, Vec<Vec<u8>>), HomeErr
     let copy = tempfile::tempdir()?;
     copy_directory(&home.join("store"), copy.path())?;
     let engine = if copy.path().join("store.redb").exists() { EngineName::Redb } else { EngineName::Sled };
-    let store = store::open(engine, copy.path(), true).map_err(HomeError::Store)?;
+    let store = allod_store::open(engine, copy.path(), true).map_err(HomeError::Store)?;
     loot.rows.extend(store.scan(&[], None, usize::MAX).map_err(HomeError::Store)?);
     Ok((loot, files))
 }

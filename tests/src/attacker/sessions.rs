@@ -12,9 +12,8 @@ use allod_crypto::{
     AgreementIdentity, MessageKind, Role, SecretKey, SessionInitiator, SessionKeys, hkdf, hmac32, session,
 };
 use allod_protocol::{
-    codec::Coded,
-    id::RouteId,
-    relationship::Relationship,
+    model::{codec::Coded, id::RouteId},
+    peer::relationship::Relationship,
     wire::session::{PROTOCOL, SessionAnswer, SessionId, SessionRequest, Sync},
 };
 use rand_core::{TryCryptoRng, TryRng, utils};

@@ -1,10 +1,14 @@
 //! W10: the binary, stripped: of the one profile, which lies beside this program, and as it is shipped.
 
-use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::{
+    path::{Path, PathBuf},
+    process::Command,
+};
 
-use super::measure::{line, verdict};
-use super::node::Dir;
+use super::{
+    measure::{line, verdict},
+    node::Dir,
+};
 
 /// Where `cargo build --profile dist` puts it.
 const SHIPPED: &str = "target/dist/allod";

@@ -3,13 +3,16 @@
 //! On the wire: all that both nodes hand to the transport for one change of a 20-byte field, both ways, with the acknowledgement; TCP, IP
 //! and libp2p's encryption come on top. On the disk: the store's directory after an import of 10,000 records of ten fields of 100 bytes.
 
-use allod_protocol::command::Command;
+use allod_protocol::step::command::Command;
 
-use super::change::{self, FIELD};
-use super::measure::{line, verdict};
-use super::node::{Dir, Kept, Node};
-use super::pair::{Pair, Who, Wire, item, path};
-use super::{ENGINES, prepared};
+use super::{
+    ENGINES,
+    change::{self, FIELD},
+    measure::{line, verdict},
+    node::{Dir, Kept, Node},
+    pair::{Pair, Who, Wire, item, path},
+    prepared,
+};
 
 /// Changes that are counted.
 const CHANGES: usize = 20;
@@ -45,10 +48,10 @@ pub fn of_one_change(pair: &mut Pair) -> Wire {
 }
 
 /// Bytes of files, divided by fields.
-fn of_one_field(engine: allod_node::store::EngineName) -> f64 {
+fn of_one_field(engine: allod_store::EngineName) -> f64 {
     let dir = Dir::new();
     let mut node =
-        Node::create("alice", allod_protocol::command::NodeKind::Person, Kept::OnDisk(engine), &dir.at("home"));
+        Node::create("alice", allod_protocol::step::command::NodeKind::Person, Kept::OnDisk(engine), &dir.at("home"));
     for page in prepared::pages(RECORDS, FIELDS, 100) {
         node.ask(prepared::import(page));
     }

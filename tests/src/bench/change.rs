@@ -5,17 +5,22 @@
 
 use std::time::Instant;
 
-use allod_node::store::EngineName;
 use allod_protocol::{
-    command::{Answer, Command, Delivery, Mode},
-    path::{Path, Selector},
-    value::Value,
+    model::{
+        path::{Path, Selector},
+        value::Value,
+    },
+    step::command::{Answer, Command, Delivery, Mode},
 };
+use allod_store::EngineName;
 
-use super::measure::{Series, Spread, print, print_alone, verdict};
-use super::node::Dir;
-use super::pair::{Pair, Who, grant, item, path, petname};
-use super::{ENGINES, floor_key, prepared, wire};
+use super::{
+    ENGINES, floor_key,
+    measure::{Series, Spread, print, print_alone, verdict},
+    node::Dir,
+    pair::{Pair, Who, grant, item, path, petname},
+    prepared, wire,
+};
 
 /// Iterations of both.
 const ITERATIONS: usize = 150;

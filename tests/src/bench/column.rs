@@ -6,19 +6,24 @@
 use std::time::{Duration, Instant};
 
 use allod_crypto::{Domain, Padding, SecretKey, open, seal};
-use allod_node::store::EngineName;
 use allod_protocol::{
-    command::{Command, Mode},
-    path::{Path, Selector},
-    store::{Batch, Store},
+    model::path::{Path, Selector},
+    step::{
+        command::{Command, Mode},
+        store::{Batch, Store},
+    },
 };
+use allod_store::EngineName;
 use getrandom::SysRng;
 use rand_core::UnwrapErr;
 
-use super::measure::{Series, print, verdict};
-use super::node::{Dir, Node};
-use super::pair::{column, grant, petname};
-use super::{ENGINES, floor_key, prepared, wire};
+use super::{
+    ENGINES, floor_key,
+    measure::{Series, print, verdict},
+    node::{Dir, Node},
+    pair::{column, grant, petname},
+    prepared, wire,
+};
 
 /// Rows of the column, and the size of each value.
 const ROWS: usize = 10_000;
@@ -40,9 +45,8 @@ fn measure(prepared: &super::pair::Pair, engine: EngineName) {
     let dir = Dir::new();
     let moved = |who: &str, node: &Node| node.moved_to(engine, &dir.at(who));
     let (mut near, far) = wire::connect(moved("person", &prepared.person), moved("vendor", &prepared.vendor));
-    let open_store = |name: &str| {
-        allod_node::store::open(engine, &dir.at(name), false).expect("an empty directory takes a new store")
-    };
+    let open_store =
+        |name: &str| allod_store::open(engine, &dir.at(name), false).expect("an empty directory takes a new store");
     let mut floors = [open_store("floor-person"), open_store("floor-vendor")];
     let mut series = Series::default();
     for number in 0..ITERATIONS {
@@ -72,10 +76,12 @@ fn measure(prepared: &super::pair::Pair, engine: EngineName) {
 
 fn check(vendor: &mut Node) {
     let selector: Selector = column(prepared::COLUMN);
-    let page = allod_protocol::command::Page { limit: ROWS + 1, after: None };
+    let page = allod_protocol::step::command::Page { limit: ROWS + 1, after: None };
     let command =
         Command::List { kind: Some(selector.kind().clone()), record: None, from: Some(prepared::owner()), page };
-    let allod_protocol::command::Answer::Records(listed) = vendor.ask(command) else { panic!("records are listed") };
+    let allod_protocol::step::command::Answer::Records(listed) = vendor.ask(command) else {
+        panic!("records are listed")
+    };
     assert_eq!(listed.items.len(), ROWS, "the vendor holds the column");
     let path: Path = format!("{}/amount", listed.items[0].id).parse().expect("what is listed is a path");
     vendor.ask(Command::get(vec![path], Some(prepared::owner())));

@@ -4,16 +4,20 @@
 //! control socket. W1 keeps its connection open, and its floor is a ping-pong over a Unix socket with messages of the same sizes between
 //! two threads of this process.
 
-use std::io::{BufRead, BufReader, Read, Write};
-use std::os::unix::net::UnixStream;
-use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
+use std::{
+    io::{BufRead, BufReader, Read, Write},
+    os::unix::net::UnixStream,
+    path::{Path, PathBuf},
+    time::{Duration, Instant},
+};
 
 use serde_json::{Value, json};
 
-use super::measure::{Series, Spread, line, print, print_alone, verdict};
-use super::node::Dir;
-use super::prepared;
+use super::{
+    measure::{Series, Spread, line, print, print_alone, verdict},
+    node::Dir,
+    prepared,
+};
 use crate::real::{self, pairing, process::Node};
 
 /// Fields that are read, changed and taken back.

@@ -5,15 +5,18 @@
 
 use std::time::{Duration, Instant};
 
-use allod_node::store::EngineName;
-use allod_protocol::{
+use allod_protocol::step::{
     command::{Answer, NodeKind},
     effect::Effect,
 };
+use allod_store::EngineName;
 
-use super::measure::{Series, line, print, verdict};
-use super::node::{Dir, Kept, Node};
-use super::{ENGINES, prepared};
+use super::{
+    ENGINES,
+    measure::{Series, line, print, verdict},
+    node::{Dir, Kept, Node},
+    prepared,
+};
 
 const RECORDS: usize = 10_000;
 const FIELDS: usize = 10;
@@ -29,7 +32,7 @@ pub fn run() {
 fn measure(engine: EngineName) {
     let dir = Dir::new();
     let mut node = Node::create("alice", NodeKind::Person, Kept::OnDisk(engine), &dir.at("home"));
-    let mut raw = allod_node::store::open(engine, &dir.at("raw"), false).expect("an empty directory takes a new store");
+    let mut raw = allod_store::open(engine, &dir.at("raw"), false).expect("an empty directory takes a new store");
     let mut series = Series::default();
     let (mut floors, mut figures, mut sealing) = (Duration::ZERO, Duration::ZERO, Duration::ZERO);
     for page in prepared::pages(RECORDS, FIELDS, VALUE_BYTES) {

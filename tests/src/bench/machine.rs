@@ -1,15 +1,12 @@
 //! The machine that figures come from, in one line, and the costs of parts that explain them.
 
-use std::fs;
-use std::hint::black_box;
-use std::time::Instant;
+use std::{fs, hint::black_box, time::Instant};
 
 use allod_crypto::{Domain, Padding, SecretKey, SigningIdentity, open, seal};
 use getrandom::SysRng;
 use rand_core::UnwrapErr;
 
-use super::measure::Spread;
-use super::node::Dir;
+use super::{measure::Spread, node::Dir};
 
 /// Prints the machine and its parts.
 pub fn print() {

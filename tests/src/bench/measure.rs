@@ -4,8 +4,7 @@
 //! cost (a commit, a get and an open); it is measured right before or after the figure, in the same loop. What is printed is the median
 //! of each, the median of their ratios, and in brackets the tenth and the ninetieth percentile.
 
-use std::fmt;
-use std::time::Duration;
+use std::{fmt, time::Duration};
 
 /// The median, and what lies around it.
 #[derive(Clone, Copy, Debug, PartialEq)]

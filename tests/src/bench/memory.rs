@@ -4,18 +4,21 @@
 //! resident size. Then the same with 100,000 more relationships that nobody is connected for, on a vendor's node. Network and control API
 //! are not in it.
 
-use std::path::Path;
-use std::process::Command as Process;
-use std::time::Duration;
+use std::{path::Path, process::Command as Process, time::Duration};
 
 use allod_crypto::Vault;
-use allod_node::store::{self, EngineName};
-use allod_protocol::{command::NodeKind, engine::Settings, event::Event};
+use allod_protocol::{
+    engine::Settings,
+    step::{command::NodeKind, event::Event},
+};
+use allod_store::EngineName;
 
-use super::machine;
-use super::measure::{line, verdict};
-use super::node::{Dir, Kept, Node};
-use super::{ENGINES, prepared};
+use super::{
+    ENGINES, machine,
+    measure::{line, verdict},
+    node::{Dir, Kept, Node},
+    prepared,
+};
 
 /// The first argument of the child.
 pub const CHILD: &str = "child-memory";
@@ -79,7 +82,7 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
     let vault = Vault::read(&bytes).expect("it was written").unlock_open().expect("it has no passphrase");
     let engine: EngineName =
         serde_json::from_value(serde_json::json!(engine)).map_err(|_| "no such engine".to_owned())?;
-    let store = store::open(engine, Path::new(home), true).expect("the store opens");
+    let store = allod_store::open(engine, Path::new(home), true).expect("the store opens");
     let settings = Settings { name: "shop".to_owned(), kind: NodeKind::Vendor, carrier: false };
     let mut node = Node::start(vault, store, settings, Duration::ZERO);
     node.step(Event::Listening { addresses: vec!["/ip4/127.0.0.1/tcp/4100".to_owned()] });

@@ -5,20 +5,24 @@
 //! ```
 //! What differs from the daemon is the network, which [`super::pair`] and [`super::wire`] stand in for.
 
-use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
+use std::{
+    path::{Path, PathBuf},
+    time::{Duration, Instant, SystemTime, UNIX_EPOCH},
+};
 
 use allod_crypto::{Protection, Vault};
-use allod_node::store::{self, EngineName, MemoryStore};
 use allod_protocol::{
-    command::{Answer, Command, NodeKind, Outcome, Ticket},
-    effect::{Effect, Message},
     engine::{Engine, Settings},
-    event::Event,
-    store::{Batch, Overlay, Store, View},
-    table::Table,
-    time::{Now, Timestamp},
+    model::time::{Now, Timestamp},
+    step::{
+        command::{Answer, Command, NodeKind, Outcome, Ticket},
+        effect::{Effect, Message},
+        event::Event,
+        store::{Batch, Overlay, Store, View},
+        table::Table,
+    },
 };
+use allod_store::{EngineName, MemoryStore};
 use getrandom::SysRng;
 use rand_core::UnwrapErr;
 
@@ -67,7 +71,9 @@ impl Node {
         let (vault, _) = Vault::create(Protection::None, &mut rng);
         let store: Box<dyn Store> = match kept {
             Kept::InMemory => Box::new(MemoryStore::new()),
-            Kept::OnDisk(engine) => store::open(engine, dir, false).expect("an empty directory takes a new store"),
+            Kept::OnDisk(engine) => {
+                allod_store::open(engine, dir, false).expect("an empty directory takes a new store")
+            }
         };
         Node::start(vault, store, Settings { name: name.to_owned(), kind, carrier: false }, Duration::ZERO)
     }
@@ -96,7 +102,7 @@ impl Node {
 
     /// The same node over a store on the disk: what was prepared in memory is copied.
     pub fn moved_to(&self, engine: EngineName, dir: &Path) -> Node {
-        self.over(store::open(engine, dir, false).expect("an empty directory takes a new store"))
+        self.over(allod_store::open(engine, dir, false).expect("an empty directory takes a new store"))
     }
 
     /// The same node once more, in memory.

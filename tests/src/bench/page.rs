@@ -8,8 +8,8 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_node::store::EngineName;
-use allod_protocol::command::{Command, Lending, Mode};
+use allod_protocol::step::command::{Command, Lending, Mode};
+use allod_store::EngineName;
 use serde_json::json;
 
 use super::{

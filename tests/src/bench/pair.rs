@@ -3,17 +3,20 @@
 //! A person and a vendor pair as people do, through the same commands; the vendor listens, the person dials. [`Pair::settle`] carries
 //! messages until nobody has anything to say.
 
-use std::collections::VecDeque;
-use std::time::Duration;
+use std::{collections::VecDeque, time::Duration};
 
 use allod_protocol::{
-    command::{Answer, Command, Input, Lending, Mode, NodeKind, Outcome, PairingStage, SetItem, WordsAre},
-    effect::{Channel, Effect},
-    event::Event,
-    id::{Errand, Exchange, Link},
-    path::{FieldPath, Selector},
-    purpose::Purpose,
-    value::Value,
+    model::{
+        id::{Errand, Exchange, Link},
+        path::{FieldPath, Selector},
+        purpose::Purpose,
+        value::Value,
+    },
+    step::{
+        command::{Answer, Command, Input, Lending, Mode, NodeKind, Outcome, PairingStage, SetItem, WordsAre},
+        effect::{Channel, Effect},
+        event::Event,
+    },
 };
 
 use super::node::{Kept, Node};

@@ -4,20 +4,26 @@ use std::time::Duration;
 
 use allod_crypto::{AgreementIdentity, RelationshipSecret, SecretKey, SigningIdentity};
 use allod_protocol::{
-    command::{Command, ImportItem, Mode, NodeKind, PeerState},
-    id::{LogId, RouteId},
-    path::{FieldName, RecordPath},
-    relationship::{NewRelationship, Relationship, Side},
-    store::Batch,
-    tx::Tx,
-    value::Value,
+    model::{
+        id::{LogId, RouteId},
+        path::{FieldName, RecordPath},
+        value::Value,
+    },
+    peer::relationship::{NewRelationship, Relationship, Side},
+    step::{
+        command::{Command, ImportItem, Mode, NodeKind, PeerState},
+        store::Batch,
+        tx::Tx,
+    },
     wire::body::Profile,
 };
 use getrandom::SysRng;
 use rand_core::{Rng, UnwrapErr};
 
-use super::node::Node;
-use super::pair::{Pair, Who, column, customer, grant, petname};
+use super::{
+    node::Node,
+    pair::{Pair, Who, column, customer, grant, petname},
+};
 
 /// Records of one import command: below what one step may write.
 const PAGE_RECORDS: usize = 100;

@@ -4,27 +4,36 @@
 //! command `get --from` as an event to the engine, until its answer is among the effects: grant, time and lease are checked, the cell is
 //! read and opened, and the use is counted, each time.
 
-use std::hint::black_box;
-use std::time::{Duration, Instant};
+use std::{
+    hint::black_box,
+    time::{Duration, Instant},
+};
 
 use allod_crypto::{Domain, Padding, SecretKey, open, seal};
-use allod_node::store::EngineName;
 use allod_protocol::{
-    command::{Answer, Command, Mode},
-    effect::Effect,
-    event::Event,
-    id::Pseudonym,
-    path::{FieldPath, Path, Selector},
-    store::Batch,
-    table::Table,
+    model::{
+        id::Pseudonym,
+        path::{FieldPath, Path, Selector},
+    },
+    step::{
+        command::{Answer, Command, Mode},
+        effect::Effect,
+        event::Event,
+        store::Batch,
+        table::Table,
+    },
 };
+use allod_store::EngineName;
 use getrandom::SysRng;
 use rand_core::{Rng, UnwrapErr};
 
-use super::measure::{Series, print, verdict};
-use super::node::{Dir, Node};
-use super::pair::{Pair, Who, grant, path, petname};
-use super::{ENGINES, floor_key, prepared};
+use super::{
+    ENGINES, floor_key,
+    measure::{Series, print, verdict},
+    node::{Dir, Node},
+    pair::{Pair, Who, grant, path, petname},
+    prepared,
+};
 
 /// Values that are lent, and their size.
 const VALUES: usize = 100_000;

@@ -6,23 +6,27 @@
 
 use std::time::{Duration, Instant};
 
-use allod_node::store::EngineName;
 use allod_protocol::{
-    case::Case as _,
-    command::{Answer, Command, Delivery, Mode},
-    effect::Effect,
-    path::Selector,
-    relationship::Relationship,
-    store::Batch,
-    tx::Tx,
+    model::path::Selector,
+    peer::{case::Case as _, relationship::Relationship},
+    step::{
+        command::{Answer, Command, Delivery, Mode},
+        effect::Effect,
+        store::Batch,
+        tx::Tx,
+    },
 };
+use allod_store::EngineName;
 use getrandom::SysRng;
 use rand_core::UnwrapErr;
 
-use super::measure::{Series, Spread, line, print, verdict};
-use super::node::{Dir, Node};
-use super::pair::{Pair, Who, column, grant, path, petname};
-use super::{ENGINES, floor_key, prepared};
+use super::{
+    ENGINES, floor_key,
+    measure::{Series, Spread, line, print, verdict},
+    node::{Dir, Node},
+    pair::{Pair, Who, column, grant, path, petname},
+    prepared,
+};
 
 /// Iterations of each case: each lends afresh, so that what is taken back is all that this vendor has.
 const ITERATIONS: usize = 12;
@@ -163,7 +167,7 @@ fn bytes_of_others(person: &Node, writes: &Batch, grant: &str) -> usize {
     let (vault, mut rng) = (person.vault(), UnwrapErr(SysRng));
     let tx = Tx::new(person.view(), &vault, &mut rng, person.now());
     let relationship = Relationship::named(&tx, &petname(0)).expect("we met");
-    let grant = allod_protocol::grant::Grant::named(&tx, grant).expect("it stays on record");
+    let grant = allod_protocol::sharing::grant::Grant::named(&tx, grant).expect("it stays on record");
     let (peer, log) = (relationship.id, relationship.my_log);
     let ours = [
         *peer.as_bytes(),
@@ -174,7 +178,7 @@ fn bytes_of_others(person: &Node, writes: &Batch, grant: &str) -> usize {
     ];
     writes
         .writes()
-        .filter(|(key, _)| key[0] != allod_protocol::table::Table::Jobs.byte())
+        .filter(|(key, _)| key[0] != allod_protocol::step::table::Table::Jobs.byte())
         .filter(|(key, _)| !ours.iter().any(|id| key.windows(16).any(|part| part == id)))
         .map(|(key, value)| key.len() + value.map_or(0, <[u8]>::len))
         .sum()

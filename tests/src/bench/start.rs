@@ -5,25 +5,32 @@
 //! several of each, since the first start after a large import can differ from the next. The vault has no passphrase: Argon2id takes the
 //! time that it is meant to take, whatever the store holds. Files are in the page cache.
 
-use std::fs;
-use std::io::{BufRead, BufReader};
-use std::path::Path;
-use std::process::{Child, ChildStdout, Command as Process, Stdio};
-use std::time::{Duration, Instant};
-
-use allod_crypto::Vault;
-use allod_node::store::{self, EngineName};
-use allod_protocol::{
-    command::{Answer, Command, NodeKind},
-    engine::Settings,
-    path::Path as FieldOrRecord,
-    store::Counted,
+use std::{
+    fs,
+    io::{BufRead, BufReader},
+    path::Path,
+    process::{Child, ChildStdout, Command as Process, Stdio},
+    time::{Duration, Instant},
 };
 
-use super::measure::{Seconds, Spread, line, print_alone, verdict};
-use super::node::{Dir, Kept, Node};
-use super::pair::{item, path};
-use super::{ENGINES, prepared};
+use allod_crypto::Vault;
+use allod_protocol::{
+    engine::Settings,
+    model::path::Path as FieldOrRecord,
+    step::{
+        command::{Answer, Command, NodeKind},
+        store::Counted,
+    },
+};
+use allod_store::EngineName;
+
+use super::{
+    ENGINES,
+    measure::{Seconds, Spread, line, print_alone, verdict},
+    node::{Dir, Kept, Node},
+    pair::{item, path},
+    prepared,
+};
 
 /// The first argument of the child.
 pub const CHILD: &str = "child-start";
@@ -177,7 +184,7 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
 }
 
 fn count(engine: EngineName, home: &Path) -> Result<(), String> {
-    let mut store = store::open(engine, home, true).map_err(|fault| fault.to_string())?;
+    let mut store = allod_store::open(engine, home, true).map_err(|fault| fault.to_string())?;
     println!("read");
     let (begun, mut longest) = (Instant::now(), 0_f64);
     loop {
@@ -195,7 +202,7 @@ fn count(engine: EngineName, home: &Path) -> Result<(), String> {
 pub fn opened(engine: EngineName, home: &Path, vault: &Path) -> Node {
     let bytes = fs::read(vault).expect("the vault is there");
     let vault = Vault::read(&bytes).expect("it was written").unlock_open().expect("it has no passphrase");
-    let store = store::open(engine, home, true).expect("the store opens");
+    let store = allod_store::open(engine, home, true).expect("the store opens");
     let settings = Settings { name: "alice".to_owned(), kind: NodeKind::Person, carrier: false };
     Node::start(vault, store, settings, Duration::ZERO)
 }

@@ -4,18 +4,22 @@
 //! The far thread reads, steps, commits, answers; after each commit it notes the moment, so that a change can be timed from one node's
 //! command to the other node's disk.
 
-use std::io::{self, Read, Write};
-use std::net::{TcpListener, TcpStream};
-use std::sync::mpsc::{self, Receiver, Sender};
-use std::thread::{self, JoinHandle};
-use std::time::Instant;
+use std::{
+    io::{self, Read, Write},
+    net::{TcpListener, TcpStream},
+    sync::mpsc::{self, Receiver, Sender},
+    thread::{self, JoinHandle},
+    time::Instant,
+};
 
 use allod_protocol::{
-    command::{Command, Outcome, Ticket},
-    effect::{Channel, Effect},
-    event::Event,
-    id::{Errand, Exchange, Link},
-    store::Batch,
+    model::id::{Errand, Exchange, Link},
+    step::{
+        command::{Command, Outcome, Ticket},
+        effect::{Channel, Effect},
+        event::Event,
+        store::Batch,
+    },
 };
 
 use super::node::{Node, Rows};

@@ -9,7 +9,7 @@
 
 use std::{collections::BTreeMap, fs, path::PathBuf, process::ExitCode};
 
-use allod_protocol::{codec::Coded, wire::body::CellContent};
+use allod_protocol::{model::codec::Coded, wire::body::CellContent};
 use allod_tests::attacker::{Loot, Way, carve, holds, loot_home};
 
 struct Wanted {

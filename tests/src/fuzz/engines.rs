@@ -3,12 +3,11 @@
 
 use std::time::Duration;
 
-use allod_protocol::{
+use allod_protocol::step::{
     command::{Answer, Command, Mode},
     effect::Channel,
 };
-
-use crate::{
+use allod_sim::{
     network::NodeId,
     story::{Terms, set, text_of},
     world::{Came, Stopped, World},

@@ -2,14 +2,17 @@
 
 use std::io::Cursor;
 
+use allod_core::failure::Failure;
+use allod_formats::{
+    import,
+    import::{Archive, Format, Hints, mail::Survey},
+    json,
+};
 use allod_node::{
     client::Client,
-    failure::Failure,
-    import::{self, Archive, Format, Hints, mail::Survey},
-    json,
     messages::{Lang, Messages},
 };
-use allod_protocol::{
+use allod_protocol::model::{
     codec::Coded,
     path::Kind,
     value::{Type, Value},

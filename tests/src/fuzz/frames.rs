@@ -1,13 +1,13 @@
 //! What a reader's child process may send to the node once a file has taken it over.
 
-use allod_node::{
-    failure::Failure,
-    import::{
-        confined::{self, RECORDS},
-        opening::{self, Inside, OPEN},
-    },
+use allod_core::failure::Failure;
+use allod_formats::import::{
+    confined,
+    confined::RECORDS,
+    opening,
+    opening::{Inside, OPEN},
 };
-use allod_protocol::limits::FIELDS_PER_RECORD_MAX;
+use allod_protocol::model::limits::FIELDS_PER_RECORD_MAX;
 
 /// The file of which the child may ask for parts.
 const FILE: &[u8] = b"Date;Label;Amount\n2024-01-15;Rent;-26,99\n";

@@ -1,21 +1,23 @@
 //! Whatever comes from the other side or from the disk: read, and written again to the same bytes.
 
-use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
-use allod_crypto::{Bundle, Invitation, Vault, VerifyKey};
+use allod_crypto::{Bundle, Invitation, Vault, VerifyKey, limits::INVITATION_SEARCHED_MAX_BYTES};
 use allod_protocol::{
-    ask::Ask,
-    codec::Coded,
-    grant::Grant,
-    id::LogId,
-    job::Job,
-    kinds::Body,
-    log::{OwnLog, TheirLog},
-    path::{FieldPath, Path, RecordPath, Selector},
-    purpose::Purpose,
+    dispatch::kinds::Body,
+    model::{
+        codec::Coded,
+        id::LogId,
+        path::{FieldPath, Path, RecordPath, Selector},
+        purpose::Purpose,
+        time::Timestamp,
+        value::{Type, Value},
+    },
+    peer::{
+        log::{OwnLog, TheirLog},
+        relationship::{PeerRef, Relationship},
+    },
     record::Counts,
-    relationship::{PeerRef, Relationship},
-    time::Timestamp,
-    value::{Type, Value},
+    sharing::{ask::Ask, grant::Grant},
+    step::job::Job,
     wire::{
         body::{CellContent, CellsPayload, KeysPayload, ServedPayload, WireBody},
         header::{Header, SignedHead, WireEntry},

@@ -1,8 +1,8 @@
 //! What a home's store holds, row by row, as someone sees it who has its files: the node must not run.
 
 use allod_crypto::Vault;
-use allod_node::store::{self, EngineName};
-use allod_protocol::{store::Row, table::Table, tx::open_row};
+use allod_protocol::step::{store::Row, table::Table, tx::open_row};
+use allod_store::EngineName;
 
 use super::{Engine, Node};
 
@@ -20,7 +20,7 @@ fn stored(node: &Node, engine: Engine, table: Table) -> Vec<Row> {
         Engine::Sled => EngineName::Sled,
         Engine::Redb => EngineName::Redb,
     };
-    let opened = store::open(engine, &node.home.join("store"), true).expect("the store opens");
+    let opened = allod_store::open(engine, &node.home.join("store"), true).expect("the store opens");
     opened.scan(&[table.byte()], None, 100_000).expect("it reads")
 }
 

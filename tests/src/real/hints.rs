@@ -12,8 +12,8 @@ use std::{
 };
 
 use allod_protocol::{
-    time::Timestamp,
-    wire::hint::{self, HINT_BYTES},
+    model::time::Timestamp,
+    wire::{hint, hint::HINT_BYTES},
 };
 use getrandom::SysRng;
 use rand_core::UnwrapErr;

@@ -23,7 +23,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_node::network::Channel;
+use allod_network::Channel;
 use serde_json::{Value, json};
 
 use self::{

@@ -17,7 +17,7 @@ use std::{
 
 use allod_crypto::{BundleSecrets, Invitation, pairing::Scanner};
 use allod_protocol::{
-    codec::Coded,
+    model::codec::Coded,
     wire::pair::{PairAnswer, PairRequest},
 };
 use getrandom::SysRng;

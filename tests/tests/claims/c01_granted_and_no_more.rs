@@ -6,14 +6,14 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use allod_crypto::SecretKey;
-use allod_protocol::{command::Mode, kinds::Body, log, relationship::Relationship, tx::Tx, wire::body::Read};
-use allod_tests::{
-    World,
-    attacker::{Search, plunder, try_all},
-    network::NodeId,
-    rng::TestRng,
-    story::Terms,
+use allod_protocol::{
+    dispatch::kinds::Body,
+    peer::{log, relationship::Relationship},
+    step::{command::Mode, tx::Tx},
+    wire::body::Read,
 };
+use allod_sim::{World, network::NodeId, rng::TestRng, story::Terms};
+use allod_tests::attacker::{Search, plunder, simulated::Exposed, try_all};
 
 const FIELDS: [&str; 9] = [
     "contact/me/city",

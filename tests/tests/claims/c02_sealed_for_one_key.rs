@@ -1,7 +1,7 @@
 //! C2: a ciphertext made for two keys is refused; so is any flipped byte of version, suite, nonce, commitment, ciphertext or AAD.
 
 use allod_crypto::{Domain, OpenError, Padding, SecretKey, open, seal};
-use allod_tests::rng::TestRng;
+use allod_sim::rng::TestRng;
 use serde::Deserialize;
 
 #[derive(Deserialize)]

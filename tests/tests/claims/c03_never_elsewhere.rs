@@ -4,24 +4,19 @@ use std::{collections::BTreeSet, time::Duration};
 
 use allod_crypto::{Domain, Padding, SecretKey, open, seal};
 use allod_protocol::{
-    case::Case,
-    codec::Coded,
-    flight,
-    grant::Grant,
-    id::{GrantId, LogId, Pseudonym},
-    kinds::Body,
-    log,
-    path::Selector,
-    relationship::Relationship,
-    tx::Tx,
+    dispatch::kinds::Body,
+    model::{
+        codec::Coded,
+        id::{GrantId, LogId, Pseudonym},
+        path::Selector,
+    },
+    peer::{case::Case, log, relationship::Relationship},
+    sharing::{flight, grant::Grant},
+    step::tx::Tx,
     wire::body::{CellPlace, CellRef, Cells, CellsPayload},
 };
-use allod_tests::{
-    World,
-    attacker::{SealedCell, Search, plunder},
-    network::NodeId,
-    rng::TestRng,
-};
+use allod_sim::{World, network::NodeId, rng::TestRng};
+use allod_tests::attacker::{SealedCell, Search, plunder, simulated::Exposed};
 
 #[test]
 fn of_all_places_a_cell_opens_in_its_own() {

@@ -6,17 +6,12 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
-use allod_protocol::{
+use allod_protocol::step::{
     command::{Mode, Purge},
     table::Table,
 };
-use allod_tests::{
-    World,
-    attacker::{Loot, Search, plunder},
-    network::NodeId,
-    rng::TestRng,
-    story::Terms,
-};
+use allod_sim::{World, network::NodeId, rng::TestRng, story::Terms};
+use allod_tests::attacker::{Loot, Search, plunder, simulated::Exposed};
 
 const LENT: [&str; 3] = ["contact/me/city", "contact/me/street", "transaction/*/amount"];
 

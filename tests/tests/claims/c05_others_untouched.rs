@@ -2,8 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use allod_protocol::{command::Command, relationship::Relationship, table::Key, tx::Tx};
-use allod_tests::{World, network::NodeId};
+use allod_protocol::{
+    peer::relationship::Relationship,
+    step::{command::Command, table::Key, tx::Tx},
+};
+use allod_sim::{World, network::NodeId};
 
 type Rows = BTreeMap<Vec<u8>, Vec<u8>>;
 

@@ -2,18 +2,21 @@
 //!
 //! kill -9 of real processes and power cuts of real disks are in `tests/tests/faults.rs`; here no point is left out.
 
+use std::time::Duration;
+
 use allod_protocol::{
-    command::{Answer, Command, GrantState, Purge},
-    refusal::Code,
-    table::Table,
+    model::refusal::Code,
+    step::{
+        command::{Answer, Command, GrantState, Purge},
+        table::Table,
+    },
 };
-use allod_tests::{
+use allod_sim::{
     World,
     disk::Refused,
     network::NodeId,
     world::{Came, Stopped},
 };
-use std::time::Duration;
 
 fn lent(seed: u64) -> (World, NodeId, NodeId, String) {
     let mut world = World::seeded(seed);

@@ -4,26 +4,24 @@ use std::{collections::BTreeSet, time::Duration};
 
 use allod_crypto::Vault;
 use allod_protocol::{
-    codec::Coded,
-    command::{Command, GrantState, PeerState},
-    log::{self, HeadReceived, Received},
-    refusal::Code,
-    relationship::Relationship,
-    table::{Key, Table},
-    time::Timestamp,
-    tx::{Misbehaviour, Stop, Tx},
+    model::{codec::Coded, refusal::Code, time::Timestamp},
+    peer::{
+        log,
+        log::{HeadReceived, Received},
+        relationship::Relationship,
+    },
+    step::{
+        command::{Command, GrantState, PeerState},
+        table::{Key, Table},
+        tx::{Misbehaviour, Stop, Tx},
+    },
     wire::{
         header::{ENTRY_DOMAIN, Header, SignedHead, WireEntry},
         session::{SessionAnswer, Sync},
     },
 };
-use allod_tests::{
-    World,
-    attacker::{Search, plunder},
-    disk::SimDisk,
-    network::NodeId,
-    story::Terms,
-};
+use allod_sim::{World, disk::SimDisk, network::NodeId, story::Terms};
+use allod_tests::attacker::{Search, plunder, simulated::Exposed};
 
 /// What a node knows of a peer's log: (next, newest head).
 fn their_log(world: &mut World, node: NodeId, peer: &str) -> (u64, Option<(u64, Timestamp)>) {
@@ -207,7 +205,7 @@ fn an_owner_set_back_to_before_a_revocation_brings_nothing_back() {
     world.settle();
     let known = their_log(&mut world, shop, "alice");
     set_back(&mut world, alice, old);
-    world.command(alice, allod_tests::story::set("contact/me/city", "Lyon"));
+    world.command(alice, allod_sim::story::set("contact/me/city", "Lyon"));
     world.run_for(Duration::from_secs(600));
     let refused = world.refused(shop, alice, "contact/me/city");
     assert!(matches!(refused, Code::Revoked | Code::Forked), "{refused:?}");

@@ -4,12 +4,11 @@ use std::time::Duration;
 
 use allod_crypto::{BundleSecrets, Invitation, pairing::Scanner};
 use allod_protocol::{
-    codec::Coded,
-    command::PairingStage,
-    effect::Channel,
+    model::codec::Coded,
+    step::{command::PairingStage, effect::Channel},
     wire::pair::{PairAnswer, PairRequest},
 };
-use allod_tests::{World, network::NodeId, rng::TestRng};
+use allod_sim::{World, network::NodeId, rng::TestRng};
 
 fn first_messages(text: &str, count: usize, rng: &mut TestRng) -> Vec<Vec<u8>> {
     let invitation = Invitation::parse(text).unwrap();

@@ -9,8 +9,8 @@ use allod_crypto::{
     BundleSecrets, Invitation, Paired,
     pairing::{Inviter, Scanner},
 };
-use allod_protocol::{relationship::Relationship, tx::Tx};
-use allod_tests::{World, network::NodeId, rng::TestRng};
+use allod_protocol::{peer::relationship::Relationship, step::tx::Tx};
+use allod_sim::{World, network::NodeId, rng::TestRng};
 
 fn known(world: &mut World, node: NodeId, peer: &str) -> Relationship {
     let now_us = world.now_us;
@@ -50,7 +50,7 @@ fn handshake(invitation: &Invitation, inviter: BundleSecrets, rng: &mut TestRng)
 
 fn invitation(rng: &mut TestRng) -> (Invitation, BundleSecrets) {
     let secrets = BundleSecrets::generate(rng);
-    let address = allod_protocol::address::dial_address("/ip4/192.0.2.1/tcp/4433").unwrap();
+    let address = allod_protocol::model::address::dial_address("/ip4/192.0.2.1/tcp/4433").unwrap();
     (Invitation::new(secrets.bundle().hash(), vec![address], 1_800_000_000, rng).unwrap(), secrets)
 }
 

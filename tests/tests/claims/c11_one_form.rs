@@ -5,12 +5,13 @@
 
 use allod_crypto::{Bundle, BundleSecrets, Invitation, Vault};
 use allod_protocol::{
-    codec::Coded,
-    grant::Grant,
-    kinds::Body,
-    log::{OwnLog, TheirLog},
-    relationship::Relationship,
-    time::Timestamp,
+    dispatch::kinds::Body,
+    model::{codec::Coded, time::Timestamp},
+    peer::{
+        log::{OwnLog, TheirLog},
+        relationship::Relationship,
+    },
+    sharing::grant::Grant,
     wire::{
         body::{CellContent, CellsPayload, KeysPayload, ServedPayload, WireBody},
         header::{Header, SignedHead},
@@ -19,12 +20,8 @@ use allod_protocol::{
         session::{SessionAnswer, SessionRequest, Sync},
     },
 };
-use allod_tests::{
-    World,
-    attacker::{Search, plunder},
-    rng::TestRng,
-    story::Terms,
-};
+use allod_sim::{World, rng::TestRng, story::Terms};
+use allod_tests::attacker::{Search, plunder, simulated::Exposed};
 
 use super::measured::memory_of;
 
@@ -119,7 +116,7 @@ fn samples() -> Vec<Vec<u8>> {
     world.settle();
     world.answer_ask(alice, &ask, &["contact/me/city"]);
     let grant = world.grant(alice, shop, ["transaction/*/amount", "transaction/*/id"]);
-    let live = Terms { mode: allod_protocol::command::Mode::Reference, ..Terms::default() };
+    let live = Terms { mode: allod_protocol::step::command::Mode::Reference, ..Terms::default() };
     world.grant_on(alice, shop, ["contact/me/street"], live);
     world.settle();
     world.text(shop, alice, "contact/me/street");

@@ -5,25 +5,21 @@
 //! layouts, a byte before padding) says nothing, so the same life is lived in other worlds, by other people with the same values at the same
 //! times, and what is found there as well is left out. A mailbox is one byte that strangers share by chance; it has a test of its own. Not covered, and said: addresses, timing, and the values and literal record ids themselves.
 
-use std::collections::HashSet;
+use std::{collections::HashSet, time::Duration};
 
 use allod_crypto::{Role, Vault};
 use allod_protocol::{
-    case::Case,
-    command::NodeKind,
-    effect::Channel,
-    relationship::Relationship,
-    terms::{Proposal, Propose, sets::Sets, text_hash},
-    tx::Tx,
+    peer::{case::Case, relationship::Relationship},
+    sharing::terms::{Proposal, Propose, sets::Sets, text_hash},
+    step::{command::NodeKind, effect::Channel, tx::Tx},
     wire::hint,
 };
-use allod_tests::{
+use allod_sim::{
     World,
-    attacker::{Search, plunder},
     network::NodeId,
     node::{BEGINNING_MS, Reach},
 };
-use std::time::Duration;
+use allod_tests::attacker::{Search, plunder, simulated::Exposed};
 
 /// Both vendors sign these terms, and all is lent under them.
 const TERMS: &str = "SD-BASE-DP";

@@ -4,10 +4,10 @@
 //! vault as it stood before the rotation.
 
 use allod_crypto::Vault;
-use allod_protocol::table::Table;
+use allod_protocol::step::table::Table;
+use allod_sim::World;
 use allod_tests::{
-    World,
-    attacker::{Loot, Search, Way, carve, loot_home, plunder},
+    attacker::{Loot, Search, Way, carve, loot_home, plunder, simulated::Exposed},
     real::process::Node,
 };
 use serde_json::json;

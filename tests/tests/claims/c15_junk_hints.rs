@@ -1,16 +1,15 @@
 //! C15: a flood of 100,000 junk hints leaves memory bounded and an honest hint delivered.
 
-use allod_protocol::{
-    effect::Effect,
-    event::Event,
-    relationship::Relationship,
-    time::Timestamp,
-    tx::Tx,
-    wire::hint::{self, HINT_BYTES},
-};
-use allod_tests::{World, network::NodeId, rng::TestRng};
-use rand_core::Rng;
 use std::time::Duration;
+
+use allod_protocol::{
+    model::time::Timestamp,
+    peer::relationship::Relationship,
+    step::{effect::Effect, event::Event, tx::Tx},
+    wire::{hint, hint::HINT_BYTES},
+};
+use allod_sim::{World, network::NodeId, rng::TestRng};
+use rand_core::Rng;
 
 use super::measured::memory_of;
 

@@ -1,4 +1,4 @@
-//! Imports run one way, as `docs/ARCHITECTURE.md` says: among the top-level modules of each crate, and among the nouns.
+//! Imports run one way, as `docs/ARCHITECTURE.md` says: among the modules of each crate, and among the features.
 //!
 //! This reads the paths that begin with `crate::` or `super::` in formatted sources. Tests may import anything.
 
@@ -9,19 +9,43 @@ use allod_tests::process::root;
 /// For each module, the modules that it imports from, with one such import.
 type Imports = BTreeMap<String, BTreeMap<String, String>>;
 
+/// The folders of `protocol/src`. Each imports only those before it.
+const FOLDERS: [&str; 11] =
+    ["model", "wire", "step", "peer", "record", "sharing", "exchanges", "dispatch", "link", "operations", "engine"];
+
+const CRATES: [&str; 8] =
+    ["crypto", "protocol", "node", "node/core", "node/formats", "node/network", "node/platform", "node/store"];
+
+fn imports_of(name: &str, layer: fn(&[&str]) -> String) -> Imports {
+    let mut imports = Imports::new();
+    read(&root().join(name).join("src"), &[], layer, &mut imports);
+    assert!(imports.len() > 3, "the imports of {name} were not found");
+    imports
+}
+
 #[test]
 fn no_modules_import_each_other_in_a_circle() {
-    for name in ["crypto", "protocol", "node"] {
-        let mut imports = Imports::new();
-        read(&root().join(name).join("src"), &[], &mut imports);
-        assert!(imports.len() > 5, "the imports of {name} were not found");
+    for name in CRATES {
+        let imports = imports_of(name, module_of);
         let shortest = imports.keys().filter_map(|module| circle(&imports, module)).min_by_key(Vec::len);
         assert!(shortest.is_none(), "a circle in {name}/src:\n{}", shortest.unwrap_or_default().join("\n"));
     }
 }
 
+#[test]
+fn each_folder_of_the_protocol_imports_only_those_below_it() {
+    let rank = |name: &str| FOLDERS.iter().position(|folder| *folder == name).expect("each folder has its place");
+    let mut imports = imports_of("protocol", |path| path.first().copied().unwrap_or_default().to_owned());
+    imports.remove("");
+    for (from, used) in &imports {
+        for (to, import) in used.iter().filter(|(to, _)| *to != "refusals") {
+            assert!(rank(to) < rank(from), "{import}");
+        }
+    }
+}
+
 /// Adds the imports of a module and of the modules that it declares.
-fn read(src: &Path, module: &[&str], imports: &mut Imports) {
+fn read(src: &Path, module: &[&str], layer: fn(&[&str]) -> String, imports: &mut Imports) {
     let file = if module.is_empty() { "lib.rs".to_owned() } else { module.join("/") + ".rs" };
     let text = std::fs::read_to_string(src.join(&file)).expect("a module has a file");
     let (mut lines, mut code) = (text.lines(), String::new());
@@ -31,7 +55,7 @@ fn read(src: &Path, module: &[&str], imports: &mut Imports) {
             lines.find(|line| !line.starts_with(' ') && line.ends_with([';', '}']));
         } else if let [.., "mod", child, ""] = line.split([' ', ';']).collect::<Vec<_>>()[..] {
             let child = [module, &[child]].concat();
-            read(src, &child, imports);
+            read(src, &child, layer, imports);
             used.push(child);
         } else if !line.trim_start().starts_with("//") {
             code.extend([line, " "]);
@@ -72,9 +96,11 @@ fn paths<'a>(module: &[&'a str], code: &'a str) -> Vec<Vec<&'a str>> {
     found
 }
 
-/// The top-level module or the noun that a path leads into.
-fn layer(path: &[&str]) -> String {
-    path[..path.len().min(if path.starts_with(&["nouns"]) { 2 } else { 1 })].join("::")
+/// The module that a path leads into: a top-level one, a feature, or one in a folder of the protocol.
+fn module_of(path: &[&str]) -> String {
+    let is_folder =
+        |name: &&str| *name == "features" || FOLDERS.contains(name) && !["wire", "record", "engine"].contains(name);
+    path[..path.len().min(if path.first().is_some_and(is_folder) { 2 } else { 1 })].join("::")
 }
 
 /// The shortest chain of imports from a module back to itself.

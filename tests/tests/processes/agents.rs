@@ -2,6 +2,8 @@
 
 mod gate;
 
+use std::{fs, io::Write};
+
 use allod_tests::process::{
     Engine, Node, Running, World,
     control::{Response, answer, connect, request},
@@ -9,7 +11,6 @@ use allod_tests::process::{
     terminal::at_terminal,
 };
 use serde_json::{Value, json};
-use std::{fs, io::Write};
 
 pub const PASSPHRASE: &str = "only-ana-knows-this";
 pub const CITY: &str = "contact/me/city";

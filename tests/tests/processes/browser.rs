@@ -330,7 +330,7 @@ fn hostile_names(companies: usize) {
     let Some(mut browser) = Browser::start(world.place(), Habits::of(4)) else { return };
     browser.audits = true;
     let mut ana = world.home("ana", "person");
-    crowd(&ana.home, allod_node::store::EngineName::Sled, companies, 0);
+    crowd(&ana.home, allod_store::EngineName::Sled, companies, 0);
     ana.start();
     let look = |name: &str| {
         browser.look(&format!("hostile-{name}"));

@@ -2,7 +2,7 @@
 
 use std::{fs, path::Path, process::Command, time::Duration};
 
-use allod_node::time_text;
+use allod_formats::time_text;
 use allod_tests::process::{
     Engine, Running, World, binary, desktop::Desktop, eventually, has_tool, http::Http, pair, root, until,
 };

@@ -2,7 +2,7 @@
 
 use std::{fs, path::PathBuf, thread, time::Duration};
 
-use allod_protocol::table::Table;
+use allod_protocol::step::table::Table;
 use allod_tests::process::{Engine, Node, Paired, World, pair, raw_store::rows, until};
 use serde_json::Value;
 

@@ -248,7 +248,7 @@ fn enter(node: &Node) -> Http {
 
 #[test]
 fn another_user_is_refused_even_with_the_link_and_the_cookie() {
-    if allod_node::store::home::own_user() != 0 {
+    if allod_platform::home::own_user() != 0 {
         return println!("skipped: only root can be another user");
     }
     if !has_tool("curl") {

@@ -1,6 +1,6 @@
 //! Taking back: all, some, while the vendor is away; and what a removal, a decline and a goodbye do.
 
-use allod_protocol::table::Table;
+use allod_protocol::step::table::Table;
 use allod_tests::process::{Engine, World, eventually, pair, raw_store::rows, until};
 
 use crate::lending::{alice_and_shop, lent};

@@ -1,6 +1,8 @@
 use super::*;
-use crate::pairing::invitation::{DialAddress, Host, Transport};
-use crate::rng::SeededRng;
+use crate::{
+    pairing::invitation::{DialAddress, Host, Transport},
+    rng::SeededRng,
+};
 
 /// Two people about to pair, and the invitation that one shows the other.
 struct World {

@@ -1,6 +1,5 @@
 use super::*;
-use crate::limits::INVITATION_SEARCHED_MAX_BYTES;
-use crate::rng::SeededRng;
+use crate::{limits::INVITATION_SEARCHED_MAX_BYTES, rng::SeededRng};
 
 const EXPIRES: u64 = 1_795_000_000;
 

@@ -2,18 +2,16 @@
 
 use std::time::Duration;
 
+use allod_core::daemon::{engine, passphrase::Ways};
+use allod_formats::time_text::{now, parse_rfc3339};
+use allod_platform::signals::Farewell;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout};
 
 use crate::{
     api::reply::known_time,
-    daemon::{
-        Farewell, engine,
-        passphrase::Ways,
-        rig::{SHARED_MEMORY_MAX_BYTES, TestHome, call},
-    },
+    fixtures::{SHARED_MEMORY_MAX_BYTES, TestHome, call},
     run::{Daemon, Parts},
-    time_text::{now, parse_rfc3339},
 };
 
 const PATIENCE: Duration = Duration::from_secs(60);

@@ -1,5 +1,6 @@
 //! A table that Allod is not sure of: the person says what its columns are, sees the payments, and confirms.
 
+use allod_formats::import::{Topic, Understood};
 use axum::body::Bytes;
 use maud::{Markup, html};
 use serde_json::json;
@@ -7,8 +8,10 @@ use serde_json::json;
 use super::{Brought, Outcome, Table, bring, import_of, last_outcomes, next_of};
 use crate::{
     client::Url,
-    import::{Topic, Understood},
-    nouns::imports::questions::{self, Question, is_payments, map_of},
+    features::imports::{
+        questions,
+        questions::{Question, is_payments, map_of},
+    },
     page::{Choice, Guest, Room, Sent, Shown, Speech, Trouble, back, bdi, go, late, locked, text},
 };
 

@@ -1,7 +1,7 @@
 //! The rows: what is typed, what is there, and how it must end.
 
-use allod_node::failure::{Failure, NodeRefusal};
-use allod_protocol::{refusal::Refusal, time::Timestamp};
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_protocol::model::{refusal::Refusal, time::Timestamp};
 
 /// What is there when the command runs.
 pub enum Setting {

@@ -1,22 +1,22 @@
 //! Commands that read what a peer lends.
 
 use crate::{
-    case::Case,
-    command::{Answer, Concern, FieldView, Page, PeerState, Ticket, Why},
-    concern::Noted,
     engine::{
         Live,
         waits::{Copies, LiveRead},
     },
-    grant::{self, Grant},
-    id::RelationshipId,
-    limits::SHORT_TEXT_MAX_BYTES,
-    log,
-    path::{FieldName, FieldPath, Path},
-    reading::{self, ReadOutcome},
-    refusal::Refusal,
-    relationship::Relationship,
-    tx::{Stop, Tx},
+    model::{
+        id::RelationshipId,
+        limits::SHORT_TEXT_MAX_BYTES,
+        path::{FieldName, FieldPath, Path},
+        refusal::Refusal,
+    },
+    peer::{case::Case, concern::Noted, log, relationship::Relationship},
+    sharing::{grant, grant::Grant, reading, reading::ReadOutcome},
+    step::{
+        command::{Answer, Concern, FieldView, Page, PeerState, Ticket, Why},
+        tx::{Stop, Tx},
+    },
     wire::{
         body::Read,
         extras::{Extras, ReadReason},

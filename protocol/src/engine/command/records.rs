@@ -3,22 +3,27 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
-    about,
-    case::Case,
-    command::{
-        Answer, Consent, Direction, Gone, Happening, Hindrance, ImportPage, PeerState, Removed, SetItem, Ticket, Whose,
-        Written, WrittenView,
-    },
-    delivery,
     engine::{Live, waits::Telling},
-    grant::Grant,
-    id::{GrantId, RelationshipId},
-    import,
-    job::Job,
-    path::{FieldName, Path, RecordPath, Selector},
-    reassign, record,
-    relationship::{Freeze, Relationship},
-    tx::{Stop, Tx},
+    model::{
+        id::{GrantId, RelationshipId},
+        path::{FieldName, Path, RecordPath, Selector},
+    },
+    operations::import,
+    peer::{
+        about,
+        case::Case,
+        relationship::{Freeze, Relationship},
+    },
+    record,
+    sharing::{delivery, grant::Grant, reassign},
+    step::{
+        command::{
+            Answer, Consent, Direction, Gone, Happening, Hindrance, ImportPage, PeerState, Removed, SetItem, Ticket,
+            Whose, Written, WrittenView,
+        },
+        job::Job,
+        tx::{Stop, Tx},
+    },
 };
 
 impl Live {

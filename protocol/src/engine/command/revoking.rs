@@ -1,26 +1,22 @@
 //! Commands that end grants, or a whole relationship.
 
 use crate::{
-    backlog::Backlog,
-    case::Case,
-    command::{Answer, Direction, PeerState, Purge, RevokedView, Ticket},
-    delivery,
     engine::Live,
-    give_back,
-    grant::{self, Ended, Grant},
-    happening,
-    holding::drop_all,
-    job::Announce,
-    lending::{still_lent, take_back},
-    limits::SELECTORS_MAX,
-    log,
-    path::Selector,
-    refusal::Refusal,
-    relationship::Relationship,
-    suspended,
-    time::Timestamp,
-    tx::{Stop, Tx},
-    usage,
+    model::{limits::SELECTORS_MAX, path::Selector, refusal::Refusal, time::Timestamp},
+    peer::{backlog::Backlog, case::Case, log, relationship::Relationship},
+    sharing::{
+        delivery, give_back, grant,
+        grant::{Ended, Grant},
+        grant_history,
+        holding::drop_all,
+        lending::{still_lent, take_back},
+        suspended, usage,
+    },
+    step::{
+        command::{Answer, Direction, PeerState, Purge, RevokedView, Ticket},
+        job::Announce,
+        tx::{Stop, Tx},
+    },
     wire::body::Closed,
 };
 
@@ -109,7 +105,7 @@ impl Live {
         tx: &mut Tx<'_>,
         ticket: Ticket,
         relationship: &Relationship,
-        mut revoked: Vec<(Grant, crate::command::RevokedGrant)>,
+        mut revoked: Vec<(Grant, crate::step::command::RevokedGrant)>,
     ) -> Result<(), Stop> {
         let selectors: Vec<Selector> = revoked.iter().flat_map(|(_, one)| one.selectors.clone()).collect();
         let still = still_lent(tx, relationship.id, &selectors)?;
@@ -122,7 +118,7 @@ impl Live {
             // A grant names each selector once.
             let taken = |lent: &grant::Lent| one.selectors.contains(&lent.selector);
             let places = grant.selectors.iter().enumerate().filter(|(_, lent)| taken(lent)).map(|(place, _)| place);
-            happening::of_selectors(tx, relationship, "revoked", grant, &places.collect(), tx.wall());
+            grant_history::of_selectors(tx, relationship, "revoked", grant, &places.collect(), tx.wall());
         }
         // Cells of other selectors that shared a withdrawn payload are resent.
         if self.sessions.is_live(relationship.id) {
@@ -190,7 +186,7 @@ impl Live {
         self.wait_for(tx, &relationship)?;
         relationship.state = PeerState::Closed;
         relationship.save(tx);
-        crate::rights::parcel::release(tx, &relationship)?;
+        crate::exchanges::rights::parcel::release(tx, &relationship)?;
         let telling = vec![self.telling(&relationship, sequence)];
         let answer = Answer::Forgotten { peer: peer.to_owned(), revoked, told: Vec::new() };
         self.waits.tell(tx, ticket, answer, telling);

@@ -2,11 +2,9 @@
 
 use super::*;
 use crate::{
-    command::{Concern, GrantView, Purge, Unconfirmed},
-    concern,
-    id::LogId,
-    limits::KEYS_OLD_AFTER,
-    log::TheirLog,
+    model::{id::LogId, limits::KEYS_OLD_AFTER},
+    peer::{concern, log::TheirLog},
+    step::command::{Concern, GrantView, Purge, Unconfirmed},
     wire::body::Purged,
 };
 

@@ -2,9 +2,9 @@
 
 use super::*;
 use crate::{
-    command::{AskState, NodeKind, Purge},
-    relationship::PeerRef,
-    rescope::move_rows,
+    operations::migrate_ids::move_rows,
+    peer::relationship::PeerRef,
+    step::command::{AskState, NodeKind, Purge},
 };
 
 fn two() -> (Ours, Vec<Peer>) {

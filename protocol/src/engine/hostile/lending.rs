@@ -2,15 +2,19 @@
 
 use super::*;
 use crate::{
-    command::{GrantState, Purge},
-    effect::Effect,
-    holding,
-    job::{Announce, Job},
-    limits::{SELECTORS_MAX, UNFETCHED_ANSWERS_MAX, USED_REPORTS_AT_ONCE},
-    path::Kind,
-    petname::EVERYBODY,
-    refusal::Refusal,
-    table::EntryPart,
+    model::{
+        limits::{SELECTORS_MAX, UNFETCHED_ANSWERS_MAX, USED_REPORTS_AT_ONCE},
+        path::Kind,
+        refusal::Refusal,
+    },
+    peer::petname::EVERYBODY,
+    sharing::holding,
+    step::{
+        command::{GrantState, Purge},
+        effect::Effect,
+        job::{Announce, Job},
+        table::EntryPart,
+    },
     wire::body::Purged,
 };
 

@@ -4,9 +4,9 @@ use allod_crypto::{Role, SigningIdentity};
 
 use super::*;
 use crate::{
-    backlog::Backlog,
-    limits::BACKLOG_MAX,
-    made_up::Greeted,
+    dispatch::test_versions::Greeted,
+    model::limits::BACKLOG_MAX,
+    peer::backlog::Backlog,
     wire::{
         body::{Closed, Profile},
         extras::{
@@ -213,7 +213,7 @@ fn the_terms_of_an_ask_and_the_notes_of_a_report_are_kept() {
     let clause = Clause { machine: "dpv:Notice".to_owned(), sentences: vec![("en".to_owned(), "Tell me.".to_owned())] };
     let terms = AskTerms { salt: [1; 16], clauses: vec![clause] };
     peer.claims(&mut ours, &with(&asked(AskId::from_bytes([9; 16]), ""), &terms), None).unwrap();
-    assert_eq!(ours.sees(|tx| crate::ask::Ask::all(tx).unwrap().remove(0).terms), Some(terms));
+    assert_eq!(ours.sees(|tx| crate::sharing::ask::Ask::all(tx).unwrap().remove(0).terms), Some(terms));
 
     sets(&mut ours, CITY, "Paris");
     let (grant, at) = (lends(&mut ours, &peer, CITY), ours.now().wall);
@@ -228,6 +228,6 @@ fn the_terms_of_an_ask_and_the_notes_of_a_report_are_kept() {
     let notes = UseNotes(vec![UseNote::default(), UseNote { reason: "order 7".to_owned(), kept: true }]);
     peer.claims(&mut ours, &with(&Body::Used(Used { lines: vec![line(id()), line(grant)] }), &notes), None).unwrap();
     let row = relationship(&mut ours, &peer);
-    let used = ours.sees(|tx| crate::usage::list(tx, &row, None).unwrap());
+    let used = ours.sees(|tx| crate::sharing::usage::list(tx, &row, None).unwrap());
     assert_eq!((used[0].reason.as_deref(), used[0].kept), (Some("order 7"), true));
 }

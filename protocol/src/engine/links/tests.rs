@@ -1,15 +1,19 @@
 use std::time::Duration;
 
 use crate::{
-    command::{Command, PeerState, Ticket},
-    effect::Effect,
-    event::Event,
-    id::{Link, RelationshipId},
-    kinds::Body,
-    limits::SESSIONS_MAX,
-    relationship::{PeerRef, Relationship, Side},
-    rig::{Ours, Peer},
-    table::Key,
+    dispatch::kinds::Body,
+    engine::fixtures::{Ours, Peer},
+    model::{
+        id::{Link, RelationshipId},
+        limits::SESSIONS_MAX,
+    },
+    peer::relationship::{PeerRef, Relationship, Side},
+    step::{
+        command::{Command, PeerState, Ticket},
+        effect::Effect,
+        event::Event,
+        table::Key,
+    },
     wire::body::Profile,
 };
 

@@ -1,6 +1,5 @@
 use super::*;
-
-use crate::{codec::DecodeError, kinds::Body};
+use crate::{dispatch::kinds::Body, model::codec::DecodeError};
 
 #[test]
 fn an_unknown_kind_is_kept_and_named() {

@@ -14,9 +14,9 @@ use std::{
     time::Duration,
 };
 
-use allod_node::network::{self, Channel, Errand, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent};
+use allod_network::{Channel, Errand, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent};
 use allod_protocol::{
-    codec::Coded,
+    model::codec::Coded,
     wire::{
         pair::PairAnswer,
         session::{SessionAnswer, SessionId, SessionRequest},
@@ -154,7 +154,7 @@ impl Middle {
             shares_ports: true,
             ..NetworkConfig::default()
         };
-        let network = network::start(config, told).map_err(|error| error.to_string())?;
+        let network = allod_network::start(config, told).map_err(|error| error.to_string())?;
         let (stop, stopped) = oneshot::channel();
         let dial = dial.to_owned();
         let between = Between {
@@ -348,7 +348,7 @@ impl Between {
 /// the honest have goes on.
 pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count: u64) {
     let (told, mut events) = mpsc::channel(512);
-    let network = network::start(NetworkConfig::default(), told).expect("a network that only dials starts");
+    let network = allod_network::start(NetworkConfig::default(), told).expect("a network that only dials starts");
     let (mut said, mut last, mut failures) = (0, 0, 0);
     while said < count && failures < 200 {
         last += 1;

@@ -1,0 +1,530 @@
+//! The content of a backup. It is written and read as a stream, since it may be larger than memory.
+//!
+//! ```text
+//! content = version:u32 ‖ at:u64 ‖ node ‖ name ‖ kind:u8 ‖ carry:u8 ‖ records:u64 ‖ peers:u64 ‖ listen ‖ announce
+//!           ‖ length:u32 ‖ vault ‖ row × n ‖ 0:u8 ‖ n:u64
+//! row     = 1:u8 ‖ length:u8 ‖ key ‖ length:u32 ‖ value
+//! ```
+//! [`allod_crypto::backup`] cuts the content into sealed parts, and `docs/PROTOCOL.md` specifies every byte. Rows are in key order and stay
+//! sealed under the keys of the included vault, which is from the same moment. A backup does not depend on the store engine.
+
+use std::io::{self, Read, Write};
+
+use allod_crypto::{
+    BackupError, BackupHeader, BackupOpener, BackupSealer, CryptoRng, OpenError, PartPlace, Phrase, SecretKey,
+    backup::{BACKUP_HEADER_BYTES, BACKUP_SEALED_MAX_BYTES},
+    limits::BACKUP_PART_MAX_BYTES,
+    seal::SEAL_OVERHEAD_BYTES,
+};
+use allod_protocol::{
+    model::{limits::PETNAME_MAX_BYTES, time::Timestamp},
+    step::store::{KEY_MAX_BYTES, Row},
+};
+use allod_store::RESERVED_TABLE;
+use zeroize::Zeroizing;
+
+use crate::config::{CONFIG_MAX_BYTES, KindWord, VAULT_MAX_BYTES};
+
+/// The longest value in a backup, which is the store's own limit (64 Ki slices of 4 KiB). Bytes.
+const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;
+/// The tags of a row and of the final count.
+const ROW: u8 = 1;
+const END: u8 = 0;
+/// The newest content version. Version 1 has no listen addresses.
+const VERSION: u32 = 3;
+/// The version without announced addresses. It is written where there are none, so that older programs read it.
+const VERSION_UNANNOUNCED: u32 = 2;
+
+/// The metadata that precedes the rows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct About {
+    /// When the backup was made.
+    pub at: Timestamp,
+    /// The node's own id.
+    pub node: String,
+    /// What the node calls itself.
+    pub name: String,
+    pub kind: KindWord,
+    /// Whether hints of others are carried, if the owner said so.
+    pub carry: Option<bool>,
+    /// The listen addresses, which version 1 lacks.
+    pub listen: Option<Vec<String>>,
+    /// The addresses that are announced in their place.
+    pub announce: Vec<String>,
+    pub records: u64,
+    /// Paired peers.
+    pub peers: u64,
+}
+
+/// A backup that is being written.
+pub struct BackupWriter<W> {
+    out: W,
+    sealer: BackupSealer,
+    part: Zeroizing<Vec<u8>>,
+    rows: u64,
+    size_bytes: u64,
+}
+
+impl<W: Write> BackupWriter<W> {
+    /// Writes the header, the metadata and the vault.
+    pub fn begin(mut out: W, key: SecretKey, about: &About, vault: &[u8], rng: &mut dyn CryptoRng) -> io::Result<Self> {
+        let (sealer, header) = BackupSealer::begin(key, rng);
+        out.write_all(&header)?;
+        // The buffer never grows, since reallocating would leave plaintext behind.
+        let part = Zeroizing::new(Vec::with_capacity(BACKUP_PART_MAX_BYTES));
+        let mut writer = Self { out, sealer, part, rows: 0, size_bytes: header.len() as u64 };
+        let kind = u8::from(about.kind == KindWord::Vendor);
+        let carry = about.carry.map_or(0, |carry| 1 + u8::from(carry));
+        let listen = about.listen.as_deref().unwrap_or_default().join("\n");
+        let version = if about.announce.is_empty() { VERSION_UNANNOUNCED } else { VERSION };
+        writer.push(&version.to_le_bytes(), rng)?;
+        writer.push(&about.at.as_millis().to_le_bytes(), rng)?;
+        writer.push_long(about.node.as_bytes(), PETNAME_MAX_BYTES, rng)?;
+        writer.push_long(about.name.as_bytes(), PETNAME_MAX_BYTES, rng)?;
+        writer.push(&[kind, carry], rng)?;
+        writer.push(&about.records.to_le_bytes(), rng)?;
+        writer.push(&about.peers.to_le_bytes(), rng)?;
+        writer.push_long(listen.as_bytes(), CONFIG_MAX_BYTES as usize, rng)?;
+        if version > VERSION_UNANNOUNCED {
+            writer.push_long(about.announce.join("\n").as_bytes(), CONFIG_MAX_BYTES as usize, rng)?;
+        }
+        writer.push_long(vault, VAULT_MAX_BYTES as usize, rng)?;
+        Ok(writer)
+    }
+
+    /// Adds a row.
+    ///
+    /// # Panics
+    /// If the key is longer than one may be.
+    pub fn row(&mut self, key: &[u8], value: &[u8], rng: &mut dyn CryptoRng) -> io::Result<()> {
+        let key_length = u8::try_from(key.len()).expect("keys have 128 bytes at most");
+        self.rows += 1;
+        self.push(&[ROW, key_length], rng)?;
+        self.push(key, rng)?;
+        self.push_long(value, BACKUP_VALUE_MAX_BYTES, rng)
+    }
+
+    /// Writes the last part, and returns the writer and the total size.
+    pub fn end(mut self, rng: &mut dyn CryptoRng) -> io::Result<(W, u64)> {
+        self.push(&[END], rng)?;
+        self.push(&self.rows.to_le_bytes(), rng)?;
+        self.seal(PartPlace::Last, rng)?;
+        self.out.flush()?;
+        Ok((self.out, self.size_bytes))
+    }
+
+    /// Writes a length and the bytes. It refuses what the reader would refuse, since nobody would notice before the backup is needed.
+    fn push_long(&mut self, bytes: &[u8], size_max_bytes: usize, rng: &mut dyn CryptoRng) -> io::Result<()> {
+        let length = u32::try_from(bytes.len()).ok().filter(|_| bytes.len() <= size_max_bytes);
+        let too_long = || io::Error::new(io::ErrorKind::InvalidData, "a part of it is longer than a backup holds");
+        self.push(&length.ok_or_else(too_long)?.to_le_bytes(), rng)?;
+        self.push(bytes, rng)
+    }
+
+    fn push(&mut self, mut bytes: &[u8], rng: &mut dyn CryptoRng) -> io::Result<()> {
+        while !bytes.is_empty() {
+            // A full part is sealed only when more bytes follow, so the last part is never empty.
+            if self.part.len() == BACKUP_PART_MAX_BYTES {
+                self.seal(PartPlace::Inner, rng)?;
+            }
+            let (now, later) = bytes.split_at(bytes.len().min(BACKUP_PART_MAX_BYTES - self.part.len()));
+            self.part.extend_from_slice(now);
+            bytes = later;
+        }
+        Ok(())
+    }
+
+    fn seal(&mut self, place: PartPlace, rng: &mut dyn CryptoRng) -> io::Result<()> {
+        let sealed = self.sealer.part(&self.part, place, rng);
+        self.part.clear();
+        self.size_bytes += sealed.len() as u64;
+        self.out.write_all(&sealed)
+    }
+}
+
+/// Why a backup cannot be read.
+#[derive(Debug, thiserror::Error)]
+pub enum ReadError {
+    #[error("{0}")]
+    File(#[from] io::Error),
+    #[error("this is no backup")]
+    NoBackup,
+    #[error("the backup, or the home in it, has version {version}, which is newer than this program")]
+    Newer { version: u64 },
+    /// It was truncated, modified, or spliced from several backups.
+    #[error("the backup is damaged")]
+    Damaged,
+    #[error("these words do not open the backup")]
+    WrongPhrase,
+}
+
+/// A backup of which the header was read.
+pub struct ClosedBackup<R> {
+    input: R,
+    header: BackupHeader,
+}
+
+impl<R: Read> ClosedBackup<R> {
+    /// Reads the header, so that a wrong file is refused before the user types 24 words.
+    pub fn read(mut input: R) -> Result<Self, ReadError> {
+        let header =
+            BackupHeader::read(&read_up_to(&mut input, BACKUP_HEADER_BYTES)?).map_err(|error| match error {
+                BackupError::NoBackup => ReadError::NoBackup,
+                BackupError::Damaged => ReadError::Damaged,
+                BackupError::Newer { version } => ReadError::Newer { version: version.into() },
+            })?;
+        Ok(Self { input, header })
+    }
+
+    /// Opens the backup and reads its metadata and vault.
+    pub fn open(self, phrase: &Phrase) -> Result<OpenBackup<R>, ReadError> {
+        let opener = self.header.open(phrase).map_err(|OpenError| ReadError::WrongPhrase)?;
+        let mut rows = Rows {
+            input: self.input,
+            opener,
+            part: Zeroizing::default(),
+            at: 0,
+            place: PartPlace::Inner,
+            next_length: None,
+            last_key: Vec::new(),
+            rows: 0,
+        };
+        let version = u32::from_le_bytes(rows.array()?);
+        if version > VERSION {
+            return Err(ReadError::Newer { version: version.into() });
+        }
+        let mut about = About {
+            at: Timestamp::from_millis(u64::from_le_bytes(rows.array()?)),
+            node: rows.text(PETNAME_MAX_BYTES)?,
+            name: rows.text(PETNAME_MAX_BYTES)?,
+            kind: match rows.array()? {
+                [0] => KindWord::Person,
+                [1] => KindWord::Vendor,
+                _ => return Err(ReadError::Damaged),
+            },
+            carry: match rows.array()? {
+                [0] => None,
+                [1] => Some(false),
+                [2] => Some(true),
+                _ => return Err(ReadError::Damaged),
+            },
+            records: u64::from_le_bytes(rows.array()?),
+            peers: u64::from_le_bytes(rows.array()?),
+            listen: None,
+            announce: Vec::new(),
+        };
+        if version > 1 {
+            let listen = rows.text(CONFIG_MAX_BYTES as usize)?;
+            about.listen = Some(listen.lines().map(str::to_owned).collect());
+        }
+        if version > VERSION_UNANNOUNCED {
+            about.announce = rows.text(CONFIG_MAX_BYTES as usize)?.lines().map(str::to_owned).collect();
+        }
+        let vault = Zeroizing::new(rows.long(VAULT_MAX_BYTES as usize)?);
+        Ok(OpenBackup { about, vault, rows })
+    }
+}
+
+/// A backup that is being read.
+pub struct OpenBackup<R> {
+    pub about: About,
+    /// The vault's file.
+    pub vault: Zeroizing<Vec<u8>>,
+    pub rows: Rows<R>,
+}
+
+/// The unread rest of a backup.
+pub struct Rows<R> {
+    input: R,
+    opener: BackupOpener,
+    part: Zeroizing<Vec<u8>>,
+    /// How much of the part was taken.
+    at: usize,
+    place: PartPlace,
+    /// The next part's length, which was read ahead to find out whether this part is the last.
+    next_length: Option<Vec<u8>>,
+    last_key: Vec<u8>,
+    rows: u64,
+}
+
+impl<R: Read> Rows<R> {
+    /// The next row, or `None` once the backup has been read and found complete.
+    pub fn next_row(&mut self) -> Result<Option<Row>, ReadError> {
+        match self.array()? {
+            [END] => {
+                let count = u64::from_le_bytes(self.array()?);
+                let is_over = self.place == PartPlace::Last && self.at == self.part.len();
+                if count == self.rows && is_over { Ok(None) } else { Err(ReadError::Damaged) }
+            }
+            [ROW] => {
+                let [length] = self.array()?;
+                let mut key = vec![0; usize::from(length)];
+                self.fill(&mut key)?;
+                let in_order = key > self.last_key && key.len() <= KEY_MAX_BYTES && key[0] != RESERVED_TABLE;
+                if !in_order {
+                    return Err(ReadError::Damaged);
+                }
+                let value = self.long(BACKUP_VALUE_MAX_BYTES)?;
+                self.last_key.clone_from(&key);
+                self.rows += 1;
+                Ok(Some((key, value)))
+            }
+            _ => Err(ReadError::Damaged),
+        }
+    }
+
+    fn text(&mut self, size_max_bytes: usize) -> Result<String, ReadError> {
+        String::from_utf8(self.long(size_max_bytes)?).map_err(|_| ReadError::Damaged)
+    }
+
+    fn long(&mut self, size_max_bytes: usize) -> Result<Vec<u8>, ReadError> {
+        let length = u32::from_le_bytes(self.array()?) as usize;
+        if length > size_max_bytes {
+            return Err(ReadError::Damaged);
+        }
+        let mut bytes = vec![0; length];
+        self.fill(&mut bytes)?;
+        Ok(bytes)
+    }
+
+    fn array<const N: usize>(&mut self) -> Result<[u8; N], ReadError> {
+        let mut bytes = [0; N];
+        self.fill(&mut bytes)?;
+        Ok(bytes)
+    }
+
+    fn fill(&mut self, mut into: &mut [u8]) -> Result<(), ReadError> {
+        while !into.is_empty() {
+            if self.at == self.part.len() {
+                self.next_part()?;
+            }
+            // Writing to a slice advances it.
+            self.at += into.write(&self.part[self.at..])?;
+        }
+        Ok(())
+    }
+
+    fn next_part(&mut self) -> Result<(), ReadError> {
+        if self.place == PartPlace::Last {
+            return Err(ReadError::Damaged);
+        }
+        let length = self.next_length.take().map_or_else(|| read_up_to(&mut self.input, 4), Ok)?;
+        let length = u32::from_le_bytes(length.try_into().map_err(|_| ReadError::Damaged)?) as usize;
+        // Empty parts would allow an endless file.
+        if !(SEAL_OVERHEAD_BYTES + 1..=BACKUP_SEALED_MAX_BYTES).contains(&length) {
+            return Err(ReadError::Damaged);
+        }
+        let sealed = read_up_to(&mut self.input, length)?;
+        if sealed.len() < length {
+            return Err(ReadError::Damaged);
+        }
+        let ahead = read_up_to(&mut self.input, 4)?;
+        match ahead.len() {
+            0 => self.place = PartPlace::Last,
+            4 => self.next_length = Some(ahead),
+            _ => return Err(ReadError::Damaged),
+        }
+        self.part = self.opener.part(&sealed, self.place).map_err(|OpenError| ReadError::Damaged)?;
+        self.at = 0;
+        Ok(())
+    }
+}
+
+/// Reads `length` bytes, or fewer if the input ends.
+fn read_up_to(input: &mut dyn Read, length: usize) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::with_capacity(length);
+    input.take(length as u64).read_to_end(&mut bytes)?;
+    Ok(bytes)
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_crypto::{Protection, Vault};
+    use allod_platform::rng;
+    use allod_protocol::model::limits::ENTRY_MAX_BYTES;
+
+    use super::*;
+
+    fn about() -> About {
+        About {
+            at: Timestamp::from_millis(1_795_507_200_820),
+            node: "abcdefgh".to_owned(),
+            name: "Zoë".to_owned(),
+            kind: KindWord::Vendor,
+            carry: Some(false),
+            listen: Some(vec!["/ip4/127.0.0.1/tcp/0".to_owned(), "/ip4/127.0.0.1/udp/0/quic-v1".to_owned()]),
+            announce: Vec::new(),
+            records: 3,
+            peers: 2,
+        }
+    }
+
+    fn rows() -> Vec<Row> {
+        // More than two parts in all, with a value as long as the longest entry: what waits for a peer is a row too.
+        (0..40_u8)
+            .map(|number| (vec![b'R', number], vec![number; if number == 20 { ENTRY_MAX_BYTES } else { 9_000 }]))
+            .chain([(vec![0xFF; KEY_MAX_BYTES], Vec::new())])
+            .collect()
+    }
+
+    struct Made {
+        phrase: Phrase,
+        file: Vec<u8>,
+    }
+
+    fn made(rows: &[Row]) -> Made {
+        let (vault, phrase) = Vault::create(Protection::None, &mut rng());
+        let rng = &mut rng();
+        let mut writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about(), b"the vault", rng).unwrap();
+        rows.iter().try_for_each(|(key, value)| writer.row(key, value, rng)).unwrap();
+        let (file, size_bytes) = writer.end(rng).unwrap();
+        assert_eq!(file.len() as u64, size_bytes);
+        Made { phrase, file }
+    }
+
+    impl Made {
+        fn read(&self, file: &[u8]) -> Result<(About, Vec<u8>, Vec<Row>), ReadError> {
+            let OpenBackup { about, vault, mut rows } = ClosedBackup::read(file)?.open(&self.phrase)?;
+            let rows = std::iter::from_fn(|| rows.next_row().transpose()).collect::<Result<_, _>>()?;
+            Ok((about, vault.to_vec(), rows))
+        }
+
+        fn is_damaged(&self, file: &[u8], what: &str) {
+            assert!(matches!(self.read(file), Err(ReadError::Damaged)), "{what}");
+        }
+
+        /// Where each part begins, and the end.
+        fn parts(&self) -> Vec<usize> {
+            let mut starts = vec![BACKUP_HEADER_BYTES];
+            while let Some(length) = self.file[starts[starts.len() - 1]..].first_chunk() {
+                starts.push(starts[starts.len() - 1] + 4 + u32::from_le_bytes(*length) as usize);
+            }
+            starts
+        }
+    }
+
+    #[test]
+    fn what_went_in_comes_out() {
+        let made = made(&rows());
+        assert_eq!(made.read(&made.file).unwrap(), (about(), b"the vault".to_vec(), rows()));
+    }
+
+    #[test]
+    fn each_kind_of_home_comes_back_as_what_it_was() {
+        let names = ["/dns/shop.example/tcp/1", "/dns/shop.example/udp/1/quic-v1"].map(str::to_owned).to_vec();
+        for (kind, announce) in [(KindWord::Person, Vec::new()), (KindWord::Vendor, names)] {
+            let about = About { kind, carry: None, listen: Some(Vec::new()), announce, ..about() };
+            let (vault, phrase) = Vault::create(Protection::None, &mut rng());
+            let rng = &mut rng();
+            let writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about, b"the vault", rng).unwrap();
+            let (file, _) = writer.end(rng).unwrap();
+            let made = Made { phrase, file };
+            assert_eq!(made.read(&made.file).unwrap().0, about);
+        }
+    }
+
+    #[test]
+    fn a_backup_of_a_newer_home_is_known_as_such() {
+        let (vault, phrase) = Vault::create(Protection::None, &mut rng());
+        let rng = &mut rng();
+        let (sealer, out) = BackupSealer::begin(vault.backup_key(), rng);
+        let mut writer = BackupWriter { out, sealer, part: Zeroizing::default(), rows: 0, size_bytes: 0 };
+        writer.push(&(VERSION + 1).to_le_bytes(), rng).unwrap();
+        let (file, _) = writer.end(rng).unwrap();
+        let made = Made { phrase, file };
+        let refused = made.read(&made.file).unwrap_err();
+        assert!(matches!(refused, ReadError::Newer { version } if version == u64::from(VERSION) + 1), "{refused:?}");
+    }
+
+    #[test]
+    fn what_no_restore_takes_is_not_written() {
+        let (vault, _) = Vault::create(Protection::None, &mut rng());
+        let begun = |about: &About, vault_bytes: usize| {
+            BackupWriter::begin(Vec::new(), vault.backup_key(), about, &vec![0; vault_bytes], &mut rng()).map(|_| ())
+        };
+        let named = |node: usize, name: usize| About { node: "n".repeat(node), name: "n".repeat(name), ..about() };
+        let vault_max_bytes = VAULT_MAX_BYTES as usize;
+        begun(&named(64, 64), vault_max_bytes).unwrap();
+        for (about, vault_bytes) in [(named(65, 1), 1), (named(1, 65), 1), (named(1, 1), vault_max_bytes + 1)] {
+            assert_eq!(begun(&about, vault_bytes).unwrap_err().kind(), io::ErrorKind::InvalidData, "{about:?}");
+        }
+    }
+
+    #[test]
+    fn a_content_that_ends_with_a_part_has_no_empty_one_behind_it() {
+        let empty = made(&[(vec![1], Vec::new())]);
+        let fits = BACKUP_PART_MAX_BYTES - (empty.file.len() - BACKUP_HEADER_BYTES - 4 - SEAL_OVERHEAD_BYTES);
+        for (more, parts) in [(0, 1), (1, 2)] {
+            let rows = [(vec![1], vec![5; fits + more])];
+            let made = made(&rows);
+            assert_eq!(made.parts().len() - 1, parts, "{more} bytes more");
+            assert_eq!(made.read(&made.file).unwrap().2, rows);
+        }
+    }
+
+    #[test]
+    fn a_file_that_was_cut_anywhere_is_damaged() {
+        let made = made(&rows());
+        let parts = made.parts();
+        let around = parts.iter().flat_map(|at| [at - 1, *at, at + 1, at + 3, at + 4, at + 5, at + 100]);
+        for cut in around.filter(|cut| *cut < made.file.len()).chain([8, 9, 50]) {
+            made.is_damaged(&made.file[..cut], &format!("cut after {cut}"));
+        }
+    }
+
+    #[test]
+    fn a_file_in_which_anything_was_changed_is_damaged() {
+        let made = made(&rows());
+        let parts = made.parts();
+        assert!(parts.len() > 3, "{} parts", parts.len());
+        for at in parts[..parts.len() - 1].iter().flat_map(|at| (*at..at + 70).chain([at + 40_000])) {
+            for bit in [0x01, 0x80] {
+                let mut changed = made.file.clone();
+                changed[at] ^= bit;
+                made.is_damaged(&changed, &format!("byte {at}"));
+            }
+        }
+        for more in [&[0][..], &[0; 4], &[7; 200], &made.file] {
+            made.is_damaged(&[&made.file, more].concat(), &format!("{} bytes more", more.len()));
+        }
+        let part = |number: usize| &made.file[parts[number]..parts[number + 1]];
+        let header = &made.file[..BACKUP_HEADER_BYTES];
+        made.is_damaged(&[header, part(1), part(0), part(2)].concat(), "exchanged");
+        made.is_damaged(&[header, part(0), part(0), part(1), part(2)].concat(), "repeated");
+        let nothing = [4_u32.to_le_bytes().as_slice(), &[0; 4]].concat();
+        made.is_damaged(&[header, &nothing, part(0), part(1), part(2)].concat(), "a part that is too short");
+    }
+
+    #[test]
+    fn no_backup_and_other_words_are_told_from_damage() {
+        let (mine, other) = (made(&[]), made(&[]));
+        for file in [&b""[..], b"ALLODVLT", b"{\"allod\":1}"] {
+            assert!(matches!(mine.read(file), Err(ReadError::NoBackup)));
+        }
+        assert!(matches!(mine.read(&other.file), Err(ReadError::WrongPhrase)));
+        assert!(mine.read(&mine.file).is_ok());
+    }
+
+    #[test]
+    fn rows_out_of_order_or_of_the_reserved_table_are_damaged() {
+        let row = |key: &[u8]| (key.to_vec(), b"value".to_vec());
+        for keys in [[&b"Rb"[..], b"Ra"], [b"Ra", b"Ra"], [b"Ra", &[RESERVED_TABLE, 1]], [b"", b"Ra"]] {
+            let made = made(&keys.map(row));
+            made.is_damaged(&made.file, &format!("{keys:?}"));
+        }
+        let long = made(&[row(&[b'R'; KEY_MAX_BYTES + 1])]);
+        long.is_damaged(&long.file, "a long key");
+    }
+
+    #[test]
+    fn a_value_longer_than_a_store_keeps_is_damaged_and_no_room_is_made_for_it() {
+        let (vault, phrase) = Vault::create(Protection::None, &mut rng());
+        let rng = &mut rng();
+        let mut writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about(), b"the vault", rng).unwrap();
+        writer.push(&[ROW, 1, 7], rng).unwrap();
+        writer.push(&u32::MAX.to_le_bytes(), rng).unwrap();
+        let (file, _) = writer.end(rng).unwrap();
+        let made = Made { phrase, file };
+        made.is_damaged(&made.file, "four gigabytes");
+    }
+}

@@ -1,0 +1,587 @@
+//! The settings of a home: `config.toml`, written once by `init` and then the owner's to edit, and `ports.toml`, which the node keeps.
+//!
+//! An unknown setting is an error. A home that a newer version wrote is refused before anything in it changes.
+
+use std::{
+    collections::BTreeMap,
+    io::{self, Read},
+    net::{IpAddr, Ipv6Addr, TcpListener, UdpSocket},
+    path::Path,
+};
+
+use allod_crypto::pairing::{Host, Transport};
+use allod_platform::home::{open_file, replace_file};
+use allod_protocol::{
+    model::{
+        address::{dial_address, multiaddr},
+        limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, PETNAME_MAX_BYTES},
+    },
+    step::command::NodeKind,
+};
+use allod_store::EngineName;
+use serde::{Deserialize, Deserializer, Serialize, de::Error};
+use unicode_normalization::UnicodeNormalization;
+
+use crate::failure::{Failure, NodeRefusal};
+
+/// The file of the settings.
+pub const FILE: &str = allod_platform::home::SETTINGS_FILE;
+/// The name of the vault's file beside it.
+pub const VAULT: &str = "vault";
+/// The settings file: a hundred times what the settings need. Bytes.
+pub const CONFIG_MAX_BYTES: u64 = 64 * 1024;
+/// The vault file: its 256 buckets with two generations each, several times over. Bytes.
+pub const VAULT_MAX_BYTES: u64 = 1024 * 1024;
+/// The file of the ports that the system chose.
+const PORTS_FILE: &str = "ports.toml";
+/// The newest form of a home that this program knows.
+pub const FORMAT: u32 = 1;
+/// A person's new node listens on loopback only, at ports that the system chooses once.
+const LISTEN_HERE: [&str; 2] = ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"];
+
+/// The settings.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Settings {
+    format: u32,
+    /// The node's own id. It never leaves the home.
+    #[serde(deserialize_with = "read_name")]
+    pub node: String,
+    /// What the node calls itself to its peers.
+    #[serde(deserialize_with = "read_name")]
+    pub name: String,
+    pub kind: KindWord,
+    /// Multiaddrs to listen on.
+    #[serde(default = "listen_default")]
+    pub listen: Vec<String>,
+    /// Multiaddrs that invitations and profiles name in place of those, unless there are none.
+    #[serde(default, deserialize_with = "read_announced")]
+    pub announce: Vec<String>,
+    /// Whether the node forwards other nodes' hints. By default a vendor's node does, and a person's does not.
+    pub carry: Option<bool>,
+    #[serde(default)]
+    pub store: StoreSettings,
+}
+
+/// How the store is kept.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct StoreSettings {
+    #[serde(default)]
+    pub engine: EngineName,
+}
+
+/// A person's node or a company's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum KindWord {
+    Person,
+    Vendor,
+}
+
+impl KindWord {
+    /// The engine's word for it.
+    #[must_use]
+    pub const fn into_kind(self) -> NodeKind {
+        match self {
+            Self::Person => NodeKind::Person,
+            Self::Vendor => NodeKind::Vendor,
+        }
+    }
+}
+
+impl From<NodeKind> for KindWord {
+    fn from(kind: NodeKind) -> Self {
+        match kind {
+            NodeKind::Person => Self::Person,
+            NodeKind::Vendor | NodeKind::Agent => Self::Vendor,
+        }
+    }
+}
+
+/// The part of the settings that every version has.
+#[derive(Deserialize)]
+struct AnyFormat {
+    format: u32,
+}
+
+/// Every address of the machine, at this port; the system chooses a port 0 once.
+fn listen_everywhere(port: u16) -> Vec<String> {
+    let of = |ip: &str| [format!("{ip}/udp/{port}/quic-v1"), format!("{ip}/tcp/{port}")];
+    ["/ip4/0.0.0.0", "/ip6/::"].map(of).concat()
+}
+
+fn listen_default() -> Vec<String> {
+    listen_everywhere(0)
+}
+
+/// Drops the IPv6 wildcard addresses on a system without IPv6. If no others remain, they are kept, so that the start reports the error.
+fn on_this_system(listen: &[String], has_ipv6: bool) -> Vec<String> {
+    let there = listen.iter().filter(|address| has_ipv6 || !address.starts_with("/ip6/::/"));
+    let there: Vec<String> = there.cloned().collect();
+    if there.is_empty() { listen.to_vec() } else { there }
+}
+
+/// Normalises and validates a node's own name. It goes into signed entries, and peers refuse a log with an invalid one.
+#[must_use]
+pub fn own_name(text: &str) -> Option<String> {
+    let name: String = text.trim().nfc().collect();
+    let is_one = (1..=PETNAME_MAX_BYTES).contains(&name.len()) && !name.chars().any(char::is_control);
+    is_one.then_some(name)
+}
+
+fn read_name<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
+    let refused = || {
+        D::Error::custom(format!("a name has from 1 to {PETNAME_MAX_BYTES} bytes, none of them a control character"))
+    };
+    own_name(&String::deserialize(from)?).ok_or_else(refused)
+}
+
+/// Normalises and validates addresses to announce. They go into signed entries, and peers refuse a log with too many or
+/// too long ones.
+pub fn announced(addresses: &[String]) -> Result<Vec<String>, NodeRefusal> {
+    let is_somebodys = |host: &Host| match host {
+        Host::Ip4(ip) => !(ip.is_unspecified() || ip.is_multicast() || ip.is_broadcast()),
+        Host::Ip6(ip) => !(ip.is_unspecified() || ip.is_multicast() || ip.is_unicast_link_local()),
+        Host::Dns(_) => true,
+    };
+    let mut all = Vec::new();
+    for address in addresses {
+        let normal = dial_address(address).filter(|read| is_somebodys(&read.host)).map(|read| multiaddr(&read));
+        let normal = normal.filter(|normal| normal.len() <= ADDRESS_MAX_BYTES);
+        let normal = normal.ok_or_else(|| NodeRefusal::BadAnnounce { address: address.clone() })?;
+        if !all.contains(&normal) {
+            all.push(normal);
+        }
+    }
+    if all.len() > ADDRESSES_MAX {
+        return Err(NodeRefusal::TooManyAnnounced { most: ADDRESSES_MAX as u64 });
+    }
+    Ok(all)
+}
+
+fn read_announced<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::Error> {
+    announced(&Vec::deserialize(from)?).map_err(|refusal| match refusal {
+        NodeRefusal::BadAnnounce { address } => D::Error::custom(format!(
+            "others can't call {address:?}: write /dns/NAME/tcp/PORT or /ip4/ADDRESS/udp/PORT/quic-v1"
+        )),
+        _ => D::Error::custom(format!("at most {ADDRESSES_MAX} addresses can be announced")),
+    })
+}
+
+/// The port of the first address that has one, and a TCP port before any other.
+#[must_use]
+pub fn port_of<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Option<u16> {
+    let read = addresses.into_iter().filter_map(|address| dial_address(address));
+    read.min_by_key(|address| address.transport != Transport::Tcp).map(|address| address.port)
+}
+
+impl Settings {
+    /// The settings of a new home. A person's node listens on loopback, and a company's on all interfaces at `port`.
+    #[must_use]
+    pub fn new(node: String, name: String, kind: KindWord, port: u16) -> Self {
+        let listen = match kind {
+            KindWord::Person => LISTEN_HERE.map(str::to_owned).to_vec(),
+            KindWord::Vendor => listen_everywhere(port),
+        };
+        let store = StoreSettings::default();
+        Self { format: FORMAT, node, name, kind, listen, announce: Vec::new(), carry: None, store }
+    }
+
+    /// Whether the node listens for this machine alone.
+    #[must_use]
+    pub fn is_for_here(&self) -> bool {
+        let here = |address: &String| address.starts_with("/ip4/127.") || address.starts_with("/ip6/::1/");
+        self.listen.iter().all(here)
+    }
+
+    /// Sets `listen` to all interfaces at this port. The rest of the file stays as its owner wrote it.
+    pub fn let_others_reach(home: &Path, port: u16) -> Result<Vec<String>, Failure> {
+        /// The position of the addresses in the file.
+        #[derive(Deserialize)]
+        struct Spans {
+            listen: Option<toml::Spanned<Vec<String>>>,
+        }
+        let path = home.join(FILE);
+        let failed = |error: io::Error| Failure::io(&path, &error);
+        let mut text = read_small(&path).map_err(failed)?;
+        let listen = listen_everywhere(port);
+        let spans: Spans = toml::from_str(&text).map_err(|error| failed(io::Error::other(error.message())))?;
+        match spans.listen {
+            Some(former) => text.replace_range(former.span(), &list(&listen)),
+            // It goes at the top, since below a heading it would belong to that table.
+            None => text.insert_str(0, &format!("listen = {}\n", list(&listen))),
+        }
+        replace_file(&path, text.as_bytes()).map_err(failed)?;
+        Ok(listen)
+    }
+
+    /// Where the node listens on this system.
+    #[must_use]
+    pub fn listens(&self) -> Vec<String> {
+        // Every system that speaks IPv6 has this address.
+        on_this_system(&self.listen, UdpSocket::bind((Ipv6Addr::LOCALHOST, 0)).is_ok())
+    }
+
+    /// Whether hints of others are carried.
+    #[must_use]
+    pub fn carries(&self) -> bool {
+        self.carry.unwrap_or(self.kind == KindWord::Vendor)
+    }
+
+    /// Reads the settings of a home.
+    pub fn load(home: &Path) -> Result<Self, Failure> {
+        let path = home.join(FILE);
+        let shown = path.display().to_string();
+        let refusal = match read_small(&path) {
+            Ok(text) => return Self::read(&text, shown),
+            // "No home" would tell the owner to make a new one, although all the data is still here.
+            Err(error) if error.kind() == io::ErrorKind::NotFound && home.join(VAULT).exists() => {
+                NodeRefusal::SettingsGone { path: shown }
+            }
+            Err(error) => match error.kind() {
+                io::ErrorKind::NotFound => NodeRefusal::NoHome { home: home.display().to_string() },
+                io::ErrorKind::InvalidData => NodeRefusal::BadSettings { path: shown, why: error.to_string() },
+                _ => return Err(Failure::io(&path, &error)),
+            },
+        };
+        Err(refusal.into())
+    }
+
+    fn read(text: &str, path: String) -> Result<Self, Failure> {
+        let bad = |error: &toml::de::Error| {
+            let line = error.span().map_or(1, |span| text[..span.start].matches('\n').count() + 1);
+            NodeRefusal::BadSettings { path: path.clone(), why: format!("line {line}: {}", error.message()) }
+        };
+        let AnyFormat { format } = toml::from_str(text).map_err(|error| bad(&error))?;
+        if format > FORMAT {
+            return Err(NodeRefusal::HomeNewer { version: format.into() }.into());
+        }
+        Ok(toml::from_str(text).map_err(|error| bad(&error))?)
+    }
+
+    /// The file as `init` writes it.
+    fn to_text(&self) -> String {
+        format!(
+            "# Settings of an Allod node. The node reads them when it starts.\n\
+             format = {FORMAT}\n\
+             node = {node}\n\
+             # What this node calls itself to its peers.\n\
+             name = {name}\n\
+             # \"person\" or \"vendor\".\n\
+             kind = {kind}\n\
+             # Where to listen: only this machine reaches 127.0.0.1. The system chooses a port 0 once, and the node keeps it.\n\
+             listen = {listen}\n\
+             # Where others are told to call, if that is a name or the outer address of a forwarded port.\n\
+             {announce}\n\
+             # Whether hints of others are carried; a vendor's node does unless told not to.\n\
+             {carry}\n\
+             \n\
+             [store]\n\
+             # \"sled\" or \"redb\". It can't be changed once there is a store.\n\
+             engine = {engine}\n",
+            node = quoted(&self.node),
+            name = quoted(&self.name),
+            kind = quoted(self.kind.into_kind().as_str()),
+            carry = self.carry.map_or_else(|| "# carry = true".to_owned(), |carry| format!("carry = {carry}")),
+            listen = list(&self.listen),
+            announce = match self.announce.as_slice() {
+                [] => "# announce = [\"/dns/shop.example/tcp/4001\"]".to_owned(),
+                addresses => format!("announce = {}", list(addresses)),
+            },
+            engine = quoted(self.store.engine.as_str()),
+        )
+    }
+
+    /// Writes the file of a new home.
+    pub fn write(&self, home: &Path) -> io::Result<()> {
+        replace_file(&home.join(FILE), self.to_text().as_bytes())
+    }
+}
+
+fn quoted(text: &str) -> String {
+    toml::Value::from(text).to_string()
+}
+
+fn list(texts: &[String]) -> String {
+    let quoted: Vec<_> = texts.iter().map(|text| quoted(text)).collect();
+    format!("[{}]", quoted.join(", "))
+}
+
+fn read_small(path: &Path) -> io::Result<String> {
+    let mut file = open_file(path)?;
+    let bytes = file.metadata()?.len();
+    if bytes > CONFIG_MAX_BYTES {
+        return Err(io::Error::new(io::ErrorKind::FileTooLarge, format!("{bytes} bytes are too many")));
+    }
+    let mut text = String::new();
+    file.read_to_string(&mut text)?;
+    Ok(text)
+}
+
+/// The port that the system chose for each address with port 0. It is reused, so that peers find the node again.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Ports(BTreeMap<String, u16>);
+
+impl Ports {
+    /// Whether a home has the file.
+    #[must_use]
+    pub fn is_saved(home: &Path) -> bool {
+        home.join(PORTS_FILE).exists()
+    }
+
+    /// Loads the remembered ports. An unreadable file counts as empty, so new ports are chosen.
+    #[must_use]
+    pub fn load(home: &Path) -> Self {
+        let text = read_small(&home.join(PORTS_FILE)).unwrap_or_default();
+        toml::from_str(&text).unwrap_or_default()
+    }
+
+    /// Replaces port 0 by the remembered port if that is free, or else by a new one. Other addresses are returned unchanged.
+    pub fn choose(&mut self, address: &str) -> String {
+        let remembered = self.0.get(address).and_then(|port| try_port(address, *port));
+        let Some((port, chosen)) = remembered.or_else(|| try_port(address, 0)) else { return address.to_owned() };
+        self.0.insert(address.to_owned(), port);
+        chosen
+    }
+
+    /// Replaces port 0 by the remembered port, even if that is taken: a company's customers call there. A new address
+    /// gets the port of the others, or else `first`.
+    pub fn keep(&mut self, address: &str, first: u16) -> String {
+        let ends = [("/tcp/0", "tcp", ""), ("/udp/0/quic-v1", "udp", "/quic-v1")];
+        let Some((end, transport, suffix)) = ends.into_iter().find(|(end, ..)| address.ends_with(end)) else {
+            return address.to_owned();
+        };
+        let host = &address[..address.len() - end.len()];
+        if !host.starts_with("/ip") || dial_address(&format!("{host}/tcp/{first}")).is_none() {
+            return address.to_owned();
+        }
+        let of_others = self.0.iter().find(|(other, _)| other.ends_with(end)).map(|(_, port)| *port);
+        let port = self.0.entry(address.to_owned()).or_insert(of_others.unwrap_or(first));
+        format!("{host}/{transport}/{port}{suffix}")
+    }
+
+    /// Forgets the port of this address.
+    pub fn forget(&mut self, address: &str) {
+        self.0.remove(address);
+    }
+
+    /// Keeps them for the next start.
+    pub fn save(&self, home: &Path) -> io::Result<()> {
+        let text = toml::to_string(&self.0).map_err(io::Error::other)?;
+        replace_file(&home.join(PORTS_FILE), text.as_bytes())
+    }
+}
+
+/// Binds `port` for a moment in place of an address's port 0. Returns the port that was bound, and the address with it.
+fn try_port(address: &str, port: u16) -> Option<(u16, String)> {
+    let ["", family, ip, ref rest @ ..] = address.split('/').collect::<Vec<_>>()[..] else { return None };
+    let ip = ip.parse::<IpAddr>().ok().filter(|ip| family == if ip.is_ipv4() { "ip4" } else { "ip6" })?;
+    let (bound, transport, suffix) = match rest {
+        ["tcp", "0"] => (TcpListener::bind((ip, port)).ok()?.local_addr(), "tcp", ""),
+        ["udp", "0", "quic-v1"] => (UdpSocket::bind((ip, port)).ok()?.local_addr(), "udp", "/quic-v1"),
+        _ => return None,
+    };
+    let port = bound.ok()?.port();
+    Some((port, format!("/{family}/{ip}/{transport}/{port}{suffix}")))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use allod_protocol::model::refusal::{Code, Fact};
+
+    use super::*;
+
+    fn settings(name: &str) -> Settings {
+        Settings::new("0123abcd".to_owned(), name.to_owned(), KindWord::Vendor, 12_345)
+    }
+
+    fn read(text: &str) -> Result<Settings, Failure> {
+        Settings::read(text, "config.toml".to_owned())
+    }
+
+    #[test]
+    fn what_init_writes_reads_as_the_same_whatever_the_name() {
+        for name in ["alice", "d'Arc \"la\" \\ Pucelle", "Ω\" [store] engine = \"x\"", &"и".repeat(32)] {
+            assert_eq!(read(&settings(name).to_text()).unwrap(), settings(name), "{name}");
+        }
+    }
+
+    #[test]
+    fn a_name_that_no_peer_takes_is_refused_with_its_line() {
+        for name in ["", " ", "a\nb", &"и".repeat(33), &"x".repeat(65)] {
+            for (changed, line) in [
+                (Settings { name: name.to_owned(), ..settings("shop") }, 5),
+                (Settings { node: name.to_owned(), ..settings("shop") }, 3),
+            ] {
+                let failure = read(&changed.to_text()).unwrap_err();
+                assert_eq!((failure.id, failure.code), ("node-bad-settings", Code::Usage), "{name:?}");
+                let Fact::Text(why) = &failure.facts[1].1 else { panic!("a text") };
+                assert!(why.starts_with(&format!("line {line}: a name has from 1 to 64 bytes")), "{why}");
+            }
+        }
+        assert_eq!(read(&settings(" Zoe\u{308} ").to_text()).unwrap().name, "Zo\u{eb}");
+    }
+
+    #[test]
+    fn an_unknown_setting_of_the_store_is_refused() {
+        let mistyped = settings("shop").to_text().replace("engine = \"sled\"", "engin = \"redb\"");
+        assert_eq!(read(&mistyped).unwrap_err().id, "node-bad-settings");
+    }
+
+    #[test]
+    fn an_unknown_setting_is_refused_with_its_line() {
+        let failure = read(&settings("shop").to_text().replace("listen =", "lisen =")).unwrap_err();
+        assert_eq!(failure.id, "node-bad-settings");
+        let Fact::Text(why) = &failure.facts[1].1 else { panic!("a text") };
+        assert!(why.starts_with("line 9: unknown field `lisen`"), "{why}");
+    }
+
+    #[test]
+    fn settings_of_a_newer_program_are_known_as_such_even_if_they_do_not_read() {
+        let failure = read("format = 2\n[store]\nengine = \"postgresql\"\nfleet = true\n").unwrap_err();
+        assert_eq!(failure, NodeRefusal::HomeNewer { version: 2 }.into());
+        assert_eq!(failure.code, Code::Failed);
+    }
+
+    #[test]
+    fn a_home_without_settings_is_none_only_if_there_is_no_vault() {
+        let home = tempfile::tempdir().unwrap();
+        assert_eq!(Settings::load(home.path()).unwrap_err().id, "node-no-home");
+        fs::write(home.path().join(VAULT), "").unwrap();
+        let failure = Settings::load(home.path()).unwrap_err();
+        assert_eq!((failure.id, failure.code), ("node-settings-gone", Code::Damaged));
+    }
+
+    #[test]
+    fn settings_that_are_no_text_are_bad_settings() {
+        let home = tempfile::tempdir().unwrap();
+        fs::write(home.path().join(FILE), b"format = 1\nnode = \"\xff\"\n").unwrap();
+        let failure = Settings::load(home.path()).unwrap_err();
+        assert_eq!((failure.id, failure.code), ("node-bad-settings", Code::Usage));
+    }
+
+    #[test]
+    fn settings_left_out_have_defaults() {
+        let read = read("format = 1\nnode = \"n\"\nname = \"alice\"\nkind = \"person\"\n").unwrap();
+        assert_eq!((read.listen.len(), read.store.engine, read.carries()), (4, EngineName::Sled, false));
+    }
+
+    #[test]
+    fn a_new_company_listens_for_everybody_at_one_port_and_a_new_person_for_this_machine() {
+        let listen = settings("shop").listen;
+        for every in ["/ip4/0.0.0.0/", "/ip6/::/"] {
+            let there = listen.iter().filter(|address| address.starts_with(every) && address.contains("/12345"));
+            assert_eq!(there.count(), 2, "{listen:?}");
+        }
+        let person = Settings::new("n".to_owned(), "alice".to_owned(), KindWord::Person, 12_345);
+        assert!(person.listen.iter().all(|address| address.starts_with("/ip4/127.0.0.1/")), "{:?}", person.listen);
+    }
+
+    #[test]
+    fn whoever_lets_others_reach_the_node_keeps_what_else_stands_in_the_file() {
+        let home = tempfile::tempdir().unwrap();
+        let path = home.path().join(FILE);
+        let person = Settings::new("n".to_owned(), "alice".to_owned(), KindWord::Person, 0).to_text();
+        for (before, also) in [
+            (person + "# mine\n", "# mine\n"),
+            ("format = 1\nnode = \"n\"\nname = \"a\"\nkind = \"person\"\n[store]\n".to_owned(), "[store]\n"),
+        ] {
+            fs::write(&path, &before).unwrap();
+            let listen = Settings::let_others_reach(home.path(), 12_345).unwrap();
+            assert_eq!(Settings::load(home.path()).unwrap().listen, listen);
+            assert!(listen.contains(&"/ip4/0.0.0.0/tcp/12345".to_owned()), "{listen:?}");
+            assert!(fs::read_to_string(&path).unwrap().ends_with(also));
+        }
+    }
+
+    #[test]
+    fn a_system_without_ipv6_is_no_reason_not_to_start_unless_nothing_else_is_asked_for() {
+        let both = settings("shop").listen;
+        assert_eq!(on_this_system(&both, true), both);
+        assert_eq!(on_this_system(&both, false), &both[..2]);
+        let alone = ["/ip6/::/tcp/4001".to_owned()];
+        assert_eq!(on_this_system(&alone, false), alone);
+        assert!(on_this_system(&[], false).is_empty(), "a node that only dials");
+    }
+
+    #[test]
+    fn a_vendor_carries_unless_it_is_told_not_to_and_a_person_if_told_to() {
+        for (kind, expected) in [(KindWord::Vendor, [true, true, false]), (KindWord::Person, [false, true, false])] {
+            let carries = |carry| Settings { kind, carry, ..settings("shop") }.carries();
+            assert_eq!([None, Some(true), Some(false)].map(carries), expected, "{kind:?}");
+        }
+    }
+
+    #[test]
+    fn a_settings_file_that_is_far_too_large_is_not_read() {
+        let home = tempfile::tempdir().unwrap();
+        settings("shop").write(home.path()).unwrap();
+        let path = home.path().join(FILE);
+        let room = usize::try_from(CONFIG_MAX_BYTES).unwrap() - fs::read(&path).unwrap().len();
+        let padded = |blanks: usize| fs::read_to_string(&path).unwrap() + &"\n".repeat(blanks);
+        fs::write(&path, padded(room)).unwrap();
+        assert_eq!(Settings::load(home.path()).unwrap(), settings("shop"));
+        fs::write(&path, padded(1)).unwrap();
+        assert_eq!(Settings::load(home.path()).unwrap_err().id, "node-home-io");
+    }
+
+    #[test]
+    fn a_port_is_remembered_and_another_is_chosen_when_it_is_taken() {
+        let home = tempfile::tempdir().unwrap();
+        let address = "/ip4/127.0.0.1/tcp/0";
+        let mut ports = Ports::load(home.path());
+        let first = ports.choose(address);
+        ports.save(home.path()).unwrap();
+        let mut again = Ports::load(home.path());
+        assert_eq!(again.choose(address), first);
+        let port: u16 = first.rsplit('/').next().unwrap().parse().unwrap();
+        let _taken = TcpListener::bind(("127.0.0.1", port)).unwrap();
+        let other = again.choose(address);
+        assert_ne!(other, first);
+        assert!(other.starts_with("/ip4/127.0.0.1/tcp/"));
+        assert_ne!(other, address);
+    }
+
+    #[test]
+    fn a_company_keeps_its_port_also_at_another_address() {
+        let mut ports = Ports::default();
+        assert_eq!(ports.keep("/ip4/127.0.0.1/tcp/0", 12_345), "/ip4/127.0.0.1/tcp/12345");
+        assert_eq!(ports.keep("/ip4/127.0.0.1/tcp/0", 23_456), "/ip4/127.0.0.1/tcp/12345");
+        assert_eq!(ports.keep("/ip6/::/tcp/0", 23_456), "/ip6/::/tcp/12345");
+        assert_eq!(ports.keep("/ip6/::/udp/0/quic-v1", 23_456), "/ip6/::/udp/23456/quic-v1");
+        for other in ["/ip4/127.0.0.1/tcp/4001", "/dns/x/tcp/0", "junk", "/ip4/::1/tcp/0"] {
+            assert_eq!(ports.keep(other, 23_456), other);
+        }
+    }
+
+    #[test]
+    fn only_what_others_can_call_and_a_profile_holds_is_announced() {
+        let with = |announce: &[String]| read(&Settings { announce: announce.to_vec(), ..settings("shop") }.to_text());
+        let twice = ["/dns4/Shop.Example/tcp/4001", "/dns/shop.example/tcp/4001"].map(str::to_owned);
+        assert_eq!(with(&twice).unwrap().announce, twice[1..]);
+        let long = format!("/dns/{}/tcp/1", ["a"; 127].join("."));
+        for bad in ["shop.example:4001", "/dns/shop.example/tcp/0", "/ip4/0.0.0.0/tcp/1", "/ip6/fe80::1/tcp/1", &long] {
+            let failure = with(&[bad.to_owned()]).unwrap_err();
+            let Fact::Text(why) = &failure.facts[1].1 else { panic!("a text") };
+            assert!(why.starts_with("line 11: others can't call") && why.contains(bad), "{why}");
+        }
+        let many: Vec<String> = (0..=ADDRESSES_MAX).map(|host| format!("/ip4/192.0.2.{host}/tcp/1")).collect();
+        assert_eq!(with(&many[1..]).unwrap().announce, many[1..]);
+        assert_eq!(with(&many).unwrap_err().id, "node-bad-settings");
+    }
+
+    #[test]
+    fn an_address_with_a_port_stays_as_it_is() {
+        let mut ports = Ports::default();
+        for address in
+            ["/ip4/127.0.0.1/tcp/4001", "/ip4/127.0.0.1/udp/4001/quic-v1", "/dns/x/tcp/0", "junk", "/ip4/::1/tcp/0"]
+        {
+            assert_eq!(ports.choose(address), address);
+        }
+        assert!(ports.choose("/ip4/127.0.0.1/udp/0/quic-v1").ends_with("/quic-v1"));
+    }
+}

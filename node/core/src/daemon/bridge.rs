@@ -1,0 +1,199 @@
+//! Translates between the engine and the network.
+//!
+//! Each errand is tagged with the number of the engine that started it, so a reply that arrives after `lock` never reaches the next engine.
+//! While no engine runs, new links are closed and requests are refused.
+
+use std::{collections::HashSet, time::Duration};
+
+use allod_network::{Errand, Link, NetworkCommand, NetworkEvent};
+use allod_protocol::step::event::Event;
+use tokio::sync::{mpsc, watch};
+
+use super::logging::Seldom;
+
+/// Bits of an errand's number that are the engine's own.
+const ERRAND_BITS: u32 = 48;
+const ERRAND_MASK: u64 = (1 << ERRAND_BITS) - 1;
+
+/// The shared list of our listen addresses, and those that we announce in their place.
+#[derive(Clone, Debug, Default)]
+pub struct Listening {
+    bound: watch::Sender<Vec<String>>,
+    announced: Vec<String>,
+}
+
+impl Listening {
+    /// A list that is empty until the network is up.
+    #[must_use]
+    pub fn announcing(announced: Vec<String>) -> Self {
+        Self { announced, ..Self::default() }
+    }
+
+    /// The listen addresses at this moment.
+    #[must_use]
+    pub fn get(&self) -> Vec<String> {
+        self.bound.borrow().clone()
+    }
+
+    /// The addresses that the owner wants announced.
+    #[must_use]
+    pub fn announced(&self) -> &[String] {
+        &self.announced
+    }
+
+    /// Where others are told to call.
+    #[must_use]
+    pub fn told(&self) -> Vec<String> {
+        if self.announced.is_empty() { self.get() } else { self.announced.clone() }
+    }
+
+    /// Waits until the addresses satisfy `wanted`, or the time is up.
+    pub async fn until(&self, wanted: impl Fn(&[String]) -> bool, at_most: Duration) {
+        let mut changes = self.bound.subscribe();
+        let _ = tokio::time::timeout(at_most, changes.wait_for(|addresses| wanted(addresses))).await;
+    }
+}
+
+/// The engine thread's side of the network.
+pub struct Bridge {
+    network: mpsc::Sender<NetworkCommand>,
+    listening: Listening,
+    links: HashSet<Link>,
+    /// The number of the current engine within this process.
+    engine: u64,
+    /// Messages over the cap.
+    too_large: Seldom,
+}
+
+impl Bridge {
+    /// A bridge with no engine behind it yet.
+    #[must_use]
+    pub fn new(network: mpsc::Sender<NetworkCommand>, listening: Listening) -> Self {
+        Self { network, listening, links: HashSet::new(), engine: 0, too_large: Seldom::default() }
+    }
+
+    /// A new engine begins.
+    pub fn begin(&mut self) {
+        self.engine += 1;
+    }
+
+    /// Where others are told to call.
+    #[must_use]
+    pub fn listening(&self) -> Vec<String> {
+        self.listening.told()
+    }
+
+    /// Translates a network event. Returns `None` if it does not concern the running engine.
+    pub fn event(&mut self, event: NetworkEvent, engine_runs: bool) -> Option<Event> {
+        let event = match event {
+            NetworkEvent::Listening { addresses } => {
+                self.listening.bound.send_replace(addresses);
+                Event::Listening { addresses: self.listening.told() }
+            }
+            NetworkEvent::Changed => Event::NetworkChanged,
+            NetworkEvent::LinkUp { link, dialled } => {
+                if !engine_runs {
+                    self.send(NetworkCommand::Close { link });
+                    return None;
+                }
+                self.links.insert(link);
+                Event::LinkUp { link, errand: dialled.and_then(|errand| self.ours(errand)) }
+            }
+            NetworkEvent::LinkDown { link } => {
+                self.links.remove(&link);
+                Event::LinkDown { link }
+            }
+            NetworkEvent::DialFailed { errand, reason } => {
+                tracing::debug!(?reason, "a dial came to nothing");
+                Event::DialFailed { errand: self.ours(errand)? }
+            }
+            NetworkEvent::Request { link, exchange, channel, bytes } => {
+                if !engine_runs {
+                    self.send(NetworkCommand::Refuse { exchange });
+                    return None;
+                }
+                Event::Request { link, exchange, channel, bytes: bytes.into_bytes() }
+            }
+            NetworkEvent::TooLarge { channel, announced_bytes, .. } => {
+                if let Some(times) = self.too_large.count() {
+                    tracing::warn!(
+                        ?channel,
+                        announced_bytes,
+                        times,
+                        "a peer announced a message over the cap and was refused"
+                    );
+                }
+                return None;
+            }
+            NetworkEvent::Answered { errand, bytes } => {
+                Event::Answered { errand: self.ours(errand)?, bytes: bytes.into_bytes() }
+            }
+            NetworkEvent::Failed { errand, reason } => {
+                tracing::debug!(?reason, "a request got no answer");
+                Event::Failed { errand: self.ours(errand)? }
+            }
+            NetworkEvent::Hint { topic, bytes } => Event::Hint { topic, bytes },
+        };
+        engine_runs.then_some(event)
+    }
+
+    /// Closes all links and unsubscribes from hints, after the engine was dropped.
+    pub fn close_all(&mut self) {
+        for link in std::mem::take(&mut self.links) {
+            self.send(NetworkCommand::Close { link });
+        }
+        self.send(NetworkCommand::Subscribe { topics: Vec::new() });
+        self.engine += 1;
+    }
+
+    fn ours(&self, errand: Errand) -> Option<Errand> {
+        (errand.0 >> ERRAND_BITS == self.engine).then_some(Errand(errand.0 & ERRAND_MASK))
+    }
+
+    /// Sends a command, with its errand tagged for the current engine. It may block while the swarm is behind, since the swarm never
+    /// waits for us. A swarm that has ended is noticed by the end of its events.
+    pub fn send(&self, mut command: NetworkCommand) {
+        if let NetworkCommand::Dial { errand, .. } | NetworkCommand::Request { errand, .. } = &mut command {
+            *errand = Errand(self.engine << ERRAND_BITS | errand.0 & ERRAND_MASK);
+        }
+        let _ = self.network.blocking_send(command);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tracing_subscriber::filter::LevelFilter;
+
+    use super::*;
+    use crate::daemon::logging::tests::said;
+
+    fn bridge() -> (Bridge, mpsc::Receiver<NetworkCommand>) {
+        let (network, commands) = mpsc::channel(16);
+        (Bridge::new(network, Listening::default()), commands)
+    }
+
+    #[test]
+    fn a_peer_that_announces_too_much_again_and_again_is_one_line_of_the_log() {
+        let (mut bridge, _commands) = bridge();
+        let text = said(LevelFilter::INFO, || {
+            for _ in 0..1_000 {
+                let channel = allod_network::Channel::Session;
+                let event = NetworkEvent::TooLarge { link: Link(1), channel, announced_bytes: u32::MAX };
+                assert!(bridge.event(event, true).is_none());
+            }
+        });
+        assert_eq!(text.lines().count(), 1, "{text}");
+    }
+
+    #[test]
+    fn an_engine_that_ends_closes_the_links_that_are_there_and_no_others() {
+        let (mut bridge, mut commands) = bridge();
+        for link in [1, 2].map(Link) {
+            bridge.event(NetworkEvent::LinkUp { link, dialled: None }, true);
+        }
+        bridge.event(NetworkEvent::LinkDown { link: Link(1) }, true);
+        bridge.close_all();
+        assert!(matches!(commands.try_recv(), Ok(NetworkCommand::Close { link: Link(2) })));
+        assert!(matches!(commands.try_recv(), Ok(NetworkCommand::Subscribe { topics }) if topics.is_empty()));
+    }
+}

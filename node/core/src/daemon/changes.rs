@@ -1,0 +1,103 @@
+//! Which relationships and given records the last commits have changed, so that a client with a cache reads only those again.
+
+use std::{
+    collections::{BTreeSet, VecDeque},
+    sync::{Mutex, PoisonError},
+};
+
+use allod_protocol::{
+    model::id::RelationshipId,
+    step::{store::Batch, table::Table},
+};
+
+/// Relationships that are remembered. Reading more of them one by one takes longer than reading all at once.
+const KEPT_MAX: usize = 128;
+
+/// The relationships that changed last.
+#[derive(Default)]
+pub struct Changes(Mutex<Kept>);
+
+#[derive(Default)]
+struct Kept {
+    revision: u64,
+    /// Changes up to this revision are no longer all known.
+    forgotten: u64,
+    /// The revision at which an ask last changed, or a relationship, whose name asks carry.
+    asks: u64,
+    /// Each with the revision of its last change, oldest first.
+    changed: VecDeque<(u64, RelationshipId)>,
+    /// The store keys of records that gifts have written since the search index last looked.
+    given: BTreeSet<Vec<u8>>,
+}
+
+impl Changes {
+    /// Notes a commit. This must happen before anybody is told of it.
+    pub fn note(&self, batch: &Batch) {
+        if batch.writes().any(|(key, _)| matches!(Table::of(key), Some(Table::Gifts | Table::Acceptance))) {
+            let records = batch.writes().filter(|(key, _)| Table::of(key) == Some(Table::Records));
+            self.0.lock().unwrap_or_else(PoisonError::into_inner).given.extend(records.map(|(key, _)| key.to_vec()));
+        }
+        // The row of a log is also written when a peer was only heard from.
+        let has_entries = batch.writes().any(|(key, _)| Table::of(key) == Some(Table::Entries));
+        for (key, _) in batch.writes() {
+            let counts = match Table::of(key) {
+                Some(Table::Relationships | Table::Grants | Table::EndedGrants | Table::Suspended | Table::Asks) => {
+                    true
+                }
+                Some(Table::OwnLogs | Table::TheirLogs) => has_entries,
+                _ => false,
+            };
+            if counts && let Some(id) = key[1..].first_chunk() {
+                self.add(RelationshipId::from_bytes(*id));
+                if matches!(Table::of(key), Some(Table::Asks | Table::Relationships)) {
+                    let kept = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
+                    kept.asks = kept.revision;
+                }
+            }
+        }
+    }
+
+    fn add(&self, id: RelationshipId) {
+        let kept = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        kept.revision += 1;
+        kept.changed.retain(|(_, other)| *other != id);
+        kept.changed.push_back((kept.revision, id));
+        if kept.changed.len() > KEPT_MAX
+            && let Some((revision, _)) = kept.changed.pop_front()
+        {
+            kept.forgotten = revision;
+        }
+    }
+
+    /// Takes the store keys of the records that gifts have written. They come from the network, so no route knows of them.
+    pub fn take_given(&self) -> Vec<Vec<u8>> {
+        std::mem::take(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner).given).into_iter().collect()
+    }
+
+    /// A number that changes whenever the list of open asks may have.
+    pub fn asks(&self) -> u64 {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).asks
+    }
+
+    /// The present revision, and what changed after an earlier one, if that is known.
+    pub fn after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
+        let kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let later = |known| kept.changed.iter().filter(|(revision, _)| *revision > known).map(|(_, id)| *id).collect();
+        (kept.revision, revision.filter(|known| (kept.forgotten..=kept.revision).contains(known)).map(later))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_client_learns_every_change_or_that_it_must_read_everything() {
+        let (changes, id) = (Changes::default(), |number| RelationshipId::from_bytes([number; 16]));
+        [1, 2, 1].into_iter().for_each(|number| changes.add(id(number)));
+        assert_eq!(changes.after(Some(2)), (3, Some(vec![id(1)])));
+        (3..=129).for_each(|number| changes.add(id(number)));
+        assert_eq!(changes.after(Some(1)).1, None);
+        assert_eq!(changes.after(Some(2)).1.unwrap().len(), KEPT_MAX);
+    }
+}

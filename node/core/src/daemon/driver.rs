@@ -1,0 +1,550 @@
+//! The engine's thread: the one place where events become steps, steps become durable, and effects are performed.
+//!
+//! ```text
+//! orders (API) ──┐
+//!                ├─▶ handle, handle, … ─▶ one commit ─▶ effects in order ─▶ API, network, watchers
+//! network ───────┘
+//! ```
+//!
+//! Up to [`BATCH_EVENTS_MAX`] waiting events form a batch and share one commit. Effects are performed, and messages are read from the log,
+//! only after that commit is durable. If it fails, the effects are dropped and the thread ends, because the engine's memory may then be
+//! ahead of the disk. A failed commit may still be found at the next start, so its callers are told that the outcome is unknown.
+//!
+//! The thread outlives the engine. `lock` drops the engine with its keys and closes every link. Commands are then refused until `unlock`
+//! supplies a new engine.
+
+mod snapshot;
+mod trace;
+
+use std::{
+    collections::HashMap,
+    panic::{AssertUnwindSafe, catch_unwind},
+    sync::Arc,
+    thread::{self, JoinHandle},
+    time::Duration,
+};
+
+use allod_network::{NetworkCommand, NetworkEvent};
+use allod_platform::process;
+use allod_protocol::{
+    engine::Step,
+    model::refusal::Refusal,
+    step::{
+        command::{Answer, Command, Ticket},
+        effect::{Effect, Message},
+        event::Event,
+        store::{Batch, Counted, Overlay, Store, StoreFault, View},
+        table::Table,
+    },
+};
+use rand_core::CryptoRng;
+use tokio::{
+    runtime::Handle,
+    sync::{mpsc, oneshot},
+};
+use zeroize::Zeroizing;
+
+use super::{
+    bridge::Bridge,
+    clock::Clock,
+    disk_reserve::Reserve,
+    disk_space::DiskWatch,
+    engine::{Machine, Opener},
+    event_buffer::Ring,
+    gate::Gate,
+    handle::{EngineHandle, Order, Reply, StoreState},
+    limits::{BATCH_EVENTS_MAX, BATCH_MAX_BYTES, ORDERS_MAX, ROOM_LOOKED_AT, TICKETS_MAX},
+    vault_file,
+    vault_file::VaultFile,
+};
+use crate::failure::{Failure, NodeRefusal};
+
+/// The longest sleep. It bounds how late a clock change or a resume from suspend is noticed.
+const SLEEP_MAX: Duration = Duration::from_secs(30);
+/// After these idle times, freed memory is returned to the system. The second comes after the network's caches expire, which takes a
+/// minute.
+const RESTS_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(75)];
+
+/// Why the thread ended.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ThreadExit {
+    /// It was ordered to stop.
+    Stopped,
+    /// A commit, or reading, failed.
+    Store(StoreFault),
+    /// The vault's file could not be replaced.
+    Vault(Failure),
+    /// A step panicked, because an invariant was broken.
+    Engine(String),
+    /// The network is gone.
+    Network,
+}
+
+impl ThreadExit {
+    /// The failure for a command that the engine has handled: its commit may have happened.
+    fn after_handling(&self) -> Failure {
+        match self {
+            Self::Store(StoreFault::Full) => NodeRefusal::OutcomeUnknown { cause: "full".to_owned() }.into(),
+            Self::Store(StoreFault::Io { .. }) | Self::Vault(_) => {
+                NodeRefusal::OutcomeUnknown { cause: "other".to_owned() }.into()
+            }
+            _ => self.last_word(),
+        }
+    }
+
+    /// The failure for an order that changed no row.
+    fn last_word(&self) -> Failure {
+        match self {
+            Self::Store(StoreFault::Full) => Refusal::DiskFull {}.into(),
+            Self::Store(StoreFault::Damaged { .. }) => Refusal::Damaged {}.into(),
+            Self::Store(StoreFault::Io { .. }) => Refusal::StoreFailed {}.into(),
+            Self::Vault(failure) => failure.clone(),
+            Self::Engine(detail) => NodeRefusal::EngineFault { detail: detail.clone() }.into(),
+            Self::Stopped | Self::Network => NodeRefusal::Stopping {}.into(),
+        }
+    }
+}
+
+impl From<StoreFault> for ThreadExit {
+    fn from(fault: StoreFault) -> Self {
+        Self::Store(fault)
+    }
+}
+
+/// The resources that the thread owns.
+pub struct Driver {
+    pub store: Box<dyn Store>,
+    pub bridge: Bridge,
+    pub network: mpsc::Receiver<NetworkEvent>,
+    pub ring: Arc<Ring>,
+    pub clock: Clock,
+    pub rng: Box<dyn CryptoRng + Send>,
+    pub vault_file: Arc<VaultFile>,
+    pub room: DiskWatch,
+    pub reserve: Reserve,
+    pub gate: Arc<Gate>,
+}
+
+impl Driver {
+    /// Starts the thread without an engine. The returned receiver reports why it ended.
+    #[must_use]
+    pub fn start(self, runtime: Handle) -> (EngineHandle, oneshot::Receiver<ThreadExit>, JoinHandle<()>) {
+        let (orders_in, orders) = mpsc::channel(ORDERS_MAX);
+        let (end_told, end) = oneshot::channel();
+        let work = move || {
+            let mut running = Running {
+                machine: None,
+                driver: self,
+                orders,
+                runtime,
+                tickets: HashMap::new(),
+                next_ticket: 0,
+                orders_first: true,
+                counted: Counted::SoFar,
+                stirred: Duration::ZERO,
+                rests: 0,
+            };
+            // The panic hook has logged the location. Here a panic only leads to an orderly shutdown.
+            let (ended, done) = match catch_unwind(AssertUnwindSafe(|| running.run())) {
+                Ok(Ok(done)) => (ThreadExit::Stopped, Some(done)),
+                Ok(Err(ended)) => (ended, None),
+                Err(_) => (ThreadExit::Engine("a step panicked".to_owned()), None),
+            };
+            running.refuse_everyone(&ended);
+            // Closing the store writes too.
+            let released = running.driver.reserve.release(0);
+            drop(running);
+            drop(released);
+            let _ = end_told.send(ended);
+            if let Some(done) = done {
+                let _ = done.send(());
+            }
+        };
+        let thread = thread::Builder::new().name("engine".to_owned()).spawn(work);
+        (EngineHandle(orders_in), end, thread.expect("the system can start one more thread at start"))
+    }
+}
+
+struct Running {
+    machine: Option<Box<dyn Machine>>,
+    driver: Driver,
+    orders: mpsc::Receiver<Order>,
+    runtime: Handle,
+    tickets: HashMap<Ticket, Reply<Answer>>,
+    next_ticket: u64,
+    /// Alternates between orders and network events, so that neither starves the other.
+    orders_first: bool,
+    /// Whether the store is still verifying itself after an unclean shutdown.
+    counted: Counted,
+    /// When the last input came, on the monotonic clock.
+    stirred: Duration,
+    /// How often freed memory was returned since then.
+    rests: usize,
+}
+
+enum Input {
+    Order(Order),
+    Network(NetworkEvent),
+    Tick,
+    Idle,
+    NobodyLeft,
+    NetworkGone,
+}
+
+/// Steps that share a commit.
+#[derive(Default)]
+struct Together {
+    writes: Batch,
+    /// A step that found no room in `writes`: it gets a commit of its own, right after, and ends the batch.
+    overflow: Option<Batch>,
+    effects: Vec<Effect>,
+    /// A step asked to rewrite the vault file. That ends the batch, since no row may be sealed under a key that is not on disk yet.
+    replaces_vault: bool,
+}
+
+impl Together {
+    fn add(&mut self, step: Step) {
+        if self.writes.is_empty() || self.writes.size_bytes() + step.writes.size_bytes() <= BATCH_MAX_BYTES {
+            self.writes.append(step.writes);
+        } else {
+            self.overflow = Some(step.writes);
+        }
+        self.replaces_vault |= step.effects.iter().any(|effect| matches!(effect, Effect::ReplaceVault));
+        self.effects.extend(step.effects);
+    }
+
+    fn is_full(&self) -> bool {
+        self.replaces_vault || self.overflow.is_some() || self.writes.size_bytes() >= BATCH_MAX_BYTES
+    }
+}
+
+impl Running {
+    /// Runs until it is ordered to stop, and returns the channel on which that caller waits.
+    fn run(&mut self) -> Result<oneshot::Sender<()>, ThreadExit> {
+        loop {
+            match self.turn()? {
+                None => {}
+                Some(Order::Stop { done }) => return self.close().map(|()| done),
+                Some(order) => self.control(order)?,
+            }
+        }
+    }
+
+    /// Runs one batch: waits for input, handles all that is queued, commits, and performs the effects. Returns any order that is not a
+    /// command.
+    fn turn(&mut self) -> Result<Option<Order>, ThreadExit> {
+        if self.counted == Counted::SoFar {
+            self.counted = self.driver.store.count_on()?;
+        }
+        let mut together = Together::default();
+        let mut next = Some(self.wait());
+        self.look_at_room(&mut together)?;
+        let mut count = 0;
+        let mut control = None;
+        while let Some(input) = next {
+            let event = match input {
+                Input::Order(Order::Command { command, told }) => self.ticketed(command, told),
+                Input::Order(order) => {
+                    control = Some(order);
+                    None
+                }
+                Input::Network(event) => self.driver.bridge.event(event, self.machine.is_some()),
+                Input::Tick => Some(Event::Tick),
+                Input::Idle => None,
+                Input::NobodyLeft => return Err(ThreadExit::Stopped),
+                Input::NetworkGone => return Err(ThreadExit::Network),
+            };
+            if let Some(event) = event {
+                self.step(event, &mut together)?;
+            }
+            count += 1;
+            let more = count < BATCH_EVENTS_MAX && !together.is_full() && control.is_none();
+            next = if more { self.waiting() } else { None };
+        }
+        self.finish(together)?;
+        Ok(control)
+    }
+
+    /// The engine is told when the disk is nearly full or full, and when it is not any more.
+    fn look_at_room(&mut self, together: &mut Together) -> Result<(), ThreadExit> {
+        self.driver.reserve.refill();
+        if self.machine.is_some() {
+            for event in self.driver.room.news() {
+                self.step(event, together)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn ticketed(&mut self, command: Command, told: Reply<Answer>) -> Option<Event> {
+        // Callers that disconnected, such as expired long polls, are dropped before a new one is refused.
+        if self.tickets.len() >= TICKETS_MAX {
+            self.tickets.retain(|_, told| !told.is_closed());
+        }
+        let refusal = match &self.machine {
+            None => Refusal::Locked {},
+            Some(_) if self.tickets.len() >= TICKETS_MAX => Refusal::Busy {},
+            Some(_) => {
+                let ticket = Ticket(self.next_ticket);
+                self.next_ticket += 1;
+                self.tickets.insert(ticket, told);
+                return Some(Event::Command { ticket, command });
+            }
+        };
+        let _ = told.send(Err(refusal.into()));
+        None
+    }
+
+    fn step(&mut self, event: Event, together: &mut Together) -> Result<(), ThreadExit> {
+        let Some(machine) = &mut self.machine else { return Ok(()) };
+        let Driver { store, clock, rng, .. } = &mut self.driver;
+        let store: &dyn View = &**store;
+        tracing::trace!(event = %trace::Event(&event));
+        let step = machine.handle(event, clock.now(), &mut **rng, &Overlay::new(store, &together.writes))?;
+        together.add(step);
+        Ok(())
+    }
+
+    /// Handles one event in a batch of its own.
+    fn step_alone(&mut self, event: Event) -> Result<(), ThreadExit> {
+        let mut together = Together::default();
+        self.step(event, &mut together)?;
+        self.finish(together)
+    }
+
+    fn finish(&mut self, together: Together) -> Result<(), ThreadExit> {
+        for writes in std::iter::once(together.writes).chain(together.overflow) {
+            if !writes.is_empty() {
+                let released = self.driver.reserve.release(writes.size_bytes() as u64);
+                self.driver.store.commit(&writes).map_err(ThreadExit::Store)?;
+                drop(released);
+                self.driver.ring.changes.note(&writes);
+                if writes.writes().any(|(key, _)| Table::of(key) == Some(Table::Agents)) {
+                    self.driver.gate.follow(&*self.driver.store)?;
+                }
+            }
+        }
+        self.perform_all(together.effects)
+    }
+
+    fn perform_all(&mut self, effects: Vec<Effect>) -> Result<(), ThreadExit> {
+        let mut effects = effects.into_iter().peekable();
+        while let Some(effect) = effects.next() {
+            self.perform(effect)?;
+            // An import causes an event for each field. Consecutive events wake the watchers only once.
+            let mut events = Vec::new();
+            while let Some(Effect::Happened(event)) = effects.next_if(|next| matches!(next, Effect::Happened(_))) {
+                events.push(event);
+            }
+            if !events.is_empty() {
+                self.driver.ring.push(events);
+            }
+        }
+        Ok(())
+    }
+
+    fn perform(&mut self, effect: Effect) -> Result<(), ThreadExit> {
+        tracing::trace!(effect = %trace::Effect(&effect));
+        match effect {
+            Effect::Reply { ticket, outcome } => {
+                // A caller that hung up loses its answer and nothing else.
+                if let Some(told) = self.tickets.remove(&ticket) {
+                    let _ = told.send(outcome.map_err(Failure::from));
+                }
+            }
+            Effect::Happened(happening) => self.driver.ring.push([happening]),
+            Effect::Send { errand, link, channel, message } => {
+                if let Some(bytes) = self.bytes_of(message)? {
+                    self.driver.bridge.send(NetworkCommand::Request { errand, link, channel, bytes });
+                }
+            }
+            Effect::Answer { exchange, message } => match self.bytes_of(message)? {
+                Some(bytes) => self.driver.bridge.send(NetworkCommand::Answer { exchange, bytes }),
+                None => self.driver.bridge.send(NetworkCommand::Refuse { exchange }),
+            },
+            Effect::Refuse { exchange } => self.driver.bridge.send(NetworkCommand::Refuse { exchange }),
+            Effect::Dial { errand, addresses } => self.driver.bridge.send(NetworkCommand::Dial { errand, addresses }),
+            Effect::Close { link } => self.driver.bridge.send(NetworkCommand::Close { link }),
+            Effect::Protect { link } => self.driver.bridge.send(NetworkCommand::Protect { link }),
+            Effect::Publish { topic, bytes } => self.driver.bridge.send(NetworkCommand::Publish { topic, bytes }),
+            Effect::Subscribe { topics } => self.driver.bridge.send(NetworkCommand::Subscribe { topics }),
+            Effect::ReplaceVault => {
+                self.replace_vault()?;
+                self.step_alone(Event::VaultReplaced)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn replace_vault(&mut self) -> Result<(), ThreadExit> {
+        let Some(machine) = &mut self.machine else { return Ok(()) };
+        let _released = self.driver.reserve.release(0);
+        self.driver.vault_file.replace(machine.vault(), &mut *self.driver.rng).map_err(ThreadExit::Vault)
+    }
+
+    fn bytes_of(&mut self, message: Message) -> Result<Option<Vec<u8>>, ThreadExit> {
+        let Some(machine) = &mut self.machine else { return Ok(None) };
+        let Driver { store, clock, rng, .. } = &mut self.driver;
+        let store: &dyn View = &**store;
+        Ok(machine.message_bytes(message, clock.now(), &mut **rng, store)?)
+    }
+
+    fn control(&mut self, order: Order) -> Result<(), ThreadExit> {
+        match order {
+            Order::Lock { done } => {
+                let locked = self.lock();
+                // It is called from here, so that it also overwrites the stack frames of `lock`.
+                process::clear_stack();
+                return tell(done, locked.map(Ok));
+            }
+            Order::Unlock { open, done } => {
+                let opened = if self.machine.is_none() { self.open(open) } else { Ok(()) };
+                return tell(done, opened.map(Ok));
+            }
+            Order::Protect { passphrase, done } => return tell(done, self.protect(passphrase.as_ref())),
+            Order::Store { told } => {
+                let (engine, size_bytes) = (self.driver.store.engine(), self.driver.store.size_bytes());
+                let _ = told.send(StoreState { engine, size_bytes, locked: self.machine.is_none() });
+            }
+            Order::CheckStore { told } => {
+                let released = self.driver.reserve.release(0);
+                let checked = self.driver.store.check();
+                drop(released);
+                let _ = told.send(checked);
+            }
+            Order::Backup { file, settings, told } => return tell(told, self.backup(file, &settings)),
+            Order::Command { .. } | Order::Stop { .. } => unreachable!("the turn and the loop take these"),
+        }
+        Ok(())
+    }
+
+    fn lock(&mut self) -> Result<(), ThreadExit> {
+        self.close()?;
+        for (_, told) in self.tickets.drain() {
+            let _ = told.send(Err(Refusal::Locked {}.into()));
+        }
+        self.driver.bridge.close_all();
+        // The recent events name fields and peers.
+        self.driver.ring.clear();
+        Ok(())
+    }
+
+    fn protect(&mut self, passphrase: Option<&Zeroizing<String>>) -> Result<Result<(), Failure>, ThreadExit> {
+        let Some(machine) = &mut self.machine else { return Ok(Err(Refusal::Locked {}.into())) };
+        vault_file::protect(machine.vault(), passphrase, &mut *self.driver.rng);
+        // A failure ends the thread, since the vault in memory would be ahead of its file.
+        self.replace_vault().map(Ok)
+    }
+
+    /// Lets the engine write its unsaved state, then drops it with all its keys.
+    fn close(&mut self) -> Result<(), ThreadExit> {
+        self.step_alone(Event::Closing)?;
+        self.machine = None;
+        process::give_back_memory();
+        Ok(())
+    }
+
+    fn open(&mut self, open: Opener) -> Result<(), ThreadExit> {
+        let Driver { store, clock, rng, bridge, room, .. } = &mut self.driver;
+        let store: &dyn View = &**store;
+        let (machine, first) = open(store, clock.now(), &mut **rng)?;
+        bridge.begin();
+        room.begin();
+        self.machine = Some(machine);
+        let mut together = Together::default();
+        together.add(first);
+        self.finish(together)?;
+        self.step_alone(Event::Listening { addresses: self.driver.bridge.listening() })
+    }
+
+    /// The next queued input, without blocking.
+    fn waiting(&mut self) -> Option<Input> {
+        self.orders_first = !self.orders_first;
+        let order = |running: &mut Self| running.orders.try_recv().ok().map(Input::Order);
+        let event = |running: &mut Self| running.driver.network.try_recv().ok().map(Input::Network);
+        if self.orders_first { order(self).or_else(|| event(self)) } else { event(self).or_else(|| order(self)) }
+    }
+
+    fn wait(&mut self) -> Input {
+        loop {
+            // This comes first, so that due work advances by one step in each batch under any load.
+            let wake_in = self.machine.as_ref().and_then(|machine| machine.wake_in(self.driver.clock.now()));
+            if wake_in == Some(Duration::ZERO) {
+                return Input::Tick;
+            }
+            if let Some(input) = self.waiting() {
+                self.stir();
+                return input;
+            }
+            if self.counted == Counted::SoFar {
+                return Input::Idle;
+            }
+            let look_in = if self.driver.room.is_short() { ROOM_LOOKED_AT } else { SLEEP_MAX };
+            let sleep = sleep_for(wake_in, self.rest_in(), look_in);
+            let Self { orders, driver, runtime, .. } = self;
+            let input = runtime.block_on(async {
+                tokio::select! {
+                    order = orders.recv() => Some(order.map_or(Input::NobodyLeft, Input::Order)),
+                    event = driver.network.recv() => Some(event.map_or(Input::NetworkGone, Input::Network)),
+                    () = tokio::time::sleep(sleep) => None,
+                }
+            });
+            if let Some(input) = input {
+                self.stir();
+                return input;
+            }
+            if self.driver.room.is_short() {
+                return Input::Idle;
+            }
+        }
+    }
+
+    fn stir(&mut self) {
+        self.stirred = self.driver.clock.now().running;
+        self.rests = 0;
+    }
+
+    /// Returns freed memory to the system if the node has been idle long enough, and says when to check again.
+    fn rest_in(&mut self) -> Duration {
+        let Some(after) = RESTS_AFTER.get(self.rests) else { return SLEEP_MAX };
+        let quiet = self.driver.clock.now().running.saturating_sub(self.stirred);
+        if quiet < *after {
+            return *after - quiet;
+        }
+        process::give_back_memory();
+        self.rests += 1;
+        self.rest_in()
+    }
+
+    /// Fails all waiting commands.
+    fn refuse_everyone(&mut self, ended: &ThreadExit) {
+        for (_, told) in self.tickets.drain() {
+            let _ = told.send(Err(ended.after_handling()));
+        }
+        self.orders.close();
+        while let Ok(order) = self.orders.try_recv() {
+            if let Order::Command { told, .. } = order {
+                let _ = told.send(Err(ended.last_word()));
+            }
+        }
+    }
+}
+
+/// The time until the earliest deadline. It is capped, because a change of the clock does not wake the thread.
+fn sleep_for(wake_in: Option<Duration>, rest_in: Duration, look_in: Duration) -> Duration {
+    wake_in.unwrap_or(SLEEP_MAX).min(rest_in).min(look_in).min(SLEEP_MAX)
+}
+
+/// Sends the outcome of an order to its caller, and passes on any error that ends the thread.
+fn tell<T>(told: Reply<T>, outcome: Result<Result<T, Failure>, ThreadExit>) -> Result<(), ThreadExit> {
+    let (outcome, ended) = match outcome {
+        Ok(outcome) => (outcome, Ok(())),
+        Err(ended @ ThreadExit::Store(StoreFault::Full)) => (Err(NodeRefusal::StoppedFull {}.into()), Err(ended)),
+        Err(ended) => (Err(ended.last_word()), Err(ended)),
+    };
+    let _ = told.send(outcome);
+    ended
+}
+
+#[cfg(test)]
+mod tests;

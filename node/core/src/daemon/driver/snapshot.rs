@@ -1,0 +1,50 @@
+//! A backup between two steps: rows, vault and counts of one moment.
+
+use std::fs::File;
+
+use allod_protocol::{
+    model::refusal::Refusal,
+    step::command::{Answer, Command},
+};
+use tokio::sync::oneshot;
+
+use super::{Driver, Running, ThreadExit};
+use crate::{
+    backup::About,
+    config::Settings,
+    daemon::backup::{self, Made, MakeError},
+    failure::{Failure, NodeRefusal},
+};
+
+impl Running {
+    /// Writes the backup. A file error goes to the caller, and a store error ends the thread.
+    pub(super) fn backup(&mut self, file: File, settings: &Settings) -> Result<Result<Made, Failure>, ThreadExit> {
+        let (told, mut answer) = oneshot::channel();
+        if let Some(event) = self.ticketed(Command::Status, told) {
+            self.step_alone(event)?;
+        }
+        let counts = match answer.try_recv() {
+            Ok(Ok(Answer::Status(counts))) => counts,
+            Ok(Err(failure)) => return Ok(Err(failure)),
+            Ok(Ok(_)) | Err(_) => return Ok(Err(NodeRefusal::Internal { what: "nothing was counted".into() }.into())),
+        };
+        let Some(machine) = &mut self.machine else { return Ok(Err(Refusal::Locked {}.into())) };
+        let Driver { store, clock, rng, .. } = &mut self.driver;
+        let about = About {
+            at: clock.now().wall,
+            node: settings.node.clone(),
+            name: settings.name.clone(),
+            kind: settings.kind,
+            carry: settings.carry,
+            listen: Some(settings.listen.clone()),
+            announce: settings.announce.clone(),
+            records: counts.records,
+            peers: counts.peers_paired,
+        };
+        match backup::make(file, about, &**store, machine.vault(), &mut **rng) {
+            Ok(made) => Ok(Ok(made)),
+            Err(MakeError::Store(fault)) => Err(ThreadExit::Store(fault)),
+            Err(MakeError::File(error)) => Ok(Err(backup::no_file(self.driver.vault_file.home(), &error))),
+        }
+    }
+}

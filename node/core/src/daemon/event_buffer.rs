@@ -1,0 +1,300 @@
+//! Recent events, and the watchers that follow them.
+//!
+//! The last [`RING_MAX`] events are kept, so a watcher can resume after the last id that it saw. If that id is from an earlier process or
+//! has left the ring, the watcher gets the event `missed` and then all kept events. Events never contain values.
+
+use std::{
+    collections::VecDeque,
+    sync::{Arc, Mutex, PoisonError},
+};
+
+use allod_formats::time_text::known_time;
+use allod_protocol::step::command::Happening;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use tokio::sync::{OwnedSemaphorePermit, watch};
+
+use super::limits::RING_MAX;
+
+/// A ring buffer of recent events.
+pub struct Ring {
+    /// Tells ids of this process from those of an earlier one.
+    run: String,
+    kept: Mutex<Kept>,
+    /// The number of the newest.
+    newest: watch::Sender<u64>,
+    /// Which relationships changed, also where no event tells of it.
+    pub changes: crate::daemon::changes::Changes,
+}
+
+#[derive(Default)]
+struct Kept {
+    /// The number of the oldest that is kept; numbers begin at 1.
+    first: u64,
+    happenings: VecDeque<Arc<Happening>>,
+}
+
+/// An event as a watcher gets it. Members that are empty are left out.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct EventJson {
+    pub event: String,
+    pub at: String,
+    pub peer: Option<String>,
+    pub grant: Option<String>,
+    pub ask: Option<String>,
+    pub id: Option<String>,
+    pub path: Option<String>,
+    pub selectors: Vec<String>,
+}
+
+/// An event is written only when a watcher wants it: an import makes many that nobody reads.
+fn json_of(happening: &Happening) -> serde_json::Value {
+    let Happening { at, event, peer, id, grant, ask, selectors, path } = happening.clone();
+    let mut json = json!(EventJson { event: event.into(), at: known_time(at), peer, grant, ask, id, path, selectors });
+    json.as_object_mut().expect("a struct is an object").retain(|_, value| !value.is_null() && *value != json!([]));
+    json
+}
+
+impl Ring {
+    /// An empty ring; `run` is different at each start.
+    #[must_use]
+    pub fn new(run: String) -> Self {
+        Self {
+            run,
+            kept: Mutex::new(Kept { first: 1, ..Kept::default() }),
+            newest: watch::Sender::new(0),
+            changes: Default::default(),
+        }
+    }
+
+    /// Appends events, and wakes the watchers once.
+    pub fn push(&self, happenings: impl IntoIterator<Item = Happening>) {
+        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        for happening in happenings {
+            if kept.happenings.len() == RING_MAX {
+                kept.happenings.pop_front();
+                kept.first += 1;
+            }
+            kept.happenings.push_back(Arc::new(happening));
+        }
+        let newest = kept.first + kept.happenings.len() as u64 - 1;
+        drop(kept);
+        self.newest.send_replace(newest);
+    }
+
+    /// Drops all events. A watcher that had not seen them gets `missed`.
+    pub fn clear(&self) {
+        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        kept.first += kept.happenings.len() as u64;
+        kept.happenings.clear();
+    }
+
+    /// The number of the newest; numbers begin at 1.
+    #[must_use]
+    pub fn newest(&self) -> u64 {
+        *self.newest.borrow()
+    }
+
+    /// Waits for the next event with this name after that number, and returns it with its number.
+    pub async fn next_of(&self, event: &str, mut after: u64) -> (u64, serde_json::Value) {
+        let mut newest = self.newest.subscribe();
+        loop {
+            newest.mark_unchanged();
+            match self.next(after) {
+                Ok(Some((number, told))) if told.event == event => {
+                    return (number, json_of(&told));
+                }
+                Ok(Some((number, _))) => after = number,
+                Err(gone) => after = gone.resume_after,
+                // This can't fail, since the ring owns the sender.
+                Ok(None) => drop(newest.changed().await),
+            }
+        }
+    }
+
+    /// The number after which a watcher resumes, given the last id that it saw.
+    fn after(&self, last_id: Option<&str>) -> u64 {
+        match last_id {
+            None => self.newest(),
+            // An id from an earlier process leads to `missed`, and then to all kept events.
+            Some(id) => id
+                .split_once('.')
+                .filter(|(run, _)| *run == self.run)
+                .and_then(|(_, number)| number.parse().ok())
+                .unwrap_or(u64::MAX),
+        }
+    }
+
+    /// The event after this number, with its own number. Fails if that event is no longer kept.
+    fn next(&self, after: u64) -> Result<Option<(u64, Arc<Happening>)>, Gone> {
+        let kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        let newest = kept.first + kept.happenings.len() as u64 - 1;
+        if after > newest {
+            return Err(Gone { resume_after: kept.first - 1, count: None });
+        }
+        if after + 1 < kept.first {
+            return Err(Gone { resume_after: kept.first - 1, count: Some(kept.first - 1 - after) });
+        }
+        let place = usize::try_from(after + 1 - kept.first).expect("the ring is small");
+        Ok(kept.happenings.get(place).map(|told| (after + 1, Arc::clone(told))))
+    }
+}
+
+/// A watcher has missed events that are no longer kept.
+#[derive(Debug, PartialEq, Eq)]
+struct Gone {
+    resume_after: u64,
+    /// Unknown for ids of an earlier process.
+    count: Option<u64>,
+}
+
+pub struct Watcher {
+    ring: Arc<Ring>,
+    newest: watch::Receiver<u64>,
+    stopping: watch::Receiver<bool>,
+    after: u64,
+    _seat: OwnedSemaphorePermit,
+}
+
+impl Watcher {
+    /// A watcher of what comes after the event `last_id`, or from now on.
+    pub fn new(
+        ring: Arc<Ring>,
+        last_id: Option<&str>,
+        stopping: watch::Receiver<bool>,
+        seat: OwnedSemaphorePermit,
+    ) -> Self {
+        Self { newest: ring.newest.subscribe(), after: ring.after(last_id), ring, stopping, _seat: seat }
+    }
+
+    /// The next event; none once the node stops.
+    pub async fn next(&mut self) -> Option<Watched> {
+        loop {
+            self.newest.mark_unchanged();
+            match self.ring.next(self.after) {
+                Ok(Some((number, told))) => {
+                    self.after = number;
+                    let id = format!("{}.{number}", self.ring.run);
+                    return Some(Watched { id: Some(id), event: told.event, data: json_of(&told).to_string() });
+                }
+                Ok(None) => {}
+                Err(Gone { resume_after, count }) => {
+                    self.after = resume_after;
+                    let data = json!({ "event": "missed", "count": count });
+                    return Some(Watched { id: None, event: "missed", data: data.to_string() });
+                }
+            }
+            tokio::select! {
+                            changed = self.newest.changed() => changed.ok()?,
+            _ = self.stopping.wait_for(|stopping| *stopping) => return None,
+                        }
+        }
+    }
+}
+
+/// An event as a watcher receives it.
+pub struct Watched {
+    /// The id after which a watcher can resume. The event `missed` has none.
+    pub id: Option<String>,
+    /// Its name.
+    pub event: &'static str,
+    /// A JSON object.
+    pub data: String,
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{
+        sync::atomic::{AtomicU64, Ordering},
+        time::Duration,
+    };
+
+    use allod_protocol::model::time::Timestamp;
+
+    use super::*;
+
+    fn happening(event: &'static str) -> Happening {
+        Happening {
+            at: Timestamp::from_millis(0),
+            id: None,
+            event,
+            peer: Some("shop".to_owned()),
+            grant: None,
+            ask: None,
+            selectors: Vec::new(),
+            path: None,
+        }
+    }
+
+    #[test]
+    fn a_watcher_hears_each_once_and_in_order() {
+        let ring = Ring::new("a".to_owned());
+        ring.push([happening("granted")]);
+        let after = ring.after(None);
+        assert_eq!(ring.next(after).unwrap().map(|told| told.0), None);
+        ring.push([happening("revoked")]);
+        let (number, told) = ring.next(after).unwrap().unwrap();
+        assert_eq!((number, told.event), (2, "revoked"));
+        assert_eq!(json_of(&told).to_string(), r#"{"event":"revoked","at":"1970-01-01T00:00:00.000Z","peer":"shop"}"#);
+        assert!(ring.next(number).unwrap().is_none());
+    }
+
+    #[tokio::test]
+    async fn what_happens_just_as_a_watcher_found_nothing_new_wakes_it() {
+        const TIMES: u64 = 20_000;
+        let ring = Arc::new(Ring::new("a".to_owned()));
+        let (_stops, stopping) = watch::channel(false);
+        let seat = Arc::new(tokio::sync::Semaphore::new(1)).acquire_owned().await.unwrap();
+        let (newest, heard) = (ring.newest.subscribe(), Arc::new(AtomicU64::new(0)));
+        let mut watcher = Watcher { ring: Arc::clone(&ring), newest, stopping, after: 0, _seat: seat };
+        // The next happens as soon as the last was heard, which is when the watcher looks for it and then sleeps.
+        let seen = Arc::clone(&heard);
+        let happens = std::thread::spawn(move || {
+            for number in 0..TIMES {
+                while seen.load(Ordering::Acquire) < number {
+                    std::thread::yield_now();
+                }
+                ring.push([happening("used")]);
+            }
+        });
+        for number in 1..=TIMES {
+            let next = tokio::time::timeout(Duration::from_secs(10), watcher.next()).await;
+            assert!(next.is_ok_and(|event| event.is_some()), "it sleeps through number {number}");
+            heard.store(number, Ordering::Release);
+        }
+        happens.join().unwrap();
+    }
+
+    #[test]
+    fn one_that_comes_back_hears_what_it_missed_while_it_is_kept() {
+        let ring = Ring::new("a".to_owned());
+        for _ in 0..RING_MAX + 10 {
+            ring.push([happening("used")]);
+        }
+        assert_eq!(ring.next(ring.after(Some("a.500"))).unwrap().unwrap().0, 501);
+        assert_eq!(ring.next(ring.after(Some("a.3"))).err(), Some(Gone { resume_after: 10, count: Some(7) }));
+    }
+
+    #[test]
+    fn what_was_forgotten_is_missing_and_the_next_is_heard() {
+        let ring = Ring::new("a".to_owned());
+        ring.push([happening("granted")]);
+        ring.clear();
+        for last_id in ["a.0", "b.1"] {
+            let gone = ring.next(ring.after(Some(last_id))).err().unwrap();
+            assert!(ring.next(gone.resume_after).unwrap().is_none(), "{last_id}");
+        }
+        ring.push([happening("revoked")]);
+        assert_eq!(ring.next(1).unwrap().unwrap().1.event, "revoked");
+    }
+
+    #[test]
+    fn an_id_of_an_earlier_start_says_that_something_is_missing() {
+        let ring = Ring::new("b".to_owned());
+        for last_id in ["a.1", "b.7", "", "b.x"] {
+            let gone = ring.next(ring.after(Some(last_id))).err();
+            assert_eq!(gone, Some(Gone { resume_after: 0, count: None }), "{last_id}");
+        }
+    }
+}

@@ -1,0 +1,310 @@
+//! Fixtures for the daemon's tests: a scripted engine and temporary homes. The program's tests include this file too.
+
+#![allow(dead_code, reason = "each of the two crates uses a part")]
+
+use std::{
+    path::PathBuf,
+    sync::{Arc, Mutex},
+    time::Duration,
+};
+
+use allod_core::{
+    daemon::{
+        InitOptions, MakeOpener,
+        engine::{Machine, Opener},
+        init::init,
+    },
+    failure::Failure,
+};
+use allod_crypto::{Protection, Vault};
+use allod_platform::rng;
+use allod_protocol::{
+    engine::Step,
+    model::{
+        id::{Errand, RelationshipId},
+        refusal::Refusal,
+        time::{Now, Timestamp},
+    },
+    step::{
+        command::{
+            Answer, Command, Happening, ImportCounts, ImportedView, Listing, NodeKind, PeerState, PeerView, StatusView,
+            Ticket, VerifiedView, WrittenView,
+        },
+        effect::{Effect, Message},
+        event::Event,
+        store::{StoreFault, View},
+    },
+};
+use rand_core::CryptoRng;
+
+/// What the machine in the engine's place saw, and what it is to do.
+#[derive(Default)]
+pub struct Script {
+    pub events: Mutex<Vec<String>>,
+    pub wake_at: Mutex<Option<Timestamp>>,
+    /// Bytes that each `Set` writes, and its last step, if there are any.
+    pub write_bytes: Mutex<usize>,
+    /// What its last step meets.
+    pub closing: Mutex<Option<StoreFault>>,
+    /// What `Verify` finds wrong.
+    pub gap: Mutex<Option<&'static str>>,
+    /// Who is paired with it.
+    pub peers: Mutex<Vec<PeerView>>,
+}
+
+impl Script {
+    /// What it saw since it was asked last.
+    pub fn seen(&self) -> Vec<String> {
+        std::mem::take(&mut self.events.lock().unwrap())
+    }
+}
+
+/// Plays the engine: `Set` writes a row a field and tells watchers, a few others answer, the rest is `Done`.
+pub struct Puppet {
+    script: Arc<Script>,
+    vault: Vault,
+    writes: u64,
+    waiting: Vec<Ticket>,
+}
+
+/// The key under which the number of its latest `Set` stands.
+pub const LATEST: &[u8] = b"latest";
+
+/// The key under which the puppet's `number`th write stands.
+pub fn row_key(number: u64) -> Vec<u8> {
+    [b"w".as_slice(), &number.to_be_bytes()].concat()
+}
+
+impl Puppet {
+    pub fn new(script: Arc<Script>, vault: Vault) -> Self {
+        Self { script, vault, writes: 0, waiting: Vec::new() }
+    }
+
+    fn command(&mut self, ticket: Ticket, command: Command, now: Now, step: &mut Step) {
+        let outcome = match command {
+            Command::Set { items, .. } => {
+                let mut written = Vec::new();
+                for item in items {
+                    self.writes += 1;
+                    let bytes = vec![7; *self.script.write_bytes.lock().unwrap()];
+                    step.writes.put(row_key(self.writes), bytes);
+                    step.writes.put(LATEST.to_vec(), self.writes.to_be_bytes().to_vec());
+                    step.effects.push(Effect::Happened(Happening {
+                        at: now.wall,
+                        id: None,
+                        event: "field_changed",
+                        peer: None,
+                        grant: None,
+                        ask: None,
+                        selectors: Vec::new(),
+                        path: Some(item.path.to_string()),
+                    }));
+                    written.push(WrittenView { path: item.path, version: self.writes });
+                }
+                Ok(Answer::Written { written, told: Vec::new() })
+            }
+            Command::Status => Ok(Answer::Status(Box::new(StatusView {
+                name: "alice".to_owned(),
+                kind: NodeKind::Person,
+                peers_paired: self.script.peers.lock().unwrap().len() as u64,
+                peers_online: 0,
+                records: self.writes,
+                fields: self.writes,
+                grants_given: 0,
+                grants_held: 0,
+                due: 0,
+                older_than: Vec::new(),
+                addresses: Vec::new(),
+            }))),
+            Command::Import(page) => {
+                let records = page.items.len() as u64;
+                let counts = ImportCounts { records, new: records, ..ImportCounts::default() };
+                Ok(Answer::Imported(ImportedView { counts, ..ImportedView::default() }))
+            }
+            Command::Verify { .. } => {
+                let gaps: Vec<_> = self.script.gap.lock().unwrap().iter().map(|gap| (*gap, Vec::new())).collect();
+                Ok(Answer::Verified(VerifiedView { ok: gaps.is_empty(), entries: 0, gaps, heads: Vec::new() }))
+            }
+            Command::Peers => Ok(Answer::Peers(self.script.peers.lock().unwrap().clone())),
+            Command::List { .. } => Ok(Answer::Records(Listing { items: Vec::new(), next: None })),
+            Command::Peer { name } => Err(Refusal::NoPeer { name, nearest: String::new() }),
+            Command::Sync { .. } => {
+                step.effects
+                    .push(Effect::Dial { errand: Errand(5), addresses: vec!["/ip4/192.0.2.1/tcp/1".to_owned()] });
+                Ok(Answer::Done)
+            }
+            Command::Remove { .. } => {
+                self.vault.begin_rotation(1, &mut rng()).expect("one rotation a test");
+                step.effects.push(Effect::ReplaceVault);
+                Ok(Answer::Removed { removed: 1, told: Vec::new() })
+            }
+            Command::AwaitPairing { .. } => {
+                self.waiting.push(ticket);
+                return;
+            }
+            Command::CancelInvitations => panic!("a step that fails"),
+            _ => Ok(Answer::Done),
+        };
+        step.effects.push(Effect::Reply { ticket, outcome });
+    }
+}
+
+impl Machine for Puppet {
+    fn handle(
+        &mut self,
+        event: Event,
+        now: Now,
+        _rng: &mut dyn CryptoRng,
+        view: &dyn View,
+    ) -> Result<Step, StoreFault> {
+        let mut step = Step::default();
+        // What was written before, in the same batch or not, must be seen.
+        if self.writes > 0 {
+            assert!(view.get(&row_key(self.writes))?.is_some(), "a write is not seen by the next step");
+        }
+        let seen = match &event {
+            Event::Command { command, .. } => {
+                let name = format!("{command:?}");
+                name.split([' ', '{', '(']).next().unwrap().to_owned()
+            }
+            other => format!("{other:?}"),
+        };
+        self.script.events.lock().unwrap().push(seen);
+        match event {
+            Event::Command { ticket, command } => self.command(ticket, command, now, &mut step),
+            Event::Closing => {
+                if let Some(fault) = self.script.closing.lock().unwrap().take() {
+                    return Err(fault);
+                }
+                let bytes = *self.script.write_bytes.lock().unwrap();
+                if bytes > 0 {
+                    self.writes += 1;
+                    step.writes.put(row_key(self.writes), vec![7; bytes]);
+                }
+            }
+            Event::Tick => *self.script.wake_at.lock().unwrap() = None,
+            Event::Request { exchange, bytes, .. } => {
+                self.writes += 1;
+                step.writes.put(row_key(self.writes), bytes);
+                step.effects.push(Effect::Answer { exchange, message: Message::Bytes(row_key(self.writes)) });
+            }
+            _ => {}
+        }
+        Ok(step)
+    }
+
+    /// The row that the message names: it must be committed by the time that it is sent.
+    fn message_bytes(
+        &mut self,
+        message: Message,
+        _now: Now,
+        _rng: &mut dyn CryptoRng,
+        view: &dyn View,
+    ) -> Result<Option<Vec<u8>>, StoreFault> {
+        match message {
+            Message::Bytes(key) => Ok(view.get(&key)?),
+            _ => Ok(None),
+        }
+    }
+
+    fn wake_in(&self, now: Now) -> Option<Duration> {
+        self.script.wake_at.lock().unwrap().map(|at| at.since(now.wall))
+    }
+
+    fn vault(&mut self) -> &mut Vault {
+        &mut self.vault
+    }
+}
+
+/// A connected peer.
+pub fn peer(name: &str, state: PeerState) -> PeerView {
+    PeerView {
+        id: RelationshipId::from_bytes([7; 16]),
+        peer: name.to_owned(),
+        kind: None,
+        calls_itself: name.to_owned(),
+        account: None,
+        self_named: false,
+        domain: None,
+        since: Timestamp::from_millis(0),
+        online: true,
+        last_seen: None,
+        lease_until: None,
+        theirs_seq: 0,
+        mine_seq: 0,
+        queued: 0,
+        due: 0,
+        state,
+        suspended: state == PeerState::Restored,
+        knows_newer: false,
+        needs_letters: false,
+        doubts: Vec::new(),
+        addresses: Vec::new(),
+        told_addresses: Vec::new(),
+        last_problem: None,
+        concerns: Vec::new(),
+        untold: None,
+    }
+}
+
+/// Opens a puppet.
+pub fn opener(script: &Arc<Script>) -> Opener {
+    make_opener(script)(Vault::create(Protection::None, &mut rng()).0)
+}
+
+/// Makes openers of puppets.
+pub fn make_opener(script: &Arc<Script>) -> MakeOpener {
+    let script = Arc::clone(script);
+    Arc::new(move |vault| {
+        let script = Arc::clone(&script);
+        Box::new(move |_, _, _| {
+            let machine: Box<dyn Machine> = Box::new(Puppet::new(script, vault));
+            Ok((machine, Step::default()))
+        })
+    })
+}
+
+/// A home in a directory that goes away.
+pub struct TestHome {
+    pub outside: tempfile::TempDir,
+    pub phrase: String,
+}
+
+impl TestHome {
+    /// A new home with this passphrase, or without any.
+    pub fn new(passphrase: Option<&str>) -> Self {
+        let outside = tempfile::tempdir().unwrap();
+        let options = InitOptions {
+            home: outside.path().join("home"),
+            name: "alice".to_owned(),
+            kind: NodeKind::Person,
+            passphrase: passphrase.map(|text| text.to_owned().into()),
+        };
+        let mut phrase = String::new();
+        let shown = init(options, |made| {
+            phrase = made.phrase.to_string();
+            Ok::<(), Failure>(())
+        });
+        shown.unwrap();
+        Self { phrase, outside }
+    }
+
+    pub fn dir(&self) -> PathBuf {
+        self.outside.path().join("home")
+    }
+
+    pub fn socket(&self) -> PathBuf {
+        self.dir().join(allod_core::daemon::SOCKET)
+    }
+}
+
+/// What comes of it once nobody has the home's lock. A child of another test has it for an instant, as all our open files, until it has
+/// become another program.
+pub fn past_the_lock<T>(attempt: impl FnMut() -> Result<T, Failure>) -> Result<T, Failure> {
+    const TRIES: usize = 100_000;
+    let mut outcomes = std::iter::repeat_with(attempt).take(TRIES);
+    let is_over = |outcome: &Result<T, Failure>| {
+        outcome.as_ref().err().is_none_or(|failure| failure.id != "node-already-running")
+    };
+    outcomes.find(is_over).expect("nobody keeps the lock")
+}

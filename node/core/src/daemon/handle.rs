@@ -1,0 +1,114 @@
+//! The handle through which callers reach the engine's thread, and the orders that it carries.
+
+use std::fs::File;
+
+use allod_protocol::{
+    model::refusal::Refusal,
+    step::{
+        command::{Answer, Command},
+        store::StoreFault,
+    },
+};
+use tokio::sync::{
+    mpsc::{self, error::TrySendError},
+    oneshot,
+};
+use zeroize::Zeroizing;
+
+use super::{backup::Made, engine::Opener};
+use crate::{
+    config::Settings,
+    failure::{Failure, NodeRefusal},
+};
+
+/// The channel on which a caller waits for the outcome of its order.
+pub type Reply<T> = oneshot::Sender<Result<T, Failure>>;
+
+/// A request to the engine's thread.
+pub enum Order {
+    /// Hands a command to the engine.
+    Command { command: Command, told: Reply<Answer> },
+    /// Drops the engine with its keys and closes all links.
+    Lock { done: Reply<()> },
+    /// Starts an engine, unless one runs.
+    Unlock { open: Opener, done: Reply<()> },
+    /// Changes the passphrase, durably.
+    Protect { passphrase: Option<Zeroizing<String>>, done: Reply<()> },
+    /// Reports the store's state.
+    Store { told: oneshot::Sender<StoreState> },
+    /// Reads and verifies the whole store.
+    CheckStore { told: oneshot::Sender<Result<(), StoreFault>> },
+    /// Writes a backup into this file, which is empty.
+    Backup { file: File, settings: Settings, told: Reply<Made> },
+    /// Finishes the current batch and ends the thread. `done` fires when the store is closed.
+    Stop { done: oneshot::Sender<()> },
+}
+
+/// The store as `status` shows it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StoreState {
+    pub engine: &'static str,
+    pub size_bytes: u64,
+    pub locked: bool,
+}
+
+/// The sending end of the engine's queue.
+#[derive(Clone)]
+pub struct EngineHandle(pub(super) mpsc::Sender<Order>);
+
+impl EngineHandle {
+    /// Runs a command. If the queue is full, it is refused as busy instead of waiting.
+    pub async fn ask(&self, command: Command) -> Result<Answer, Failure> {
+        let (told, answer) = oneshot::channel();
+        self.0.try_send(Order::Command { command, told }).map_err(|error| match error {
+            TrySendError::Full(_) => Failure::from(Refusal::Busy {}),
+            TrySendError::Closed(_) => NodeRefusal::Stopping {}.into(),
+        })?;
+        answer.await.unwrap_or_else(|_| Err(NodeRefusal::Stopping {}.into()))
+    }
+
+    /// Locks the node, and returns when the keys are wiped.
+    pub async fn lock(&self) -> Result<(), Failure> {
+        self.try_tell(|done| Order::Lock { done }).await
+    }
+
+    /// Unlocks the node, and returns when the engine runs.
+    pub async fn unlock(&self, open: Opener) -> Result<(), Failure> {
+        self.try_tell(|done| Order::Unlock { open, done }).await
+    }
+
+    /// Changes the passphrase. Fails while the node is locked.
+    pub async fn protect(&self, passphrase: Option<Zeroizing<String>>) -> Result<(), Failure> {
+        self.try_tell(|done| Order::Protect { passphrase, done }).await
+    }
+
+    /// The store's state. `None` if the thread is gone.
+    pub async fn store(&self) -> Option<StoreState> {
+        self.tell(|told| Order::Store { told }).await
+    }
+
+    /// Reads the whole store once. `None` if the thread is gone.
+    pub async fn check_store(&self) -> Option<Result<(), StoreFault>> {
+        self.tell(|told| Order::CheckStore { told }).await
+    }
+
+    /// Writes a backup into an empty file, between two steps. Fails while the node is locked.
+    pub async fn backup(&self, file: File, settings: Settings) -> Result<Made, Failure> {
+        self.try_tell(|told| Order::Backup { file, settings, told }).await
+    }
+
+    /// Ends the thread; returns when its store is closed.
+    pub async fn stop(&self) {
+        let _ = self.tell(|done| Order::Stop { done }).await;
+    }
+
+    async fn try_tell<T>(&self, order: impl FnOnce(Reply<T>) -> Order) -> Result<T, Failure> {
+        self.tell(order).await.unwrap_or_else(|| Err(NodeRefusal::Stopping {}.into()))
+    }
+
+    async fn tell<T>(&self, order: impl FnOnce(oneshot::Sender<T>) -> Order) -> Option<T> {
+        let (told, answer) = oneshot::channel();
+        self.0.send(order(told)).await.ok()?;
+        answer.await.ok()
+    }
+}

@@ -1,0 +1,20 @@
+//! Keeps a home's passphrase in the desktop's keyring, under the id of its node.
+
+use std::path::Path;
+
+use allod_platform::desktop::keyring;
+use zeroize::Zeroizing;
+
+use crate::config::Settings;
+
+/// Keeps a passphrase, or with `None` removes it. Returns whether that was done. It blocks.
+#[must_use]
+pub fn set(home: &Path, passphrase: Option<&str>) -> bool {
+    Settings::load(home).is_ok_and(|settings| keyring::set(&settings.node, passphrase))
+}
+
+/// Returns the passphrase that is kept. It blocks.
+#[must_use]
+pub fn get(home: &Path) -> Option<Zeroizing<String>> {
+    keyring::get(&Settings::load(home).ok()?.node)
+}

@@ -1,0 +1,275 @@
+//! The running node as its callers see it: the engine's handle, the vault file, the network and the settings.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
+};
+
+use allod_crypto::Vault;
+use allod_network::{NetworkCommand, only_here, ports};
+use allod_platform::rng;
+use allod_protocol::model::refusal::Refusal;
+use tokio::sync::{Mutex, mpsc, oneshot, watch};
+use zeroize::Zeroizing;
+
+use super::{
+    LISTENING_WITHIN,
+    backup::{Made, no_file},
+    bridge::Listening,
+    clock::Clock,
+    engine::MakeOpener,
+    event_buffer::Ring,
+    gate::{Gate, fingerprint},
+    handle::EngineHandle,
+    not_listening, passphrase, vault_file,
+    vault_file::{Key, VaultFile},
+};
+use crate::{
+    config::{KindWord, Settings, port_of},
+    failure::{Failure, NodeRefusal},
+};
+
+/// A running node.
+pub struct Node {
+    pub home: PathBuf,
+    pub settings: Settings,
+    pub clock: Clock,
+    pub listening: Listening,
+    pub network: mpsc::Sender<NetworkCommand>,
+    pub engine: EngineHandle,
+    pub gate: Arc<Gate>,
+    pub ring: Arc<Ring>,
+    pub vault_file: Arc<VaultFile>,
+    pub make_opener: MakeOpener,
+    pub stages: Stages,
+    /// Whether the store was created during a locked start, before the vault could say whether one had existed.
+    pub store_is_new: AtomicBool,
+    /// Serialises locking, unlocking and passphrase changes.
+    pub turn: Mutex<()>,
+}
+
+/// The progress of a shutdown.
+#[derive(Default)]
+pub struct Stages {
+    /// A caller has asked the node to stop.
+    pub asked: watch::Sender<bool>,
+    /// The outcome, once the store and the links are closed.
+    pub engine_stopped: watch::Sender<Option<Result<(), Failure>>>,
+    /// The control socket takes no more callers.
+    pub closing: watch::Sender<bool>,
+}
+
+/// Waits until a stage is reached or its sender is dropped.
+pub async fn reached(mut stage: watch::Receiver<bool>) {
+    let _ = stage.wait_for(|reached| *reached).await;
+}
+
+impl Node {
+    /// The home.
+    #[must_use]
+    pub fn home(&self) -> &Path {
+        &self.home
+    }
+
+    /// The settings that the node was started with.
+    #[must_use]
+    pub fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
+    /// Its clocks.
+    #[must_use]
+    pub fn clock(&self) -> Clock {
+        self.clock
+    }
+
+    /// The addresses that it listens on.
+    #[must_use]
+    pub fn listening(&self) -> Vec<String> {
+        self.listening.get()
+    }
+
+    /// The addresses that it tells others in place of those, if any.
+    #[must_use]
+    pub fn announced(&self) -> &[String] {
+        self.listening.announced()
+    }
+
+    /// The way to the engine.
+    #[must_use]
+    pub fn engine(&self) -> &EngineHandle {
+        &self.engine
+    }
+
+    /// Whether callers must give the passphrase.
+    #[must_use]
+    pub fn gate(&self) -> &Gate {
+        &self.gate
+    }
+
+    /// The vault's file.
+    #[must_use]
+    pub fn vault_file(&self) -> &VaultFile {
+        &self.vault_file
+    }
+
+    /// What happened of late.
+    #[must_use]
+    pub fn ring(&self) -> Arc<Ring> {
+        Arc::clone(&self.ring)
+    }
+
+    /// Becomes true when the control socket closes.
+    #[must_use]
+    pub fn stopping(&self) -> watch::Receiver<bool> {
+        self.stages.closing.subscribe()
+    }
+
+    /// Asks the node to stop, and returns when its store is closed. Fails if the shutdown was not clean.
+    pub async fn stop(&self) -> Result<(), Failure> {
+        self.stages.asked.send_replace(true);
+        let mut stopped = self.stages.engine_stopped.subscribe();
+        let stopped = stopped.wait_for(Option::is_some).await;
+        stopped.map_or(Ok(()), |stopped| stopped.clone().unwrap_or(Ok(())))
+    }
+
+    /// Wipes all keys from memory.
+    pub async fn lock(&self) -> Result<(), Failure> {
+        let _turn = self.turn.lock().await;
+        self.engine.lock().await
+    }
+
+    /// Opens the vault and starts the engine, unless it runs. A wrong key is refused even then.
+    pub async fn unlock(&self, key: Key) -> Result<(), Failure> {
+        let _turn = self.turn.lock().await;
+        let mut vault = self.open(key).await?;
+        if self.store_is_new.load(Ordering::Relaxed) {
+            vault = self.confirm_store(vault).await?;
+        }
+        let opened = fingerprint(&vault);
+        self.engine.unlock((self.make_opener)(vault)).await?;
+        self.gate.vault.get_or_init(|| opened);
+        Ok(())
+    }
+
+    /// Checks that this is the passphrase of the vault that the engine was opened with.
+    pub async fn check_passphrase(&self, passphrase: Zeroizing<String>) -> Result<(), Failure> {
+        let _turn = self.gate.checking.lock().await;
+        // Before the first unlocking, nothing says that the file is this home's.
+        self.gate.vault.get().ok_or(Refusal::Locked {})?;
+        self.open(Key::Passphrase(passphrase)).await.map(drop)
+    }
+
+    /// Changes how the vault opens; `None` leaves it open to whoever reads its file.
+    pub async fn change_passphrase(&self, old: Key, new: Option<Zeroizing<String>>) -> Result<(), Failure> {
+        let _turn = self.turn.lock().await;
+        let new = new.map(passphrase::checked).transpose()?;
+        let mut vault = self.open(old).await?;
+        if new.is_none() && self.gate.is_closed() {
+            return Err(NodeRefusal::AgentKeepsPassphrase {}.into());
+        }
+        let locked = self.engine.store().await.ok_or(NodeRefusal::Stopping {})?.locked;
+        if !locked {
+            // The running engine must make the change, or its next write of the vault would undo it.
+            return self.engine.protect(new).await;
+        }
+        let file = Arc::clone(&self.vault_file);
+        blocking(move || {
+            let mut rng = rng();
+            vault_file::protect(&mut vault, new.as_ref(), &mut rng);
+            file.replace(&vault, &mut rng)
+        })
+        .await
+    }
+
+    /// Whether others can reach this node from their machines.
+    #[must_use]
+    pub fn is_reachable(&self) -> bool {
+        !only_here(&self.listening.told())
+    }
+
+    /// Listens on all interfaces, now and after restarts, and returns the addresses. After a failure the setting may already be saved.
+    pub async fn let_others_reach(&self) -> Result<Vec<String>, Failure> {
+        let _turn = self.turn.lock().await;
+        if !self.is_reachable() {
+            if Settings::load(&self.home)?.is_for_here() {
+                let own = port_of(&self.listening.get()).filter(|_| self.settings.kind == KindWord::Vendor);
+                Settings::let_others_reach(&self.home, own.unwrap_or_else(|| ports::free(&mut rng())))?;
+            }
+            let (done, listens) = oneshot::channel();
+            let command = NetworkCommand::Listen { addresses: Settings::load(&self.home)?.listens(), done };
+            self.network.send(command).await.map_err(|_| NodeRefusal::Stopping {})?;
+            listens
+                .await
+                .map_err(|_| NodeRefusal::Stopping {})?
+                .map_err(|error| not_listening(error, self.settings.kind))?;
+            // An invitation names one address of each kind.
+            let reaches = |addresses: &[String], kind: &str| {
+                addresses.iter().any(|address| address.contains(kind) && !only_here(std::slice::from_ref(address)))
+            };
+            let both = |addresses: &[String]| reaches(addresses, "/tcp/") && reaches(addresses, "/quic-v1");
+            self.listening.until(both, LISTENING_WITHIN).await;
+        }
+        Ok(self.listening.get())
+    }
+
+    /// Allows dialling these addresses even if they are on this machine, because the user typed them.
+    pub async fn expect(&self, addresses: Vec<String>) {
+        // Err: the node is stopping, and nobody is dialled.
+        let _ = self.network.send(NetworkCommand::Expect { addresses }).await;
+    }
+
+    /// Makes a backup in an anonymous file.
+    pub async fn backup(&self) -> Result<Made, Failure> {
+        let home = self.home.clone();
+        let file = blocking(move || tempfile::tempfile_in(&home).map_err(|error| no_file(&home, &error))).await?;
+        // The owner may have edited the settings since the start.
+        let settings = Settings::load(&self.home).unwrap_or_else(|_| self.settings.clone());
+        self.engine.backup(file, settings).await
+    }
+
+    /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise race with the next request.
+    pub async fn to_its_end<T, F>(self: &Arc<Self>, work: impl FnOnce(Arc<Self>) -> F) -> Result<T, Failure>
+    where
+        T: Send + 'static,
+        F: Future<Output = Result<T, Failure>> + Send + 'static,
+    {
+        tokio::spawn(work(Arc::clone(self))).await.unwrap_or_else(|_| Err(task_failed()))
+    }
+
+    /// A start without a key can't tell a new store from one that is lost; the vault can.
+    async fn confirm_store(&self, mut vault: Vault) -> Result<Vault, Failure> {
+        if vault.store_created() {
+            return Err(NodeRefusal::StoreDamaged { detail: "it is missing".to_owned() }.into());
+        }
+        vault.set_store_created();
+        let file = Arc::clone(&self.vault_file);
+        let vault = blocking(move || file.replace(&vault, &mut rng()).map(|()| vault)).await?;
+        self.store_is_new.store(false, Ordering::Relaxed);
+        Ok(vault)
+    }
+
+    async fn open(&self, key: Key) -> Result<Vault, Failure> {
+        let file = Arc::clone(&self.vault_file);
+        let vault = blocking(move || file.open(&key)).await?;
+        // Any program of this user can put a vault there whose passphrase it knows.
+        if self.gate.vault.get().is_some_and(|ours| *ours != fingerprint(&vault)) {
+            return Err(NodeRefusal::VaultSwapped {}.into());
+        }
+        Ok(vault)
+    }
+}
+
+/// Runs slow work on the blocking thread pool.
+pub async fn blocking<T: Send + 'static>(
+    work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
+) -> Result<T, Failure> {
+    tokio::task::spawn_blocking(work).await.unwrap_or_else(|_| Err(task_failed()))
+}
+
+fn task_failed() -> Failure {
+    NodeRefusal::Internal { what: "a task of the node failed".to_owned() }.into()
+}

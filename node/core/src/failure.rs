@@ -1,0 +1,231 @@
+//! Why the node could not do something, in one type for the API, the command line and the log.
+//!
+//! The engine refuses with a [`Refusal`]. Errors outside it, such as those of files, passphrases and malformed requests, are a
+//! [`NodeRefusal`]. Each has a code for programs, its facts, and the id of the message that explains it.
+
+mod import;
+
+use allod_crypto::PhraseError;
+use allod_protocol::model::refusal::{Code, Fact, Refusal};
+
+allod_protocol::refusals! {
+    /// A refusal by the program around the engine.
+    NodeRefusal:
+
+    // The home, and starting a node.
+    NoHome { home: Text } = "node-no-home", NotFound;
+    HomeExists { home: Text } = "node-home-exists", AlreadyExists;
+    HomeNotEmpty { home: Text } = "node-home-not-empty", Conflict;
+    /// Creating this home was interrupted.
+    HomeHalfMade { home: Text } = "node-home-half-made", Conflict;
+    HomeOpenToOthers { path: Text, mode: Text } = "node-home-open-to-others", Failed;
+    /// `owner` is that user's number.
+    HomeOfAnother { home: Text, owner: Number } = "node-home-of-another", Failed;
+    HomeNewer { version: Number } = "node-home-newer", Failed;
+    HomeIo { path: Text, detail: Text } = "node-home-io", Failed;
+    /// The home or its store was moved while the node ran.
+    HomeMoved { home: Text } = "node-home-moved", Failed;
+    /// The limit on open files is too low.
+    TooFewFiles { allowed: Number, least: Number } = "node-too-few-files", Failed;
+    AlreadyRunning { process: Text } = "node-already-running", Conflict;
+    BadSettings { path: Text, why: Text } = "node-bad-settings", Usage;
+    /// The settings are missing, although the vault exists.
+    SettingsGone { path: Text } = "node-settings-gone", Damaged;
+    SocketPathTooLong { path: Text, most: Number } = "node-socket-path-too-long", Usage;
+    /// The secrets of connections would be written to a file.
+    SecretsWouldBeLogged { } = "node-secrets-would-be-logged", Failed;
+    BadListen { address: Text } = "node-bad-listen", Usage;
+    /// `listen` is the same address with a free port.
+    PortTaken { port: Number, listen: Text } = "node-port-taken", Conflict;
+    /// A company's port is taken. No other is proposed, since its customers would not find it there.
+    OwnPortTaken { port: Number } = "node-own-port-taken", Conflict;
+    BadAnnounce { address: Text } = "node-bad-announce", Usage;
+    TooManyAnnounced { most: Number } = "node-too-many-announced", Usage;
+    NetworkFailed { why: Text } = "node-network-failed", Failed;
+
+    // The vault.
+    NoVault { home: Text } = "node-no-vault", Damaged;
+    VaultDamaged { } = "node-vault-damaged", Damaged;
+    VaultNewer { version: Number } = "node-vault-newer", Failed;
+    WrongPassphrase { } = "node-wrong-passphrase", Locked;
+    WrongPhrase { } = "node-wrong-phrase", Locked;
+    /// The words are not a recovery phrase of any home.
+    BadPhrase { fault: Text, number: Number } = "node-bad-phrase", Invalid;
+    /// There is no terminal to ask at and no file to read.
+    NoPassphrase { } = "node-no-passphrase", Locked;
+    PassphraseFile { path: Text, detail: Text } = "node-passphrase-file", Locked;
+    /// `fault` is `empty`, `long` or `lines`.
+    BadPassphrase { fault: Text, most: Number } = "node-bad-passphrase", Usage;
+    NoPassphraseSet { } = "node-no-passphrase-set", Conflict;
+    TooLittleMemory { kib: Number } = "node-too-little-memory", Failed;
+
+    // The node and its store.
+    BadName { most: Number } = "node-bad-name", Usage;
+    ClockBefore1970 { } = "node-clock-before-1970", Failed;
+    /// The settings name another engine than the one that keeps this home's store.
+    OtherStore { path: Text, wanted: Text, found: Text } = "node-other-store", Usage;
+    StoreDamaged { detail: Text } = "node-store-damaged", Damaged;
+    StoreIo { detail: Text } = "node-store-io", Failed;
+    /// The store failed after the engine had handled the command. `cause` is `full` or `other`.
+    OutcomeUnknown { cause: Text } = "node-outcome-unknown", Failed;
+    NoRoomToStart { } = "node-no-room-to-start", Failed;
+    StoppedFull { } = "node-stopped-full", Failed;
+    Stopping { } = "node-stopping", Failed;
+    EngineFault { detail: Text } = "node-engine-fault", Failed;
+
+    // Requests.
+    NoRoute { path: Text } = "node-no-route", NotFound;
+    NoMethod { path: Text } = "node-no-method", Usage;
+    BadBody { why: Text } = "node-bad-body", Usage;
+    BadParameter { name: Text, why: Text } = "node-bad-parameter", Usage;
+    BodyTooLarge { most: Number } = "node-body-too-large", TooLarge;
+    TooSlow { seconds: Number } = "node-too-slow", Failed;
+    TooManyWatchers { most: Number } = "node-too-many-watchers", Conflict;
+
+    // Assistants and other callers.
+    /// The request needs the passphrase, because an assistant is connected.
+    AgentGate { } = "node-agent-gate", Locked;
+    /// This and the next two: an assistant could open the vault by itself.
+    AgentUnprotected { } = "node-agent-unprotected", Conflict;
+    AgentFile { } = "node-agent-file", Conflict;
+    AgentKeyring { } = "node-agent-keyring", Conflict;
+    /// The place where a model runs is empty or too long.
+    AgentWhere { most: Number } = "node-agent-where", Usage;
+    /// The passphrase can't be removed while an assistant is connected.
+    AgentKeepsPassphrase { } = "node-agent-keeps-passphrase", Conflict;
+    /// The vault's file is another home's.
+    VaultSwapped { } = "node-vault-swapped", Damaged;
+    /// Someone other than the node's owner called.
+    OtherUser { } = "node-other-user", Declined;
+
+    // Queries.
+    BadQuery { why: Text } = "node-bad-query", Usage;
+    QueryOnlyReads { } = "node-query-only-reads", Usage;
+    /// A query ran out of time or memory.
+    QueryTooLarge { } = "node-query-too-large", TooLarge;
+    /// No payment names this payee.
+    NeverPaid { name: Text } = "node-never-paid", NotFound;
+    BadTime { text: Text } = "node-bad-time", Usage;
+
+    // Imports.
+    ImportTooLarge { bytes: Number, most: Number } = "node-import-too-large", Invalid;
+    ImportTooManyRecords { most: Number } = "node-import-too-many-records", Invalid;
+    ImportItemTooLarge { item: Number, most: Number } = "node-import-item-too-large", Invalid;
+    ImportTooManyColumns { columns: Number, most: Number } = "node-import-too-many-columns", Invalid;
+    /// `looks_like` is a word for the type of the file.
+    ImportUnknown { looks_like: Text } = "node-import-unknown", Invalid;
+    ImportNeedsKind { format: Text } = "node-import-needs-kind", Invalid;
+    ImportNoHeader { line: Number, cell: Text } = "node-import-no-header", Invalid;
+    /// A table that cannot be read without a guess. `topic` is the first thing that is unsure.
+    ImportUnsure { topic: Text } = "node-import-unsure", Usage;
+    ImportNoColumn { column: Text } = "node-import-no-column", Invalid;
+    ImportBadMap { why: Text } = "node-import-bad-map", Usage;
+    ImportBroken { line: Number, column: Number, fault: Text } = "node-import-broken", Invalid;
+    ImportNewer { version: Text } = "node-import-newer", Invalid;
+    /// `skip` is empty, or the reason why the first item was left out. Its facts are added to these.
+    ImportNothing { looks_like: Text, skip: Text } = "node-import-nothing", Invalid;
+    /// The disk became full between two pages of an import.
+    ImportCutShort { } = "node-import-cut-short", Failed;
+    /// A company's file names its own records, or holds a reserved kind.
+    ImportForeignExport { } = "node-import-foreign-export", Invalid;
+    /// A company's file holds records that a loan would pass on.
+    ImportWouldLeave { } = "node-import-would-leave", Invalid;
+    /// `cause` is a word of [`allod_platform::sandbox::Stopped`]. `file` may be empty.
+    FileStopped { file: Text, cause: Text } = "node-file-stopped", Invalid;
+    /// The system would not start or confine the process that reads files.
+    ReaderNotStarted { } = "node-reader-not-started", Failed;
+    NoOwnCard { cards: Number } = "node-no-own-card", Invalid;
+    SeveralOwnCards { fits: Text } = "node-several-own-cards", Invalid;
+    NoFolder { folder: Text } = "node-no-folder", NotFound;
+    NotCollected { folder: Text } = "node-not-collected", NotFound;
+    NotGivenUp { file: Text } = "node-not-given-up", NotFound;
+    TooManyFolders { most: Number } = "node-too-many-folders", Conflict;
+
+    // The register of companies.
+    NoCompany { name: Text } = "node-no-company", NotFound;
+    /// `sort` is `both` for a company and a peer that were not merged, or `peers`. The others are ids to type instead.
+    SeveralCompanies { name: Text, peer: Text, other: Text, fits: Text, sort: Text } = "node-several-companies", Usage;
+    SameCompany { name: Text } = "node-same-company", Conflict;
+    /// A person or an assistant can't be merged.
+    MergesNoCompany { name: Text } = "node-merges-no-company", Usage;
+    NotMerged { name: Text } = "node-not-merged", Conflict;
+    /// `what` is `name`, `thing`, `email`, `address` or `web`.
+    BadCompanyDetail { what: Text } = "node-bad-company-detail", Usage;
+    /// A company stays in the register while its relationship runs.
+    CompanyConnected { name: Text } = "node-company-connected", Conflict;
+    /// `fault` is a word of [`crate::http_client::WebError`].
+    ListNotFetched { from: Text, fault: Text } = "node-list-not-fetched", Unreachable;
+    /// The file is neither of the two public lists.
+    NotAList { from: Text } = "node-not-a-list", Invalid;
+
+    // Backups.
+    BackupUnderWay { } = "node-backup-under-way", Conflict;
+    BackupNoRoom { home: Text } = "node-backup-no-room", Failed;
+    NoBackup { path: Text } = "node-no-backup", Invalid;
+    BackupNewer { path: Text, version: Number } = "node-backup-newer", Failed;
+    BackupDamaged { path: Text } = "node-backup-damaged", Damaged;
+    BackupWrongPhrase { path: Text } = "node-backup-wrong-phrase", Locked;
+    BackupUnread { path: Text, detail: Text } = "node-backup-unread", Failed;
+
+    Internal { what: Text } = "node-internal", Failed;
+}
+
+impl NodeRefusal {
+    /// The refusal for words that are no recovery phrase.
+    #[must_use]
+    pub fn bad_phrase(error: PhraseError) -> Self {
+        let (fault, number) = match error {
+            PhraseError::WordCount { found } => ("word-count", found as u64),
+            PhraseError::UnknownWord { position } => ("unknown-word", position as u64),
+            PhraseError::Checksum => ("checksum", 0),
+            PhraseError::TooLong => ("too-long", 0),
+        };
+        Self::BadPhrase { fault: fault.to_owned(), number }
+    }
+}
+
+/// What went wrong, ready to be shown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failure {
+    /// Its key in the message catalogues.
+    pub id: &'static str,
+    pub code: Code,
+    pub facts: Vec<(&'static str, Fact)>,
+    /// How a table was understood, as JSON, if it was refused for a guess.
+    pub table: Option<Box<serde_json::Value>>,
+}
+
+impl Failure {
+    /// A file or directory of the home could not be read or written.
+    #[must_use]
+    pub fn io(path: &std::path::Path, error: &dyn std::fmt::Display) -> Self {
+        NodeRefusal::HomeIo { path: path.display().to_string(), detail: error.to_string() }.into()
+    }
+}
+
+impl From<Refusal> for Failure {
+    fn from(refusal: Refusal) -> Self {
+        Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts(), table: None }
+    }
+}
+
+impl From<NodeRefusal> for Failure {
+    fn from(refusal: NodeRefusal) -> Self {
+        Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts(), table: None }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_id_of_the_node_is_an_id_of_the_engine_or_used_twice() {
+        let mut ids: Vec<_> = NodeRefusal::CASES.iter().chain(Refusal::CASES).map(|case| case.0).collect();
+        let count = ids.len();
+        ids.sort_unstable();
+        ids.dedup();
+        assert_eq!(ids.len(), count);
+        assert!(NodeRefusal::CASES.iter().all(|case| case.0.starts_with("node-")));
+    }
+}

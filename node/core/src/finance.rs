@@ -1,0 +1,266 @@
+//! Payments and meter readings in the form that sums need. They are read from the search index, and cached and dropped with it.
+//!
+//! Spending is what went out, less refunds. Money that stays with its owner is none: see `transfers`. All of this is
+//! guessed from labels, so what is left out is kept with its reason, to be shown.
+
+pub mod contracts;
+mod label;
+mod movement;
+mod owner;
+pub mod readings;
+mod refunds;
+pub mod row;
+#[cfg(test)]
+mod tests;
+mod transfers;
+
+use std::{
+    collections::{BTreeSet, HashMap},
+    sync::{Arc, LazyLock},
+};
+
+use allod_formats::{
+    payee,
+    payee::{Payee, means::Dealings, merged, merged::Merged},
+};
+use allod_protocol::sharing::gift::SOURCE_PREFIX;
+use jiff::{civil::Date, tz::TimeZone};
+use rust_decimal::Decimal;
+use serde::Deserialize;
+
+use self::{
+    contracts::Contract,
+    movement::{Movement, Movements, Role},
+    owner::Owner,
+    readings::Usage,
+    row::Row,
+};
+
+/// The kinds that the books are made of.
+pub const KINDS: [&str; 7] = ["transaction", "consumption", "steps", "contact", "account", "request", "company"];
+/// Larger amounts are left out, so that no sum can overflow.
+const AMOUNT_MAX: i64 = 1_000_000_000_000_000;
+/// The category of a card's repayment, where the card's own payments are not here.
+pub const CARD: &str = "card";
+/// Why a payment is left out: it went to the person's own account, it repaid payments that count themselves, or its
+/// day has not come.
+pub const OWN: &str = "own";
+pub const REPAID: &str = "repaid";
+pub const FUTURE: &str = "future";
+/// A company and a bank may date the same payment this far apart. Days.
+const BOOKED_WITHIN: i64 = 10;
+
+#[derive(Deserialize)]
+struct Rules {
+    rule: Vec<Rule>,
+}
+
+#[derive(Deserialize)]
+struct Rule {
+    category: String,
+    words: Vec<String>,
+}
+
+static RULES: LazyLock<Rules> = LazyLock::new(|| {
+    toml::from_str(include_str!("finance/categories.toml")).expect("the table is built in, and a test reads it")
+});
+/// Each word or pair of words, with the position of its first rule.
+static RULE_OF: LazyLock<HashMap<&str, usize>> = LazyLock::new(|| {
+    let rules = RULES.rule.iter().enumerate().rev();
+    rules.flat_map(|(place, rule)| rule.words.iter().map(move |words| (words.as_str(), place))).collect()
+});
+
+/// Money that went out, or came back.
+pub struct Payment {
+    pub day: Date,
+    /// Above zero.
+    pub amount: Decimal,
+    /// Empty where the file names none.
+    pub currency: String,
+    pub payee: Option<Arc<Payee>>,
+    pub category: &'static str,
+    /// A company listed it, in a gift or an answer. It says nothing of how far the person's statements go.
+    pub is_foreign: bool,
+}
+
+/// All that was spent and used.
+#[derive(Default)]
+pub struct Books {
+    /// What was spent, oldest first.
+    pub payments: Vec<Payment>,
+    /// What came back, oldest first, each with the payee and the category of its purchase.
+    pub refunds: Vec<Payment>,
+    /// What went out and is no spending. The category is the reason: [`OWN`], [`REPAID`] or [`FUTURE`].
+    pub left_out: Vec<Payment>,
+    pub contracts: Vec<Contract>,
+    pub usage: Vec<Usage>,
+    /// Records that are in no sum because they would have made the books too large.
+    pub skipped: u64,
+    /// From the person's own statements alone, since what a company lists proves nothing.
+    pub dealings: Dealings,
+    merged: Merged,
+}
+
+impl Books {
+    /// `name` is what the node's owner is called, and `each` visits the records of a kind.
+    pub(crate) fn read(
+        name: &str,
+        today: Date,
+        each: impl Fn(&str, &mut dyn FnMut(&Row)) -> rusqlite::Result<()>,
+    ) -> rusqlite::Result<Self> {
+        let (zone, mut owner) = (TimeZone::system(), read_owner(name, &each)?);
+        let (mut asked, mut movements) = (BTreeSet::new(), Movements::default());
+        each("request", &mut |row| {
+            asked.insert(row.text("who").to_owned());
+        })?;
+        each("company", &mut |row| movements.merged.add(row.label("name"), row.text(merged::FIELD)))?;
+        each("transaction", &mut |row| {
+            // An answer to a letter is imported as `COMPANY/FILE`.
+            let file = row.source.strip_prefix("import:").and_then(|name| name.split_once('/'));
+            let answering = file.map(|(company, _)| company).filter(|company| asked.contains(*company));
+            let giver = row.is_given().then(|| row.source.strip_prefix(SOURCE_PREFIX).unwrap_or_default());
+            movements.add(row, giver.or(answering), &mut owner, &zone);
+        })?;
+        movements.mark_own_accounts(&owner);
+        let mut meters = readings::Meters::until(today);
+        each("consumption", &mut |row| meters.add(row, &zone))?;
+        each("steps", &mut |row| meters.add_steps(row, &zone))?;
+        let skipped = movements.skipped + meters.skipped;
+        let mut books = Self { skipped, usage: meters.usage(), ..Self::default() };
+        books.enter(movements, today);
+        books.contracts = contracts::find(&books.payments);
+        Ok(books)
+    }
+
+    fn enter(&mut self, Movements { mut all, ledgers, merged, .. }: Movements, today: Date) {
+        self.merged = merged;
+        all.sort_by_key(|one| (one.payment.day, one.is_credit));
+        let future = all.split_off(all.partition_point(|one| one.payment.day <= today));
+        drop_booked(&mut all);
+        transfers::settle(&mut all, &ledgers);
+        refunds::settle(&mut all);
+        for Movement { payment, role, is_credit, label, paid_by, .. } in all {
+            if let (Some(payee), Some(means)) = (&payment.payee, paid_by)
+                && !payment.is_foreign
+                && matches!(role, Role::Spent | Role::Income | Role::Repayment)
+            {
+                self.dealings.add(payee, means, payment.day);
+            }
+            match (role, is_credit) {
+                (Role::Refund, _) => self.refunds.push(payment),
+                (Role::Income, _) | (_, true) => {}
+                (Role::Spent, _) => self.payments.push(payment),
+                (Role::Own, _) => self.left_out.push(Payment { category: OWN, ..payment }),
+                (Role::Repaid, _) => self.left_out.push(Payment { category: REPAID, ..payment }),
+                (Role::Repayment, _) => {
+                    let payee = payment.payee.filter(|_| label.is_issuer);
+                    self.payments.push(Payment { category: CARD, payee, ..payment });
+                }
+            }
+        }
+        let future = future.into_iter().filter(|one| !one.is_credit);
+        self.left_out.extend(future.map(|one| Payment { category: FUTURE, ..one.payment }));
+    }
+
+    /// Each payment and then each refund, with what it adds to spending: less than zero for a refund.
+    pub fn spending(&self) -> impl Iterator<Item = (&Payment, Decimal)> {
+        let refunds = self.refunds.iter().map(|refund| (refund, -refund.amount));
+        self.payments.iter().map(|paid| (paid, paid.amount)).chain(refunds)
+    }
+
+    /// The keys of the payees that a name means: the one called so, or else all whose names have these words.
+    #[must_use]
+    pub fn payees_named(&self, name: &str) -> BTreeSet<&str> {
+        let wanted = payee::key(self.merged.name(name));
+        let mut keys: BTreeSet<&str> =
+            self.spending().filter_map(|(payment, _)| Some(payment.payee.as_ref()?.key.as_str())).collect();
+        let (is_exact, words) = (keys.contains(wanted.as_str()), format!(" {wanted} "));
+        keys.retain(|key| if is_exact { *key == wanted } else { format!(" {key} ").contains(&words) });
+        keys
+    }
+}
+
+/// The names and accounts that the person entered. No company has a say in them.
+fn read_owner(
+    name: &str,
+    each: &impl Fn(&str, &mut dyn FnMut(&Row)) -> rusqlite::Result<()>,
+) -> rusqlite::Result<Owner> {
+    let mut owner = Owner::default();
+    owner.add_name(row::label(name));
+    each("contact", &mut |row| {
+        if row.id == "me" {
+            owner.add_name(row.text("name"));
+            if !row.text("given_name").is_empty() && !row.text("family_name").is_empty() {
+                owner.add_name(&["given_name", "additional_names", "family_name"].map(|part| row.text(part)).join(" "));
+            }
+            owner.add_account(row.text("iban"));
+        }
+    })?;
+    each("account", &mut |row| {
+        // People also note the accounts that they pay into.
+        let holder = payee::key(row.text("holder"));
+        let holder: Vec<&str> = holder.split_whitespace().collect();
+        let is_theirs = holder.is_empty() || (0..holder.len()).any(|at| owner.named_by(&holder[at..]).is_some());
+        if is_theirs && !row.is_given() {
+            owner.add_account(row.text("iban"));
+        }
+    })?;
+    Ok(owner)
+}
+
+/// Drops what a company lists if a bank's file shows it too. The movements are sorted by day.
+fn drop_booked(all: &mut Vec<Movement>) {
+    /// Rows of one amount that a listed one is compared with.
+    const COMPARED_MAX: usize = 256;
+    if all.iter().all(|one| one.company.is_none()) {
+        return;
+    }
+    let mut booked: BTreeSet<(bool, Decimal, Date, usize)> = BTreeSet::new();
+    for (at, one) in all.iter().enumerate().filter(|(_, one)| one.company.is_none()) {
+        booked.insert((one.is_credit, one.payment.amount, one.payment.day, at));
+    }
+    let is_booked = |one: &Movement| {
+        let Some(company) = &one.company else { return false };
+        let on = |days, at| {
+            (one.is_credit, one.payment.amount, one.payment.day.saturating_add(jiff::Span::new().days(days)), at)
+        };
+        let mut near = booked.range(on(-BOOKED_WITHIN, 0)..=on(BOOKED_WITHIN, usize::MAX)).take(COMPARED_MAX);
+        let twin = near.find(|(.., at)| {
+            let bank = &all[*at];
+            bank.has_currency_of(one) && (bank.payment.payee == one.payment.payee || bank.is_from(company))
+        });
+        twin.copied().is_some_and(|twin| booked.remove(&twin))
+    };
+    let mut twins = all.iter().map(is_booked).collect::<Vec<bool>>().into_iter();
+    all.retain(|_| twins.next() == Some(false));
+}
+
+/// The category of the first rule that has a word of the label, or two in a row.
+fn category(label: &str) -> Option<&'static str> {
+    let label = payee::key(label);
+    let words: Vec<&str> = label.split(' ').collect();
+    let runs = words.windows(1).chain(words.windows(2));
+    let first = runs.filter_map(|run| RULE_OF.get(run.join(" ").as_str()).copied()).min()?;
+    Some(&RULES.rule[first].category)
+}
+
+fn amount(text: &str) -> Option<Decimal> {
+    text.parse::<Decimal>().ok().filter(|amount| amount.abs() < AMOUNT_MAX.into()).map(|amount| amount.round_dp(8))
+}
+
+/// A date, or the local day of a moment.
+fn day(text: &str, zone: &TimeZone) -> Option<Date> {
+    let day = text.parse::<jiff::Timestamp>().map(|at| zone.to_datetime(at).date()).or_else(|_| text.parse());
+    day.ok().filter(|day| (1900..2200).contains(&day.year()))
+}
+
+/// The days from one date to a later one.
+#[must_use]
+pub fn days_between(earlier: Date, later: Date) -> i64 {
+    later.duration_since(earlier).as_hours() / 24
+}
+
+/// Returns the name of each group that a payment can be counted in. A name can come twice.
+pub fn groups() -> impl Iterator<Item = &'static str> {
+    RULES.rule.iter().map(|rule| rule.category.as_str()).chain([CARD, OWN, REPAID, FUTURE])
+}

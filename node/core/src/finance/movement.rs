@@ -1,0 +1,185 @@
+//! One row of a statement, and what part it plays in spending.
+
+use std::{collections::HashMap, sync::Arc};
+
+use allod_formats::{
+    payee,
+    payee::{Payee, means, merged::Merged},
+};
+use jiff::tz::TimeZone;
+use rust_decimal::Decimal;
+
+use super::{
+    Payment, amount, category, day,
+    label::{self, Label, Means, Party},
+    owner::{Owner, number},
+    row::Row,
+};
+
+/// Each currency gets its own sums and chart, so their number is bounded, for own rows and foreign ones apart.
+const CURRENCIES_MAX: usize = 48;
+
+/// What a movement is taken for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Role {
+    Spent,
+    Refund,
+    /// Money that came in and is no refund.
+    Income,
+    /// Either end of a transfer between the owner's accounts.
+    Own,
+    /// Either end of a card's repayment, unless the card's own payments are here.
+    Repayment,
+    /// A repayment of payments that count themselves.
+    Repaid,
+}
+
+pub(super) struct Movement {
+    /// Its amount is above zero in both directions.
+    pub(super) payment: Payment,
+    pub(super) is_credit: bool,
+    pub(super) role: Role,
+    pub(super) label: Label,
+    /// How it was paid, as far as that tells what the payee knows of the owner.
+    pub(super) paid_by: Option<means::Means>,
+    /// Its account, or its file where it names none: a place in [`Movements::ledgers`].
+    pub(super) ledger: usize,
+    /// The company that listed it, if it comes from a gift or an answer.
+    pub(super) company: Option<Arc<str>>,
+    /// The other side's account as a [`number`].
+    pub(super) other_account: String,
+    /// The description as a [`number`], if it may hold the IBAN that a transfer went to.
+    numbers: String,
+}
+
+impl Movement {
+    /// Whether this company listed it, or its payee has a word of the company's name.
+    pub(super) fn is_from(&self, company: &str) -> bool {
+        let name = payee::key(company);
+        let is_named = |payee: &Arc<Payee>| payee.key.split(' ').any(|word| name.split(' ').any(|own| own == word));
+        self.company.as_deref() == Some(company) || self.payment.payee.as_ref().is_some_and(is_named)
+    }
+
+    /// Whether both may be in one currency. A file often names none.
+    pub(super) fn has_currency_of(&self, other: &Self) -> bool {
+        let (one, other) = (&self.payment.currency, &other.payment.currency);
+        one == other || one.is_empty() || other.is_empty()
+    }
+}
+
+/// An account, or a file that names none.
+pub(super) struct Ledger {
+    /// As a [`number`]; empty for a file.
+    pub(super) account: String,
+    /// The account as it is written, and the file that first showed it.
+    pub(super) names: [String; 2],
+}
+
+#[derive(Default)]
+pub(super) struct Movements {
+    pub(super) all: Vec<Movement>,
+    pub(super) ledgers: Vec<Ledger>,
+    /// Rows that were left out for one currency too many.
+    pub(super) skipped: u64,
+    pub(super) merged: Merged,
+    places: HashMap<String, usize>,
+    payees: HashMap<String, Arc<Payee>>,
+    currencies: [Vec<String>; 2],
+}
+
+impl Movements {
+    /// Adds a row if it has an amount and a day. `company` is who listed it, unless a bank or the person did.
+    pub(super) fn add(&mut self, row: &Row, company: Option<&str>, owner: &mut Owner, zone: &TimeZone) -> Option<()> {
+        let signed = amount(row.label("amount")).filter(|amount| !amount.is_zero())?;
+        let day = ["date", "at", "value_date"].iter().find_map(|field| day(row.label(field), zone))?;
+        let currency = self.currency(row.label("currency"), company.is_some())?;
+        let texts = ["counterparty", "description", "booking_text"].map(|field| row.label(field));
+        let (is_credit, [counterparty, description, _]) = (signed > Decimal::ZERO, texts);
+        let label = Label::read(texts, is_credit, owner);
+        let payee = match is_credit {
+            true => payee::of(&label::without_refund(counterparty), &label::without_refund(description)),
+            false => payee::of(counterparty, description),
+        };
+        let category = category(row.label("category"))
+            .or_else(|| category(&format!("{counterparty} {description}")))
+            .unwrap_or(if payee.as_ref().is_some_and(|payee| payee.is_transfer) { "transfers" } else { "other" });
+        let is_charge = matches!(category, "cash" | "bank");
+        let is_own = label.means != Means::Card && !is_charge && (label.party == Party::Owner || label.is_savings);
+        // QIF marks a transfer between the owner's accounts: the other one stands in brackets as the category.
+        let other = row.text("counterparty_account");
+        let is_marked =
+            company.is_none() && !other.is_empty() && row.text("category").starts_with(&format!("[{other}]"));
+        let role = match is_credit {
+            _ if is_marked && label::is_card_account(other) => Role::Repayment,
+            _ if is_marked && !label::is_not_savings(other) => Role::Own,
+            _ if label.is_repayment && !is_charge && company.is_none() => Role::Repayment,
+            _ if is_own || label::is_savings(row.label("category")) => Role::Own,
+            true => Role::Income,
+            false => Role::Spent,
+        };
+        let paid_by = payee.as_ref().and_then(|payee| means::Means::of(|field| row.label(field), payee, is_credit));
+        let payee = payee.map(|payee| self.merged.payee(payee));
+        let payee = payee.map(|payee| Arc::clone(self.payees.entry(payee.key.clone()).or_insert_with(|| payee.into())));
+        let may_name_account = matches!(label.means, Means::Transfer | Means::Unknown) && !is_charge;
+        let has_digits = description.bytes().filter(u8::is_ascii_digit).count() >= 10;
+        let ledger = self.ledger(row, company.is_none().then_some(owner));
+        self.all.push(Movement {
+            payment: Payment { day, amount: signed.abs(), currency, payee, category, is_foreign: company.is_some() },
+            is_credit,
+            role,
+            label,
+            paid_by,
+            ledger,
+            company: company.map(Into::into),
+            other_account: number(row.label("counterparty_account")),
+            numbers: if may_name_account && has_digits { number(description) } else { String::new() },
+        });
+        Some(())
+    }
+
+    fn currency(&mut self, written: &str, is_foreign: bool) -> Option<String> {
+        let currency = match written.trim() {
+            "€" => "EUR".to_owned(),
+            "£" => "GBP".to_owned(),
+            code => code.to_uppercase(),
+        };
+        let known = &mut self.currencies[usize::from(is_foreign)];
+        if !known.contains(&currency) {
+            if known.len() == CURRENCIES_MAX {
+                self.skipped += 1;
+                return None;
+            }
+            known.push(currency.clone());
+        }
+        Some(currency)
+    }
+
+    /// The place of a row's ledger. Its account is the owner's, unless a company listed the row.
+    fn ledger(&mut self, row: &Row, owner: Option<&mut Owner>) -> usize {
+        let written = if owner.is_some() { row.label("account") } else { "" };
+        let account = number(written);
+        let name = if account.is_empty() { &row.source } else { &account };
+        if let Some(place) = self.places.get(name) {
+            return *place;
+        }
+        self.places.insert(name.clone(), self.ledgers.len());
+        if let Some(owner) = owner {
+            owner.add_account(written);
+        }
+        self.ledgers.push(Ledger { account, names: [written.to_owned(), row.source.clone()] });
+        self.ledgers.len() - 1
+    }
+
+    /// Marks the transfers that name another account of the owner's. All accounts are known only after the last row.
+    pub(super) fn mark_own_accounts(&mut self, owner: &Owner) {
+        for one in self.all.iter_mut().filter(|one| matches!(one.role, Role::Spent | Role::Income)) {
+            let here = &self.ledgers[one.ledger].account;
+            // A label may hold the IBAN of the account that paid, so it decides only if it names nobody else.
+            let is_in_label = !matches!(one.label.party, Party::Other(_)) && owner.has_iban_in(&one.numbers, here);
+            let is_charge = matches!(one.payment.category, "cash" | "bank") || one.label.means == Means::Card;
+            if is_in_label || (!is_charge && one.other_account != *here && owner.has_account(&one.other_account)) {
+                one.role = Role::Own;
+            }
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! The person whose books these are, as a bank would write them: their names and their accounts.
+
+use std::collections::BTreeSet;
+
+use allod_formats::payee::key;
+
+use super::row::label;
+
+/// The shortest IBAN. A shorter number may stand in a label by chance.
+const IBAN_MIN: usize = 15;
+/// A label is searched for this many of the owner's IBANs.
+const SEARCHED_MAX: usize = 100;
+
+#[derive(Default)]
+pub(super) struct Owner {
+    names: Vec<Name>,
+    accounts: BTreeSet<String>,
+    ibans: Vec<String>,
+}
+
+/// The words of one name. Those in the middle may be left out.
+struct Name {
+    given: Vec<String>,
+    middle: Vec<String>,
+    family: Vec<String>,
+}
+
+/// One spelling for Müller, Muller and Mueller.
+fn spelled(word: &str) -> String {
+    let pairs = [("ß", "ss"), ("œ", "o"), ("æ", "a"), ("ø", "o"), ("ł", "l"), ("ue", "u"), ("oe", "o"), ("ae", "a")];
+    pairs
+        .iter()
+        .fold(word.to_owned(), |word, (from, to)| if word.contains(from) { word.replace(from, to) } else { word })
+}
+
+fn parts(text: &str) -> Vec<String> {
+    key(text).split_whitespace().map(spelled).collect()
+}
+
+/// An account's number without spaces, in capitals.
+pub(super) fn number(text: &str) -> String {
+    text.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_uppercase()).collect()
+}
+
+impl Owner {
+    /// Adds a whole name, given name first. One word alone is too little to know anybody by.
+    pub(super) fn add_name(&mut self, name: &str) {
+        let mut words: Vec<&str> = label(name).split_whitespace().collect();
+        let is_title = |word: &&str| matches!(key(word).as_str(), "m" | "mr" | "mme" | "mrs" | "ms" | "dr" | "prof");
+        words.drain(..words.iter().take_while(|word| is_title(word)).count());
+        if let [given, middle @ .., family] = &words[..] {
+            let name = Name { given: parts(given), middle: parts(&middle.join(" ")), family: parts(family) };
+            self.names.extend((!name.given.is_empty() && !name.family.is_empty()).then_some(name));
+        }
+    }
+
+    pub(super) fn add_account(&mut self, account: &str) {
+        let account = number(label(account));
+        let is_new = account.bytes().any(|letter| letter.is_ascii_digit()) && self.accounts.insert(account.clone());
+        if is_new && account.len() >= IBAN_MIN && self.ibans.len() < SEARCHED_MAX {
+            self.ibans.push(account);
+        }
+    }
+
+    pub(super) fn has_name(&self) -> bool {
+        !self.names.is_empty()
+    }
+
+    /// Whether this [`number`] is one of the owner's accounts.
+    pub(super) fn has_account(&self, account: &str) -> bool {
+        self.accounts.contains(account)
+    }
+
+    /// Whether a label, written as a [`number`], holds an IBAN of the owner's other than this one.
+    pub(super) fn has_iban_in(&self, label: &str, except: &str) -> bool {
+        self.ibans.iter().any(|iban| iban != except && label.contains(iban))
+    }
+
+    pub(super) fn is_family(&self, word: &str) -> bool {
+        self.has_name() && {
+            let word = spelled(word);
+            self.names.iter().any(|name| name.family.contains(&word))
+        }
+    }
+
+    /// How many of these words, from the first on, name the owner. That takes the family name, and the given name or
+    /// its initial, in any order.
+    pub(super) fn named_by(&self, words: &[&str]) -> Option<usize> {
+        self.names.iter().filter_map(|name| name.begins(words)).max()
+    }
+}
+
+impl Name {
+    fn begins(&self, words: &[&str]) -> Option<usize> {
+        let initials: String = self.given.iter().chain(&self.middle).filter_map(|word| word.chars().next()).collect();
+        let is_initial = |word: &str| word.chars().count() == 1 || (word.len() <= 3 && initials.starts_with(word));
+        let is_part = |word: &String| [&self.given, &self.middle, &self.family].iter().any(|part| part.contains(word));
+        let run: Vec<String> =
+            words.iter().map(|word| spelled(word)).take_while(|word| is_part(word) || is_initial(word)).collect();
+        let has_all = |part: &[String]| part.iter().all(|word| run.contains(word));
+        let first_initial = run.iter().find(|word| !is_part(word));
+        let has_given = has_all(&self.given) || first_initial.is_some_and(|word| initials.starts_with(word.as_str()));
+        (has_all(&self.family) && has_given).then_some(run.len())
+    }
+}

@@ -1,0 +1,246 @@
+//! What meters counted on each day. The same energy often comes several times: by half hour, by day and on a bill. It counts once.
+
+use std::collections::{BTreeMap, HashMap};
+
+use allod_formats::payee::key;
+use jiff::{Span, Timestamp, civil::Date, tz::TimeZone};
+use rust_decimal::Decimal;
+
+use super::{amount, day, row::Row};
+
+const DAY_SECONDS: i64 = 86_400;
+/// The shortest day, when clocks go forward.
+const SHORT_DAY_SECONDS: i64 = 23 * 3_600;
+/// A reading over more days than this is left out.
+const DAYS_MAX: i64 = 800;
+/// A long reading becomes one share a day. This many are made in all: ten years of ten meters, in about 10 MB.
+const SHARES_MAX: i64 = 36_500;
+/// Each group and unit gets its own sums and chart. There are at most this many.
+const SERIES_MAX: usize = 32;
+
+/// One thing that was counted, over all meters.
+pub struct Usage {
+    /// Such as `electricity`, `gas`, `fed_in` or `steps`.
+    pub group: String,
+    pub unit: String,
+    pub days: BTreeMap<Date, Decimal>,
+    /// The first and the last day of each source.
+    pub sources: BTreeMap<String, (Date, Date)>,
+}
+
+/// The number that stands for a meter's or a source's name, so that no name is copied for each day.
+type Name = usize;
+/// That of a meter without a name.
+const UNNAMED: Name = 0;
+
+/// The readings of one meter on one day.
+#[derive(Default)]
+struct Day {
+    /// By source. Rows of one source add up, as peak and off-peak hours do.
+    whole: Vec<(Name, Decimal)>,
+    /// Start and end in seconds, and the amount.
+    intervals: Vec<(i64, i64, Decimal)>,
+    /// By source: this day's even share of longer readings.
+    shares: Vec<(Name, Decimal)>,
+}
+
+fn add_to(sums: &mut Vec<(Name, Decimal)>, source: Name, amount: Decimal) {
+    match sums.iter_mut().find(|(known, _)| *known == source) {
+        Some((_, sum)) => *sum += amount,
+        None => sums.push((source, amount)),
+    }
+}
+
+impl Day {
+    fn total(mut self) -> Decimal {
+        self.intervals.sort_by_key(|(start, end, _)| (*start, -end));
+        let (mut sum, mut covered, mut reached) = (Decimal::ZERO, 0, i64::MIN);
+        for (start, end, amount) in self.intervals {
+            if start >= reached {
+                (sum, covered, reached) = (sum + amount, covered + end - start, end);
+            }
+        }
+        let most = |sums: Vec<(Name, Decimal)>| sums.into_iter().map(|(_, sum)| sum).max();
+        most(self.whole).or(most(self.shares).filter(|_| covered < SHORT_DAY_SECONDS)).unwrap_or(sum)
+    }
+}
+
+#[derive(Default)]
+struct Series {
+    /// By day and meter.
+    days: BTreeMap<(Date, Name), Day>,
+    sources: BTreeMap<String, (Date, Date)>,
+}
+
+/// What some records have made so far.
+#[derive(Default)]
+struct Made {
+    shares: i64,
+    series: usize,
+}
+
+/// Readings by group and unit.
+pub(super) struct Meters {
+    today: Date,
+    series: BTreeMap<(String, String), Series>,
+    names: HashMap<String, Name>,
+    /// By own records and by given ones. Each have the whole budget, so that no gift crowds out the person's own.
+    made: [Made; 2],
+    /// Records that were left out because their budget was used up.
+    pub(super) skipped: u64,
+}
+
+impl Meters {
+    /// Readings that begin after this day are left out.
+    pub(super) fn until(today: Date) -> Self {
+        let names = HashMap::from([(String::new(), UNNAMED)]);
+        Self { today, series: BTreeMap::new(), names, made: Default::default(), skipped: 0 }
+    }
+
+    fn name(&mut self, text: &str) -> Name {
+        let next = self.names.len();
+        self.names.get(text).copied().unwrap_or_else(|| *self.names.entry(text.to_owned()).or_insert(next))
+    }
+
+    pub(super) fn add(&mut self, row: &Row, zone: &TimeZone) {
+        let Some(amount) = amount(row.label("amount")) else { return };
+        let (unit, amount) = match row.label("unit").to_lowercase().as_str() {
+            "kwh" => ("kWh", amount),
+            "wh" => ("kWh", amount / Decimal::ONE_THOUSAND),
+            "mwh" => ("kWh", amount * Decimal::ONE_THOUSAND),
+            "m3" => ("m³", amount),
+            // Power and temperature do not add up.
+            "w" | "kw" | "va" | "kva" | "°c" => return,
+            _ => (row.label("unit"), amount),
+        };
+        let commodity = key(row.label("commodity"));
+        let group = match (row.label("direction"), commodity.as_str()) {
+            ("fed in", _) => "fed_in",
+            ("net", _) => "net",
+            (_, "") if unit != "kWh" => "other",
+            (_, "" | "electricite" | "electric" | "strom") => "electricity",
+            (_, "gaz") => "gas",
+            (_, "eau" | "wasser") => "water",
+            (_, other) => other,
+        };
+        self.count(row, zone, [group, unit], amount);
+    }
+
+    pub(super) fn add_steps(&mut self, row: &Row, zone: &TimeZone) {
+        if let Some(steps) = ["steps", "count", "amount"].iter().find_map(|field| amount(row.label(field))) {
+            self.count(row, zone, ["steps", "steps"], steps);
+        }
+    }
+
+    fn count(&mut self, row: &Row, zone: &TimeZone, [group, unit]: [&str; 2], amount: Decimal) {
+        let second = |field| row.label(field).parse::<Timestamp>().ok().map(|at| at.as_second());
+        let span = second("from").map(|start| (start, second("to").unwrap_or(start).max(start + 1)));
+        let days = span.map_or(1, |(start, end)| (end - start + DAY_SECONDS / 2) / DAY_SECONDS);
+        // The date of a longer reading may be the day on which it was billed.
+        let dated = day(row.label("date"), zone).filter(|_| days <= 1);
+        let Some(first) = dated.or_else(|| day(row.label("from"), zone)).filter(|_| days <= DAYS_MAX) else { return };
+        if first > self.today {
+            return;
+        }
+        let (of, shares) = ((group.to_owned(), unit.to_owned()), if days > 1 { days } else { 0 });
+        let (made, is_new) = (&mut self.made[usize::from(row.is_given())], !self.series.contains_key(&of));
+        if made.shares + shares > SHARES_MAX || (is_new && made.series == SERIES_MAX) {
+            self.skipped += 1;
+            return;
+        }
+        (made.shares, made.series) = (made.shares + shares, made.series + usize::from(is_new));
+        let (meter, source) = (self.name(row.label("meter")), self.name(&row.source));
+        let series = self.series.entry(of).or_default();
+        let on = |day: i64| first.saturating_add(Span::new().days(day));
+        let last = on(days.max(1) - 1).min(self.today);
+        let (from, to) = series.sources.entry(row.source.clone()).or_insert((first, last));
+        (*from, *to) = (first.min(*from), last.max(*to));
+        if let Some((start, end)) = span.filter(|(start, end)| end - start < SHORT_DAY_SECONDS) {
+            series.days.entry((first, meter)).or_default().intervals.push((start, end, amount));
+        } else if days == 1 {
+            add_to(&mut series.days.entry((first, meter)).or_default().whole, source, amount);
+        } else {
+            let up_to = |day: i64| {
+                if day == days { amount } else { (amount * Decimal::from(day) / Decimal::from(days)).round_dp(3) }
+            };
+            for day in (0..days).take_while(|day| on(*day) <= last) {
+                add_to(
+                    &mut series.days.entry((on(day), meter)).or_default().shares,
+                    source,
+                    up_to(day + 1) - up_to(day),
+                );
+            }
+        }
+    }
+
+    pub(super) fn usage(self) -> Vec<Usage> {
+        let usage = |((group, unit), Series { days, sources })| {
+            // A supplier's file often names no meter. It is then taken to count the same energy as those that do.
+            let mut totals: BTreeMap<Date, [Option<Decimal>; 2]> = BTreeMap::new();
+            for ((day, meter), readings) in days {
+                *totals.entry(day).or_default()[usize::from(meter == UNNAMED)].get_or_insert_default() +=
+                    readings.total();
+            }
+            let days = totals.into_iter().map(|(day, [named, unnamed])| (day, named.max(unnamed).unwrap_or_default()));
+            Usage { group, unit, days: days.collect(), sources }
+        };
+        self.series.into_iter().map(usage).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::finance::row::Cell;
+
+    const TODAY: Date = jiff::civil::date(2026, 12, 25);
+
+    fn add(meters: &mut Meters, id: &str, source: usize, reading: &str) {
+        let pairs = reading.split(',').filter_map(|pair| pair.split_once('=')).chain([("unit", "kWh")]);
+        let cells = pairs.map(|(field, text)| Cell { field: field.into(), of: None, text: text.into() }).collect();
+        meters.add(&Row { id: id.to_owned(), source: source.to_string(), cells }, &TimeZone::UTC);
+    }
+
+    #[test]
+    fn long_readings_make_only_so_much_and_a_gift_crowds_out_none_of_ones_own() {
+        let (mut meters, long) = (Meters::until(TODAY), "m".repeat(100_000));
+        let given = format!("{}a", allod_protocol::sharing::gift::ID_PREFIX);
+        let bill = "from=2024-01-01T00:00:00Z,to=2026-03-01T00:00:00Z,amount=790";
+        for number in 0..100 {
+            add(&mut meters, &given, 0, &format!("meter={number}{long},{bill}"));
+            add(&mut meters, &given, 0, &format!("commodity=c{number},date=2026-03-01,amount=1"));
+        }
+        add(&mut meters, "own", 1, &format!("commodity=gas,{bill}"));
+        assert_eq!((meters.skipped, meters.series.len()), (54 + 69, SERIES_MAX + 1));
+        assert!(meters.names.keys().all(|name| name.len() <= 256));
+        assert!(meters.usage().iter().any(|usage| usage.group == "gas" && usage.days.len() == 790));
+    }
+
+    /// The days' totals, where each reading comes from a source of its own.
+    fn totals(readings: &[&str]) -> String {
+        let mut meters = Meters::until(TODAY);
+        for (source, reading) in readings.iter().enumerate() {
+            add(&mut meters, "", source, reading);
+        }
+        let days = meters.usage().into_iter().flat_map(|usage| usage.days.into_values());
+        days.map(|total| total.normalize().to_string()).collect::<Vec<_>>().join(" ")
+    }
+
+    #[test]
+    fn the_same_energy_counts_once() {
+        let day = "meter=1,date=2026-03-01,amount=10";
+        let first = "meter=1,from=2026-03-01T00:00:00Z,to=2026-03-01T00:30:00Z,amount=1";
+        let second = "meter=1,from=2026-03-01T00:30:00Z,to=2026-03-01T01:00:00Z,amount=2";
+        let hour = "meter=1,from=2026-03-01T00:00:00Z,to=2026-03-01T01:00:00Z,amount=3";
+        let bill = "meter=1,from=2026-03-01T00:00:00Z,to=2026-03-04T00:00:00Z,amount=31";
+        assert_eq!(totals(&[first, second, first]), "3");
+        assert_eq!(totals(&[first, second, hour]), "3");
+        assert_eq!(totals(&[first, day, second, day]), "10");
+        assert_eq!(totals(&[day, "date=2026-03-01,amount=10000,unit=Wh"]), "10");
+        assert_eq!(totals(&[bill, first]), "10.333 10.334 10.333");
+        assert_eq!(totals(&[day, "meter=2,date=2026-03-01,amount=5"]), "15");
+        assert_eq!(totals(&[day, "meter=1,date=2026-03-01,amount=4,direction=fed in"]), "10 4");
+        assert_eq!(totals(&["date=2026-03-01,amount=6,unit=kVA"]), "");
+        assert_eq!(totals(&["date=2199-03-01,amount=6"]), "");
+    }
+}

@@ -1,0 +1,48 @@
+//! A record as the books and queries read it.
+
+use allod_protocol::{
+    model::{limits::LABEL_MAX_BYTES, value::Type},
+    sharing::gift::ID_PREFIX,
+};
+
+/// A record with its values in their written form.
+#[derive(Default)]
+pub struct Row {
+    pub id: String,
+    /// Where its first field came from.
+    pub source: String,
+    pub cells: Vec<Cell>,
+}
+
+/// One field of a [`Row`].
+pub struct Cell {
+    pub field: String,
+    pub of: Option<Type>,
+    pub text: String,
+}
+
+impl Row {
+    /// A field's value; empty if there is none.
+    #[must_use]
+    pub fn text(&self, field: &str) -> &str {
+        self.cells.iter().find(|cell| cell.field == field).map_or("", |cell| &cell.text)
+    }
+
+    /// The same, cut as by the function [`label()`].
+    #[must_use]
+    pub fn label(&self, field: &str) -> &str {
+        label(self.text(field))
+    }
+
+    /// Whether a company gave it, unasked or in an answer.
+    #[must_use]
+    pub fn is_given(&self) -> bool {
+        self.id.starts_with(ID_PREFIX)
+    }
+}
+
+/// The first [`LABEL_MAX_BYTES`] of a text. The books copy their labels, so they take no more of any record.
+#[must_use]
+pub fn label(text: &str) -> &str {
+    &text[..text.floor_char_boundary(LABEL_MAX_BYTES)]
+}

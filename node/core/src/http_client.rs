@@ -1,0 +1,180 @@
+//! The node's only HTTP client: one GET with a cap on size and time, using the system's roots and resolver.
+//!
+//! It sends no cookies and nothing about the person, and it never follows a redirect to another host.
+
+use std::{io::Read, net::IpAddr, sync::Arc, time::Duration};
+
+use ureq::{
+    Agent,
+    config::Config,
+    http::Uri,
+    tls::{RootCerts, TlsConfig},
+    unversioned::{
+        resolver::{DefaultResolver, ResolvedSocketAddrs, Resolver},
+        transport::{DefaultConnector, NextTimeout},
+    },
+};
+
+const REDIRECTS_MAX: usize = 3;
+
+/// Where a request may go.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reach {
+    /// For an address that the person chose: HTTPS to any host, or HTTP to this machine.
+    Any,
+    /// For an address that somebody else chose: HTTPS, and never into this machine or its local network.
+    PublicOnly,
+}
+
+/// Why nothing was fetched.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WebError {
+    /// The address is malformed, or outside the [`Reach`].
+    NotAllowed,
+    /// There was no connection, no valid certificate, or no whole answer in time.
+    Unreachable,
+    Status(u16),
+    /// The server redirects to another host, or too often.
+    Redirected,
+    TooLarge,
+}
+
+impl WebError {
+    /// The word by which a message selects its sentence.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::NotAllowed => "not-allowed",
+            Self::Unreachable => "unreachable",
+            Self::Status(_) => "status",
+            Self::Redirected => "redirected",
+            Self::TooLarge => "too-large",
+        }
+    }
+}
+
+/// Fetches `url`. The cap counts the bytes after decompression.
+pub async fn get(url: &str, max_bytes: u64, within: Duration, reach: Reach) -> Result<Vec<u8>, WebError> {
+    let uri: Uri = url.parse().map_err(|_| WebError::NotAllowed)?;
+    let fetched = tokio::task::spawn_blocking(move || fetch(uri, max_bytes, within, reach));
+    tokio::time::timeout(within, fetched).await.ok().and_then(Result::ok).unwrap_or(Err(WebError::Unreachable))
+}
+
+fn fetch(mut uri: Uri, max_bytes: u64, within: Duration, reach: Reach) -> Result<Vec<u8>, WebError> {
+    let is_local = matches!(uri.host(), Some("localhost" | "127.0.0.1" | "[::1]"));
+    let origin = match (uri.scheme_str(), uri.authority()) {
+        (Some("https"), Some(host)) => format!("https://{host}"),
+        (Some("http"), Some(host)) if is_local && reach == Reach::Any => format!("http://{host}"),
+        _ => return Err(WebError::NotAllowed),
+    };
+    let tls = TlsConfig::builder()
+        .root_certs(RootCerts::PlatformVerifier)
+        .unversioned_rustls_crypto_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()));
+    let mut config =
+        Config::builder().tls_config(tls.build()).timeout_global(Some(within)).max_redirects(0).user_agent("allod");
+    if is_local || reach == Reach::PublicOnly {
+        // A proxy would resolve the name itself, where its addresses cannot be checked.
+        config = config.proxy(None);
+    }
+    let agent = Agent::with_parts(config.build(), DefaultConnector::default(), reach);
+    for _ in 0..=REDIRECTS_MAX {
+        let response = agent.get(&uri).call().map_err(|error| match error {
+            ureq::Error::StatusCode(status) => WebError::Status(status),
+            ureq::Error::BadUri(_) => WebError::NotAllowed,
+            _ => WebError::Unreachable,
+        })?;
+        if !response.status().is_redirection() {
+            let (mut body, mut bytes) = (response.into_body().into_reader().take(max_bytes + 1), Vec::new());
+            body.read_to_end(&mut bytes).map_err(|_| WebError::Unreachable)?;
+            return if bytes.len() as u64 > max_bytes { Err(WebError::TooLarge) } else { Ok(bytes) };
+        }
+        let to = response.headers().get("location").and_then(|to| to.to_str().ok()).unwrap_or_default();
+        let path = to.strip_prefix(&origin).unwrap_or(to);
+        if !path.starts_with('/') || path.starts_with("//") {
+            break;
+        }
+        uri = format!("{origin}{path}").parse().map_err(|_| WebError::Redirected)?;
+    }
+    Err(WebError::Redirected)
+}
+
+/// The addresses that are checked are the ones that are dialled, so a second DNS answer changes nothing.
+impl Resolver for Reach {
+    fn resolve(&self, uri: &Uri, config: &Config, timeout: NextTimeout) -> Result<ResolvedSocketAddrs, ureq::Error> {
+        let addresses = DefaultResolver::default().resolve(uri, config, timeout)?;
+        if *self == Self::PublicOnly && !addresses.iter().all(|address| is_public(address.ip())) {
+            return Err(ureq::Error::BadUri("the address is not public".to_owned()));
+        }
+        Ok(addresses)
+    }
+}
+
+fn is_public(address: IpAddr) -> bool {
+    match address.to_canonical() {
+        IpAddr::V4(four) => {
+            let is_special = matches!(
+                four.octets(),
+                [0 | 127 | 224..=255, ..] | [100, 64..=127, ..] | [192, 0, 0, _] | [198, 18 | 19, ..]
+            );
+            !(is_special || four.is_private() || four.is_link_local())
+        }
+        IpAddr::V6(six) => match six.octets() {
+            // NAT64 and 6to4 carry an IPv4 address.
+            [0, 0x64, 0xff, 0x9b, 0, 0, .., a, b, c, d] | [0x20, 0x02, a, b, c, d, ..] => {
+                is_public([a, b, c, d].into())
+            }
+            [first, ..] => first & 0xe0 == 0x20,
+        },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{
+        io::{BufRead, BufReader, Write},
+        net::TcpListener,
+    };
+
+    use super::*;
+
+    const PATIENCE: Duration = Duration::from_secs(60);
+
+    #[tokio::test]
+    async fn an_answer_is_capped_and_comes_from_the_host_that_was_asked() {
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let port = listener.local_addr().unwrap().port();
+        std::thread::spawn(move || {
+            for mut stream in listener.incoming().flatten() {
+                let lines = BufReader::new(&stream).lines().map_while(Result::ok);
+                let head: Vec<_> = lines.take_while(|line| !line.is_empty()).collect();
+                let status = match head[0].split(' ').nth(1).unwrap() {
+                    "/file" => "200 OK".to_owned(),
+                    "/here" => "302 Found\r\nlocation: /file".to_owned(),
+                    "/away" => format!("302 Found\r\nlocation: http://localhost:{port}/file"),
+                    _ => "404 Not Found".to_owned(),
+                };
+                let answer = format!("HTTP/1.1 {status}\r\nconnection: close\r\ncontent-length: 5\r\n\r\nhello");
+                stream.write_all(answer.as_bytes()).unwrap();
+            }
+        });
+        for (path, cap, expected) in [
+            ("here", 5, Ok(b"hello".to_vec())),
+            ("file", 4, Err(WebError::TooLarge)),
+            ("away", 5, Err(WebError::Redirected)),
+            ("gone", 5, Err(WebError::Status(404))),
+        ] {
+            assert_eq!(get(&format!("http://127.0.0.1:{port}/{path}"), cap, PATIENCE, Reach::Any).await, expected);
+        }
+    }
+
+    #[tokio::test]
+    async fn a_strangers_address_never_leads_into_the_local_network() {
+        for url in ["https://localhost:1/", "https://127.0.0.2:1/", "http://127.0.0.1:1/", "/etc/passwd"] {
+            assert_eq!(get(url, 1, PATIENCE, Reach::PublicOnly).await, Err(WebError::NotAllowed), "{url}");
+        }
+        for local in ["10.1.1.1", "169.254.169.254", "100.64.0.1", "::ffff:192.168.1.1", "fd00::1", "64:ff9b::a00:1"] {
+            assert!(!is_public(local.parse().unwrap()), "{local}");
+        }
+        assert!(["93.184.216.34", "2a01:e0c::1"].iter().all(|public| is_public(public.parse().unwrap())));
+    }
+}

@@ -1,0 +1,94 @@
+//! Records of one kind as CSV (RFC 4180): a row for each record, a column for each field, `id` first.
+
+use std::{
+    collections::HashMap,
+    io::{self, Write},
+};
+
+use allod_protocol::model::{path::Kind, schema::Schema};
+use serde_json::Value as Json;
+
+use super::texts;
+
+/// The rows so far. They are kept until the end, since the last record can bring a new column.
+#[derive(Default)]
+pub(super) struct Table {
+    schema: Option<&'static Schema>,
+    /// Each field's place in a row.
+    columns: HashMap<String, usize>,
+    rows: Vec<(String, Vec<String>)>,
+}
+
+impl Table {
+    pub(super) fn add(&mut self, record: &Json) {
+        let (kind, id) = record["record"].as_str().and_then(|path| path.split_once('/')).unwrap_or_default();
+        self.schema = Kind::parse(kind).ok().as_ref().and_then(Schema::of);
+        let mut row = Vec::new();
+        for (name, field) in record["fields"].as_object().into_iter().flatten() {
+            let next = self.columns.len();
+            let place = *self.columns.entry(name.clone()).or_insert(next);
+            row.resize(row.len().max(place + 1), String::new());
+            row[place] = no_formula(&texts(field).join("; "));
+        }
+        self.rows.push((no_formula(id), row));
+    }
+
+    pub(super) fn write(&self, out: &mut impl Write) -> io::Result<()> {
+        // Without this mark, Excel takes UTF-8 for its own old encoding.
+        out.write_all("\u{feff}".as_bytes())?;
+        let rank = |name: &str| self.schema?.fields.iter().position(|field| field.name.as_str() == name);
+        let mut columns: Vec<(&str, usize)> = self.columns.iter().map(|(name, place)| (&**name, *place)).collect();
+        columns.sort_by_key(|(name, _)| (rank(name).unwrap_or(usize::MAX), *name));
+        let mut csv = csv::WriterBuilder::new().terminator(csv::Terminator::CRLF).from_writer(out);
+        csv.write_record(["id"].into_iter().chain(columns.iter().map(|(name, _)| *name)))?;
+        for (id, row) in &self.rows {
+            let cells = columns.iter().map(|(_, place)| row.get(*place).map_or("", String::as_str));
+            csv.write_record([id.as_str()].into_iter().chain(cells))?;
+        }
+        csv.flush()
+    }
+}
+
+/// Where a spreadsheet may begin a new cell or row: French ones split at semicolons, and then heed none of our quotes.
+const SEPARATORS: [char; 4] = [';', '\t', '\n', '\r'];
+
+/// Anybody who pays a cent chooses a text in a bank statement, and a spreadsheet would run it as a formula. So `'`
+/// goes before each part that could be one. Amounts and phone numbers stay.
+fn no_formula(cell: &str) -> String {
+    let mut safe = String::with_capacity(cell.len());
+    for part in cell.split_inclusive(SEPARATORS) {
+        let may_run = match part.trim_start_matches(|c: char| c.is_whitespace() || c == '"').chars().next() {
+            Some('=' | '@' | '＝' | '＠') => true,
+            // Right behind a separator, even a plain number would run on into the next cells of the line.
+            Some('+' | '-' | '＋' | '－') => {
+                part.chars().any(char::is_alphabetic) || !(safe.is_empty() || part.starts_with(' '))
+            }
+            _ => false,
+        };
+        safe.extend(may_run.then_some('\''));
+        safe.push_str(part);
+    }
+    safe
+}
+
+#[cfg(test)]
+mod tests {
+    use super::no_formula;
+
+    #[test]
+    fn no_formula_begins_behind_a_separator_either() {
+        for (cell, safe) in [
+            ("x;=SUM(A1:A9);", "x;'=SUM(A1:A9);"),
+            ("x\t@A1\r\n-A1\r+A1", "x\t'@A1\r\n'-A1\r'+A1"),
+            ("x;\"=A1\"; =A1", "x;'\"=A1\";' =A1"),
+            ("x;+1", "x;'+1"),
+            ("=1+1", "'=1+1"),
+            ("\t=A1", "\t'=A1"),
+        ] {
+            assert_eq!(no_formula(cell), safe);
+        }
+        for plain in ["-12.50", "+33 1; +33 2", "a;b", "a@b.example", ""] {
+            assert_eq!(no_formula(plain), plain);
+        }
+    }
+}

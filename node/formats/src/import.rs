@@ -1,0 +1,284 @@
+//! Reads files from banks, phones, meters and other programs into records.
+//!
+//! [`read`] depends only on the file. The same bytes give the same records under the same ids, so a second import adds nothing. An id comes
+//! from the record's name (a contact's, for example), or from its date and a digest of its identifying fields. It never reveals a UID or an
+//! account number. Two equal rows are two records.
+//!
+//! Nothing is dropped silently. A value that the schema does not know is kept under a name derived from its own. Anything that cannot be
+//! kept is listed with its line and the reason, and a file without any record is an error.
+
+mod amazon;
+mod archive;
+mod budget;
+mod calendar;
+mod camt;
+mod cell_parsing;
+pub mod confined;
+mod csv;
+mod detect;
+mod digest;
+mod drafts;
+mod edf;
+mod enedis;
+mod formats;
+mod google_contacts;
+mod green_button;
+mod json;
+pub mod limits;
+pub mod mail;
+mod markup;
+mod mt940;
+mod names;
+mod ofx;
+pub mod opening;
+mod power;
+mod qif;
+mod reasons;
+mod references;
+mod text;
+mod vcard;
+mod words;
+mod xlsx;
+
+use allod_platform::sandbox::Stopped;
+use allod_protocol::model::{
+    limits::FIELDS_PER_RECORD_MAX,
+    path::{FieldName, Kind},
+    refusal::Fact,
+    value::Value,
+};
+pub use allod_protocol::step::command::{Identity, ImportItem};
+use serde::{Deserialize, Serialize};
+
+pub use self::{
+    archive::{Archive, Member, ZIP_ENTRY},
+    budget::Budget,
+    csv::{
+        map::{Column, TableMap, Topic},
+        memory::TableMaps,
+        understood::{ColumnSample, Payment, Understood},
+    },
+    formats::{EXPORTS, Format},
+    reasons::{JsonFault, LooksLike, Position, Reason, Skipped},
+};
+use self::{
+    budget::TOO_MUCH,
+    limits::{FILE_MAX_BYTES, RECORDS_MAX, SKIPS_MAX, SKIPS_MAX_BYTES},
+};
+
+/// The result of reading a file.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Imported {
+    pub format: Format,
+    /// They are too many for one message, and travel apart.
+    #[serde(skip)]
+    pub records: Vec<ImportItem>,
+    pub skipped: Vec<Skipped>,
+    pub notes: Notes,
+    /// What a map for this file is remembered by, if it is a table.
+    pub shape: Option<String>,
+}
+
+/// Information about a file besides its bytes.
+#[derive(Clone, Copy, Debug, Default, Serialize)]
+pub struct Hints<'h> {
+    /// The file's name, which helps to detect the format.
+    pub name: &'h str,
+    pub format: Option<Format>,
+    /// The kind of the records, for formats that don't imply one.
+    pub kind: Option<&'h Kind>,
+    /// The column map that the user gave for this table.
+    pub map: Option<&'h TableMap>,
+    /// The remembered maps of earlier tables.
+    pub maps: Option<&'h TableMaps>,
+    /// The column that says whom each record is about.
+    pub about: Option<&'h str>,
+}
+
+impl<'h> Hints<'h> {
+    /// Hints without column maps.
+    #[must_use]
+    pub fn of(name: &'h str, format: Option<Format>, kind: Option<&'h Kind>) -> Self {
+        Self { name, format, kind, ..Self::default() }
+    }
+}
+
+/// [`Hints`] as they are deserialised. The two have the same fields.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct OwnedHints {
+    name: String,
+    format: Option<Format>,
+    kind: Option<Kind>,
+    map: Option<TableMap>,
+    maps: Option<TableMaps>,
+    about: Option<String>,
+}
+
+impl OwnedHints {
+    /// The hints that readers take.
+    #[must_use]
+    pub fn as_hints(&self) -> Hints<'_> {
+        Hints {
+            name: &self.name,
+            format: self.format,
+            kind: self.kind.as_ref(),
+            map: self.map.as_ref(),
+            maps: self.maps.as_ref(),
+            about: self.about.as_deref(),
+        }
+    }
+}
+
+/// How the file was understood, for a person to check.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Notes {
+    /// The character encoding.
+    #[serde(deserialize_with = "text::encoding_name")]
+    pub encoding: text::EncodingName,
+    /// The cell separator of a table.
+    pub separator: Option<char>,
+    /// Each column of a table and the field that it became.
+    pub columns: Vec<(String, FieldName)>,
+    /// How a table of payments was understood, or one that was read by a map.
+    pub table: Option<Understood>,
+}
+
+/// Why a file gives no records. The texts are in the message catalogues.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ImportError {
+    /// Too big to be read.
+    TooLarge { bytes: usize },
+    /// Too many records for one import.
+    TooManyRecords,
+    /// The file was given up. A reader says so only of its own budget, and leaves the name to its caller.
+    Stopped { file: String, why: Stopped },
+    /// One object of a JSON file that is too big to be a record.
+    ItemTooLarge { item: u64 },
+    /// A table that is too wide.
+    TooManyColumns { columns: usize },
+    /// None of the formats that we read.
+    UnknownFormat { looks_like: LooksLike },
+    /// The format does not say what its records are.
+    NeedsKind { format: Format },
+    /// A table whose first line holds values instead of names.
+    NoHeader { line: u64, cell: String },
+    /// A table that cannot be read without a guess. This is how it would be understood.
+    Unsure(Box<Understood>),
+    /// A column that a person named and the table does not have.
+    NoColumn { column: String },
+    /// Invalid JSON. Nothing of the file is imported.
+    Broken { line: usize, column: usize, fault: JsonFault },
+    /// An export that a later version wrote.
+    NewerExport { version: String },
+    /// The format is right, and no record is in it.
+    NothingFound { looks_like: LooksLike, skipped: Vec<Skipped> },
+}
+
+/// Derives a field name from free text.
+#[must_use]
+pub fn field_name(words: &str) -> String {
+    names::plain_name(words, "").unwrap_or_else(|| "note".to_owned())
+}
+
+/// Derives a record id from free text.
+#[must_use]
+pub fn record_name(words: &str) -> String {
+    names::slug(words).unwrap_or_else(|| "new".to_owned())
+}
+
+/// Reads a file in this process. The node calls [`confined::read`] instead.
+pub fn read(bytes: &[u8], hints: Hints<'_>) -> Result<Imported, ImportError> {
+    if bytes.len() > FILE_MAX_BYTES {
+        return Err(ImportError::TooLarge { bytes: bytes.len() });
+    }
+    let format = match hints.format {
+        Some(format) => format,
+        None => detect::format(bytes, hints.name).map_err(|looks_like| ImportError::UnknownFormat { looks_like })?,
+    };
+    if let Some(column) = hints.about.filter(|_| !matches!(format, Format::Csv | Format::Xlsx)) {
+        return Err(ImportError::NoColumn { column: column.to_owned() });
+    }
+    let imported = format.read(bytes, &hints)?;
+    if imported.records.is_empty() {
+        let looks_like = detect::empty_handed(bytes, imported.format);
+        return Err(ImportError::NothingFound { looks_like, skipped: imported.skipped });
+    }
+    Ok(imported)
+}
+
+/// The value of the field with this name, as text.
+fn text_of(fields: &[(FieldName, Value)], name: &str) -> Option<String> {
+    fields.iter().find(|(field, _)| field.as_str() == name).map(|(_, value)| value.to_string())
+}
+
+fn too_many_fields(count: usize) -> Reason {
+    Reason::TooManyFields { fields: count as u64, most: FIELDS_PER_RECORD_MAX as u64 }
+}
+
+fn too_large(what: &str) -> Reason {
+    Reason::ValueTooLarge { what: what.to_owned() }
+}
+
+/// Records and skips while a file is read.
+struct Collected {
+    records: Vec<ImportItem>,
+    skipped: Vec<Skipped>,
+    skipped_more: u64,
+    /// The texts that the listed skips quote.
+    skipped_bytes: usize,
+    budget: Budget,
+}
+
+impl Collected {
+    fn of(file: &[u8]) -> Self {
+        let budget = Budget::of(file.len());
+        Self { records: Vec::new(), skipped: Vec::new(), skipped_more: 0, skipped_bytes: 0, budget }
+    }
+
+    fn skip(&mut self, place: Position, reason: Reason) {
+        if self.skipped.len() < SKIPS_MAX && self.skipped_bytes < SKIPS_MAX_BYTES {
+            let skipped = Skipped { place, reason };
+            let quoted = |(_, fact): &(&str, Fact)| if let Fact::Text(text) = fact { text.len() } else { 0 };
+            self.skipped_bytes += skipped.facts().iter().map(quoted).sum::<usize>();
+            self.skipped.push(skipped);
+        } else {
+            self.skipped_more += 1;
+        }
+    }
+
+    /// Adds a record, or skips it if it has no fields or too many.
+    fn take(&mut self, record: ImportItem, place: Position) -> Result<(), ImportError> {
+        if self.records.len() >= RECORDS_MAX {
+            return Err(ImportError::TooManyRecords);
+        }
+        if !self.budget.takes_record(&record) {
+            return Err(TOO_MUCH);
+        }
+        match record.fields.len() {
+            0 => self.skip(place, Reason::NoValue {}),
+            1..=FIELDS_PER_RECORD_MAX => self.records.push(record),
+            many => self.skip(place, too_many_fields(many)),
+        }
+        Ok(())
+    }
+
+    /// Returns the value if it is within the limits, and records a skip otherwise.
+    ///
+    /// Beyond the budget no value is kept, so drafts stop growing, and [`Self::take`] refuses the file.
+    fn checked(&mut self, value: Value, place: &Position, what: &str) -> Option<Value> {
+        value
+            .checked()
+            .inspect_err(|_| self.skip(place.clone(), too_large(what)))
+            .ok()
+            .filter(|value| self.budget.takes_value(value))
+    }
+
+    fn finish(mut self, format: Format, notes: Notes) -> Imported {
+        if self.skipped_more > 0 {
+            let reason = Reason::More { count: self.skipped_more };
+            self.skipped.push(Skipped { place: Position::FurtherOn, reason });
+        }
+        Imported { format, records: self.records, skipped: self.skipped, notes, shape: None }
+    }
+}

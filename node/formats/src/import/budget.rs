@@ -1,0 +1,79 @@
+//! What a file may become. The readers count it while they work, and the node counts again what they send.
+//!
+//! The unit is roughly a byte of memory, so that a million empty fields count like one long text.
+
+use allod_platform::sandbox::Stopped;
+use allod_protocol::model::{
+    path::FieldName,
+    value::{Scalar, Value},
+};
+
+use super::{
+    ImportError, ImportItem,
+    limits::{COLLECTED_RATIO_MAX, LABEL_MAX_BYTES, PRODUCED_BYTES},
+};
+
+/// What a record, and each text or value in it, takes beyond its own bytes.
+const RECORD_BYTES: usize = 192;
+const PART_BYTES: usize = 32;
+
+/// The error of a file that becomes too much.
+pub(super) const TOO_MUCH: ImportError = ImportError::Stopped { file: String::new(), why: Stopped::Output };
+
+/// How much more a file may become.
+pub struct Budget {
+    /// `None` once it is exceeded.
+    left_bytes: Option<u64>,
+}
+
+impl Budget {
+    pub(super) fn of(file_bytes: usize) -> Self {
+        Self { left_bytes: Some(PRODUCED_BYTES.of(file_bytes as u64)) }
+    }
+
+    /// The budget that all files in a collected file share. Nobody chose to import it, so it gets less than they would.
+    #[must_use]
+    pub fn of_collected(file_bytes: u64) -> Self {
+        Self { left_bytes: Some(PRODUCED_BYTES.of(file_bytes.saturating_mul(COLLECTED_RATIO_MAX))) }
+    }
+
+    /// Counts whole records, and returns whether the budget still holds.
+    pub fn takes_all(&mut self, items: &[ImportItem]) -> bool {
+        items.iter().all(|item| self.takes_record(item) && item.fields.iter().all(|(_, value)| self.takes_value(value)))
+    }
+
+    /// Counts a value, and returns whether the budget still holds.
+    pub(super) fn takes_value(&mut self, value: &Value) -> bool {
+        let scalar = |scalar: &Scalar| match scalar {
+            Scalar::Text(text) => PART_BYTES + text.len(),
+            Scalar::Bytes(bytes) => PART_BYTES + bytes.len(),
+            _ => PART_BYTES,
+        };
+        self.takes(match value {
+            Value::Scalar(one) => scalar(one),
+            Value::List(items) => PART_BYTES + items.iter().map(scalar).sum::<usize>(),
+            Value::Map(pairs) => pairs.iter().map(|(name, one)| PART_BYTES + name.len() + scalar(one)).sum(),
+        })
+    }
+
+    /// Counts a record without its values, and returns whether the budget still holds.
+    pub(super) fn takes_record(&mut self, item: &ImportItem) -> bool {
+        let names = item.fields.iter().map(|(name, _): &(FieldName, Value)| name.as_str());
+        let others = item.identity.given.iter().chain(&item.identity.likely).chain(&item.about).map(String::as_str);
+        let texts = names.chain(others).chain([item.record.id.as_str()]);
+        self.takes(RECORD_BYTES + texts.map(|text| PART_BYTES + text.len()).sum::<usize>())
+    }
+
+    fn takes(&mut self, bytes: usize) -> bool {
+        self.left_bytes = self.left_bytes.and_then(|left| left.checked_sub(bytes as u64));
+        self.left_bytes.is_some()
+    }
+}
+
+/// A text that a file states once and each of its records repeats, such as an account. If it is cut, it ends in `…`.
+pub(super) fn label(text: &str) -> String {
+    if text.len() <= LABEL_MAX_BYTES {
+        return text.to_owned();
+    }
+    format!("{}…", &text[..text.floor_char_boundary(LABEL_MAX_BYTES - '…'.len_utf8())])
+}

@@ -1,0 +1,514 @@
+//! Parses the numbers and dates in tables, but only if they are unambiguous.
+//!
+//! `1.234` may be about one or about a thousand, and `03/04/2026` may be in March or April. Unambiguous cells of the same column or file,
+//! such as `12,50` and `13/04/2026`, decide. Without any, the cell is not parsed. The text of a parsed number is not kept: its digits are
+//! exact, and a copy would outlive the field's removal.
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeSet;
+
+use allod_protocol::model::value::{Date, Decimal, Moment};
+use jiff::{fmt::strtime::BrokenDownTime, tz::TimeZone};
+
+use super::words::{Way, is_filler, measure, month};
+
+/// The longest number or date, with its prefix and suffix. Bytes.
+const WRITTEN_MAX_BYTES: usize = 48;
+/// The longest prefix and suffix of a number together: sign, currency and direction. Bytes.
+const BESIDE_MAX_BYTES: usize = 20;
+
+/// The decimal separators that the cells have shown so far.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Numbers {
+    dot: bool,
+    comma: bool,
+}
+
+/// A parsed number with its sign, direction and unit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Amount {
+    /// Without its sign.
+    pub(super) size: Decimal,
+    /// It has a minus or stands in parentheses.
+    pub(super) is_negative: bool,
+    /// `DR` or `CR` stands beside it.
+    pub(super) way: Option<Way>,
+    /// Its currency or unit.
+    pub(super) measure: Option<&'static str>,
+}
+
+impl Amount {
+    /// The number with the sign that it was written with.
+    pub(super) fn signed(self) -> Decimal {
+        if self.is_negative || self.way == Some(Way::Out) { self.size.negated() } else { self.size }
+    }
+}
+
+/// A number whose decimal separator is not decided yet.
+struct Shape<'t> {
+    body: &'t str,
+    says: Says,
+    beside: Beside,
+}
+
+/// The prefix and suffix of a number.
+#[derive(Default)]
+struct Beside {
+    signs: usize,
+    is_negative: bool,
+    opened: bool,
+    closed: bool,
+    way: Option<Way>,
+    measure: Option<&'static str>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Says {
+    /// There is no point or comma.
+    Whole,
+    /// The point is this character.
+    Point(char),
+    /// This character is a decimal or a thousands separator.
+    Either(char),
+}
+
+/// Whether this character can only be a thousands separator.
+fn is_blank_or_apostrophe(letter: char) -> bool {
+    matches!(letter, ' ' | '\u{a0}' | '\u{202f}' | '\'' | '’')
+}
+
+impl Beside {
+    /// Parses signs, parentheses, a currency and a direction. Anything else means that the cell is text.
+    fn read(&mut self, text: &str) -> Option<()> {
+        let mut rest = text.trim_start();
+        while let Some(letter) = rest.chars().next() {
+            let end = match letter {
+                '-' | '−' | '–' | '+' => {
+                    self.signs += 1;
+                    self.is_negative |= letter != '+';
+                    letter.len_utf8()
+                }
+                '(' => {
+                    self.opened = true;
+                    1
+                }
+                ')' => {
+                    self.closed = true;
+                    1
+                }
+                _ => {
+                    let ends =
+                        |letter: char| letter.is_whitespace() || matches!(letter, '-' | '−' | '–' | '+' | '(' | ')');
+                    let end = rest.find(ends).unwrap_or(rest.len());
+                    self.word(&rest[..end])?;
+                    end
+                }
+            };
+            rest = rest[end..].trim_start();
+        }
+        Some(())
+    }
+
+    fn word(&mut self, word: &str) -> Option<()> {
+        if let Some(found) = measure(word).filter(|_| self.measure.is_none()) {
+            self.measure = Some(found);
+        } else {
+            self.way = Some(Way::of(word).filter(|_| self.way.is_none())?);
+        }
+        Some(())
+    }
+}
+
+/// A cell without its blanks, its marks of writing direction, and what keeps a spreadsheet from reformatting it.
+fn unwrapped(text: &str) -> &str {
+    let text = text.trim_matches(|letter: char| letter.is_whitespace() || matches!(letter, '\u{200e}' | '\u{200f}'));
+    text.strip_prefix("=\"").and_then(|text| text.strip_suffix('"')).unwrap_or(text.trim_matches('\''))
+}
+
+fn shape(text: &str) -> Option<Shape<'_>> {
+    let text = unwrapped(text);
+    if text.len() > WRITTEN_MAX_BYTES {
+        return None;
+    }
+    let first = text.find(|letter: char| letter.is_ascii_digit())?;
+    let end = text.rfind(|letter: char| letter.is_ascii_digit())? + 1;
+    // `.5`, but not `Fr.5`.
+    let before = text[..first].strip_suffix(['.', ',']).filter(|before| !before.ends_with(char::is_alphabetic));
+    let body = &text[before.map_or(first, str::len)..end];
+    let fits = |letter: char| letter.is_ascii_digit() || matches!(letter, '.' | ',') || is_blank_or_apostrophe(letter);
+    if text.len() - body.len() > BESIDE_MAX_BYTES || !body.chars().all(fits) {
+        return None;
+    }
+    let mut beside = Beside::default();
+    beside.read(&text[..end - body.len()])?;
+    // `C12` is a seat.
+    if beside.way.is_some() && !body.contains(['.', ',']) {
+        return None;
+    }
+    // Some countries write zero cents as a dash.
+    let behind = &text[end..];
+    beside.read([".-", ".–", ".—", ",-", ",–"].iter().find_map(|dash| behind.strip_prefix(dash)).unwrap_or(behind))?;
+    if beside.signs > 1 || beside.opened != beside.closed {
+        return None;
+    }
+    let count = |mark: char| body.matches(mark).count();
+    let says = match (count('.'), count(',')) {
+        (0, 0) => Says::Whole,
+        (1, 0) => one_mark(body, '.'),
+        (0, 1) => one_mark(body, ','),
+        (_, 0) => Says::Point(','),
+        (0, _) => Says::Point('.'),
+        _ if body.rfind('.') > body.rfind(',') => Says::Point('.'),
+        _ => Says::Point(','),
+    };
+    Some(Shape { body, says, beside })
+}
+
+/// Three digits behind one to three that do not begin with 0 may be thousands; anything else is a fraction.
+fn one_mark(body: &str, mark: char) -> Says {
+    let (before, behind) = body.split_once(mark).expect("the mark was counted");
+    let thousands = behind.len() == 3
+        && (1..=3).contains(&before.len())
+        && !before.starts_with('0')
+        && before.bytes().all(|byte| byte.is_ascii_digit());
+    if thousands { Says::Either(mark) } else { Says::Point(mark) }
+}
+
+/// Parses digits with this decimal separator. Returns `None` if they are wrongly grouped.
+fn size(body: &str, point: char) -> Option<Decimal> {
+    let (whole, fraction) = body.rsplit_once(point).unwrap_or((body, ""));
+    let groups: Vec<&str> = whole.split(|letter| letter == other(point) || is_blank_or_apostrophe(letter)).collect();
+    let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
+    let grouped = match &groups[..] {
+        // India groups by two, except for the last three digits.
+        [first, middle @ .., last] => {
+            let are_of = |digits: usize| middle.iter().all(|group| group.len() == digits);
+            let is_indian = point == '.' && first.len() < 3 && are_of(2) && !whole.contains(is_blank_or_apostrophe);
+            (1..=3).contains(&first.len()) && last.len() == 3 && (are_of(3) || is_indian)
+        }
+        _ => true,
+    };
+    if !grouped || !groups.iter().all(|group| digits(group)) || !digits(fraction) {
+        return None;
+    }
+    let whole = if whole.is_empty() { "0".to_owned() } else { groups.concat() };
+    Decimal::parse(&if fraction.is_empty() { whole } else { format!("{whole}.{fraction}") })
+}
+
+fn other(point: char) -> char {
+    if point == '.' { ',' } else { '.' }
+}
+
+impl Numbers {
+    /// The format with a known decimal separator.
+    pub(super) const fn with_point(point: char) -> Self {
+        Self { dot: point == '.', comma: point == ',' }
+    }
+
+    /// The decimal separator, if the cells have shown one and no other.
+    pub(super) fn point(self) -> Option<char> {
+        (self.dot != self.comma).then_some(if self.dot { '.' } else { ',' })
+    }
+
+    /// Takes a cell into account, and says whether it is a number.
+    pub(super) fn observe(&mut self, text: &str) -> bool {
+        let Some(Shape { body, says, .. }) = shape(text) else { return false };
+        let point = match says {
+            Says::Whole => '.',
+            Says::Either(_) => return true,
+            Says::Point(point) => point,
+        };
+        let reads = size(body, point).is_some();
+        self.dot |= reads && says == Says::Point('.');
+        self.comma |= reads && says == Says::Point(',');
+        reads
+    }
+
+    /// This column's format, or the file's if the column has no evidence.
+    pub(super) fn or(self, file: Self) -> Self {
+        if self == Self::default() { file } else { self }
+    }
+
+    /// Combines the evidence of both.
+    pub(super) fn and(self, other: Self) -> Self {
+        Self { dot: self.dot || other.dot, comma: self.comma || other.comma }
+    }
+
+    /// Whether this number is still ambiguous.
+    pub(super) fn is_unclear(self, text: &str) -> bool {
+        self.dot == self.comma && shape(text).is_some_and(|shape| matches!(shape.says, Says::Either(_)))
+    }
+
+    /// The number, if it can be read in one way only.
+    pub(super) fn amount(self, text: &str) -> Option<Amount> {
+        let Shape { body, says, beside } = shape(text)?;
+        let point = match says {
+            Says::Whole => '.',
+            Says::Point(point) => point,
+            Says::Either(_) if self.dot == self.comma => return None,
+            Says::Either(_) if self.dot => '.',
+            Says::Either(_) => ',',
+        };
+        let Beside { is_negative, opened, way, measure, .. } = beside;
+        Some(Amount { size: size(body, point)?, is_negative: is_negative || opened, way, measure })
+    }
+}
+
+/// The orders of day and month that the cells have shown so far.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Days {
+    day_first: bool,
+    month_first: bool,
+    /// Whether a person said that a year of two digits comes first.
+    year_first: bool,
+    /// Whether a person said the order, which makes days of six digits readable.
+    is_said: bool,
+}
+
+/// Three numbers and the mark between them, as in `14.03.26`, `2026. 03. 14.`, `03/14'26` or `2026年3月14日`. A time
+/// without a colon may follow.
+fn three(text: &str) -> Option<(char, [&str; 3])> {
+    fn digits(text: &str) -> Option<(&str, &str)> {
+        let end = text.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(text.len());
+        (1..=4).contains(&end).then(|| text.split_at(end))
+    }
+    let (first, rest) = digits(text)?;
+    let mark = rest.chars().next().filter(|mark| matches!(mark, '.' | '/' | '-' | '年' | '년'))?;
+    let (second, rest) = digits(rest[mark.len_utf8()..].trim_start())?;
+    let (third, rest) = digits(rest.strip_prefix([mark, '\'', '月', '월'])?.trim_start())?;
+    let is_time = rest.strip_prefix([' ', 'T', '-']).is_some_and(|time| {
+        time.len() >= 4 && time.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b'.' | b'h' | b'Z'))
+    });
+    let is_end = matches!(rest.trim().trim_end_matches('.'), "" | "日" | "일" | "г" | "r" | "Z");
+    (is_time || is_end).then_some((mark, [first, second, third]))
+}
+
+fn are_digits(text: &str, counts: &[usize]) -> bool {
+    counts.contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// `05 MAR 2021`, `May 23, 2023`, `1er août 2024`: day, month and year.
+fn named(text: &str) -> Option<(&str, u8, &str)> {
+    let digits = text.bytes().filter(u8::is_ascii_digit).count();
+    if text.len() > WRITTEN_MAX_BYTES || !(3..=6).contains(&digits) {
+        return None;
+    }
+    let separates = |letter: char| letter.is_whitespace() || matches!(letter, '.' | ',' | '-' | '/' | '\'' | '’' | 'º');
+    let (mut month_named, mut numbers) = (None, [""; 2]);
+    let mut rest = text.trim_matches(separates);
+    while let Some(letter) = rest.chars().next() {
+        let is_digit = letter.is_ascii_digit();
+        let ends = |letter: char| letter.is_ascii_digit() != is_digit || separates(letter);
+        let (word, behind) = rest.split_at(rest.find(ends).unwrap_or(rest.len()));
+        rest = behind.trim_start_matches(separates);
+        if is_digit {
+            *numbers.iter_mut().find(|number| number.is_empty())? = word;
+        } else if let Some(month) = month(word).filter(|_| month_named.is_none()) {
+            month_named = Some(month);
+        } else if !is_filler(word) {
+            return None;
+        }
+    }
+    let [first, second] = numbers;
+    let month = month_named.filter(|_| !second.is_empty())?;
+    Some(if first.len() == 4 { (second, month, first) } else { (first, month, second) })
+}
+
+fn date(year: &str, month: &str, day: &str, century: Option<u8>) -> Option<Date> {
+    let year = match (year.len(), century) {
+        (4, _) => year.parse().ok()?,
+        (2, Some(century)) => i16::from(century) * 100 + year.parse::<i16>().ok()?,
+        _ => return None,
+    };
+    Date::new(year, month.parse().ok()?, day.parse().ok()?)
+}
+
+fn is_over_12(number: &str) -> bool {
+    number.parse().is_ok_and(|number: u16| number > 12)
+}
+
+impl Days {
+    /// The format with a known order.
+    pub(super) const fn in_order(day_first: bool) -> Self {
+        Self { day_first, month_first: !day_first, year_first: false, is_said: true }
+    }
+
+    /// The format in which `26-03-14` is in 2026.
+    pub(super) const fn year_first() -> Self {
+        Self { day_first: false, month_first: false, year_first: true, is_said: true }
+    }
+
+    /// Takes a cell into account.
+    pub(super) fn observe(&mut self, text: &str) {
+        let Some((mark, [first, second, _])) = three(unwrapped(text)) else { return };
+        if first.len() > 2 {
+            return;
+        }
+        // Points prove nothing about the dates with slashes in other columns.
+        self.day_first |= mark != '.' && is_over_12(first);
+        self.month_first |= is_over_12(second);
+    }
+
+    /// This column's format, or the file's if the column has no evidence.
+    pub(super) fn or(self, file: Self) -> Self {
+        if self == Self::default() { file } else { self }
+    }
+
+    /// Combines the evidence of both.
+    pub(super) fn and(self, other: Self) -> Self {
+        Self {
+            day_first: self.day_first || other.day_first,
+            month_first: self.month_first || other.month_first,
+            ..self
+        }
+    }
+
+    /// Uses the user's answer only if the cells prove nothing, since the answer may have been about another file.
+    pub(super) fn or_said(self, said: Option<Self>) -> Self {
+        match said {
+            Some(said) if said.year_first || self.day_first == self.month_first => said,
+            _ => Self { is_said: said.is_some(), ..self },
+        }
+    }
+
+    /// Whether this date is still ambiguous.
+    pub(super) fn is_unclear(self, text: &str) -> bool {
+        let orders = [Self::in_order(true), Self::in_order(false), Self::year_first()];
+        let orders = &orders[..if are_digits(text, &[6]) { 3 } else { 2 }];
+        self.date(text, Some(20)).is_none() && orders.iter().any(|order| order.date(text, Some(20)).is_some())
+    }
+
+    /// The day, if it can be read in one way only: with a named month, year first, day first with points, one part over 12, or what the
+    /// other cells say. A year of two digits needs the century that the field's schema knows.
+    pub(super) fn date(self, text: &str, century: Option<u8>) -> Option<Date> {
+        let text = unwrapped(text);
+        // OFX writes the zone in brackets, and some banks copy that into their tables.
+        let timed = text.split_once([' ', 'T']).filter(|(_, time)| are_digits(time, &[4, 6]));
+        let compact = timed.or_else(|| text.split_once('[')).map_or(text, |(day, _)| day);
+        if are_digits(compact, &[8, 12, 14])
+            && let Some(day) = date(&compact[..4], &compact[4..6], &compact[6..8], None)
+        {
+            return Some(day);
+        }
+        let is_compact =
+            are_digits(text, &[8]) && matches!(&text[4..6], "19" | "20") || self.is_said && are_digits(text, &[6]);
+        let compact = is_compact.then(|| ('/', [&text[..2], &text[2..4], &text[4..]]));
+        let Some((mark, [first, second, third])) = compact.or_else(|| three(text)) else {
+            let (day, month, year) = named(text)?;
+            return date(year, &month.to_string(), day, century);
+        };
+        if first.len() == 4 {
+            return date(first, second, third, None);
+        }
+        if self.year_first && first.len() == 2 && third.len() <= 2 {
+            return date(first, second, third, century);
+        }
+        let day_first = match (self.day_first, self.month_first) {
+            _ if is_over_12(first) || first.trim_start_matches('0') == second.trim_start_matches('0') => true,
+            _ if is_over_12(second) => false,
+            // Points mean that the day is first, unless other cells prove the opposite. An answer may be about slashes.
+            (_, month_first) if mark == '.' => !month_first || self.is_said,
+            (day_first, month_first) if day_first != month_first => day_first,
+            _ => return None,
+        };
+        let (day, month) = if day_first { (first, second) } else { (second, first) };
+        date(third, month, day, century)
+    }
+}
+
+/// Whether this is a day, however its parts are read.
+pub(super) fn is_day(text: &str) -> bool {
+    // Most cells are texts and amounts, and end here.
+    if text.len() > WRITTEN_MAX_BYTES
+        || text.bytes().filter(u8::is_ascii_digit).count() < 3
+        || are_digits(unwrapped(text), &[6, 12, 14])
+    {
+        return false;
+    }
+    [true, false].iter().any(|day_first| Days::in_order(*day_first).date(text, Some(20)).is_some())
+}
+
+/// Whether these are digits that may be a day, but are as likely a number: `260314`, `20260314120000`.
+pub(super) fn is_compact_day(text: &str) -> bool {
+    are_digits(text, &[6, 12, 14])
+        && (Days::default().date(text, Some(20)).is_some() || Days::default().is_unclear(text))
+}
+
+/// Whether dates such as `26-03-14` look as if the year came first: the last number changes more than the first.
+pub(super) fn may_begin_with_year<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
+    let (mut firsts, mut lasts, mut is_later) = (BTreeSet::new(), BTreeSet::new(), true);
+    for cell in cells {
+        let compact = are_digits(cell, &[6]).then(|| ('-', [&cell[..2], &cell[2..4], &cell[4..]]));
+        let Some((mark, [first, _, last])) = compact.or_else(|| three(cell)) else { continue };
+        if first.len() != 2 || last.len() != 2 || first < "10" || Days::year_first().date(cell, Some(20)).is_none() {
+            return false;
+        }
+        is_later &= mark == '-' && first > last;
+        firsts.insert(first);
+        lasts.insert(last);
+    }
+    lasts.len() > firsts.len() || firsts.len() == 1 && is_later
+}
+
+/// The day with which a cell begins, by a pattern of `strptime`.
+pub(super) fn by_format(format: &str, text: &str) -> Option<Date> {
+    let (parts, _) = BrokenDownTime::parse_prefix(format, unwrapped(text)).ok()?;
+    let day =
+        parts.to_date().or_else(|_| parts.to_timestamp().map(|time| TimeZone::UTC.to_datetime(time).date())).ok()?;
+    Date::new(day.year(), day.month().unsigned_abs(), day.day().unsigned_abs())
+}
+
+/// A day between 2000 and 2060 as programs count it: the days of a spreadsheet, or Unix time in UTC.
+pub(super) fn counted_day(text: &str) -> Option<Date> {
+    const SPREADSHEET_1970: i64 = 25_569;
+    let seconds = match text.trim().parse::<i64>().ok()? {
+        days @ 36_526..58_440 => (days - SPREADSHEET_1970) * 86_400,
+        seconds @ 946_684_800..2_840_140_800 => seconds,
+        millis @ 946_684_800_000..2_840_140_800_000 => millis / 1_000,
+        _ => return None,
+    };
+    Date::parse(Moment::from_micros(seconds * 1_000_000)?.to_string().get(..10)?)
+}
+
+/// Strips the time from a text such as `2024-03-05 12:30`, and returns whether it had one.
+pub(super) fn without_hour(text: &str) -> (&str, bool) {
+    let text = text.trim();
+    let Some(colon) = text.find(':') else { return (text, false) };
+    let day = text[..colon].trim_end_matches(|letter: char| letter.is_ascii_digit());
+    (day.trim_end_matches(|letter: char| letter == 'T' || letter == ',' || letter.is_whitespace()), true)
+}
+
+/// A moment that names its zone: RFC 3339, or as `2018-02-25 12:34:56 +0000` and `2018-02-25 12:34:56 UTC`. A time without a zone is none.
+pub(super) fn instant(text: &str) -> Option<Moment> {
+    let text = text.trim();
+    if let Some(moment) = Moment::parse(text) {
+        return Some(moment);
+    }
+    let zone_at = text.get(19..)?.find(|letter: char| !letter.is_ascii_digit() && letter != '.')? + 19;
+    let (clock, zone) = (text.get(..zone_at)?, text.get(zone_at..)?.trim());
+    let zone = match zone.as_bytes() {
+        b"UTC" | b"GMT" => "Z".to_owned(),
+        [b'+' | b'-', digits @ ..] if digits.len() == 4 && digits.is_ascii() => {
+            format!("{}:{}", &zone[..3], &zone[3..])
+        }
+        _ => zone.to_owned(),
+    };
+    Moment::parse(&format!("{clock}{zone}"))
+}
+
+/// The day with which `20261231` or `20261231T1800` begins.
+pub(super) fn compact_day(text: &str) -> Option<Date> {
+    Date::parse(&format!("{}-{}-{}", text.get(..4)?, text.get(4..6)?, text.get(6..8)?))
+}
+
+/// A number of a format that has no thousands, with a point or a comma: `-6.60`, `107,`, `+.5`.
+pub(super) fn plain_number(text: &str) -> Option<Decimal> {
+    let text = text.trim();
+    let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let (whole, fraction) = digits.split_once(['.', ',']).unwrap_or((digits, ""));
+    let size =
+        Decimal::parse(&format!("0{whole}.{fraction}0")).filter(|_| !(whole.is_empty() && fraction.is_empty()))?;
+    Some(if text.starts_with('-') { size.negated() } else { size })
+}

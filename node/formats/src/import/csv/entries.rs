@@ -1,0 +1,154 @@
+//! Rows of self-describing formats.
+//!
+//! They get ids and identities by the same rules as table rows, so overlapping exports create no duplicates.
+
+use allod_protocol::model::{
+    path::{FieldName, ID_FIELD, Kind},
+    value::{Date, Decimal, Moment, Scalar, Value},
+};
+
+use super::{
+    identity::{RowDraft, letters},
+    table::{PAYMENT_TEXTS, READING_TOLD_BY, take_settled},
+};
+use crate::import::{
+    Collected, Format, ImportError, Imported, Notes, Position, Reason,
+    budget::label,
+    drafts::content_of,
+    limits::{PROPERTIES_PER_CARD_MAX, RECORDS_MAX},
+    names::{SOURCE_ID, numbered},
+    text_of,
+};
+
+/// The fields that a file may state once for all its rows.
+const LABELS: [&str; 6] = ["account", "currency", "meter", "unit", "commodity", "direction"];
+
+/// One row. Empty values are omitted, and a repeated field name gets a number.
+#[derive(Default)]
+pub(in crate::import) struct Entry {
+    line: u64,
+    fields: Vec<(FieldName, Value)>,
+    /// The type and value of the identifier that the source gave this row.
+    pub(in crate::import) given: Option<(String, String)>,
+    /// The text that identifies the row, in place of its fields' texts.
+    pub(in crate::import) told_by: Option<String>,
+}
+
+impl Entry {
+    pub(in crate::import) fn on(line: u64) -> Self {
+        Self { line, ..Self::default() }
+    }
+
+    pub(in crate::import) fn text(&mut self, name: &str, text: &str) -> &mut Self {
+        let value = |text| if LABELS.contains(&name) { Value::text(label(text)) } else { Value::text(text) };
+        self.add(name, Some(text.trim()).filter(|text| !text.is_empty()).map(value))
+    }
+
+    pub(in crate::import) fn number(&mut self, name: &str, number: Option<Decimal>) -> &mut Self {
+        self.add(name, number.map(|number| Value::Scalar(Scalar::Decimal(number))))
+    }
+
+    pub(in crate::import) fn day(&mut self, name: &str, day: Option<Date>) -> &mut Self {
+        self.add(name, day.map(|day| Value::Scalar(Scalar::Date(day))))
+    }
+
+    pub(in crate::import) fn moment(&mut self, name: &str, moment: Option<Moment>) -> &mut Self {
+        self.add(name, moment.map(|moment| Value::Scalar(Scalar::Instant(moment))))
+    }
+
+    pub(in crate::import) fn add(&mut self, name: &str, value: Option<Value>) -> &mut Self {
+        // This only bounds memory: a record with far fewer fields is already skipped and reported.
+        let Some(value) = value.filter(|_| self.fields.len() < PROPERTIES_PER_CARD_MAX) else { return self };
+        let name = self.free_name(if name == ID_FIELD { SOURCE_ID } else { name });
+        self.fields.push((FieldName::parse(&name).expect("plain names are field names"), value));
+        self
+    }
+
+    /// The field that the next value of this name gets.
+    pub(in crate::import) fn free_name(&self, name: &str) -> String {
+        let number = |(field, _): &(FieldName, Value)| match field.as_str().strip_prefix(name)? {
+            "" => Some(1),
+            rest => rest.strip_prefix('_')?.parse::<u32>().ok(),
+        };
+        numbered(name, self.fields.iter().filter_map(number).max().map_or(1, |last| last as usize + 1))
+    }
+
+    pub(in crate::import) const fn line(&self) -> u64 {
+        self.line
+    }
+
+    /// The value of a field as text; empty if there is none.
+    pub(in crate::import) fn get(&self, name: &str) -> String {
+        text_of(&self.fields, name).unwrap_or_default()
+    }
+}
+
+/// The rows of one file.
+pub(in crate::import) struct Entries {
+    kind: Kind,
+    told_by: &'static [&'static str],
+    drafts: Vec<RowDraft>,
+    collected: Collected,
+}
+
+impl Entries {
+    /// Rows of a kind, which are told apart by their day and these fields.
+    pub(in crate::import) fn of(file: &[u8], kind: &str, told_by: &'static [&'static str]) -> Self {
+        let kind = Kind::parse(kind).expect("readers name built-in kinds");
+        Self { kind, told_by, drafts: Vec::new(), collected: Collected::of(file) }
+    }
+
+    pub(in crate::import) fn of_payments(file: &[u8]) -> Self {
+        Self::of(file, "transaction", &PAYMENT_TEXTS)
+    }
+
+    pub(in crate::import) fn of_readings(file: &[u8]) -> Self {
+        Self::of(file, "consumption", &READING_TOLD_BY)
+    }
+
+    pub(in crate::import) fn skip(&mut self, line: u64, reason: Reason) {
+        self.collected.skip(Position::Line(line), reason);
+    }
+
+    /// Adds a row. A payment or reading that lacks its date or amount is reported and skipped.
+    pub(in crate::import) fn push(&mut self, entry: Entry) -> Result<(), ImportError> {
+        if self.drafts.len() >= RECORDS_MAX {
+            return Err(ImportError::TooManyRecords);
+        }
+        let is_payment = self.kind.as_str() == "transaction";
+        let day = ["date", "from"].iter().find_map(|field| entry.get(field).get(..10).map(str::to_owned));
+        let amount = Decimal::parse(&entry.get("amount"));
+        if (is_payment || self.kind.as_str() == "consumption") && (day.is_none() || amount.is_none()) {
+            self.skip(entry.line, if day.is_none() { Reason::NoDay {} } else { Reason::NoAmount {} });
+            return Ok(());
+        }
+        let texts = self.told_by.iter().map(|field| letters(&entry.get(field))).filter(|text| !text.is_empty());
+        let told_by = texts.take(if is_payment { 1 } else { usize::MAX }).collect::<Vec<_>>().join("|");
+        let told_by = entry.told_by.as_deref().map_or(told_by, letters);
+        let (account, place) = (letters(&entry.get("account")), Position::Line(entry.line));
+        let checked = |(name, value): (FieldName, Value)| {
+            self.collected.checked(value, &place, name.as_str()).map(|value| (name, value))
+        };
+        let fields: Vec<_> = entry.fields.into_iter().filter_map(checked).collect();
+        let (line, given, content) = (entry.line, entry.given, content_of(&fields));
+        let (amount, told_by) = (amount.filter(|_| is_payment), Some(told_by));
+        self.drafts.push(RowDraft {
+            line,
+            fields,
+            paid: None,
+            amount,
+            day,
+            account,
+            told_by,
+            given,
+            about: None,
+            content,
+        });
+        Ok(())
+    }
+
+    pub(in crate::import) fn finish(mut self, format: Format) -> Result<Imported, ImportError> {
+        take_settled(&self.kind, self.drafts, &mut self.collected)?;
+        Ok(self.collected.finish(format, Notes::default()))
+    }
+}

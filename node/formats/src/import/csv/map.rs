@@ -1,0 +1,305 @@
+//! Column maps: what a person says about a table, in a file or by answering questions.
+
+use std::collections::BTreeMap;
+
+use allod_protocol::model::path::{FieldName, Kind};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use utoipa::ToSchema;
+
+use super::super::{
+    cell_parsing::{Days, Numbers},
+    names::{digits_of, plain_name},
+    words::{is_currency, measure},
+};
+
+/// The content of a map file. What it leaves out is found in the table, or asked.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct TableMap {
+    /// The kind of the rows.
+    pub kind: Option<Kind>,
+    /// The ASCII character between two cells.
+    pub separator: Option<char>,
+    /// The line that names the columns, counted from 1. It is 0 if there is none.
+    pub header: Option<u64>,
+    /// The order of day, month and year, where the cells do not prove it.
+    pub days: Option<DayOrder>,
+    /// A pattern of `strptime`, such as `%d%b%Y`, for dates that are not read otherwise.
+    pub date_format: Option<String>,
+    /// The decimal separator.
+    pub decimal: Option<Point>,
+    /// What amounts without a fraction count.
+    pub unit: Option<Unit>,
+    /// What the sign says, in a single column of amounts.
+    pub signs: Option<Sign>,
+    /// What a minus says in the column of money in.
+    pub credits: Option<Credits>,
+    /// The values of the column `direction` that mean money out.
+    pub out: Option<Vec<String>>,
+    /// Those that mean money in. Without this list, all others do. With it, a value in neither list is asked about.
+    pub r#in: Option<Vec<String>>,
+    /// How the column `fee` relates to the amount.
+    pub fee: Option<Fee>,
+    /// The currency of rows that name none, or only a sign that several currencies share.
+    pub currency: Option<String>,
+    /// The columns of fields. `debit` and `credit` are money out and in, `direction` says which of the two a row is,
+    /// and `id` identifies a row.
+    #[serde(default)]
+    pub columns: BTreeMap<FieldName, Column>,
+}
+
+/// The order of the parts of a date.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DayOrder {
+    #[serde(rename = "day-first")]
+    Dmy,
+    #[serde(rename = "month-first")]
+    Mdy,
+    #[serde(rename = "year-first")]
+    Ymd,
+}
+
+/// A decimal separator.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Point {
+    #[serde(rename = ".")]
+    Dot,
+    #[serde(rename = ",")]
+    Comma,
+}
+
+/// Whether `420` is 420.00 or 4.20.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Unit {
+    Whole,
+    Cents,
+}
+
+/// Which sign marks money out. Banks mostly use the minus, and card issuers the plus.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Sign {
+    MinusIsOut,
+    PlusIsOut,
+}
+
+/// Whether a credit below zero is money that was received, or a credit that the bank reversed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Credits {
+    Received,
+    Reversed,
+}
+
+/// Whether the fee is part of the amount, or was taken besides.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Fee {
+    Included,
+    Extra,
+}
+
+/// A column, given by its title or by its position counted from 1. Position 0 says that the table has no such column.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Column {
+    Title(String),
+    Position(usize),
+}
+
+impl Column {
+    /// No column.
+    pub const NONE: Self = Self::Position(0);
+}
+
+/// People write a text or a number. A binary format cannot tell the two apart without a tag, which `Result` has.
+impl Serialize for Column {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        match (self, to.is_human_readable()) {
+            (Self::Title(title), true) => title.serialize(to),
+            (Self::Position(position), true) => position.serialize(to),
+            (Self::Title(title), false) => Ok::<_, usize>(title).serialize(to),
+            (Self::Position(position), false) => Err::<&str, _>(position).serialize(to),
+        }
+    }
+}
+
+impl<'de> Deserialize<'de> for Column {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        #[derive(Deserialize)]
+        #[serde(untagged, expecting = "a column is a title in quotation marks, or a number")]
+        enum Written {
+            Title(String),
+            Position(usize),
+        }
+        if !from.is_human_readable() {
+            return Ok(Result::<String, usize>::deserialize(from)?.map_or_else(Self::Position, Self::Title));
+        }
+        Ok(match Written::deserialize(from)? {
+            Written::Title(title) => Self::Title(title),
+            Written::Position(position) => Self::Position(position),
+        })
+    }
+}
+
+/// Something that a table may leave open, named as its key in a map. They are asked in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+#[schema(as = TableTopic)]
+pub enum Topic {
+    Kind,
+    Date,
+    Days,
+    Counterparty,
+    Amount,
+    Credit,
+    Direction,
+    Out,
+    Signs,
+    Credits,
+    Decimal,
+    Unit,
+    Fee,
+    Currency,
+}
+
+impl Topic {
+    /// All of them.
+    pub const ALL: [Self; 14] = [
+        Self::Kind,
+        Self::Date,
+        Self::Days,
+        Self::Counterparty,
+        Self::Amount,
+        Self::Credit,
+        Self::Direction,
+        Self::Out,
+        Self::Signs,
+        Self::Credits,
+        Self::Decimal,
+        Self::Unit,
+        Self::Fee,
+        Self::Currency,
+    ];
+
+    /// Its key in a map.
+    #[must_use]
+    pub fn key(self) -> String {
+        format!("{self:?}").to_lowercase()
+    }
+
+    /// The words of which one answers it. There are none if the answer is a column, or values of one.
+    #[must_use]
+    pub const fn words(self) -> &'static [&'static str] {
+        match self {
+            Self::Kind => &["transaction", "contact", "consumption", "measurement", "document"],
+            Self::Days => &["day-first", "month-first", "year-first"],
+            Self::Signs => &["minus-is-out", "plus-is-out"],
+            Self::Credits => &["received", "reversed"],
+            Self::Decimal => &[".", ","],
+            Self::Unit => &["whole", "cents"],
+            Self::Fee => &["included", "extra"],
+            _ => &[],
+        }
+    }
+}
+
+impl TableMap {
+    /// Parses a map file. The error message is in English.
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let map: Self = toml::from_str(text).map_err(|error| error.message().trim().to_owned())?;
+        if map.separator.is_some_and(|separator| !separator.is_ascii() || matches!(separator, '"' | '\n' | '\r')) {
+            return Err("separator must be a character such as ; or ,".to_owned());
+        }
+        if map.currency.as_ref().is_some_and(|currency| !measure(currency).is_some_and(is_currency)) {
+            return Err("currency must be a code such as EUR".to_owned());
+        }
+        if map.signs.is_some() && ["debit", "credit", "direction"].iter().any(|key| map.has_column(key)) {
+            return Err("signs does not go with the columns debit, credit or direction".to_owned());
+        }
+        Ok(map)
+    }
+
+    /// The map as a file. The lines of these topics are marked with `# ?` and the other possible answers.
+    #[must_use]
+    pub fn to_text(&self, open: &[Topic]) -> String {
+        let marked = |line: &str| {
+            let key = match line.split(' ').next().unwrap_or_default() {
+                "debit" => "amount",
+                "description" => "counterparty",
+                key => key,
+            };
+            let Some(topic) = open.iter().find(|topic| topic.key() == key) else { return format!("{line}\n") };
+            let words = topic.words().iter().map(|word| format!(" \"{word}\""));
+            format!("{line}  # ?{}\n", words.filter(|word| !line.ends_with(word)).collect::<String>())
+        };
+        toml::to_string(self).unwrap_or_default().lines().map(marked).collect()
+    }
+
+    /// The word that it has for a topic.
+    #[must_use]
+    pub fn word(&self, topic: Topic) -> Option<String> {
+        Some(toml::Table::try_from(self).ok()?.get(&topic.key())?.as_str()?.to_owned())
+    }
+
+    /// Sets the word for a topic. One that is no answer to it changes nothing.
+    pub fn set_word(&mut self, topic: Topic, word: &str) {
+        let mut keys = toml::Table::try_from(&*self).unwrap_or_default();
+        keys.insert(topic.key(), word.into());
+        if let Ok(map) = keys.try_into() {
+            *self = map;
+        }
+    }
+
+    /// What it says about the column of a field.
+    #[must_use]
+    pub fn column(&self, field: &str) -> Option<&Column> {
+        self.columns.iter().find(|(name, _)| name.as_str() == field).map(|(_, column)| column)
+    }
+
+    /// Whether it names a column for a field.
+    #[must_use]
+    pub fn has_column(&self, field: &str) -> bool {
+        self.column(field).is_some_and(|column| *column != Column::NONE)
+    }
+
+    /// Names the column of a field, or leaves it open again.
+    pub fn set_column(&mut self, field: &str, column: Option<Column>) {
+        self.columns.retain(|name, _| name.as_str() != field);
+        self.columns.extend(FieldName::parse(field).ok().zip(column));
+    }
+
+    /// Whether it says where the amounts are.
+    pub(super) fn has_amounts(&self) -> bool {
+        ["amount", "debit", "credit"].iter().any(|field| self.has_column(field))
+    }
+
+    pub(in crate::import) fn day_order(&self) -> Option<Days> {
+        self.days.map(|order| match order {
+            DayOrder::Ymd => Days::year_first(),
+            other => Days::in_order(other == DayOrder::Dmy),
+        })
+    }
+
+    pub(in crate::import) fn point(&self) -> Option<Numbers> {
+        self.decimal.map(|point| Numbers::with_point(if point == Point::Dot { '.' } else { ',' }))
+    }
+
+    /// The titles that a table must have for it.
+    pub(super) fn titles(&self) -> impl Iterator<Item = &str> {
+        self.columns.values().filter_map(|column| match column {
+            Column::Title(title) => Some(title.as_str()),
+            Column::Position(_) => None,
+        })
+    }
+}
+
+/// Normalises a column title. A title without Latin letters becomes a digest, since the column's position may change.
+pub(super) fn plain_title(title: &str) -> String {
+    plain_name(title, "").unwrap_or_else(|| {
+        if title.trim().is_empty() {
+            return String::new();
+        }
+        format!("column_{}", digits_of(title.trim()))
+    })
+}

@@ -1,0 +1,136 @@
+//! Where a table has its amounts, and what one row says about its own. Their signs are settled in `signs`.
+
+use allod_protocol::model::value::{Decimal, Type};
+use csv::StringRecord;
+
+use super::{
+    super::{
+        cell_parsing::Amount,
+        words::{WORDS, Way, is_currency},
+    },
+    columns::{Column, Columns},
+};
+
+/// The columns that make up the amount.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Amounts {
+    /// One column, and perhaps another that gives each amount's direction.
+    Together { amount: usize, way: Option<usize> },
+    /// One column for each direction.
+    Apart { debit: Option<usize>, credit: Option<usize> },
+}
+
+/// How the amounts of a table are read.
+pub(super) struct Money {
+    pub(super) amounts: Amounts,
+    pub(super) fee: Option<usize>,
+    /// The values of the direction column, each with its way.
+    pub(super) ways: Vec<(String, Way)>,
+}
+
+/// The amount of one row as it is written. Its `way` is that of its column, or of a word in the row.
+#[derive(Clone, Copy)]
+pub(super) struct Paid {
+    pub(super) amount: Amount,
+    pub(super) fee: Option<Decimal>,
+    /// Whether the way comes from a word that is no marker such as `DR`.
+    pub(super) is_by_type: bool,
+    /// The direction that counts for the row's identity. No answer changes it, so a correction makes no second record.
+    pub(super) is_marked_out: bool,
+    /// What the digest of the row's letters lacks. No answer changes this either.
+    pub(super) form: u64,
+}
+
+pub(super) fn is_zero(number: Decimal) -> bool {
+    number == Decimal::new(0, 0)
+}
+
+/// How many minus signs a row has, and which of its columns without a title hold a number that is not zero.
+fn form(columns: &[Column], cells: &StringRecord) -> u64 {
+    let minus = cells.iter().filter(|cell| cell.contains(['-', '−', '–', '('])).count() as u64;
+    let untitled = columns.iter().zip(cells).filter(|(column, _)| column.plain.is_empty()).take(48);
+    untitled.fold(0, |form, (_, cell)| form << 1 | u64::from(cell.contains(|digit| matches!(digit, '1'..='9')))) << 16
+        | minus
+}
+
+impl Amounts {
+    /// Whether a column's cells go into the amount, and into no field of their own.
+    pub(super) fn takes(self, column: usize) -> bool {
+        match self {
+            Self::Together { amount, .. } => amount == column,
+            Self::Apart { debit, credit } => debit == Some(column) || credit == Some(column),
+        }
+    }
+}
+
+impl Money {
+    /// Marks the amount columns as decimals.
+    pub(super) fn are_decimals(&self, columns: &mut Columns) {
+        let own = columns.0.iter_mut().enumerate().filter(|(index, _)| self.amounts.takes(*index));
+        for (_, column) in own {
+            (column.value_type, column.is_amount) = (Some(Type::Decimal), true);
+        }
+    }
+
+    /// The columns of the amount.
+    pub(super) fn columns<'c>(&self, columns: &'c Columns) -> impl Iterator<Item = &'c Column> + use<'c> {
+        let both = match self.amounts {
+            Amounts::Together { amount, .. } => [Some(amount), None],
+            Amounts::Apart { debit, credit } => [debit, credit],
+        };
+        both.into_iter().flatten().map(|index| &columns.0[index])
+    }
+
+    /// The currency that the title of its column names.
+    pub(super) fn titled_currency(&self, columns: &Columns) -> Option<&'static str> {
+        self.columns(columns).find_map(|column| column.measure).filter(|measure| is_currency(measure))
+    }
+
+    /// The non-empty amount cells of a row.
+    pub(super) fn cells<'r>(&self, cells: &'r StringRecord) -> impl Iterator<Item = &'r str> + use<'r> {
+        let of = |column: usize| cells.get(column);
+        let both = match self.amounts {
+            Amounts::Together { amount, .. } => [of(amount), None],
+            Amounts::Apart { debit, credit } => [debit.and_then(of), credit.and_then(of)],
+        };
+        both.into_iter().flatten().filter(|cell| !WORDS.cells.is_nothing(cell))
+    }
+
+    /// The amount of a row.
+    pub(super) fn of(&self, columns: &[Column], cells: &StringRecord) -> Option<Paid> {
+        let read = |column: usize| columns[column].numbers.amount(cells.get(column)?);
+        let form = form(columns, cells);
+        let fee = self.fee.and_then(read).map(Amount::signed).filter(|fee| !is_zero(*fee));
+        match self.amounts {
+            Amounts::Together { amount, way } => {
+                let mut amount = read(amount)?;
+                let word = way.filter(|_| amount.way.is_none()).and_then(|way| cells.get(way)).unwrap_or_default();
+                let known = self.ways.iter().find(|(value, _)| value == word.trim()).map(|(_, way)| *way);
+                amount.way = amount.way.or(known);
+                let is_by_type = known.is_some() && Way::of(word).is_none();
+                Some(Paid { amount, fee, is_by_type, is_marked_out: amount.is_negative, form })
+            }
+            Amounts::Apart { debit, credit } => {
+                let (out, into) = (debit.and_then(read), credit.and_then(read));
+                // A zero beside a cell that cannot be read must not pass for the amount.
+                if out.iter().chain(&into).count() < self.cells(cells).count() {
+                    return None;
+                }
+                let measure = out.and_then(|out| out.measure).or_else(|| into?.measure);
+                let counts = |amount: &Amount| !is_zero(amount.size);
+                let (size, is_negative, way) = match (out.filter(counts), into.filter(counts)) {
+                    (Some(out), None) => (out.size, out.is_negative, Some(Way::Out)),
+                    (None, Some(into)) => (into.size, into.signed().is_negative(), Some(Way::In)),
+                    (Some(out), Some(into)) => {
+                        let sum = out.size.negated().plus(into.signed())?;
+                        (if sum.is_negative() { sum.negated() } else { sum }, sum.is_negative(), None)
+                    }
+                    (None, None) => (out.or(into)?.size, false, None),
+                };
+                let (amount, is_marked_out) =
+                    (Amount { size, is_negative, way, measure }, is_negative || way == Some(Way::Out));
+                Some(Paid { amount, fee, is_by_type: false, is_marked_out, form })
+            }
+        }
+    }
+}

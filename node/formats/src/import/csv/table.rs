@@ -1,0 +1,369 @@
+//! One table under its header: from rows to records.
+
+use std::collections::BTreeSet;
+
+use allod_protocol::model::{
+    limits::FIELDS_PER_RECORD_MAX,
+    path::{FieldName, ID_FIELD, Kind, RecordPath},
+    schema::Schema,
+    value::{Date, Scalar, Type, Value},
+};
+use csv::StringRecord;
+
+use super::{
+    columns::{Column, Columns, DAYS, Seen},
+    header::is_money,
+    identity::{self, RowDraft, letters},
+    map::{TableMap, Topic, plain_title},
+    money::{Money, Paid},
+    rows::Row,
+};
+use crate::import::{
+    Collected, Hints, ImportError, ImportItem, Position, Reason,
+    cell_parsing::{instant, without_hour},
+    digest::{Content, Digest},
+    too_many_fields,
+    words::{WORDS, is_code, is_currency, measure},
+};
+
+/// The texts that identify a payment together with its date and amount, best first.
+pub(super) const PAYMENT_TEXTS: [&str; 5] = ["description", "counterparty", "booking_text", "reference", "note"];
+/// The fields that identify a reading. Its value is not among them, since it may be corrected later.
+pub(super) const READING_TOLD_BY: [&str; 6] = ["from", "to", "date", "meter", "commodity", "direction"];
+/// The suffix of the extra field that keeps a date cell's full text when it includes a time.
+const AS_WRITTEN: &str = "_text";
+
+/// Facts from the lines above the header, which apply to all rows.
+#[derive(Default)]
+pub(super) struct Above {
+    account: Option<String>,
+    currency: Option<String>,
+}
+
+/// A table whose columns are known.
+pub(super) struct Table<'k> {
+    pub(super) kind: &'k Kind,
+    pub(super) hints: Hints<'k>,
+    schema: Option<&'static Schema>,
+    pub(super) columns: Columns,
+    /// The first rows below the header.
+    pub(super) sample: Vec<StringRecord>,
+    /// What the person said. What is found out or guessed is added to it.
+    pub(super) map: TableMap,
+    /// Whether the person said it about an earlier table.
+    pub(super) is_remembered: bool,
+    /// What is only guessed.
+    pub(super) unsure: BTreeSet<Topic>,
+    pub(super) money: Option<Money>,
+    /// The column that dates each row.
+    pub(super) when: Option<usize>,
+    /// The columns that say whether a payment took place.
+    pub(super) states: Vec<usize>,
+    pub(super) identifier: Option<usize>,
+    about: Option<usize>,
+    /// The columns by which rows are told apart.
+    pub(super) told_by: Vec<usize>,
+    above: Above,
+}
+
+impl Above {
+    /// Takes in a line such as `Konto;DE12…` or `Devise : EUR`.
+    pub(super) fn read(&mut self, cells: &StringRecord) {
+        let parts: Vec<&str> =
+            cells.iter().flat_map(|cell| cell.split(':')).map(str::trim).filter(|part| !part.is_empty()).collect();
+        for pair in parts.windows(2) {
+            let label = plain_title(pair[0]);
+            if WORDS.columns.account.contains(&label) && pair[1].bytes().any(|byte| byte.is_ascii_digit()) {
+                self.account.get_or_insert_with(|| crate::import::budget::label(pair[1]));
+            }
+            let currency = measure(pair[1]).filter(|measure| is_currency(measure));
+            if let Some(currency) = currency.filter(|_| WORDS.columns.currency.contains(&label)) {
+                self.currency.get_or_insert_with(|| currency.to_owned());
+            }
+        }
+    }
+}
+
+impl<'k> Table<'k> {
+    /// Assigns a field to each column, whose cells must have been observed. Fails if a named column is missing.
+    pub(super) fn new(
+        columns: Columns,
+        sample: Vec<StringRecord>,
+        kind: &'k Kind,
+        map: TableMap,
+        above: Above,
+        hints: Hints<'k>,
+    ) -> Result<Self, ImportError> {
+        let about = hints
+            .about
+            .map(|title| columns.titled(title).ok_or_else(|| ImportError::NoColumn { column: title.to_owned() }));
+        let identifier = match map.column(ID_FIELD) {
+            Some(column) => map.has_column(ID_FIELD).then(|| columns.mapped(column)).transpose()?,
+            None => columns.identifier(),
+        };
+        let mut table = Self {
+            kind,
+            hints,
+            schema: Schema::of(kind),
+            columns,
+            sample,
+            map,
+            is_remembered: false,
+            unsure: BTreeSet::new(),
+            money: None,
+            when: None,
+            states: Vec::new(),
+            identifier,
+            about: about.transpose()?,
+            told_by: Vec::new(),
+            above,
+        };
+        table.name_columns()?;
+        let (columns, schema) = (&table.columns, table.schema);
+        table.when = match schema {
+            // Named records need no date.
+            Some(schema) if !schema.key.is_empty() => None,
+            Some(_) => DAYS.iter().find_map(|field| columns.of(field)),
+            None => columns.0.iter().position(|column| column.seen.are_days()),
+        };
+        let is_state = |index: &usize| {
+            let (column, cells) = (&columns.0[*index], &WORDS.cells);
+            let is_text =
+                PAYMENT_TEXTS.iter().chain(&["category", "date"]).any(|field| columns.of(field) == Some(*index));
+            let tells = column.seen.values().iter().any(|value| cells.is_undone(value) || cells.is_pending(value));
+            table.money.is_some() && (WORDS.columns.state.contains(&column.plain) || tells && !is_text)
+        };
+        table.states = (0..columns.0.len()).filter(is_state).collect();
+        let of = |fields: &[&str]| fields.iter().filter_map(|field| columns.of(field)).collect::<Vec<_>>();
+        table.told_by = match (&table.money, schema) {
+            (Some(_), _) => {
+                let texts = of(&PAYMENT_TEXTS);
+                if texts.is_empty() { columns.longest_text().into_iter().collect() } else { texts }
+            }
+            (None, Some(schema)) if schema.kind.as_str() == "consumption" => of(&READING_TOLD_BY),
+            (None, _) => Vec::new(),
+        };
+        Ok(table)
+    }
+
+    fn name_columns(&mut self) -> Result<(), ImportError> {
+        self.columns.follow(&self.map, self.schema)?;
+        if let Some(schema) = self.schema {
+            self.columns.name_known(schema, &self.map);
+            if is_money(schema) {
+                self.find_roles(schema)?;
+            } else if schema.key.is_empty() && !self.columns.have_days() {
+                self.columns.infer(schema, "date", Seen::are_days);
+            }
+        }
+        self.columns.name_rest(self.schema, &self.map);
+        if let Some(money) = &self.money {
+            money.are_decimals(&mut self.columns);
+        }
+        self.columns.agree(&mut self.map, &self.sample, &mut self.unsure);
+        Ok(())
+    }
+
+    /// Whether its rows are payments.
+    pub(super) fn is_money(&self) -> bool {
+        self.schema.is_some_and(is_money)
+    }
+
+    /// What the map says about a topic. If it says nothing, it gets the guess, and the topic is unsure.
+    pub(super) fn answer<T: Copy>(&mut self, topic: Topic, key: fn(&mut TableMap) -> &mut Option<T>, guess: T) -> T {
+        let said = key(&mut self.map);
+        self.unsure.extend(said.is_none().then_some(topic));
+        *said.get_or_insert(guess)
+    }
+
+    /// The titles of the columns, each with the field that it became.
+    pub(super) fn into_names(self) -> Vec<(String, FieldName)> {
+        let name = |(index, column): (usize, &Column)| {
+            let name = column.name.clone().expect("all columns are named");
+            (column.title.clone(), if self.takes(index) { field_name("amount") } else { name })
+        };
+        self.columns.0.iter().enumerate().map(name).collect()
+    }
+
+    /// Whether a column's cells go into the amount.
+    pub(super) fn takes(&self, column: usize) -> bool {
+        self.money.as_ref().is_some_and(|money| money.amounts.takes(column))
+    }
+
+    /// The day of a row, if that column tells one.
+    pub(super) fn day(&self, cells: &StringRecord, column: usize) -> Option<String> {
+        let (cell, column) = (cells.get(column)?, &self.columns.0[column]);
+        let day = column.date(cell, column.century.or(Some(20))).map(|day| day.to_string());
+        day.or_else(|| instant(cell)?.to_string().get(..10).map(str::to_owned))
+    }
+
+    /// Reads one row.
+    pub(super) fn draft(&self, row: &Row, collected: &mut Collected) -> Option<RowDraft> {
+        let (place, columns) = (row.place(), &self.columns.0);
+        let lacking = columns.get(row.cells.len()..).unwrap_or_default();
+        if lacking.iter().any(|column| column.seen.filled > 0 && column.seen.blank == 0) {
+            let (cells, columns) = (row.cells.len() as u64, columns.len() as u64);
+            collected.skip(place.clone(), Reason::ShortRow { cells, columns });
+        }
+        let mut fields = Vec::with_capacity(columns.len() + 2);
+        for (index, (column, cell)) in columns.iter().zip(&row.cells).enumerate() {
+            if cell.trim().is_empty() || self.takes(index) {
+                continue;
+            }
+            let name = column.name.as_ref().expect("all columns are named");
+            let value = column.value(cell);
+            let is_text = value.kind_of() == Type::Text;
+            let is_wanted = matches!(column.value_type, Some(Type::Date | Type::Decimal));
+            if is_text && is_wanted && WORDS.cells.is_nothing(cell) {
+                continue;
+            }
+            if is_text && is_wanted {
+                collected.skip(place.clone(), Reason::StaysText { column: column.title.clone() });
+            }
+            if column.value_type == Some(Type::Date) && !is_text && without_hour(cell).1 {
+                let written = format!("{name}{AS_WRITTEN}");
+                if self.columns.of(&written).is_none() {
+                    fields.push((field_name(&written), Value::text(cell.trim().to_owned())));
+                }
+            }
+            if let Some(value) = collected.checked(value, &place, &column.title) {
+                fields.push((name.clone(), value));
+            }
+        }
+        let paid = self.money.as_ref().and_then(|money| money.of(columns, &row.cells));
+        if let Some(money) = self.money.as_ref().filter(|_| paid.is_none()) {
+            let written = money.cells(&row.cells).max_by_key(|cell| cell.len()).map(str::trim);
+            if let Some(cell) = written {
+                collected.skip(place.clone(), Reason::StaysText { column: "amount".to_owned() });
+                fields.push((field_name("amount"), Value::text(cell.to_owned())));
+            }
+        }
+        self.complete(&mut fields, paid.as_ref(), &row.cells);
+        // The amount is added later. Unused room in 100,000 rows is tens of megabytes.
+        fields.shrink_to(fields.len() + usize::from(paid.is_some()));
+        if fields.len() + usize::from(paid.is_some()) > FIELDS_PER_RECORD_MAX {
+            // The row is skipped here, before it uses up an id.
+            collected.skip(place, too_many_fields(fields.len()));
+            return None;
+        }
+        let cell = |column: usize| row.cells.get(column).map(str::trim).filter(|cell| !cell.is_empty());
+        let account = self.columns.of("account").and_then(cell).or(self.above.account.as_deref());
+        let identifier =
+            self.identifier.and_then(|column| Some((columns[column].plain.clone(), cell(column)?.to_owned())));
+        Some(RowDraft {
+            line: row.line,
+            paid,
+            amount: None,
+            day: self.when.and_then(|column| self.day(&row.cells, column)),
+            account: account.map(letters).unwrap_or_default(),
+            told_by: self.told_by(&row.cells),
+            given: identifier,
+            about: self.about.and_then(cell).map(str::to_owned),
+            content: self.content(&row.cells),
+            fields,
+        })
+    }
+
+    /// A payment is identified by its best text, and a reading by its meter and time.
+    fn told_by(&self, cells: &StringRecord) -> Option<String> {
+        let mut texts = self.told_by.iter().filter_map(|column| cells.get(*column)).map(letters);
+        match &self.money {
+            Some(_) => Some(texts.find(|text| !text.is_empty()).unwrap_or_default()),
+            None if self.told_by.is_empty() => None,
+            None => Some(texts.collect::<Vec<_>>().join("|")),
+        }
+    }
+
+    /// Fills in a missing date, currency, unit or account, also from the column titles and the lines above the table.
+    fn complete(&self, fields: &mut Vec<(FieldName, Value)>, paid: Option<&Paid>, cells: &StringRecord) {
+        if let Some(money) = &self.money {
+            self.settle_currency(money, fields, paid);
+        }
+        let lacks = |fields: &[(FieldName, Value)], name: &str| fields.iter().all(|(field, _)| field.as_str() != name);
+        let mut add = |name: &str, value: Option<Value>| {
+            if let Some(value) = value.filter(|_| lacks(fields, name)) {
+                fields.push((field_name(name), value));
+            }
+        };
+        let text = |text: &str| Value::text(text.to_owned());
+        if self.money.is_some() {
+            let day = self.when.and_then(|when| self.day(cells, when)).and_then(|day| Date::parse(&day));
+            add("date", day.map(|day| Value::Scalar(Scalar::Date(day))));
+            add("account", self.above.account.as_deref().map(text));
+        } else if self.schema.is_some_and(|schema| schema.fields.iter().any(|field| field.name.as_str() == "unit")) {
+            let unit = |column: usize| {
+                let written = self.columns.0[column].numbers.amount(cells.get(column)?)?.measure;
+                written.or(self.columns.0[column].measure)
+            };
+            add("unit", self.columns.of("amount").and_then(unit).map(text));
+        }
+    }
+
+    /// What stands in the amount's own cell or title wins over a column of currencies, which may name the foreign one.
+    /// A sign that several currencies share stays a sign, unless something else in the file or the map names the code.
+    fn settle_currency(&self, money: &Money, fields: &mut Vec<(FieldName, Value)>, paid: Option<&Paid>) {
+        let own =
+            fields.iter().position(|(name, _)| name.as_str() == "currency").map(|at| fields.remove(at).1.to_string());
+        let in_column = own.as_deref().map(|own| measure(own.trim()).unwrap_or(own));
+        let in_cell = paid.and_then(|paid| paid.amount.measure).filter(|measure| is_currency(measure));
+        let said = self.map.currency.as_deref().and_then(measure);
+        let all = [in_cell, money.titled_currency(&self.columns), in_column, self.above.currency.as_deref(), said];
+        let Some(first) = all.into_iter().flatten().next() else { return };
+        let is_meant = |code: &&str| is_code(code) && WORDS.may_stand_for(first, code);
+        let currency = all.into_iter().flatten().find(is_meant).unwrap_or(first);
+        fields.push((field_name("currency"), Value::text(currency.to_owned())));
+        let has_local = fields.iter().any(|(name, _)| name.as_str() == "local_currency");
+        if let Some(other) = in_column.filter(|other| !has_local && !WORDS.may_stand_for(other, currency)) {
+            fields.push((field_name("local_currency"), Value::text(other.to_owned())));
+        }
+    }
+
+    /// The digest of a row, regardless of the order of its columns.
+    fn content(&self, cells: &StringRecord) -> Digest {
+        let titled = self.columns.0.iter().map(|column| column.plain.as_str()).zip(cells);
+        let mut parts: Vec<_> = titled.filter(|(_, cell)| !cell.trim().is_empty()).collect();
+        parts.sort_unstable();
+        let mut content = Content::default();
+        for (title, cell) in parts {
+            content.part(title.as_bytes());
+            content.part(letters(cell).as_bytes());
+        }
+        content.finish()
+    }
+}
+
+/// Gives rows their ids and identities, and makes records of them.
+pub(super) fn take_settled(kind: &Kind, drafts: Vec<RowDraft>, collected: &mut Collected) -> Result<(), ImportError> {
+    let (ids, identities) = identity::settle(Schema::of(kind), &drafts);
+    for ((draft, id), identity) in drafts.into_iter().zip(ids).zip(identities) {
+        let place = Position::Line(draft.line);
+        let Some(id) = id else {
+            collected.skip(place, Reason::SameRow {});
+            continue;
+        };
+        let record = RecordPath { kind: kind.clone(), id };
+        collected.take(ImportItem { record, fields: draft.fields, identity, about: draft.about }, place)?;
+    }
+    Ok(())
+}
+
+pub(super) fn field_name(name: &str) -> FieldName {
+    FieldName::parse(name).expect("this is a name")
+}
+
+impl Column {
+    /// The cell as the column's type, or as text if it does not read as that.
+    fn value(&self, cell: &str) -> Value {
+        let trimmed = cell.trim();
+        let scalar = match self.value_type {
+            Some(Type::Decimal) => self.numbers.amount(trimmed).map(|amount| Scalar::Decimal(amount.signed())),
+            Some(Type::Integer) => trimmed.parse().ok().map(Scalar::Integer),
+            Some(Type::Boolean) => trimmed.to_ascii_lowercase().parse().ok().map(Scalar::Boolean),
+            Some(Type::Date) => self.date(trimmed, self.century).map(Scalar::Date),
+            Some(Type::Instant) => instant(trimmed).map(Scalar::Instant),
+            Some(Type::List) => return Value::List(vec![Scalar::Text(cell.to_owned())]),
+            Some(Type::Text | Type::Bytes | Type::Map) | None => None,
+        };
+        Value::Scalar(scalar.unwrap_or_else(|| Scalar::Text(cell.to_owned())))
+    }
+}

@@ -1,0 +1,204 @@
+//! How a table was understood, for a person to check: its first rows as they stand and as they would come in.
+
+use allod_protocol::model::value::{Decimal, Type};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{
+    columns::Column,
+    identity::RowDraft,
+    map::{self, TableMap, Topic},
+    money::Amounts,
+    table::{PAYMENT_TEXTS, Table},
+};
+use crate::import::{ImportError, text_of};
+
+/// Rows that are shown. Count.
+const ROWS_SHOWN: usize = 5;
+/// Columns that are shown. The widest exports of banks have about 50. Count.
+const COLUMNS_SHOWN: usize = 100;
+/// What is shown of a cell or a title. Characters.
+const CELL_SHOWN: usize = 60;
+
+/// How a table was understood, or would be.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = Table)]
+pub struct Understood {
+    /// What is only guessed. Nothing is imported while there is any.
+    pub unsure: Vec<Topic>,
+    /// Whether an earlier answer for tables of this shape was used.
+    pub remembered: bool,
+    /// All of it as a file for `--map`. The lines that are guesses end in `# ?`.
+    pub map: String,
+    /// The first hundred columns.
+    pub columns: Vec<ColumnSample>,
+    /// The first five payments, and the first that goes the other way if these all go one way.
+    pub rows: Vec<Payment>,
+    /// How many payments are money out.
+    pub paid: u64,
+    /// How many are money in, or zero.
+    pub received: u64,
+}
+
+/// A column and its first cells.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = TableColumn)]
+pub struct ColumnSample {
+    /// Its title, cut to 60 characters. It is empty if the column has none.
+    pub title: String,
+    /// Whether a map can name the column by this title. Otherwise it takes the position.
+    pub is_named: bool,
+    /// `days`, `numbers`, `currencies`, `text` or `nothing`.
+    pub holds: String,
+    /// Its cells in the first five rows, cut likewise.
+    pub cells: Vec<String>,
+    /// All its different values, if they are few and short.
+    pub values: Vec<String>,
+}
+
+/// A row as it comes in.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = TablePayment)]
+pub struct Payment {
+    pub line: u64,
+    /// As `2026-03-14`; empty if it cannot be read.
+    pub date: String,
+    /// The counterparty, or else the description.
+    pub payee: String,
+    /// A decimal number, below zero for money out; empty if it cannot be read.
+    pub amount: String,
+    /// Empty if the file names none.
+    pub currency: String,
+}
+
+impl Understood {
+    /// The error of a file that is no table, and has a date or a number that can be read in two ways.
+    pub(in crate::import) fn ambiguous(topic: Topic, cell: &str, said: Option<&TableMap>) -> ImportError {
+        let mut map = TableMap { kind: None, ..said.cloned().unwrap_or_default() };
+        map.set_word(topic, topic.words().first().unwrap_or(&""));
+        let holds = if topic == Topic::Days { "days" } else { "numbers" }.to_owned();
+        let column =
+            ColumnSample { title: String::new(), is_named: false, holds, cells: vec![cut(cell)], values: Vec::new() };
+        let table = Self { unsure: vec![topic], map: map.to_text(&[topic]), columns: vec![column], ..Self::default() };
+        ImportError::Unsure(Box::new(table))
+    }
+
+    /// How a map names the column at this index.
+    #[must_use]
+    pub fn name(&self, index: usize) -> map::Column {
+        match self.columns.get(index).filter(|column| column.is_named) {
+            Some(column) => map::Column::Title(column.title.clone()),
+            None => map::Column::Position(index + 1),
+        }
+    }
+
+    /// The index of the column that a map names, if it is among those shown.
+    #[must_use]
+    pub fn index(&self, column: &map::Column) -> Option<usize> {
+        match column {
+            map::Column::Title(title) => {
+                self.columns.iter().position(|column| map::plain_title(&column.title) == map::plain_title(title))
+            }
+            map::Column::Position(position) => position.checked_sub(1).filter(|index| *index < self.columns.len()),
+        }
+    }
+}
+
+fn cut(cell: &str) -> String {
+    let words = cell.split_whitespace().flat_map(|word| std::iter::once(' ').chain(word.chars()));
+    words.skip(1).take(CELL_SHOWN).collect()
+}
+
+impl Table<'_> {
+    /// Describes the table, whose drafts have their amounts.
+    pub(super) fn understood(&self, drafts: &[RowDraft]) -> Understood {
+        let is_out = |draft: &&RowDraft| draft.amount.is_some_and(Decimal::is_negative);
+        let drafts = if self.money.is_some() { drafts } else { &[] };
+        let (first, later) = drafts.split_at(drafts.len().min(ROWS_SHOWN));
+        let other_way = later.iter().find(|draft| first.iter().all(|shown| is_out(&shown) != is_out(draft)));
+        let paid = drafts.iter().filter(is_out).count() as u64;
+        let columns = self.columns.0.iter().enumerate().take(COLUMNS_SHOWN);
+        let mut understood = Understood {
+            unsure: self.unsure.iter().copied().collect(),
+            remembered: self.is_remembered,
+            map: String::new(),
+            columns: columns.map(|(index, column)| self.sample_of(index, column)).collect(),
+            rows: first.iter().chain(other_way).map(payment).collect(),
+            paid,
+            received: drafts.len() as u64 - paid,
+        };
+        understood.map = self.whole_map(&understood).to_text(&understood.unsure);
+        understood
+    }
+
+    fn sample_of(&self, index: usize, column: &Column) -> ColumnSample {
+        let is_unique = self.columns.0.iter().filter(|other| other.plain == column.plain).count() == 1;
+        let title = cut(&column.title);
+        let holds = match &column.seen {
+            seen if seen.filled == 0 => "nothing",
+            seen if seen.fit(Type::Date) && !seen.may_be_money() => "days",
+            seen if seen.fit(Type::Decimal) => "numbers",
+            seen if seen.are_currencies() => "currencies",
+            _ => "text",
+        };
+        let cells = self.sample.iter().take(ROWS_SHOWN).map(|row| cut(row.get(index).unwrap_or_default()));
+        ColumnSample {
+            is_named: is_unique && !title.is_empty() && map::plain_title(&title) == column.plain,
+            title,
+            holds: holds.to_owned(),
+            cells: cells.collect(),
+            values: column.seen.values().to_vec(),
+        }
+    }
+
+    /// What was said, together with what was found out or guessed. Titles replace positions, which may change.
+    fn whole_map(&self, shown: &Understood) -> TableMap {
+        let mut map = TableMap { kind: Some(self.kind.clone()), ..self.map.clone() };
+        for column in map.columns.values_mut() {
+            if let Ok(index) = self.columns.mapped(column) {
+                *column = shown.name(index);
+            }
+        }
+        if !self.columns.have_titles() {
+            map.header = Some(0);
+        }
+        if !self.is_money() {
+            return map;
+        }
+        let mut name = |field: &str, index: Option<usize>| {
+            let is_open = self.unsure.iter().any(|topic| topic.key() == field);
+            let column = index.map(|index| shown.name(index)).or(is_open.then_some(map::Column::NONE));
+            if column.is_some() {
+                map.set_column(field, column);
+            }
+        };
+        name("date", self.when);
+        let payee = ["counterparty", "description"].into_iter().find(|field| self.columns.of(field).is_some());
+        name(payee.unwrap_or("counterparty"), payee.and_then(|field| self.columns.of(field)));
+        name("currency", self.columns.of("currency"));
+        match self.money.as_ref().map(|money| money.amounts) {
+            Some(Amounts::Together { amount, way }) => {
+                name("amount", Some(amount));
+                name("credit", None);
+                name("direction", way);
+            }
+            Some(Amounts::Apart { debit, credit }) => {
+                name("debit", debit);
+                name("credit", credit);
+            }
+            None => name("amount", None),
+        }
+        map
+    }
+}
+
+fn payment(draft: &RowDraft) -> Payment {
+    let text = |field: &str| text_of(&draft.fields, field).as_deref().map(cut);
+    Payment {
+        line: draft.line,
+        date: draft.day.clone().unwrap_or_default(),
+        payee: std::iter::once("counterparty").chain(PAYMENT_TEXTS).find_map(text).unwrap_or_default(),
+        amount: draft.amount.map(|amount| amount.to_string()).unwrap_or_default(),
+        currency: text("currency").unwrap_or_default(),
+    }
+}

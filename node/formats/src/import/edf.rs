@@ -1,0 +1,70 @@
+//! EDF's half hours, newest first: a line with the day, then the end of each half hour with its mean power in watts.
+//!
+//! Some meters report in other steps, and a row between two steps is left out.
+//! EDF's file of whole days is an ordinary table.
+
+use jiff::{SignedDuration, civil::Time};
+
+use super::{
+    Format, Hints, ImportError, Imported, Reason,
+    cell_parsing::plain_number,
+    csv,
+    csv::entries::Entries,
+    power::{FrenchClock, SortOrder, local_time},
+};
+
+/// The steps in which a meter may report, the usual one last. Minutes.
+const STEPS: [i64; 4] = [60, 10, 15, 30];
+/// How often a day must show another step than the usual one. A stray row or a gap shows it twice. Count.
+const STEP_SEEN_MIN: usize = 4;
+
+pub(super) fn recognises(text: &str) -> bool {
+    text.contains(";Puissance atteinte (W)")
+}
+
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
+    let (mut entries, mut clock) = (Entries::of_readings(bytes), FrenchClock::new());
+    let rows = csv::sound_rows(bytes, ';', &mut entries);
+    let rows: Vec<_> = rows
+        .iter()
+        .map(|(line, cells)| (*line, [0, 1, 2].map(|at| cells.get(at).unwrap_or_default().trim())))
+        .collect();
+    for of_day in rows.chunk_by(|_, (_, [first, ..])| local_time(first).is_none()) {
+        let [(_, [day, ..]), readings @ ..] = of_day else { continue };
+        let Some(day) = local_time(day).map(|day| day.date()) else { continue };
+        let times: Vec<Time> = readings.iter().filter_map(|(_, [time, ..])| time.parse().ok()).collect();
+        let (minutes, mut is_first) = (step(&times), true);
+        for (line, [time, power, quality]) in readings {
+            let Ok(time) = time.parse::<Time>() else {
+                entries.skip(*line, Reason::NoDay {});
+                continue;
+            };
+            if time.second() != 0 || i64::from(time.minute()) % minutes != 0 {
+                entries.skip(*line, Reason::BetweenReadings {});
+                continue;
+            }
+            // Midnight at the top of a day is that day's end.
+            is_first &= time == Time::midnight();
+            let day = if is_first { day.tomorrow().unwrap_or(day) } else { day };
+            let end = clock.next(day.to_datetime(time), SortOrder::NewestFirst);
+            let Some(start) = end.and_then(|end| end.checked_sub(SignedDuration::from_mins(minutes)).ok()) else {
+                entries.skip(*line, Reason::SameRow {});
+                continue;
+            };
+            let mut entry = clock.reading(*line, start, minutes, plain_number(power), 1);
+            entry.text("direction", "drawn").text("quality", quality);
+            entries.push(entry)?;
+        }
+    }
+    entries.finish(Format::Edf)
+}
+
+/// The most frequent step between the times of one day. Minutes.
+fn step(times: &[Time]) -> i64 {
+    let seen = |minutes: i64| {
+        let count =
+            times.windows(2).filter(|pair| pair[0].duration_since(pair[1]).as_secs().abs() == minutes * 60).count();
+        if minutes == 30 || count >= STEP_SEEN_MIN { count } else { 0 }
+    };
+    STEPS.into_iter().max_by_key(|minutes| seen(*minutes)).unwrap_or(30)
+}

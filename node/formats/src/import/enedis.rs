@@ -1,0 +1,75 @@
+//! Enedis: the sheets of its workbook, by day in kWh or by interval in mean kW, and its older table of mean watts.
+
+use allod_protocol::model::value::Date;
+use jiff::{SignedDuration, Timestamp};
+
+use super::{
+    Format, Hints, ImportError, Imported, Reason,
+    cell_parsing::plain_number,
+    csv,
+    csv::entries::Entries,
+    power::{FrenchClock, SortOrder, electricity, local_time},
+};
+
+const DAYS: [&str; 2] = ["Date", "Valeur (en kWh)"];
+const INTERVALS: [&str; 3] = ["Début", "Fin", "Valeur (en kW)"];
+/// Each time has its offset, and is the end of its interval.
+const OLD: [&str; 2] = ["Horodate", "Valeur"];
+/// The number of a meter (PRM). Digits.
+const METER_DIGITS: usize = 14;
+
+pub(super) fn recognises(text: &str) -> bool {
+    text.contains(&DAYS.join(";"))
+        || text.contains(&INTERVALS.join(";"))
+        || (text.starts_with("Identifiant PRM") && text.contains("Courbe de charge"))
+}
+
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
+    let mut entries = Entries::of_readings(bytes);
+    let rows = csv::sound_rows(bytes, ';', &mut entries);
+    let rows =
+        rows.iter().map(|(line, cells)| (*line, cells.iter().map(str::trim).filter(|cell| !cell.is_empty()).collect()));
+    let rows: Vec<(u64, Vec<&str>)> = rows.collect();
+    let is_header = |cells: &[&str]| [&DAYS[..], &INTERVALS, &OLD].iter().any(|titles| cells.starts_with(titles));
+    let Some(at) = rows.iter().position(|(_, cells)| is_header(cells)) else { return entries.finish(Format::Enedis) };
+    let above = || rows[..at].iter().flat_map(|(_, cells)| cells.iter().copied());
+    let meter = above().find(|cell| cell.len() == METER_DIGITS && cell.bytes().all(|byte| byte.is_ascii_digit()));
+    let mut words = above().chain([hints.name]).map(str::to_lowercase);
+    let is_fed_in = words.any(|text| text.contains("production") && !text.contains("consommation"));
+    let (header, rows) = (&rows[at].1, &rows[at + 1..]);
+    let mut clock = FrenchClock::new();
+    for (at, (line, cells)) in rows.iter().enumerate() {
+        let cell = |at: usize| cells.get(at).copied().unwrap_or_default();
+        let mut entry = if header.starts_with(&DAYS) {
+            let mut entry =
+                electricity(*line, local_time(cell(0)).and_then(|time| Date::parse(&time.date().to_string())));
+            entry.number("amount", plain_number(cell(1)));
+            entry
+        } else if let Some((start, minutes)) = ending_at(rows, at).filter(|_| header.starts_with(&OLD)) {
+            clock.reading(*line, start, minutes, plain_number(cell(1)), 1)
+        } else if let Some((start, end)) = local_time(cell(0)).zip(local_time(cell(1))) {
+            // An interval has an hour at most: whole hours beyond that are the clock's change.
+            let minutes = (end.duration_since(start).as_mins() - 1).rem_euclid(60) + 1;
+            let Some(start) = clock.next(start, SortOrder::OldestFirst) else {
+                entries.skip(*line, Reason::SameRow {});
+                continue;
+            };
+            clock.reading(*line, start, minutes, plain_number(cell(2)), 1_000)
+        } else {
+            entries.skip(*line, Reason::NoDay {});
+            continue;
+        };
+        entry.text("meter", meter.unwrap_or_default()).text("direction", if is_fed_in { "fed in" } else { "drawn" });
+        entries.push(entry)?;
+    }
+    entries.finish(Format::Enedis)
+}
+
+/// Start and minutes of the interval that ends with this row. It is as long as the step from the row before, or else to the next one.
+fn ending_at(rows: &[(u64, Vec<&str>)], at: usize) -> Option<(Timestamp, i64)> {
+    let end = |at: usize| rows.get(at)?.1.first()?.parse::<Timestamp>().ok();
+    let step = |to: usize| Some(end(to)?.duration_since(end(to.checked_sub(1)?)?).as_mins());
+    let minutes =
+        [step(at), step(at + 1)].into_iter().flatten().find(|minutes| (1..=60).contains(minutes)).unwrap_or(30);
+    Some((end(at)?.checked_sub(SignedDuration::from_mins(minutes)).ok()?, minutes))
+}

@@ -1,0 +1,126 @@
+//! OFX and QFX: each `STMTTRN` becomes a transaction. The sign of the amount counts, unless no debit has one.
+
+use std::collections::{HashMap, HashSet};
+
+use allod_protocol::model::value::{Scalar, Value};
+
+use super::{
+    Format, Hints, ImportError, ImportItem, Imported, Reason,
+    cell_parsing::{compact_day, plain_number},
+    csv::entries::{Entries, Entry},
+    field_name,
+    markup::{Document, Tree},
+    text::decode,
+    text_of,
+};
+
+/// A shorter `FITID` is a counter, which the next download may start again. Characters.
+const IDENTIFIER_MIN: usize = 8;
+/// The values of `TRNTYPE` that mean money out where amounts have no sign.
+const DEBITS: [&str; 9] = ["DEBIT", "DIRECTDEBIT", "POS", "ATM", "CASH", "CHECK", "FEE", "SRVCHG", "REPEATPMT"];
+
+pub(super) fn recognises(text: &str) -> bool {
+    text.starts_with("OFXHEADER") || (text.starts_with('<') && text.contains("<OFX>"))
+}
+
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
+    let document = Document::parse(&decode(bytes).0)?;
+    let (mut entries, mut payments) = (Entries::of_payments(bytes), Vec::new());
+    let (mut account, mut currency) = ("", "");
+    for part in document.root().all(&["CURDEF", "ACCTID", "STMTTRN", "STMTTRNP", "INVTRAN"]) {
+        let text = part.leaves().next().map_or("", |leaf| &leaf.text);
+        match part.name() {
+            "CURDEF" => currency = text,
+            "ACCTID" => account = text,
+            "STMTTRN" => payments.push(payment(part, account, currency)),
+            "STMTTRNP" => entries.skip(part.line(), Reason::Pending {}),
+            _ => entries.skip(part.line(), Reason::OtherThing { what: part.name().to_owned() }),
+        }
+    }
+    let payments = corrected(payments, &mut entries);
+    let unsigned = first_unsigned_debit(&payments);
+    let marks = |entry: &Entry| [entry.get("fitid"), format!("{} {}", entry.get("date"), entry.get("amount"))];
+    let mut counts = HashMap::<String, usize>::new();
+    for mark in payments.iter().flat_map(marks) {
+        *counts.entry(mark).or_default() += 1;
+    }
+    for mut entry in payments {
+        // Some banks renew every FITID at each download. So each FITID is an identifier type of its own: an equal one matches the payment,
+        // and a different one does not rule it out. Equal payments of one day are numbered instead.
+        let id = entry.get("fitid");
+        let stands_alone = id.len() >= IDENTIFIER_MIN && marks(&entry).iter().all(|mark| counts[mark] == 1);
+        entry.given = stands_alone.then(|| (format!("fitid {}", id.replace(':', " ")), id));
+        entries.push(entry)?;
+    }
+    if let Some(line) = document.broken_at {
+        entries.skip(line, Reason::CutOff {});
+    }
+    let Some(line) = unsigned else { return entries.finish(Format::Ofx) };
+    entries.skip(line, Reason::UnsignedDebits {});
+    // The signs are set last, so that a payment is identified by what its file says.
+    let mut imported = entries.finish(Format::Ofx)?;
+    imported.records.iter_mut().for_each(sign_by_type);
+    Ok(imported)
+}
+
+/// The payments without those that another one replaces or cancels, and without the cancellations.
+fn corrected(mut payments: Vec<Entry>, entries: &mut Entries) -> Vec<Entry> {
+    let key = |entry: &Entry, field: &str| (entry.get("account"), entry.get(field));
+    let is_correction = |entry: &Entry| !entry.get("correctfitid").is_empty();
+    let here: HashSet<_> = payments.iter().map(|entry| key(entry, "fitid")).collect();
+    let corrections = payments.iter().filter(|entry| is_correction(entry));
+    let wrong: HashMap<_, _> = corrections.map(|entry| (key(entry, "correctfitid"), entry.get("fitid"))).collect();
+    payments.retain(|entry| {
+        let is_elsewhere = is_correction(entry) && !here.contains(&key(entry, "correctfitid"));
+        let is_replaced =
+            wrong.get(&key(entry, "fitid")).is_some_and(|by| *by != entry.get("fitid") || !is_correction(entry));
+        let is_undone = is_replaced || entry.get("correctaction") == "DELETE";
+        if is_elsewhere {
+            entries.skip(entry.line(), Reason::Corrects { identifier: entry.get("correctfitid") });
+        } else if is_undone {
+            entries.skip(entry.line(), Reason::Undone {});
+        }
+        !is_undone
+    });
+    payments
+}
+
+/// The line of the first debit, if the file has one above zero and nothing below zero but credits.
+fn first_unsigned_debit(payments: &[Entry]) -> Option<u64> {
+    let has_minus = |entry: &Entry| entry.get("amount").starts_with('-') && entry.get("booking_text") != "CREDIT";
+    let is_debit = |entry: &&Entry| entry.get("booking_text") == "DEBIT" && !matches!(&*entry.get("amount"), "" | "0");
+    payments.iter().find(is_debit).filter(|_| !payments.iter().any(has_minus)).map(Entry::line)
+}
+
+fn sign_by_type(payment: &mut ImportItem) {
+    let is_out = text_of(&payment.fields, "booking_text").is_some_and(|sort| DEBITS.contains(&sort.as_str()));
+    for (name, value) in &mut payment.fields {
+        if let ("amount", Value::Scalar(Scalar::Decimal(amount))) = (name.as_str(), value)
+            && amount.is_negative() != is_out
+        {
+            *amount = amount.negated();
+        }
+    }
+}
+
+fn payment(part: Tree<'_>, account: &str, currency: &str) -> Entry {
+    let mut entry = Entry::on(part.line());
+    let own = part.text("CURRENCY/CURSYM");
+    entry.text("account", account).text("currency", if own.is_empty() { currency } else { own });
+    for leaf in part.leaves() {
+        let text = leaf.text.trim();
+        match leaf.name.as_str() {
+            "DTPOSTED" => entry.day("date", compact_day(text)),
+            "DTAVAIL" => entry.day("value_date", compact_day(text)),
+            "TRNAMT" => entry.number("amount", plain_number(text)),
+            "NAME" => entry.text("counterparty", text),
+            "MEMO" => entry.text("description", text),
+            "TRNTYPE" => entry.text("booking_text", text),
+            "REFNUM" => entry.text("reference", text),
+            "ACCTID" => entry.text("counterparty_account", text),
+            "BANKID" => entry.text("counterparty_bank", text),
+            other => entry.text(&field_name(other), text),
+        };
+    }
+    entry
+}

@@ -1,0 +1,202 @@
+//! The first look at a file, in a child process: it unpacks an archive, sums up mail, and names any other file.
+//!
+//! The child sends a [`Look`]. Mail follows it as a count, then one frame for each sender and person. An archive
+//! follows as an [`Entry`] for each member, with its bytes or its mail behind it.
+
+use std::io::{self, Read, Seek, SeekFrom};
+
+use allod_platform::sandbox::{Job, Parent, Sandbox, Stopped, Stream};
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Archive, LooksLike, Member,
+    archive::{arriving, unreadable},
+    limits::{FILE_MAX_BYTES, MEMBER_NAME_MAX_BYTES, OPENING, SENDER_MAX_BYTES, SENDERS_MAX, SNIFF_MAX_BYTES},
+    mail::{self, Sender, Survey},
+};
+
+pub static OPEN: Job = Job::new("open", OPENING, work);
+
+/// A frame of JSON with a member's name, all of whose bytes may be escaped. Bytes.
+const NOTE_MAX_BYTES: usize = 8 * MEMBER_NAME_MAX_BYTES;
+
+#[derive(Serialize, Deserialize)]
+struct Order {
+    name: String,
+    known_bytes: u64,
+}
+
+#[derive(Serialize, Deserialize)]
+enum Look {
+    Plain(Option<LooksLike>),
+    Mail,
+    Archive,
+}
+
+#[derive(Serialize, Deserialize)]
+enum Entry {
+    File(String),
+    Mail(String),
+    LeftOut(String, LooksLike),
+}
+
+/// What a file is.
+pub enum Inside<F> {
+    /// A file for the readers, or what it looks like if none would take it.
+    Plain(Option<LooksLike>),
+    Mail(Survey),
+    Archive(Members<F>),
+}
+
+/// Looks at the files of one command, form or folder, one after the other.
+#[derive(Clone)]
+pub struct Opener(Sandbox);
+
+impl Default for Opener {
+    fn default() -> Self {
+        Self(Sandbox::of(&OPEN))
+    }
+}
+
+impl Opener {
+    /// Looks at a file. This blocks.
+    ///
+    /// Of a plain file without `size_bytes`, at most the first 128 KiB are read. Of an mbox, only the mails after
+    /// `known_bytes` are.
+    pub fn open<F: Read + Seek>(
+        &self,
+        name: &str,
+        file: F,
+        size_bytes: Option<u64>,
+        known_bytes: u64,
+    ) -> Result<Inside<F>, Stopped> {
+        receive(self.0.run(&Order { name: name.to_owned(), known_bytes }, file, size_bytes)?)
+    }
+}
+
+/// The members of an archive. The child unpacks each when the one before was taken. Nothing follows an error.
+pub struct Members<F>(Option<Stream<F>>);
+
+impl<F: Read + Seek> Iterator for Members<F> {
+    type Item = Result<Member, Stopped>;
+
+    fn next(&mut self) -> Option<Self::Item> {
+        let mut stream = self.0.take()?;
+        let member = receive_member(&mut stream).transpose()?;
+        self.0 = member.is_ok().then_some(stream);
+        Some(member)
+    }
+}
+
+/// Reads and checks what a child says about a file.
+pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<Inside<F>, Stopped> {
+    let inside = match stream.json(NOTE_MAX_BYTES)? {
+        Look::Plain(what) => Inside::Plain(what),
+        Look::Mail => Inside::Mail(receive_survey(&mut stream)?),
+        Look::Archive => return Ok(Inside::Archive(Members(Some(stream)))),
+    };
+    stream.end().map(|()| inside)
+}
+
+fn receive_member(stream: &mut Stream<impl Read + Seek>) -> Result<Option<Member>, Stopped> {
+    let member = match stream.next_json(NOTE_MAX_BYTES)? {
+        None => return Ok(None),
+        Some(Entry::File(name)) => Member { name, content: Ok(stream.bytes(FILE_MAX_BYTES)?), mail: None },
+        Some(Entry::Mail(name)) => Member { name, content: Err(LooksLike::Mail), mail: Some(receive_survey(stream)?) },
+        Some(Entry::LeftOut(name, why)) => Member::left_out(name, why),
+    };
+    if member.name.len() > MEMBER_NAME_MAX_BYTES { Err(Stopped::Crashed) } else { Ok(Some(member)) }
+}
+
+fn receive_survey(stream: &mut Stream<impl Read + Seek>) -> Result<Survey, Stopped> {
+    // The count of mails is this narrow so that no sum of them overflows.
+    let (mails, senders, people): (u32, usize, usize) = stream.json(NOTE_MAX_BYTES)?;
+    if senders.max(people) > SENDERS_MAX {
+        return Err(Stopped::Output);
+    }
+    let mut survey = Survey { mails: mails.into(), ..Survey::default() };
+    for _ in 0..senders {
+        let sender: Sender = stream.json(SENDER_MAX_BYTES)?;
+        survey.senders.insert(sender.sender.clone(), sender);
+    }
+    for _ in 0..people {
+        survey.people.insert(stream.json(SENDER_MAX_BYTES)?);
+    }
+    Ok(survey)
+}
+
+fn work(parent: &Parent) -> io::Result<()> {
+    let Order { name, known_bytes } = parent.order()?;
+    let (mut file, mut beginning) = (parent.file(), Vec::new());
+    let what = unreadable(&mut file, &name, &mut beginning);
+    if what == Some(LooksLike::Mail) {
+        let start = &beginning[..beginning.len().min(SNIFF_MAX_BYTES)];
+        if known_bytes > 0 && start.starts_with(b"From ") && mail::recognises(start) {
+            file.seek(SeekFrom::Start(known_bytes))?;
+            // The rest may begin inside a mail. An empty one in front keeps it an mbox.
+            beginning = b"From \n\n".to_vec();
+        }
+        let Ok(survey) = Survey::read(&mut beginning.chain(file)) else {
+            return parent.send_json(&Look::Plain(Some(LooksLike::Damaged)));
+        };
+        return parent.send_json(&Look::Mail).and_then(|()| send_survey(parent, &survey));
+    }
+    match parent.size_bytes() {
+        Some(size_bytes) => {
+            file.rewind()?;
+            if let Some(mut archive) = Archive::open(file, size_bytes) {
+                parent.send_json(&Look::Archive)?;
+                return archive.try_for_each(|member| send_member(parent, member));
+            }
+        }
+        None if arriving::recognises(&beginning) => {
+            parent.send_json(&Look::Archive)?;
+            let read = arriving::read(beginning.chain(file), &mut |member| send_member(parent, member));
+            return read.or_else(|_| send_member(parent, Member::left_out(name, LooksLike::Damaged)));
+        }
+        None => {}
+    }
+    parent.send_json(&Look::Plain(what))
+}
+
+fn send_member(parent: &Parent, Member { mut name, content, mail }: Member) -> io::Result<()> {
+    // The end of a name says more than its folders.
+    name.drain(..name.ceil_char_boundary(name.len().saturating_sub(MEMBER_NAME_MAX_BYTES)));
+    match (mail, content) {
+        (Some(survey), _) => parent.send_json(&Entry::Mail(name)).and_then(|()| send_survey(parent, &survey)),
+        (None, Ok(bytes)) => parent.send_json(&Entry::File(name)).and_then(|()| parent.send(&bytes)),
+        (None, Err(why)) => parent.send_json(&Entry::LeftOut(name, why)),
+    }
+}
+
+fn send_survey(parent: &Parent, Survey { mails, senders, people }: &Survey) -> io::Result<()> {
+    parent.send_json(&(mails, senders.len(), people.len()))?;
+    senders.values().try_for_each(|sender| parent.send_json(sender))?;
+    people.iter().try_for_each(|name| parent.send_json(name))
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_platform::sandbox::sent;
+
+    use super::*;
+
+    fn members(frames: &[&[u8]]) -> Result<Vec<String>, Stopped> {
+        let bytes = sent(&[&[&b"\"Archive\""[..]], frames].concat());
+        let Inside::Archive(members) = receive(OPEN.replay(&bytes, b"PK"))? else { panic!("no archive") };
+        members.map(|member| Ok(member?.name)).collect()
+    }
+
+    #[test]
+    fn members_and_mail_beyond_their_limits_are_refused() {
+        let (file, mail) = (br#"{"File":"a"}"#, br#"{"Mail":"b"}"#);
+        assert_eq!(members(&[file, b"x", mail, b"[1,1,0]", b"{}"]).unwrap(), ["a", "b"]);
+        assert_eq!(members(&[file]), Err(Stopped::Crashed));
+        assert_eq!(members(&[mail, b"[18446744073709551615,0,0]"]), Err(Stopped::Crashed));
+        assert_eq!(members(&[mail, b"[1,20001,0]"]), Err(Stopped::Output));
+        assert_eq!(members(&[mail, b"[1,0,1]", format!("{:?}", "x".repeat(5_000)).as_bytes()]), Err(Stopped::Output));
+        let long = format!(r#"{{"File":"{}"}}"#, "x".repeat(2_000));
+        assert_eq!(members(&[long.as_bytes(), b"x"]), Err(Stopped::Crashed));
+        assert_eq!(members(&[file, &vec![0; 17 << 20]]), Err(Stopped::Output), "no file of two bytes holds that");
+    }
+}

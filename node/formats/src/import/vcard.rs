@@ -1,0 +1,364 @@
+//! vCards of versions 2.1, 3.0 and 4.0.
+//!
+//! The file is cut into cards and properties here ([`cards`]), so that every skip has its line and a card that is cut off is known as
+//! such; calcard reads one property at a time: folding, quoted-printable, Base64, escapes, structure.
+//!
+//! | property | fields |
+//! |---|---|
+//! | FN | `name` |
+//! | N | `family_name given_name additional_names name_prefix name_suffix` |
+//! | ADR | `post_office_box address_extra street city region postcode country` |
+//! | EMAIL TEL URL NOTE TITLE ROLE NICKNAME GENDER LANG | `email phone url note title role nickname gender language` |
+//! | ORG | `organisation department` |
+//! | BDAY ANNIVERSARY REV | `birthday anniversary revised`; as `birthday_text` and so on if it is no whole date or moment |
+//! | CATEGORIES | `categories`, a list |
+//! | PHOTO LOGO SOUND KEY | bytes, or the address as `photo_url` and so on |
+//! | VERSION | `vcard_version` |
+//! | any other | its own name in small letters; behind `vcard-` if the schema means something else by it |
+//!
+//! A second email address is `email_2`. Its types and its group's label go into `email_2.label` (`work, fax`, `Boat`), other parameters
+//! into `email_2.property` (`EMAIL;LANGUAGE=fr`), and a media type into `photo.media_type`. The value itself is stored only once, so
+//! removing a field leaves no copy.
+
+mod cards;
+mod property;
+
+use std::collections::{HashMap, HashSet};
+
+use allod_protocol::model::{
+    limits::FIELDS_PER_RECORD_MAX,
+    path::{FieldName, Kind},
+    schema::Schema,
+    value::{Moment, Scalar, Value},
+};
+use encoding_rs::Encoding;
+
+use self::{
+    cards::{Card, Cards, Piece, begins_card},
+    property::{Content as Held, OMITTED_YEAR, Property, soft_breaks},
+};
+use super::{
+    Collected, Format, Hints, ImportError, Imported, Notes, Position, Reason,
+    cell_parsing::Days,
+    drafts::{Draft, Drafts, content_of, joined_name, uid},
+    limits::PROPERTY_MAX_BYTES,
+    names::{fitting, numbered, plain_name},
+    text, text_of,
+};
+
+/// The fields for the parts of N, in order.
+const NAME_PARTS: [&str; 5] = ["family_name", "given_name", "additional_names", "name_prefix", "name_suffix"];
+/// The fields for the parts of ADR, in order.
+const ADDRESS_PARTS: [&str; 7] =
+    ["post_office_box", "address_extra", "street", "city", "region", "postcode", "country"];
+
+pub(super) fn recognises(text: &str) -> bool {
+    text.lines().any(begins_card)
+}
+
+/// Reads a file of vCards.
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
+    let kind = hints.kind;
+    let (encoding, mark) = text::encoding(bytes);
+    let decoded;
+    let body = if encoding.is_ascii_compatible() {
+        &bytes[mark..]
+    } else {
+        decoded = encoding.decode_without_bom_handling(&bytes[mark..]).0;
+        decoded.as_bytes()
+    };
+    // Classic Mac OS ends lines with a carriage return alone.
+    let with_feeds;
+    let body = if body.contains(&b'\n') || !body.contains(&b'\r') {
+        body
+    } else {
+        with_feeds = body.iter().map(|byte| if *byte == b'\r' { b'\n' } else { *byte }).collect::<Vec<_>>();
+        &with_feeds
+    };
+    let kind = kind.cloned().unwrap_or_else(|| Kind::parse("contact").expect("a name"));
+    let mut collected = Collected::of(bytes);
+    let mut drafts = Drafts::of(&kind);
+    for piece in Cards::new(body) {
+        match piece {
+            Piece::Broken { line, why } => collected.skip(Position::Line(line), why),
+            Piece::Card(card) => match record(&card, Schema::of(&kind), encoding, &mut collected) {
+                Some(draft) => drafts.push(draft)?,
+                None => collected.skip(Position::Line(card.line), Reason::EmptyCard {}),
+            },
+        }
+    }
+    drafts.keep_newest(&mut collected);
+    drafts.settle(&Reason::SameCard {}, &mut collected)?;
+    Ok(collected.finish(Format::VCard, Notes { encoding: encoding.name(), ..Notes::default() }))
+}
+
+/// Converts a card. Returns `None` if it is empty.
+fn record(
+    card: &Card<'_>,
+    schema: Option<&'static Schema>,
+    encoding: &'static Encoding,
+    collected: &mut Collected,
+) -> Option<Draft> {
+    let breaks = card.lines.iter().map(|line| soft_breaks(line.raw));
+    let (all, indented) = breaks.fold((0, 0), |sum, more| (sum.0 + more.0, sum.1 + more.1));
+    let mut properties = Vec::with_capacity(card.lines.len());
+    for line in &card.lines {
+        let place = Position::Line(line.number);
+        if line.raw.len() > PROPERTY_MAX_BYTES {
+            let (bytes, most) = (line.raw.len() as u64, PROPERTY_MAX_BYTES as u64);
+            collected.skip(place, Reason::PropertyTooLarge { bytes, most });
+        } else if let Some(property) = Property::read(line.raw, encoding, indented == all) {
+            properties.push((place, property));
+        } else {
+            collected.skip(place, Reason::NoColon {});
+        }
+    }
+    let version = properties.iter().find(|(_, property)| property.name == "VERSION").map(|(_, version)| version.text());
+    let version = version.filter(|version| matches!(version.as_str(), "2.1" | "3.0" | "4.0"));
+    let mut reading = Reading { schema, fields: Vec::new(), labels: labels(&mut properties), ..Reading::default() };
+    for (place, property) in properties {
+        let Some(held) = property.content(version.as_deref()) else {
+            collected.skip(place, Reason::Unreadable { property: property.name });
+            continue;
+        };
+        for (name, value) in reading.fields_of(&property, held) {
+            let full = reading.fields.len() >= FIELDS_PER_RECORD_MAX;
+            if full {
+                let (property, most) = (property.name, FIELDS_PER_RECORD_MAX as u64);
+                collected.skip(place, Reason::RecordFull { property, most });
+                break;
+            }
+            match collected.checked(value, &place, &property.name) {
+                Some(value) => reading.fields.push((name, value)),
+                None => break,
+            }
+        }
+    }
+    reading.name_from_parts();
+    let fields = reading.fields;
+    if fields.iter().all(|(name, _)| name.as_str() == "vcard_version") {
+        return None;
+    }
+    let given = text_of(&fields, "uid").map(|text| uid(&text));
+    Some(Draft { given, number: None, content: content_of(&fields), place: Position::Line(card.line), fields })
+}
+
+/// Extracts the group labels: `item1.X-ABLabel` labels `item1.TEL`.
+fn labels(properties: &mut Vec<(Position, Property)>) -> HashMap<String, String> {
+    let is_label = |property: &Property| property.name == "X-ABLABEL";
+    let labelled = properties.iter().filter(|(_, property)| !is_label(property));
+    let groups: HashSet<String> = labelled.filter_map(|(_, property)| property.group.clone()).collect();
+    let mut labels = HashMap::new();
+    properties.retain(|(_, property)| match &property.group {
+        Some(group) if is_label(property) && groups.contains(group) => {
+            let Some(Held::Text(text)) = property.content(None) else { return true };
+            // Apple marks its own words: `_$!<Anniversary>!$_`.
+            let text = text.trim().trim_start_matches("_$!<").trim_end_matches(">!$_").to_owned();
+            if !text.is_empty() {
+                labels.insert(group.clone(), text);
+            }
+            false
+        }
+        _ => true,
+    });
+    labels
+}
+
+/// A record while its card is read.
+#[derive(Default)]
+struct Reading {
+    schema: Option<&'static Schema>,
+    fields: Vec<(FieldName, Value)>,
+    /// How many properties there were of each base name.
+    numbers: HashMap<String, usize>,
+    taken: HashSet<String>,
+    /// The label of each group.
+    labels: HashMap<String, String>,
+}
+
+impl Reading {
+    /// The fields that a property becomes.
+    fn fields_of(&mut self, property: &Property, held: Held) -> Vec<(FieldName, Value)> {
+        let known = known(&property.name);
+        let base = known.map_or_else(|| self.own_name(&property.name), str::to_owned);
+        let held = without_omitted_year(property, held);
+        let is_bytes = matches!(held, Held::Bytes { .. });
+        let mut fields = values(&property.name, &base, held);
+        if fields.is_empty() {
+            return Vec::new();
+        }
+        let mut label = property.types();
+        if is_bytes && fields.len() == 1 && !label.is_empty() {
+            fields.push((format!("{base}.media_type"), Value::text(media_type(&property.name, &label.remove(0)))));
+        }
+        // `pref` means nothing for a property that occurs only once.
+        if !matches!(&*property.name, "ADR" | "EMAIL" | "IMPP" | "ORG" | "TEL" | "URL" | "LANG") {
+            label.retain(|word| word != "pref");
+        }
+        label.extend(property.group.as_ref().and_then(|group| self.labels.get(group)).cloned());
+        if !label.is_empty() {
+            fields.push((format!("{base}.label"), Value::text(label.join(", "))));
+        }
+        if let Some(whole) = property.parameter("LABEL") {
+            let whole = whole.replace("^n", "\n").replace("\\n", "\n").replace("^'", "\"").replace("^^", "^");
+            fields.push(("label".to_owned(), Value::text(whole)));
+        }
+        let rest = property.rest();
+        if rest != property.name || (known.is_none() && property.name.to_ascii_lowercase() != base) {
+            fields.push((format!("{base}.property"), Value::text(rest)));
+        }
+        let number = self.numbers.entry(base).or_insert(0);
+        loop {
+            *number += 1;
+            let names: Vec<_> = fields.iter().map(|(name, _)| number_within(name, *number)).collect();
+            // A property may be called `EMAIL_2` or `PHOTO_URL` by itself.
+            if names.iter().all(|name| !self.taken.contains(name)) {
+                self.taken.extend(names.iter().cloned());
+                let name = |name: String| FieldName::parse(&name).expect("made of plain names, and short");
+                return names.into_iter().map(name).zip(fields.into_iter().map(|(_, value)| value)).collect();
+            }
+        }
+    }
+
+    /// The field of a property that we have no name for.
+    fn own_name(&self, name: &str) -> String {
+        let plain = plain_name(&name.to_ascii_lowercase(), "-").unwrap_or_else(|| "unnamed".to_owned());
+        let field = FieldName::parse(&plain).expect("plain names are field names");
+        let means_another = field.is_id() || self.schema.is_some_and(|schema| schema.field(&field).is_some());
+        if means_another { fitting(format!("vcard-{plain}"), name) } else { plain }
+    }
+
+    /// Cards of version 2.1 may have no FN: the name is then its parts, as people say them.
+    fn name_from_parts(&mut self) {
+        let name = joined_name(&self.fields);
+        if !name.is_empty() && text_of(&self.fields, "name").is_none() && self.fields.len() < FIELDS_PER_RECORD_MAX {
+            self.fields.insert(0, (FieldName::parse("name").expect("a name"), Value::text(name)));
+        }
+    }
+}
+
+/// Rewrites a date with a placeholder year (`1604-02-29`) in the standard form (`--02-29`).
+fn without_omitted_year(property: &Property, held: Held) -> Held {
+    match (property.parameter(OMITTED_YEAR), held) {
+        (Some(year), Held::Text(text)) => match text.trim().strip_prefix(year).filter(|_| !year.is_empty()) {
+            Some(day) => Held::Text(format!("--{}", day.trim_start_matches('-'))),
+            None => Held::Text(text),
+        },
+        (_, held) => held,
+    }
+}
+
+/// `image/jpeg` of a PHOTO whose type is `jpeg`.
+fn media_type(property: &str, word: &str) -> String {
+    match property {
+        "PHOTO" | "LOGO" if !word.contains('/') => format!("image/{word}"),
+        "SOUND" if !word.contains('/') => format!("audio/{word}"),
+        _ => word.to_owned(),
+    }
+}
+
+/// `street` and 2 give `street_2`; `photo.media_type` and 2 give `photo_2.media_type`.
+fn number_within(name: &str, number: usize) -> String {
+    match name.split_once('.') {
+        Some((base, rest)) => format!("{}.{rest}", numbered(base, number)),
+        None => numbered(name, number),
+    }
+}
+
+/// The base name of the properties that we know.
+fn known(property: &str) -> Option<&'static str> {
+    Some(match property {
+        "FN" => "name",
+        "N" => "name_parts",
+        "ADR" => "address",
+        "EMAIL" => "email",
+        "TEL" => "phone",
+        "URL" => "url",
+        "NOTE" => "note",
+        "TITLE" => "title",
+        "ROLE" => "role",
+        "NICKNAME" => "nickname",
+        "GENDER" => "gender",
+        "LANG" => "language",
+        "ORG" => "organisation",
+        "BDAY" => "birthday",
+        "ANNIVERSARY" => "anniversary",
+        "REV" => "revised",
+        "CATEGORIES" => "categories",
+        "PHOTO" => "photo",
+        "LOGO" => "logo",
+        "SOUND" => "sound",
+        "KEY" => "key",
+        "VERSION" => "vcard_version",
+        _ => return None,
+    })
+}
+
+/// The names, without numbers, and values of a property; none if it is blank.
+fn values(property: &str, base: &str, held: Held) -> Vec<(String, Value)> {
+    let one = |name: &str, value: Value| vec![(name.to_owned(), value)];
+    match held {
+        Held::Bytes { bytes, media_type } => {
+            let mut fields = one(base, Value::Scalar(Scalar::Bytes(bytes)));
+            fields.extend(media_type.map(|media_type| (format!("{base}.media_type"), Value::text(media_type))));
+            fields
+        }
+        Held::Parts(parts) => match property {
+            "N" => named_parts(&NAME_PARTS, parts),
+            "ADR" => named_parts(&ADDRESS_PARTS, parts),
+            "ORG" => {
+                let mut parts = parts.into_iter();
+                let first = parts.next().unwrap_or_default();
+                let rest = parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join("; ");
+                named_parts(&["organisation", "department"], vec![first, rest])
+            }
+            "CATEGORIES" => {
+                let items: Vec<_> = parts.into_iter().filter(|part| !part.is_empty()).map(Scalar::Text).collect();
+                if items.is_empty() { Vec::new() } else { one(base, Value::List(items)) }
+            }
+            _ => named_parts(&[base], vec![parts.join(", ")]),
+        },
+        Held::Text(text) if text.trim().is_empty() => Vec::new(),
+        Held::Text(text) => match property {
+            "BDAY" | "ANNIVERSARY" => match date_of(&text) {
+                Some(date) => one(base, Value::Scalar(Scalar::Date(date))),
+                None => one(&format!("{base}_text"), Value::text(text)),
+            },
+            "REV" => match moment_of(&text) {
+                Some(moment) => one(base, Value::Scalar(Scalar::Instant(moment))),
+                None => one(&format!("{base}_text"), Value::text(text)),
+            },
+            "PHOTO" | "LOGO" | "SOUND" => one(&format!("{base}_url"), Value::text(text)),
+            "TEL" => {
+                let number = text.get(..4).filter(|scheme| scheme.eq_ignore_ascii_case("tel:")).map(|_| &text[4..]);
+                one(base, Value::text(number.unwrap_or(&text)))
+            }
+            _ => one(base, Value::text(text)),
+        },
+    }
+}
+
+fn named_parts(names: &[&str], parts: Vec<String>) -> Vec<(String, Value)> {
+    let filled = names.iter().zip(parts).filter(|(_, part)| !part.trim().is_empty());
+    filled.map(|(name, part)| ((*name).to_owned(), Value::text(part))).collect()
+}
+
+/// A whole day: `1977-11-09`, `19771109`, or with a midnight behind it.
+fn date_of(text: &str) -> Option<allod_protocol::model::value::Date> {
+    let (day, clock) = text.trim().split_once('T').unwrap_or((text.trim(), ""));
+    let midnight = clock.chars().all(|letter| matches!(letter, '0' | ':' | 'Z'));
+    if midnight { Days::default().date(day, None) } else { None }
+}
+
+/// A moment, also in the short form `20260203T101500Z`.
+fn moment_of(text: &str) -> Option<Moment> {
+    let text = text.trim();
+    if let Some(moment) = Moment::parse(text) {
+        return Some(moment);
+    }
+    let (day, clock) = text.split_once('T')?;
+    let date = Days::default().date(day, None)?;
+    let (digits, zone) = (clock.get(..6)?, clock.get(6..)?);
+    let plain = digits.bytes().all(|byte| byte.is_ascii_digit());
+    plain.then(|| Moment::parse(&format!("{date}T{}:{}:{}{zone}", &digits[..2], &digits[2..4], &digits[4..])))?
+}

@@ -1,0 +1,29 @@
+//! [`read`](super::read()) in a child process, since anybody may have made the picture.
+
+use std::io::{self, Cursor};
+
+use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped};
+
+use super::ReadError;
+
+/// The largest code holds 7,089 digits, and JSON may write six bytes for one. Bytes.
+const ANSWER_MAX_BYTES: usize = 64 * 1024;
+
+/// A small file can hold the largest picture, so these don't grow with it. That picture takes about 800 MiB.
+const LIMITS: Limits = Limits {
+    memory_bytes: Allowance::fixed(2_048 * MIB),
+    processor_seconds: Allowance::fixed(120),
+    output_bytes: Allowance::fixed(MIB),
+    children: 2,
+};
+
+pub static PICTURE: Job = Job::new("picture", LIMITS, work);
+
+/// Returns the text of the QR code in a picture file. This blocks.
+pub fn scan(file: &[u8]) -> Result<Result<String, ReadError>, Stopped> {
+    PICTURE.run(&(), Cursor::new(file), Some(file.len() as u64))?.json(ANSWER_MAX_BYTES)
+}
+
+fn work(parent: &Parent) -> io::Result<()> {
+    parent.send_json(&super::read(&parent.whole_file()?).map(|text| text.to_string()))
+}

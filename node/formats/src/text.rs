@@ -1,0 +1,34 @@
+//! Cleans texts that strangers wrote, and finds the registered part of a host name.
+
+/// Strips untrusted text of characters that could move a cursor, change colours or reverse text. Line ends become spaces.
+#[must_use]
+pub fn plain(text: &str) -> String {
+    text.chars()
+        .filter_map(|character| match character {
+            '\n' | '\r' | '\t' | '\u{2028}' | '\u{2029}' => Some(' '),
+            character if is_unsafe(character) => None,
+            character => Some(character),
+        })
+        .collect()
+}
+
+/// As [`plain`], but with line ends and tabs: for a value shown alone.
+#[must_use]
+pub fn plain_lines(text: &str) -> String {
+    text.chars().filter(|character| matches!(character, '\n' | '\t') || !is_unsafe(*character)).collect()
+}
+
+fn is_unsafe(character: char) -> bool {
+    character.is_control()
+        || matches!(character,
+            '\u{061c}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}'
+            | '\u{feff}' | '\u{fff9}'..='\u{fffb}' | '\u{e0000}'..='\u{e007f}' | '\u{2028}' | '\u{2029}')
+}
+
+/// The part of a host's name that somebody registered, by the Public Suffix List: `example.co.uk` of `www.example.co.uk`.
+// The list is 700 KB of inlined code, which would be compiled again for each caller.
+#[inline(never)]
+#[must_use]
+pub fn registered_domain(host: &str) -> Option<&str> {
+    psl::domain_str(host)
+}

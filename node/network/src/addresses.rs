@@ -1,0 +1,186 @@
+//! Rate limits for incoming connections, for each address and in total.
+//!
+//! A handshake costs us as much as it costs a stranger, so connections are limited before it. Each address has a token bucket, and all
+//! share another. The token is refunded if the caller proves to be a paired peer, so many peers behind one address are not slowed down. A
+//! stranger that breaks a rule costs its address extra tokens. Established and outgoing connections are not affected.
+
+use std::{
+    collections::HashMap,
+    net::{IpAddr, Ipv6Addr},
+    time::Instant,
+};
+
+use libp2p::Multiaddr;
+
+use crate::{bucket::Bucket, limits, reach};
+
+/// The unit of rate limiting: one IPv4 address, or one /64 of IPv6.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Subnet(IpAddr);
+
+impl Subnet {
+    /// Returns `None` unless the multiaddr begins with an IP address.
+    pub(super) fn of(address: &Multiaddr) -> Option<Self> {
+        Some(Self(match reach::ip(address)?.to_canonical() {
+            IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() & !u128::from(u64::MAX)).into(),
+            address => address,
+        }))
+    }
+}
+
+/// The size and refill rate of a token bucket.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Pace {
+    pub(super) burst: u32,
+    pub(super) per_second: u32,
+}
+
+/// The buckets of the addresses that strangers came from lately.
+pub(super) struct Addresses {
+    each: Pace,
+    known: HashMap<Subnet, Bucket>,
+    together: Bucket,
+}
+
+impl Addresses {
+    pub(super) fn new(each: Pace, together: Pace, now: Instant) -> Self {
+        Self { each, known: HashMap::new(), together: Bucket::full(together.burst, together.per_second, now) }
+    }
+
+    fn bucket(&mut self, subnet: Subnet, now: Instant) -> &mut Bucket {
+        if self.known.len() >= limits::ADDRESSES_KNOWN && !self.known.contains_key(&subnet) {
+            self.make_room(now);
+        }
+        self.known.entry(subnet).or_insert_with(|| Bucket::full(self.each.burst, self.each.per_second, now))
+    }
+
+    /// Evicts all full buckets, which equal new ones. If none is full, it evicts the fullest.
+    fn make_room(&mut self, now: Instant) {
+        self.known.retain(|_, bucket| !bucket.is_full(now));
+        if self.known.len() >= limits::ADDRESSES_KNOWN {
+            let fullest = self.known.iter().max_by(|(_, one), (_, other)| one.tokens().total_cmp(&other.tokens()));
+            if let Some(subnet) = fullest.map(|(subnet, _)| *subnet) {
+                self.known.remove(&subnet);
+            }
+        }
+    }
+
+    /// Whether a caller from this address may begin a handshake.
+    pub(super) fn admit(&mut self, subnet: Subnet, now: Instant) -> bool {
+        if !self.bucket(subnet, now).take(now) {
+            return false;
+        }
+        let admitted = self.together.take(now);
+        if !admitted {
+            self.bucket(subnet, now).refund();
+        }
+        admitted
+    }
+
+    /// Refunds the tokens of a caller that proved to be a paired peer.
+    pub(super) fn refund(&mut self, subnet: Subnet) {
+        if let Some(bucket) = self.known.get_mut(&subnet) {
+            bucket.refund();
+        }
+        self.together.refund();
+    }
+
+    /// Penalises an address whose stranger broke a rule.
+    pub(super) fn fine(&mut self, subnet: Subnet, now: Instant) {
+        self.bucket(subnet, now).fine(limits::ADDRESS_FINE, now);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+
+    fn subnet(address: &str) -> Option<Subnet> {
+        Subnet::of(&address.parse().unwrap())
+    }
+
+    fn numbered(number: usize) -> Subnet {
+        Subnet(Ipv6Addr::from_bits((number as u128) << 64).into())
+    }
+
+    fn addresses() -> Addresses {
+        let each =
+            Pace { burst: limits::ADDRESS_CONNECTIONS_BURST, per_second: limits::ADDRESS_CONNECTIONS_PER_SECOND };
+        let together = Pace { burst: limits::NEWCOMERS_BURST, per_second: limits::NEWCOMERS_PER_SECOND };
+        Addresses::new(each, together, Instant::now())
+    }
+
+    #[test]
+    fn an_ipv6_network_is_one_place_and_a_mapped_ipv4_address_is_itself() {
+        assert_eq!(subnet("/ip4/192.0.2.1/tcp/1"), subnet("/ip4/192.0.2.1/udp/9/quic-v1"));
+        assert_ne!(subnet("/ip4/192.0.2.1/tcp/1"), subnet("/ip4/192.0.2.2/tcp/1"));
+        assert_eq!(subnet("/ip6/::ffff:192.0.2.1/tcp/1"), subnet("/ip4/192.0.2.1/tcp/1"));
+        assert_eq!(subnet("/ip6/2001:db8::1/tcp/1"), subnet("/ip6/2001:db8::ffff:2/tcp/1"));
+        assert_ne!(subnet("/ip6/2001:db8::1/tcp/1"), subnet("/ip6/2001:db8:0:1::1/tcp/1"));
+        assert_eq!(subnet("/memory/7"), None);
+    }
+
+    #[test]
+    fn an_address_has_a_burst_of_connections_and_then_so_many_a_second() {
+        let (mut addresses, now) = (addresses(), Instant::now());
+        let (busy, other) = (numbered(1), numbered(2));
+        for _ in 0..limits::ADDRESS_CONNECTIONS_BURST {
+            assert!(addresses.admit(busy, now));
+        }
+        assert!(!addresses.admit(busy, now));
+        assert!(addresses.admit(other, now), "another is not slowed down by it");
+        addresses.refund(busy);
+        assert!(addresses.admit(busy, now), "a peer's connection does not count");
+        let later = now + Duration::from_secs(1);
+        let admitted = (0..limits::ADDRESS_CONNECTIONS_BURST).filter(|_| addresses.admit(busy, later)).count();
+        assert_eq!(admitted, limits::ADDRESS_CONNECTIONS_PER_SECOND as usize);
+    }
+
+    #[test]
+    fn an_address_that_was_fined_waits_and_others_do_not() {
+        let (mut addresses, now) = (addresses(), Instant::now());
+        let (bad, good) = (numbered(1), numbered(2));
+        assert!(addresses.admit(bad, now));
+        addresses.fine(bad, now);
+        assert!(!addresses.admit(bad, now) && addresses.admit(good, now));
+        // However often it is fined, it waits for one fine.
+        for _ in 0..100 {
+            addresses.fine(bad, now);
+        }
+        let wait = Duration::from_secs((limits::ADDRESS_FINE / limits::ADDRESS_CONNECTIONS_PER_SECOND).into());
+        assert!(!addresses.admit(bad, now + wait - Duration::from_millis(10)));
+        assert!(addresses.admit(bad, now + wait + Duration::from_secs(1)));
+    }
+
+    #[test]
+    fn strangers_from_everywhere_have_a_pace_together() {
+        let (mut addresses, now) = (addresses(), Instant::now());
+        for number in 0..limits::NEWCOMERS_BURST as usize {
+            assert!(addresses.admit(numbered(number), now));
+        }
+        let next = numbered(100_000);
+        assert!(!addresses.admit(next, now));
+        let later = now + Duration::from_secs(1);
+        let admitted = (0..1_000).filter(|number| addresses.admit(numbered(200_000 + number), later)).count();
+        assert_eq!(admitted, limits::NEWCOMERS_PER_SECOND as usize);
+        // An address that the shared limit refused keeps its own token.
+        assert!(addresses.bucket(next, now).is_full(now));
+    }
+
+    #[test]
+    fn the_number_of_addresses_kept_in_mind_ends_and_the_fined_stay() {
+        let (mut addresses, now) = (addresses(), Instant::now());
+        addresses.fine(numbered(0), now);
+        for number in 1..limits::ADDRESSES_KNOWN * 2 {
+            addresses.together.refund();
+            assert!(addresses.admit(numbered(number), now));
+            assert!(addresses.known.len() <= limits::ADDRESSES_KNOWN);
+        }
+        assert!(addresses.known.contains_key(&numbered(0)), "nobody washes off a fine with addresses");
+        let much_later = now + Duration::from_secs(3_600);
+        assert!(addresses.admit(numbered(1_000_000), much_later));
+        assert_eq!(addresses.known.len(), 1, "all others are as new");
+    }
+}

@@ -1,0 +1,303 @@
+//! Limits the number of pending and established connections. Their rate is limited earlier, in [`crate::throttle`].
+//!
+//! This replaces libp2p's `connection_limits` for two reasons. That keeps an entry for every peer id that it ever saw, so strangers could
+//! fill the memory with fresh keys. It also counts the peers that bypass it. Here a protected peer leaves the strangers' count at once, so
+//! paired peers and strangers never crowd each other out.
+//!
+//! As with libp2p's, a refusal reaches the dialer as a connection that is established and then closed.
+
+use std::{
+    collections::{HashMap, HashSet},
+    convert::Infallible,
+    task::{Context, Poll},
+    time::Instant,
+};
+
+use libp2p::{
+    Multiaddr, PeerId,
+    core::{Endpoint, transport::PortUse},
+    swarm::{
+        ConnectionDenied, ConnectionId, FromSwarm, NetworkBehaviour, THandler, THandlerInEvent, THandlerOutEvent,
+        ToSwarm, dummy,
+    },
+};
+
+use crate::{
+    addresses::{Addresses, Pace, Subnet},
+    limits,
+    streams::RateLimits,
+};
+
+/// The limit that was reached.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("the connection limit {self:?} is reached")]
+pub(super) enum Full {
+    PendingIn,
+    PendingOut,
+    StrangersIn,
+    StrangersOut,
+    StrangersAll,
+    All,
+    PerPeer,
+    PerAddress,
+}
+
+/// The connection limits. Tests lower them, so that they need few sockets.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Seats {
+    pub(super) pending_in: usize,
+    pub(super) pending_out: usize,
+    pub(super) strangers_in: usize,
+    pub(super) strangers_out: usize,
+    pub(super) strangers_all: usize,
+    pub(super) all: usize,
+    pub(super) per_peer: usize,
+    pub(super) per_address: usize,
+    /// Connections of one address.
+    pub(super) address: Pace,
+    /// Connections of all strangers.
+    pub(super) newcomers: Pace,
+    /// Streams on a stranger's connection.
+    pub(super) streams: Pace,
+    /// Hints of all neighbours.
+    pub(super) hints: Pace,
+}
+
+impl Default for Seats {
+    fn default() -> Self {
+        Self {
+            pending_in: limits::PENDING_IN,
+            pending_out: limits::PENDING_OUT,
+            strangers_in: limits::STRANGERS_IN,
+            strangers_out: limits::STRANGERS_OUT,
+            strangers_all: limits::STRANGERS_ALL,
+            all: limits::CONNECTIONS_ALL,
+            per_peer: limits::CONNECTIONS_PER_PEER,
+            per_address: limits::STRANGERS_PER_ADDRESS,
+            address: Pace {
+                burst: limits::ADDRESS_CONNECTIONS_BURST,
+                per_second: limits::ADDRESS_CONNECTIONS_PER_SECOND,
+            },
+            newcomers: Pace { burst: limits::NEWCOMERS_BURST, per_second: limits::NEWCOMERS_PER_SECOND },
+            streams: Pace { burst: limits::STRANGER_STREAMS_BURST, per_second: limits::STRANGER_STREAMS_PER_SECOND },
+            hints: Pace { burst: limits::HINTS_ALL_BURST, per_second: limits::HINTS_ALL_PER_SECOND },
+        }
+    }
+}
+
+impl Seats {
+    /// Creates the state that admission shares with the transports.
+    pub(super) fn rates(&self, now: Instant) -> RateLimits {
+        RateLimits::new(self.streams, Addresses::new(self.address, self.newcomers, now))
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Opener {
+    They,
+    We,
+}
+
+struct Connection {
+    opener: Opener,
+    subnet: Option<Subnet>,
+    /// Whether it took a token from its address that has not been refunded.
+    drawn: bool,
+}
+
+#[derive(Default)]
+struct PeerConnections {
+    connections: HashMap<ConnectionId, Connection>,
+    protected: bool,
+}
+
+impl PeerConnections {
+    /// Refunds the tokens of this peer's connections.
+    fn refund(&mut self, rates: &RateLimits) {
+        for connection in self.connections.values_mut().filter(|connection| connection.drawn) {
+            connection.drawn = false;
+            if let Some(subnet) = connection.subnet {
+                rates.addresses(|addresses| addresses.refund(subnet));
+            }
+        }
+    }
+}
+
+/// Counts connections and refuses those over a limit.
+pub(super) struct Admission {
+    seats: Seats,
+    rates: RateLimits,
+    pending_in: HashSet<ConnectionId>,
+    pending_out: HashSet<ConnectionId>,
+    peers: HashMap<PeerId, PeerConnections>,
+}
+
+impl Admission {
+    pub(super) fn new(seats: Seats, rates: RateLimits) -> Self {
+        let none = HashSet::new;
+        Self { seats, rates, pending_in: none(), pending_out: none(), peers: HashMap::new() }
+    }
+
+    /// Stops counting a connected peer as a stranger, until its last connection ends.
+    pub(super) fn protect(&mut self, peer: &PeerId) {
+        if let Some(known) = self.peers.get_mut(peer) {
+            known.protected = true;
+            self.rates.set_proven(*peer, true);
+            known.refund(&self.rates);
+        }
+    }
+
+    /// Penalises the address of a connected stranger that broke a rule.
+    pub(super) fn fine(&self, peer: &PeerId) {
+        let connections = self.peers.get(peer).into_iter().flat_map(|peer| peer.connections.values());
+        if let Some(subnet) = connections.filter_map(|connection| connection.subnet).next() {
+            self.rates.addresses(|addresses| addresses.fine(subnet, Instant::now()));
+        }
+    }
+
+    fn strangers(&self, fits: impl Fn(&Connection) -> bool) -> usize {
+        let of = |peer: &PeerConnections| peer.connections.values().filter(|one| fits(one)).count();
+        self.peers.values().filter(|peer| !peer.protected).map(of).sum()
+    }
+
+    fn seat(&self, peer: &PeerId, opener: Opener, subnet: Option<Subnet>) -> Result<(), Full> {
+        let known = self.peers.get(peer);
+        let free = |taken: usize, seats: usize, full: Full| if taken < seats { Ok(()) } else { Err(full) };
+        free(known.map_or(0, |peer| peer.connections.len()), self.seats.per_peer, Full::PerPeer)?;
+        free(self.peers.values().map(|peer| peer.connections.len()).sum(), self.seats.all, Full::All)?;
+        if known.is_some_and(|peer| peer.protected) {
+            return Ok(());
+        }
+        let of = |opener| self.strangers(|one| one.opener == opener);
+        let (theirs, ours) = (of(Opener::They), of(Opener::We));
+        match opener {
+            Opener::They => {
+                free(theirs, self.seats.strangers_in, Full::StrangersIn)?;
+                let there =
+                    self.strangers(|one| one.opener == Opener::They && subnet.is_some() && one.subnet == subnet);
+                free(there, self.seats.per_address, Full::PerAddress)?;
+            }
+            Opener::We => free(ours, self.seats.strangers_out, Full::StrangersOut)?,
+        }
+        free(theirs + ours, self.seats.strangers_all, Full::StrangersAll)
+    }
+}
+
+impl NetworkBehaviour for Admission {
+    type ConnectionHandler = dummy::ConnectionHandler;
+    type ToSwarm = Infallible;
+
+    fn handle_pending_inbound_connection(
+        &mut self,
+        id: ConnectionId,
+        _: &Multiaddr,
+        _: &Multiaddr,
+    ) -> Result<(), ConnectionDenied> {
+        if self.pending_in.len() >= self.seats.pending_in {
+            return Err(ConnectionDenied::new(Full::PendingIn));
+        }
+        self.pending_in.insert(id);
+        Ok(())
+    }
+
+    fn handle_established_inbound_connection(
+        &mut self,
+        id: ConnectionId,
+        peer: PeerId,
+        _: &Multiaddr,
+        remote: &Multiaddr,
+    ) -> Result<THandler<Self>, ConnectionDenied> {
+        self.pending_in.remove(&id);
+        self.seat(&peer, Opener::They, Subnet::of(remote)).map_err(ConnectionDenied::new)?;
+        Ok(dummy::ConnectionHandler)
+    }
+
+    fn handle_pending_outbound_connection(
+        &mut self,
+        id: ConnectionId,
+        _: Option<PeerId>,
+        _: &[Multiaddr],
+        _: Endpoint,
+    ) -> Result<Vec<Multiaddr>, ConnectionDenied> {
+        if self.pending_out.len() >= self.seats.pending_out {
+            return Err(ConnectionDenied::new(Full::PendingOut));
+        }
+        self.pending_out.insert(id);
+        Ok(Vec::new())
+    }
+
+    fn handle_established_outbound_connection(
+        &mut self,
+        id: ConnectionId,
+        peer: PeerId,
+        _: &Multiaddr,
+        _: Endpoint,
+        _: PortUse,
+    ) -> Result<THandler<Self>, ConnectionDenied> {
+        self.pending_out.remove(&id);
+        self.seat(&peer, Opener::We, None).map_err(ConnectionDenied::new)?;
+        Ok(dummy::ConnectionHandler)
+    }
+
+    fn on_swarm_event(&mut self, event: FromSwarm<'_>) {
+        match event {
+            FromSwarm::ConnectionEstablished(established) => {
+                let drawn = established.endpoint.is_listener();
+                let opener = if drawn { Opener::They } else { Opener::We };
+                let subnet = Subnet::of(established.endpoint.get_remote_address());
+                let peer = self.peers.entry(established.peer_id).or_default();
+                peer.connections.insert(established.connection_id, Connection { opener, subnet, drawn });
+                if peer.protected {
+                    peer.refund(&self.rates);
+                }
+            }
+            FromSwarm::ConnectionClosed(closed) => {
+                if let Some(peer) = self.peers.get_mut(&closed.peer_id) {
+                    peer.connections.remove(&closed.connection_id);
+                    if peer.connections.is_empty() {
+                        self.rates.set_proven(closed.peer_id, false);
+                        self.peers.remove(&closed.peer_id);
+                    }
+                }
+            }
+            FromSwarm::DialFailure(failure) => {
+                self.pending_out.remove(&failure.connection_id);
+            }
+            FromSwarm::ListenFailure(failure) => {
+                self.pending_in.remove(&failure.connection_id);
+            }
+            _ => {}
+        }
+    }
+
+    fn on_connection_handler_event(&mut self, _: PeerId, _: ConnectionId, event: THandlerOutEvent<Self>) {
+        match event {}
+    }
+
+    fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
+        Poll::Pending
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_peer_that_moves_needs_no_strangers_seat_beside_its_dying_connection() {
+        let seats = Seats { strangers_in: 1, ..Seats::default() };
+        let mut admission = Admission::new(seats, seats.rates(Instant::now()));
+        let [friend, stranger] = [(); 2].map(|()| PeerId::random());
+        for (number, peer) in [friend, stranger].into_iter().enumerate() {
+            assert_eq!(admission.seat(&peer, Opener::They, None), Ok(()));
+            let connection = Connection { opener: Opener::They, subnet: None, drawn: false };
+            let connections = HashMap::from([(ConnectionId::new_unchecked(number), connection)]);
+            admission.peers.insert(peer, PeerConnections { connections, protected: false });
+            if peer == friend {
+                admission.protect(&friend);
+            }
+        }
+        assert_eq!(admission.seat(&friend, Opener::They, None), Ok(()));
+        assert_eq!(admission.seat(&stranger, Opener::They, None), Err(Full::StrangersIn));
+    }
+}

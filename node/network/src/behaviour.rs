@@ -1,0 +1,136 @@
+//! Builds the swarm and its behaviours.
+//!
+//! Admission and memory come first in the struct: libp2p asks the fields in order, and a connection that is refused
+//! must be refused before the others allocate for it.
+
+use std::time::Instant;
+
+use libp2p::{
+    Swarm, SwarmBuilder,
+    core::{Transport, upgrade::Version},
+    memory_connection_limits, noise, ping, quic,
+    swarm::NetworkBehaviour,
+    tcp, yamux,
+};
+
+use crate::{
+    NetworkConfig,
+    admission::{Admission, Seats},
+    codec::FrameBounds,
+    exchanges::Exchanges,
+    fresh_keys::FreshKeys,
+    gossip,
+    gossip::{EverSubscribed, Gossip},
+    limits,
+    throttle::Throttle,
+};
+
+/// The node's behaviours. Identify is left out: it would tell every peer the key with which we listen.
+#[derive(NetworkBehaviour)]
+pub(super) struct Behaviour {
+    pub(super) admission: Admission,
+    memory: memory_connection_limits::Behaviour,
+    ping: ping::Behaviour,
+    pub(super) pair: Exchanges,
+    pub(super) session: Exchanges,
+    pub(super) gossip: Gossip,
+}
+
+// Every pairing frame fits its peer's own budget, so pairing needs no shared one.
+const PAIR_BOUNDS: FrameBounds = FrameBounds {
+    frame_max_bytes: limits::PAIR_FRAME_MAX_BYTES,
+    own_bytes: limits::PAIR_OWN_BYTES,
+    strangers_bytes: 0,
+    proven_bytes: 0,
+};
+
+const SESSION_BOUNDS: FrameBounds = FrameBounds {
+    frame_max_bytes: limits::SESSION_FRAME_MAX_BYTES,
+    own_bytes: limits::SESSION_OWN_BYTES,
+    strangers_bytes: limits::STRANGER_BUDGET_BYTES,
+    proven_bytes: limits::SESSION_BUDGET_BYTES,
+};
+
+impl Behaviour {
+    fn new(config: &NetworkConfig, admission: Admission, subscribed: EverSubscribed) -> Result<Self, String> {
+        let pacing = &config.pacing;
+        let ping = ping::Config::new().with_interval(pacing.ping_interval).with_timeout(pacing.ping_timeout);
+        let exchanges = |name, bounds, streams| Exchanges::new(name, bounds, streams, pacing.request_timeout);
+        Ok(Self {
+            admission,
+            memory: memory_connection_limits::Behaviour::with_max_bytes(config.memory_max_bytes),
+            ping: ping::Behaviour::new(ping),
+            pair: exchanges("/allod/pair/1", PAIR_BOUNDS, limits::PAIR_STREAMS),
+            session: exchanges("/allod/session/1", SESSION_BOUNDS, limits::SESSION_STREAMS),
+            gossip: gossip::gossip(subscribed)?,
+        })
+    }
+}
+
+/// A swarm that listens under a fresh key, and dials each connection under another.
+pub(super) fn swarm(
+    config: &NetworkConfig,
+    seats: Seats,
+    subscribed: EverSubscribed,
+) -> Result<Swarm<Behaviour>, String> {
+    let text = |error: &dyn std::fmt::Display| error.to_string();
+    let rates = seats.rates(Instant::now());
+    let (tcp_rates, quic_rates) = (rates.clone(), rates.clone());
+    let swarm = SwarmBuilder::with_new_identity()
+        .with_tokio()
+        .with_other_transport(|key| {
+            let rates = tcp_rates.clone();
+            let tcp = FreshKeys::new(key, move |key| {
+                let mut yamux = yamux::Config::default();
+                yamux.set_max_num_streams(limits::YAMUX_STREAMS);
+                Throttle::new(tcp::tokio::Transport::new(tcp::Config::default()), rates.clone())
+                    .upgrade(Version::V1Lazy)
+                    .authenticate(noise::Config::new(key).expect("signing with an Ed25519 key can't fail"))
+                    .multiplex(yamux)
+            });
+            tcp.map(move |(peer, muxer), point| (peer, tcp_rates.counted(muxer, peer, &point)))
+        })
+        .map_err(|error| text(&error))?
+        .with_other_transport(|key| {
+            let quic = FreshKeys::new(key, |key| quic::tokio::Transport::new(bounded_quic(quic::Config::new(key))));
+            Throttle::new(quic, quic_rates.clone())
+                .map(move |(peer, muxer), point| (peer, quic_rates.counted(muxer, peer, &point)))
+        })
+        .map_err(|error| text(&error))?
+        .with_behaviour(|_| {
+            Behaviour::new(config, Admission::new(seats, rates), subscribed)
+                .map_err(Box::<dyn std::error::Error + Send + Sync>::from)
+        })
+        .map_err(|error| text(&error))?
+        .with_swarm_config(|swarm| {
+            swarm
+                .with_idle_connection_timeout(limits::CONNECTION_IDLE)
+                .with_max_negotiating_inbound_streams(limits::NEGOTIATING_STREAMS)
+        })
+        .with_connection_timeout(config.pacing.connect_timeout)
+        .build();
+    Ok(swarm)
+}
+
+fn bounded_quic(mut quic: quic::Config) -> quic::Config {
+    quic.max_concurrent_stream_limit = limits::QUIC_STREAMS;
+    quic.max_stream_data = limits::QUIC_STREAM_WINDOW_BYTES;
+    quic.max_connection_data = limits::QUIC_CONNECTION_WINDOW_BYTES;
+    quic
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use libp2p::identity::Keypair;
+
+    use super::*;
+
+    #[test]
+    fn a_quiet_quic_connection_says_that_it_is_alive_before_it_counts_as_dead() {
+        let quic = bounded_quic(quic::Config::new(&Keypair::generate_ed25519()));
+        // Twice: one packet may be lost.
+        assert!(quic.keep_alive_interval * 2 <= Duration::from_millis(quic.max_idle_timeout.into()));
+    }
+}

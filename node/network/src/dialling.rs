@@ -1,0 +1,494 @@
+//! Dials under way: one attempt of the engine, several addresses.
+//!
+//! libp2p takes a list of addresses only for a peer whose key is known, and ours are thrown away at each start. So each
+//! address is a dial of its own here: the best first (QUIC before TCP, its TLS agrees on a post-quantum key), the next
+//! one beside it when the first has not answered within a moment or has failed, and the first to connect wins.
+//!
+//! A host name stands for the addresses that it has at this dial. They take its place in the list, and pass the same
+//! checks as the others.
+
+use std::{
+    collections::{HashMap, HashSet, VecDeque},
+    net::IpAddr,
+    time::Instant,
+};
+
+use allod_crypto::pairing::{DialAddress, Host};
+use allod_protocol::model::address::{dial_address, multiaddr};
+use libp2p::{Multiaddr, multiaddr::Protocol, swarm::ConnectionId};
+
+use crate::{DialFailure, Errand, limits, reach};
+
+/// An attempt that the engine asked for.
+struct Attempt {
+    /// The addresses as the engine gave them.
+    given: Vec<String>,
+    we_are_local: bool,
+    /// The addresses of each name among them; none while it is looked up.
+    names: HashMap<String, Option<Vec<IpAddr>>>,
+    /// When the names without an answer are passed over.
+    names_until: Instant,
+    tried: Vec<Multiaddr>,
+    waiting: VecDeque<Multiaddr>,
+    under_way: HashSet<ConnectionId>,
+    next_at: Instant,
+    won: bool,
+}
+
+impl Attempt {
+    fn new(given: &[String], we_are_local: bool, now: Instant) -> Self {
+        let name = |address: &String| named(address).map(|(name, _)| name);
+        let names = given.iter().filter_map(name).take(limits::DIAL_ADDRESSES).map(|name| (name, None)).collect();
+        // A name that comes first gets a head start. Otherwise a stranger at an old address would always answer before
+        // it.
+        let is_led_by_name = given.first().and_then(name).is_some();
+        let mut attempt = Self {
+            given: given.to_vec(),
+            we_are_local,
+            names,
+            names_until: now + limits::LOOKUP_TIMEOUT,
+            tried: Vec::new(),
+            waiting: VecDeque::new(),
+            under_way: HashSet::new(),
+            next_at: if is_led_by_name { now + limits::DIAL_STAGGER } else { now },
+            won: false,
+        };
+        attempt.line_up();
+        attempt
+    }
+
+    /// Lists what is known by now and has not been tried.
+    fn line_up(&mut self) {
+        let spelled_out = |address: &String| {
+            let Some((name, read)) = named(address) else { return vec![address.clone()] };
+            let at = |ip: &IpAddr| {
+                let host = match *ip {
+                    IpAddr::V4(ip) => Host::Ip4(ip),
+                    IpAddr::V6(ip) => Host::Ip6(ip),
+                };
+                multiaddr(&DialAddress { host, ..read.clone() })
+            };
+            self.names.get(&name).into_iter().flatten().flatten().map(at).collect()
+        };
+        let known: Vec<String> = self.given.iter().flat_map(spelled_out).collect();
+        let untried = ranked(&known, self.we_are_local).into_iter().filter(|address| !self.tried.contains(address));
+        self.waiting = untried.take(limits::DIAL_ADDRESSES.saturating_sub(self.tried.len())).collect();
+    }
+
+    /// The names that it waits for.
+    fn open_names(&self) -> impl Iterator<Item = &String> {
+        self.names.iter().filter(|(_, found)| !self.won && found.is_none()).map(|(name, _)| name)
+    }
+
+    /// Whether nothing more can come of it.
+    fn is_over(&self) -> bool {
+        self.under_way.is_empty() && (self.won || self.waiting.is_empty()) && self.open_names().next().is_none()
+    }
+
+    /// Whether its next address may be dialled. If it already has a dial in flight, the lower limit `beside` applies.
+    fn may_dial(&self, under_way: usize, beside: usize) -> bool {
+        let places = if self.under_way.is_empty() { limits::PENDING_OUT } else { beside };
+        !self.won && !self.waiting.is_empty() && under_way < places
+    }
+}
+
+/// The meaning of a new connection for its attempt.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Established {
+    /// It is the attempt's first connection.
+    Won(Errand),
+    /// A slower address of an attempt that is already answered.
+    TooLate,
+    /// It belongs to no attempt.
+    Foreign,
+}
+
+/// All attempts.
+#[derive(Default)]
+pub(super) struct Dialling {
+    attempts: HashMap<Errand, Attempt>,
+    by_connection: HashMap<ConnectionId, Errand>,
+}
+
+impl Dialling {
+    /// Begins an attempt; [`Self::due`] then names its first address, and [`Self::open_names`] what to look up.
+    pub(super) fn begin(
+        &mut self,
+        errand: Errand,
+        addresses: &[String],
+        we_are_local: bool,
+        now: Instant,
+    ) -> Result<(), DialFailure> {
+        if addresses.is_empty() {
+            return Err(DialFailure::NoAddress);
+        }
+        let attempt = Attempt::new(addresses, we_are_local, now);
+        if attempt.is_over() {
+            return Err(DialFailure::BadAddress);
+        }
+        if self.attempts.len() >= limits::PENDING_OUT || self.attempts.contains_key(&errand) {
+            return Err(DialFailure::Busy);
+        }
+        self.attempts.insert(errand, attempt);
+        Ok(())
+    }
+
+    /// Begins each open attempt anew, because our network has changed. Its dials in flight go on, since they can't be
+    /// withdrawn.
+    pub(super) fn restart(&mut self, we_are_local: impl Fn(&[String]) -> bool, now: Instant) {
+        for attempt in self.attempts.values_mut().filter(|attempt| !attempt.won) {
+            let under_way = std::mem::take(&mut attempt.under_way);
+            *attempt = Attempt { under_way, ..Attempt::new(&attempt.given, we_are_local(&attempt.given), now) };
+        }
+    }
+
+    /// Whether any attempt is open.
+    pub(super) fn is_busy(&self) -> bool {
+        self.attempts.values().any(|attempt| !attempt.won)
+    }
+
+    /// The names that attempts wait for.
+    pub(super) fn open_names(&self) -> impl Iterator<Item = &String> {
+        self.attempts.values().flat_map(Attempt::open_names)
+    }
+
+    /// A lookup ended. Follow with [`Self::take_hopeless`].
+    pub(super) fn found(&mut self, name: &str, addresses: &[IpAddr], now: Instant) {
+        for attempt in self.attempts.values_mut() {
+            let Some(open @ None) = attempt.names.get_mut(name) else { continue };
+            *open = Some(addresses.to_vec());
+            attempt.line_up();
+            if attempt.open_names().next().is_none() && attempt.under_way.is_empty() {
+                attempt.next_at = now;
+            }
+        }
+    }
+
+    /// Passes over the names whose time is up, and ends the attempts that have nothing left to dial.
+    pub(super) fn take_hopeless(&mut self, now: Instant) -> Vec<(Errand, DialFailure)> {
+        for attempt in self.attempts.values_mut().filter(|attempt| attempt.names_until <= now) {
+            attempt.names.retain(|_, found| found.is_some());
+        }
+        let why = |attempt: &Attempt| {
+            let was_forbidden = attempt.tried.is_empty() && attempt.names.values().flatten().flatten().next().is_some();
+            if was_forbidden { DialFailure::BadAddress } else { DialFailure::Unreachable }
+        };
+        self.attempts.extract_if(|_, attempt| attempt.is_over()).map(|(errand, over)| (errand, why(&over))).collect()
+    }
+
+    /// The next address whose time has come.
+    pub(super) fn due(&mut self, now: Instant) -> Option<(Errand, Multiaddr)> {
+        let (under_way, beside) = (self.by_connection.len(), self.places_beside());
+        let is_ready = |attempt: &Attempt| attempt.may_dial(under_way, beside) && attempt.next_at <= now;
+        let ready = self.attempts.iter_mut().filter(|(_, attempt)| is_ready(attempt));
+        // Attempts without a dial in flight come first.
+        let (errand, attempt) = ready.min_by_key(|(_, attempt)| !attempt.under_way.is_empty())?;
+        attempt.next_at = now + limits::DIAL_STAGGER;
+        let address = attempt.waiting.pop_front()?;
+        attempt.tried.push(address.clone());
+        Some((*errand, address))
+    }
+
+    /// When [`Self::due`] or [`Self::take_hopeless`] is worth asking again, unless a dial or a lookup ends before.
+    pub(super) fn next_at(&self) -> Option<Instant> {
+        let (under_way, beside) = (self.by_connection.len(), self.places_beside());
+        let waits = |attempt: &&Attempt| attempt.may_dial(under_way, beside);
+        let looking_up = self.attempts.values().filter(|attempt| attempt.open_names().next().is_some());
+        let dials = self.attempts.values().filter(waits).map(|attempt| attempt.next_at);
+        dials.chain(looking_up.map(|attempt| attempt.names_until)).min()
+    }
+
+    /// The total of dials up to which an attempt may dial several addresses in parallel. Half of the slots are reserved for first dials, so
+    /// a few dead peers with many addresses block nobody. Each started attempt frees one reserved slot. So 16 attempts (the engine's 15 and
+    /// a pairing) get two each, and TCP need not wait for QUIC to time out.
+    fn places_beside(&self) -> usize {
+        let begun = self.attempts.values().filter(|attempt| !attempt.won).count();
+        (limits::PENDING_OUT / 2 + begun).min(limits::PENDING_OUT)
+    }
+
+    /// A dial of the attempt was handed to libp2p.
+    pub(super) fn started(&mut self, errand: Errand, connection: ConnectionId) {
+        if let Some(attempt) = self.attempts.get_mut(&errand) {
+            attempt.under_way.insert(connection);
+            self.by_connection.insert(connection, errand);
+        }
+    }
+
+    /// A dial failed, or was refused at once. Returns the attempt's failure when it was its last address.
+    pub(super) fn failed(
+        &mut self,
+        errand: Errand,
+        connection: ConnectionId,
+        failure: DialFailure,
+        now: Instant,
+    ) -> Option<DialFailure> {
+        self.by_connection.remove(&connection);
+        let attempt = self.attempts.get_mut(&errand)?;
+        attempt.under_way.remove(&connection);
+        attempt.next_at = now;
+        let (over, won) = (attempt.is_over(), attempt.won);
+        if over {
+            self.attempts.remove(&errand);
+        }
+        (over && !won).then_some(failure)
+    }
+
+    /// The attempt that a failed connection belonged to.
+    pub(super) fn errand(&self, connection: ConnectionId) -> Option<Errand> {
+        self.by_connection.get(&connection).copied()
+    }
+
+    /// A connection was established.
+    pub(super) fn established(&mut self, connection: ConnectionId) -> Established {
+        let Some(errand) = self.by_connection.remove(&connection) else { return Established::Foreign };
+        let Some(attempt) = self.attempts.get_mut(&errand) else { return Established::TooLate };
+        attempt.under_way.remove(&connection);
+        let first = !std::mem::replace(&mut attempt.won, true);
+        if attempt.under_way.is_empty() {
+            self.attempts.remove(&errand);
+        }
+        if first { Established::Won(errand) } else { Established::TooLate }
+    }
+}
+
+/// The host name of an address that has one, and the whole address.
+fn named(address: &str) -> Option<(String, DialAddress)> {
+    let read = dial_address(address)?;
+    let Host::Dns(name) = &read.host else { return None };
+    Some((name.clone(), read))
+}
+
+/// The addresses that can be dialled, best first, without the key that some of them name.
+fn ranked(addresses: &[String], we_are_local: bool) -> VecDeque<Multiaddr> {
+    let mut ranked: Vec<(u8, Multiaddr)> = Vec::new();
+    for address in addresses {
+        let Some((rank, address)) = address.parse().ok().and_then(|address| dialable(&address, we_are_local)) else {
+            continue;
+        };
+        if !ranked.iter().any(|(_, known)| *known == address) {
+            ranked.push((rank, address));
+        }
+    }
+    // The list is cut before it is sorted, or many QUIC addresses would leave no place for TCP.
+    ranked.truncate(limits::DIAL_ADDRESSES);
+    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked.into_iter().map(|(_, address)| address).collect()
+}
+
+/// Ranks a permitted QUIC or TCP address, and strips its peer id. Returns `None` for any other address.
+fn dialable(address: &Multiaddr, we_are_local: bool) -> Option<(u8, Multiaddr)> {
+    let mut parts = address.iter();
+    let (host, ip) = (parts.next()?, reach::ip(address)?);
+    let transport = parts.next()?;
+    let bare = Multiaddr::empty().with(host).with(transport.clone());
+    let (rank, port, bare) = match transport {
+        Protocol::Tcp(port) => (1, port, bare),
+        Protocol::Udp(port) => (0, port, bare.with(parts.next().filter(|part| *part == Protocol::QuicV1)?)),
+        _ => return None,
+    };
+    if !reach::may_be_dialled(ip, port, we_are_local) {
+        return None;
+    }
+    match (parts.next(), parts.next()) {
+        (None | Some(Protocol::P2p(_)), None) => Some((rank, bare)),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+
+    const TCP: &str = "/ip4/192.0.2.1/tcp/4001";
+    const QUIC: &str = "/ip4/192.0.2.1/udp/4001/quic-v1";
+    const NAME: &str = "/dns/shop.example/tcp/4001";
+    const KEY: &str = "12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5SA";
+
+    fn strings(addresses: &[&str]) -> Vec<String> {
+        addresses.iter().map(|&address| address.to_owned()).collect()
+    }
+
+    #[test]
+    fn quic_is_dialled_before_tcp_and_keys_are_left_out() {
+        let with_key = format!("{TCP}/p2p/{KEY}");
+        let order: Vec<String> = ranked(
+            &strings(&[&with_key, TCP, QUIC, "/dns4/x.example/tcp/1", "/ip4/192.0.2.1/udp/1", "junk", ""]),
+            false,
+        )
+        .iter()
+        .map(Multiaddr::to_string)
+        .collect();
+        assert_eq!(order, [QUIC, TCP]);
+    }
+
+    #[test]
+    fn a_name_leads_only_where_its_address_may_lead() {
+        let (now, errand) = (Instant::now(), Errand(1));
+        for (ip, we_are_local, is_dialled) in [
+            ("192.0.2.1", false, true),
+            ("127.0.0.1", false, false),
+            ("127.0.0.1", true, true),
+            ("0.0.0.0", true, false),
+        ] {
+            let mut dialling = Dialling::default();
+            dialling.begin(errand, &strings(&[NAME]), we_are_local, now).unwrap();
+            assert_eq!(dialling.open_names().collect::<Vec<_>>(), ["shop.example"]);
+            dialling.found("shop.example", &[ip.parse().unwrap()], now);
+            let refused = dialling.take_hopeless(now);
+            assert_eq!(refused, Vec::from_iter((!is_dialled).then_some((errand, DialFailure::BadAddress))), "{ip}");
+            let address = format!("/ip4/{ip}/tcp/4001").parse().unwrap();
+            assert_eq!(dialling.due(now), is_dialled.then_some((errand, address)), "{ip}");
+        }
+    }
+
+    #[test]
+    fn a_name_that_comes_first_is_dialled_first() {
+        let (mut dialling, now, errand) = (Dialling::default(), Instant::now(), Errand(1));
+        dialling.begin(errand, &strings(&[NAME, TCP]), false, now).unwrap();
+        assert_eq!(dialling.due(now), None);
+        dialling.found("shop.example", &["192.0.2.9".parse().unwrap()], now);
+        assert_eq!(dialling.due(now), Some((errand, "/ip4/192.0.2.9/tcp/4001".parse().unwrap())));
+    }
+
+    #[test]
+    fn a_name_without_an_answer_holds_up_no_address_and_ends_its_attempt() {
+        let (mut dialling, start, errand) = (Dialling::default(), Instant::now(), Errand(1));
+        dialling.begin(errand, &strings(&[NAME, TCP]), false, start).unwrap();
+        let (now, connection) = (start + limits::DIAL_STAGGER, ConnectionId::new_unchecked(1));
+        assert_eq!(dialling.due(now), Some((errand, TCP.parse().unwrap())));
+        dialling.started(errand, connection);
+        assert_eq!(dialling.failed(errand, connection, DialFailure::Unreachable, now), None);
+        assert_eq!(dialling.take_hopeless(now), []);
+        let end = start + limits::LOOKUP_TIMEOUT;
+        assert_eq!(dialling.next_at(), Some(end));
+        assert_eq!(dialling.take_hopeless(end), [(errand, DialFailure::Unreachable)]);
+        assert_eq!(dialling.next_at(), None);
+    }
+
+    #[test]
+    fn an_attempt_that_restarts_dials_again_and_looks_its_names_up_again() {
+        let (mut dialling, now, errand) = (Dialling::default(), Instant::now(), Errand(1));
+        dialling.begin(errand, &strings(&[TCP, NAME]), true, now).unwrap();
+        dialling.found("shop.example", &[], now);
+        let [before, after] = [1, 2].map(ConnectionId::new_unchecked);
+        assert!(dialling.due(now).is_some());
+        dialling.started(errand, before);
+        dialling.restart(|_| false, now);
+        assert_eq!(dialling.open_names().count(), 1);
+        assert_eq!(dialling.due(now), Some((errand, TCP.parse().unwrap())));
+        dialling.started(errand, after);
+        dialling.found("shop.example", &["127.0.0.1".parse().unwrap()], now);
+        assert_eq!(dialling.due(now + limits::DIAL_STAGGER), None, "loopback was allowed only without a network");
+        assert_eq!(dialling.failed(errand, before, DialFailure::Unreachable, now), None);
+        assert_eq!(dialling.established(after), Established::Won(errand));
+    }
+
+    #[test]
+    fn more_addresses_than_the_limit_are_not_dialled() {
+        let many: Vec<String> = (1..=100).map(|port| format!("/ip4/192.0.2.1/tcp/{port}")).collect();
+        assert_eq!(ranked(&many[..limits::DIAL_ADDRESSES], false).len(), limits::DIAL_ADDRESSES);
+        assert_eq!(ranked(&many, false).len(), limits::DIAL_ADDRESSES);
+    }
+
+    #[test]
+    fn the_second_address_waits_its_turn_and_comes_at_once_after_a_failure() {
+        let (mut dialling, now, errand) = (Dialling::default(), Instant::now(), Errand(1));
+        dialling.begin(errand, &strings(&[TCP, QUIC]), false, now).unwrap();
+        let first = ConnectionId::new_unchecked(1);
+        assert_eq!(dialling.due(now), Some((errand, QUIC.parse().unwrap())));
+        dialling.started(errand, first);
+        assert_eq!(dialling.due(now), None);
+        assert_eq!(dialling.next_at(), Some(now + limits::DIAL_STAGGER));
+        assert_eq!(dialling.failed(errand, first, DialFailure::Unreachable, now), None);
+        assert_eq!(dialling.due(now), Some((errand, TCP.parse().unwrap())));
+        let second = ConnectionId::new_unchecked(2);
+        dialling.started(errand, second);
+        assert_eq!(dialling.failed(errand, second, DialFailure::Busy, now), Some(DialFailure::Busy));
+        assert_eq!(dialling.next_at(), None);
+        assert!(dialling.attempts.is_empty() && dialling.by_connection.is_empty());
+    }
+
+    #[test]
+    fn the_first_connection_wins_and_a_slower_one_is_too_late() {
+        let (mut dialling, now, errand) = (Dialling::default(), Instant::now(), Errand(1));
+        dialling.begin(errand, &strings(&[TCP, QUIC]), false, now).unwrap();
+        for id in [1, 2] {
+            assert!(dialling.due(now + Duration::from_secs(id)).is_some());
+            dialling.started(errand, ConnectionId::new_unchecked(id as usize));
+        }
+        assert_eq!(dialling.established(ConnectionId::new_unchecked(2)), Established::Won(errand));
+        assert_eq!(dialling.established(ConnectionId::new_unchecked(1)), Established::TooLate);
+        assert_eq!(dialling.established(ConnectionId::new_unchecked(9)), Established::Foreign);
+        assert!(dialling.attempts.is_empty() && dialling.by_connection.is_empty());
+    }
+
+    #[test]
+    fn many_addresses_of_dead_peers_hold_up_no_other_and_none_is_lost() {
+        let (mut dialling, mut now) = (Dialling::default(), Instant::now());
+        let many: Vec<String> = (1..=limits::DIAL_ADDRESSES).map(|port| format!("/ip4/192.0.2.1/tcp/{port}")).collect();
+        let mut ids = (0..).map(ConnectionId::new_unchecked);
+        let dead = limits::PENDING_OUT / limits::DIAL_ADDRESSES;
+        for errand in 0..dead as u64 {
+            dialling.begin(Errand(errand), &many, false, now).unwrap();
+        }
+        let mut tried = Vec::new();
+        for _ in 0..limits::DIAL_ADDRESSES {
+            while let Some((errand, _)) = dialling.due(now) {
+                let id = ids.next().unwrap();
+                dialling.started(errand, id);
+                tried.push((errand, id));
+            }
+            now += limits::DIAL_STAGGER;
+        }
+        assert!(tried.len() < limits::PENDING_OUT, "libp2p's places are not all taken");
+        assert_eq!(dialling.next_at(), None, "the rest waits for one of these to end");
+        let alive = Errand(100);
+        dialling.begin(alive, &strings(&[TCP]), false, now).unwrap();
+        assert_eq!(dialling.due(now), Some((alive, TCP.parse().unwrap())));
+        let mut count = tried.len();
+        while let Some((errand, id)) = tried.pop() {
+            let over = dialling.failed(errand, id, DialFailure::Unreachable, now);
+            while let Some((errand, _)) = dialling.due(now) {
+                let id = ids.next().unwrap();
+                dialling.started(errand, id);
+                tried.push((errand, id));
+                count += 1;
+            }
+            assert_eq!(over.is_some(), !dialling.attempts.contains_key(&errand));
+        }
+        assert_eq!(count, dead * limits::DIAL_ADDRESSES, "each address had its turn");
+    }
+
+    #[test]
+    fn where_quic_gets_no_answer_each_of_many_peers_is_soon_tried_over_tcp() {
+        let (mut dialling, start) = (Dialling::default(), Instant::now());
+        let peers = limits::PENDING_OUT / 2;
+        for errand in 0..peers as u64 {
+            dialling.begin(Errand(errand), &strings(&[QUIC, TCP]), false, start).unwrap();
+        }
+        let mut ids = (0..).map(ConnectionId::new_unchecked);
+        for (now, address) in [(start, QUIC), (start + limits::DIAL_STAGGER, TCP)] {
+            let mut tried = 0;
+            while let Some((errand, dialled)) = dialling.due(now) {
+                assert_eq!(dialled.to_string(), address);
+                dialling.started(errand, ids.next().unwrap());
+                tried += 1;
+            }
+            assert_eq!(tried, peers, "{address}");
+        }
+    }
+
+    #[test]
+    fn attempts_have_a_limit_and_an_errand_is_tried_once_at_a_time() {
+        let (mut dialling, now) = (Dialling::default(), Instant::now());
+        for id in 0..limits::PENDING_OUT as u64 {
+            dialling.begin(Errand(id), &strings(&[TCP]), false, now).unwrap();
+        }
+        let over = dialling.begin(Errand(1000), &strings(&[TCP]), false, now);
+        assert_eq!(over, Err(DialFailure::Busy));
+        assert_eq!(Dialling::default().begin(Errand(1), &[], false, now), Err(DialFailure::NoAddress));
+        assert_eq!(Dialling::default().begin(Errand(1), &strings(&["junk"]), false, now), Err(DialFailure::BadAddress));
+    }
+}

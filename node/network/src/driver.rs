@@ -1,0 +1,492 @@
+//! The loop that owns the swarm.
+//!
+//! It waits only for the swarm, a command, a name's addresses, space in the event channel, and the clock. No branch
+//! blocks, so pings continue whatever the engine does.
+
+use std::{
+    collections::{HashMap, HashSet},
+    sync::Arc,
+    time::{Duration, Instant},
+};
+
+use futures::StreamExt;
+use libp2p::{
+    Multiaddr, Swarm, TransportError,
+    core::transport::ListenerId,
+    multiaddr::Protocol,
+    request_response::{InboundRequestId, OutboundRequestId, ResponseChannel},
+    swarm::{DialError, dial_opts::DialOpts},
+};
+use tokio::sync::{mpsc, oneshot};
+use tracing::{debug, info};
+
+use crate::{
+    Channel, DialFailure, Errand, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, Pacing, RequestFailure,
+    StartError,
+    admission::Seats,
+    behaviour,
+    behaviour::Behaviour,
+    bucket::Bucket,
+    codec::{Frame, Reservation},
+    dialling::Dialling,
+    frame_max_bytes, gossip,
+    gossip::EverSubscribed,
+    limits,
+    links::Links,
+    names::Names,
+    outbox::Outbox,
+    ports, reach,
+    reach::Routes,
+    watch::Watch,
+};
+
+mod change;
+mod inbound;
+
+/// A request of a peer that the engine has not answered.
+struct Open {
+    link: Link,
+    channel: Channel,
+    request: InboundRequestId,
+    reply: ResponseChannel<Frame>,
+    /// It is held until the answer, since the engine still has the request in memory.
+    _room: Option<Arc<Reservation>>,
+}
+
+/// The swarm and all that belongs to it.
+pub(super) struct SwarmLoop {
+    swarm: Swarm<Behaviour>,
+    outbox: Outbox,
+    links: Links,
+    dialling: Dialling,
+    names: Names,
+    pacing: Pacing,
+    carries: bool,
+    subscribed: EverSubscribed,
+    /// Hints of all neighbours together.
+    hints: Bucket,
+    /// We were told to dial this machine whatever we listen on.
+    dials_itself: bool,
+    /// We listen nowhere, or only where this machine alone reaches us.
+    listens_locally: bool,
+    /// The addresses that the user typed last. They may be on this machine.
+    expected: Vec<String>,
+    routes: Routes,
+    watch: Watch,
+    /// Doubted links with a request of a session, and when each is given up unless it answers.
+    on_trial: HashMap<Link, Instant>,
+    listening: Vec<(ListenerId, Multiaddr)>,
+    requests: HashMap<(Channel, OutboundRequestId), (Errand, Link)>,
+    open: HashMap<Exchange, Open>,
+    by_request: HashMap<(Channel, InboundRequestId), Exchange>,
+    /// Answers handed to libp2p and not yet on the wire.
+    flushing: HashSet<(Channel, InboundRequestId)>,
+    last_answer: Option<Instant>,
+    last_exchange: u64,
+    sweep_at: Option<Instant>,
+    /// Links that are closed as soon as their last answer has had time to arrive.
+    closing: HashMap<Link, Instant>,
+}
+
+/// Binds, then runs on the current runtime.
+pub(super) fn start(
+    config: NetworkConfig,
+    seats: Seats,
+    events: mpsc::Sender<NetworkEvent>,
+) -> Result<mpsc::Sender<NetworkCommand>, StartError> {
+    let driver = SwarmLoop::new(config, seats, events)?;
+    let (sender, commands) = mpsc::channel(limits::COMMANDS_WAITING);
+    tokio::spawn(driver.run(commands));
+    Ok(sender)
+}
+
+impl SwarmLoop {
+    fn new(config: NetworkConfig, seats: Seats, events: mpsc::Sender<NetworkEvent>) -> Result<Self, StartError> {
+        if std::env::var_os("SSLKEYLOGFILE").is_some() {
+            return Err(StartError::SecretsWouldBeLogged);
+        }
+        let subscribed = EverSubscribed::default();
+        let hints = Bucket::full(seats.hints.burst, seats.hints.per_second, Instant::now());
+        let mut swarm =
+            behaviour::swarm(&config, seats, subscribed.clone()).map_err(|reason| StartError::Setup { reason })?;
+        let listens_locally = listen(&mut swarm, &config.listen, config.shares_ports)?;
+        let mut driver = Self {
+            swarm,
+            outbox: Outbox::new(events),
+            links: Links::default(),
+            dialling: Dialling::default(),
+            names: Names::default(),
+            pacing: config.pacing,
+            carries: config.carry_for_others,
+            subscribed,
+            hints,
+            dials_itself: config.dials_itself,
+            listens_locally,
+            expected: Vec::new(),
+            routes: Routes::now(),
+            watch: Watch::new(Instant::now()),
+            on_trial: HashMap::new(),
+            listening: Vec::new(),
+            requests: HashMap::new(),
+            open: HashMap::new(),
+            by_request: HashMap::new(),
+            flushing: HashSet::new(),
+            last_answer: None,
+            last_exchange: 0,
+            sweep_at: None,
+            closing: HashMap::new(),
+        };
+        driver.subscribe(&[]);
+        Ok(driver)
+    }
+
+    async fn run(mut self, mut commands: mpsc::Receiver<NetworkCommand>) {
+        loop {
+            let wake_at = self.wake_at();
+            tokio::select! {
+                event = self.swarm.select_next_some() => self.on_swarm(event),
+                command = commands.recv() => match command {
+                    Some(NetworkCommand::Shutdown { done }) => return self.shut_down(Some(done)).await,
+                    Some(command) => self.on_command(command),
+                    None => return self.shut_down(None).await,
+                },
+                (name, addresses) = self.names.next() => {
+                    self.dialling.found(&name, &addresses, Instant::now());
+                    self.dial_due(Instant::now());
+                }
+                () = self.outbox.ready() => self.outbox.push(),
+                () = sleep_until(wake_at) => self.on_clock(),
+            }
+        }
+    }
+
+    /// The earliest timer.
+    fn wake_at(&mut self) -> Option<Instant> {
+        if self.sweep_at.is_none() && self.links.need_a_sweep() {
+            self.sweep_at = Some(Instant::now() + (self.pacing.stranger_idle / 4).min(Duration::from_secs(5)));
+        }
+        let timers = [self.sweep_at, self.dialling.next_at(), self.look_at()].into_iter().flatten();
+        timers.chain(self.closing.values().chain(self.on_trial.values()).copied()).min()
+    }
+
+    fn on_clock(&mut self) {
+        let now = Instant::now();
+        if self.look_at().is_some() {
+            self.look_for_change(now);
+        }
+        self.give_up_silent_links(now);
+        self.dial_due(now);
+        for (link, _) in self.closing.extract_if(|_, at| *at <= now) {
+            if let Some((peer, _)) = self.links.of_link(link) {
+                let _ = self.swarm.disconnect_peer_id(peer);
+            }
+        }
+        if self.sweep_at.is_some_and(|at| at <= now) {
+            self.sweep_at = None;
+            let (strangers, heard) = self.links.sweep(now, self.pacing.stranger_idle);
+            for peer in strangers {
+                // Err: it is gone already.
+                let _ = self.swarm.disconnect_peer_id(peer);
+            }
+            for peer in heard {
+                self.swarm.behaviour_mut().gossip.set_application_score(&peer, 0.0);
+            }
+        }
+    }
+
+    fn on_command(&mut self, command: NetworkCommand) {
+        match command {
+            NetworkCommand::Dial { errand, addresses } => {
+                self.poll_routes();
+                let now = Instant::now();
+                // A change that came before this dial is no reason to repeat it, or to doubt its link.
+                self.look_for_change(now);
+                let we_are_local = self.may_dial_itself()(&addresses);
+                if let Err(reason) = self.dialling.begin(errand, &addresses, we_are_local, now) {
+                    self.dial_failed(errand, reason);
+                }
+                self.dial_due(now);
+            }
+            NetworkCommand::Request { errand, link, channel, bytes } => {
+                if let Err(reason) = self.request(errand, link, channel, bytes) {
+                    self.outbox.must(NetworkEvent::Failed { errand, reason });
+                }
+            }
+            NetworkCommand::Answer { exchange, bytes } => self.answer(exchange, bytes),
+            NetworkCommand::Refuse { exchange } => drop(self.close_exchange(exchange)),
+            NetworkCommand::Close { link } => {
+                let Some((peer, state)) = self.links.of_link(link) else { return };
+                if let Some(until) = state.lingers_until.filter(|until| Instant::now() < *until) {
+                    self.closing.entry(link).or_insert(until);
+                } else {
+                    let _ = self.swarm.disconnect_peer_id(peer);
+                }
+            }
+            NetworkCommand::Publish { topic, bytes } => {
+                if topic >= limits::MAIL_TOPICS || bytes.len() != limits::HINT_BYTES {
+                    debug!(topic, bytes = bytes.len(), "not a hint, not published");
+                    return;
+                }
+                // No subscribers, full queues and duplicates are all normal for a hint.
+                let _ = self.swarm.behaviour_mut().gossip.publish(gossip::topic(topic).hash(), bytes);
+            }
+            NetworkCommand::Subscribe { topics } => self.subscribe(&topics),
+            NetworkCommand::Protect { link } => {
+                if let Some((peer, state)) = self.links.of_link(link) {
+                    state.protected = true;
+                    state.used = Instant::now();
+                    let behaviour = self.swarm.behaviour_mut();
+                    behaviour.admission.protect(&peer);
+                    behaviour.session.set_proven(&peer);
+                }
+            }
+            NetworkCommand::Expect { addresses } => self.expected = addresses,
+            // The caller may have stopped waiting.
+            NetworkCommand::Listen { addresses, done } => drop(done.send(self.listen_instead(&addresses))),
+            NetworkCommand::Shutdown { .. } => unreachable!("the loop takes it first"),
+        }
+    }
+
+    /// Whether loopback addresses may be dialled.
+    fn is_local(&self) -> bool {
+        self.dials_itself || self.listens_locally
+    }
+
+    /// The test of whether a dial of some addresses may lead to this machine.
+    fn may_dial_itself(&self) -> impl Fn(&[String]) -> bool + use<> {
+        let (always, expected) = (self.is_local() || self.routes.lead_nowhere(), self.expected.clone());
+        move |addresses| always || addresses.iter().any(|address| expected.contains(address))
+    }
+
+    fn dial_failed(&mut self, errand: Errand, reason: DialFailure) {
+        self.watch.failed(Instant::now());
+        self.outbox.must(NetworkEvent::DialFailed { errand, reason });
+    }
+
+    fn listen_instead(&mut self, addresses: &[String]) -> Result<(), StartError> {
+        if !self.listens_locally {
+            // Others reach us as soon as this machine has a network.
+            return Ok(());
+        }
+        // While a loopback listener has a port, the system refuses the wildcard address at it. That listener stays, and
+        // each interface gets one beside it.
+        let mut former = self.listening.clone();
+        let mut wanted = Vec::new();
+        for address in addresses {
+            let parsed = address.parse::<Multiaddr>().ok();
+            let overlaps = |own: &Multiaddr| parsed.as_ref().is_some_and(|parsed| ports::covers(parsed, own));
+            match parsed.as_ref().filter(|_| self.listening.iter().any(|(_, own)| overlaps(own))) {
+                Some(wildcard) => wanted.extend(reach::on_each_interface(wildcard)),
+                None => wanted.push(address.clone()),
+            }
+            former.retain(|(_, own)| !overlaps(own));
+        }
+        self.listens_locally = listen(&mut self.swarm, &wanted, false)?;
+        for (listener, _) in former {
+            self.swarm.remove_listener(listener);
+        }
+        Ok(())
+    }
+
+    /// Hands every name to the resolver, and every address that is due to libp2p.
+    fn dial_due(&mut self, now: Instant) {
+        for (errand, reason) in self.dialling.take_hopeless(now) {
+            self.dial_failed(errand, reason);
+        }
+        for name in self.dialling.open_names() {
+            self.names.ask(name.clone());
+        }
+        while let Some((errand, address)) = self.dialling.due(now) {
+            if let Some(destination) = reach::ip(&address) {
+                self.watch.dialling(destination);
+            }
+            let options = DialOpts::unknown_peer_id().address(address).allocate_new_port().build();
+            let connection = options.connection_id();
+            self.dialling.started(errand, connection);
+            // An error here raises no event.
+            if let Err(error) = self.swarm.dial(options)
+                && let Some(reason) = self.dialling.failed(errand, connection, dial_failure(&error), now)
+            {
+                self.dial_failed(errand, reason);
+            }
+        }
+    }
+
+    fn exchanges(&mut self, channel: Channel) -> &mut crate::exchanges::Exchanges {
+        let behaviour = self.swarm.behaviour_mut();
+        match channel {
+            Channel::Pair => &mut behaviour.pair,
+            Channel::Session => &mut behaviour.session,
+        }
+    }
+
+    fn request(&mut self, errand: Errand, link: Link, channel: Channel, bytes: Vec<u8>) -> Result<(), RequestFailure> {
+        let (peer, state) = self.links.of_link(link).ok_or(RequestFailure::Gone)?;
+        if bytes.len() > frame_max_bytes(channel) {
+            return Err(RequestFailure::TooLarge);
+        }
+        if state.requests >= limits::WINDOW_REQUESTS {
+            return Err(RequestFailure::Busy);
+        }
+        state.requests += 1;
+        state.used = Instant::now();
+        if state.is_doubted && channel == Channel::Session {
+            self.on_trial.entry(link).or_insert(state.used + limits::DOUBTED_ANSWER);
+        }
+        let request = self.exchanges(channel).request(&peer, bytes);
+        self.requests.insert((channel, request), (errand, link));
+        Ok(())
+    }
+
+    fn answer(&mut self, exchange: Exchange, bytes: Vec<u8>) {
+        let Some(open) = self.close_exchange(exchange) else { return };
+        if bytes.len() > frame_max_bytes(open.channel) {
+            debug!(bytes = bytes.len(), "an answer over the cap, not sent");
+            return;
+        }
+        if self.exchanges(open.channel).answer(open.reply, bytes) {
+            self.flushing.insert((open.channel, open.request));
+            self.last_answer = Some(Instant::now());
+            // A session repeats what a closed connection lost. A pairing cannot.
+            if open.channel == Channel::Pair
+                && let Some((_, state)) = self.links.of_link(open.link)
+            {
+                state.lingers_until = Some(Instant::now() + limits::SHUTDOWN_LINGER);
+            }
+        }
+    }
+
+    /// Removes an open exchange. Dropping the result refuses the request.
+    fn close_exchange(&mut self, exchange: Exchange) -> Option<Open> {
+        let open = self.open.remove(&exchange)?;
+        self.by_request.remove(&(open.channel, open.request));
+        if let Some((_, state)) = self.links.of_link(open.link) {
+            state.exchanges -= 1;
+            state.used = Instant::now();
+        }
+        Some(open)
+    }
+
+    fn subscribe(&mut self, topics: &[u8]) {
+        let gossip = &mut self.swarm.behaviour_mut().gossip;
+        for number in 0..limits::MAIL_TOPICS {
+            let topic = gossip::topic(number);
+            if self.carries || topics.contains(&number) {
+                self.subscribed.add(number);
+                if gossip.subscribe(&topic).is_err() {
+                    debug!(number, "could not subscribe");
+                }
+            } else {
+                gossip.unsubscribe(&topic);
+            }
+        }
+    }
+
+    /// Refuses what is unanswered, flushes answers, closes connections and sockets.
+    async fn shut_down(mut self, done: Option<oneshot::Sender<()>>) {
+        self.open.clear();
+        self.by_request.clear();
+        let lingers_until = self.last_answer.map(|at| at + limits::SHUTDOWN_LINGER);
+        let flushed = async {
+            while !self.flushing.is_empty() {
+                let event = self.swarm.select_next_some().await;
+                self.note_flushed(&event);
+            }
+            // libp2p reports an answer as sent once it is buffered, and closing the connection would discard the buffer.
+            while lingers_until.is_some_and(|until| Instant::now() < until) {
+                tokio::select! {
+                    _ = self.swarm.select_next_some() => {}
+                    () = sleep_until(lingers_until) => {}
+                }
+            }
+            // Listeners are removed only now, since QUIC connections end with theirs.
+            let listeners: HashSet<ListenerId> = self.listening.iter().map(|(listener, _)| *listener).collect();
+            for listener in listeners {
+                self.swarm.remove_listener(listener);
+            }
+            for peer in self.swarm.connected_peers().copied().collect::<Vec<_>>() {
+                let _ = self.swarm.disconnect_peer_id(peer);
+            }
+            while self.swarm.network_info().num_peers() > 0 {
+                self.swarm.select_next_some().await;
+            }
+        };
+        if tokio::time::timeout(limits::SHUTDOWN_GRACE, flushed).await.is_err() {
+            info!("connections cut at shutdown: a peer did not take its answer in time");
+        }
+        drop(self);
+        if let Some(done) = done {
+            // Err: the engine did not wait.
+            let _ = done.send(());
+        }
+    }
+}
+
+/// Listens at all of these addresses, or at none of them. Returns whether they are all local to this machine.
+fn listen(swarm: &mut Swarm<Behaviour>, addresses: &[String], shares_ports: bool) -> Result<bool, StartError> {
+    let bad = |address: &String| StartError::BadAddress { address: address.clone() };
+    let parsed = addresses.iter().map(|address| address.parse::<Multiaddr>().map_err(|_| bad(address)));
+    let parsed = parsed.collect::<Result<Vec<_>, _>>()?;
+    // All ports are checked before any is bound, or our own listeners would look like conflicts.
+    for (address, parsed) in addresses.iter().zip(&parsed) {
+        if !shares_ports && let Some(port) = ports::taken(parsed) {
+            return Err(StartError::PortTaken { address: address.clone(), port });
+        }
+    }
+    let mut listeners = Vec::with_capacity(parsed.len());
+    for (address, parsed) in addresses.iter().zip(&parsed) {
+        match swarm.listen_on(parsed.clone()) {
+            Ok(listener) => listeners.push(listener),
+            Err(error) => {
+                for listener in listeners {
+                    swarm.remove_listener(listener);
+                }
+                return Err(match error {
+                    TransportError::MultiaddrNotSupported(_) => bad(address),
+                    TransportError::Other(error) => {
+                        StartError::Listen { address: address.clone(), reason: error.to_string() }
+                    }
+                });
+            }
+        }
+    }
+    Ok(parsed.iter().all(reach::is_local))
+}
+
+async fn sleep_until(at: Option<Instant>) {
+    match at {
+        Some(at) => tokio::time::sleep_until(at.into()).await,
+        None => std::future::pending().await,
+    }
+}
+
+fn dial_failure(error: &DialError) -> DialFailure {
+    match error {
+        DialError::LocalPeerId { .. } | DialError::NoAddresses => DialFailure::Ourselves,
+        DialError::Denied { .. } => DialFailure::Busy,
+        _ => DialFailure::Unreachable,
+    }
+}
+
+/// An address as others may dial it: without a key.
+fn without_key(address: &Multiaddr) -> Multiaddr {
+    address.iter().filter(|part| !matches!(part, Protocol::P2p(_))).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn only_a_node_that_no_other_machine_reaches_lets_peers_send_it_to_its_own() {
+        let (here, everywhere) = ("/ip4/127.0.0.1/tcp/0", "/ip4/0.0.0.0/tcp/0");
+        for (listen, dials_itself) in
+            [(vec![], true), (vec![here], true), (vec![here, everywhere], false), (vec![everywhere, here], false)]
+        {
+            let addresses = listen.iter().map(|address: &&str| (*address).to_owned()).collect();
+            let config = NetworkConfig { listen: addresses, ..NetworkConfig::default() };
+            let driver = SwarmLoop::new(config, Seats::default(), mpsc::channel(1).0).unwrap();
+            assert_eq!(driver.is_local(), dials_itself, "{listen:?}");
+        }
+    }
+}

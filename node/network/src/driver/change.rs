@@ -1,0 +1,94 @@
+//! What the driver does when this machine's network has changed.
+//!
+//! The engine is told, so that it dials without its backoff, and open dials begin anew. Links are only doubted, since
+//! most changes leave them alive. But a dead one would swallow a revocation until the request times out, so a doubted
+//! link has little time for its next answer.
+
+use std::time::Instant;
+
+use libp2p::PeerId;
+use tracing::debug;
+
+use super::SwarmLoop;
+use crate::{Channel, NetworkEvent, limits};
+
+impl SwarmLoop {
+    /// When to look for a change, if anything waits for the network.
+    pub(super) fn look_at(&self) -> Option<Instant> {
+        self.watch.next_at(!self.requests.is_empty() || self.dialling.is_busy())
+    }
+
+    /// Acts on a change, if there is one. Follow with [`Self::dial_due`].
+    pub(super) fn look_for_change(&mut self, now: Instant) {
+        if !self.watch.has_changed(now) {
+            return;
+        }
+        debug!("the network changed");
+        self.outbox.must(NetworkEvent::Changed);
+        self.poll_routes();
+        self.names.start_over();
+        self.dialling.restart(self.may_dial_itself(), now);
+        self.links.doubt_all();
+        for ((channel, _), (_, link)) in &self.requests {
+            if *channel == Channel::Session {
+                self.on_trial.entry(*link).or_insert(now + limits::DOUBTED_ANSWER);
+            }
+        }
+    }
+
+    /// A message came from a peer, so its link is alive.
+    pub(super) fn heard_from(&mut self, peer: &PeerId) {
+        if let Some(state) = self.links.of_peer(peer) {
+            state.is_doubted = false;
+            self.on_trial.remove(&state.link);
+        }
+    }
+
+    /// Ends the doubted links whose time is up. The engine hears of it at once, since closing a dead connection takes
+    /// seconds.
+    pub(super) fn give_up_silent_links(&mut self, now: Instant) {
+        let silent: Vec<_> = self.on_trial.extract_if(|_, until| *until <= now).collect();
+        for (link, _) in silent {
+            if let Some((peer, _)) = self.links.of_link(link) {
+                // Err: it is gone already.
+                let _ = self.swarm.disconnect_peer_id(peer);
+                self.on_closed(peer);
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::sync::mpsc;
+
+    use super::*;
+    use crate::{Errand, NetworkConfig, admission::Seats, watch::Watch};
+
+    #[tokio::test]
+    async fn after_a_change_a_link_that_does_not_answer_is_given_up_and_others_stay() {
+        let (sender, mut events) = mpsc::channel(8);
+        let mut driver = SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
+        let start = Instant::now();
+        let peers = [(); 5].map(|()| PeerId::random());
+        let [silent, answering, pairing, asked_later, _idle] = peers.map(|peer| driver.links.add(peer, true, start));
+        for (link, channel) in [(silent, Channel::Session), (answering, Channel::Session), (pairing, Channel::Pair)] {
+            driver.request(Errand(link.0), link, channel, vec![1]).unwrap();
+        }
+        driver.watch = Watch::of_another_network(start);
+        let now = start + limits::WATCH_INTERVAL;
+        driver.look_for_change(now);
+        assert_eq!(events.try_recv(), Ok(NetworkEvent::Changed));
+        driver.heard_from(&peers[1]);
+        driver.give_up_silent_links(now);
+        assert!(events.try_recv().is_err());
+        driver.give_up_silent_links(now + limits::DOUBTED_ANSWER);
+        assert_eq!(events.try_recv(), Ok(NetworkEvent::LinkDown { link: silent }));
+        for link in [answering, asked_later] {
+            driver.request(Errand(link.0 + 10), link, Channel::Session, vec![1]).unwrap();
+        }
+        driver.give_up_silent_links(Instant::now() + limits::DOUBTED_ANSWER);
+        assert_eq!(events.try_recv(), Ok(NetworkEvent::LinkDown { link: asked_later }));
+        assert!(events.try_recv().is_err());
+    }
+}

@@ -1,0 +1,59 @@
+//! A transport that dials each connection with a new libp2p key and from a new port, so that two companies can't recognise a customer by either.
+//!
+//! The other side sees each such connection as a peer of its own, and our side must too: libp2p spreads requests over all connections of one
+//! peer id, and a session is bound to its connection. So a dialled connection gets a random peer id here, whichever key the listener showed.
+
+use std::{
+    pin::Pin,
+    task::{Context, Poll},
+};
+
+use futures::{FutureExt, TryFutureExt, future::BoxFuture};
+use libp2p::{
+    Multiaddr, PeerId, Transport,
+    core::transport::{DialOpts, ListenerId, TransportError, TransportEvent},
+    identity::Keypair,
+};
+
+/// Listens with one transport, and makes another for each dial.
+pub(super) struct FreshKeys<T> {
+    listening: T,
+    own: PeerId,
+    make: Box<dyn Fn(&Keypair) -> T + Send>,
+}
+
+impl<T> FreshKeys<T> {
+    pub(super) fn new(listening_key: &Keypair, make: impl Fn(&Keypair) -> T + Send + 'static) -> Self {
+        Self { listening: make(listening_key), own: listening_key.public().to_peer_id(), make: Box::new(make) }
+    }
+}
+
+impl<T, M> Transport for FreshKeys<T>
+where
+    T: Transport<Output = (PeerId, M)> + Unpin,
+    T::Dial: Send + 'static,
+{
+    type Output = T::Output;
+    type Error = T::Error;
+    type ListenerUpgrade = T::ListenerUpgrade;
+    type Dial = BoxFuture<'static, Result<T::Output, T::Error>>;
+
+    fn listen_on(&mut self, id: ListenerId, address: Multiaddr) -> Result<(), TransportError<Self::Error>> {
+        self.listening.listen_on(id, address)
+    }
+
+    fn remove_listener(&mut self, id: ListenerId) -> bool {
+        self.listening.remove_listener(id)
+    }
+
+    fn dial(&mut self, address: Multiaddr, options: DialOpts) -> Result<Self::Dial, TransportError<Self::Error>> {
+        let dial = (self.make)(&Keypair::generate_ed25519()).dial(address, options)?;
+        // Our own id is left as it is, so that libp2p notices a node that dials itself.
+        let own = self.own;
+        Ok(dial.map_ok(move |(peer, muxer)| (if peer == own { own } else { PeerId::random() }, muxer)).boxed())
+    }
+
+    fn poll(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<TransportEvent<Self::ListenerUpgrade, Self::Error>> {
+        Pin::new(&mut self.get_mut().listening).poll(cx)
+    }
+}

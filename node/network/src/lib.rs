@@ -1,0 +1,245 @@
+//! The network. No other module knows libp2p.
+//!
+//! [`start`] binds the listen addresses and puts the swarm on the current tokio runtime. From then on the engine's
+//! thread and the swarm speak through two bounded channels, [`NetworkCommand`] in and [`NetworkEvent`] out, and neither
+//! ever waits for the other: a request that comes while the engine is behind is refused, a hint is dropped.
+//!
+//! libp2p keys are drawn at each start and for each dial, and mean nothing. Peers are dialled by address, get a [`Link`] number, and stay
+//! strangers until the engine, having seen their proof in a session or a pairing, says [`NetworkCommand::Protect`]. Strangers
+//! share few seats and little memory, and are closed when idle.
+//!
+//! Nothing here logs an address, a peer id or a payload. libp2p itself does log them, at `debug` and `warn`: the
+//! program's log filter must let through this project's own targets only.
+
+use std::time::Duration;
+
+use tokio::sync::{mpsc, oneshot};
+
+mod addresses;
+mod admission;
+mod behaviour;
+mod bucket;
+mod codec;
+mod dialling;
+mod driver;
+mod exchanges;
+mod fresh_keys;
+mod gossip;
+pub mod limits;
+mod links;
+mod names;
+mod outbox;
+pub mod ports;
+mod reach;
+mod streams;
+#[cfg(test)]
+mod tests;
+mod throttle;
+mod watch;
+
+pub use allod_protocol::{
+    model::id::{Errand, Exchange, Link},
+    step::effect::Channel,
+};
+pub use codec::Received;
+pub use reach::{any_public, only_here};
+
+/// The largest message that a channel carries.
+const fn frame_max_bytes(channel: Channel) -> usize {
+    match channel {
+        Channel::Pair => limits::PAIR_FRAME_MAX_BYTES,
+        Channel::Session => limits::SESSION_FRAME_MAX_BYTES,
+    }
+}
+
+/// Why a dial failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DialFailure {
+    /// No address was given.
+    NoAddress,
+    /// No address is permitted and has a supported form: `/ip4`, `/ip6` or `/dns`, with `/tcp` or `/udp/../quic-v1`.
+    BadAddress,
+    /// The address is our own.
+    Ourselves,
+    /// Our own limits: too many dials, too many connections, or too much memory in use.
+    Busy,
+    /// Nobody answered, or the handshake failed.
+    Unreachable,
+}
+
+/// Why a request of ours got no answer. Except for the first three, whether the peer acted on it is not known.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RequestFailure {
+    /// The link was gone before the request went out.
+    Gone,
+    /// The window of this link is full: wait for an answer to one of the others.
+    Busy,
+    /// Our message is over the cap of its channel.
+    TooLarge,
+    /// The peer declined to answer, or was busy.
+    Refused,
+    /// The peer's answer announced more than the cap.
+    AnswerTooLarge { announced_bytes: u32 },
+    /// No answer in time.
+    Timeout,
+    /// The peer does not speak this protocol.
+    Unsupported,
+    /// The connection or the stream broke.
+    Broken,
+}
+
+/// An event from the network for the engine.
+#[derive(PartialEq, Eq)]
+pub enum NetworkEvent {
+    /// All our listen addresses, without the peer id. The most widely reachable come first.
+    Listening { addresses: Vec<String> },
+    /// This machine's addresses or routes changed, so dials that failed may work now.
+    Changed,
+    /// A peer is connected. `dialled` is set if a dial of ours made the link.
+    LinkUp { link: Link, dialled: Option<Errand> },
+    /// The peer is gone. Failures of its requests may still follow.
+    LinkDown { link: Link },
+    /// The dial failed at all its addresses.
+    DialFailed { errand: Errand, reason: DialFailure },
+    /// A peer asks. Answer or refuse it by its number; after [`limits::REQUEST_TIMEOUT`] that does nothing.
+    Request { link: Link, exchange: Exchange, channel: Channel, bytes: Received },
+    /// A peer announced a message over the cap. Nothing of it was read and the peer was refused.
+    TooLarge { link: Link, channel: Channel, announced_bytes: u32 },
+    /// The answer to a request of ours.
+    Answered { errand: Errand, bytes: Received },
+    /// There is no answer to a request of ours.
+    Failed { errand: Errand, reason: RequestFailure },
+    /// A well-formed hint in a subscribed topic. Its author is unknown.
+    Hint { topic: u8, bytes: Vec<u8> },
+}
+
+/// A command from the engine to the network.
+pub enum NetworkCommand {
+    /// One attempt over all addresses: [`NetworkEvent::LinkUp`] with the errand, or [`NetworkEvent::DialFailed`].
+    Dial { errand: Errand, addresses: Vec<String> },
+    /// [`NetworkEvent::Answered`] or [`NetworkEvent::Failed`] follows, and exactly one of them.
+    Request { errand: Errand, link: Link, channel: Channel, bytes: Vec<u8> },
+    /// Answers a peer's request.
+    Answer { exchange: Exchange, bytes: Vec<u8> },
+    /// Ends the exchange without an answer.
+    Refuse { exchange: Exchange },
+    /// Ends a link.
+    Close { link: Link },
+    /// Sends a hint of [`limits::HINT_BYTES`] to whoever listens; nobody listening is no error.
+    Publish { topic: u8, bytes: Vec<u8> },
+    /// The mailbox topics we want, in place of those before. A node that carries for others keeps all of them.
+    Subscribe { topics: Vec<u8> },
+    /// The peer proved that it is paired with us, so the limits for strangers stop applying to it.
+    Protect { link: Link },
+    /// A person typed these addresses: the next dials of them may lead to this machine too.
+    Expect { addresses: Vec<String> },
+    /// Replaces the loopback listeners by these addresses. If binding fails, the old listeners stay.
+    Listen { addresses: Vec<String>, done: oneshot::Sender<Result<(), StartError>> },
+    /// Flushes answers and closes all connections, then signals `done`.
+    Shutdown { done: oneshot::Sender<()> },
+}
+
+/// Debug shows what kind of event it is and its numbers, never an address or a payload.
+impl std::fmt::Debug for NetworkEvent {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::Listening { addresses } => write!(f, "Listening({} addresses)", addresses.len()),
+            Self::Changed => f.write_str("Changed"),
+            Self::LinkUp { link, dialled } => write!(f, "LinkUp({link:?}, {dialled:?})"),
+            Self::LinkDown { link } => write!(f, "LinkDown({link:?})"),
+            Self::DialFailed { errand, reason } => write!(f, "DialFailed({errand:?}, {reason:?})"),
+            Self::Request { link, exchange, channel, bytes } => {
+                write!(f, "Request({link:?}, {exchange:?}, {channel:?}, {} bytes)", bytes.len())
+            }
+            Self::TooLarge { link, channel, announced_bytes } => {
+                write!(f, "TooLarge({link:?}, {channel:?}, {announced_bytes} bytes)")
+            }
+            Self::Answered { errand, bytes } => write!(f, "Answered({errand:?}, {} bytes)", bytes.len()),
+            Self::Failed { errand, reason } => write!(f, "Failed({errand:?}, {reason:?})"),
+            Self::Hint { topic, bytes } => write!(f, "Hint({topic}, {} bytes)", bytes.len()),
+        }
+    }
+}
+
+/// The periods that a test shortens. The defaults are those of [`limits`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Pacing {
+    pub connect_timeout: Duration,
+    pub stranger_idle: Duration,
+    pub request_timeout: Duration,
+    pub ping_interval: Duration,
+    pub ping_timeout: Duration,
+    pub flood_silence: Duration,
+}
+
+impl Default for Pacing {
+    fn default() -> Self {
+        Self {
+            connect_timeout: limits::CONNECT_TIMEOUT,
+            stranger_idle: limits::STRANGER_IDLE,
+            request_timeout: limits::REQUEST_TIMEOUT,
+            ping_interval: limits::PING_INTERVAL,
+            ping_timeout: limits::PING_TIMEOUT,
+            flood_silence: limits::FLOOD_SILENCE,
+        }
+    }
+}
+
+/// The configuration of the network.
+#[derive(Clone, Debug)]
+pub struct NetworkConfig {
+    /// Multiaddrs to listen on; none for a node that only dials. Port 0 lets the system choose: store what
+    /// [`NetworkEvent::Listening`] says and ask for it again.
+    pub listen: Vec<String>,
+    /// Dial loopback addresses even while listening publicly. By default we don't, or a peer could send us to local services.
+    pub dials_itself: bool,
+    /// Listen even where another program has the port. Only a relay that stands in front of a node wants that.
+    pub shares_ports: bool,
+    /// Subscribe to all mailbox topics and pass hints on for those who listen to one.
+    pub carry_for_others: bool,
+    /// Resident memory of the process over which no connection is made or taken.
+    pub memory_max_bytes: usize,
+    pub pacing: Pacing,
+}
+
+impl Default for NetworkConfig {
+    fn default() -> Self {
+        Self {
+            listen: Vec::new(),
+            dials_itself: false,
+            shares_ports: false,
+            carry_for_others: false,
+            memory_max_bytes: limits::MEMORY_MAX_BYTES,
+            pacing: Pacing::default(),
+        }
+    }
+}
+
+/// Why the network did not start.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum StartError {
+    /// QUIC would write the secrets of every connection to the file that the variable names.
+    #[error("SSLKEYLOGFILE is set: the secrets of every connection would be written to that file; unset it")]
+    SecretsWouldBeLogged,
+    #[error("{address:?} is not an address to listen on: use /ip4/ADDRESS/tcp/PORT or /ip4/ADDRESS/udp/PORT/quic-v1")]
+    BadAddress { address: String },
+    #[error("cannot listen on {address}: another program has port {port}")]
+    PortTaken { address: String, port: u16 },
+    #[error("cannot listen on {address}: {reason}")]
+    Listen { address: String, reason: String },
+    #[error("the network could not be set up: {reason}")]
+    Setup { reason: String },
+}
+
+/// Binds the addresses and starts the driver on the tokio runtime that is entered. Dropping the returned sender stops it.
+///
+/// The events' channel should hold a few hundred, since it bounds how far the engine may fall behind.
+///
+/// # Errors
+/// [`StartError`], and then nothing is left running.
+pub fn start(
+    config: NetworkConfig,
+    events: mpsc::Sender<NetworkEvent>,
+) -> Result<mpsc::Sender<NetworkCommand>, StartError> {
+    driver::start(config, admission::Seats::default(), events)
+}

@@ -1,0 +1,331 @@
+//! Every limit of the network, with the reason for its value. libp2p's own defaults are mostly unlimited, so all bounds are set here.
+//!
+//! The table in this file's tests says what happens beyond each limit, and which test shows it.
+
+use std::time::Duration;
+
+/// Topics `/allod/mail/00` to `/allod/mail/63`. Below the 100 names at which gossipsub ignores a whole hello.
+pub const MAIL_TOPICS: u8 = 64;
+/// Every hint has this length, so that its size says nothing and any node can judge it.
+pub const HINT_BYTES: usize = 512;
+/// gossipsub applies the topic's cap to the encoded message, so this includes the framing.
+pub const HINT_ENCODED_MAX_BYTES: usize = 1024 + 64;
+/// One gossip RPC. Never lower: it is compared with all bytes read so far, and a smaller cap cuts honest bursts off.
+pub const GOSSIP_RPC_MAX_BYTES: usize = 64 * 1024;
+/// Messages waiting for one slow gossip peer. 256 and 1,024 both passed a burst of 200 hints.
+pub const GOSSIP_QUEUE_MESSAGES: usize = 1024;
+/// Hints one neighbour may hand over at once: several times the burst an honest carrier forwards in a second.
+pub const HINTS_BURST: u32 = 512;
+/// Hints per second and neighbour after the burst.
+pub const HINTS_PER_SECOND: u32 = 64;
+/// Hints over the rate before the neighbour counts as a flood: ids of ignored hints still cost memory for a minute.
+pub const HINTS_OVERDRAWN_MAX: u32 = 1024;
+/// The burst of hints from all neighbours together. Each id costs about 600 bytes for two minutes.
+pub const HINTS_ALL_BURST: u32 = 8192;
+/// Hints per second of all neighbours together after the burst.
+pub const HINTS_ALL_PER_SECOND: u32 = 256;
+/// While the total rate is exceeded, a stranger that recently sent this many hints is muted.
+pub const HINTS_HEAVY: u32 = 64;
+/// How long a flooding neighbour is muted. A stranger that exceeds its own rate is disconnected instead.
+pub const FLOOD_SILENCE: Duration = Duration::from_secs(60);
+
+/// One message on `/allod/session/1`: 1 MiB of protocol message and what sealing it adds.
+pub const SESSION_FRAME_MAX_BYTES: usize = (1 << 20) + 4096;
+/// One message on `/allod/pair/1`: two bundles and X-Wing ciphertexts are under 4 KiB.
+pub const PAIR_FRAME_MAX_BYTES: usize = 16 * 1024;
+/// Session frames of proven peers in memory at once, all links together.
+pub const SESSION_BUDGET_BYTES: usize = 32 << 20;
+/// Each peer's own budget on `/allod/session/1`. A hello and a short sync always fit, whatever others do.
+pub const SESSION_OWN_BYTES: usize = 64 * 1024;
+/// Long frames in flight for one proven peer: its request and its answer to ours. This bounds what it can reserve without sending.
+pub const PEER_LONG_FRAMES: usize = 2;
+/// The budget that all strangers share for long frames.
+pub const STRANGER_BUDGET_BYTES: usize = 4 << 20;
+/// Frames of a stranger that may wait for memory, for each protocol. The muxer buffers up to 256 KiB of each.
+pub const STRANGER_FRAMES_WAITING: usize = 2;
+/// Each peer's budget on `/allod/pair/1`. It is not shared, so a pairing can starve only itself.
+pub const PAIR_OWN_BYTES: usize = 32 * 1024;
+
+/// Our unanswered requests on one link. They get half of the streams, and the peer's get the rest.
+pub const WINDOW_REQUESTS: usize = 16;
+/// The peer's unanswered requests on one link.
+pub const WINDOW_EXCHANGES: usize = 16;
+/// Request-response streams on one connection, in and out. Beyond it, libp2p fails ours and silently drops the peer's.
+pub const SESSION_STREAMS: usize = 32;
+/// Pairing is one conversation: a few streams suffice.
+pub const PAIR_STREAMS: usize = 4;
+/// The burst of requests from a stranger. A pairing and a hello need five.
+pub const STRANGER_REQUESTS_BURST: u32 = 32;
+/// Requests per second a stranger may send after the burst.
+pub const STRANGER_REQUESTS_PER_SECOND: u32 = 8;
+/// One exchange, with the other side's work in it. 1 MiB on a line of 300 kbit/s.
+pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// Incoming handshakes in progress.
+pub const PENDING_IN: usize = 32;
+/// Dials under way.
+pub const PENDING_OUT: usize = 32;
+/// Connections of strangers that they opened. Protected peers do not count.
+pub const STRANGERS_IN: usize = 128;
+/// Incoming connections of strangers from one address, so that one address cannot take them all.
+pub const STRANGERS_PER_ADDRESS: usize = 32;
+/// The burst of connections from one address (IPv4, or a /64 of IPv6). Those of proven peers are refunded.
+pub const ADDRESS_CONNECTIONS_BURST: u32 = 32;
+/// Connections per second and address after the burst.
+pub const ADDRESS_CONNECTIONS_PER_SECOND: u32 = 4;
+/// Connections that a broken rule costs the address: from a full bucket 8 s, from an empty one 16 s.
+pub const ADDRESS_FINE: u32 = 64;
+/// Addresses whose buckets are remembered.
+pub const ADDRESSES_KNOWN: usize = 4096;
+/// The burst of connections from all addresses together. Those of proven peers are refunded.
+pub const NEWCOMERS_BURST: u32 = 64;
+/// Connections per second of all strangers after the burst: a handshake and a burst of streams each, some hundredths of a processor.
+pub const NEWCOMERS_PER_SECOND: u32 = 8;
+/// Streams that a stranger may open at once: its requests, gossip, and libp2p's own.
+pub const STRANGER_STREAMS_BURST: u32 = 48;
+/// Streams per second that a stranger may open after the burst.
+pub const STRANGER_STREAMS_PER_SECOND: u32 = 8;
+/// Connections of strangers that we opened.
+pub const STRANGERS_OUT: usize = 128;
+/// Connections of strangers in all.
+pub const STRANGERS_ALL: usize = 200;
+/// Connections in all, protected ones too: 512 at 122 KiB are 61 MiB, and half of the usual 1,024 descriptors.
+pub const CONNECTIONS_ALL: usize = 512;
+/// Connections of one peer. Never 1: two nodes that dial each other could both lose theirs.
+pub const CONNECTIONS_PER_PEER: usize = 3;
+/// Resident memory of the process over which no new connection is made.
+pub const MEMORY_MAX_BYTES: usize = 256 << 20;
+/// A connection without a proven peer and without a request is closed after this.
+pub const STRANGER_IDLE: Duration = Duration::from_secs(60);
+/// libp2p's own idle limit. Gossip keeps a stream open on every connection, so in practice it is never reached.
+pub const CONNECTION_IDLE: Duration = Duration::from_secs(3600);
+
+/// Yamux streams a connection. Over it yamux closes the whole connection, so the other bounds stay far below.
+pub const YAMUX_STREAMS: usize = 128;
+/// QUIC streams a connection.
+pub const QUIC_STREAMS: u32 = 128;
+/// Unread bytes on one QUIC stream. Yamux allows the same.
+pub const QUIC_STREAM_WINDOW_BYTES: u32 = 256 * 1024;
+/// Unread bytes on one QUIC connection: enough for the waiting streams, and as many that are being read.
+pub const QUIC_CONNECTION_WINDOW_BYTES: u32 = 1 << 20;
+/// Streams on one connection that are still negotiating their protocol. With a lower limit libp2p would stop accepting streams, and a peer
+/// could open more without being counted.
+pub const NEGOTIATING_STREAMS: usize = YAMUX_STREAMS;
+
+/// Handshake included. libp2p's own figure.
+pub const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
+/// How often a link is probed.
+pub const PING_INTERVAL: Duration = Duration::from_secs(30);
+/// Silence after a probe that ends a link.
+pub const PING_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// How long closing a connection may take. On a dead line the system would retry for a quarter of an hour.
+pub const CLOSE_GRACE: Duration = Duration::from_secs(2);
+
+/// How long a dial waits for the addresses of a name: one round of the system's resolver.
+pub const LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
+/// Names being looked up, each on a thread: four for each of the engine's dials.
+pub const LOOKUPS_AT_ONCE: usize = 64;
+/// IPv4 addresses of one name that are dialled, and as many of IPv6. With both transports they fill one dial.
+pub const NAME_ADDRESSES_PER_FAMILY: usize = 2;
+/// Addresses tried in one dial; a pairing code and a profile hold a handful.
+pub const DIAL_ADDRESSES: usize = 8;
+/// How long the better address has before the next one is tried beside it.
+pub const DIAL_STAGGER: Duration = Duration::from_millis(300);
+
+/// How often the machine's addresses and routes are polled. With the engine's wait of up to a second, a dial follows a
+/// change within two.
+pub const WATCH_INTERVAL: Duration = Duration::from_secs(1);
+/// How long they are polled after a failure: a little more than the engine's longest wait between two dials.
+pub const WATCH_AFTER_FAILURE: Duration = Duration::from_secs(330);
+/// Dialled addresses whose own routes are polled, at four system calls each.
+pub const WATCHED_DESTINATIONS: usize = 64;
+/// How long a link from before a change has to answer a request of a session. A new dial then still fits into five
+/// seconds.
+pub const DOUBTED_ANSWER: Duration = Duration::from_millis(1500);
+
+/// Commands waiting for the driver.
+pub const COMMANDS_WAITING: usize = 256;
+/// Events the driver keeps when the engine does not take them; past it no stranger is let in.
+pub const EVENTS_KEPT: usize = 4096;
+/// How long a connection stays open after its last answer, at shutdown or after a pairing, so that a slow line can deliver it.
+pub const SHUTDOWN_LINGER: Duration = Duration::from_millis(300);
+/// Time to flush answers and say goodbye, the lingering included.
+pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(2);
+
+// The limits fit each other.
+const _: () = {
+    // Both windows fit into the streams, and the streams stay below the cap over which yamux ends a connection.
+    assert!(WINDOW_REQUESTS + WINDOW_EXCHANGES <= SESSION_STREAMS);
+    assert!(SESSION_STREAMS + PAIR_STREAMS + 16 < YAMUX_STREAMS && QUIC_STREAMS as usize <= NEGOTIATING_STREAMS);
+    // A stranger's requests find streams, and a fine is paid off.
+    assert!(
+        STRANGER_STREAMS_BURST as usize >= STRANGER_REQUESTS_BURST as usize + 16
+            && STRANGERS_PER_ADDRESS < STRANGERS_IN
+    );
+    assert!(ADDRESS_FINE >= ADDRESS_CONNECTIONS_BURST && STRANGERS_PER_ADDRESS <= ADDRESS_CONNECTIONS_BURST as usize);
+    // Peers can still connect while all sessions are in use. They count as strangers until they authenticate and replace another session.
+    assert!(allod_protocol::model::limits::SESSIONS_MAX + NEWCOMERS_BURST as usize <= CONNECTIONS_ALL);
+    // A frame at its cap finds room, so that none waits for ever.
+    assert!(SESSION_FRAME_MAX_BYTES <= STRANGER_BUDGET_BYTES && PAIR_FRAME_MAX_BYTES <= PAIR_OWN_BYTES);
+    assert!(HINT_BYTES + 64 <= HINT_ENCODED_MAX_BYTES && HINT_ENCODED_MAX_BYTES < GOSSIP_RPC_MAX_BYTES);
+    // Frames and connections at their worst take no more than three fifths of the memory: the rest is the engine's.
+    let each = SESSION_OWN_BYTES + PAIR_OWN_BYTES + 122 * 1024;
+    assert!(SESSION_BUDGET_BYTES + STRANGER_BUDGET_BYTES + CONNECTIONS_ALL * each <= MEMORY_MAX_BYTES / 5 * 3);
+};
+
+// Bounds that a user would notice.
+const _: () = {
+    // A small machine has room for other programs.
+    assert!(MEMORY_MAX_BYTES <= 1 << 30);
+    // A dead connection is detected within two minutes, by two unanswered pings.
+    assert!(2 * (PING_INTERVAL.as_secs() + PING_TIMEOUT.as_secs()) <= 120);
+};
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Pacing;
+
+    /// One row of the table.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    struct Limit {
+        /// The constant's name.
+        name: &'static str,
+        value: u64,
+        /// The test that goes up to the limit and past it.
+        test: &'static str,
+    }
+
+    macro_rules! table {
+        ($($name:ident [$unit:tt] $over_it:literal: $test:literal;)*) => {
+            &[$(Limit {
+                name: stringify!($name),
+                value: table!(value $name $unit),
+                test: $test,
+            }),*]
+        };
+        (value $name:ident "ms") => { $name.as_millis() as u64 };
+        (value $name:ident $unit:tt) => { $name as u64 };
+    }
+
+    /// Each limit with its unit, what happens beyond it, and its test, in the order in which a peer meets them.
+    #[rustfmt::skip]
+    const TABLE: &[Limit] = table! {
+        LOOKUP_TIMEOUT ["ms"] "the name is passed over": "a_name_without_an_answer_holds_up_no_address_and_ends_its_attempt";
+        LOOKUPS_AT_ONCE ["names"] "not looked up": "a_name_is_looked_up_once_at_a_time_and_only_so_many_at_once";
+        NAME_ADDRESSES_PER_FAMILY ["addresses"] "not dialled": "many_addresses_of_one_family_leave_room_for_the_other";
+        DIAL_ADDRESSES ["addresses"] "not dialled": "more_addresses_than_the_limit_are_not_dialled";
+        DIAL_STAGGER ["ms"] "the next address is tried beside it": "a_dead_address_before_a_live_one_is_no_obstacle";
+        PENDING_OUT ["dials"] "DialFailed(Busy)": "a_dial_more_than_the_limit_fails_at_once";
+        PENDING_IN ["handshakes"] "cut": "a_handshake_more_than_the_limit_is_cut_and_those_before_it_stay";
+        CONNECT_TIMEOUT ["ms"] "DialFailed(Unreachable)": "a_peer_that_accepts_and_never_speaks_is_unreachable_after_the_deadline";
+        MEMORY_MAX_BYTES ["bytes"] "no connection is taken or made": "a_process_over_its_memory_neither_takes_a_connection_nor_makes_one";
+        STRANGERS_IN ["connections"] "established, then closed": "a_node_full_of_strangers_closes_the_next_and_takes_a_new_one_when_one_is_proven";
+        ADDRESS_CONNECTIONS_BURST ["connections"] "cut": "an_address_has_a_burst_of_connections_and_then_so_many_a_second";
+        ADDRESS_CONNECTIONS_PER_SECOND ["connections/s"] "cut": "an_address_has_a_burst_of_connections_and_then_so_many_a_second";
+        ADDRESS_FINE ["connections"] "cut": "an_address_that_was_fined_waits_and_others_do_not";
+        ADDRESSES_KNOWN ["addresses"] "the one nearest to a new one is forgotten": "the_number_of_addresses_kept_in_mind_ends_and_the_fined_stay";
+        NEWCOMERS_BURST ["connections"] "cut": "strangers_from_everywhere_have_a_pace_together";
+        NEWCOMERS_PER_SECOND ["connections/s"] "cut": "strangers_from_everywhere_have_a_pace_together";
+        STRANGERS_PER_ADDRESS ["connections"] "established, then closed": "strangers_of_one_address_do_not_take_all_seats";
+        STRANGER_STREAMS_BURST ["streams"] "the connection ends, a fine": "a_stranger_with_too_many_streams_is_cut_and_its_address_waits";
+        STRANGER_STREAMS_PER_SECOND ["streams/s"] "the connection ends, a fine": "a_stranger_with_too_many_streams_is_cut_and_its_address_waits";
+        STRANGERS_OUT ["connections"] "DialFailed(Busy)": "we_open_no_more_links_to_strangers_than_the_limit_and_no_more_in_all";
+        STRANGERS_ALL ["connections"] "established, then closed": "we_open_no_more_links_to_strangers_than_the_limit_and_no_more_in_all";
+        CONNECTIONS_ALL ["connections"] "established, then closed": "proven_peers_too_have_an_end";
+        CONNECTIONS_PER_PEER ["connections"] "established, then closed": "one_peer_has_three_connections_and_they_are_one_link";
+        STRANGER_IDLE ["ms"] "closed": "an_idle_stranger_is_closed_and_a_proven_peer_is_not";
+        PING_INTERVAL ["ms"] "a probe": "a_link_that_answers_no_ping_ends";
+        PING_TIMEOUT ["ms"] "the second in a row closes": "a_link_that_answers_no_ping_ends";
+        CLOSE_GRACE ["ms"] "it is dropped": "a_connection_that_was_given_up_ends_also_where_its_line_takes_nothing";
+        YAMUX_STREAMS ["streams"] "the connection ends": "a_connection_with_too_many_streams_ends_and_no_other_does";
+        QUIC_STREAMS ["streams"] "the sender waits": "a_peer_leaves_no_more_than_a_window_unread_over_quic";
+        QUIC_STREAM_WINDOW_BYTES ["bytes"] "the sender waits": "a_peer_leaves_no_more_than_a_window_unread_over_quic";
+        QUIC_CONNECTION_WINDOW_BYTES ["bytes"] "the sender waits": "a_peer_leaves_no_more_than_a_window_unread_over_quic";
+        NEGOTIATING_STREAMS ["streams"] "there are no more": "streams_that_never_agree_on_a_protocol_hide_no_other";
+        SESSION_STREAMS ["streams"] "dropped": "a_stream_over_the_limit_is_dropped_and_one_at_the_limit_is_served";
+        PAIR_STREAMS ["streams"] "dropped": "a_stream_over_the_limit_is_dropped_and_one_at_the_limit_is_served";
+        SESSION_FRAME_MAX_BYTES ["bytes"] "refused unread, TooLarge": "a_frame_at_the_cap_passes_and_one_over_it_names_its_link_and_leaves_the_link_up";
+        PAIR_FRAME_MAX_BYTES ["bytes"] "refused unread, TooLarge": "a_frame_at_the_cap_passes_and_one_over_it_names_its_link_and_leaves_the_link_up";
+        SESSION_OWN_BYTES ["bytes"] "the frame waits": "large_frames_of_strangers_wait_for_room_and_a_hello_passes_them_by";
+        PEER_LONG_FRAMES ["frames"] "the next waits": "a_proven_peer_that_announces_much_and_sends_nothing_holds_up_no_other";
+        STRANGER_BUDGET_BYTES ["bytes"] "the frame waits": "large_frames_of_strangers_wait_for_room_and_a_hello_passes_them_by";
+        STRANGER_FRAMES_WAITING ["frames"] "refused unread": "a_strangers_third_frame_that_would_wait_for_room_is_refused";
+        PAIR_OWN_BYTES ["bytes"] "the frame waits": "pairing_frames_have_a_small_room_for_each_peer";
+        SESSION_BUDGET_BYTES ["bytes"] "the frame waits": "frames_of_all_proven_peers_share_one_room";
+        WINDOW_REQUESTS ["requests"] "Failed(Busy)": "the_seventeenth_request_of_ours_is_busy_until_one_is_answered";
+        WINDOW_EXCHANGES ["requests"] "refused": "the_seventeenth_request_of_a_peer_is_refused_until_we_answered_one";
+        STRANGER_REQUESTS_BURST ["requests"] "refused": "a_stranger_that_asks_too_often_is_refused_and_a_proven_peer_is_not";
+        STRANGER_REQUESTS_PER_SECOND ["requests/s"] "refused": "a_stranger_that_asks_too_often_is_refused_and_a_proven_peer_is_not";
+        REQUEST_TIMEOUT ["ms"] "Failed(Timeout)": "a_request_without_an_answer_times_out_on_both_sides";
+        MAIL_TOPICS ["topics"] "not subscribed to": "every_topic_has_its_number_and_no_other_name_has_one";
+        HINT_BYTES ["bytes"] "rejected, and the score falls": "three_junk_hints_and_a_neighbour_is_not_heard_any_more";
+        HINT_ENCODED_MAX_BYTES ["bytes"] "rejected, and the score falls": "three_junk_hints_and_a_neighbour_is_not_heard_any_more";
+        GOSSIP_RPC_MAX_BYTES ["bytes"] "the stream is dropped": "a_message_over_the_rpc_cap_harms_nobody_else";
+        GOSSIP_QUEUE_MESSAGES ["messages"] "not sent to that neighbour": "a_neighbour_that_reads_nothing_delays_no_other";
+        HINTS_BURST ["hints"] "ignored": "hints_over_a_neighbours_rate_are_ignored_and_others_are_heard";
+        HINTS_PER_SECOND ["hints/s"] "ignored": "hints_over_a_neighbours_rate_are_ignored_and_others_are_heard";
+        HINTS_OVERDRAWN_MAX ["hints"] "a stranger is cut, a proven peer silenced": "a_stranger_that_floods_is_cut_and_a_proven_peer_is_silenced";
+        HINTS_ALL_BURST ["hints"] "strangers with many are silenced": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
+        HINTS_ALL_PER_SECOND ["hints/s"] "strangers with many are silenced": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
+        HINTS_HEAVY ["hints"] "silenced while too many come": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
+        FLOOD_SILENCE ["ms"] "heard again": "a_silenced_peer_is_heard_again_when_its_time_is_over";
+        WATCH_INTERVAL ["ms"] "a look": "a_change_is_seen_at_the_next_look_and_not_before";
+        WATCH_AFTER_FAILURE ["ms"] "no more looks": "the_network_is_watched_only_while_something_waits_for_it";
+        WATCHED_DESTINATIONS ["addresses"] "the oldest is forgotten": "the_routes_of_the_latest_destinations_are_watched";
+        DOUBTED_ANSWER ["ms"] "LinkDown": "after_a_change_a_link_that_does_not_answer_is_given_up_and_others_stay";
+        COMMANDS_WAITING ["commands"] "the engine waits": "commands_wait_in_a_channel_that_ends";
+        EVENTS_KEPT ["events"] "no stranger is let in": "the_number_of_kept_events_is_told";
+        SHUTDOWN_LINGER ["ms"] "the connection closes": "a_shutdown_flushes_the_last_answer_and_declines_the_rest";
+        SHUTDOWN_GRACE ["ms"] "connections are cut": "a_shutdown_does_not_wait_for_a_peer_that_reads_nothing";
+    };
+
+    /// Limits without a test of their own, and why.
+    const UNTESTED: &[(&str, &str)] = &[("CONNECTION_IDLE", "gossip's streams keep it from ever being reached")];
+
+    const SOURCES: &[&str] = &[
+        include_str!("addresses.rs"),
+        include_str!("behaviour.rs"),
+        include_str!("codec.rs"),
+        include_str!("dialling.rs"),
+        include_str!("driver/change.rs"),
+        include_str!("gossip.rs"),
+        include_str!("links.rs"),
+        include_str!("names.rs"),
+        include_str!("outbox.rs"),
+        include_str!("streams.rs"),
+        include_str!("tests/hints.rs"),
+        include_str!("tests/links.rs"),
+        include_str!("tests/muxer.rs"),
+        include_str!("tests/seats.rs"),
+        include_str!("tests/windows.rs"),
+        include_str!("watch.rs"),
+    ];
+
+    #[test]
+    fn every_limit_is_in_the_table_once_and_its_test_exists() {
+        let defined = include_str!("limits.rs").lines().filter_map(|line| line.strip_prefix("pub const "));
+        for name in defined.filter_map(|line| line.split_once(": ")).map(|(name, _)| name) {
+            if UNTESTED.iter().any(|(untested, _)| *untested == name) {
+                continue;
+            }
+            assert_eq!(TABLE.iter().filter(|row| row.name == name).count(), 1, "{name}");
+        }
+        for Limit { name, value, test } in TABLE {
+            let definition = format!("fn {test}()");
+            assert!(SOURCES.iter().any(|source| source.contains(&definition)), "{name}: no test {test}");
+            assert!(*value > 0, "{name}");
+        }
+    }
+
+    #[test]
+    fn the_periods_that_tests_shorten_are_these_everywhere_else() {
+        let Pacing { connect_timeout, stranger_idle, request_timeout, ping_interval, ping_timeout, flood_silence } =
+            Pacing::default();
+        assert_eq!(
+            [connect_timeout, stranger_idle, request_timeout, ping_interval, ping_timeout, flood_silence],
+            [CONNECT_TIMEOUT, STRANGER_IDLE, REQUEST_TIMEOUT, PING_INTERVAL, PING_TIMEOUT, FLOOD_SILENCE]
+        );
+    }
+}

@@ -1,0 +1,125 @@
+//! Events on their way to the engine, without ever waiting for it.
+//!
+//! While the engine's channel is full, essential events (links, answers, failures) are queued here, and events that a peer can resend
+//! (requests, hints) are dropped. The request windows and the commands bound the queue, and beyond [`limits::EVENTS_KEPT`] no stranger is
+//! admitted. Commands are always accepted, since an engine that is blocked on sending would take no events.
+
+use std::collections::VecDeque;
+
+use tokio::sync::mpsc;
+
+use crate::{NetworkEvent, limits};
+
+/// The driver's end of the event channel.
+pub(super) struct Outbox {
+    events: mpsc::Sender<NetworkEvent>,
+    kept: VecDeque<NetworkEvent>,
+}
+
+impl Outbox {
+    pub(super) fn new(events: mpsc::Sender<NetworkEvent>) -> Self {
+        Self { events, kept: VecDeque::new() }
+    }
+
+    /// An event the engine must get.
+    pub(super) fn must(&mut self, event: NetworkEvent) {
+        self.kept.push_back(event);
+        self.push();
+    }
+
+    /// Sends an event that may be dropped, and returns whether it was sent.
+    pub(super) fn may(&mut self, event: NetworkEvent) -> bool {
+        self.kept.is_empty() && self.events.try_send(event).is_ok()
+    }
+
+    /// Sends a hint unless the channel is half full, and returns whether it was sent.
+    pub(super) fn hint(&mut self, topic: u8, bytes: Vec<u8>) -> bool {
+        self.events.capacity() * 2 > self.events.max_capacity() && self.may(NetworkEvent::Hint { topic, bytes })
+    }
+
+    /// Whether the engine is so far behind that nothing new may begin.
+    pub(super) fn is_overfull(&self) -> bool {
+        self.kept.len() >= limits::EVENTS_KEPT
+    }
+
+    /// Ready when a kept event can go out; never if there is none. Follow with [`Self::push`].
+    pub(super) async fn ready(&self) {
+        if self.kept.is_empty() {
+            return std::future::pending().await;
+        }
+        // The permit is released at once. `push` will get it, since this task is the only sender.
+        drop(self.events.reserve().await);
+    }
+
+    /// Sends as many queued events as fit.
+    pub(super) fn push(&mut self) {
+        while let Some(event) = self.kept.pop_front() {
+            match self.events.try_send(event) {
+                Ok(()) => {}
+                Err(mpsc::error::TrySendError::Full(event)) => {
+                    self.kept.push_front(event);
+                    return;
+                }
+                // Nobody listens any more: the command channel's end stops the driver.
+                Err(mpsc::error::TrySendError::Closed(_)) => self.kept.clear(),
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Link;
+
+    fn down(link: u64) -> NetworkEvent {
+        NetworkEvent::LinkDown { link: Link(link) }
+    }
+
+    #[tokio::test]
+    async fn a_full_channel_loses_hints_and_keeps_the_order_of_what_matters() {
+        let (sender, mut receiver) = mpsc::channel(2);
+        let mut outbox = Outbox::new(sender);
+        for link in 0..5 {
+            outbox.must(down(link));
+        }
+        assert!(!outbox.hint(0, vec![]));
+        for link in 0..5 {
+            if !outbox.kept.is_empty() {
+                assert_eq!(receiver.recv().await, Some(down(link)));
+                outbox.ready().await;
+                outbox.push();
+            } else {
+                assert_eq!(receiver.recv().await, Some(down(link)));
+            }
+        }
+        assert!(outbox.hint(0, vec![]));
+        assert!(!outbox.hint(0, vec![]), "half of the places is the most that hints get");
+        assert!(outbox.may(down(5)), "and what matters more has the other half");
+    }
+
+    #[tokio::test]
+    async fn nothing_overtakes_what_is_kept() {
+        let (sender, mut receiver) = mpsc::channel(1);
+        let mut outbox = Outbox::new(sender);
+        for link in 0..2 {
+            outbox.must(down(link));
+        }
+        assert_eq!(receiver.recv().await, Some(down(0)));
+        assert!(!outbox.may(down(2)), "there is a place, and it is the other's");
+        outbox.push();
+        assert_eq!(receiver.recv().await, Some(down(1)));
+    }
+
+    #[test]
+    fn the_number_of_kept_events_is_told() {
+        let (sender, _receiver) = mpsc::channel(1);
+        let mut outbox = Outbox::new(sender);
+        for link in 0..limits::EVENTS_KEPT as u64 {
+            outbox.must(down(link));
+        }
+        assert!(!outbox.is_overfull());
+        outbox.must(down(0));
+        assert!(outbox.is_overfull());
+    }
+}

@@ -1,0 +1,89 @@
+//! Finds free ports, and detects taken ones.
+//!
+//! libp2p binds its TCP listeners with port reuse, so two nodes could share a port and get each other's callers. Each port is therefore
+//! bound once exclusively before we listen on it.
+
+use std::{
+    io,
+    net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr},
+};
+
+use libp2p::{Multiaddr, multiaddr::Protocol};
+use rand_core::CryptoRng;
+use socket2::{Domain, Socket, Type};
+
+/// Below the ports that systems hand out by themselves, and above those of well-known services.
+const OWN_PORTS: std::ops::Range<u16> = 10_000..32_000;
+
+/// Where an address listens, and how.
+fn bound(address: &Multiaddr) -> Option<(SocketAddr, Type)> {
+    let ip = crate::reach::ip(address)?;
+    match address.iter().nth(1)? {
+        Protocol::Tcp(port) => Some((SocketAddr::new(ip, port), Type::STREAM)),
+        Protocol::Udp(port) => Some((SocketAddr::new(ip, port), Type::DGRAM)),
+        _ => None,
+    }
+}
+
+fn bind_alone(at: SocketAddr, kind: Type) -> io::Result<()> {
+    let socket = Socket::new(Domain::for_address(at), kind, None)?;
+    if at.is_ipv6() {
+        socket.set_only_v6(true)?;
+    }
+    if kind == Type::STREAM {
+        // Like the listener, this ignores connections in TIME_WAIT.
+        socket.set_reuse_address(true)?;
+    }
+    socket.bind(&at.into())
+}
+
+/// Whether a listener at the first address, a wildcard, would also take the calls for the second.
+pub(super) fn covers(wildcard: &Multiaddr, other: &Multiaddr) -> bool {
+    let (Some((all, kind)), Some((one, other_kind))) = (bound(wildcard), bound(other)) else { return false };
+    all.ip().is_unspecified() && (all.is_ipv4(), all.port(), kind) == (one.is_ipv4(), one.port(), other_kind)
+}
+
+/// The port of this address, if another program has it.
+pub(super) fn taken(address: &Multiaddr) -> Option<u16> {
+    let (at, kind) = bound(address).filter(|(at, _)| at.port() != 0)?;
+    let refused = bind_alone(at, kind).err()?;
+    (refused.kind() == io::ErrorKind::AddrInUse).then_some(at.port())
+}
+
+/// A port that nobody has on this machine, neither for TCP nor for QUIC.
+#[must_use]
+pub fn free(rng: &mut dyn CryptoRng) -> u16 {
+    const TRIES: usize = 100;
+    let is_free = |port: &u16| {
+        let everywhere = [IpAddr::from(Ipv4Addr::UNSPECIFIED), Ipv6Addr::UNSPECIFIED.into()];
+        let all = everywhere.into_iter().flat_map(|ip| [Type::STREAM, Type::DGRAM].map(|kind| (ip, kind)));
+        let mut refused = all.filter_map(|(ip, kind)| bind_alone(SocketAddr::new(ip, *port), kind).err());
+        // A system without IPv6 refuses for another reason.
+        !refused.any(|error| error.kind() == io::ErrorKind::AddrInUse)
+    };
+    let width = u32::from(OWN_PORTS.end - OWN_PORTS.start);
+    let mut drawn = || OWN_PORTS.start + u16::try_from(rng.next_u32() % width).expect("ports have sixteen bits");
+    let first = drawn();
+    std::iter::once(first).chain(std::iter::repeat_with(drawn)).take(TRIES).find(is_free).unwrap_or(first)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::{TcpListener, UdpSocket};
+
+    use super::*;
+
+    #[test]
+    fn a_port_that_another_has_is_taken_and_its_neighbour_is_not() {
+        let udp = UdpSocket::bind("127.0.0.1:0").unwrap();
+        let at = |text: String| taken(&text.parse().unwrap());
+        let held = udp.local_addr().unwrap().port();
+        assert_eq!(at(format!("/ip4/0.0.0.0/udp/{held}/quic-v1")), Some(held));
+        let port = free(&mut allod_platform::rng());
+        assert!(OWN_PORTS.contains(&port));
+        assert_eq!(at(format!("/ip4/0.0.0.0/tcp/{port}")), None);
+        let _held = TcpListener::bind(("0.0.0.0", port)).unwrap();
+        assert_eq!(at(format!("/ip4/127.0.0.1/tcp/{port}")), Some(port));
+        assert_eq!(at("/ip4/127.0.0.1/tcp/0".to_owned()), None);
+    }
+}

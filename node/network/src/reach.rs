@@ -1,0 +1,297 @@
+//! The scope of IP addresses. It decides which of ours are advertised first, and which of a peer's may be dialled.
+//!
+//! Container bridges and VPN tunnels look like any private network, and an invitation holds only one address for each transport. So the
+//! source address of the default route is preferred, since that is the one which the neighbours can reach.
+
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket};
+
+use libp2p::{Multiaddr, multiaddr::Protocol};
+
+/// The scope of an address.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Reach {
+    /// Unspecified, multicast or reserved.
+    Nobody,
+    /// This machine.
+    Machine,
+    /// Link-local.
+    Line,
+    /// A private network.
+    Network,
+    World,
+}
+
+impl Reach {
+    fn of(address: IpAddr) -> Self {
+        let address = address.to_canonical();
+        if address.is_unspecified() || address.is_multicast() {
+            return Self::Nobody;
+        }
+        if address.is_loopback() {
+            return Self::Machine;
+        }
+        match address {
+            IpAddr::V4(address) => match address.octets() {
+                [0 | 240.., ..] => Self::Nobody,
+                [169, 254, ..] => Self::Line,
+                // Carrier-grade NAT, the benchmarking range that VPNs use, and the IPv4 stand-in of IPv6-only networks.
+                [100, 64..=127, ..] | [198, 18..=19, ..] | [192, 0, 0, _] => Self::Network,
+                _ if address.is_private() => Self::Network,
+                _ => Self::World,
+            },
+            IpAddr::V6(address) if address.is_unicast_link_local() => Self::Line,
+            IpAddr::V6(address) if address.is_unique_local() => Self::Network,
+            IpAddr::V6(_) => Self::World,
+        }
+    }
+
+    /// The scope that a name is meant for. It is not looked up, since it may lead elsewhere for others.
+    fn of_name(name: &str) -> Self {
+        match (name.parse(), name.rsplit_once('.')) {
+            (Ok(address), _) => Self::of(address),
+            _ if name.rsplit('.').next() == Some("localhost") => Self::Machine,
+            (_, None | Some((_, "local" | "internal" | "lan" | "arpa"))) => Self::Network,
+            _ => Self::World,
+        }
+    }
+}
+
+/// The IP address at the beginning of a multiaddr.
+pub(super) fn ip(address: &Multiaddr) -> Option<IpAddr> {
+    match address.iter().next()? {
+        Protocol::Ip4(address) => Some(address.into()),
+        Protocol::Ip6(address) => Some(address.into()),
+        _ => None,
+    }
+}
+
+/// Whether only this machine reaches it.
+pub(super) fn is_local(address: &Multiaddr) -> bool {
+    ip(address).is_some_and(|ip| Reach::of(ip) == Reach::Machine)
+}
+
+/// Whether nobody on another machine can dial any of these addresses.
+#[must_use]
+pub fn only_here(addresses: &[String]) -> bool {
+    // A link-local address is useless without the name of an interface.
+    !reaches(addresses).any(|reach| matches!(reach, Reach::Network | Reach::World))
+}
+
+/// Whether any of these addresses is routed on the internet. A firewall may still block it.
+#[must_use]
+pub fn any_public(addresses: &[String]) -> bool {
+    reaches(addresses).any(|reach| reach == Reach::World)
+}
+
+fn reaches(addresses: &[String]) -> impl Iterator<Item = Reach> {
+    addresses.iter().filter_map(|address| {
+        let address: Multiaddr = address.parse().ok()?;
+        match address.iter().next()? {
+            Protocol::Dns(name) => Some(Reach::of_name(&name)),
+            _ => ip(&address).map(Reach::of),
+        }
+    })
+}
+
+/// A wildcard address, spelled out for each of our addresses of its family that others can dial.
+pub(super) fn on_each_interface(wildcard: &Multiaddr) -> Vec<String> {
+    let own = running().into_iter().filter(|own| ip(wildcard).is_some_and(|all| all.is_ipv4() == own.is_ipv4()));
+    own.filter_map(|own| wildcard.replace(0, |_| Some(own.into()))).map(|address| address.to_string()).collect()
+}
+
+/// Our addresses that others can dial, on interfaces that are up and have a carrier.
+pub(super) fn running() -> Vec<IpAddr> {
+    let mut own = on_interfaces(libc::IFF_UP | libc::IFF_RUNNING);
+    own.retain(|address| matches!(Reach::of(*address), Reach::Network | Reach::World));
+    own.sort_unstable();
+    own.dedup();
+    own
+}
+
+/// Whether we may dial an address that a peer gave us. It must be unicast. Loopback is allowed only if `we_are_local`, so that a peer can't
+/// send us to local services.
+pub(super) fn may_be_dialled(address: IpAddr, port: u16, we_are_local: bool) -> bool {
+    match Reach::of(address) {
+        Reach::Nobody => false,
+        Reach::Machine => we_are_local && port != 0,
+        Reach::Line | Reach::Network | Reach::World => port != 0,
+    }
+}
+
+/// The source addresses of the default routes.
+pub(super) fn ways_out() -> Vec<IpAddr> {
+    // These are documentation addresses, for which no machine has a route of their own.
+    let far = [IpAddr::from([198, 51, 100, 1]), IpAddr::from([0x2001, 0xdb8, 0, 0, 0, 0, 0, 1])];
+    far.into_iter().filter_map(source_for).collect()
+}
+
+/// The address from which we would call this one; none without a route. Connecting a UDP socket selects a route and
+/// sends nothing.
+pub(super) fn source_for(destination: IpAddr) -> Option<IpAddr> {
+    let any = if destination.is_ipv4() { IpAddr::from(Ipv4Addr::UNSPECIFIED) } else { Ipv6Addr::UNSPECIFIED.into() };
+    let socket = UdpSocket::bind((any, 0)).ok()?;
+    socket.connect((destination, 9)).ok()?;
+    Some(socket.local_addr().ok()?.ip())
+}
+
+/// This machine's routing information.
+#[derive(Default, PartialEq)]
+pub(super) struct Routes {
+    /// The source addresses of the default routes.
+    out: Vec<IpAddr>,
+    /// The addresses of point-to-point interfaces.
+    tunnels: Vec<IpAddr>,
+}
+
+impl Routes {
+    /// Asks the system for the current state.
+    pub(super) fn now() -> Self {
+        Self { out: ways_out(), tunnels: on_interfaces(libc::IFF_POINTOPOINT) }
+    }
+
+    /// Whether there is no default route.
+    pub(super) fn lead_nowhere(&self) -> bool {
+        self.out.is_empty()
+    }
+
+    /// Sorts our addresses, the most widely reachable first.
+    pub(super) fn best_first(&self, addresses: impl IntoIterator<Item = Multiaddr>) -> Vec<String> {
+        let mut ranked: Vec<(u8, String)> =
+            addresses.into_iter().map(|address| (self.rank(ip(&address)), address.to_string())).collect();
+        ranked.sort();
+        ranked.into_iter().map(|(_, address)| address).collect()
+    }
+
+    fn rank(&self, address: Option<IpAddr>) -> u8 {
+        let Some(address) = address else { return u8::MAX };
+        let is_tunnel = self.tunnels.contains(&address);
+        // A network's first address is usually its gateway, so this is probably a container bridge.
+        let is_gateway = match address {
+            IpAddr::V4(address) => address.octets()[3] == 1,
+            IpAddr::V6(address) => address.segments()[7] == 1,
+        };
+        match Reach::of(address) {
+            Reach::Network | Reach::World if self.out.contains(&address) && !is_tunnel => 0,
+            Reach::World => 1,
+            Reach::Network if is_tunnel => 4,
+            Reach::Network if is_gateway => 3,
+            Reach::Network => 2,
+            Reach::Line => 5,
+            Reach::Machine => 6,
+            Reach::Nobody => 7,
+        }
+    }
+}
+
+/// Our addresses on the interfaces that have all of these flags.
+#[expect(unsafe_code, reason = "the standard library knows nothing of interfaces")]
+fn on_interfaces(flags: libc::c_int) -> Vec<IpAddr> {
+    let flags = flags.cast_unsigned();
+    let mut first = std::ptr::null_mut();
+    // SAFETY: it writes one pointer, to a list that is ours until it is given back below.
+    if unsafe { libc::getifaddrs(&raw mut first) } != 0 {
+        return Vec::new();
+    }
+    let mut found = Vec::new();
+    let mut next = first;
+    // SAFETY: each element is null at the end or valid until the list is given back.
+    while let Some(one) = unsafe { next.as_ref() } {
+        next = one.ifa_next;
+        if one.ifa_flags & flags != flags || one.ifa_addr.is_null() {
+            continue;
+        }
+        // SAFETY: the address is not null, and its family says which type it is.
+        found.extend(unsafe {
+            match i32::from((*one.ifa_addr).sa_family) {
+                libc::AF_INET => {
+                    let address = one.ifa_addr.cast::<libc::sockaddr_in>().read_unaligned();
+                    Some(IpAddr::V4(Ipv4Addr::from_bits(u32::from_be(address.sin_addr.s_addr))))
+                }
+                libc::AF_INET6 => {
+                    let address = one.ifa_addr.cast::<libc::sockaddr_in6>().read_unaligned();
+                    Some(IpAddr::V6(Ipv6Addr::from(address.sin6_addr.s6_addr)))
+                }
+                _ => None,
+            }
+        });
+    }
+    // SAFETY: the list came from `getifaddrs`, and nothing points into it any more.
+    unsafe { libc::freeifaddrs(first) };
+    found
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn others_are_told_first_the_address_that_they_most_likely_reach() {
+        let ips = |text: &str| text.split_whitespace().map(|one| one.parse().unwrap()).collect::<Vec<IpAddr>>();
+        let cases = [
+            ("a laptop with containers", "192.168.1.20", "", "192.168.1.20 10.88.0.1 172.17.0.1 127.0.0.1"),
+            ("a VPN for some addresses", "192.168.1.20", "10.8.0.2", "192.168.1.20 10.8.0.2 127.0.0.1"),
+            ("a VPN for all", "10.8.0.2", "10.8.0.2", "192.168.1.20 172.17.0.1 10.8.0.2 169.254.7.7 127.0.0.1"),
+            ("a VPN in nobody's network", "198.18.0.1", "198.18.0.1", "192.168.1.20 198.18.0.1 127.0.0.1"),
+            ("IPv6 alone", "192.0.0.4 2001:db8::5", "192.0.0.4", "2001:db8::5 2001:db8::6 192.0.0.4 fe80::5 ::1"),
+            ("a server behind bridges", "203.0.113.9", "", "203.0.113.9 10.0.0.1 172.17.0.1 172.18.0.1 172.19.0.1"),
+            ("a server with a second public address", "10.0.0.5", "", "10.0.0.5 203.0.113.9 10.1.0.7 127.0.0.1"),
+            ("a line that gives a public address", "203.0.113.9", "203.0.113.9", "203.0.113.9 192.168.1.2 127.0.0.1"),
+            (
+                "both families",
+                "192.168.1.20 2001:db8::5",
+                "",
+                "192.168.1.20 2001:db8::5 2001:db8::6 fd00::5 fe80::5 ::1",
+            ),
+            ("no network", "", "", "169.254.7.7 127.0.0.1"),
+        ];
+        for (machine, out, tunnels, want) in cases {
+            let routes = Routes { out: ips(out), tunnels: ips(tunnels) };
+            let own = |ip: &IpAddr| Multiaddr::from(*ip).with(Protocol::Tcp(4001));
+            let mut listening: Vec<Multiaddr> = ips(want).iter().map(own).collect();
+            let want: Vec<String> = listening.iter().map(ToString::to_string).collect();
+            listening.sort();
+            assert_eq!(routes.best_first(listening.clone()), want, "{machine}");
+            listening.reverse();
+            assert_eq!(routes.best_first(listening), want, "{machine}");
+        }
+    }
+
+    #[test]
+    fn the_way_out_is_one_of_our_own_addresses() {
+        for address in Routes::now().out {
+            UdpSocket::bind((address, 0)).expect("it is this machine's");
+        }
+    }
+
+    #[test]
+    fn a_peer_sends_us_to_nobody_and_to_our_own_machine_only_where_we_are_nowhere_else() {
+        let cases = [
+            ("203.0.113.9", true, true),
+            ("192.168.1.1", true, true),
+            ("100.64.0.1", true, true),
+            ("169.254.7.7", true, true),
+            ("2001:db8::1", true, true),
+            ("fd00::1", true, true),
+            ("127.0.0.1", false, true),
+            ("127.9.9.9", false, true),
+            ("::1", false, true),
+            ("::ffff:127.0.0.1", false, true),
+            ("0.0.0.0", false, false),
+            ("0.1.2.3", false, false),
+            ("::", false, false),
+            ("224.0.0.251", false, false),
+            ("ff02::fb", false, false),
+            ("255.255.255.255", false, false),
+            ("::ffff:255.255.255.255", false, false),
+        ];
+        for (address, from_elsewhere, from_here) in cases {
+            let ip = address.parse().unwrap();
+            let may = |port| [false, true].map(|we_are_local| may_be_dialled(ip, port, we_are_local));
+            assert_eq!(may(4001), [from_elsewhere, from_here], "{address}");
+            assert_eq!(may(0), [false, false], "{address}");
+        }
+        let local = |address: &str| is_local(&address.parse().unwrap());
+        assert!(local("/ip4/127.0.0.1/tcp/0") && local("/ip6/::1/udp/1/quic-v1"));
+        assert!(!local("/ip4/192.168.1.20/tcp/1") && !local("/ip4/0.0.0.0/tcp/0"));
+    }
+}

@@ -1,0 +1,171 @@
+//! Limits the rate at which a stranger opens streams.
+//!
+//! libp2p negotiates a protocol for each stream before we can refuse it, and silently drops those over its own limits. So streams are
+//! counted in the muxer. One too many closes a stranger's connection and penalises its address. Proven peers are exempt.
+
+use std::{
+    collections::HashSet,
+    pin::Pin,
+    sync::{Arc, Mutex, PoisonError},
+    task::{Context, Poll},
+    time::Instant,
+};
+
+use libp2p::{
+    PeerId,
+    core::{StreamMuxer, connection::ConnectedPoint, muxing::StreamMuxerEvent},
+};
+use tokio::time::{Sleep, sleep};
+
+use crate::{
+    addresses::{Addresses, Pace, Subnet},
+    bucket::Bucket,
+    limits,
+};
+
+/// The rate limits that the transports, the connections and admission share.
+#[derive(Clone)]
+pub(super) struct RateLimits {
+    streams: Pace,
+    shared: Arc<Mutex<Shared>>,
+}
+
+struct Shared {
+    addresses: Addresses,
+    proven: HashSet<PeerId>,
+}
+
+impl RateLimits {
+    pub(super) fn new(streams: Pace, addresses: Addresses) -> Self {
+        Self { streams, shared: Arc::new(Mutex::new(Shared { addresses, proven: HashSet::new() })) }
+    }
+
+    /// Runs `look` while the address buckets are locked.
+    pub(super) fn addresses<T>(&self, look: impl FnOnce(&mut Addresses) -> T) -> T {
+        look(&mut self.shared.lock().unwrap_or_else(PoisonError::into_inner).addresses)
+    }
+
+    /// Sets whether a peer is exempt from the stream limit.
+    pub(super) fn set_proven(&self, peer: PeerId, proven: bool) {
+        let known = &mut self.shared.lock().unwrap_or_else(PoisonError::into_inner).proven;
+        let _ = if proven { known.insert(peer) } else { known.remove(&peer) };
+    }
+
+    /// The connection with its streams counted.
+    pub(super) fn counted<M>(&self, inner: M, peer: PeerId, point: &ConnectedPoint) -> Counted<M> {
+        let streams = Bucket::full(self.streams.burst, self.streams.per_second, Instant::now());
+        let subnet = Subnet::of(point.get_remote_address());
+        Counted { inner, peer, subnet, streams, rates: self.clone(), closing: None }
+    }
+
+    /// Whether a peer over the stream rate must be disconnected. If so, its address is penalised.
+    fn is_too_many(&self, peer: &PeerId, subnet: Option<Subnet>, now: Instant) -> bool {
+        let mut shared = self.shared.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_stranger = !shared.proven.contains(peer);
+        if let Some(subnet) = subnet.filter(|_| is_stranger) {
+            shared.addresses.fine(subnet, now);
+        }
+        is_stranger
+    }
+}
+
+/// A connection whose incoming streams are counted.
+pub(super) struct Counted<M> {
+    inner: M,
+    peer: PeerId,
+    subnet: Option<Subnet>,
+    streams: Bucket,
+    rates: RateLimits,
+    /// The deadline for closing.
+    closing: Option<Pin<Box<Sleep>>>,
+}
+
+/// Why a connection failed.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum MuxerError<E> {
+    #[error("a stranger opened too many streams")]
+    TooManyStreams,
+    #[error("{0}")]
+    Itself(E),
+}
+
+impl<M: StreamMuxer + Unpin> StreamMuxer for Counted<M> {
+    type Substream = M::Substream;
+    type Error = MuxerError<M::Error>;
+
+    fn poll_inbound(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Result<Self::Substream, Self::Error>> {
+        let this = self.get_mut();
+        let stream = match Pin::new(&mut this.inner).poll_inbound(cx) {
+            Poll::Ready(Ok(stream)) => stream,
+            other => return other.map_err(MuxerError::Itself),
+        };
+        let now = Instant::now();
+        if !this.streams.take(now) && this.rates.is_too_many(&this.peer, this.subnet, now) {
+            return Poll::Ready(Err(MuxerError::TooManyStreams));
+        }
+        Poll::Ready(Ok(stream))
+    }
+
+    fn poll_outbound(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Result<Self::Substream, Self::Error>> {
+        Pin::new(&mut self.get_mut().inner).poll_outbound(cx).map_err(MuxerError::Itself)
+    }
+
+    fn poll_close(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Result<(), Self::Error>> {
+        let this = self.get_mut();
+        if let Poll::Ready(closed) = Pin::new(&mut this.inner).poll_close(cx) {
+            return Poll::Ready(closed.map_err(MuxerError::Itself));
+        }
+        // Closing needs a deadline, since libp2p keeps choosing this connection for requests, which would then hang.
+        let closing = this.closing.get_or_insert_with(|| Box::pin(sleep(limits::CLOSE_GRACE)));
+        closing.as_mut().poll(cx).map(Ok)
+    }
+
+    fn poll(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Result<StreamMuxerEvent, Self::Error>> {
+        Pin::new(&mut self.get_mut().inner).poll(cx).map_err(MuxerError::Itself)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{convert::Infallible, time::Duration};
+
+    use libp2p::{
+        Multiaddr,
+        core::muxing::{StreamMuxerExt, SubstreamBox},
+    };
+
+    use super::*;
+    use crate::admission::Seats;
+
+    /// A connection whose line takes nothing any more.
+    struct Stuck;
+
+    impl StreamMuxer for Stuck {
+        type Substream = SubstreamBox;
+        type Error = Infallible;
+
+        fn poll_inbound(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<Result<SubstreamBox, Infallible>> {
+            Poll::Pending
+        }
+
+        fn poll_outbound(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<Result<SubstreamBox, Infallible>> {
+            Poll::Pending
+        }
+
+        fn poll_close(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<Result<(), Infallible>> {
+            Poll::Pending
+        }
+
+        fn poll(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<Result<StreamMuxerEvent, Infallible>> {
+            Poll::Pending
+        }
+    }
+
+    #[tokio::test]
+    async fn a_connection_that_was_given_up_ends_also_where_its_line_takes_nothing() {
+        let point = ConnectedPoint::Listener { local_addr: Multiaddr::empty(), send_back_addr: Multiaddr::empty() };
+        let stuck = Seats::default().rates(Instant::now()).counted(Stuck, PeerId::random(), &point);
+        let closed = tokio::time::timeout(Duration::from_secs(30), stuck.close()).await;
+        assert!(closed.is_ok(), "what is said to its peer afterwards waits for the line");
+    }
+}

@@ -1,0 +1,27 @@
+//! Runs one test in a process of its own, for tests that change or measure the whole process.
+
+use std::process::Command;
+
+/// Tells a test that it is the child of itself.
+const CHILD: &str = "ALLOD_NODE_TEST_CHILD";
+
+/// Whether this process was started for one test.
+pub fn is_alone() -> bool {
+    std::env::var_os(CHILD).is_some()
+}
+
+/// The command that runs this test of the crate in a process of its own, after a line of a shell.
+pub fn alone(line: &str, test: &str) -> Command {
+    let mut command = Command::new("sh");
+    command.args(["-c", &format!("{line}; exec \"$0\" \"$@\"")]).arg(std::env::current_exe().unwrap());
+    command.args(["--exact", "--nocapture", test]).env(CHILD, "1");
+    command
+}
+
+/// Runs such a test, which passes.
+pub fn passes_alone(line: &str, test: &str) -> std::process::Output {
+    let child = alone(line, test).output().unwrap();
+    let said = String::from_utf8_lossy(&child.stdout);
+    assert!(child.status.success() && said.contains("1 passed"), "{said}{}", String::from_utf8_lossy(&child.stderr));
+    child
+}

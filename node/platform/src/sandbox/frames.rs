@@ -1,0 +1,198 @@
+//! What the node and a child say to each other, and the node's reading of it.
+//!
+//! A frame is one byte for its kind, its length in four bytes (little-endian), and that many bytes.
+//!
+//! | kind | from the node | from the child |
+//! |---|---|---|
+//! | [`DATA`] | the order, or the wanted part of the file | a piece of its result |
+//! | [`WANT`] | | an offset of eight bytes and a length of four |
+//! | [`END`] | the file cannot be read there | its result is complete |
+
+use std::io::{self, Read, Seek, SeekFrom, Write};
+
+use serde::de::DeserializeOwned;
+
+use super::{
+    Stopped,
+    limits::{Allowance, BLOCK_MAX_BYTES},
+};
+
+pub(super) const DATA: u8 = b'D';
+pub(super) const WANT: u8 = b'W';
+pub(super) const END: u8 = b'E';
+const HEAD_BYTES: usize = 5;
+
+pub(super) fn write_frame(to: &mut (impl Write + ?Sized), kind: u8, bytes: &[u8]) -> io::Result<()> {
+    let [a, b, c, d] = u32::try_from(bytes.len()).map_err(io::Error::other)?.to_le_bytes();
+    to.write_all(&[kind, a, b, c, d])?;
+    to.write_all(bytes)
+}
+
+/// The kind and the length of the next frame.
+pub(super) fn read_head(from: &mut (impl Read + ?Sized)) -> io::Result<(u8, usize)> {
+    let mut head = [0; HEAD_BYTES];
+    from.read_exact(&mut head)?;
+    let [kind, length @ ..] = head;
+    Ok((kind, u32::from_le_bytes(length) as usize))
+}
+
+/// The way to a child.
+pub(super) trait Channel: Read + Write + Send {
+    /// The file has at least this size.
+    fn allow_for(&mut self, _size_bytes: u64) {}
+
+    /// The child's result is complete, so it may take another file.
+    fn finish(&mut self) {}
+
+    /// Why a read or a write failed.
+    fn why_broken(&mut self) -> Stopped {
+        Stopped::Crashed
+    }
+}
+
+/// Bytes in the place of a child.
+pub(super) struct Recorded(pub(super) io::Cursor<Vec<u8>>);
+
+impl Channel for Recorded {}
+
+impl Read for Recorded {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        self.0.read(buffer)
+    }
+}
+
+impl Write for Recorded {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+/// What a child sends about one file. While the node waits for a frame, it hands over the parts that are asked for.
+///
+/// Dropping it before its end kills the child.
+pub struct Stream<F> {
+    channel: Box<dyn Channel>,
+    file: F,
+    /// Where the next read of the file begins, unless the last one failed.
+    position: Option<u64>,
+    /// The size of the file, or as much of it as was read.
+    size_bytes: u64,
+    is_size_known: bool,
+    budget: Allowance,
+    received_bytes: u64,
+}
+
+impl<F: Read + Seek> Stream<F> {
+    pub(super) fn new(channel: Box<dyn Channel>, budget: Allowance, file: F, size_bytes: Option<u64>) -> Self {
+        let (is_size_known, size_bytes) = (size_bytes.is_some(), size_bytes.unwrap_or_default());
+        Self { channel, file, position: Some(0), size_bytes, is_size_known, budget, received_bytes: 0 }
+    }
+
+    /// The next frame, or `None` at the end of the result. Nothing is allocated for one of more than `most_bytes`.
+    pub fn frame(&mut self, most_bytes: usize) -> Result<Option<Vec<u8>>, Stopped> {
+        loop {
+            match read_head(&mut self.channel).map_err(|_| self.channel.why_broken())? {
+                (WANT, 12) => self.hand_over()?,
+                (END, 0) => {
+                    self.channel.finish();
+                    return Ok(None);
+                }
+                (DATA, length) => {
+                    self.received_bytes = self.received_bytes.saturating_add(length as u64 + HEAD_BYTES as u64);
+                    if length > most_bytes || self.received_bytes > self.budget.of(self.size_bytes) {
+                        return Err(Stopped::Output);
+                    }
+                    let mut bytes = Vec::new();
+                    bytes.try_reserve_exact(length).map_err(|_| Stopped::Memory)?;
+                    let read = (&mut self.channel).take(length as u64).read_to_end(&mut bytes);
+                    return if read.ok() == Some(length) { Ok(Some(bytes)) } else { Err(self.channel.why_broken()) };
+                }
+                _ => return Err(Stopped::Crashed),
+            }
+        }
+    }
+
+    /// The next frame, which must be there.
+    pub fn bytes(&mut self, most_bytes: usize) -> Result<Vec<u8>, Stopped> {
+        self.frame(most_bytes)?.ok_or(Stopped::Crashed)
+    }
+
+    /// The next frame as JSON, or `None` at the end. In memory it may take thirty times `most_bytes`.
+    pub fn next_json<T: DeserializeOwned>(&mut self, most_bytes: usize) -> Result<Option<T>, Stopped> {
+        self.frame(most_bytes)?.map(|bytes| serde_json::from_slice(&bytes).map_err(|_| Stopped::Crashed)).transpose()
+    }
+
+    /// The next frame as JSON, which must be there.
+    pub fn json<T: DeserializeOwned>(&mut self, most_bytes: usize) -> Result<T, Stopped> {
+        self.next_json(most_bytes)?.ok_or(Stopped::Crashed)
+    }
+
+    /// Requires the end of the result.
+    pub fn end(&mut self) -> Result<(), Stopped> {
+        self.frame(0)?.map_or(Ok(()), |_| Err(Stopped::Crashed))
+    }
+
+    pub(super) fn tell(&mut self, kind: u8, bytes: &[u8]) -> Result<(), Stopped> {
+        write_frame(&mut self.channel, kind, bytes).map_err(|_| self.channel.why_broken())
+    }
+
+    fn hand_over(&mut self) -> Result<(), Stopped> {
+        let mut want = [0; 12];
+        self.channel.read_exact(&mut want).map_err(|_| self.channel.why_broken())?;
+        let [offset @ .., a, b, c, d] = want;
+        match (u64::from_le_bytes(offset), u32::from_le_bytes([a, b, c, d])) {
+            (offset, length @ 1..=BLOCK_MAX_BYTES) => match self.block(offset, length.into()) {
+                Ok(block) => self.tell(DATA, &block),
+                Err(_) => self.tell(END, &[]),
+            },
+            _ => Err(Stopped::Crashed),
+        }
+    }
+
+    fn block(&mut self, offset: u64, mut length: u64) -> io::Result<Vec<u8>> {
+        if self.is_size_known {
+            length = length.min(self.size_bytes.saturating_sub(offset));
+        }
+        if self.position.take() != Some(offset) {
+            self.file.seek(SeekFrom::Start(offset))?;
+        }
+        let mut block = Vec::with_capacity(length as usize);
+        let read = (&mut self.file).take(length).read_to_end(&mut block)? as u64;
+        self.position = offset.checked_add(read);
+        if !self.is_size_known {
+            self.size_bytes += read;
+            self.channel.allow_for(self.size_bytes);
+        }
+        Ok(block)
+    }
+}
+
+/// A file that can only be read from front to back, such as an upload.
+pub struct Forward<R>(pub R);
+
+impl<R: Read> Read for Forward<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        self.0.read(buffer)
+    }
+}
+
+impl<R> Seek for Forward<R> {
+    fn seek(&mut self, _: SeekFrom) -> io::Result<u64> {
+        Err(io::ErrorKind::NotSeekable.into())
+    }
+}
+
+/// Returns the bytes of a child that sends these frames and ends. Tests pass them to [`super::Job::replay`].
+#[doc(hidden)]
+#[must_use]
+pub fn sent(frames: &[&[u8]]) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    for (sort, frame) in frames.iter().map(|frame| (DATA, *frame)).chain([(END, &[][..])]) {
+        write_frame(&mut bytes, sort, frame).expect("writing to memory does not fail");
+    }
+    bytes
+}

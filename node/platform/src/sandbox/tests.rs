@@ -1,0 +1,159 @@
+//! Real children that misbehave, and streams that lie.
+
+use std::{
+    fs::File,
+    hint::black_box,
+    io::{Cursor, SeekFrom},
+    net::UdpSocket,
+    os::unix::net::UnixStream,
+    process::Command,
+    sync::atomic::{AtomicUsize, Ordering},
+    time::Duration,
+};
+
+use super::{
+    frames::WANT,
+    limits::{BLOCK_MAX_BYTES, STANDSTILL_MAX, TICK, WALL_FACTOR},
+    process::Watch,
+    *,
+};
+
+const LIMITS: Limits = Limits {
+    memory_bytes: Allowance::fixed(1_024 * MIB),
+    processor_seconds: Allowance::fixed(5),
+    output_bytes: Allowance { base: 1_000, per_mib: 2 * MIB, most: u64::MAX },
+    children: 2,
+};
+static OBEDIENT: Job = Job::new("obedient", LIMITS, obey);
+static SINGLE: Job = Job::new("single", Limits { children: 1, ..LIMITS }, obey);
+
+fn obey(parent: &Parent) -> io::Result<()> {
+    static FILES: AtomicUsize = AtomicUsize::new(0);
+    match parent.order::<String>()?.as_str() {
+        "count" => parent.send_json(&FILES.fetch_add(1, Ordering::Relaxed)),
+        "echo" => parent.send(&parent.whole_file()?),
+        "tail" => {
+            let (mut file, mut tail) = (parent.file(), Vec::new());
+            let read = file.seek(SeekFrom::Start(700_000)).and_then(|_| file.read_to_end(&mut tail));
+            parent.send_json(&read.ok())
+        }
+        "allocate" => parent.send(&black_box(vec![1; 2_048 * MIB as usize])[..1]),
+        "reserve" => Ok(black_box(Vec::<u8>::new()).try_reserve(2_048 * MIB as usize)?),
+        "spin" => loop {
+            black_box(());
+        },
+        "chatter" => loop {
+            parent.send(&[])?;
+        },
+        "recurse" => parent.send(&[recurse(0)]),
+        "escape" => parent.send_json(&[
+            File::open("/etc/passwd").is_ok(),
+            std::fs::read_dir("/").is_ok(),
+            UdpSocket::bind("127.0.0.1:0").is_ok(),
+            UnixStream::pair().is_ok(),
+            Command::new("/bin/true").status().is_ok(),
+            std::env::vars_os().next().is_some(),
+        ]),
+        _ => panic!("as ordered"),
+    }
+}
+
+fn recurse(depth: u64) -> u8 {
+    if black_box(depth) == u64::MAX { 0 } else { black_box([recurse(depth + 1); 64])[0] }
+}
+
+fn answer(sandbox: &Sandbox, order: &str) -> Result<String, Stopped> {
+    let (mut stream, mut all) = (sandbox.run(&order, io::empty(), Some(0))?, Vec::new());
+    while let Some(frame) = stream.frame(100)? {
+        all.extend(frame);
+    }
+    Ok(String::from_utf8(all).unwrap())
+}
+
+/// Each test that starts a child calls this first, and the child then runs that same test.
+fn serving() {
+    start_children_as_test(&[&OBEDIENT, &SINGLE]);
+}
+
+#[test]
+fn a_child_reaches_no_file_socket_program_or_variable() {
+    serving();
+    assert_eq!(answer(&Sandbox::of(&OBEDIENT), "escape").unwrap(), "[false,false,false,false,false,false]");
+}
+
+#[test]
+fn each_limit_stops_a_child_and_the_next_file_gets_a_new_one() {
+    serving();
+    let sandbox = Sandbox::of(&OBEDIENT);
+    for (order, why) in [
+        ("allocate", Stopped::Memory),
+        ("reserve", Stopped::Memory),
+        ("spin", Stopped::Time),
+        ("chatter", Stopped::Output),
+        ("panic", Stopped::Crashed),
+        ("recurse", Stopped::Crashed),
+    ] {
+        assert_eq!([answer(&sandbox, "count").unwrap(), answer(&sandbox, "count").unwrap()], ["0", "1"], "{order}");
+        assert_eq!(answer(&sandbox, order), Err(why), "{order}");
+    }
+}
+
+#[test]
+fn a_child_gets_the_parts_that_it_asks_for_and_its_budget_grows_with_what_arrives() {
+    serving();
+    let file: Vec<u8> = (0..1_000_000_u32).map(|number| (number % 251) as u8).collect();
+    let size = Some(file.len() as u64);
+    assert!(OBEDIENT.run(&"echo", Cursor::new(&file), size).unwrap().bytes(usize::MAX).unwrap() == file);
+    assert!(OBEDIENT.run(&"echo", Forward(&file[..]), None).unwrap().bytes(usize::MAX).unwrap() == file);
+    assert_eq!(OBEDIENT.run(&"tail", Cursor::new(&file), size).unwrap().json(100), Ok(Some(300_000)));
+    assert_eq!(OBEDIENT.run(&"tail", Forward(&file[..]), None).unwrap().json(100), Ok(None::<u64>));
+}
+
+#[test]
+fn files_wait_for_a_free_child_and_a_child_outlives_the_thread_that_asked_for_it() {
+    serving();
+    let running = AtomicUsize::new(0);
+    std::thread::scope(|scope| {
+        for _ in 0..4 {
+            scope.spawn(|| {
+                let start = || SINGLE.run(&"echo", Cursor::new(b"file"), Some(4)).unwrap();
+                let mut stream = std::thread::spawn(start).join().unwrap();
+                assert_eq!(running.fetch_add(1, Ordering::SeqCst), 0);
+                std::thread::sleep(Duration::from_millis(200));
+                assert_eq!(stream.bytes(4).unwrap(), b"file");
+                running.fetch_sub(1, Ordering::SeqCst);
+            });
+        }
+    });
+}
+
+#[test]
+fn a_child_that_stands_still_or_crawls_is_given_up_and_a_suspended_node_blames_nobody() {
+    let most = Duration::from_secs(30);
+    let ticks = |step: Duration| {
+        let mut watch = Watch::default();
+        (1..).find(|tick| !watch.allows(TICK, Some(step * *tick), most)).unwrap()
+    };
+    assert_eq!(TICK * (ticks(Duration::ZERO) - 2), STANDSTILL_MAX);
+    assert_eq!(TICK * (ticks(Duration::from_micros(1)) - 1), most * WALL_FACTOR);
+    assert_eq!(TICK * (ticks(TICK) - 1), most);
+    assert!(Watch::default().allows(Duration::from_secs(86_400), Some(Duration::ZERO), most));
+}
+
+#[test]
+fn frames_that_lie_are_refused() {
+    let want = |length: u32| [&[WANT, 12, 0, 0, 0][..], &[0; 8], &length.to_le_bytes(), &sent(&[b"x"])].concat();
+    for (bytes, expected) in [
+        (want(1), Ok(Some(b"x".to_vec()))),
+        (want(0), Err(Stopped::Crashed)),
+        (want(BLOCK_MAX_BYTES + 1), Err(Stopped::Crashed)),
+        (Vec::new(), Err(Stopped::Crashed)),
+        (b"?\0\0\0\0".to_vec(), Err(Stopped::Crashed)),
+        (b"E\x01\0\0\0x".to_vec(), Err(Stopped::Crashed)),
+        (b"D\x02\0\0\0x".to_vec(), Err(Stopped::Crashed)),
+        (b"D\xff\xff\xff\xff".to_vec(), Err(Stopped::Output)),
+        (sent(&[&[0; 11]]), Err(Stopped::Output)),
+    ] {
+        assert_eq!(OBEDIENT.replay(&bytes, b"file").frame(10), expected, "{bytes:?}");
+    }
+}

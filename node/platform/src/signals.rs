@@ -1,0 +1,108 @@
+//! The signals that end a node or a command: SIGTERM and SIGHUP from the system, SIGINT from the keyboard. For a node a second SIGINT
+//! does not wait. A SIGHUP that was ignored before the program started (`nohup`) stays ignored.
+
+use std::io;
+
+use tokio::signal::unix::{Signal, SignalKind, signal};
+
+use crate::process;
+
+/// The exit code of a program that Ctrl-C ended.
+pub const INTERRUPTED: i32 = 130;
+
+/// The signal that was received.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StopSignal {
+    Terminate,
+    HangUp,
+    Interrupt,
+}
+
+/// The cause of a clean shutdown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Farewell {
+    /// `stop`.
+    Asked,
+    /// SIGTERM or SIGHUP.
+    Terminated,
+    /// Ctrl-C: the program exits with [`INTERRUPTED`].
+    Interrupted,
+}
+
+/// The installed signal handlers.
+pub struct Signals {
+    terminate: Signal,
+    hang_up: Option<Signal>,
+    interrupt: Signal,
+}
+
+impl Signals {
+    /// Installs the handlers. From here on, these signals no longer end the process by themselves.
+    pub fn listen() -> io::Result<Self> {
+        Ok(Self {
+            terminate: signal(SignalKind::terminate())?,
+            hang_up: if process::outlives_its_terminal() { None } else { Some(signal(SignalKind::hangup())?) },
+            interrupt: signal(SignalKind::interrupt())?,
+        })
+    }
+
+    /// Waits for the next signal.
+    pub async fn next(&mut self) -> StopSignal {
+        let hung_up = async {
+            match &mut self.hang_up {
+                Some(signal) => signal.recv().await,
+                None => std::future::pending().await,
+            }
+        };
+        tokio::select! {
+            _ = self.terminate.recv() => StopSignal::Terminate,
+            _ = hung_up => StopSignal::HangUp,
+            _ = self.interrupt.recv() => StopSignal::Interrupt,
+        }
+    }
+
+    /// Waits for the signal that stops the node. A further SIGINT exits at once, which is safe because acknowledged writes are durable.
+    pub async fn farewell(mut self) -> Farewell {
+        let told = self.next().await;
+        tokio::spawn(async move {
+            self.interrupt.recv().await;
+            std::process::exit(INTERRUPTED);
+        });
+        match told {
+            StopSignal::Terminate | StopSignal::HangUp => Farewell::Terminated,
+            StopSignal::Interrupt => Farewell::Interrupted,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{future::pending, time::Duration};
+
+    use super::*;
+    use crate::isolation::{alone, is_alone};
+
+    #[tokio::test]
+    async fn a_second_ctrl_c_does_not_wait_for_a_node_that_takes_long_to_stop() {
+        if is_alone() {
+            let signals = Signals::listen().unwrap();
+            let interrupt = || {
+                assert!(
+                    std::process::Command::new("kill")
+                        .args(["-INT", &std::process::id().to_string()])
+                        .status()
+                        .unwrap()
+                        .success()
+                )
+            };
+            interrupt();
+            assert_eq!(signals.farewell().await, Farewell::Interrupted);
+            interrupt();
+            let _ = tokio::time::timeout(Duration::from_secs(60), pending::<()>()).await;
+            return;
+        }
+        let test = "a_second_ctrl_c_does_not_wait_for_a_node_that_takes_long_to_stop";
+        let child = alone(":", &format!("signals::tests::{test}")).output().unwrap();
+        assert_eq!(child.status.code(), Some(INTERRUPTED), "{}", String::from_utf8_lossy(&child.stdout));
+    }
+}

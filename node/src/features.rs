@@ -1,0 +1,116 @@
+//! The things that a node offers, one folder each.
+//!
+//! `NOUN.rs` lists the noun's verbs. `NOUN/routes.rs` has its part of the control API with the JSON types, `NOUN/verbs.rs` its commands
+//! with their options, and `NOUN/{en,fr}.ftl` its sentences. The table at the end of this file joins them into one program.
+
+// These stand outside the table because rustfmt does not follow modules that a macro declares.
+pub mod agents;
+pub mod asks;
+pub mod backup;
+pub mod collect;
+pub mod companies;
+pub mod domain;
+pub mod events;
+pub mod gifts;
+pub mod grants;
+pub mod imports;
+pub mod insights;
+pub mod log;
+pub mod node;
+pub mod pairing;
+pub mod peers;
+pub mod records;
+pub mod relationships;
+pub mod rights;
+pub mod rules;
+pub mod terms;
+pub mod watching;
+
+use axum::Router;
+use utoipa_axum::router::OpenApiRouter;
+
+use crate::{
+    api::Api,
+    cli::{Session, error::Done, notes::Notes},
+    page::Page,
+};
+
+/// Declares a noun's verbs: `Name(its options) => its function, its notes;`.
+macro_rules! commands {
+    ($($verb:ident($options:ty) => $run:path, $notes:expr;)+) => {
+        #[derive(clap::Subcommand, Debug)]
+        pub enum Verb {
+            $($verb($options),)+
+        }
+
+        pub fn notes(verb: &str) -> Option<$crate::cli::notes::Notes> {
+            None$(.or_else(|| verb.eq_ignore_ascii_case(stringify!($verb)).then(|| $notes)))+
+        }
+
+        impl Verb {
+            pub async fn run(self, session: &$crate::cli::Session) -> $crate::cli::error::Done {
+                match self {
+                    $(Self::$verb(options) => $run(session, options).await,)+
+                }
+            }
+        }
+    };
+}
+use commands;
+
+/// Joins the nouns' verbs and routes. `allod --help` lists the verbs in this order.
+/// `NOUN + page` adds the screens of `NOUN/page.rs` to the page.
+macro_rules! nouns {
+    ($($noun:ident $(+ $page:ident)?,)+) => {
+        #[derive(clap::Subcommand, Debug)]
+        #[allow(non_camel_case_types, reason = "each variant is named after its module")]
+        pub enum Verb {
+            $(#[command(flatten)] $noun($noun::Verb),)+
+        }
+
+        impl Verb {
+            pub async fn run(self, session: &Session) -> Done {
+                match self {
+                    $(Self::$noun(verb) => verb.run(session).await,)+
+                }
+            }
+        }
+
+        pub fn notes(verb: &str) -> Notes {
+            let verb = verb.replace('-', "");
+            None$(.or_else(|| $noun::notes(&verb)))+.unwrap_or_default()
+        }
+
+        pub fn screens() -> Router<Page> {
+            Router::new()$($(.merge($noun::$page::routes()))?)+
+        }
+
+        pub fn routes() -> OpenApiRouter<Api> {
+            OpenApiRouter::new()$(.merge($noun::routes::routes()))+
+        }
+    };
+}
+
+nouns! {
+    node,
+    records,
+    insights + page,
+    imports,
+    collect + page,
+    pairing + page,
+    peers + page,
+    relationships,
+    domain + page,
+    asks + page,
+    grants + page,
+    gifts + page,
+    companies + page,
+    rules + page,
+    watching + page,
+    terms + page,
+    rights + page,
+    agents + page,
+    log,
+    events,
+    backup,
+}

@@ -1,0 +1,23 @@
+//! The person's own assistants, which borrow as companies do.
+//!
+//! ```text
+//! the assistant's program ─stdio─ `allod mcp` (mcp) ─its own socket (sockets)─ four tools (tools) ─ its engine ─ the person's engine
+//! ```
+
+pub mod commands;
+pub mod mcp;
+pub mod page;
+pub mod question;
+pub mod routes;
+pub mod shown;
+pub mod sockets;
+pub mod tools;
+
+use self::routes::AgentJson;
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Agent(commands::AgentArgs) => commands::agent,
+        Notes::items::<AgentJson>().or::<AgentJson>("add").example("allod agent add 'My assistant' --runs-at 'this machine'");
+    Mcp(mcp::McpArgs) => mcp::mcp, Notes::keys(r#"{"jsonrpc","id","result"}"#).example("allod mcp 'My assistant'");
+}

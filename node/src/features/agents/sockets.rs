@@ -1,0 +1,78 @@
+//! One socket for each assistant. The socket says who calls, and it knows the four tools and no other route.
+//!
+//! Each lies in a folder of its own that stays while the node is stopped, so a sandbox can mount that folder once.
+
+use std::{
+    collections::BTreeMap,
+    fs::{self, DirBuilder},
+    os::unix::fs::DirBuilderExt,
+    path::{Path, PathBuf},
+    sync::{Mutex, PoisonError},
+};
+
+use allod_core::{daemon::node::reached, failure::Failure};
+use allod_platform::home::own_user;
+use allod_protocol::sharing::agent::AgentId;
+use tokio::task::AbortHandle;
+
+use crate::api::{
+    Api,
+    server::{Pace, Socket, serve},
+};
+
+const SOCKET: &str = "mcp.sock";
+/// Calls of one assistant at once. More wait, so that it can't crowd out the person's own commands.
+const CONNECTIONS_MAX: usize = 8;
+
+#[derive(Default)]
+struct Served(Mutex<BTreeMap<AgentId, AbortHandle>>);
+
+/// Where an assistant's socket is.
+pub fn path(home: &Path, id: AgentId) -> PathBuf {
+    home.join(id.short()).join(SOCKET)
+}
+
+/// The assistants' folders in a home.
+pub fn folders(home: &Path) -> impl Iterator<Item = PathBuf> {
+    let entries = fs::read_dir(home).into_iter().flatten().flatten();
+    entries.filter(|entry| entry.file_name().to_string_lossy().starts_with(AgentId::PREFIX)).map(|entry| entry.path())
+}
+
+/// Opens the sockets now, and keeps them in line with the assistants until the node stops.
+pub fn start(api: Api) {
+    let (mut agents, stopping) = (api.node().gate().agents.subscribe(), api.stopping());
+    let look = move || {
+        if let Err(failure) = update(&api) {
+            tracing::warn!(id = failure.id, "an assistant's socket can't be opened");
+        }
+    };
+    look();
+    tokio::spawn(async move {
+        loop {
+            tokio::select! {
+                Ok(()) = agents.changed() => look(),
+                () = reached(stopping.clone()) => break,
+            }
+        }
+    });
+}
+
+/// Opens what is missing, and removes what belongs to no assistant.
+pub fn update(api: &Api) -> Result<(), Failure> {
+    let (home, served) = (api.node().home(), api.kept::<Served>());
+    let mut served = served.0.lock().unwrap_or_else(PoisonError::into_inner);
+    let agents = api.node().gate().agents.borrow().clone();
+    served.extract_if(.., |id, _| !agents.contains(id) || !path(home, *id).exists()).for_each(|(_, task)| task.abort());
+    for folder in folders(home).filter(|folder| agents.iter().all(|id| !folder.ends_with(id.short()))) {
+        let _ = fs::remove_file(folder.join(SOCKET));
+        let _ = fs::remove_dir(folder);
+    }
+    for id in Vec::from_iter(agents.into_iter().filter(|id| !served.contains_key(id))) {
+        let folder = home.join(id.short());
+        DirBuilder::new().recursive(true).mode(0o700).create(&folder).map_err(|error| Failure::io(&folder, &error))?;
+        let (socket, tools) = (Socket::bind(&path(home, id))?, super::tools::router(api.clone(), id));
+        let pace = Pace { connections_max: CONNECTIONS_MAX, file_max_bytes: 0, ..Pace::default() };
+        served.insert(id, tokio::spawn(serve(socket, own_user(), tools, pace, api.stopping())).abort_handle());
+    }
+    Ok(())
+}

@@ -1,0 +1,300 @@
+//! The four tools, as the daemon answers them at an assistant's socket. All limits are checked here, since `allod mcp` can be bypassed.
+//!
+//! A model reads these answers. Text of the person's records appears under `value` and nowhere else, and every sentence is a constant:
+//! the node's usual errors would name the person, suggest similar paths, or tell the model which command to run.
+
+use std::{
+    collections::BTreeSet,
+    sync::{Mutex, PoisonError, atomic::Ordering},
+    time::Duration,
+};
+
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_platform::desktop::autostart::Autostart;
+use allod_protocol::{
+    model::{
+        limits::{AGENT_LOAN, AGENT_LOAN_MAX, SHORT_TEXT_MAX_BYTES},
+        path::{FieldPath, Path, Selector},
+        purpose::Purpose,
+        refusal::Code,
+    },
+    sharing::agent::{AgentCommand, AgentId, Borrowed, Loan, PERSON},
+    step::command::{Answer, AskState, AskView, Command, Lending, Mode, Why},
+};
+use axum::{
+    Extension, Json, Router,
+    extract::State,
+    http::{StatusCode, Uri},
+    response::{IntoResponse, Response},
+    routing::post,
+};
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use crate::{
+    api::{Api, input::Whole, reply::known_time},
+    messages::plain,
+};
+
+/// Fields in one ask or read: as many as a person still checks one by one.
+pub const FIELDS_MAX: usize = 20;
+pub const REASON_MAX_CHARS: usize = 200;
+/// One value: about a page of text.
+const VALUE_MAX_CHARS: usize = 2_000;
+/// Each ask stays in the log for good and may interrupt the person.
+const ASKS_PER_HOUR: usize = 30;
+/// Asks that are over and that `lent` still lists.
+const ASKS_LISTED: usize = 10;
+
+/// A tool's error: its code, what happened, and what to try.
+#[derive(Clone, Copy)]
+pub struct Denied(Code, &'static str, &'static str);
+
+const ASK_AGAIN: &str = "Go on without it, or call ask if the person's task needs it.";
+pub const NOT_RUNNING: Denied = Denied(
+    Code::NotRunning,
+    "Allod is not running, or this assistant is no longer connected.",
+    "Tell the person to open Allod.",
+);
+const FAILED: Denied = Denied(Code::Failed, "Allod could not do this.", "Tell the person to look at Allod.");
+const BAD_ARGUMENTS: Denied =
+    Denied(Code::Usage, "These arguments do not fit this tool.", "Follow the tool's input schema, with its limits.");
+const BAD_FIELDS: Denied = Denied(
+    Code::Usage,
+    "Name 1 to 20 fields, each by its exact path. There are no wildcards.",
+    "Write kind/id/field, such as contact/me/city.",
+);
+const TOO_MANY: Denied =
+    Denied(Code::Conflict, "You have asked or read too often.", "Use what you have, or try again in an hour.");
+
+impl Denied {
+    pub fn json(self) -> Value {
+        json!({ "code": self.0.as_str(), "message": self.1, "try": self.2 })
+    }
+}
+
+impl From<Failure> for Denied {
+    fn from(Failure { id, code, .. }: Failure) -> Self {
+        match (id, code) {
+            ("too-many-reads" | "too-many-asks", _) => TOO_MANY,
+            ("agent-unknown", _) => NOT_RUNNING,
+            ("node-agent-file" | "node-agent-keyring", _) => Self(
+                Code::Locked,
+                "Assistants are cut off by a setting of Allod.",
+                "Tell the person to look at this assistant in Allod.",
+            ),
+            (_, Code::Locked) => {
+                Self(code, "Allod is locked.", "Tell the person to unlock Allod. Never ask for their passphrase.")
+            }
+            (_, Code::NoGrant) => Self(code, "One of these fields is not lent to you.", "Call lent to see what is."),
+            (_, Code::Revoked) => Self(code, "One of these fields was taken back or given back.", ASK_AGAIN),
+            (_, Code::Expired) => Self(code, "The time for one of these fields is over.", ASK_AGAIN),
+            (_, Code::NotFound) => Self(code, "One of these fields no longer has a value.", "Go on without it."),
+            (_, Code::Usage | Code::Invalid) => BAD_ARGUMENTS,
+            _ => FAILED,
+        }
+    }
+}
+
+impl From<serde_json::Error> for Denied {
+    fn from(_: serde_json::Error) -> Self {
+        BAD_ARGUMENTS
+    }
+}
+
+impl IntoResponse for Denied {
+    fn into_response(self) -> Response {
+        (StatusCode::FORBIDDEN, Json(json!({ "error": self.json() }))).into_response()
+    }
+}
+
+/// The assistants that have called since the node started.
+#[derive(Default)]
+pub struct Seen(pub Mutex<BTreeSet<AgentId>>);
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Ask {
+    fields: Vec<String>,
+    purpose: Option<String>,
+    reason: String,
+    minutes: Option<u32>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Read {
+    fields: Vec<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct GiveBack {
+    ask: Option<String>,
+}
+
+#[derive(Clone)]
+struct Caller {
+    api: Api,
+    id: AgentId,
+}
+
+/// `POST /ask`, `/lent`, `/read` and `/give_back`, for one assistant.
+pub fn router(api: Api, id: AgentId) -> Router {
+    Router::new().fallback(post(call)).with_state(Caller { api, id })
+}
+
+async fn call(
+    State(caller): State<Caller>,
+    uri: Uri,
+    Extension(Whole(body)): Extension<Whole>,
+) -> Result<Json<Value>, Denied> {
+    check_passphrase_is_typed(&caller.api)?;
+    caller.api.kept::<Seen>().0.lock().unwrap_or_else(PoisonError::into_inner).insert(caller.id);
+    let answer = match uri.path() {
+        "/ask" => caller.ask(serde_json::from_slice(&body)?).await,
+        "/lent" => caller.lent().await,
+        "/read" => caller.read(serde_json::from_slice(&body)?).await,
+        "/give_back" => caller.give_back(serde_json::from_slice(&body)?).await,
+        _ => Err(Denied(Code::NotFound, "There is no such tool.", "Call ask, lent, read or give_back.")),
+    };
+    answer.map(Json)
+}
+
+impl Caller {
+    async fn run(&self, command: Command) -> Result<Answer, Failure> {
+        self.api.ask(Command::Agent(AgentCommand::As(self.id, Box::new(command)))).await
+    }
+
+    async fn borrowed(&self) -> Result<(Vec<AskView>, Vec<Loan>), Denied> {
+        let Answer::Task { output, .. } = self.run(Command::Task(Box::new(Borrowed))).await? else {
+            return Err(FAILED);
+        };
+        Ok(*output.downcast().map_err(|_| FAILED)?)
+    }
+
+    async fn ask(&self, ask: Ask) -> Result<Value, Denied> {
+        let (now, reason) = (self.api.node().clock().now().wall, visible(&ask.reason).trim().to_owned());
+        let span = ask.minutes.map_or(AGENT_LOAN, |minutes| Duration::from_secs(60) * minutes);
+        if span.is_zero() || span > AGENT_LOAN_MAX || !(1..=REASON_MAX_CHARS).contains(&reason.chars().count()) {
+            return Err(BAD_ARGUMENTS);
+        }
+        let lending = Lending {
+            peer: PERSON.to_owned(),
+            selectors: paths(&ask.fields)?.into_iter().map(Selector::Field).collect(),
+            purpose: Purpose::parse(ask.purpose.as_deref().unwrap_or("service")).map_err(|_| BAD_ARGUMENTS)?,
+            until: Some(now.after(span)),
+            mode: Mode::Reference,
+            terms: None,
+        };
+        let (asks, _) = self.borrowed().await?;
+        if asks.get(ASKS_PER_HOUR - 1).is_some_and(|ask| now.since(ask.at) < Duration::from_secs(3_600)) {
+            return Err(TOO_MANY);
+        }
+        let command = Command::Ask { lending, optional: Vec::new(), reason: Some(reason), benefit: None };
+        let Answer::Asked { ask, .. } = self.run(command).await? else { return Err(FAILED) };
+        Ok(
+            json!({ "ask": ask, "next": "Tell the person that a question waits in Allod. They answer there, not in this chat. Then call lent." }),
+        )
+    }
+
+    async fn lent(&self) -> Result<Value, Denied> {
+        let (asks, loans) = self.borrowed().await?;
+        let asks = asks.iter().enumerate().filter(|(place, ask)| *place < ASKS_LISTED || is_running(ask, &loans));
+        let asks = asks.map(|(_, ask)| json!({ "ask": ask.ask, "state": ask.state.as_str() }));
+        let fields = loans.iter().map(|loan| json!({ "field": loan.field, "purpose": loan.purpose.as_str(), "until": loan.until.map(known_time) }));
+        Ok(json!({ "asks": Vec::from_iter(asks), "fields": Vec::from_iter(fields) }))
+    }
+
+    async fn read(&self, read: Read) -> Result<Value, Denied> {
+        let (mut paths, (asks, loans)) = (paths(&read.fields)?, self.borrowed().await?);
+        let loan = |path: &FieldPath| loans.iter().find(|loan| loan.field == path.text());
+        // The engine refuses what is not lent before any other field counts as read.
+        paths.sort_by_key(|path| loan(path).is_some());
+        let mut values = Vec::new();
+        for path in paths {
+            let why = loan(&path).map_or_else(Why::default, |loan| {
+                let ask = asks.iter().find(|ask| ask.grant.as_ref() == Some(&loan.grant));
+                let reason = ask.and_then(|ask| ask.reason.as_deref()).unwrap_or_default();
+                let reason = reason[..reason.floor_char_boundary(SHORT_TEXT_MAX_BYTES)].to_owned();
+                Why { purpose: Some(loan.purpose.clone()), reason }
+            });
+            let paths = vec![Path::Field(path)];
+            let get = Command::Get { paths: paths.clone(), from: Some(PERSON.to_owned()), why };
+            let Answer::Fields(fields) = self.run(get).await? else { return Err(FAILED) };
+            // The source itself names a file or a company, which was not lent.
+            let own = self.api.ask(Command::get(paths, None)).await?;
+            let is_typed = matches!(own, Answer::Fields(own) if own.iter().all(|field| field.source == allod_protocol::record::SOURCE_TYPED));
+            values.extend(fields.iter().map(|field| {
+                let (value, source) =
+                    (handed(&allod_formats::json::to_json(&field.value)), if is_typed { "typed" } else { "imported" });
+                json!({ "field": field.path, "value": value, "at": known_time(field.at), "source": source })
+            }));
+        }
+        Ok(json!({ "values": values }))
+    }
+
+    async fn give_back(&self, give_back: GiveBack) -> Result<Value, Denied> {
+        let (mut asks, loans) = self.borrowed().await?;
+        if let Some(id) = give_back.ask.filter(|id| !id.is_empty()) {
+            asks.retain(|ask| ask.ask.starts_with(&id));
+            if asks.len() > 1 {
+                return Err(Denied(Code::Usage, "Several of your asks begin so.", "Give the whole id."));
+            } else if asks.is_empty() {
+                return Err(Denied(Code::NotFound, "You made no such ask.", "Call lent to see your asks."));
+            }
+        }
+        let mut fields = BTreeSet::new();
+        for ask in asks.into_iter().filter(|ask| is_running(ask, &loans)) {
+            fields.extend(loans.iter().filter(|loan| ask.grant.as_ref() == Some(&loan.grant)).map(|loan| &loan.field));
+            self.run(ask.grant.map_or(Command::WithdrawAsk { ask: ask.ask }, |grant| Command::GiveBack { grant }))
+                .await?;
+        }
+        Ok(json!({ "given_back": fields }))
+    }
+}
+
+fn is_running(ask: &AskView, loans: &[Loan]) -> bool {
+    ask.state == AskState::Open || loans.iter().any(|loan| ask.grant.as_ref() == Some(&loan.grant))
+}
+
+fn paths(fields: &[String]) -> Result<Vec<FieldPath>, Denied> {
+    if !(1..=FIELDS_MAX).contains(&fields.len()) {
+        return Err(BAD_FIELDS);
+    }
+    let mut seen = BTreeSet::new();
+    let exact = |field: &String| match field.parse() {
+        Ok(Selector::Field(path)) if visible(field) == *field => Ok(path),
+        _ => Err(BAD_FIELDS),
+    };
+    fields.iter().filter(|field| seen.insert(*field)).map(exact).collect()
+}
+
+/// One line without the characters that a model reads and a person does not see.
+fn visible(text: &str) -> String {
+    let is_hidden = |c| allod_protocol::peer::petname::is_unseen(c) || matches!(c, '\u{fe00}'..='\u{fe0f}');
+    plain(text).replace(is_hidden, "")
+}
+
+/// A value as an assistant gets it, and as the person is shown it before.
+pub fn handed(value: &Value) -> String {
+    let text = visible(&crate::cli::forms::value(value));
+    match text.char_indices().nth(VALUE_MAX_CHARS) {
+        Some(_) => text.chars().take(VALUE_MAX_CHARS - 1).chain(['…']).collect(),
+        None => text,
+    }
+}
+
+/// Refuses if the passphrase is known to be where an assistant could read it.
+pub fn check_passphrase_is_typed(api: &Api) -> Result<(), Failure> {
+    let node = api.node();
+    if crate::page::Page::beside(api).uses_keyring() {
+        return Err(NodeRefusal::AgentKeyring {}.into());
+    }
+    let service =
+        Autostart::of(node.home(), &node.settings().node).and_then(|entry| std::fs::read_to_string(entry.file).ok());
+    if node.gate().from_file.load(Ordering::Relaxed) || service.is_some_and(|text| text.contains("--passphrase-file")) {
+        return Err(NodeRefusal::AgentFile {}.into());
+    }
+    Ok(())
+}

@@ -1,0 +1,101 @@
+//! What somebody typed under another name than the one that is asked for: `contact/moi/telephone` where `contact/me/phone` is empty.
+//!
+//! Only what was typed by hand is looked at: a number in the address book is somebody else's.
+
+use allod_core::failure::Failure;
+use allod_formats::json;
+use allod_protocol::{
+    model::{
+        path::{FieldPath, Path, Selector},
+        schema::Schema,
+    },
+    record::SOURCE_TYPED,
+    step::command::{Answer, AskDirection, AskState, AskView, Command, FieldView, Page},
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::api::{Api, answered};
+
+/// Records that are looked through at once, and how often.
+const PAGE: usize = 500;
+const PAGES_MAX: usize = 20;
+/// Fields whose source is looked at.
+const CANDIDATES_MAX: usize = 64;
+/// What each import of a card leaves.
+const CARD: &str = "vcard_version";
+
+/// A value that may be the one that is asked for.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct AlikeJson {
+    /// What is asked for, and is not there.
+    pub selector: String,
+    /// Where something like it is.
+    pub path: String,
+    pub value: serde_json::Value,
+    pub r#type: String,
+}
+
+/// For each field of an open ask that has no value: where something like it is, if anywhere.
+pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<AlikeJson>, Failure> {
+    if ask.direction != AskDirection::Incoming || ask.state != AskState::Open {
+        return Ok(Vec::new());
+    }
+    let has_value = |selector: &Selector| values.iter().any(|value| value.selector.as_ref() == Some(selector));
+    let lacking: Vec<&FieldPath> = ask
+        .selectors
+        .iter()
+        .filter(|(selector, _)| !has_value(selector))
+        .filter_map(|(selector, _)| match selector {
+            Selector::Field(field) => Some(field),
+            Selector::Column { .. } => None,
+        })
+        .collect();
+    let mut found = Vec::new();
+    for field in lacking {
+        let candidates = candidates(api, field).await?;
+        if candidates.is_empty() {
+            continue;
+        }
+        answered!(Answer::Fields(fields) = api.ask(Command::get(candidates, None)).await?);
+        let is_empty = |field: &FieldView| field.value.to_string().trim().is_empty();
+        let typed = fields.iter().filter(|field| field.source == SOURCE_TYPED && !is_empty(field));
+        let best = typed.min_by_key(|alike| match alike.path.parse::<FieldPath>() {
+            Ok(alike) if alike.record == field.record => 0,
+            Ok(alike) if crate::features::records::ALSO_ME.contains(&alike.record.id.as_str()) => 1,
+            _ => 2,
+        });
+        found.extend(best.map(|best| AlikeJson {
+            selector: field.to_string(),
+            path: best.path.clone(),
+            value: json::to_json(&best.value),
+            r#type: best.value.kind_of().as_str().into(),
+        }));
+    }
+    Ok(found)
+}
+
+/// Fields of this kind's records that mean the same.
+async fn candidates(api: &Api, wanted: &FieldPath) -> Result<Vec<Path>, Failure> {
+    let kind = &wanted.record.kind;
+    let Some(schema) = Schema::of(kind) else { return Ok(Vec::new()) };
+    let mut candidates = Vec::new();
+    let mut after = None;
+    for _ in 0..PAGES_MAX {
+        let page = Page { limit: PAGE, after };
+        let list = Command::List { kind: Some(kind.clone()), record: None, from: None, page };
+        answered!(Answer::Records(listing) = api.ask(list).await?);
+        for record in listing.items.iter().filter(|record| !record.fields.iter().any(|field| field == CARD)) {
+            let paths =
+                record.fields.iter().filter_map(|field| format!("{}/{field}", record.id).parse::<FieldPath>().ok());
+            let alike = paths.filter(|path| path != wanted && schema.is_called(&wanted.field, &path.field));
+            candidates.extend(alike.map(Path::Field));
+        }
+        after = listing.next;
+        if after.is_none() || candidates.len() >= CANDIDATES_MAX {
+            break;
+        }
+    }
+    candidates.truncate(CANDIDATES_MAX);
+    Ok(candidates)
+}

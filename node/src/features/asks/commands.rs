@@ -1,0 +1,477 @@
+//! `ask`, `asks`, `answer`, `decline`: a request for fields, and what a person makes of it.
+//!
+//! An answer names every selector that it lends, so that what leaves is what stood on the screen and nothing that came in between.
+//! Optional selectors are off until chosen: by `--only`, by a yes to each, or by `--yes` to all.
+
+use std::time::Duration;
+
+use allod_formats::time_text;
+use allod_protocol::model::{
+    limits::{AGENT_LOAN, AGENT_LOAN_MAX},
+    refusal::{Code, Refusal},
+};
+use clap::{Args, Subcommand};
+use serde_json::json;
+
+use super::routes::{AskDetailJson, AskJson, AskedJson};
+use crate::{
+    cli::{Consent, Done, Ending, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
+    client::Url,
+    features::{
+        agents::{commands::goes_to, routes::AgentAskJson},
+        grants,
+        grants::routes::GrantedJson,
+        peers::shown,
+        records::routes::FieldJson,
+        rules::commands::note_flags,
+        terms::commands::choice_lines,
+    },
+    messages::{Facts, for_shell},
+};
+
+#[derive(Args, Debug)]
+#[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
+pub struct AskArgs {
+    #[command(subcommand)]
+    pub action: Option<AskAction>,
+    #[command(flatten)]
+    pub request: Option<NewAskArgs>,
+}
+
+#[derive(Subcommand, Debug)]
+pub enum AskAction {
+    Withdraw { ask: String },
+}
+
+#[derive(Args, Debug)]
+pub struct NewAskArgs {
+    #[arg(value_name = "PEER", required = true)]
+    pub peer: String,
+    #[arg(value_name = "PATH")]
+    pub paths: Vec<String>,
+    #[arg(long, value_name = "PATH")]
+    pub optional: Vec<String>,
+    #[arg(long, value_name = "PURPOSE", required = true)]
+    pub purpose: String,
+    #[arg(long, value_name = "TEXT")]
+    pub reason: Option<String>,
+    #[arg(long, value_name = "TEXT")]
+    pub benefit: Option<String>,
+    #[arg(long, value_name = "TIME")]
+    pub until: Option<String>,
+    #[arg(long, value_name = "MODE", value_parser = forms::MODES)]
+    pub mode: Option<String>,
+    #[arg(long, value_name = "REF")]
+    pub terms: Option<String>,
+}
+
+pub async fn ask(session: &Session, args: AskArgs) -> Done {
+    let screen = &session.screen;
+    if let Some(AskAction::Withdraw { ask }) = args.action {
+        let answer = session.post(&Url::new("/v1/asks").part(&ask).word("withdraw"), json!({})).await?;
+        return screen.json_or_say(&answer, "ask-withdrawn", &Facts::none().text("ask", ask));
+    }
+    let Some(args) = args.request else { return Err(Ending::usage("cli-no-verb", Facts::none())) };
+    if args.paths.is_empty() && args.optional.is_empty() {
+        return Err(Ending::usage("cli-nothing-asked", Facts::none()));
+    }
+    let request = forms::without_nulls(json!({
+        "peer": args.peer, "selectors": args.paths, "optional": args.optional, "purpose": forms::purpose(&args.purpose)?,
+        "reason": args.reason, "benefit": args.benefit, "until": forms::end(session, args.until.as_deref())?,
+        "terms": args.terms, "mode": args.mode,
+    }));
+    let answer = session.post(&Url::new("/v1/asks"), request).await?;
+    let Some(answer) = screen.json_or::<AskedJson>(&answer)? else { return Ok(()) };
+    let facts = Facts::none().text("ask", &answer.ask).text("peer", args.peer);
+    screen.say(if answer.state == "queued" { "ask-queued" } else { "ask-sent" }, &facts)
+}
+
+/// The selectors of an ask, optional ones marked by a word.
+fn selectors(screen: &Screen, ask: &AskJson) -> String {
+    let each = ask.selectors.iter().map(|item| {
+        let selector = forms::text(&item.selector);
+        if item.required { selector } else { screen.text("optional", &Facts::none().text("selector", selector)) }
+    });
+    each.collect::<Vec<_>>().join(", ")
+}
+
+#[derive(Args, Debug)]
+pub struct AsksArgs {
+    #[command(subcommand)]
+    pub action: Option<AsksAction>,
+    #[arg(long = "in", conflicts_with = "outgoing")]
+    pub incoming: bool,
+    #[arg(long = "out")]
+    pub outgoing: bool,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+pub enum AsksAction {
+    Show { ask: String },
+}
+
+pub async fn asks(session: &Session, args: AsksArgs) -> Done {
+    if let Some(AsksAction::Show { ask }) = args.action {
+        return show(session, &ask).await;
+    }
+    let direction = args.incoming.then_some("in").or(args.outgoing.then_some("out"));
+    Pages::new(session, Url::new("/v1/asks").with_some("direction", direction), &args.page).show(row, "no-asks").await
+}
+
+fn row(screen: &Screen, ask: &AskJson) -> Row {
+    let details = ["column-benefit", "column-mode", "column-at", "column-declined-because", "column-grant"];
+    properties(screen, ask).into_iter().filter(|(column, _)| !details.contains(column)).collect()
+}
+
+fn properties(screen: &Screen, ask: &AskJson) -> Row {
+    vec![
+        ("column-ask", forms::short(&ask.ask)),
+        ("column-peer", forms::text(&ask.peer)),
+        ("column-direction", screen.term("ask-direction", &ask.direction)),
+        ("column-selectors", selectors(screen, ask)),
+        ("column-purpose", screen.purpose(&ask.purpose)),
+        ("column-reason", forms::text(&ask.reason)),
+        ("column-benefit", forms::text(&ask.benefit)),
+        ("column-mode", screen.term("mode", &ask.mode)),
+        ("column-until", forms::until(screen, &ask.until)),
+        ("column-at", screen.time(&ask.at)),
+        ("column-state", screen.term("ask-state", &ask.state)),
+        ("column-declined-because", forms::text(&ask.declined_because)),
+        ("column-grant", forms::short(&ask.grant)),
+    ]
+}
+
+async fn show(session: &Session, id: &str) -> Done {
+    let screen = &session.screen;
+    let ask = session.get(&Url::new("/v1/asks").part(id)).await?;
+    let Some(detail) = screen.json_or::<AskDetailJson>(&ask)? else { return Ok(()) };
+    let ask = &detail.ask;
+    screen.properties(&properties(screen, ask))?;
+    choice_lines(screen, &ask.ask, &ask.peer, detail.under.as_ref()).iter().try_for_each(|line| screen.print(line))?;
+    note_flags(screen, &detail.flags);
+    let AskDetailJson { ask, mut values, agent, .. } = with_alike(session, detail, asking::has_terminal()).await?;
+    let unset = unset(&ask, &values);
+    values.extend(unset.iter().map(|selector| no_value_yet(screen, selector)));
+    if !values.is_empty() {
+        screen.print("")?;
+        let peer = forms::text(&ask.peer);
+        let leaving = screen.text("would-leave", &Facts::none().text("peer", &*peer));
+        let who = match agent {
+            Some(agent) => crate::features::agents::commands::goes_to(screen, &agent.runs_at),
+            None => shown::unproven_of(session, &peer).await,
+        };
+        screen.print(&format!("{leaving} {who}"))?;
+        screen.table(values_table(screen, &values))?;
+    }
+    if is_ours_to_answer(&ask) {
+        // An optional field needs its own yes, so the suggested command leaves it out.
+        let mut lent = lendable(&ask, &unset);
+        lent.retain(|selector| is_preselected(&ask, selector));
+        let lent = only(&lent);
+        let part = unset.iter().any(|selector| is_field(selector)) && !lent.is_empty();
+        let facts = Facts::none().text("ask", &ask.ask).text("lent", lent);
+        screen.print("")?;
+        screen.say(if part { "asks-next-part" } else { "asks-next" }, &facts)?;
+    }
+    Ok(())
+}
+
+/// Offers to copy a similar value into each missing field. Returns the updated ask.
+async fn with_alike(session: &Session, detail: AskDetailJson, may_ask: bool) -> Done<AskDetailJson> {
+    let (screen, ask) = (&session.screen, &detail.ask);
+    let mut items = Vec::new();
+    for alike in detail.alike.iter().filter(|_| !screen.is_json()) {
+        let (selector, value) = (forms::text(&alike.selector), forms::value(&alike.value));
+        let facts = Facts::none()
+            .text("peer", &ask.peer)
+            .text("selector", &selector)
+            .text("there", &alike.path)
+            .text("value", &value);
+        if !may_ask {
+            let escaped = if value.starts_with('@') { format!("@{value}") } else { value };
+            let line = format!("{selector}={}", for_shell(&escaped));
+            screen.note(&screen.text("ask-alike", &facts.text("line", line)));
+        } else if asking::confirm(session, "ask-alike-copy", &facts).await? {
+            items.push(json!({ "path": selector, "text": value }));
+        }
+    }
+    if items.is_empty() {
+        return Ok(detail);
+    }
+    session.post(&Url::new("/v1/set"), json!({ "items": items })).await?;
+    session.fetch(&Url::new("/v1/asks").part(ask.ask.as_str())).await
+}
+
+fn is_ours_to_answer(ask: &AskJson) -> bool {
+    ask.state == "open" && ask.direction == "in"
+}
+
+/// One field, which can be lent only if it is there; a column can be lent before it has a value.
+fn is_field(selector: &str) -> bool {
+    !selector.contains("/*/")
+}
+
+/// Under which selector a value would leave.
+fn leaves_as(value: &FieldJson) -> &str {
+    value.selector.as_ref().unwrap_or(&value.path)
+}
+
+fn asked(ask: &AskJson) -> impl Iterator<Item = &str> {
+    ask.selectors.iter().map(|item| item.selector.as_str())
+}
+
+fn is_preselected(ask: &AskJson, selector: &str) -> bool {
+    let mut items = ask.selectors.iter();
+    items.any(|item| item.selector == selector && item.required && !item.delicate)
+}
+
+/// The selectors of an ask that is ours to answer for which there is no value here.
+fn unset<'a>(ask: &'a AskJson, values: &[FieldJson]) -> Vec<&'a str> {
+    if !is_ours_to_answer(ask) {
+        return Vec::new();
+    }
+    asked(ask).filter(|selector| values.iter().all(|value| leaves_as(value) != *selector)).collect()
+}
+
+/// The selectors of an ask that can be lent now.
+fn lendable<'a>(ask: &'a AskJson, unset: &[&str]) -> Vec<&'a str> {
+    asked(ask).filter(|selector| !is_field(selector) || !unset.contains(selector)).collect()
+}
+
+/// Selectors as they are typed behind `answer ASK`.
+fn only(selectors: &[&str]) -> String {
+    selectors.iter().map(|selector| format!("--only {}", for_shell(selector))).collect::<Vec<_>>().join(" ")
+}
+
+/// Stands among the values for a selector that has none.
+fn no_value_yet(screen: &Screen, selector: &str) -> FieldJson {
+    FieldJson { path: selector.to_owned(), value: screen.word("no-value-yet").into(), ..FieldJson::default() }
+}
+
+fn values_table(screen: &Screen, values: &[FieldJson]) -> Table {
+    let row = |_: &Screen, item: &FieldJson| {
+        vec![("column-path", forms::text(&item.path)), ("column-value", forms::value(&item.value))]
+    };
+    screen.tabulate(values, row)
+}
+
+#[derive(Args, Debug)]
+pub struct AnswerArgs {
+    pub ask: String,
+    #[arg(long, value_name = "PATH")]
+    pub only: Vec<String>,
+    #[arg(long, value_name = "TIME")]
+    pub until: Option<String>,
+    #[arg(long, value_name = "MODE", value_parser = forms::MODES)]
+    pub mode: Option<String>,
+    #[arg(long, value_name = "REF")]
+    pub terms: Option<String>,
+    #[arg(long, short)]
+    pub yes: bool,
+}
+
+pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
+    let consent = asking::consent(args.yes);
+    let until = forms::end(session, args.until.as_deref())?;
+    let screen = &session.screen;
+    let detail: AskDetailJson = session.fetch(&Url::new("/v1/asks").part(&args.ask)).await?;
+    // An ask that has ended is refused before any question.
+    if detail.ask.state != "open" {
+        return Err(Refusal::AskIsOver { id: detail.ask.ask, state: detail.ask.state }.into());
+    }
+    if let Some(agent) = &detail.agent {
+        return answer_assistant(session, &detail, agent, args).await;
+    }
+    let peer = forms::text(&detail.ask.peer);
+    let mut unproven = None;
+    if consent != Consent::Given {
+        let known = session.fetch(&Url::new("/v1/peers").part(&peer)).await?;
+        shown::can_be_lent_to(&known)?;
+        consent.required()?;
+        unproven = Some(shown::unproven(screen, &known));
+        say_who_asks(screen, &detail.ask);
+    }
+    let under = detail.under.as_ref().filter(|_| args.terms.is_none() && !screen.is_json());
+    choice_lines(screen, &detail.ask.ask, &peer, under).iter().for_each(|line| screen.note(line));
+    if under.is_some_and(|under| ["differs", "countered"].contains(&under.state.as_str())) {
+        return Err(Refusal::TermsDiffer { peer, id: detail.ask.ask }.into());
+    }
+    if consent == Consent::Asked || !screen.is_json() {
+        note_flags(screen, &detail.flags);
+    }
+    let AskDetailJson { ask, mut values, .. } = with_alike(session, detail, consent == Consent::Asked).await?;
+    let unset = unset(&ask, &values);
+    let chosen = choose(session, &ask, &unset, args.only, consent).await?;
+    if chosen.is_empty() {
+        return Err(Ending::usage("cli-nothing-chosen", Facts::none().text("ask", args.ask)));
+    }
+    let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
+    let missing: Vec<&str> =
+        unset.iter().copied().filter(|selector| is_field(selector) && is_chosen(selector)).collect();
+    if let Some(first) = missing.first() {
+        let mut lent = lendable(&ask, &unset);
+        lent.retain(|selector| is_chosen(selector));
+        let facts = Facts::none()
+            .text("ask", &ask.ask)
+            .text("missing", missing.join(", "))
+            .text("path", *first)
+            .text("lent", only(&lent));
+        return Err(Ending::failed(Code::NotFound, "cli-ask-no-value", facts));
+    }
+    if consent == Consent::Asked || !screen.is_json() {
+        values.retain(|value| is_chosen(leaves_as(value)));
+        if !values.is_empty() {
+            let unset = unset.iter().filter(|selector| is_chosen(selector));
+            values.extend(unset.map(|selector| no_value_yet(screen, selector)));
+        }
+        let end = until.as_ref().or(ask.until.as_ref());
+        let mode = args.mode.as_deref().or(Some(ask.mode.as_str()));
+        let unproven = match unproven {
+            Some(known) => known,
+            None => shown::unproven_of(session, &peer).await,
+        };
+        let whom = grants::commands::Whom { name: &peer, unproven: &unproven };
+        grants::commands::show_leaving(screen, whom, &values, &ask.purpose, end, mode, consent)?;
+    }
+    asking::confirm_or_end(session, consent, "grant-ask", &Facts::none().text("peer", peer)).await?;
+    let request =
+        forms::without_nulls(json!({ "only": chosen, "until": until, "terms": args.terms, "mode": args.mode }));
+    let answer = session.post(&Url::new("/v1/asks").part(&args.ask).word("answer"), request).await?;
+    grants::commands::say_granted(session, &answer)
+}
+
+/// Reminds the person of open asks after another command. A failure here does not fail that command.
+pub async fn say_waiting(session: &Session) {
+    if session.screen.is_json() || !asking::has_terminal() {
+        return;
+    }
+    let url = Url::new("/v1/asks").with("direction", "in").with("limit", "500");
+    let Ok(answer) = session.client.get(&url).await else { return };
+    let asks: Vec<AskJson> = answers::items(&answer).unwrap_or_default();
+    let open: Vec<&AskJson> = asks.iter().filter(|ask| ask.state == "open").collect();
+    let line = match open[..] {
+        [] => return,
+        [ask] => {
+            let facts = Facts::none().text("peer", &ask.peer).number("count", asked(ask).count() as u64);
+            session.screen.text("asked-of-you", &facts)
+        }
+        _ => session.screen.text("asks-wait", &Facts::none().number("count", open.len() as u64)),
+    };
+    session.screen.note(&line);
+}
+
+/// Who asks, for what and why: before the first question about any of it.
+fn say_who_asks(screen: &Screen, ask: &AskJson) {
+    let quoted = |id: &str, fact: &'static str, text: &Option<String>| {
+        let text = forms::text(text);
+        (!text.is_empty()).then(|| screen.text(id, &Facts::none().text(fact, text)))
+    };
+    let who = Facts::none().text("peer", &ask.peer).text("selectors", selectors(screen, ask));
+    let purpose = Facts::none().text("purpose", screen.purpose(&ask.purpose));
+    let lines = [
+        Some(screen.text("answer-who", &who)),
+        Some(screen.text("leaving-purpose", &purpose)),
+        quoted("answer-reason", "reason", &ask.reason),
+        quoted("answer-benefit", "benefit", &ask.benefit),
+    ];
+    screen.note(&format!("{}\n", lines.into_iter().flatten().collect::<Vec<_>>().join("\n")));
+}
+
+/// What is lent: what `--only` names, else what is required and each optional or delicate selector that the person says yes to.
+///
+/// An optional field without a value is not asked about: it is said that it stays out.
+pub async fn choose(
+    session: &Session,
+    ask: &AskJson,
+    unset: &[&str],
+    only: Vec<String>,
+    consent: Consent,
+) -> Done<Vec<String>> {
+    if !only.is_empty() {
+        return Ok(only);
+    }
+    let mut chosen = Vec::new();
+    for item in &ask.selectors {
+        let selector = item.selector.clone();
+        let asking = !item.required && consent == Consent::Asked;
+        if asking && is_field(&selector) && unset.contains(&&*selector) {
+            session.screen.note(&session.screen.text("answer-left-out", &Facts::none().text("selector", selector)));
+            continue;
+        }
+        let facts = Facts::none().text("selector", selector.clone());
+        let lent = match (item.delicate, consent) {
+            (true, Consent::Given) => {
+                session.screen.remark("answer-delicate-left-out", &facts);
+                false
+            }
+            (true, _) => asking::confirm(session, "answer-delicate-ask", &facts).await?,
+            (false, Consent::Given) => true,
+            (false, _) => item.required || asking::confirm(session, "answer-optional-ask", &facts).await?,
+        };
+        if lent {
+            chosen.push(selector);
+        }
+    }
+    Ok(chosen)
+}
+
+#[derive(Args, Debug)]
+pub struct DeclineArgs {
+    pub ask: String,
+    #[arg(long, value_name = "TEXT")]
+    pub reason: Option<String>,
+}
+
+pub async fn decline(session: &Session, args: DeclineArgs) -> Done {
+    let request = args.reason.map_or_else(|| json!({}), |reason| json!({ "reason": reason }));
+    let answer = session.post(&Url::new("/v1/asks").part(&args.ask).word("decline"), request).await?;
+    session.screen.json_or_say(&answer, "decline-done", &Facts::none().text("ask", args.ask))
+}
+
+/// `answer`, for an assistant's ask. What has no value stays out, since an assistant can only guess at paths.
+async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &AgentAskJson, args: AnswerArgs) -> Done {
+    let (screen, ask, until) = (&session.screen, &detail.ask, forms::end(session, args.until.as_deref())?);
+    let (now, consent) = (time_text::now(), asking::consent(args.yes));
+    let usual = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_LOAN));
+    let end = until.as_deref().and_then(time_text::parse_rfc3339).unwrap_or(usual);
+    if end > now.after(AGENT_LOAN_MAX) {
+        return Err(Refusal::AgentTerms { peer: ask.peer.clone() }.into());
+    }
+    let facts = Facts::none().text("peer", &ask.peer).text("ask", &ask.ask).text("until", screen.moment(end));
+    if detail.values.is_empty() {
+        return Err(Ending::failed(Code::NotFound, "agent-no-values", facts));
+    }
+    let mut only = choose(session, ask, &[], args.only.clone(), consent).await?;
+    only.retain(|path| args.only.contains(path) || detail.values.iter().any(|value| value.path == *path));
+    if only.is_empty() {
+        return Err(Ending::usage("cli-nothing-chosen", facts));
+    }
+    if consent == Consent::Asked || !screen.is_json() {
+        let values = Vec::from_iter(detail.values.iter().filter(|value| only.contains(&value.path)));
+        let row = |_: &Screen, value: &&FieldJson| {
+            vec![("column-path", forms::text(&value.path)), ("column-value", forms::value(&value.value))]
+        };
+        screen.note(&screen.text("agent-would-get", &facts));
+        screen.note(&screen.draw(screen.tabulate(&values, row)));
+        screen.note(&screen.text("leaving-purpose", &Facts::none().text("purpose", screen.purpose(&ask.purpose))));
+        let reason = screen.text("agent-quoted", &Facts::none().text("reason", forms::text(&ask.reason)));
+        screen.note(&format!("{reason} {}\n{}", screen.word("agent-own-words"), goes_to(screen, &agent.runs_at)));
+    }
+    asking::confirm_or_end(session, consent, "grant-ask", &facts).await?;
+    // `--yes` is one yes. More than an hour takes a second one.
+    if end > now.after(AGENT_LOAN) {
+        asking::confirm_or_end(session, Consent::Asked, "agent-longer-ask", &facts).await?;
+    }
+    let request = json!({ "only": only, "until": until, "mode": args.mode.as_deref() });
+    let answer = session.post(&Url::new("/v1/asks").part(&ask.ask).word("answer"), request).await?;
+    let Some(granted) = screen.json_or::<GrantedJson>(&answer)? else { return Ok(()) };
+    screen.say(
+        "agent-lent",
+        &Facts::none()
+            .text("quoted", for_shell(&ask.peer))
+            .text("peer", &ask.peer)
+            .text("until", screen.time(&granted.until)),
+    )
+}

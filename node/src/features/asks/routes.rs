@@ -1,0 +1,244 @@
+//! `/v1/asks`: what one side would like to be lent, and what the other says to it.
+
+use allod_protocol::{
+    sharing::terms::choice::Loan,
+    step::command::{Answer, AskDirection, AskState, AskView, Command, Delivery, Lending},
+};
+use axum::Json;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::alike::{self, AlikeJson};
+use crate::{
+    api::{
+        Api, Body, DoneJson, Items, Paged, Parameters, PathPart, Reply, Routes, answered, bad_parameter,
+        input::{read_mode, read_purpose, selectors},
+        known_time, read_time, routes, time,
+    },
+    features::{
+        agents,
+        agents::routes::AgentAskJson,
+        grants::routes::{GrantedJson, granted},
+        records::routes::FieldJson,
+        rules::routes::AskFlagJson,
+        terms,
+        terms::json::TermsChoiceJson,
+    },
+};
+
+pub fn routes() -> Routes {
+    routes!("asks", [ask, asks, detail, answer, decline, withdraw])
+}
+
+/// What `POST /v1/asks` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct AskRequest {
+    peer: String,
+    /// What is required.
+    selectors: Vec<String>,
+    /// What is welcome.
+    #[serde(default)]
+    optional: Vec<String>,
+    purpose: String,
+    reason: Option<String>,
+    benefit: Option<String>,
+    /// RFC 3339.
+    until: Option<String>,
+    /// `follow` unless given, `once` or `reference`.
+    mode: Option<String>,
+    /// The name of the company's own terms.
+    terms: Option<String>,
+}
+
+/// An ask that is on its way.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct AskedJson {
+    pub ask: String,
+    /// `sent` or `queued`.
+    pub state: String,
+}
+
+/// One ask.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct AskJson {
+    pub ask: String,
+    pub peer: String,
+    /// `in`: we were asked. `out`: we asked.
+    pub direction: String,
+    pub selectors: Vec<AskedSelectorJson>,
+    pub purpose: String,
+    pub reason: Option<String>,
+    pub benefit: Option<String>,
+    pub mode: String,
+    pub until: Option<String>,
+    /// The asker's terms, if it brings any: the code of a ready set, or `own`.
+    pub terms: Option<String>,
+    pub at: String,
+    /// `open`, `granted`, `partly`, `declined` or `withdrawn`.
+    pub state: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub declined_because: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub grant: Option<String>,
+}
+
+/// A selector that is asked for.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct AskedSelectorJson {
+    pub selector: String,
+    pub required: bool,
+    /// It is lent only if the answer names it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub delicate: bool,
+}
+
+impl From<AskView> for AskJson {
+    fn from(ask: AskView) -> Self {
+        let selector = |(selector, required): (allod_protocol::model::path::Selector, bool)| AskedSelectorJson {
+            selector: selector.to_string(),
+            required,
+            delicate: selector.is_delicate(),
+        };
+        Self {
+            ask: ask.ask,
+            peer: ask.peer,
+            direction: if ask.direction == AskDirection::Incoming { "in" } else { "out" }.into(),
+            selectors: ask.selectors.into_iter().map(selector).collect(),
+            purpose: ask.purpose.as_str().to_owned(),
+            reason: ask.reason,
+            benefit: ask.benefit,
+            mode: ask.mode.as_str().into(),
+            until: ask.until.and_then(time),
+            terms: ask.terms,
+            at: known_time(ask.at),
+            state: ask.state.as_str().into(),
+            declined_because: ask.declined_because,
+            grant: ask.grant,
+        }
+    }
+}
+
+/// An ask, and what would leave if it were answered in full.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct AskDetailJson {
+    #[serde(flatten)]
+    pub ask: AskJson,
+    pub values: Vec<FieldJson>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub flags: Vec<AskFlagJson>,
+    /// The terms that they would go under, while the ask waits for us.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub under: Option<TermsChoiceJson>,
+    /// Where something like a value is that is asked for and missing.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub alike: Vec<AlikeJson>,
+    /// Present if one of the person's own assistants asks. The values are then the texts that it would read.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub agent: Option<AgentAskJson>,
+}
+
+/// What `POST /v1/asks/{id}/answer` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct AnswerRequest {
+    /// All that was asked unless given, optional selectors too, but nothing delicate. It must name something.
+    only: Option<Vec<String>>,
+    /// RFC 3339; as asked unless given.
+    until: Option<String>,
+    /// `follow`, `once` or `reference`; as asked unless given.
+    mode: Option<String>,
+    /// The terms to lend under; the person's default unless given.
+    terms: Option<String>,
+}
+
+/// What `POST /v1/asks/{id}/decline` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DeclineRequest {
+    reason: Option<String>,
+}
+
+/// Asks a peer to lend.
+#[utoipa::path(post, path = "/v1/asks", request_body = AskRequest, responses((status = 200, body = AskedJson)))]
+async fn ask(api: Api, Body(request): Body<AskRequest>) -> Reply<AskedJson> {
+    let lending = Lending {
+        peer: request.peer,
+        selectors: selectors(&request.selectors)?,
+        purpose: read_purpose(&request.purpose)?,
+        until: request.until.as_deref().map(read_time).transpose()?,
+        mode: read_mode(request.mode.as_deref())?,
+        terms: request.terms,
+    };
+    let optional = selectors(&request.optional)?;
+    let command = Command::Ask { lending, optional, reason: request.reason, benefit: request.benefit };
+    answered!(Answer::Asked { ask, state } = api.ask(command).await?);
+    Ok(Json(AskedJson { ask, state: if state == Delivery::Delivered { "sent" } else { "queued" }.into() }))
+}
+
+/// Asks both ways.
+#[utoipa::path(get, path = "/v1/asks", responses((status = 200, body = Items<AskJson>)),
+    params(("direction" = Option<String>, Query, description = "`in` or `out`"), Paged))]
+async fn asks(api: Api, parameters: Parameters) -> Reply<Items<AskJson>> {
+    let direction = parameters.word("direction", &[("in", AskDirection::Incoming), ("out", AskDirection::Outgoing)])?;
+    let page = parameters.page()?;
+    answered!(Answer::Asks(listing) = api.ask(Command::Asks { direction, page }).await?);
+    Ok(Json(Items::of(listing)))
+}
+
+/// One ask, with the exact values that would leave.
+#[utoipa::path(get, path = "/v1/asks/{id}", operation_id = "ask_detail", responses((status = 200, body = AskDetailJson)))]
+async fn detail(api: Api, PathPart(id): PathPart) -> Reply<AskDetailJson> {
+    answered!(Answer::Ask { ask, values } = api.ask(Command::AskDetail { ask: id }).await?);
+    let flags = AskFlagJson::of(api.run(allod_protocol::exchanges::rules::FlagsOf(ask.ask.clone())).await?.0);
+    let waits = ask.direction == AskDirection::Incoming && ask.state == AskState::Open;
+    let under = if waits { terms::routes::choice_for(&api, &ask.ask).await } else { None };
+    let alike = alike::find(&api, &ask, &values).await?;
+    let mut values = Vec::from_iter(values.into_iter().map(FieldJson::from));
+    let agent = agents::routes::asking(&api, &ask).await?;
+    if agent.is_some() {
+        values.iter_mut().for_each(|field| field.value = agents::tools::handed(&field.value).into());
+    }
+    Ok(Json(AskDetailJson { ask: (*ask).into(), values, flags, under, alike, agent }))
+}
+
+/// Lends what was asked, or a part of it.
+#[utoipa::path(post, path = "/v1/asks/{id}/answer", request_body = AnswerRequest, responses((status = 200, body = GrantedJson)))]
+async fn answer(
+    api: Api,
+    PathPart(id): PathPart,
+    proved: Option<axum::Extension<crate::api::gate::Proved>>,
+    Body(request): Body<AnswerRequest>,
+) -> Reply<GrantedJson> {
+    agents::routes::check_answer(&api, &id, proved).await?;
+    let until = request.until.as_deref().map(read_time).transpose()?;
+    let mode = request.mode.as_deref().map(|mode| read_mode(Some(mode))).transpose()?;
+    let only = match request.only {
+        Some(only) => selectors(&only)?,
+        None => {
+            answered!(Answer::Ask { ask, .. } = api.ask(Command::AskDetail { ask: id.clone() }).await?);
+            ask.selectors.into_iter().map(|asked| asked.0).filter(|one| !one.is_delicate()).collect()
+        }
+    };
+    // A form in which nothing was ticked lends nothing.
+    if only.is_empty() {
+        return Err(bad_parameter("only", "names nothing").into());
+    }
+    let command =
+        || Command::AnswerAsk { ask: id.clone(), only: only.clone(), until, mode, terms: request.terms.clone() };
+    granted(terms::routes::lend(&api, Loan::Asked(id.clone()), request.terms.clone(), command).await?)
+}
+
+/// Does not lend.
+#[utoipa::path(post, path = "/v1/asks/{id}/decline", request_body = DeclineRequest, responses((status = 200, body = DoneJson)))]
+async fn decline(api: Api, PathPart(id): PathPart, Body(request): Body<DeclineRequest>) -> Reply<DoneJson> {
+    api.ask(Command::DeclineAsk { ask: id, reason: request.reason }).await?;
+    Ok(Json(DoneJson::done()))
+}
+
+/// Takes our own ask back.
+#[utoipa::path(post, path = "/v1/asks/{id}/withdraw", responses((status = 200, body = DoneJson)))]
+async fn withdraw(api: Api, PathPart(id): PathPart) -> Reply<DoneJson> {
+    api.ask(Command::WithdrawAsk { ask: id }).await?;
+    Ok(Json(DoneJson::done()))
+}

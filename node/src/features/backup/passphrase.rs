@@ -1,0 +1,97 @@
+//! `passphrase`: another passphrase for the vault, or none; opened by the old one or by the recovery phrase.
+//!
+//! A running node does it itself. Without one the recovery phrase opens the vault's file here. What opens the vault is tried on its file before
+//! a new passphrase is thought up and typed twice.
+
+use std::path::PathBuf;
+
+use allod_core::{
+    daemon,
+    daemon::vault_file::{Key, VaultFile},
+};
+use allod_crypto::ProtectionKind;
+use clap::Args;
+use serde_json::json;
+
+use crate::{
+    cli::{
+        Done, Session, asking,
+        asking::{Source, passphrase_question},
+    },
+    client::{ClientError, Url},
+    messages::Facts,
+};
+
+/// Refuses a wrong key at once. Whatever else is the matter with the vault is for the node to say.
+async fn confirm_opens(session: &Session, key: Key) -> Done {
+    const WRONG: [&str; 2] = ["node-wrong-passphrase", "node-wrong-phrase"];
+    let vault = VaultFile::of(&session.home);
+    let tried = tokio::task::spawn_blocking(move || vault.open(&key).map(|_| ())).await;
+    match tried {
+        Ok(Err(failure)) if WRONG.contains(&failure.id) => Err(failure.into()),
+        _ => Ok(()),
+    }
+}
+
+#[derive(Args, Debug)]
+pub struct PassphraseArgs {
+    #[arg(long)]
+    pub from_phrase: bool,
+    #[arg(long, value_name = "FILE", conflicts_with = "from_phrase")]
+    pub passphrase_file: Option<PathBuf>,
+    #[arg(long, value_name = "FILE")]
+    pub new_passphrase_file: Option<PathBuf>,
+    #[arg(long, conflicts_with = "new_passphrase_file")]
+    pub no_passphrase: bool,
+}
+
+pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
+    let screen = &session.screen;
+    let mut request = json!({ "new": null });
+    // Both sources are known to be there before anyone types anything.
+    let new_source = if args.no_passphrase {
+        None
+    } else {
+        Some(Source::find_new(args.new_passphrase_file.as_deref(), "--new-passphrase-file")?)
+    };
+    let phrase = if args.from_phrase {
+        let phrase = asking::phrase(session, None).await?;
+        confirm_opens(session, Key::Phrase(phrase.clone())).await?;
+        Some(phrase)
+    } else if VaultFile::of(&session.home).read().is_ok_and(|vault| vault.protection() == ProtectionKind::None) {
+        None
+    } else {
+        // A home without a passphrase has no old one: nothing is sent, and the node decides.
+        match Source::find(args.passphrase_file.as_deref()) {
+            Ok(source) => {
+                let old = source.read(screen, passphrase_question(session)).await?;
+                if !old.is_empty() {
+                    confirm_opens(session, Key::Passphrase(old.clone())).await?;
+                    request["old"] = old.as_str().into();
+                }
+            }
+            Err(_) if args.passphrase_file.is_none() => {}
+            Err(ending) => return Err(ending),
+        }
+        None
+    };
+    if let Some(phrase) = &phrase {
+        request["phrase"] = phrase.trim().into();
+    }
+    let new = match &new_source {
+        Some(source) => Some(source.read_new(screen).await?),
+        None => None,
+    };
+    request["new"] = new.as_ref().map(|new| new.as_str()).into();
+    let client = session.client.having_read_a_file(matches!(new_source, Some(Source::File(_))));
+    let answer = match (client.post(&Url::new("/v1/passphrase"), request).await, &phrase) {
+        (Err(ClientError::NotRunning), Some(phrase)) => {
+            let mut rng = allod_platform::rng();
+            daemon::set_by_phrase(&session.home, phrase.clone(), new.as_ref(), &mut rng)?;
+            json!({ "protection": if args.no_passphrase { "none" } else { "passphrase" } })
+        }
+        (outcome, _) => outcome.map_err(|error| session.explain(error))?,
+    };
+    let done = if args.no_passphrase { "passphrase-removed" } else { "passphrase-changed" };
+    screen.json_or_say(&answer, done, &Facts::none())
+}

@@ -1,0 +1,47 @@
+//! `/v1/backup`: everything as of one moment, sealed, as a file that the 24 words open.
+//!
+//! The file is whole before its first byte leaves, so that a slow client holds up nobody.
+
+use allod_core::failure::NodeRefusal;
+use axum::{
+    body::Body,
+    http::header::{CONTENT_LENGTH, CONTENT_TYPE},
+    response::{IntoResponse, Response},
+};
+use futures::stream;
+use tokio::{fs::File, io::AsyncReadExt};
+
+use crate::api::{Api, Routes, known_time, routes};
+
+/// What is read from the file and sent at once. Bytes.
+const PIECE_BYTES: usize = 64 * 1024;
+/// The header with the count of records.
+pub const RECORDS: &str = "allod-records";
+/// The header with the moment that the backup shows.
+pub const AT: &str = "allod-at";
+
+pub fn routes() -> Routes {
+    routes!("node", [backup])
+}
+
+/// A backup of this moment, which the recovery phrase opens. One is made or fetched at a time.
+#[utoipa::path(get, path = "/v1/backup",
+    responses((status = 200, body = Vec<u8>, content_type = "application/octet-stream", headers(
+            ("allod-records" = u64, description = "How many records are in it"),
+            ("allod-at" = String, description = "The moment that it shows, RFC 3339")))))]
+async fn backup(api: Api) -> Result<Response, crate::api::ApiError> {
+    let place = api.backups().try_acquire_owned().map_err(|_| NodeRefusal::BackupUnderWay {})?;
+    let made = api.node().backup().await?;
+    let headers = [
+        (CONTENT_TYPE.as_str(), "application/octet-stream".to_owned()),
+        (CONTENT_LENGTH.as_str(), made.size_bytes.to_string()),
+        (RECORDS, made.about.records.to_string()),
+        (AT, known_time(made.about.at)),
+    ];
+    // After an error the connection breaks off, so the caller sees that something is missing.
+    let pieces = stream::try_unfold((File::from_std(made.file), place), |(mut file, place)| async move {
+        let mut piece = Vec::with_capacity(PIECE_BYTES);
+        file.read_buf(&mut piece).await.map(|count| (count > 0).then_some((piece, (file, place))))
+    });
+    Ok((headers, Body::from_stream(pieces)).into_response())
+}

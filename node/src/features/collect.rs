@@ -1,0 +1,16 @@
+//! Folders whose files the daemon brings in as they appear.
+
+pub mod commands;
+mod disk;
+mod folders;
+mod given_up;
+pub mod page;
+pub mod routes;
+pub mod watcher;
+
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Collect(commands::CollectArgs) => commands::collect,
+        Notes::items::<routes::CollectedJson>().example("allod collect add ~/Downloads");
+}

@@ -1,0 +1,22 @@
+//! The register of companies: who has something of the person, how that is known, and where a letter goes.
+
+pub mod commands;
+mod country;
+pub mod directory;
+pub mod mail;
+mod merge;
+pub mod page;
+mod paid;
+pub mod recipient;
+mod register;
+pub mod routes;
+mod stored;
+pub mod things;
+pub mod who;
+
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Companies(commands::CompaniesArgs) => commands::companies,
+        Notes::items::<who::CompanyJson>().or::<routes::DirectoryJson>("find, update").example("allod companies note 'Corner Shop' address");
+}

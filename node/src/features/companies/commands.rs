@@ -1,0 +1,288 @@
+//! `companies`: lists who has something of the person, and adds, finds and discovers companies.
+
+use std::path::{Path, PathBuf};
+
+use allod_formats::import::mail::Survey;
+use allod_protocol::model::refusal::Code;
+use clap::{Args, Subcommand};
+use serde_json::json;
+
+use super::{
+    merge::consequences,
+    routes::{CompanyRequest, DirectoryJson, ListedJson},
+    things,
+    who::{CompanyJson, Who},
+};
+use crate::{
+    cli::{Consent, Done, Ending, Page, Pages, Row, Screen, Session, answers, asking, forms},
+    client::Url,
+    features::{
+        imports::{
+            batch::send_survey,
+            files::{Content, Files, last_part},
+        },
+        peers::shown::unproven_of,
+    },
+    messages::{Facts, plain},
+};
+
+#[derive(Args, Debug)]
+pub struct CompaniesArgs {
+    #[command(subcommand)]
+    action: Option<Action>,
+    #[arg(long, value_name = "WHAT")]
+    has: Option<String>,
+    #[command(flatten)]
+    page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+enum Action {
+    Show {
+        who: String,
+    },
+    Add(CompanyRequest),
+    Note {
+        who: String,
+        #[arg(required = true)]
+        what: Vec<String>,
+        #[arg(long)]
+        not: bool,
+    },
+    Remove {
+        who: String,
+    },
+    Merge {
+        who: String,
+        into: String,
+        #[arg(long, short)]
+        yes: bool,
+    },
+    Reset {
+        who: String,
+    },
+    Find {
+        #[arg(required = true)]
+        text: Vec<String>,
+    },
+    Update {
+        #[arg(long, value_name = "FILE|URL")]
+        from: Option<String>,
+    },
+    Discover {
+        file: Vec<PathBuf>,
+    },
+}
+
+pub async fn companies(session: &Session, args: CompaniesArgs) -> Done {
+    let (screen, url) = (&session.screen, Url::new("/v1/companies"));
+    let (answer, done) = match args.action {
+        None => {
+            let empty = if args.has.is_some() { "companies-nobody-has" } else { "companies-none" };
+            let url = url.with_some("has", args.has.as_deref());
+            return Pages::whole(session, url, &args.page).show(row, empty).await;
+        }
+        Some(Action::Find { text }) => return find(session, &text.join(" ")).await,
+        Some(Action::Update { from }) => return update(session, from).await,
+        Some(Action::Discover { file }) => return discover(session, &file).await,
+        Some(Action::Remove { who }) => {
+            let answer = session.post(&url.part(&who).word("remove"), json!({})).await?;
+            let Some(removed) = screen.json_or::<CompanyJson>(&answer)? else { return Ok(()) };
+            return screen.say("companies-removed", &Facts::none().text("name", plain(&removed.who.company)));
+        }
+        Some(Action::Merge { who, into, yes }) => (merge(session, &who, &into, yes).await?, Some("companies-merged")),
+        Some(Action::Reset { who }) => {
+            (session.post(&url.part(&who).word("reset"), json!({})).await?, Some("companies-apart"))
+        }
+        Some(Action::Show { who }) => (session.get(&url.part(&who)).await?, None),
+        Some(Action::Add(new)) => (session.post(&url, json!(new)).await?, Some("companies-added")),
+        Some(Action::Note { who, what, not }) => {
+            let noted = session.post(&url.part(&who).word("note"), json!({ "what": what, "not": not })).await?;
+            (noted, Some("companies-noted"))
+        }
+    };
+    let Some(company) = screen.json_or::<CompanyJson>(&answer)? else { return Ok(()) };
+    let facts = Facts::none().text("name", &company.who.company);
+    if let Some(done) = done {
+        screen.say(done, &facts)?;
+    }
+    show(screen, &company)?;
+    let (who, facts) = (&company.who, facts.text("who", &company.who.handle));
+    if let Some(other) = company.namesakes.first() {
+        screen.say("companies-namesake", &facts.clone().text("other", other))?;
+    }
+    if who.needs_country {
+        screen.say("companies-next-country", &facts)?;
+    }
+    let next = if who.peer.is_some() || who.is_confirmed() { "companies-next-ask" } else { how_to_address(who) };
+    screen.say(next, &facts.text("claims", who.claimed_by()))
+}
+
+/// What goes with a letter whose recipient the person has not confirmed.
+pub fn say_how_to_address(screen: &Screen, who: &Who) {
+    let facts = Facts::none().text("name", &who.company).text("who", who.letter_handle());
+    if who.needs_country {
+        screen.note(&screen.text("companies-next-country", &facts));
+    }
+    screen.note(&screen.text(how_to_address(who), &facts.text("claims", who.claimed_by())));
+}
+
+fn how_to_address(who: &Who) -> &'static str {
+    match who.claims.is_empty() {
+        _ if who.guessed => "companies-next-check",
+        true => "companies-next-address",
+        false => "companies-next-choose",
+    }
+}
+
+/// Says what follows, and asks. The yes is for the two that were shown, so it goes by their ids.
+async fn merge(session: &Session, who: &str, into: &str, yes: bool) -> Done<serde_json::Value> {
+    let (screen, consent, url) = (&session.screen, asking::consent(yes), Url::new("/v1/companies"));
+    let who: CompanyJson = session.fetch(&url.clone().part(who)).await?;
+    let into: CompanyJson = session.fetch(&url.clone().part(into)).await?;
+    let url = url.part(&who.who.id).word("merge");
+    let would_be = session.post(&url, json!({ "into": into.who.id, "dry_run": true })).await?;
+    if consent == Consent::Asked || !screen.is_json() {
+        let merged: CompanyJson = answers::read(&would_be)?;
+        for one in [&who, &into] {
+            let mut known = vec![evidence(screen, one)];
+            known.extend(one.mail.iter().map(|mail| plain(&mail.sender)));
+            screen.note(&format!("  {} ({})", plain(&one.who.company), known.join(", ")));
+        }
+        consequences(&merged).iter().for_each(|(id, facts)| screen.note(&screen.text(id, facts)));
+        for peer in &merged.peers {
+            screen.note(&format!("{}{}{}", plain(peer), screen.word("label-colon"), unproven_of(session, peer).await));
+        }
+        screen.note(&screen.text("companies-merge-undo", &Facts::none().text("who", &merged.who.handle)));
+    }
+    asking::confirm_or_end(session, consent, "companies-merge-ask", &Facts::none()).await?;
+    session.post(&url, json!({ "into": into.who.id })).await
+}
+
+/// "58 mails, 61 payments".
+fn evidence(screen: &Screen, company: &CompanyJson) -> String {
+    let each = company.counts().into_iter().map(|(id, count)| screen.text(id, &Facts::none().number("count", count)));
+    let others = company.known_by.iter().filter(|way| ["typed", "peer"].contains(&way.as_str()));
+    each.chain(others.map(|way| screen.word(&format!("companies-by-{way}")))).collect::<Vec<_>>().join(", ")
+}
+
+fn row(screen: &Screen, company: &CompanyJson) -> Row {
+    let holds = |sure| {
+        let names = company.holds.iter().filter(|hold| hold.sure == sure).map(|hold| match &hold.what {
+            what if things::known().any(|known| known == what) => screen.word(&format!("companies-your-{what}")),
+            what => plain(&forms::thing(screen, what)),
+        });
+        names.collect::<Vec<_>>().join(", ")
+    };
+    let name = match &company.who {
+        who if who.handle == who.company => plain(&who.company),
+        who => format!("{} ({})", plain(&who.company), forms::short(&who.handle)),
+    };
+    let [first, last] = [&company.first, &company.last].map(|time| forms::day(screen, time));
+    vec![
+        ("companies-company", name),
+        ("companies-has", holds(true)),
+        ("companies-may-have", holds(false)),
+        ("companies-known-by", evidence(screen, company)),
+        ("companies-first", first),
+        ("companies-last", last),
+    ]
+}
+
+fn one_line(text: &Option<String>) -> String {
+    plain(&text.as_deref().unwrap_or_default().replace('\n', ", "))
+}
+
+fn show(screen: &Screen, company: &CompanyJson) -> Done {
+    let who = &company.who;
+    let senders: Vec<_> = company.mail.iter().map(|mail| plain(&mail.sender)).collect();
+    let mut lines = row(screen, company);
+    lines.extend([
+        ("companies-merged-from", forms::texts(&company.merged)),
+        ("companies-connected-as", forms::texts(&company.peers)),
+        ("companies-writes-from", senders.join(", ")),
+        ("companies-legal-name", one_line(&who.legal_name)),
+        ("companies-thing-email", one_line(&who.email)),
+        ("companies-thing-address", one_line(&who.address)),
+        ("companies-web", one_line(&who.web)),
+    ]);
+    lines.extend((company.requests > 0).then(|| ("companies-requests", company.requests.to_string())));
+    screen.properties(&lines)
+}
+
+async fn find(session: &Session, text: &str) -> Done {
+    let (screen, answer) = (&session.screen, session.get(&Url::new("/v1/directory").with("q", text)).await?);
+    if answers::read::<DirectoryJson>(&answer)?.companies == 0 {
+        return Err(Ending::failed(Code::NotFound, "companies-no-list", Facts::none()));
+    }
+    let Some(list) = screen.json_or::<DirectoryJson>(&answer)? else { return Ok(()) };
+    let Some(first) = list.items.first() else {
+        return screen.say("companies-not-listed", &Facts::none().text("name", text));
+    };
+    let row = |_: &Screen, listed: &ListedJson| {
+        vec![
+            ("companies-company", plain(&listed.company)),
+            ("companies-web", one_line(&listed.domain)),
+            ("companies-thing-email", one_line(&listed.email)),
+            ("companies-thing-address", one_line(&listed.address)),
+        ]
+    };
+    screen.table(screen.tabulate(&list.items, row))?;
+    if list.found > list.items.len() {
+        screen.say("import-and-more", &Facts::none().number("count", (list.found - list.items.len()) as u64))?;
+    }
+    screen.say("companies-next-add", &Facts::none().text("name", &first.company))
+}
+
+async fn update(session: &Session, mut from: Option<String>) -> Done {
+    if let Some(file) = from.as_deref().filter(|from| !from.contains("://")).map(Path::new) {
+        from = Some(file.canonicalize().map_err(|error| Ending::file(file, &error))?.display().to_string());
+    }
+    let (screen, list) = (&session.screen, session.post(&Url::new("/v1/directory"), json!({ "from": from })).await?);
+    let Some(list) = screen.json_or::<DirectoryJson>(&list)? else { return Ok(()) };
+    let facts = Facts::none().number("count", list.companies as u64).text("day", forms::day(screen, &list.date));
+    screen.say("companies-updated", &facts)
+}
+
+async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
+    let (screen, mut survey) = (&session.screen, Survey::default());
+    // A node that is stopped or locked says so before gigabytes are read.
+    session.get(&Url::new("/v1/imports").with("limit", "1")).await?;
+    for path in paths {
+        std::fs::metadata(path).map_err(|error| Ending::file(path, &error))?;
+    }
+    let mut files = Files::behind(paths);
+    while let Some(file) = files.next(screen).await? {
+        match file.content {
+            Content::Mail(mail) => survey.add(mail),
+            Content::Stopped(why) => return Err(allod_core::failure::Failure::stopped(why, &file.name).into()),
+            _ if file.is_named => return Err(no_mail(&file.name)),
+            _ => {}
+        }
+    }
+    if let Some(name) = paths.first().map(|path| last_part(path)) {
+        if survey.mails == 0 {
+            return Err(no_mail(&name));
+        }
+        send_survey(&session.client, &name, &survey, None, false).await.map_err(|error| session.explain(error))?;
+    }
+    let mut answer = session.post(&Url::new("/v1/discover"), json!({})).await?;
+    let all: Vec<CompanyJson> = answers::items(&answer)?;
+    let (count, new): (_, Vec<_>) = (all.len() as u64, all.into_iter().filter(|one| one.new == Some(true)).collect());
+    if screen.is_json() {
+        (answer["mails"], answer["new"]) = (survey.mails.into(), new.len().into());
+        return screen.json(&answer);
+    }
+    screen.table(screen.tabulate(&new, row))?;
+    if survey.mails > 0 {
+        screen.say("companies-mail-read", &Facts::none().number("count", survey.mails))?;
+    }
+    if count > 0 {
+        screen.say("companies-discovered", &Facts::none().number("count", count).number("new", new.len() as u64))?;
+    }
+    screen.say(if count == 0 { "companies-none" } else { "companies-next-list" }, &Facts::none())
+}
+
+fn no_mail(name: &str) -> Ending {
+    Ending::failed(Code::Invalid, "companies-no-mail", Facts::none().text("name", name))
+}

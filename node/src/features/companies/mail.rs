@@ -1,0 +1,105 @@
+//! Brings the senders of a mail archive into the register. They are written as an import, which can be undone like any other.
+
+use std::collections::{HashMap, HashSet};
+
+use allod_core::failure::Failure;
+use allod_formats::import::mail::{Sender, key, label};
+use allod_protocol::{
+    model::{
+        path::{FieldName, RecordId, RecordPath},
+        value::{Scalar, Value},
+    },
+    step::command::{Answer, Command, ImportItem},
+};
+use axum::Json;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::stored::{Stored, Turn};
+use crate::{
+    api::{
+        Api, Body, Reply, Routes, bad_parameter,
+        input::{path, read_kind},
+        routes,
+    },
+    features::imports::routes::{ImportedJson, Writing, whole_id},
+    letter::is_email,
+};
+
+pub fn routes() -> Routes {
+    routes!("companies", [companies_senders])
+}
+
+/// What `POST /v1/senders` takes.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SendersRequest {
+    /// The name of the archive.
+    pub name: String,
+    pub senders: Vec<Sender>,
+    /// The whole id of an import that they belong to.
+    pub import: Option<String>,
+    #[serde(default)]
+    pub dry_run: bool,
+}
+
+/// Adds what the headers of a mail archive show to the register. Repeating it changes nothing.
+#[utoipa::path(post, path = "/v1/senders", request_body = SendersRequest, responses((status = 200, body = ImportedJson)))]
+pub async fn companies_senders(api: Api, Body(request): Body<SendersRequest>) -> Reply<ImportedJson> {
+    Ok(Json(keep(&api, request).await?))
+}
+
+pub async fn keep(api: &Api, request: SendersRequest) -> Result<ImportedJson, Failure> {
+    let turn = api.kept::<Turn>();
+    let _turn = turn.0.lock().await;
+    let stored = Stored::all(api, "company").await?;
+    let removed: HashSet<&str> = stored.iter().flat_map(Stored::removed).collect();
+    let known: HashMap<_, _> =
+        stored.iter().filter_map(Stored::sender).map(|known| (known.sender.clone(), known)).collect();
+    let own = match api.ask(Command::get(vec![path("contact/me/email")?], None)).await {
+        Ok(Answer::Fields(fields)) => fields.first().map(|field| field.value.to_string().to_lowercase()),
+        _ => None,
+    };
+    let (mut items, mut unchanged) = (Vec::new(), 0);
+    for mut sender in request.senders {
+        // Nobody confirms the copies of sent mail, which is how they differ from what the provider of that domain writes.
+        let is_own = !sender.proven && own.as_ref().is_some_and(|own| own.ends_with(&format!("@{}", sender.sender)));
+        if is_own || [&sender.name, label(&sender.sender)].iter().any(|name| removed.contains(key(name).as_str())) {
+            continue;
+        }
+        if !is_email(&sender.reply) {
+            sender.reply.clear();
+        }
+        let before = known.get(&sender.sender);
+        if let Some(mut merged) = before.cloned() {
+            merged.merge(sender);
+            sender = merged;
+        }
+        if before == Some(&sender) {
+            unchanged += 1;
+        } else {
+            items.push(item(sender)?);
+        }
+    }
+    let import = request.import.map(whole_id).transpose()?;
+    let writing = Writing { name: request.name, import, dry_run: request.dry_run, yes: false };
+    let mut imported = writing.write(api, "mail", None, items).await?;
+    imported.records += unchanged;
+    imported.unchanged += unchanged;
+    Ok(imported)
+}
+
+fn item(sender: Sender) -> Result<ImportItem, Failure> {
+    let Sender { sender, name, proven, mails, purchases, ads, first, last, to, reply } = sender;
+    let id = RecordId::escape(&sender).ok().filter(|_| sender.contains('.'));
+    let record =
+        RecordPath { kind: read_kind("company")?, id: id.ok_or_else(|| bad_parameter("sender", "is no domain"))? };
+    let texts = [("name", name), ("sender", sender), ("first", first), ("last", last), ("to", to), ("reply", reply)];
+    let counts = [("mails", mails), ("purchases", purchases), ("ads", ads)];
+    let fields =
+        (texts.into_iter().filter(|(_, text)| !text.is_empty()).map(|(name, text)| (name, Scalar::Text(text))))
+            .chain(counts.map(|(name, count)| (name, Scalar::Integer(count.into()))))
+            .chain([("proven", Scalar::Boolean(proven))])
+            .map(|(name, value)| (FieldName::parse(name).expect("these names are plain words"), Value::Scalar(value)));
+    Ok(ImportItem::new(record, fields.collect()))
+}

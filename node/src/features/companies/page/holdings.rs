@@ -1,0 +1,130 @@
+//! What a company has of the person's details: which value, and how Allod knows.
+
+use allod_formats::time_text::parse_rfc3339;
+use maud::{Markup, Render, html};
+use serde_json::Value;
+
+use super::{in_sentence, label};
+use crate::{
+    client::Url,
+    features::companies::{
+        paid::PaidJson,
+        things::answers,
+        who::{CompanyJson, HoldJson},
+    },
+    page::{
+        Field, Guest, Speech, bdi, company_path, items, marked, number, own_details, text, things::of_fields, time,
+    },
+};
+
+/// How many companies have a value, may have it, or are known only from before it changed.
+#[derive(Clone, Copy, Default)]
+pub struct Holders {
+    pub sure: usize,
+    pub maybe: usize,
+    pub earlier: usize,
+}
+
+/// What these companies have of one of the person's fields.
+pub fn holders(list: &[CompanyJson], field: &Value) -> Holders {
+    let (mut count, changed) = (Holders::default(), time(&field["at"]).filter(|_| number(&field["version"]) > 1));
+    for one in list {
+        let Some(hold) = one.holds.iter().find(|hold| answers(&hold.what, text(&field["path"]))) else { continue };
+        let is_earlier = if hold.by == "mail" && hold.what == "email" {
+            one.mail.iter().all(|mail| !mail.to.is_empty() && !mail.to.eq_ignore_ascii_case(text(&field["value"])))
+        } else {
+            changed > hold.since.as_deref().and_then(parse_rfc3339)
+        };
+        *match hold.sure {
+            _ if is_earlier => &mut count.earlier,
+            true => &mut count.sure,
+            false => &mut count.maybe,
+        } += 1;
+    }
+    count
+}
+
+/// The person's value when the company got it, and whether it has changed since.
+async fn value_then(guest: &Guest, one: &CompanyJson, hold: &HoldJson, mine: &[Value]) -> (String, bool) {
+    if let Some(mail) = one.mail.first().filter(|_| hold.by == "mail" && hold.what == "email") {
+        return (mail.to.clone(), false);
+    }
+    let (since, mut then, mut is_former) = (hold.since.as_deref().and_then(parse_rfc3339), Vec::new(), false);
+    for field in mine {
+        if !answers(&hold.what, text(&field["path"])) {
+            continue;
+        }
+        if number(&field["version"]) < 2 || time(&field["at"]) <= since {
+            then.push(field.clone());
+            continue;
+        }
+        let url = Url::new("/v1/history").with("path", text(&field["path"])).with("limit", "1000");
+        let mut versions = items(&guest.try_get(&url).await.unwrap_or_default()).to_vec();
+        versions.sort_by_key(|version| number(&version["version"]));
+        // The company may be older than anything that the person typed into Allod.
+        let version = versions.iter().rfind(|version| time(&version["at"]) <= since).or(versions.first());
+        is_former |= version.is_some_and(|version| version["value"] != field["value"]);
+        then.extend(version.cloned());
+    }
+    (of_fields(&guest.speech, &then).into_iter().next().map(|thing| thing.value).unwrap_or_default(), is_former)
+}
+
+/// Each thing with the person's value for it, how Allod knows, and a way to say yes or no.
+pub(super) async fn holdings(guest: &Guest, one: &CompanyJson) -> Markup {
+    // Without own details there are no values to show.
+    let mine = own_details(guest).await.unwrap_or_default();
+    let (speech, name) = (&guest.speech, &one.who.company);
+    let mut values = Vec::new();
+    for hold in &one.holds {
+        values.push(value_then(guest, one, hold, &mine).await);
+    }
+    let action = format!("{}/note", company_path(&one.who.handle));
+    html! {
+        @if !one.holds.is_empty() { dl.record { @for (hold, (value, is_former)) in one.holds.iter().zip(values) {
+            @let value = Some(value).filter(|value| !value.is_empty()).unwrap_or_else(|| in_sentence(speech, &hold.what));
+            @let label = label(speech, &hold.what);
+            div {
+                dt { @if label == hold.what { (speech.word("page-register-other-thing")) } @else { (bdi(&label)) } }
+                dd.value { @if hold.sure { (marked(bdi(&value))) } @else { (bdi(&value)) } }
+                dd.small.soft { (evidence(speech, one, hold)) @if is_former { " " (speech.word("page-register-former")) } }
+                @if !hold.sure || hold.by == "typed" {
+                    dd.small { form.actions method="post" action=(guest.to(&action)) {
+                        input type="hidden" name="what" value=(hold.what);
+                        @if is_former { input type="hidden" name="since" value=[hold.since.as_deref()]; }
+                        @if !hold.sure { button.plain { (speech.word("page-register-yes")) span.unseen { " " (label) } } }
+                        button.plain name="not" value="true" { (speech.word("page-register-no")) span.unseen { " " (label) } }
+                    } }
+                }
+            }
+        } } }
+        @let what = Field::text("what", speech.say("page-register-note-what", [("name", name.into())]), "");
+        (guest.drawer(speech.word("page-register-note"), &action, "page-register-note-do", what.render()))
+    }
+}
+
+fn evidence(speech: &Speech, one: &CompanyJson, hold: &HoldJson) -> Markup {
+    let charges = |paid: &PaidJson| {
+        html! {
+            @if paid.payments > 0 {
+                a href=(Url::new("/insights").part(&paid.name).as_str()) { (speech.word("page-register-charges")) }
+            }
+        }
+    };
+    html! {
+        @match (hold.by.as_str(), &one.bank) {
+            ("mail", _) if hold.what == "email" => {
+                @for mail in one.mail.iter().take(3) {
+                    (speech.say("page-register-mails", [("count", u64::from(mail.mails).into()), ("sender", (&mail.sender).into()), ("bills", u64::from(mail.purchases).into())])) " "
+                    @if !mail.last.is_empty() { (speech.say("page-register-last", [("day", speech.day(&mail.last).into())])) " " }
+                    @if !mail.proven { (speech.word("page-register-unproven")) " " }
+                }
+            }
+            ("bank", Some(paid)) if hold.sure => {
+                (speech.word(if paid.salaries > 0 { "page-register-salary" } else { "page-register-debit" })) " "
+                (charges(paid))
+            }
+            ("bank", Some(paid)) => { (speech.word("page-register-unproven-by-bank")) " " (charges(paid)) }
+            _ => (speech.word(if hold.sure { "page-register-you-noted" } else { "page-register-maybe" })),
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! Where the letters to a company go: what the person confirmed, or else what Allod guesses.
+
+use allod_formats::import::mail::key;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{
+    directory::Match,
+    register::{Entry, ID_PREFIX},
+};
+
+/// A mailbox whose name has one of these answers questions about data, and ends no contract.
+const PRIVACY_MAILBOXES: [&str; 10] =
+    ["privacy", "dpo", "dpd", "rgpd", "gdpr", "cnil", "datenschutz", "dataprotection", "donnees", "vieprivee"];
+
+/// A company, and how to reach it.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+pub struct Who {
+    pub company: String,
+    /// It names this company alone: `company/…`, or the `c-` id of a peer that was merged with nothing.
+    #[serde(default)]
+    pub id: String,
+    /// What to type as WHO: its name, or its id where the name fits another company too.
+    #[serde(default, rename = "who")]
+    pub handle: String,
+    /// The peer that gets its requests.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub peer: Option<String>,
+    /// The `c-` id of that peer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub relationship: Option<String>,
+    /// Its name in the public list.
+    pub legal_name: Option<String>,
+    pub email: Option<String>,
+    /// A postal address, which may have several lines.
+    pub address: Option<String>,
+    pub web: Option<String>,
+    /// Whether these come from the public list or from its mail, and the person has not confirmed them.
+    pub guessed: bool,
+    /// Where several domains write under its name, none is guessed, and all are here.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub claims: Vec<ClaimJson>,
+    /// The public list has an address for some countries, and `contact/me/country` is empty.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_country: bool,
+}
+
+/// One of several domains that write under a company's name.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ClaimJson {
+    pub sender: String,
+    /// The address that seems to take replies.
+    pub email: Option<String>,
+}
+
+impl Who {
+    pub(super) fn of(entry: &Entry, found: Match<'_>) -> Self {
+        let typed = |name| entry.addressed().and_then(|typed| typed.text(name));
+        let mut who = Self {
+            company: entry.name.clone(),
+            id: entry.id(),
+            handle: entry.handle(),
+            peer: entry.peer().map(|peer| peer.peer.clone()),
+            relationship: entry.peer().map(|peer| peer.id.long()),
+            email: typed("email"),
+            address: typed("address"),
+            web: typed("web"),
+            ..Self::default()
+        };
+        let reply = |reply: &String| Some(reply.clone()).filter(|reply| !reply.is_empty());
+        match (entry.senders.as_slice(), found.listed.cloned()) {
+            // A guess is never mixed with what the person typed.
+            _ if who.is_reachable() => {}
+            ([_, _, ..], _) => {
+                let claims = entry.senders.iter();
+                who.claims =
+                    claims.map(|one| ClaimJson { sender: one.sender.clone(), email: reply(&one.reply) }).collect();
+                // The order must not depend on who sends most.
+                who.claims.sort_by(|one, other| one.sender.cmp(&other.sender));
+            }
+            (_, Some(listed)) => (who.email, who.address, who.web) = (listed.email, listed.address, listed.web),
+            (senders, None) => {
+                who.email = senders.first().and_then(|only| reply(&only.reply));
+                who.needs_country = found.needs_country;
+            }
+        }
+        who.guessed = who.is_reachable() && entry.addressed().is_none();
+        let is_meant = who.guessed || who.email.is_some() && found.listed.is_some_and(|one| one.email == who.email);
+        who.legal_name = found.listed.filter(|_| is_meant).map(|listed| listed.company.clone());
+        who
+    }
+
+    /// The same without the guesses that are meant for questions about data, as all of the public list is.
+    #[must_use]
+    pub fn for_a_contract(mut self) -> Self {
+        if self.guessed && (self.legal_name.is_some() || self.email.as_deref().is_some_and(is_privacy_mailbox)) {
+            self = Self { legal_name: None, email: None, address: None, web: None, guessed: false, ..self };
+        }
+        for claim in &mut self.claims {
+            claim.email.take_if(|email| is_privacy_mailbox(email));
+        }
+        Self { needs_country: false, ..self }
+    }
+
+    /// Whether any way to send it a letter is known or guessed.
+    pub fn is_reachable(&self) -> bool {
+        self.email.is_some() || self.address.is_some() || self.web.is_some()
+    }
+
+    /// Whether the person said where its letters go.
+    pub fn is_confirmed(&self) -> bool {
+        self.is_reachable() && !self.guessed
+    }
+
+    /// What to give to `companies add`, which takes a peer only by its id.
+    pub fn letter_handle(&self) -> &str {
+        if self.id.starts_with(ID_PREFIX) { &self.handle } else { &self.id }
+    }
+
+    /// The domains that claim it, for a sentence.
+    pub fn claimed_by(&self) -> String {
+        let each = self.claims.iter().map(|claim| claim.email.as_deref().unwrap_or(&claim.sender));
+        each.collect::<Vec<_>>().join(", ")
+    }
+}
+
+pub fn is_privacy_mailbox(email: &str) -> bool {
+    let name = key(email.split('@').next().unwrap_or_default());
+    PRIVACY_MAILBOXES.iter().any(|word| name.contains(word))
+}

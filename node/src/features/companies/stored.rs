@@ -1,0 +1,121 @@
+//! The records behind the register. All have the kind `company`, which no gift and no stranger's file can write.
+//!
+//! | id | holds |
+//! |---|---|
+//! | `corner-shop` | what the person typed |
+//! | `c-…_peer` | what the person typed about a peer |
+//! | `corner-shop.fr` | what the mail of one sender shows |
+//! | `corner-shop_merged` | the names and `c-` ids that the person said are one company |
+//! | `corner-shop_removed` | those that the person took off the list |
+
+use std::collections::BTreeMap;
+
+use allod_core::{daemon::limits::PAGE_MAX, failure::Failure};
+use allod_formats::{import::mail::Sender, json};
+use allod_protocol::{
+    model::{
+        path::{Path, RecordPath},
+        value::{Scalar, Value},
+    },
+    step::command::{Answer, Command, Input, Page, SetItem},
+};
+use serde_json::{Map, Value as Json};
+
+use crate::api::{
+    Api, answered,
+    input::{field_path, read_kind},
+};
+
+/// One record with its values.
+#[derive(Clone)]
+pub struct Stored {
+    pub path: RecordPath,
+    fields: Map<String, Json>,
+}
+
+impl Stored {
+    pub async fn all(api: &Api, kind: &str) -> Result<Vec<Self>, Failure> {
+        let (mut all, mut after) = (Vec::new(), None);
+        loop {
+            let command = Command::Export { kind: Some(read_kind(kind)?), page: Page { limit: PAGE_MAX, after } };
+            answered!(Answer::Exported(listing) = api.ask(command).await?);
+            all.extend(listing.items.into_iter().map(|record| Self {
+                fields:
+                    record.fields.iter().map(|(name, field)| (name.to_string(), json::to_json(&field.value))).collect(),
+                path: record.record,
+            }));
+            after = listing.next;
+            if after.is_none() {
+                all.sort_by_cached_key(|record| record.path.to_string());
+                return Ok(all);
+            }
+        }
+    }
+
+    pub fn text(&self, name: &str) -> Option<String> {
+        self.fields.get(name)?.as_str().filter(|text| !text.is_empty()).map(str::to_owned)
+    }
+
+    /// Since when the person says that the company has each thing; `None` where the person says that it does not.
+    pub fn notes(&self) -> BTreeMap<String, Option<String>> {
+        let notes = self.fields.get("has").and_then(Json::as_object).into_iter().flatten();
+        notes.map(|(what, since)| (what.clone(), since.as_str().map(str::to_owned))).collect()
+    }
+
+    pub fn sender(&self) -> Option<Sender> {
+        let text = |name| self.text(name).unwrap_or_default();
+        let count = |name: &str| self.fields.get(name).and_then(|count| count.as_u64()?.try_into().ok()).unwrap_or(0);
+        Some(Sender {
+            sender: self.text("sender")?,
+            name: self.text("name")?,
+            proven: self.fields.get("proven") == Some(&Json::Bool(true)),
+            mails: count("mails"),
+            purchases: count("purchases"),
+            ads: count("ads"),
+            first: text("first"),
+            last: text("last"),
+            to: text("to"),
+            reply: text("reply"),
+        })
+    }
+
+    /// The keys and `c-` ids of a company that was taken off the list.
+    pub fn removed(&self) -> impl Iterator<Item = &str> {
+        self.list("removed")
+    }
+
+    pub fn list(&self, name: &str) -> impl Iterator<Item = &str> + use<'_> {
+        self.fields.get(name).and_then(Json::as_array).into_iter().flatten().filter_map(Json::as_str)
+    }
+}
+
+pub fn now(api: &Api) -> String {
+    allod_formats::time_text::known_time(api.node().clock().now().wall)
+}
+
+pub async fn set(api: &Api, record: &RecordPath, fields: Vec<(&str, Value)>) -> Result<(), Failure> {
+    let mut items = Vec::new();
+    for (name, value) in fields {
+        let path = field_path(&format!("{record}/{name}"))?;
+        items.push(SetItem { path, explicit: Some(value.kind_of()), schema: None, input: Input::Typed(value) });
+    }
+    if !items.is_empty() {
+        api.ask(Command::Set { items, about: Vec::new() }).await?;
+        api.changed([record.to_string()]).await;
+    }
+    Ok(())
+}
+
+pub async fn remove(api: &Api, record: RecordPath) -> Result<(), Failure> {
+    api.ask(Command::Remove { path: Path::Record(record.clone()) }).await?;
+    api.changed([record.to_string()]).await;
+    Ok(())
+}
+
+pub fn texts(all: impl IntoIterator<Item = String>) -> Value {
+    Value::List(all.into_iter().map(Scalar::Text).collect())
+}
+
+/// A change reads the register before it writes, so changes take turns.
+#[derive(Default)]
+pub struct Turn(pub tokio::sync::Mutex<()>);

@@ -1,0 +1,260 @@
+//! What other nouns ask of the register: which company a name stands for, where its letters go, and who has a thing.
+
+use std::collections::HashMap;
+
+use allod_core::{daemon::limits::PAGE_MAX, failure::Failure};
+use allod_formats::{
+    import::mail::{Sender, key},
+    time_text::known_time,
+};
+use allod_protocol::{
+    exchanges::rights,
+    model::refusal::{Code, Refusal},
+    step::command::{GrantState, GrantView, Page},
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+pub use super::recipient::Who;
+use super::{
+    directory::{Directory, Match},
+    paid::PaidJson,
+    register::{Entry, ID_PREFIX, Register},
+    stored::Stored,
+    things,
+};
+use crate::{
+    api::Api,
+    features::{peers::routes::loans, records::sender::sender},
+};
+
+/// A company of the register.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct CompanyJson {
+    #[serde(flatten)]
+    pub who: Who,
+    /// Any of `mail`, `bank`, `typed` and `peer`.
+    pub known_by: Vec<String>,
+    pub first: Option<String>,
+    pub last: Option<String>,
+    pub holds: Vec<HoldJson>,
+    /// How many requests the person made to it.
+    pub requests: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub agreement: Option<String>,
+    pub mail: Vec<Sender>,
+    pub bank: Option<PaidJson>,
+    /// It was only paid by card at a till, so nothing shows that it knows the person.
+    #[serde(default)]
+    pub shop: bool,
+    /// Every id that names it.
+    #[serde(default)]
+    pub ids: Vec<String>,
+    /// The petnames of all of its peers.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub peers: Vec<String>,
+    /// The names of the entries that the person merged into this one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub merged: Vec<String>,
+    /// The ids of other entries that its name fits.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub namesakes: Vec<String>,
+    /// In the answer of `discover`: no earlier one has listed it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub new: Option<bool>,
+}
+
+/// Something that a company has, or may have.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct HoldJson {
+    /// One of `name email phone address birthday bank_account`, a selector, or the person's own words.
+    pub what: String,
+    pub since: Option<String>,
+    pub sure: bool,
+    pub lent: bool,
+    /// `mail`, `bank`, `typed` or `peer`.
+    pub by: String,
+}
+
+/// The company of the register, or the peer, that `who` names.
+pub async fn resolve(api: &Api, who: &str) -> Result<Who, Failure> {
+    Ok(one(api, who).await?.who)
+}
+
+/// As [`resolve`], with all that is known about it.
+pub async fn one(api: &Api, who: &str) -> Result<CompanyJson, Failure> {
+    Ok(described(api, &[Register::find(api, who).await?]).await?.remove(0))
+}
+
+/// The petname of the peer that `who` stands for, to be handed to the engine. A name that nobody has stays as it is.
+///
+/// # Errors
+/// `node-several-companies` if a peer and a company that were not merged have the name, `no-peer` for a company
+/// without a peer.
+pub async fn peer(api: &Api, who: String) -> Result<String, Failure> {
+    let entry = match Register::find(api, &who).await {
+        Err(failure) if failure.code == Code::NotFound => return Ok(who),
+        found => found?,
+    };
+    let peer = entry.chosen().or(entry.peers.first()).map(|peer| peer.peer.clone());
+    peer.ok_or_else(|| Refusal::NoPeer { name: who, nearest: String::new() }.into())
+}
+
+/// All companies, those with a contract first and shops last.
+pub async fn all(api: &Api) -> Result<Vec<CompanyJson>, Failure> {
+    described(api, &Register::read(api).await?.listed()).await
+}
+
+/// The companies that have a thing, and then those that may have it. Their `holds` name that thing alone.
+pub async fn having(api: &Api, what: &str) -> Result<Vec<CompanyJson>, Failure> {
+    let mut companies = all(api).await?;
+    companies.iter_mut().for_each(|company| company.holds.retain(|hold| things::answers(&hold.what, what)));
+    companies.retain(|company| !company.holds.is_empty());
+    companies.sort_by_key(|company| !company.holds.iter().any(|hold| hold.sure));
+    Ok(companies)
+}
+
+/// The id of the company to which a letter went. Older letters have only its name.
+pub fn addressee(id: &str, name: &str) -> String {
+    if id.is_empty() { format!("{ID_PREFIX}{}", key(name)) } else { id.to_owned() }
+}
+
+/// How many requests went by letter to each id, and over Allod to each petname.
+async fn requests(api: &Api) -> Result<HashMap<String, u64>, Failure> {
+    let (mut counts, mut after) = (HashMap::new(), None);
+    let mut count = |name: String| *counts.entry(name).or_default() += 1;
+    for letter in Stored::all(api, "request").await? {
+        count(addressee(&letter.text("company").unwrap_or_default(), &letter.text("who").unwrap_or_default()));
+    }
+    loop {
+        let (listing, _) = api.run(rights::List { ours: Some(true), page: Page { limit: PAGE_MAX, after } }).await?;
+        listing.items.into_iter().for_each(|request| count(request.peer));
+        after = listing.next;
+        if after.is_none() {
+            return Ok(counts);
+        }
+    }
+}
+
+pub(super) async fn described(api: &Api, entries: &[Entry]) -> Result<Vec<CompanyJson>, Failure> {
+    let mut peers = entries.iter().flat_map(|entry| &entry.peers);
+    let loans = match (peers.next(), peers.next()) {
+        (None, _) => Vec::new(),
+        (Some(peer), None) => loans(api, Some(peer.peer.clone())).await?,
+        _ => loans(api, None).await?,
+    };
+    let mut by_peer: HashMap<&str, Vec<&GrantView>> = HashMap::new();
+    loans.iter().for_each(|loan| by_peer.entry(&loan.peer).or_default().push(loan));
+    let (requests, directory) = (requests(api).await?, Directory::load(api).await?);
+    let country = sender(api).await?.country;
+    let describe = |(entry, found): (&Entry, _)| {
+        let loans = entry.peers.iter().filter_map(|peer| by_peer.get(peer.peer.as_str())).flatten();
+        let company = CompanyJson::of(entry, &loans.copied().collect::<Vec<_>>(), found);
+        let requests = company.ids.iter().chain(&company.peers).filter_map(|name| requests.get(name)).sum();
+        CompanyJson { requests, ..company }
+    };
+    let mut companies: Vec<_> = entries.iter().zip(directory.matches(entries, &country)).map(describe).collect();
+    companies.sort_by_cached_key(CompanyJson::rank);
+    Ok(companies)
+}
+
+impl CompanyJson {
+    pub(super) fn of(entry: &Entry, loans: &[&GrantView], found: Match<'_>) -> Self {
+        let Entry { peers, typed, senders, paid, .. } = entry;
+        let mut times: Vec<String> = senders.iter().flat_map(|sender| [&sender.first, &sender.last]).cloned().collect();
+        times.extend(paid.iter().flat_map(|paid| [&paid.first, &paid.last]).cloned());
+        times.extend(peers.iter().flat_map(|peer| [Some(peer.since), peer.last_seen]).flatten().map(known_time));
+        times.retain(|time| !time.is_empty());
+        if times.is_empty() {
+            times.extend(typed.iter().filter_map(|typed| typed.text("added")));
+        }
+        let ways = [
+            ("mail", !senders.is_empty()),
+            ("bank", paid.is_some()),
+            ("typed", !typed.is_empty()),
+            ("peer", !peers.is_empty()),
+        ];
+        let newest = loans.iter().filter(|loan| loan.state == GrantState::Active).max_by_key(|loan| loan.from);
+        let holds = holds(entry, loans);
+        Self {
+            shop: holds.is_empty() && peers.is_empty() && paid.as_ref().is_some_and(PaidJson::is_at_a_till),
+            ids: entry.ids().collect(),
+            peers: peers.iter().map(|peer| peer.peer.clone()).collect(),
+            merged: if entry.merges.is_empty() { Vec::new() } else { entry.parts() },
+            namesakes: entry.namesakes.clone(),
+            who: Who::of(entry, found),
+            known_by: ways.iter().filter(|way| way.1).map(|way| way.0.to_owned()).collect(),
+            first: times.iter().min().cloned(),
+            last: times.into_iter().max(),
+            holds,
+            requests: 0,
+            agreement: newest.map(|loan| loan.agreement.clone()),
+            mail: senders.clone(),
+            bank: paid.clone(),
+            new: None,
+        }
+    }
+
+    /// Contracts come first and shops last, each by name.
+    pub(super) fn rank(&self) -> (bool, bool, String) {
+        (self.shop, !self.bank.as_ref().is_some_and(|paid| paid.contract), key(&self.who.company))
+    }
+
+    /// The sentences that count its mails, payments and salaries, each with a count above zero.
+    pub fn counts(&self) -> Vec<(&'static str, u64)> {
+        let (payments, salaries) = self.bank.as_ref().map_or((0, 0), |paid| (paid.payments, paid.salaries));
+        let all =
+            [("companies-by-mail", self.mails()), ("companies-by-bank", payments), ("companies-by-salary", salaries)];
+        all.into_iter().filter(|(_, count)| *count > 0).collect()
+    }
+
+    pub fn mails(&self) -> u64 {
+        self.mail.iter().map(|sender| u64::from(sender.mails)).sum()
+    }
+}
+
+/// A mail proves the mail address, and a direct debit or a salary the bank account. All else is a guess unless it is
+/// lent or the person says so.
+fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
+    let mut found = Vec::new();
+    let mut add = |what: &str, since: &str, sure, by: &str| {
+        let since = (!since.is_empty()).then(|| since.to_owned());
+        found.push(HoldJson { what: what.to_owned(), since, sure, lent: sure && by == "peer", by: by.to_owned() });
+    };
+    for loan in loans {
+        let (runs, since) = (matches!(loan.state, GrantState::Active | GrantState::Suspended), known_time(loan.from));
+        // A company may remember what was taken back.
+        for selector in loan.selectors.iter().chain(&loan.taken_back) {
+            add(&selector.to_string(), &since, runs && !loan.taken_back.contains(selector), "peer");
+        }
+    }
+    for sender in &entry.senders {
+        add("email", &sender.first, sender.proven, "mail");
+        if sender.ads < sender.mails {
+            add("address", &sender.first, false, "mail");
+        }
+    }
+    if let Some(paid) = entry.paid.as_ref().filter(|paid| !paid.is_at_a_till()) {
+        if paid.may_show_account() {
+            add(
+                "bank_account",
+                paid.account_since.as_ref().unwrap_or(&paid.first),
+                paid.account_since.is_some(),
+                "bank",
+            );
+        }
+        add("address", &paid.first, false, "bank");
+    }
+    let mut denied = Vec::new();
+    for (what, since) in entry.notes() {
+        match since {
+            Some(since) => add(&what, &since, true, "typed"),
+            None => denied.push(what),
+        }
+    }
+    found.retain(|hold| hold.sure || !denied.iter().any(|what| things::answers(&hold.what, what)));
+    found.sort_by_key(|hold| !hold.sure);
+    let mut seen = std::collections::HashSet::new();
+    found.retain(|hold| seen.insert(hold.what.clone()));
+    found
+}

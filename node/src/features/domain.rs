@@ -1,0 +1,13 @@
+//! Domains: a company proves its own, and a person's node checks those of its companies.
+
+pub mod check;
+pub mod commands;
+pub mod page;
+pub mod routes;
+
+use self::routes::OwnDomainJson;
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Domain(commands::DomainArgs) => commands::domain, Notes::json::<OwnDomainJson>().example("allod domain prove shop.example");
+}

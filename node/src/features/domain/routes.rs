@@ -1,0 +1,106 @@
+//! `/v1/domain`: our own domain, and checks of those that peers name.
+
+use allod_protocol::{
+    model::refusal::Refusal,
+    peer::domain::{Due, Found, Lost, Ours, usable},
+    step::command::{Answer, Command},
+};
+use axum::Json;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use utoipa::ToSchema;
+
+use super::check;
+use crate::{
+    api::{Api, Body, DoneJson, Items, PathPart, Reply, Routes, answered, routes},
+    features::peers::{
+        domain::{DomainJson, key_text},
+        routes::PeerJson,
+    },
+};
+
+pub fn routes() -> Routes {
+    routes!("domain", [prove_domain, show_domain, remove_domain, lost_domains, check_domain])
+}
+
+/// What `POST /v1/domain` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DomainRequest {
+    domain: String,
+}
+
+/// Our own domain.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct OwnDomainJson {
+    pub domain: String,
+    pub key: String,
+    /// Where the file has to be.
+    pub url: String,
+    /// The text of the file.
+    pub file: String,
+    /// What this node found there just now: `proven`, `denied`, or `unchecked` if there was no answer.
+    pub state: String,
+    /// The file that is published names the key, but lists other addresses than `file` does, or none.
+    pub is_outdated: bool,
+}
+
+/// A peer whose proof is gone.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct LostDomainJson {
+    pub peer: String,
+    pub domain: DomainJson,
+}
+
+async fn own(api: &Api, task: Ours) -> Reply<OwnDomainJson> {
+    let claim = api.run(task).await?.0.ok_or(Refusal::NoDomain {})?;
+    answered!(Answer::Status(status) = api.ask(Command::Status).await?);
+    let (addresses, (found, listed)) = (usable(&status.addresses), check::fetch(&claim).await);
+    let listed = usable(&listed);
+    let is_outdated = found == Found::Named && !addresses.iter().all(|address| listed.contains(address));
+    let state = match found {
+        Found::Named => "proven",
+        Found::NotNamed => "denied",
+        Found::NoAnswer => "unchecked",
+    };
+    let (key, url) = (key_text(&claim.key), check::url(&claim));
+    let file = json!({ "format": 1, "keys": [key], "addresses": addresses }).to_string();
+    Ok(Json(OwnDomainJson { domain: claim.domain, key, url, file, state: state.to_owned(), is_outdated }))
+}
+
+/// Names our domain to all peers from now on, and looks whether its file is in place.
+#[utoipa::path(post, path = "/v1/domain", request_body = DomainRequest, responses((status = 200, body = OwnDomainJson)))]
+async fn prove_domain(api: Api, Body(request): Body<DomainRequest>) -> Reply<OwnDomainJson> {
+    own(&api, Ours::Prove(request.domain)).await
+}
+
+/// Our domain, and whether its file is in place.
+#[utoipa::path(get, path = "/v1/domain", responses((status = 200, body = OwnDomainJson)))]
+async fn show_domain(api: Api) -> Reply<OwnDomainJson> {
+    own(&api, Ours::Show).await
+}
+
+/// Drops our domain and its key.
+#[utoipa::path(post, path = "/v1/domain/remove", responses((status = 200, body = DoneJson)))]
+async fn remove_domain(api: Api) -> Reply<DoneJson> {
+    api.run(Ours::Show).await?.0.ok_or(Refusal::NoDomain {})?;
+    api.run(Ours::Remove).await?;
+    Ok(Json(DoneJson::done()))
+}
+
+/// The peers that proved a domain and no longer do.
+#[utoipa::path(get, path = "/v1/domain/lost", responses((status = 200, body = Items<LostDomainJson>)))]
+async fn lost_domains(api: Api) -> Reply<Items<LostDomainJson>> {
+    let lost = api.run(Lost).await?.0.into_iter().map(|(peer, domain)| LostDomainJson { peer, domain: domain.into() });
+    Ok(Json(Items::all(lost.collect())))
+}
+
+/// Checks a peer's domain now.
+#[utoipa::path(post, path = "/v1/peers/{name}/check", responses((status = 200, body = PeerJson)))]
+async fn check_domain(api: Api, PathPart(name): PathPart) -> Reply<PeerJson> {
+    if let (Some(due), _) = api.run(Due(Some(name.clone()))).await? {
+        check::run(&api, due).await?;
+    }
+    answered!(Answer::Peer(peer) = api.ask(Command::Peer { name }).await?);
+    Ok(Json((*peer).into()))
+}

@@ -1,0 +1,67 @@
+//! `watch`: events as they happen, one a line, until Ctrl-C or the event that `--until` names.
+
+use allod_core::daemon::event_buffer::EventJson;
+use allod_protocol::model::refusal::Code;
+use clap::Args;
+use serde_json::Value;
+
+use crate::{
+    cli::{Done, Ending, Screen, Session, forms},
+    features::peers::shown,
+    messages,
+    messages::Facts,
+};
+
+#[derive(Args, Debug)]
+pub struct WatchArgs {
+    #[arg(long, value_name = "EVENT")]
+    pub until: Option<String>,
+}
+
+pub async fn watch(session: &Session, args: WatchArgs) -> Done {
+    let known = messages::events();
+    if let Some(name) = args.until.as_ref().filter(|name| !known.contains(name)) {
+        let facts = Facts::none().text("event", name).text("events", known.join(", "));
+        return Err(Ending::usage("cli-unknown-event", facts));
+    }
+    let screen = &session.screen;
+    let mut events = session.client.watch(None).await.map_err(|error| session.explain(error))?;
+    screen.remark("watch-begins", &Facts::none());
+    while let Some(event) = events.next().await.map_err(|error| session.explain(error))? {
+        let Ok(json) = serde_json::from_str::<Value>(&event.data) else { continue };
+        let event: EventJson = serde_json::from_value(json.clone()).unwrap_or_default();
+        if screen.is_json() {
+            screen.json(&json)?;
+        } else {
+            let mut words = sentence(screen, &event, json);
+            // Both events call for a decision, so the person is told whether the name is proven.
+            if matches!(event.event.as_str(), "asked" | "paired") {
+                words = format!("{words}. {}", shown::unproven_of(session, &forms::text(&event.peer)).await);
+            }
+            screen.print(&words)?;
+        }
+        match &args.until {
+            Some(name) if event.event == *name => return Ok(()),
+            // Exit 0 says that the event came, whether or not anybody reads along.
+            Some(_) => {}
+            None => screen.still_read()?,
+        }
+    }
+    Err(Ending::failed(Code::NotRunning, "cli-node-stopped", Facts::none()))
+}
+
+/// Each member of `told` is a fact that the sentence may name.
+fn sentence(screen: &Screen, event: &EventJson, mut told: Value) -> String {
+    let name = forms::text(&event.event);
+    let id = format!("event-{}", name.replace('_', "-"));
+    let selectors = event.selectors.join(", ");
+    told["selectors"] = selectors.as_str().into();
+    // What a peer lends or reads is named by its selectors.
+    let facts =
+        Facts::of_json(&told).or_text("path", selectors).or_text("peer", String::new()).or_text("grant", String::new());
+    let words = if screen.has(&id) { screen.text(&id, &facts) } else { format!("{name} {}", forms::text(&event.peer)) };
+    match screen.time(&event.at) {
+        at if at.is_empty() => words,
+        at => format!("{at}  {words}"),
+    }
+}

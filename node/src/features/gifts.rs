@@ -1,0 +1,13 @@
+//! What companies give unasked, and the one yes after which it counts as one's own.
+
+pub mod commands;
+pub mod page;
+pub mod routes;
+
+use self::routes::GiftJson;
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Gifts(commands::GiftsArgs) => commands::gifts,
+        Notes::items::<GiftJson>().example("allod gifts accept 'Corner Shop' invoice");
+}

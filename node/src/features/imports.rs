@@ -1,0 +1,21 @@
+//! Importing files, undoing an import, and exporting. The file readers are in [`allod_formats::import`].
+
+pub mod batch;
+pub mod commands;
+pub mod export;
+pub mod files;
+mod how;
+pub mod questions;
+pub mod routes;
+mod table_map;
+
+use self::routes::{ImportJson, ImportedJson, UndoneJson};
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Import(batch::ImportArgs) => commands::import,
+        Notes::json::<ImportedJson>().or::<UndoneJson>("--undo").example("allod import contacts.vcf").reminding();
+    Imports(commands::ImportsArgs) => commands::imports, Notes::items::<ImportJson>();
+    Export(export::ExportArgs) => export::export,
+        Notes::keys(r#"{"allod","exported","records":[{"record","fields":{…},"about"?}]}; --to: {"records","file"}"#);
+}

@@ -1,0 +1,305 @@
+//! `import`, `imports`: a file goes to the node as it is, and the node says what is new, what it left out, and what waits for a yes.
+
+use allod_protocol::model::refusal::Code;
+use clap::Args;
+use hyper::Method;
+use serde_json::json;
+
+use super::{
+    batch::{Batch, ImportArgs},
+    how,
+    routes::{BroughtJson, HeldBackJson, ImportJson, ImportedJson, SkippedJson, UndoneJson},
+    table_map,
+};
+use crate::{
+    cli::{Done, Ending, Page, Pages, Row, Screen, Session, answers, asking, forms},
+    client::{Body, IMPORT_DEADLINE, Url},
+    messages::{Facts, Lang, for_shell, plain},
+};
+
+/// Skipped parts shown to people; JSON has all.
+const SKIPPED_SHOWN: usize = 20;
+/// The same of what others have.
+const HELD_BACK_SHOWN: usize = 20;
+/// Names of records in one sentence.
+const NAMES_SHOWN: usize = 3;
+
+pub async fn import(session: &Session, args: ImportArgs) -> Done {
+    if let Some(id) = &args.undo {
+        return undo(session, id, &args).await;
+    }
+    let screen = &session.screen;
+    if args.how {
+        return how::show(screen, &args);
+    }
+    let mut batch = Batch::new(session, &args);
+    let (all, failed) = batch.bring().await?;
+    // Without `--json`, each failure was printed already.
+    let failed = failed.map(|ending| Err(if screen.is_json() { ending } else { Ending::Reported(ending.exit()) }));
+    let Some(mut all) = all else {
+        return failed.unwrap_or_else(|| Err(Ending::failed(Code::Invalid, "cli-import-no-file", Facts::none())));
+    };
+    if !screen.is_json() {
+        show(screen, &args, &all)?;
+    }
+    // No yes lets these in, so nobody is asked. They were shown among what was left out.
+    let about_others: Vec<HeldBackJson> = all.held_back.extract_if(.., |held| held.about_other).collect();
+    let is_asked = !args.yes && !args.dry_run && asking::has_terminal() && !all.held_back.is_empty();
+    if is_asked && !agrees(session, &all.held_back, all.held_back_more, "import-would-reach").await? {
+        screen.note(&screen.word("import-not-released"));
+    } else if is_asked {
+        for answer in batch.again_with_yes(all.import.as_deref()).await? {
+            release(&mut all, answer.brought);
+        }
+        if !screen.is_json() {
+            screen.say("import-released", &Facts::none())?;
+        }
+    } else if !all.held_back.is_empty() && !screen.is_json() {
+        let id = if args.dry_run { "import-would-reach" } else { "import-held-back" };
+        screen.print(&reach(screen, &all.held_back, all.held_back_more, id, &typed_again(&args)))?;
+    }
+    all.held_back.extend(about_others);
+    if screen.is_json() {
+        screen.json(&json!(all))?;
+    }
+    let skipped = all.skipped.len() as u64;
+    if let Some(failed) = failed {
+        return failed;
+    }
+    if args.strict && skipped > 0 {
+        return Err(Ending::failed(Code::Failed, "cli-import-skipped", Facts::none().number("count", skipped)));
+    }
+    if args.strict && !all.held_back.is_empty() {
+        return Err(Ending::failed(Code::Failed, "cli-import-held-back", Facts::none()));
+    }
+    Ok(())
+}
+
+/// Counts the records that were held back at first, and came in after a yes.
+fn release(all: &mut ImportedJson, released: Vec<BroughtJson>) {
+    (all.held_back, all.held_back_more) = (Vec::new(), 0);
+    for item in released {
+        if all.brought.iter().all(|known| known.record != item.record) {
+            all.brought.push(item);
+            all.changed += 1;
+            all.unchanged = all.unchanged.saturating_sub(1);
+        }
+    }
+}
+
+/// Shows which peers would get other values, and asks.
+async fn agrees(session: &Session, held: &[HeldBackJson], more: u64, heading: &str) -> Done<bool> {
+    session.screen.note(&reach(&session.screen, held, more, heading, ""));
+    asking::confirm(session, "import-reach-ask", &peers(held)).await
+}
+
+/// The same command, for a person to add an option to.
+fn typed_again(args: &ImportArgs) -> String {
+    let mut again = vec!["allod import".to_owned()];
+    again.extend(args.file.iter().map(|path| for_shell(&plain(&path.display().to_string()))));
+    again.extend(args.me.then(|| "--me".to_owned()));
+    let map = args.map.as_ref().map(|path| path.display().to_string());
+    for (option, word) in
+        [("--kind", &args.kind), ("--format", &args.format), ("--map", &map), ("--about", &args.about)]
+    {
+        again.extend(word.iter().map(|word| format!("{option} {}", for_shell(&plain(word)))));
+    }
+    again.join(" ")
+}
+
+/// The names of those whom a change would reach.
+fn peers(held: &[HeldBackJson]) -> Facts {
+    let mut names: Vec<String> = held.iter().map(|held| forms::text(&held.peer)).collect();
+    names.sort();
+    names.dedup();
+    Facts::none().number("count", names.len() as u64).text("peers", names.join(", "))
+}
+
+fn reach(screen: &Screen, held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
+    let row = |_: &Screen, held: &HeldBackJson| {
+        vec![
+            ("column-path", forms::text(&held.path)),
+            ("column-now", forms::value(&held.now)),
+            ("column-then", forms::value(&held.then)),
+            ("column-peer", forms::text(&held.peer)),
+        ]
+    };
+    let table = screen.tabulate(&held[..held.len().min(HELD_BACK_SHOWN)], row);
+    let more = (held.len().saturating_sub(HELD_BACK_SHOWN)) as u64 + more;
+    let facts = peers(held).text("again", again);
+    let mut lines = vec![screen.text(id, &facts), screen.draw(table)];
+    if more > 0 {
+        lines.push(screen.text("import-and-more", &Facts::none().number("count", more)));
+    }
+    lines.join("\n")
+}
+
+/// Where and why, in the reader's language; in English where the catalogue lacks what a newer node says.
+fn skipped_row(screen: &Screen, item: &SkippedJson) -> Row {
+    let (place, why) = match screen.lang() != Lang::English && screen.has(&item.id) {
+        true => crate::messages::skipped(screen.lang(), &item.id, &Facts::of_json(&item.facts.clone().into())),
+        false => (item.r#where.clone(), item.why.clone()),
+    };
+    vec![
+        ("column-where", item.file.as_ref().map_or(place.clone(), |file| format!("{}, {place}", plain(file)))),
+        ("column-why", forms::short(&why)),
+    ]
+}
+
+/// What came in and where it went, in the words of its kind.
+fn show(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
+    let brought = &answer.brought[..];
+    if let Some(mails) = answer.mails {
+        screen.say("companies-mail-read", &Facts::none().number("count", mails))?;
+    }
+    let added = if args.dry_run { "import-would-add" } else { "import-added" };
+    let changed = if args.dry_run { "import-would-change" } else { "import-changed" };
+    let (new, old): (Vec<_>, Vec<_>) = brought.iter().partition(|item| item.state == "new");
+    for (id, count, items) in [(added, answer.new, new), (changed, answer.changed, old)] {
+        if count > 0 {
+            let facts = Facts::none().number("count", count).text("kind", kind_of(&items));
+            screen.say(id, &facts.text("names", names(screen, &items, count)))?;
+        }
+    }
+    // What is held back counts as unchanged, and is said apart.
+    let unchanged = if answer.held_back.is_empty() { answer.unchanged.saturating_sub(answer.stay_removed) } else { 0 };
+    let is_all = u64::from(brought.is_empty());
+    for (id, count) in [("import-unchanged", unchanged), ("import-stay-removed", answer.stay_removed)] {
+        if count > 0 {
+            screen.say(id, &Facts::none().number("count", count).number("is_all", is_all))?;
+        }
+    }
+    match brought {
+        _ if args.dry_run => screen.say("import-dry", &Facts::none())?,
+        _ if answer.format == "mail" => screen.say("companies-next-list", &Facts::none())?,
+        [] => {}
+        [only] => screen.say("import-look", &Facts::none().text("record", forms::text(&only.record)))?,
+        many => match kind_of(&many.iter().collect::<Vec<_>>()) {
+            kind if kind.is_empty() => screen.say("import-look-at-all", &Facts::none())?,
+            kind => screen.say("import-look-at-kind", &Facts::none().text("kind", kind))?,
+        },
+    }
+    show_tables(screen, args, answer)?;
+    show_skipped(screen, args, answer)
+}
+
+/// How tables were read without a question, and how to correct that. A single one shows its first payments.
+fn show_tables(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
+    let any_read = answer.files.iter().any(|file| file.state == "read" && file.table.is_some());
+    let is_shown = args.ask || answer.new + answer.changed == 0;
+    match &answer.table {
+        _ if is_shown => return Ok(()),
+        Some(table) if !table.rows.is_empty() => {
+            let heading = if table.remembered { "table-read-as-before" } else { "table-read" };
+            screen.print(&table_map::payments(screen, table, heading))?;
+        }
+        None if any_read => {}
+        _ => return Ok(()),
+    }
+    screen.say("table-correct", &Facts::none().text("again", typed_again(args)))
+}
+
+/// The kind of all these records, if they have one in common.
+fn kind_of(items: &[&BroughtJson]) -> String {
+    let kind = |item: &BroughtJson| forms::text(&item.record).split('/').next().unwrap_or_default().to_owned();
+    let first = items.first().map(|item| kind(item)).unwrap_or_default();
+    if items.iter().all(|item| kind(item) == first) { first } else { String::new() }
+}
+
+/// The names of the first few records, and the number of the others.
+fn names(screen: &Screen, items: &[&BroughtJson], count: u64) -> String {
+    let named = items.iter().filter_map(|item| item.name.as_deref());
+    let named: Vec<&str> =
+        named.take(if count as usize > NAMES_SHOWN + 1 { NAMES_SHOWN } else { NAMES_SHOWN + 1 }).collect();
+    let more = count - named.len() as u64;
+    let names = named.join(", ");
+    if named.is_empty() || more == 0 {
+        return names;
+    }
+    screen.text("import-names-more", &Facts::none().text("names", names).number("count", more))
+}
+
+fn show_skipped(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
+    let skipped = &answer.skipped;
+    if skipped.is_empty() {
+        return Ok(());
+    }
+    screen.say("import-left-out", &Facts::none().number("count", skipped.len() as u64))?;
+    let shown = &skipped[..skipped.len().min(SKIPPED_SHOWN)];
+    let table = screen.tabulate(shown, skipped_row);
+    screen.table(table)?;
+    if skipped.len() > shown.len() {
+        let file = args.file.iter().map(|path| path.display().to_string()).next().unwrap_or_default();
+        let facts = Facts::none()
+            .number("count", (skipped.len() - shown.len()) as u64)
+            .number("is_told", u64::from(args.kind.is_some()))
+            .text("kind", args.kind.clone().unwrap_or_default())
+            .text("file", file);
+        screen.say("import-more-skipped", &facts)?;
+    }
+    Ok(())
+}
+
+#[derive(Args, Debug)]
+pub struct ImportsArgs {
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn imports(session: &Session, args: ImportsArgs) -> Done {
+    let row = |screen: &Screen, import: &ImportJson| {
+        vec![
+            ("column-import", forms::short(&import.import)),
+            ("column-at", screen.time(&import.at)),
+            ("column-files", files_of(screen, import)),
+            ("column-new", import.new.to_string()),
+            ("column-changed", import.changed.to_string()),
+            ("column-undone", screen.time(&import.undone)),
+        ]
+    };
+    Pages::new(session, Url::new("/v1/imports"), &args.page).show(row, "no-imports").await
+}
+
+fn files_of(screen: &Screen, import: &ImportJson) -> String {
+    match &import.files[..] {
+        [] => String::new(),
+        [one] => forms::text(one),
+        [first, others @ ..] => {
+            let facts = Facts::none().text("names", forms::text(first)).number("count", others.len() as u64);
+            screen.text("import-names-more", &facts)
+        }
+    }
+}
+
+async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
+    let screen = &session.screen;
+    let url = Url::new("/v1/imports").part(id).part("undo");
+    let undone = async |yes| session.call(Method::POST, &url, Body::Json(json!({ "yes": yes })), IMPORT_DEADLINE).await;
+    let mut answer: UndoneJson = answers::read(&undone(args.yes).await?)?;
+    let is_held = !answer.held_back.is_empty();
+    if is_held && !args.yes && asking::has_terminal() {
+        if agrees(session, &answer.held_back, answer.held_back_more, "import-undo-would-reach").await? {
+            let first = std::mem::replace(&mut answer, answers::read(&undone(true).await?)?);
+            answer.removed += first.removed;
+            answer.restored += first.restored;
+            answer.kept += first.kept;
+        }
+    } else if is_held && !screen.is_json() {
+        let again = format!("allod import --undo {}", forms::short(&answer.import.import));
+        screen.print(&reach(screen, &answer.held_back, answer.held_back_more, "import-undo-held-back", &again))?;
+    }
+    let mut counts =
+        vec![("import-undone", answer.removed), ("import-restored", answer.restored), ("import-kept", answer.kept)];
+    counts.retain(|(_, count)| *count > 0);
+    if screen.is_json() {
+        screen.json(&json!(answer))?;
+    } else if counts.is_empty() && answer.held_back.is_empty() {
+        screen.say("import-nothing-to-undo", &Facts::none())?;
+    } else {
+        counts.into_iter().try_for_each(|(id, count)| screen.say(id, &Facts::none().number("count", count)))?;
+    }
+    if args.strict && !answer.held_back.is_empty() {
+        return Err(Ending::failed(Code::Failed, "cli-import-held-back", Facts::none()));
+    }
+    Ok(())
+}

@@ -1,0 +1,195 @@
+//! The files behind the paths that a person names: a folder and an archive stand for all that is in them.
+
+use std::{
+    fs::{self, File},
+    iter::once,
+    ops::Range,
+    path::{Path, PathBuf},
+    sync::{Arc, atomic::AtomicU64},
+};
+
+use allod_formats::import::{
+    LooksLike, Member,
+    mail::Survey,
+    opening::{Inside, Opener},
+};
+use allod_platform::sandbox::Stopped;
+
+use crate::cli::{
+    Done, Ending, Screen,
+    progress::{Counted, with_progress},
+};
+
+/// The mailboxes in which mail programs keep what says nothing about the person's companies.
+const MAIL_ASIDE: [&str; 4] = ["Junk", "Spam", "Sent", "Drafts"];
+
+pub type Opened = Box<dyn Iterator<Item = Found> + Send>;
+
+/// One file to bring in.
+pub struct Found {
+    /// For one inside a folder or an archive, with the way from there.
+    pub name: String,
+    pub content: Content,
+    /// Whether the person named this very file. Among the others, some that cannot be read are to be expected.
+    pub is_named: bool,
+}
+
+/// Where its bytes are.
+pub enum Content {
+    OnDisk(PathBuf),
+    Unpacked(Vec<u8>),
+    /// Mail, whose headers have been read.
+    Mail(Survey),
+    LeftOut(LooksLike),
+    /// It was given up while it was looked at or unpacked.
+    Stopped(Stopped),
+}
+
+/// The files of one command, folders in the order of their names. Archives are unpacked one file at a time.
+pub struct Files {
+    rest: Option<Opened>,
+    read_bytes: Arc<AtomicU64>,
+    size_bytes: u64,
+}
+
+impl Files {
+    pub fn behind(paths: &[PathBuf]) -> Self {
+        let (read_bytes, mut size_bytes, mut opened) = (Arc::default(), 0, Vec::new());
+        let opener = Opener::default();
+        for path in paths {
+            let files: Vec<_> = Unopened::within(path, usize::MAX).collect();
+            size_bytes += files.iter().flat_map(|file| fs::metadata(&file.path)).map(|about| about.len()).sum::<u64>();
+            let (read, opener) = (Arc::clone(&read_bytes), opener.clone());
+            opened.push(with_mails_joined(
+                Box::new(files.into_iter().flat_map(move |file| file.open(&opener, &read))),
+                last_part(path),
+            ));
+        }
+        Self { rest: Some(Box::new(opened.into_iter().flatten())), read_bytes, size_bytes }
+    }
+
+    /// The next file. Reading mail may take minutes, so it shows its progress and can be interrupted.
+    pub async fn next(&mut self, screen: &Screen) -> Done<Option<Found>> {
+        let Some(mut rest) = self.rest.take() else { return Ok(None) };
+        let read = tokio::task::spawn_blocking(move || (rest.next(), rest));
+        let read = async { read.await.map_err(Ending::internal) };
+        let (found, rest) = with_progress(screen, read, &self.read_bytes, self.size_bytes).await?;
+        self.rest = Some(rest);
+        Ok(found)
+    }
+}
+
+/// A Maildir has a file for each mail. They come last, as one mailbox.
+fn with_mails_joined(mut files: Opened, name: String) -> impl Iterator<Item = Found> {
+    let mut mails: Option<Survey> = None;
+    std::iter::from_fn(move || {
+        for file in files.by_ref() {
+            match file.content {
+                Content::Mail(mail) if mail.mails == 1 && !file.is_named => mails.get_or_insert_default().add(mail),
+                _ => return Some(file),
+            }
+        }
+        mails.take().map(|mails| Found { name: name.clone(), content: Content::Mail(mails), is_named: false })
+    })
+}
+
+/// A file on disk.
+#[derive(Clone)]
+pub struct Unopened {
+    pub path: PathBuf,
+    pub name: String,
+    is_named: bool,
+}
+
+impl Unopened {
+    /// The file at `path`, or those in that folder and so many levels of folders below it.
+    pub fn within(path: &Path, levels: usize) -> impl Iterator<Item = Self> {
+        let mut waiting = vec![(Self { path: path.to_owned(), name: last_part(path), is_named: true }, Some(levels))];
+        std::iter::from_fn(move || {
+            loop {
+                let (this, levels) = waiting.pop()?;
+                let Some((levels, Ok(folder))) = levels.map(|levels| (levels, fs::read_dir(&this.path))) else {
+                    return Some(this);
+                };
+                let from = waiting.len();
+                for (sort, path) in folder.flatten().filter_map(|entry| Some((entry.file_type().ok()?, entry.path()))) {
+                    // Links may lead in a circle, and reading a pipe may never end.
+                    if (sort.is_file() || sort.is_dir() && levels > 0) && !is_passed_over(&path) {
+                        let name = Path::new(&this.name).join(last_part(&path)).display().to_string();
+                        waiting.push((Self { path, name, is_named: false }, sort.is_dir().then(|| levels - 1)));
+                    }
+                }
+                waiting[from..].sort_by(|one, other| other.0.name.cmp(&one.0.name));
+            }
+        })
+    }
+
+    /// What is in it. The bytes that are read for that are added to `read_bytes`.
+    pub fn open(self, opener: &Opener, read_bytes: &Arc<AtomicU64>) -> Opened {
+        let size_bytes = fs::metadata(&self.path).ok().filter(fs::Metadata::is_file).map(|about| about.len());
+        self.look(opener, read_bytes, size_bytes.map(|size| 0..size)).into_files()
+    }
+
+    /// Takes a first look at the file up to the end of `new`. Of an mbox, only the mails within `new` are read.
+    ///
+    /// A pipe has no such range, and is not looked at, since it can be read only once.
+    pub fn look(self, opener: &Opener, read_bytes: &Arc<AtomicU64>, new: Option<Range<u64>>) -> Looked {
+        let Self { path, name, is_named } = self;
+        let inside = new.and_then(|new| {
+            let file = Counted(File::open(&path).ok()?, Arc::clone(read_bytes));
+            Some(opener.open(&name, file, Some(new.end), new.start))
+        });
+        let content = match inside {
+            Some(Ok(Inside::Archive(members))) => {
+                return Looked::Archive(Box::new(members.map(move |member| Found::inside(&name, is_named, member))));
+            }
+            Some(Ok(Inside::Mail(mail))) => Content::Mail(mail),
+            Some(Ok(Inside::Plain(Some(what)))) if !is_named => Content::LeftOut(what),
+            Some(Ok(Inside::Plain(_))) | None => Content::OnDisk(path),
+            Some(Err(why)) => Content::Stopped(why),
+        };
+        Looked::One(Found { name, content, is_named })
+    }
+}
+
+/// A file after the first look. Nothing of an archive is unpacked yet.
+pub enum Looked {
+    One(Found),
+    Archive(Opened),
+}
+
+impl Looked {
+    pub fn into_files(self) -> Opened {
+        match self {
+            Self::One(file) => Box::new(once(file)),
+            Self::Archive(files) => files,
+        }
+    }
+}
+
+impl Found {
+    /// A member of an archive, or the archive itself if it was given up.
+    fn inside(archive: &str, is_named: bool, member: Result<Member, Stopped>) -> Self {
+        match member {
+            Ok(Member { name, content, mail }) => Self {
+                name: format!("{archive}/{name}"),
+                content: mail.map_or_else(|| content.map_or_else(Content::LeftOut, Content::Unpacked), Content::Mail),
+                is_named: false,
+            },
+            Err(why) => Self { name: archive.to_owned(), content: Content::Stopped(why), is_named },
+        }
+    }
+}
+
+/// Hidden files are passed over, though the folders of a Maildir begin with a dot too. Its `tmp` holds mails that are half written.
+fn is_passed_over(path: &Path) -> bool {
+    let (name, is_maildir) = (last_part(path), || path.join("cur").is_dir());
+    if MAIL_ASIDE.contains(&name.trim_start_matches('.')) && (is_maildir() || path.is_file()) {
+        return true;
+    }
+    name.starts_with('.') && !is_maildir() || name == "tmp" && path.with_file_name("cur").is_dir()
+}
+
+pub fn last_part(path: &Path) -> String {
+    path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default()
+}

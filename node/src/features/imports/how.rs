@@ -1,0 +1,35 @@
+//! `import --how`: where a person gets each export, step by step. It needs no running node.
+
+use allod_formats::import::{EXPORTS, Format};
+use serde_json::json;
+
+use super::batch::ImportArgs;
+use crate::{
+    cli::{error::Done, screen::Screen},
+    messages::{Lang, Messages},
+};
+
+/// Shows the exports that the command names, by their own word or by a format's; all of them if it names none.
+pub fn show(screen: &Screen, args: &ImportArgs) -> Done {
+    let words = args.file.iter().filter_map(|word| word.to_str()).chain(args.format.as_deref());
+    let named: Vec<_> = words
+        .map(|word| Format::parse(word).and_then(Format::export).unwrap_or(word))
+        .filter(|word| EXPORTS.contains(word))
+        .collect();
+    let exports = if named.is_empty() { &EXPORTS[..] } else { &named };
+    if screen.is_json() {
+        let item = |export: &&str| {
+            let steps = Messages::of(Lang::English).word(&format!("import-how-{export}"));
+            json!({ "export": export, "steps": steps.lines().collect::<Vec<_>>() })
+        };
+        return screen.json(&json!({ "items": exports.iter().map(item).collect::<Vec<_>>() }));
+    }
+    for export in exports {
+        screen.print(&screen.word(&format!("import-from-{export}")))?;
+        for (number, step) in (1..).zip(screen.word(&format!("import-how-{export}")).lines()) {
+            screen.print(&format!("  {number}. {step}"))?;
+        }
+        screen.print("")?;
+    }
+    screen.print(&screen.word("import-then"))
+}

@@ -1,0 +1,584 @@
+//! `/v1/import`: a file of the real world, read in a child process, and written in pages that each are one step.
+//! `/v1/imports`: what each import brought, and taking it back.
+//!
+//! Repeating an import changes nothing, so one that was cut off between two pages is simply run again.
+
+mod me;
+mod tables;
+mod unknown;
+
+use std::collections::{BTreeSet, HashMap};
+
+use allod_core::{
+    daemon::{
+        limits::{IMPORT_CHUNK_MAX_BYTES, IMPORT_WRITES_MAX},
+        node::blocking,
+    },
+    failure::{Failure, NodeRefusal},
+};
+use allod_formats::{
+    import,
+    import::{Format, Hints, ImportError, Imported, Position, Reason, Skipped, TableMap, TableMaps, Understood},
+    json,
+};
+use allod_platform::process;
+use allod_protocol::{
+    model::{codec::Coded, id::ImportId, path::Selector, refusal::Refusal, value::Value as Kept},
+    step::command::{
+        AboutOtherView, Answer, BroughtView, Command, Consent, GrantState, HeldBackView, ImportCounts, ImportItem,
+        ImportPage, ImportSoFar, ImportView, ImportedView, Mode,
+    },
+};
+use axum::Json;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+use utoipa::ToSchema;
+
+use crate::{
+    api::{
+        Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, answered, bad_parameter,
+        errors::facts,
+        input::{Whole, path, read_kind},
+        known_time, routes, time,
+    },
+    messages::Lang,
+};
+
+/// Where an import's file stands in the history of a field, before its name.
+const SOURCE: &str = "import";
+/// Records that an answer names: more than anybody reads. The others are counted. Count.
+const BROUGHT_MAX: usize = 100;
+/// Fields that an answer names as held back. Count.
+const HELD_BACK_MAX: usize = 1_000;
+
+pub fn routes() -> Routes {
+    routes!("records", [import_file, imports, undo])
+}
+
+/// What an import did, or would do.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+pub struct ImportedJson {
+    /// Its id: `allod import --undo` takes it. None where nothing was to be written.
+    pub import: Option<String>,
+    pub format: String,
+    pub records: u64,
+    pub new: u64,
+    pub changed: u64,
+    pub unchanged: u64,
+    /// How many of those unchanged a person had removed: they stay removed.
+    pub stay_removed: u64,
+    /// The new and the changed ones, a hundred at most.
+    pub brought: Vec<BroughtJson>,
+    /// What stays as it was. Where others have it, the same request with `yes` changes it.
+    pub held_back: Vec<HeldBackJson>,
+    /// How much more is held back than listed.
+    pub held_back_more: u64,
+    pub skipped: Vec<SkippedJson>,
+    /// How a table of payments was understood, or one that was read by a map.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub table: Option<Understood>,
+    /// The command adds how many mails it read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub mails: Option<u64>,
+    /// The command adds its files, unless it was given a single one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub files: Vec<ImportedFileJson>,
+}
+
+impl ImportedJson {
+    /// Adds the answer for one more file.
+    pub fn add(&mut self, file: &str, more: Self) {
+        self.import = self.import.take().or(more.import);
+        if self.format.is_empty() {
+            self.format = more.format;
+        }
+        self.records += more.records;
+        self.new += more.new;
+        self.changed += more.changed;
+        self.unchanged += more.unchanged;
+        self.stay_removed += more.stay_removed;
+        self.brought.extend(more.brought);
+        self.held_back.extend(more.held_back);
+        self.held_back_more += more.held_back_more;
+        self.skipped.extend(more.skipped.into_iter().map(|one| SkippedJson { file: Some(file.to_owned()), ..one }));
+        self.mails = self.mails.into_iter().chain(more.mails).reduce(u64::saturating_add);
+    }
+}
+
+/// One of several files.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ImportedFileJson {
+    pub name: String,
+    /// `read`, `known` or `unknown`.
+    pub state: String,
+    pub records: u64,
+    /// How it was understood, if it is a table. It has the schema `Table`.
+    #[schema(value_type = Option<Object>)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub table: Option<Understood>,
+}
+
+/// A record that an import made or changed.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct BroughtJson {
+    pub record: String,
+    /// What a person would call it.
+    pub name: Option<String>,
+    /// `new` or `changed`.
+    pub state: String,
+}
+
+impl From<BroughtView> for BroughtJson {
+    fn from(brought: BroughtView) -> Self {
+        let state = if brought.is_new { "new" } else { "changed" }.to_owned();
+        Self { record: brought.record.to_string(), name: brought.name, state }
+    }
+}
+
+/// A field that would change for a peer who has it, or a record that is about somebody else than its row.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct HeldBackJson {
+    pub path: String,
+    pub peer: String,
+    /// Its value, `null` if it has none.
+    pub now: Value,
+    /// What it would be, `null` if it would be gone.
+    pub then: Value,
+    /// `path` is a record about `peer`, and the row is not. No `yes` changes it, and `skipped` says what to do.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub about_other: bool,
+}
+
+impl From<&AboutOtherView> for HeldBackJson {
+    fn from(other: &AboutOtherView) -> Self {
+        let (path, peer) = (other.record.to_string(), other.about.clone());
+        Self { path, peer, now: Value::Null, then: Value::Null, about_other: true }
+    }
+}
+
+impl From<&AboutOtherView> for SkippedJson {
+    fn from(other: &AboutOtherView) -> Self {
+        let (record, about) = (other.record.to_string(), other.about.clone());
+        Skipped { place: Position::RowOf(record.clone()), reason: Reason::AboutOther { record, about } }.into()
+    }
+}
+
+impl From<HeldBackView> for HeldBackJson {
+    fn from(held: HeldBackView) -> Self {
+        let value = |value: Option<Kept>| value.as_ref().map_or(Value::Null, json::to_json);
+        Self {
+            path: held.path.to_string(),
+            peer: held.peer,
+            now: value(held.now),
+            then: value(held.then),
+            about_other: false,
+        }
+    }
+}
+
+/// What an import brought.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ImportJson {
+    pub import: String,
+    pub at: String,
+    /// The names of its files.
+    pub files: Vec<String>,
+    pub new: u64,
+    pub changed: u64,
+    /// When it was taken back.
+    pub undone: Option<String>,
+}
+
+impl From<ImportView> for ImportJson {
+    fn from(import: ImportView) -> Self {
+        let name = |source: &String| source.strip_prefix("import:").unwrap_or_default().to_owned();
+        Self {
+            import: import.import.long(),
+            at: known_time(import.at),
+            files: import.sources.iter().map(name).filter(|name| !name.is_empty()).collect(),
+            new: import.new,
+            changed: import.changed,
+            undone: import.undone.and_then(time),
+        }
+    }
+}
+
+/// What `POST /v1/imports/{id}/undo` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct UndoRequest {
+    /// Also what others have.
+    #[serde(default)]
+    yes: bool,
+}
+
+/// What undoing an import did.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct UndoneJson {
+    #[serde(flatten)]
+    pub import: ImportJson,
+    /// Records that it had made.
+    pub removed: u64,
+    /// Records that are again what they were.
+    pub restored: u64,
+    /// Records that were changed since, and stay.
+    pub kept: u64,
+    pub held_back: Vec<HeldBackJson>,
+    pub held_back_more: u64,
+}
+
+/// Something that was left out.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct SkippedJson {
+    /// In English.
+    pub r#where: String,
+    /// In English.
+    pub why: String,
+    /// The key of this reason in the message catalogues.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub id: String,
+    /// The facts of both: texts and numbers.
+    #[schema(value_type = Object)]
+    #[serde(default, skip_serializing_if = "Map::is_empty")]
+    pub facts: Map<String, Value>,
+    /// The command adds the file, if there are several.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub file: Option<String>,
+}
+
+impl From<Skipped> for SkippedJson {
+    fn from(skipped: Skipped) -> Self {
+        let (place, why) = crate::messages::skipped(Lang::English, skipped.id(), &skipped.facts().into());
+        Self { r#where: place, why, id: skipped.id().into(), facts: facts(&skipped.facts()), file: None }
+    }
+}
+
+/// Reads a file into records. The body is the file as it is.
+#[utoipa::path(post, path = "/v1/import", request_body(content = Vec<u8>, content_type = "application/octet-stream"),
+    responses((status = 200, body = ImportedJson)),
+    params(
+        ("name" = Option<String>, Query, description = "The file's name: helps to tell what it is, and is kept as the source"),
+        ("from" = Option<String>, Query, description = "The company that sent the file: it is kept as the source, and may not write reserved kinds"),
+        ("format" = Option<String>, Query, description = "A word of `allod import --format`, such as `csv`; found out unless given"),
+        ("kind" = Option<String>, Query, description = "What the records are, where the format does not say"),
+        ("map" = Option<String>, Query, description = "TOML that says what the columns of a table are; kept for others of its shape"),
+        ("ask" = Option<bool>, Query, description = "Refuses a table of payments as if it were unsure, to show how it is understood"),
+        ("about" = Option<String>, Query, description = "The column that says whom each record is about, as `about` of `/v1/set` does"),
+        ("me" = Option<bool>, Query, description = "One card is the person's own: it goes to `contact/me`, where no other one goes"),
+        ("yes" = Option<bool>, Query, description = "Also changes what others have, which else is held back"),
+        ("import" = Option<String>, Query, description = "The whole id of an import that this file belongs to"),
+        ("dry_run" = Option<bool>, Query, description = "Says what would happen, and writes nothing")))]
+async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Reply<ImportedJson> {
+    let (name, from) = (parameters.one("name")?.unwrap_or_default(), parameters.one("from")?);
+    let name = from.as_ref().map(|company| format!("{company}/{name}")).unwrap_or(name);
+    let format = match parameters.one("format")? {
+        None => None,
+        Some(word) => Some(Format::parse(&word).ok_or_else(|| bad_parameter("format", "is none that can be read"))?),
+    };
+    let kind = parameters.one("kind")?.map(|text| read_kind(&text)).transpose()?;
+    let (has_mine, yes, dry_run) = (parameters.flag("me")?, parameters.flag("yes")?, parameters.flag("dry_run")?);
+    let import = parameters.one("import")?.map(whole_id).transpose()?;
+    let map = parameters.one("map")?.map(|text| TableMap::parse(&text)).transpose();
+    let map = map.map_err(|why| Failure::from(NodeRefusal::ImportBadMap { why }))?;
+    let about = parameters.one("about")?;
+
+    let wants_reserved = has_mine || kind.as_ref().is_some_and(allod_protocol::model::path::Kind::is_reserved);
+    let writing = Writing { name: name.clone(), import, dry_run, yes };
+    let (home, has_map) = (api.node().home().to_owned(), map.is_some());
+    let read = move || {
+        let (maps, map, about) = (TableMaps::load(&home), map.as_ref(), about.as_deref());
+        Ok(import::confined::read(
+            &file,
+            Hints { map, maps: Some(&maps), about, ..Hints::of(&name, format, kind.as_ref()) },
+        )?)
+    };
+    let Imported { format, mut records, mut skipped, notes, shape } = blocking(read).await?;
+    let table = match notes.table {
+        Some(table) if parameters.flag("ask")? => return Err(ImportError::Unsure(Box::new(table)).into()),
+        table => table,
+    };
+    // An export names its records itself, so a company could plant a rule or replace the person's own details with one.
+    if from.is_some() && (format == Format::Allod || records.iter().any(|item| item.record.kind.is_reserved())) {
+        return Err(NodeRefusal::ImportForeignExport {}.into());
+    }
+    if from.is_some() && !yes && would_leave(&api, &records).await? {
+        return Err(NodeRefusal::ImportWouldLeave {}.into());
+    }
+    if !wants_reserved {
+        skipped.extend(leave_out_reserved(&mut records));
+    }
+    skipped.extend(unknown::leave_out(&api, &mut records).await?);
+
+    let mine = match has_mine {
+        true => Some(records.remove(me::own_card(format, &records, &own_details(&api).await?)?)),
+        false => None,
+    };
+    let imported = writing.write(&api, format.as_str(), mine, records).await?;
+    if let (Some(table), Some(shape), false) = (&table, shape, dry_run) {
+        tables::remember(&api, shape, table, has_map, imported.import.clone()).await?;
+    }
+    let skipped = skipped.into_iter().map(SkippedJson::from).chain(imported.skipped).collect();
+    Ok(Json(ImportedJson { table, skipped, ..imported }))
+}
+
+/// Any file may be a stranger's export under another name, made to change a rule or the address to which a letter goes.
+fn leave_out_reserved(records: &mut Vec<ImportItem>) -> Vec<Skipped> {
+    let kinds: BTreeSet<String> = records
+        .extract_if(.., |item| item.record.kind.is_reserved())
+        .map(|item| item.record.kind.to_string())
+        .collect();
+    kinds
+        .into_iter()
+        .map(|kind| Skipped { place: Position::List(kind.clone()), reason: Reason::Reserved { kind } })
+        .collect()
+}
+
+/// The engine holds back changes of lent values, but it lets new values into a lent column, and changes behind a paused loan.
+pub async fn would_leave(api: &Api, records: &[ImportItem]) -> Result<bool, Failure> {
+    let kinds: BTreeSet<&str> = records.iter().map(|item| item.record.kind.as_str()).collect();
+    let loans = crate::features::peers::routes::loans(api, None).await?;
+    Ok(loans.iter().filter(|loan| loan.mode != Mode::Once).any(|loan| {
+        let mut lent = loan
+            .selectors
+            .iter()
+            .filter(|lent| kinds.contains(lent.kind().as_str()) && !loan.taken_back.contains(lent));
+        match loan.state {
+            GrantState::Active => lent.any(|lent| !matches!(lent, Selector::Field(_))),
+            GrantState::Suspended => lent.next().is_some(),
+            GrantState::Revoked | GrantState::Expired => false,
+        }
+    }))
+}
+
+pub fn whole_id(text: String) -> Result<ImportId, Failure> {
+    match ImportId::beginning(&text).and_then(|bytes| bytes.try_into().ok()) {
+        Some(bytes) => Ok(ImportId::from_bytes(bytes)),
+        None => Err(Failure::from(Refusal::NoSuchImport { id: text })),
+    }
+}
+
+/// How the records of one file are written.
+pub struct Writing {
+    pub name: String,
+    pub import: Option<ImportId>,
+    pub dry_run: bool,
+    /// Whether what others have may change.
+    pub yes: bool,
+}
+
+impl Writing {
+    pub async fn write(
+        self,
+        api: &Api,
+        format: &'static str,
+        mine: Option<ImportItem>,
+        records: Vec<ImportItem>,
+    ) -> Result<ImportedJson, Failure> {
+        let Self { name, import, dry_run, yes } = self;
+        let source = if name.is_empty() { SOURCE.to_owned() } else { format!("{SOURCE}:{name}") };
+        let found = records.len();
+        let records = if dry_run { newest(records) } else { in_store_order(api, newest(records)).await? };
+        let superseded = (found - records.len()) as u64;
+        let mut all = ImportedView { so_far: ImportSoFar::of(import), ..ImportedView::default() };
+        let mine = mine.into_iter().map(|item| (vec![item], true));
+        for (place, (items, is_me)) in mine.chain(pages(records).map(|items| (items, false))).enumerate() {
+            let consent = if yes { Consent::Given } else { Consent::Missing };
+            let so_far = std::mem::take(&mut all.so_far);
+            let command =
+                Command::Import(ImportPage { items, source: source.clone(), dry_run, consent, is_me, so_far });
+            let cut_short = |failure: Failure| match failure.id {
+                "disk-full" if place > 0 => NodeRefusal::ImportCutShort {}.into(),
+                _ => failure,
+            };
+            answered!(Answer::Imported(page) = api.ask(command).await.map_err(cut_short)?);
+            if !dry_run {
+                api.changed(page.brought.iter().map(|brought| brought.record.to_string())).await;
+            }
+            add(&mut all, page);
+        }
+        let _ = tokio::task::spawn_blocking(process::give_back_memory).await;
+        let (ImportCounts { records, new, changed, unchanged }, others) = (all.counts, all.about_others);
+        Ok(ImportedJson {
+            import: all.so_far.import.map(|import| import.long()),
+            format: format.to_owned(),
+            records: records + superseded,
+            new,
+            changed,
+            unchanged: unchanged + superseded,
+            stay_removed: all.stay_removed,
+            brought: all.brought.into_iter().map(BroughtJson::from).collect(),
+            held_back: all.held_back.into_iter().map(HeldBackJson::from).chain(others.iter().map(Into::into)).collect(),
+            held_back_more: all.held_back_more,
+            skipped: others.iter().map(SkippedJson::from).collect(),
+            ..ImportedJson::default()
+        })
+    }
+}
+
+fn add(all: &mut ImportedView, page: ImportedView) {
+    all.counts.records += page.counts.records;
+    all.counts.new += page.counts.new;
+    all.counts.changed += page.counts.changed;
+    all.counts.unchanged += page.counts.unchanged;
+    all.stay_removed += page.stay_removed;
+    all.brought.extend(page.brought.into_iter().take(BROUGHT_MAX - all.brought.len()));
+    hold_back(&mut all.held_back, &mut all.held_back_more, page.held_back, page.held_back_more);
+    all.about_others.extend(page.about_others);
+    all.so_far = page.so_far;
+}
+
+fn hold_back(all: &mut Vec<HeldBackView>, more: &mut u64, page: Vec<HeldBackView>, page_more: u64) {
+    let room = HELD_BACK_MAX - all.len();
+    *more += page_more + page.len().saturating_sub(room) as u64;
+    all.extend(page.into_iter().take(room));
+}
+
+/// What is known of our person; nothing at first.
+async fn own_details(api: &Api) -> Result<Vec<allod_protocol::step::command::FieldView>, Failure> {
+    match api.ask(Command::get(vec![path("contact/me")?], None)).await {
+        Ok(Answer::Fields(fields)) => Ok(fields),
+        Ok(_) => Ok(Vec::new()),
+        Err(failure) if failure.id == "no-record" => Ok(Vec::new()),
+        Err(failure) => Err(failure),
+    }
+}
+
+/// Two entries of one identifier and one customer are one record, and the last says how it is: a payment that was pending further up.
+fn newest(mut records: Vec<ImportItem>) -> Vec<ImportItem> {
+    let mut last = HashMap::new();
+    for (place, item) in records.iter().enumerate() {
+        if let Some(given) = &item.identity.given {
+            last.insert((item.record.kind.clone(), item.about.clone(), given.clone()), place);
+        }
+    }
+    let mut place = 0;
+    records.retain(|item| {
+        let given =
+            item.identity.given.as_ref().map(|given| (item.record.kind.clone(), item.about.clone(), given.clone()));
+        place += 1;
+        given.is_none_or(|given| last[&given] == place - 1)
+    });
+    records
+}
+
+/// What each import brought, newest first.
+#[utoipa::path(get, path = "/v1/imports", responses((status = 200, body = Items<ImportJson>)), params(Paged))]
+async fn imports(api: Api, parameters: Parameters) -> Reply<Items<ImportJson>> {
+    let page = parameters.page()?;
+    answered!(Answer::Imports(listing) = api.ask(Command::Imports { page }).await?);
+    Ok(Json(Items::of(listing)))
+}
+
+/// Takes an import back, except what was changed since. What others have is held back until the request says `yes`.
+#[utoipa::path(post, path = "/v1/imports/{id}/undo", request_body = UndoRequest, responses((status = 200, body = UndoneJson)))]
+async fn undo(api: Api, PathPart(id): PathPart, Body(request): Body<UndoRequest>) -> Reply<UndoneJson> {
+    let consent = if request.yes { Consent::Given } else { Consent::Missing };
+    Ok(undo_all(&api, id, consent).await.map(Json)?)
+}
+
+pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJson, Failure> {
+    let (mut removed, mut restored, mut kept) = (0, 0, 0);
+    let (mut held_back, mut held_back_more) = (Vec::new(), 0);
+    let (mut import, mut after) = (id, None);
+    loop {
+        let command = Command::UndoImport { import: import.clone(), consent, after };
+        answered!(Answer::Undone(page) = api.ask(command).await?);
+        removed += page.removed;
+        restored += page.restored;
+        kept += page.kept;
+        hold_back(&mut held_back, &mut held_back_more, page.held_back, page.held_back_more);
+        if page.next.is_none() {
+            tables::forget(api, page.import.import.long()).await?;
+            // The index is rebuilt, since any record may have changed.
+            *api.index().lock().await = None;
+            return Ok(UndoneJson {
+                import: page.import.into(),
+                removed,
+                restored,
+                kept,
+                held_back: held_back.into_iter().map(HeldBackJson::from).collect(),
+                held_back_more,
+            });
+        }
+        // A new import could make the short id ambiguous between two pages.
+        import = page.import.import.long();
+        after = page.next;
+    }
+}
+
+/// Sorts the records of a large file as the store keeps them. A small file keeps its order, in which its records are named afterwards.
+async fn in_store_order(api: &Api, records: Vec<ImportItem>) -> Result<Vec<ImportItem>, Failure> {
+    if records.len() <= IMPORT_WRITES_MAX {
+        return Ok(records);
+    }
+    let mut places = Vec::with_capacity(records.len());
+    for some in records.chunks(IMPORT_WRITES_MAX) {
+        let paths = some.iter().map(|item| item.record.clone()).collect();
+        places.extend(api.run(allod_protocol::operations::import::StoreOrder(paths)).await?.0);
+    }
+    let mut placed: Vec<_> = places.into_iter().zip(records).collect();
+    placed.sort_by_cached_key(|(place, _)| *place);
+    Ok(placed.into_iter().map(|(_, item)| item).collect())
+}
+
+/// Records in pages that each fit one step of the engine. A record that alone is larger goes alone.
+fn pages(records: Vec<ImportItem>) -> impl Iterator<Item = Vec<ImportItem>> {
+    let mut records = records.into_iter().peekable();
+    std::iter::from_fn(move || {
+        let mut page = Vec::new();
+        let (mut writes, mut size_bytes) = (0, 0);
+        while let Some(record) = records.next_if(|record| {
+            // Its row and what identifies it; of fields that change the former versions.
+            writes += record.fields.len().max(1 + record.identity.likely.len());
+            size_bytes += record_bytes(record);
+            page.is_empty() || (writes <= IMPORT_WRITES_MAX && size_bytes <= IMPORT_CHUNK_MAX_BYTES)
+        }) {
+            page.push(record);
+        }
+        (!page.is_empty()).then_some(page)
+    })
+}
+
+fn record_bytes(record: &ImportItem) -> usize {
+    let path = record.record.to_string().len();
+    path + record.fields.iter().map(|(name, value)| name.as_str().len() + value.encode().len()).sum::<usize>()
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_formats::import::Identity;
+    use allod_protocol::model::{path::FieldName, value::Value};
+
+    use super::*;
+
+    fn record(number: usize, fields: usize, value_bytes: usize) -> ImportItem {
+        let field = |field| (FieldName::parse(&format!("f{field}")).unwrap(), Value::text("x".repeat(value_bytes)));
+        ImportItem {
+            record: format!("contact/{number}").parse().unwrap(),
+            fields: (0..fields).map(field).collect(),
+            identity: Identity::default(),
+            about: None,
+        }
+    }
+
+    fn sizes(records: Vec<ImportItem>) -> Vec<usize> {
+        pages(records).map(|page| page.len()).collect()
+    }
+
+    #[test]
+    fn a_page_has_at_most_a_thousand_writes() {
+        assert_eq!(sizes((0..7).map(|number| record(number, 300, 1)).collect()), [3, 3, 1]);
+    }
+
+    #[test]
+    fn a_page_has_at_most_200_kib_unless_one_record_has_more() {
+        let records = [(1, 80), (1, 80), (1, 80), (2, 250), (1, 10)];
+        let records = records.iter().enumerate().map(|(number, (fields, kib))| record(number, *fields, kib * 1024));
+        assert_eq!(sizes(records.collect()), [2, 1, 1, 1]);
+    }
+
+    #[test]
+    fn no_records_are_no_page() {
+        assert!(sizes(Vec::new()).is_empty());
+    }
+}

@@ -1,0 +1,106 @@
+//! Which card of a file is our person's own, where they said that one is.
+
+use std::collections::BTreeSet;
+
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_formats::import::Format;
+use allod_protocol::{
+    model::{path::FieldName, value::Value},
+    step::command::{FieldView, ImportItem},
+};
+
+/// What says most about who somebody is, best first: a card that has the best in common with `contact/me` is meant.
+const TELLING: [&[&str]; 3] = [&["uid"], &["email", "phone", "birthday"], &["name"]];
+/// Names in a refusal. Count.
+const NAMED_MAX: usize = 5;
+
+/// The place of the person's card: the only one, their own in an export of theirs, or the one that has something in common with what is
+/// known of them.
+///
+/// # Errors
+/// [`NodeRefusal::NoOwnCard`] or [`NodeRefusal::SeveralOwnCards`].
+pub(super) fn own_card(format: Format, records: &[ImportItem], known: &[FieldView]) -> Result<usize, Failure> {
+    let is_own = |item: &ImportItem| (item.record.kind.as_str(), item.record.id.as_str()) == ("contact", "me");
+    if let Some(place) = records.iter().position(is_own).filter(|_| format == Format::Allod) {
+        return Ok(place);
+    }
+    let cards = || records.iter().enumerate().filter(|(_, item)| item.record.kind.as_str() == "contact");
+    let all: Vec<usize> = cards().map(|(place, _)| place).collect();
+    if let [only] = all[..] {
+        return Ok(only);
+    }
+    for things in TELLING {
+        let mine: Vec<&Value> = known
+            .iter()
+            .filter(|view| view.path.rsplit('/').next().is_some_and(|name| is_one_of(name, things)))
+            .map(|view| &view.value)
+            .collect();
+        let has_mine = |(_, item): &(usize, &ImportItem)| {
+            let said = |(name, value): &(FieldName, Value)| is_one_of(name.as_str(), things) && mine.contains(&value);
+            item.fields.iter().any(said)
+        };
+        let fitting: Vec<usize> = cards().filter(has_mine).map(|(place, _)| place).collect();
+        match fitting[..] {
+            [] => {}
+            [one] => return Ok(one),
+            _ => return Err(NodeRefusal::SeveralOwnCards { fits: names(records, &fitting) }.into()),
+        }
+    }
+    Err(NodeRefusal::NoOwnCard { cards: all.len() as u64 }.into())
+}
+
+/// `phone` and `phone_2` are a phone; `phone.property` is not.
+fn is_one_of(name: &str, things: &[&str]) -> bool {
+    let base = name.trim_end_matches(|letter: char| letter.is_ascii_digit()).trim_end_matches('_');
+    things.contains(&base)
+}
+
+fn names(records: &[ImportItem], places: &[usize]) -> String {
+    let ids: BTreeSet<String> = places.iter().map(|place| records[*place].record.id.to_string()).collect();
+    let mut names: Vec<String> = ids.into_iter().take(NAMED_MAX).collect();
+    if places.len() > NAMED_MAX {
+        names.push("…".to_owned());
+    }
+    names.join(", ")
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_protocol::model::time::Timestamp;
+
+    use super::*;
+
+    fn card(id: &str, fields: &[(&str, &str)]) -> ImportItem {
+        let fields = fields.iter().map(|(name, text)| (FieldName::parse(name).unwrap(), Value::text(*text)));
+        ImportItem::new(format!("contact/{id}").parse().unwrap(), fields.collect())
+    }
+
+    fn known(name: &str, text: &str) -> FieldView {
+        FieldView {
+            about: None,
+            path: format!("contact/me/{name}"),
+            value: Value::text(text),
+            version: 1,
+            at: Timestamp::default(),
+            source: "typed".to_owned(),
+            peer: None,
+            grant: None,
+            selector: None,
+        }
+    }
+
+    #[test]
+    fn the_only_card_is_meant_and_of_many_the_one_that_fits() {
+        let ana = card("ana", &[("name", "Ana"), ("phone", "1"), ("phone_2", "2")]);
+        let other = card("ana-2", &[("name", "Ana"), ("phone", "3")]);
+        let row = ImportItem::new("transaction/1".parse().unwrap(), Vec::new());
+        assert_eq!(own_card(Format::VCard, &[row, ana.clone()], &[]).unwrap(), 1);
+        let both = [other, ana];
+        assert_eq!(own_card(Format::VCard, &both, &[known("name", "Ana"), known("phone", "2")]).unwrap(), 1);
+        let failure = own_card(Format::VCard, &both, &[known("name", "Ana")]).unwrap_err();
+        assert_eq!(failure.id, "node-several-own-cards");
+        let export = [both[0].clone(), card("me", &[("name", "Ana")])];
+        assert_eq!(own_card(Format::Allod, &export, &[]).unwrap(), 1);
+        assert_eq!(own_card(Format::VCard, &both, &[known("name", "Bo")]).unwrap_err().id, "node-no-own-card");
+    }
+}

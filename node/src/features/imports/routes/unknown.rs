@@ -1,0 +1,42 @@
+//! Rows about somebody whom this company's node does not know: they are left out and named, and all others come in. Once that customer is
+//! paired, the same file again brings what was left out.
+
+use std::collections::BTreeMap;
+
+use allod_core::failure::Failure;
+use allod_formats::import::{Position, Reason, Skipped};
+use allod_protocol::{model::refusal::Refusal, peer::about::Unusable, step::command::ImportItem};
+
+use crate::api::Api;
+
+/// Words that the engine resolves in one step, which must stay short. Count.
+const WORDS_PER_STEP: usize = 1_000;
+
+/// Leaves them out of `records`. Returns one reason for each unknown name.
+///
+/// # Errors
+/// On a person's node, if the file says of any record whom it is about.
+pub(super) async fn leave_out(api: &Api, records: &mut Vec<ImportItem>) -> Result<Vec<Skipped>, Failure> {
+    let mut counts: BTreeMap<String, u64> = BTreeMap::new();
+    for name in records.iter().filter_map(|record| record.about.clone()) {
+        *counts.entry(name).or_default() += 1;
+    }
+    if counts.is_empty() {
+        return Ok(Vec::new());
+    }
+    let mut skipped = Vec::new();
+    let words: Vec<String> = counts.keys().cloned().collect();
+    for some in words.chunks(WORDS_PER_STEP) {
+        for (name, why) in api.run(Unusable(some.to_vec())).await?.0 {
+            let records = counts.remove(&name).unwrap_or_default();
+            let reason = match why {
+                Refusal::AboutNotChosen { id, .. } => Reason::NotChosen { records, id },
+                Refusal::AboutSeveral { fits, .. } => Reason::SeveralPeers { records, fits },
+                _ => Reason::NoPeer { records },
+            };
+            skipped.push(Skipped { place: Position::About { name }, reason });
+        }
+    }
+    records.retain(|record| record.about.as_ref().is_none_or(|name| counts.contains_key(name)));
+    Ok(skipped)
+}

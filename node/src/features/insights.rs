@@ -1,0 +1,19 @@
+//! Finding and adding up: `search`, `query`, and what was spent and used.
+
+mod chart;
+pub mod commands;
+mod figures;
+pub mod news;
+pub mod page;
+pub mod routes;
+
+use self::routes::{ContractJson, SumJson};
+use super::records::search::FoundJson;
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Search(commands::SearchArgs) => commands::search, Notes::items::<FoundJson>().example("allod search lyon");
+    Query(commands::QueryArgs) => commands::query,
+        Notes::keys(r#"{"items":[{COLUMN:VALUE}],"next"?}"#).example("allod query 'SELECT name, city FROM contact'");
+    Insights(commands::InsightsArgs) => commands::insights, Notes::items::<SumJson>().or::<ContractJson>("renews, items:");
+}

@@ -1,0 +1,184 @@
+//! Sums as people read them, on the page and in the terminal alike.
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use allod_core::finance::days_between;
+use jiff::{Span, civil::Date};
+use rust_decimal::{Decimal, RoundingStrategy::MidpointAwayFromZero, prelude::ToPrimitive};
+
+use super::routes::{ContractJson, MeterJson, SumJson};
+use crate::{
+    messages::{Lang, plain},
+    page::Speech,
+};
+
+pub fn number(text: &str) -> Decimal {
+    text.parse().unwrap_or_default()
+}
+
+pub fn day(text: &str) -> Date {
+    text.parse().unwrap_or_default()
+}
+
+pub fn months_before(day: Date, months: i64) -> Date {
+    day.saturating_sub(Span::new().months(months))
+}
+
+/// How many of `steps` a part takes of a whole.
+pub fn share(part: Decimal, whole: Decimal, steps: usize) -> usize {
+    (part * Decimal::from(steps)).checked_div(whole).and_then(|share| share.round().to_usize()).unwrap_or(0)
+}
+
+/// `€1,234.50` or `1 234,50 €`.
+pub fn money(speech: &Speech, amount: Decimal, currency: &str) -> String {
+    let places = amount.normalize().scale().max(if currency == "JPY" { 0 } else { 2 }) as usize;
+    let minus = if amount < Decimal::ZERO { "\u{2212}" } else { "" };
+    let digits = speech.amount(&format!("{:.places$}", amount.abs()));
+    let sign = [("EUR", "€"), ("GBP", "£"), ("USD", "$")].into_iter().find(|(code, _)| *code == currency);
+    match sign {
+        Some((_, sign)) if speech.lang() == Lang::English => format!("{minus}{sign}{digits}"),
+        _ => format!("{minus}{digits}\u{a0}{}", plain(sign.map_or(currency, |(_, sign)| sign))).trim_end().to_owned(),
+    }
+}
+
+/// `212 kWh`, or `7.4 kWh` for a small amount.
+pub fn measure(speech: &Speech, amount: Decimal, unit: &str) -> String {
+    let rounded = amount.round_dp_with_strategy((amount.abs() < Decimal::ONE_HUNDRED).into(), MidpointAwayFromZero);
+    let unit = if unit == "steps" { speech.text("insights-unit-steps", []) } else { plain(unit) };
+    format!("{}\u{a0}{unit}", speech.amount(&rounded.normalize().to_string())).trim_end().to_owned()
+}
+
+/// The name of a category, or of what a meter counts.
+pub fn group_name(speech: &Speech, group: &str) -> String {
+    let id = format!("insights-group-{}", group.replace('_', "-"));
+    if speech.has(&id) { speech.text(&id, []) } else { plain(group) }
+}
+
+/// A month's name from one of the catalogue's lists.
+pub fn month_name(speech: &Speech, list: &str, day: Date) -> String {
+    speech.text(list, []).split('|').nth(usize::from(day.month().unsigned_abs()) - 1).unwrap_or_default().to_owned()
+}
+
+/// `December 2026`.
+pub fn month(speech: &Speech, day: Date) -> String {
+    format!("{} {}", month_name(speech, "page-months", day), day.year())
+}
+
+/// Sums that may be added up and drawn in one chart.
+pub struct Series<'s> {
+    pub unit: &'s str,
+    /// Empty where it has several.
+    pub group: &'s str,
+    /// Oldest first, and never none.
+    pub sums: Vec<&'s SumJson>,
+}
+
+impl<'s> Series<'s> {
+    /// One for each unit, the most used first.
+    pub fn by_unit(sums: &'s [SumJson]) -> Vec<Self> {
+        Self::split(sums, |_| "")
+    }
+
+    /// One for each unit and group.
+    pub fn by_group(sums: &'s [SumJson]) -> Vec<Self> {
+        Self::split(sums, |sum| &sum.group)
+    }
+
+    fn split(sums: &'s [SumJson], group: fn(&SumJson) -> &str) -> Vec<Self> {
+        let mut parts: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for sum in sums {
+            parts.entry((sum.unit.as_str(), group(sum))).or_default().push(sum);
+        }
+        let mut all: Vec<Self> = parts.into_iter().map(|((unit, group), sums)| Self { unit, group, sums }).collect();
+        all.sort_by_key(|series| Reverse(series.count()));
+        all
+    }
+
+    pub fn count(&self) -> u64 {
+        self.sums.iter().map(|sum| sum.count).sum()
+    }
+
+    pub fn total(&self) -> Decimal {
+        self.sums.iter().map(|sum| number(&sum.value)).sum()
+    }
+
+    /// The first day of the last period.
+    pub fn last(&self) -> Date {
+        self.sums.last().map(|sum| day(&sum.from)).unwrap_or_default()
+    }
+
+    /// The total of each period, by its first day.
+    pub fn periods(&self) -> BTreeMap<Date, Decimal> {
+        let mut periods = BTreeMap::new();
+        for sum in &self.sums {
+            *periods.entry(day(&sum.from)).or_default() += number(&sum.value);
+        }
+        periods
+    }
+
+    /// The total of each group from a day on, the largest first.
+    pub fn groups(&self, since: Date) -> Vec<(&'s str, Decimal)> {
+        let mut groups: BTreeMap<&str, Decimal> = BTreeMap::new();
+        for sum in self.sums.iter().filter(|sum| day(&sum.from) >= since) {
+            *groups.entry(&sum.group).or_default() += number(&sum.value);
+        }
+        let mut groups: Vec<_> = groups.into_iter().collect();
+        groups.sort_by_key(|(_, total)| Reverse(*total));
+        groups
+    }
+}
+
+impl ContractJson {
+    /// What an amount at this contract's rhythm comes to in a year.
+    pub fn yearly(&self, amount: &str) -> Decimal {
+        number(amount) * Decimal::from(12 / self.months.max(1))
+    }
+
+    /// `€26.99 a month`.
+    pub fn price(&self, speech: &Speech) -> String {
+        let amount = money(speech, number(&self.value), &self.unit);
+        speech.text("insights-price", [("amount", amount.into()), ("months", u64::from(self.months).into())])
+    }
+
+    /// Whether it binds for a quarter or longer, and renews within so many days.
+    pub fn renews_within(&self, speech: &Speech, days: i64) -> bool {
+        self.months >= 3 && (0..=days).contains(&days_between(speech.day_ahead(0), day(&self.to)))
+    }
+
+    pub fn rose_within(&self, speech: &Speech, days: i64) -> bool {
+        self.since.as_ref().is_some_and(|since| day(since) >= speech.day_ahead(-days))
+    }
+}
+
+impl MeterJson {
+    /// "You used 8% less electricity than in 2025", and the figures behind it. None without a year to compare with.
+    pub fn comparison(&self, speech: &Speech) -> Option<(String, String)> {
+        let (value, before, year) = (number(&self.value), number(&self.before), day(&self.last).year());
+        if before <= Decimal::ZERO {
+            return None;
+        }
+        let title = [
+            ("group", self.group.clone().into()),
+            ("what", group_name(speech, &self.group).into()),
+            ("percent", share((value - before).abs(), before, 100).into()),
+            ("way", if value < before { "less" } else { "more" }.into()),
+            ("year", (year - 1).to_string().into()),
+        ];
+        let line = [
+            ("amount", measure(speech, value, &self.unit).into()),
+            ("before", measure(speech, before, &self.unit).into()),
+            ("year", year.to_string().into()),
+            ("days", self.days.into()),
+        ];
+        Some((speech.text("insights-against", title), speech.text("insights-against-line", line)))
+    }
+}
+
+/// "You used 212 kWh of electricity in December 2026".
+pub fn used(speech: &Speech, group: &str, amount: String, day: jiff::civil::Date) -> String {
+    let (what, month) = (group_name(speech, group), month(speech, day));
+    speech.text(
+        "insights-used",
+        [("group", group.into()), ("what", what.into()), ("amount", amount.into()), ("month", month.into())],
+    )
+}

@@ -1,0 +1,11 @@
+//! The signed history shared with each peer.
+
+pub mod commands;
+pub mod routes;
+
+use self::routes::{EntryJson, VerifiedJson};
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Log(commands::LogArgs) => commands::log, Notes::items::<EntryJson>().or::<VerifiedJson>("--verify");
+}

@@ -1,0 +1,128 @@
+//! `log`: all that passed between this node and its peers, newest last; values never shown.
+//!
+//! `--follow` reads again from the last page whenever the node reports an event, and shows what was not shown: an entry's log and
+//! sequence decide, so that nothing stands twice. What arrives late and is dated before the last page is not among it. `--verify` has the
+//! node check chains and signatures.
+
+use std::collections::HashSet;
+
+use allod_formats::time_text::Meaning;
+use allod_protocol::model::refusal::Code;
+use clap::Args;
+use serde_json::Value;
+
+use super::routes::{EntryJson, LineJson, VerifiedJson};
+use crate::{
+    api::Items,
+    cli::{Done, Ending, Page, Pages, Row, Screen, Session, answers, forms},
+    client::Url,
+    messages::{Facts, Lang},
+};
+
+#[derive(Args, Debug)]
+pub struct LogArgs {
+    pub peer: Option<String>,
+    #[arg(long, value_name = "TIME")]
+    pub since: Option<String>,
+    #[arg(long, conflicts_with = "verify")]
+    pub follow: bool,
+    #[arg(long)]
+    pub verify: bool,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn log(session: &Session, args: LogArgs) -> Done {
+    if args.verify {
+        return verify(session, args.peer.as_deref()).await;
+    }
+    let since = forms::time(session, "--since", args.since.as_deref(), Meaning::Since)?;
+    let url = Url::new("/v1/log").with_some("peer", args.peer.as_deref()).with_some("since", since.as_deref());
+    if args.follow {
+        return follow(session, &url, &args.page).await;
+    }
+    Pages::new(session, url, &args.page).show(row, "no-entries").await
+}
+
+/// This entry is written at each start and means nothing to a person, so it is hidden.
+const UNSAID: &str = "log-mailbox";
+
+pub fn row(screen: &Screen, entry: &EntryJson) -> Row {
+    if entry.summary_of.id == UNSAID {
+        return Default::default();
+    }
+    vec![
+        ("column-at", screen.time(&entry.at)),
+        ("column-peer", forms::text(&entry.peer)),
+        ("column-way", screen.term("way", &entry.direction)),
+        ("column-what", summary(screen, entry)),
+        ("column-seq", entry.seq.to_string()),
+    ]
+}
+
+/// What an entry did, in a few words. The node's own English summary serves where the catalogue has none.
+fn summary(screen: &Screen, entry: &EntryJson) -> String {
+    let sent = forms::short(&entry.summary);
+    if screen.lang() == Lang::English && !sent.is_empty() {
+        return sent;
+    }
+    line(screen, &entry.summary_of).unwrap_or(if sent.is_empty() { forms::text(&entry.kind) } else { sent })
+}
+
+fn line(screen: &Screen, line: &LineJson) -> Option<String> {
+    screen.has(&line.id).then(|| screen.text(&line.id, &Facts::of_json(&line.facts.clone().into())))
+}
+
+async fn follow(session: &Session, url: &Url, page: &Page) -> Done {
+    let screen = &session.screen;
+    // Before the first page, so that nothing falls between the two.
+    let mut events = session.client.watch(None).await.map_err(|error| session.explain(error))?;
+    let mut cursor = page.after.clone();
+    let mut shown: HashSet<(String, u64)> = HashSet::new();
+    loop {
+        loop {
+            let answer: Items<Value> =
+                session.fetch(&url.clone().with("limit", "500").with_some("after", cursor.as_deref())).await?;
+            for json in &answer.items {
+                let entry: EntryJson = answers::read(json)?;
+                // The highest sequence would not do: entries are sorted by time, and a clock may have been set back.
+                if shown.insert((forms::text(&entry.log), entry.seq)) {
+                    if screen.is_json() { screen.json(json)? } else { show_line(screen, &entry)? }
+                }
+            }
+            screen.still_read()?;
+            match answer.next.as_deref() {
+                Some(next) if Some(next) != cursor.as_deref() => cursor = Some(next.to_owned()),
+                _ => break,
+            }
+        }
+        let event = events.next().await.map_err(|error| session.explain(error))?;
+        if event.is_none() {
+            return Err(Ending::failed(Code::NotRunning, "cli-node-stopped", Facts::none()));
+        }
+        events.forget_ready();
+    }
+}
+
+fn show_line(screen: &Screen, entry: &EntryJson) -> Done {
+    let cells: Vec<String> = row(screen, entry).into_iter().map(|(_, cell)| cell).collect();
+    if cells.is_empty() { Ok(()) } else { screen.print(&cells.join("  ")) }
+}
+
+async fn verify(session: &Session, peer: Option<&str>) -> Done {
+    let screen = &session.screen;
+    let json = session.get(&Url::new("/v1/verify").with_some("peer", peer)).await?;
+    let answer: VerifiedJson = answers::read(&json)?;
+    let whole = answer.ok;
+    if screen.is_json() {
+        screen.json(&json)?;
+    } else if whole {
+        screen.say("verify-ok", &Facts::none().number("count", answer.entries))?;
+    } else {
+        for (place, gap) in answer.gaps.iter().enumerate() {
+            let known = answer.gaps_of.get(place).and_then(|gap| line(screen, gap));
+            screen.print(&known.unwrap_or_else(|| forms::short(gap)))?;
+        }
+    }
+    if whole { Ok(()) } else { Err(Ending::failed(Code::Damaged, "cli-log-not-whole", Facts::none())) }
+}

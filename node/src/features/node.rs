@@ -1,0 +1,26 @@
+//! The node itself: creating, running, locking and checking it.
+
+pub mod commands;
+mod open;
+pub mod routes;
+
+use self::routes::{DoctorJson, OpenedJson, StatusJson, StoppedJson, VaultJson};
+use crate::cli::{Session, arguments, arguments::NoArgs, error::Done, notes::Notes, service};
+
+super::commands! {
+    Init(commands::InitArgs) => commands::init, Notes::keys(r#"{"node","name","phrase":[24 words],"home"}"#);
+    Open(arguments::Open) => open::open, Notes::json::<OpenedJson>();
+    Run(commands::RunArgs) => started_apart, Notes::keys(r#"{"ready":true,"listen":[…],"announce"?:[…],"socket"}"#);
+    Status(NoArgs) => commands::status, Notes::json::<StatusJson>().reminding();
+    Stop(NoArgs) => commands::stop, Notes::json::<StoppedJson>();
+    Lock(NoArgs) => commands::lock, Notes::json::<VaultJson>();
+    Unlock(commands::UnlockArgs) => commands::unlock, Notes::json::<VaultJson>().reminding();
+    Service(arguments::Service) => service::service,
+        Notes::keys(r#"{"installed","running","file"}"#).example("allod service status");
+    Demo(commands::DemoArgs) => started_apart, Notes::default();
+    Doctor(commands::DoctorArgs) => commands::doctor, Notes::json::<DoctorJson>();
+}
+
+async fn started_apart<A>(_: &Session, _: A) -> Done {
+    unreachable!("`program::start` runs these verbs itself, since they need threads of their own")
+}

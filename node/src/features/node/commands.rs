@@ -1,0 +1,282 @@
+//! `init`, `run`, `status`, `stop`, `lock`, `unlock`, `doctor`: the node itself.
+
+use std::path::PathBuf;
+
+use allod_core::{config, daemon, daemon::InitOptions};
+use allod_formats::time_text;
+use allod_protocol::{model::refusal::Code, step::command::NodeKind};
+use clap::{Args, ValueEnum};
+use serde_json::json;
+
+use super::routes::{CheckJson, DoctorJson, StatusJson};
+use crate::{
+    cli::{
+        Done, Ending, Screen, Session, answers,
+        arguments::NoArgs,
+        asking,
+        asking::{Source, passphrase_question},
+        forms,
+    },
+    client::{ClientError, Url},
+    features::peers::shown,
+    messages::Facts,
+};
+
+/// Peers shown under `status`; `peers` shows all.
+const PEERS_SHOWN: usize = 20;
+
+#[derive(Args, Debug)]
+pub struct InitArgs {
+    #[arg(long, value_name = "NAME")]
+    pub name: Option<String>,
+    #[arg(long, value_name = "KIND", default_value = "person")]
+    pub kind: Kind,
+    #[arg(long, value_name = "FILE")]
+    pub passphrase_file: Option<PathBuf>,
+    #[arg(long, conflicts_with = "passphrase_file")]
+    pub no_passphrase: bool,
+}
+
+#[derive(ValueEnum, Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    Person,
+    Vendor,
+}
+
+pub async fn init(session: &Session, args: InitArgs) -> Done {
+    let screen = &session.screen;
+    let home = session.home.display().to_string();
+    // Before anyone is asked for a passphrase.
+    daemon::init::confirm_free(&session.home)?;
+    let kind = if args.kind == Kind::Vendor { NodeKind::Vendor } else { NodeKind::Person };
+    let name = match args.name {
+        Some(name) => name,
+        None => own_name(screen, kind).await?,
+    };
+    let passphrase = if args.no_passphrase {
+        None
+    } else {
+        let source = Source::find_new(args.passphrase_file.as_deref(), "--passphrase-file")?;
+        Some(source.read_new(screen).await?)
+    };
+    let options = InitOptions { home: session.home.clone(), name, kind, passphrase };
+    daemon::init(options, |made| {
+        // If the phrase can't be printed, no home is made.
+        let unseen = || Ending::failed(Code::Failed, "cli-phrase-unseen", Facts::none().text("home", &home));
+        show_new(screen, made, args.kind, &home, if args.no_passphrase { "init-phrase-alone" } else { "init-phrase" })
+            .and_then(|()| screen.still_read())
+            .map_err(|_| unseen())
+    })
+}
+
+/// What others will see: asked for, or else the user's name on this machine.
+async fn own_name(screen: &Screen, kind: NodeKind) -> Done<String> {
+    if !asking::has_terminal() {
+        let user = std::env::var("USER").ok().filter(|user| !user.is_empty());
+        return user.ok_or_else(|| Ending::usage("cli-no-own-name", Facts::none()));
+    }
+    let question = screen.text("init-ask-name", &Facts::none().text("kind", kind.as_str()));
+    loop {
+        let typed = asking::line(question.clone()).await?;
+        if let Some(name) = config::own_name(&typed) {
+            return Ok(name);
+        }
+        screen.note(&screen.word("init-ask-name-again"));
+    }
+}
+
+fn show_new(screen: &Screen, made: &daemon::Initialised, kind: Kind, home: &str, about_words: &str) -> Done {
+    let words: Vec<&str> = made.phrase.split_whitespace().collect();
+    if screen.is_json() {
+        return screen.json(&json!({ "node": made.node, "name": made.name, "phrase": words, "home": home }));
+    }
+    screen.say("init-done", &Facts::none().text("name", &made.name).text("home", home))?;
+    screen.print("")?;
+    screen.say(about_words, &Facts::none())?;
+    for (row, four) in words.chunks(4).enumerate() {
+        let numbered: Vec<String> =
+            four.iter().enumerate().map(|(place, word)| format!("{:>2} {word:<10}", row * 4 + place + 1)).collect();
+        screen.print(numbered.join(" ").trim_end())?;
+    }
+    screen.print("")?;
+    screen.say(if kind == Kind::Vendor { "init-next-vendor" } else { "init-next" }, &Facts::none())
+}
+
+#[derive(Args, Debug)]
+pub struct RunArgs {
+    #[arg(long, value_name = "MULTIADDR")]
+    pub listen: Vec<String>,
+    #[arg(long, value_name = "MULTIADDR")]
+    pub announce: Vec<String>,
+    #[arg(long, value_name = "FILE")]
+    pub passphrase_file: Option<PathBuf>,
+    #[arg(long, conflicts_with = "passphrase_file")]
+    pub locked: bool,
+    /// What `open` starts where there is no home yet.
+    #[arg(long, hide = true)]
+    pub first_visit: bool,
+}
+
+pub fn older_than(peers: &[String]) -> Facts {
+    Facts::none().text("peers", peers.join(", "))
+}
+
+#[derive(Args, Debug)]
+pub struct DemoArgs {
+    #[arg(long)]
+    pub keep: bool,
+}
+
+pub async fn status(session: &Session, _: NoArgs) -> Done {
+    let screen = &session.screen;
+    let status = session.get(&Url::new("/v1/status")).await?;
+    let Some(status) = screen.json_or::<StatusJson>(&status)? else { return Ok(()) };
+    let up = std::time::Duration::from_secs(status.uptime_s);
+    let facts = Facts::none()
+        .text("name", &status.name)
+        .text("version", &status.version)
+        .text("up", time_text::show_duration(up, screen.lang()));
+    screen.say("status-up", &facts)?;
+    if status.vault == "sealed" {
+        screen.say("status-sealed", &Facts::none())?;
+    }
+    let older_than: Vec<String> = status.older_than.iter().map(forms::text).collect();
+    if !older_than.is_empty() {
+        forms::say_with_try(screen, "doctor-peers-older", &self::older_than(&older_than))?;
+    }
+    let problem = shown::last_problem(screen, status.last_problem.as_ref());
+    if !problem.is_empty() {
+        screen.say("status-problem", &Facts::none().text("problem", problem))?;
+    }
+    // A locked node cannot count, and those lines stay empty.
+    let counted = |id, numbers: &[(&'static str, Option<u64>)]| {
+        let facts =
+            numbers.iter().try_fold(Facts::none(), |facts, (name, number)| Some(facts.number(*name, (*number)?)));
+        facts.map(|facts| screen.text(id, &facts)).unwrap_or_default()
+    };
+    let size = |bytes: u64| counted("status-store-value", &[("kib", Some(bytes.div_ceil(1024)))]);
+    let (given, held) = status.grants.map(|grants| (grants.given, grants.held)).unzip();
+    let (paired, online) = status.peers.map(|peers| (peers.paired, peers.online)).unzip();
+    screen.properties(&[
+        ("column-addresses", forms::texts(&status.listen)),
+        ("status-announced", forms::texts(&status.announce)),
+        ("status-records", counted("status-records-value", &[("records", status.records), ("fields", status.fields)])),
+        ("status-grants", counted("status-grants-value", &[("given", given), ("held", held)])),
+        ("status-peers", counted("status-peers-value", &[("paired", paired), ("online", online)])),
+        ("status-due", counted("status-due-value", &[("due", status.due)])),
+        ("status-store", size(status.store.bytes)),
+        ("status-memory", size(status.rss_bytes)),
+        ("status-index", status.index_bytes.map(size).unwrap_or_default()),
+    ])?;
+    if paired.is_some_and(|paired| paired > 0) {
+        let peers = match session.client.get(&Url::new("/v1/peers")).await {
+            Err(error) if crate::features::agents::commands::wants_passphrase(&error) => {
+                return screen.say("agent-status", &Facts::none());
+            }
+            other => other.map_err(|error| session.explain(error))?,
+        };
+        let peers = answers::items(&peers)?;
+        screen.print("")?;
+        screen.table(screen.tabulate(&peers[..peers.len().min(PEERS_SHOWN)], crate::features::peers::commands::row))?;
+    }
+    Ok(())
+}
+
+pub async fn stop(session: &Session, _: NoArgs) -> Done {
+    session.order(&Url::new("/v1/stop"), json!({}), "stop-done", &Facts::none()).await
+}
+
+pub async fn lock(session: &Session, _: NoArgs) -> Done {
+    session.order(&Url::new("/v1/lock"), json!({}), "lock-done", &Facts::none()).await
+}
+
+#[derive(Args, Debug)]
+pub struct UnlockArgs {
+    #[arg(long, value_name = "FILE")]
+    pub passphrase_file: Option<PathBuf>,
+    #[arg(long, conflicts_with = "passphrase_file")]
+    pub from_phrase: bool,
+}
+
+pub async fn unlock(session: &Session, args: UnlockArgs) -> Done {
+    let url = Url::new("/v1/unlock");
+    if args.from_phrase {
+        let phrase = asking::phrase(session, None).await?;
+        return session.order(&url, json!({ "phrase": phrase.trim() }), "unlock-done", &Facts::none()).await;
+    }
+    // A home without a passphrase needs none: the node knows.
+    if args.passphrase_file.is_none() {
+        match session.client.post(&url, json!({})).await {
+            Err(ClientError::Answered(error)) if error["code"] == "locked" => {}
+            outcome => {
+                let answer = outcome.map_err(|error| session.explain(error))?;
+                return session.screen.json_or_say(&answer, "unlock-done", &Facts::none());
+            }
+        }
+    }
+    let source = Source::find(args.passphrase_file.as_deref())?;
+    let passphrase = source.read(&session.screen, passphrase_question(session)).await?;
+    let client = session.client.having_read_a_file(matches!(source, Source::File(_)));
+    let answer = client.post(&url, json!({ "passphrase": passphrase.as_str() })).await;
+    session.screen.json_or_say(&answer.map_err(|error| session.explain(error))?, "unlock-done", &Facts::none())
+}
+
+#[derive(Args, Debug)]
+pub struct DoctorArgs {
+    #[arg(long)]
+    pub strict: bool,
+}
+
+pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
+    let screen = &session.screen;
+    let answer = match session.client.get(&Url::new("/v1/doctor")).await {
+        Err(ClientError::NotRunning) if session.has_home() => super::routes::examine_offline(&session.home),
+        other => other.map_err(|error| session.explain(error))?,
+    };
+    let checks = &answers::read::<DoctorJson>(&answer)?.checks;
+    if screen.is_json() {
+        screen.json(&answer)?;
+    } else {
+        for check in checks {
+            say_check(screen, check)?;
+        }
+    }
+    let failed: Vec<&CheckJson> = checks.iter().filter(|check| !check.ok).collect();
+    // A failed check fails the command only with `--strict`, or if data is damaged.
+    let code = match failed.iter().any(|check| is_damage(check)) {
+        true => Code::Damaged,
+        false if args.strict && !failed.is_empty() => Code::Failed,
+        false => return Ok(()),
+    };
+    Err(Ending::failed(code, "cli-doctor-found", Facts::none().number("count", failed.len() as u64)))
+}
+
+/// Whether a check found data that is not as it was written.
+fn is_damage(check: &CheckJson) -> bool {
+    const DAMAGE: [&str; 7] = [
+        "doctor-store-damaged",
+        "doctor-vault-bad",
+        "doctor-logs-gaps",
+        "doctor-peers-frozen",
+        "doctor-peers-older",
+        "doubt-contested",
+        "doubt-we-are-replaced",
+    ];
+    DAMAGE.contains(&check.id.as_str())
+}
+
+/// The check's name, whether it holds, what was found, and what to do.
+fn say_check(screen: &Screen, check: &CheckJson) -> Done {
+    let holds = check.ok;
+    let localised = Some(&check.id).filter(|id| screen.has(id));
+    let (detail, attempt) = match localised {
+        Some(id) => screen.two_lines(id, &Facts::of_json(&check.facts.clone().into())),
+        None => (forms::text(&check.detail), forms::text(&check.r#try)),
+    };
+    let facts = Facts::none().text("name", screen.term("check", &check.name)).text("detail", detail);
+    screen.say(if holds { "check-ok" } else { "check-not-ok" }, &facts)?;
+    if !holds && !attempt.is_empty() {
+        screen.print(&format!("    {}{attempt}", screen.word("label-try")))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,102 @@
+//! `open`: from nothing to the page in one step. Makes sure that a node runs, and sends the browser to it.
+
+use std::{
+    fs::File,
+    io::{self, BufRead, BufReader, IsTerminal, Read, Seek},
+    os::unix::process::CommandExt,
+    process::{Command, Stdio},
+};
+
+use allod_platform::desktop;
+use allod_protocol::model::refusal::Code;
+use serde_json::{Value, json};
+
+use super::routes::OpenedJson;
+use crate::{
+    cli::{Done, Ending, Session, answers, arguments, error::Failure},
+    client::{ClientError, Url},
+    messages::{Facts, Lang, Messages},
+    page::FirstVisit,
+};
+
+pub async fn open(session: &Session, args: arguments::Open) -> Done {
+    let url = match session.client.post(&Url::new("/v1/open"), json!({})).await {
+        Ok(answer) => answers::read::<OpenedJson>(&answer)?.url,
+        Err(ClientError::NotRunning) => match FirstVisit::link_to(&session.home).await {
+            Some(link) => link,
+            None => start(session).await.inspect_err(|_| tell(session, &args, "open-failed-how"))?,
+        },
+        Err(error) => return Err(session.explain(error)),
+    };
+    let url = match &args.link {
+        // What a company's web site said goes along: it is looked at on the page, and nothing happens by itself.
+        Some(link) => Url::new(&url).with("link", link).as_str().to_owned(),
+        None => url,
+    };
+    let screen = &session.screen;
+    if screen.is_json() {
+        return screen.json(&json!({ "url": url }));
+    }
+    if args.print || !desktop::browse(&url) {
+        tell(session, &args, "open-no-browser");
+        screen.print(&url)?;
+        return if args.print { Ok(()) } else { screen.say("open-by-hand", &Facts::none()) };
+    }
+    screen.say("open-done", &Facts::none())
+}
+
+/// Shows a failure as a notification, since a start from the menu has no terminal.
+fn tell(session: &Session, args: &arguments::Open, line: &str) {
+    if !args.print && !session.screen.is_json() && !io::stderr().is_terminal() {
+        let messages = Messages::of(session.screen.lang());
+        let _ =
+            desktop::notification::Notification::show(&messages.word("cli-open-failed"), &messages.word(line), None);
+    }
+}
+
+/// Starts a node that stays when this command ends, and returns a link to its page.
+async fn start(session: &Session) -> Done<String> {
+    let faults = tempfile::tempfile().map_err(Ending::internal)?;
+    let kept = faults.try_clone().map_err(Ending::internal)?;
+    let program = std::env::current_exe().map_err(Ending::internal)?;
+    let lang = if session.screen.lang() == Lang::French { "fr" } else { "en" };
+    let child = Command::new(program)
+        .args(["--json", "--lang", lang, "--home"])
+        .arg(&session.home)
+        .args(["run", "--locked", "--first-visit"])
+        .stdin(Stdio::null())
+        .stdout(Stdio::piped())
+        .stderr(faults)
+        // Ctrl-C in this terminal is not for the node.
+        .process_group(0)
+        .spawn()
+        .map_err(Ending::internal)?;
+    let said = tokio::task::spawn_blocking(move || {
+        let mut line = String::new();
+        child.stdout.map(|out| BufReader::new(out).read_line(&mut line)).transpose().map(|_| line)
+    });
+    let line = said.await.map_err(Ending::internal)?.unwrap_or_default();
+    let said: Value = serde_json::from_str(&line).unwrap_or_default();
+    if let Some(url) = said["page"].as_str() {
+        return Ok(url.to_owned());
+    }
+    if said["ready"] == true {
+        let answer = session.post(&Url::new("/v1/open"), json!({})).await?;
+        return Ok(answers::read::<OpenedJson>(&answer)?.url);
+    }
+    Err(why(kept))
+}
+
+/// The last error that the node printed.
+fn why(mut faults: File) -> Ending {
+    let mut text = String::new();
+    let read = faults.rewind().and_then(|()| io::Read::by_ref(&mut faults).take(64 * 1024).read_to_string(&mut text));
+    let said = text
+        .lines()
+        .rev()
+        .find_map(|line| serde_json::from_str::<Value>(line).ok().filter(|line| line["error"].is_object()));
+    match (read, said) {
+        (Ok(_), Some(said)) => Failure::from_json(&said["error"]).into(),
+        _ => Ending::failed(Code::Failed, "cli-open-failed", Facts::none()),
+    }
+}

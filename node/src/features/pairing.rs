@@ -1,0 +1,16 @@
+//! Invitations, and the pairing of two nodes.
+
+pub mod commands;
+pub mod page;
+pub mod routes;
+
+use self::routes::InvitationJson;
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Invite(commands::InviteArgs) => commands::invite,
+        Notes::keys(r#"{"invitation","expires"}, {"peer","words":[6],"emoji":[7],"confirmed"}"#);
+    Accept(commands::AcceptArgs) => commands::accept,
+        Notes::keys(r#"{"peer","words":[6],"emoji":[7],"confirmed"}; --moved: {"peer","addresses"}"#);
+    Invitations(commands::InvitationsArgs) => commands::invitations, Notes::items::<InvitationJson>();
+}

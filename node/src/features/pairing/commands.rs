@@ -1,0 +1,416 @@
+//! `invite`, `accept`, `invitations`: two people pair two nodes.
+//!
+//! Both sides go the same way once the node knows the words: show them, ask whether the other screen shows the same, tell the node, and
+//! wait until the other person has answered too. Words stand before emoji, numbered, so that they can be read aloud. The invitation is
+//! good while the command runs: Ctrl-C withdraws it.
+
+use std::{
+    fs::{OpenOptions, Permissions},
+    io::{self, Read, Write},
+    os::unix::fs::{OpenOptionsExt, PermissionsExt},
+    path::{Path, PathBuf},
+};
+
+use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
+use allod_formats::qr;
+use allod_protocol::{
+    model::{
+        address::multiaddr,
+        refusal::{Code, Refusal},
+    },
+    peer::pairing::invitation::read_invitation,
+};
+use clap::{Args, Subcommand};
+use serde_json::json;
+use tokio::{fs::File, io::AsyncReadExt};
+use unicode_width::UnicodeWidthStr;
+
+use super::routes::{InvitationJson, InvitedJson, MOVED_DEADLINE, MovedJson, PairingJson};
+use crate::{
+    cli::{Consent, Done, Ending, Page, Pages, Screen, Session, answers, asking, error::Failure, forms},
+    client::{Body, Url},
+    features::{
+        node::routes::{ListeningJson, StatusJson},
+        peers::{routes::PeerJson, shown},
+    },
+    messages::{Facts, Lang},
+};
+
+#[derive(Args, Debug)]
+pub struct InviteArgs {
+    #[arg(long, value_name = "FILE")]
+    pub png: Option<PathBuf>,
+    #[arg(long, value_name = "FILE")]
+    pub svg: Option<PathBuf>,
+    #[arg(long, value_name = "DURATION")]
+    pub expires: Option<String>,
+    #[arg(long, value_name = "LABEL")]
+    pub account: Option<String>,
+    #[arg(long, short)]
+    pub yes: bool,
+}
+
+pub async fn invite(session: &Session, args: InviteArgs) -> Done {
+    let expires_s = forms::duration("--expires", args.expires.as_deref())?.map(|lifetime| lifetime.as_secs());
+    let request = forms::without_nulls(json!({ "account": args.account, "expires_s": expires_s }));
+    let consent = asking::consent(args.yes).required_by_node(session).await?;
+    let mut for_here = is_for_here(session, consent).await?;
+    if for_here && consent == Consent::Asked {
+        if choose_way(session).await? == Way::Accept {
+            let args = AcceptArgs { text: Vec::new(), image: None, name: None, moved: None, yes: false };
+            return accept(session, args).await;
+        }
+        let answer = session.post(&Url::new("/v1/reachable"), json!({})).await?;
+        for_here = !answers::read::<ListeningJson>(&answer)?.reachable;
+    }
+    let answer: InvitedJson = answers::read(&session.post(&Url::new("/v1/invitations"), request).await?)?;
+    let id = forms::text(&answer.id);
+    give_up_on_interrupt(session, &id);
+    let unseen = |_| Ending::failed(Code::Failed, "invite-unseen", Facts::none());
+    let shown = show_invitation(session, &args, &answer, for_here);
+    or_give_up(session, shown.and_then(|()| session.screen.still_read().map_err(unseen))).await?;
+    let view = await_stage(session, &id, "open", None).await?;
+    compare(session, &id, view, consent).await
+}
+
+/// Whether nobody on another computer could use an invitation. A program that says yes to everything is not told.
+async fn is_for_here(session: &Session, consent: Consent) -> Done<bool> {
+    if consent == Consent::Given && session.screen.is_json() {
+        return Ok(false);
+    }
+    Ok(!session.fetch::<StatusJson>(&Url::new("/v1/status")).await?.reachable)
+}
+
+/// How to pair when this computer can't be reached.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Way {
+    /// Others may reach this computer from now on.
+    Invite,
+    /// The other side invites.
+    Accept,
+}
+
+async fn choose_way(session: &Session) -> Done<Way> {
+    let screen = &session.screen;
+    screen.note(&format!("{}\n{}", screen.word("invite-here"), screen.word("invite-ways")));
+    loop {
+        match asking::line(screen.word("ask-way")).await?.trim() {
+            "1" => return Ok(Way::Invite),
+            "2" => return Ok(Way::Accept),
+            _ => {}
+        }
+    }
+}
+
+/// Ctrl-C before both people confirmed is a no: the other side hears of it and does not wait.
+fn give_up_on_interrupt(session: &Session, id: &str) {
+    let url = Url::new("/v1/pairings").part(id).word("confirm");
+    session.on_interrupt.replace(Some((url, json!({ "same": false }))));
+}
+
+/// A failure on this screen is a no as well.
+async fn or_give_up<T>(session: &Session, done: Done<T>) -> Done<T> {
+    if done.is_err() {
+        crate::cli::give_up(session).await;
+    }
+    done
+}
+
+fn show_invitation(session: &Session, args: &InviteArgs, answer: &InvitedJson, for_here: bool) -> Done {
+    let screen = &session.screen;
+    let text = forms::text(&answer.invitation);
+    let code = qr::Code::of(&text).map_err(|_| Ending::failed(Code::Failed, "cli-code-too-long", Facts::none()))?;
+    if let Some(file) = &args.png {
+        write_picture(file, &code.png())?;
+    }
+    if let Some(file) = &args.svg {
+        write_picture(file, code.svg().as_bytes())?;
+    }
+    if screen.is_json() {
+        return screen.json(&json!({ "invitation": text, "expires": answer.expires }));
+    }
+    let how = screen.text("invite-how", &Facts::none().text("expires", screen.time(&answer.expires)));
+    let mut said = format!("{text}\n\n{how}\n");
+    if for_here {
+        said.push_str(&screen.word("invite-here"));
+        said.push('\n');
+    }
+    for file in [&args.png, &args.svg].into_iter().flatten() {
+        said.push_str(&screen.text("invite-picture", &Facts::none().text("file", file.display().to_string())));
+        said.push('\n');
+    }
+    let window = terminal_size::terminal_size_of(io::stdout());
+    let Some((columns, rows)) = window.filter(|_| args.png.is_none() && args.svg.is_none() && !screen.is_accessible())
+    else {
+        return screen.write(said.as_bytes());
+    };
+    let (columns, rows) = (usize::from(columns.0.max(1)), usize::from(rows.0));
+    // With both colours set the code reads on any ground; without, it is a guess.
+    let paint = if screen.has_colour() { qr::Paint::BlackOnWhite } else { qr::Paint::Plain };
+    // The cursor stands below all of it, and what stands below the code must leave it room.
+    let below = 1 + said.lines().map(|line| UnicodeWidthStr::width(line).div_ceil(columns).max(1)).sum::<usize>();
+    let is_whole = |margin, below| code.fits(margin, columns, rows.saturating_sub(below));
+    let margins = [qr::Margin::Standard, qr::Margin::Narrow];
+    if let Some(margin) = margins.into_iter().find(|margin| is_whole(*margin, below)) {
+        screen.write(format!("{}{said}", code.terminal(margin, paint)).as_bytes())
+    } else if let Some(margin) = margins.into_iter().find(|margin| is_whole(*margin, 1)) {
+        screen.write(format!("{said}{}", code.terminal(margin, paint)).as_bytes())
+    } else {
+        screen.write(said.as_bytes())?;
+        screen.say("invite-too-small", &Facts::none())
+    }
+}
+
+/// The picture holds a secret while the invitation lasts: its owner alone may read it.
+fn write_picture(path: &Path, bytes: &[u8]) -> Done {
+    let write = || {
+        let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(path)?;
+        // The mode is that of a new file; one that was there may be open to all.
+        if file.metadata()?.is_file() {
+            file.set_permissions(Permissions::from_mode(0o600))?;
+        }
+        file.write_all(bytes)
+    };
+    write().map_err(|error: io::Error| Ending::file(path, &error))
+}
+
+#[derive(Args, Debug)]
+pub struct AcceptArgs {
+    /// Several where a line break or a blank came into it, or a sentence stands around it.
+    pub text: Vec<String>,
+    #[arg(long, value_name = "FILE", conflicts_with = "text")]
+    pub image: Option<PathBuf>,
+    #[arg(long, value_name = "PETNAME")]
+    pub name: Option<String>,
+    #[arg(long, value_name = "PEER", conflicts_with = "name")]
+    pub moved: Option<String>,
+    #[arg(long, short)]
+    pub yes: bool,
+}
+
+pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
+    let text = match &args.image {
+        Some(picture) => read_picture(picture).await?,
+        None => read_text(session, args.text.join(" ")).await?,
+    };
+    let consent = asking::consent(args.yes);
+    // The node gets the invitation without the message around it.
+    let text = match read_invitation(&text) {
+        Ok(invitation) => invitation.to_text().to_string(),
+        Err(refusal) if consent == Consent::Missing => return Err(refusal.into()),
+        Err(_) => text,
+    };
+    if let Some(peer) = &args.moved {
+        return find_moved(session, peer, &text, consent).await;
+    }
+    let consent = consent.required_by_node(session).await?;
+    let request = forms::without_nulls(json!({ "text": text.trim(), "name": args.name }));
+    let view: PairingJson = answers::read(&session.post(&Url::new("/v1/accept"), request).await?)?;
+    session.screen.remark("accept-calling", &Facts::none());
+    let id = forms::text(&view.id);
+    give_up_on_interrupt(session, &id);
+    let view = await_stage(session, &id, "open", Some(view)).await?;
+    if !session.screen.is_json() {
+        recall_missed(session).await;
+    }
+    compare(session, &id, view, consent).await
+}
+
+/// Names the companies that are not reached. It says the same whoever invites, so that no inviter's choice of a name steers the person.
+async fn recall_missed(session: &Session) {
+    let peers = session.get(&Url::new("/v1/peers")).await.and_then(|peers| answers::items::<PeerJson>(&peers));
+    let missed: Vec<String> = peers.into_iter().flatten().filter(PeerJson::is_missed).map(|peer| peer.peer).collect();
+    if !missed.is_empty() {
+        session.screen.remark("accept-missed", &Facts::none().text("peers", forms::cell(forms::texts(&missed))));
+    }
+}
+
+/// Looks for a known peer at an invitation's addresses, once the person has said yes to what that shows the inviter.
+async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent) -> Done {
+    let (screen, url) = (&session.screen, Url::new("/v1/peers").part(name));
+    let addresses: Vec<String> = read_invitation(text)?.addresses().iter().map(multiaddr).collect();
+    let known: PeerJson = session.fetch(&url).await?;
+    let facts = Facts::none().text("peer", &known.peer).text("addresses", forms::texts(&addresses));
+    if consent == Consent::Asked {
+        screen.note(&screen.text("moved-how", &facts));
+    }
+    asking::confirm_or_end(session, consent, "moved-ask", &facts).await?;
+    let body = Body::Json(json!({ "text": text }));
+    let answer = session.call(hyper::Method::POST, &url.word("moved"), body, MOVED_DEADLINE).await?;
+    let Some(moved) = screen.json_or::<MovedJson>(&answer)? else { return Ok(()) };
+    screen.say("moved-done", &facts)?;
+    match moved.told.first().map(|told| told.state == "delivered") {
+        Some(true) => screen.say("moved-caught-up", &facts),
+        Some(false) => forms::say_with_try(screen, "moved-not-caught-up", &facts),
+        None => Ok(()),
+    }
+}
+
+/// The invitation that was typed, else what stdin or the person says. What was pasted with a line break in it comes in several lines.
+async fn read_text(session: &Session, typed: String) -> Done<String> {
+    let mut text = if typed == "-" { String::new() } else { typed };
+    if asking::has_terminal() {
+        if text.is_empty() {
+            text = asking::line(session.screen.word("ask-invitation")).await?;
+        }
+        while matches!(read_invitation(&text), Err(Refusal::InvitationCut {})) {
+            match asking::line(session.screen.word("ask-invitation-rest")).await? {
+                rest if rest.trim().is_empty() => break,
+                rest => text.push_str(&rest),
+            }
+        }
+    }
+    if !text.is_empty() {
+        return Ok(text);
+    }
+    // A mail need not be in UTF-8, and the invitation in it is ASCII.
+    let mut bytes = Vec::new();
+    let mut stdin = io::stdin().lock().take(INVITATION_SEARCHED_MAX_BYTES as u64);
+    stdin.read_to_end(&mut bytes).map_err(|error| Ending::file(Path::new("-"), &error))?;
+    Ok(bytes.utf8_chunks().map(|chunk| chunk.valid()).collect::<Vec<_>>().join(" "))
+}
+
+async fn read_picture(path: &Path) -> Done<String> {
+    let file = || Facts::none().text("file", path.display().to_string());
+    let mut bytes = Vec::new();
+    // The read is asynchronous so that Ctrl-C works, and capped because a pipe has no size.
+    let most = qr::PICTURE_SIZE_MAX_BYTES as u64 + 1;
+    let reading = async { File::open(path).await?.take(most).read_to_end(&mut bytes).await };
+    reading.await.map_err(|error| Ending::file(path, &error))?;
+    let scanned = tokio::task::spawn_blocking(move || qr::scan(&bytes)).await.map_err(Ending::internal)?;
+    let text = scanned
+        .map_err(|why| allod_core::failure::Failure::stopped(why, &path.display().to_string()))?
+        .map_err(|error| match error {
+            qr::ReadError::NotAPicture => Ending::failed(Code::Invalid, "cli-not-a-picture", file()),
+            qr::ReadError::TooManyBytes { .. } | qr::ReadError::TooLarge { .. } => {
+                Ending::failed(Code::TooLarge, "cli-picture-too-large", file())
+            }
+            qr::ReadError::NoCode { width, height } => {
+                let facts = file().text("width", width.to_string()).text("height", height.to_string());
+                Ending::failed(Code::Invalid, "cli-no-code", facts)
+            }
+        })?;
+    if matches!(read_invitation(&text), Err(Refusal::NotAnInvitation { .. })) {
+        let begins: String = text.chars().take(6).collect();
+        return Err(Ending::failed(Code::Invalid, "cli-other-code", Facts::none().text("begins", begins)));
+    }
+    Ok(text)
+}
+
+/// Waits until the pairing is past `seen`, and returns it. One that ended is an error.
+async fn await_stage(session: &Session, id: &str, seen: &str, mut known: Option<PairingJson>) -> Done<PairingJson> {
+    loop {
+        match known {
+            Some(view) if view.stage == "ended" => {
+                return Err(Failure::from_json(&view.error.unwrap_or_default()).into());
+            }
+            Some(view) if view.stage != seen => return Ok(view),
+            _ => known = Some(session.fetch(&Url::new("/v1/pairings").part(id).with("seen", seen)).await?),
+        }
+    }
+}
+
+/// From the words on both screens to a relationship.
+async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Consent) -> Done {
+    let screen = &session.screen;
+    let url = Url::new("/v1/pairings").part(id).word("confirm");
+    if view.stage == "comparing" {
+        or_give_up(session, show_words(screen, &view, consent)).await?;
+        if consent == Consent::Asked {
+            screen.note(&introduced(session, "pairing-with", &view).await);
+        }
+        let same = consent == Consent::Given
+            || or_give_up(session, asking::confirm(session, "pairing-ask", &Facts::none()).await).await?;
+        let answer = session.post(&url, json!({ "same": same })).await;
+        if !same {
+            return Err(Refusal::WordsDiffer {}.into());
+        }
+        view = answers::read(&answer?)?;
+    }
+    if view.stage == "waiting" {
+        screen.remark("pairing-waiting", &Facts::none());
+    }
+    let view = await_stage(session, id, "waiting", Some(view)).await?;
+    if screen.is_json() {
+        let emoji: Vec<&String> = view.emoji.iter().map(|each| &each.emoji).collect();
+        let mut paired = json!({
+            "peer": view.peer, "words": view.words, "emoji": emoji, "confirmed": view.confirmed,
+        });
+        if let Some(account) = view.account {
+            paired["account"] = account.into();
+        }
+        return screen.json(&paired);
+    }
+    let peer = Facts::none().text("peer", forms::text(&view.peer));
+    screen.print(&introduced(session, "pairing-done", &view).await)?;
+    warn_of_others(screen, &view);
+    screen.say("pairing-next", &peer)
+}
+
+/// A sentence that names the other side, and what that name is worth.
+async fn introduced(session: &Session, id: &str, view: &PairingJson) -> String {
+    let peer = forms::text(&view.peer);
+    let unproven = shown::unproven_of(session, &peer).await;
+    format!("{} {unproven}", session.screen.text(id, &Facts::none().text("peer", peer)))
+}
+
+fn show_words(screen: &Screen, view: &PairingJson, consent: Consent) -> Done {
+    let mut lines = vec![screen.word("pairing-compare")];
+    let words = view.words.iter();
+    lines.push(format!("  {}", numbered(words.map(forms::text))));
+    let emoji = view.emoji.iter().map(|each| {
+        let name = if screen.lang() == Lang::French { &each.name_fr } else { &each.name };
+        format!("{name} {}", forms::text(&each.emoji))
+    });
+    lines.push(format!("  {}", numbered(emoji)));
+    if view.account.is_some() {
+        lines.push(screen.text("pairing-account", &Facts::none().text("account", forms::text(&view.account))));
+    }
+    let text = lines.join("\n");
+    match (screen.is_json(), consent) {
+        (false, _) => screen.print(&text)?,
+        (true, Consent::Asked) => screen.note(&text),
+        (true, _) => {}
+    }
+    warn_of_others(screen, view);
+    Ok(())
+}
+
+fn numbered(words: impl Iterator<Item = String>) -> String {
+    let numbered: Vec<String> = words.enumerate().map(|(place, word)| format!("{} {word}", place + 1)).collect();
+    numbered.join("  ")
+}
+
+fn warn_of_others(screen: &Screen, view: &PairingJson) {
+    if view.others_tried > 0 {
+        screen.remark("pairing-others", &Facts::none().number("count", view.others_tried));
+    }
+}
+
+#[derive(Args, Debug)]
+pub struct InvitationsArgs {
+    #[command(subcommand)]
+    pub action: Option<InvitationsAction>,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+pub enum InvitationsAction {
+    Cancel,
+}
+
+pub async fn invitations(session: &Session, args: InvitationsArgs) -> Done {
+    if args.action.is_some() {
+        let url = Url::new("/v1/invitations");
+        let answer = session.call(hyper::Method::DELETE, &url, Body::None, crate::client::ANSWER_DEADLINE).await?;
+        return session.screen.json_or_say(&answer, "invitations-cancelled", &Facts::none());
+    }
+    let row = |screen: &Screen, item: &InvitationJson| {
+        vec![
+            ("column-expires", screen.time(&item.expires)),
+            ("column-state", screen.term("invitation-state", &item.state)),
+        ]
+    };
+    Pages::whole(session, Url::new("/v1/invitations"), &args.page).show(row, "no-invitations").await
+}

@@ -1,0 +1,363 @@
+//! `/v1/invitations`, `/v1/accept`, `/v1/pairings`: from an invitation to two people who said that the words are the same.
+//!
+//! Whoever shows a pairing waits for its next stage with a long poll; one that runs out answers the stage that was seen last, and the
+//! caller asks again.
+
+use std::{
+    collections::VecDeque,
+    sync::{Arc, Mutex, PoisonError},
+    time::Duration,
+};
+
+use allod_core::{
+    daemon::limits::{LONG_POLL, PAIRINGS_SHOWN_MAX},
+    failure::Failure,
+};
+use allod_crypto::pairing::Invitation;
+use allod_protocol::{
+    model::{address::multiaddr, id::InvitationId, limits::INVITATION_LIFETIME, refusal::Refusal},
+    peer::pairing::invitation::read_invitation,
+    step::command::{Answer, Command, EmojiView, InvitationView, PairingStage, PairingView, WordsAre},
+};
+use axum::Json;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::api::{
+    Api, Body, Items, Parameters, PathPart, Reply, Routes, ToldJson, answered,
+    errors::{ErrorBody, ErrorJson},
+    known_time, routes,
+};
+
+/// How long a caller waits for `POST /v1/peers/{name}/moved`: a dial and two hellos may each run into their own limit.
+pub const MOVED_DEADLINE: Duration = Duration::from_secs(120);
+
+pub fn routes() -> Routes {
+    routes!("pairing", [invite, invitations, cancel, accept, moved, pairing, confirm])
+}
+
+/// What `POST /v1/invitations` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct InviteRequest {
+    /// How long it is good, in seconds; 120 unless given.
+    #[serde(default, deserialize_with = "allod_formats::json::integer")]
+    expires_s: Option<u64>,
+    /// The label of the customer's account, which they see before they confirm: 128 bytes at most.
+    account: Option<String>,
+}
+
+/// An invitation to show.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct InvitedJson {
+    /// Its pairing's id.
+    pub id: String,
+    /// The text, which is also what the QR code holds. Whoever has it can try to pair, once.
+    pub invitation: String,
+    pub expires: String,
+}
+
+/// An invitation without its secret.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct InvitationJson {
+    pub id: String,
+    pub expires: String,
+    /// `open`, `used`, `expired` or `cancelled`.
+    pub state: String,
+}
+
+impl From<InvitationView> for InvitationJson {
+    fn from(invitation: InvitationView) -> Self {
+        Self { id: invitation.id.long(), expires: known_time(invitation.expires), state: invitation.state.into() }
+    }
+}
+
+/// What `POST /v1/accept` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct AcceptRequest {
+    /// The invitation, `ALLOD:…`, or a link or a message that holds it.
+    text: String,
+    /// What the peer is to be called here.
+    name: Option<String>,
+}
+
+/// What `POST /v1/pairings/{id}/confirm` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ConfirmRequest {
+    /// Whether both screens show the same words.
+    same: bool,
+}
+
+/// How far a pairing is.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+pub struct PairingJson {
+    pub id: String,
+    /// `open`, `comparing`, `waiting` (for the other side's person), `paired` or `ended`.
+    pub stage: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub peer: Option<String>,
+    /// Six words, once they are known.
+    pub words: Vec<String>,
+    /// Seven emoji that say the same.
+    pub emoji: Vec<EmojiJson>,
+    /// Whether our side's person said that they are the same.
+    pub confirmed: bool,
+    /// How many others tried the same invitation.
+    pub others_tried: u64,
+    /// The account that the inviter says this is for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub account: Option<String>,
+    /// Why it ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<ErrorBody>)]
+    pub error: Option<serde_json::Value>,
+}
+
+/// One emoji and its name.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct EmojiJson {
+    pub emoji: String,
+    /// In English.
+    pub name: String,
+    pub name_fr: String,
+}
+
+impl From<EmojiView> for EmojiJson {
+    fn from(emoji: EmojiView) -> Self {
+        Self { emoji: emoji.emoji, name: emoji.name_en, name_fr: emoji.name_fr }
+    }
+}
+
+impl From<PairingView> for PairingJson {
+    fn from(pairing: PairingView) -> Self {
+        let ended = pairing.ended.map(|refusal| ErrorJson::of(&refusal.into()).error);
+        Self {
+            id: pairing.id.long(),
+            confirmed: matches!(pairing.stage, PairingStage::Waiting | PairingStage::Paired),
+            stage: word(&pairing.stage).into(),
+            peer: pairing.peer,
+            words: pairing.words,
+            emoji: pairing.emoji.into_iter().map(EmojiJson::from).collect(),
+            others_tried: pairing.others_tried,
+            account: pairing.account,
+            error: ended.map(|body| serde_json::to_value(body).expect("an error's JSON has string keys only")),
+        }
+    }
+}
+
+const STAGES: [PairingStage; 5] =
+    [PairingStage::Open, PairingStage::Comparing, PairingStage::Waiting, PairingStage::Paired, PairingStage::Ended];
+
+const fn word(stage: &PairingStage) -> &'static str {
+    match stage {
+        PairingStage::Open => "open",
+        PairingStage::Comparing => "comparing",
+        PairingStage::Waiting => "waiting",
+        PairingStage::Paired => "paired",
+        PairingStage::Ended => "ended",
+    }
+}
+
+/// The last view of each pairing that somebody looked at, for waits that run out.
+#[derive(Default)]
+pub struct Shown(Mutex<VecDeque<(InvitationId, PairingJson)>>);
+
+impl Api {
+    pub(crate) fn shown(&self) -> Arc<Shown> {
+        self.kept()
+    }
+}
+
+impl Shown {
+    fn keep(&self, id: InvitationId, view: &PairingJson) {
+        let mut shown = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        shown.retain(|(other, _)| *other != id);
+        if shown.len() >= PAIRINGS_SHOWN_MAX {
+            shown.pop_front();
+        }
+        shown.push_back((id, view.clone()));
+    }
+
+    fn last(&self, id: InvitationId, seen: &PairingStage) -> PairingJson {
+        let shown = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let known = shown.iter().find(|(other, _)| *other == id).map(|(_, view)| view.clone());
+        known.unwrap_or_else(|| PairingJson {
+            id: id.long(),
+            stage: word(seen).into(),
+            confirmed: *seen >= PairingStage::Waiting,
+            ..PairingJson::default()
+        })
+    }
+
+    /// Forgets them all: the node was locked.
+    pub fn clear(&self) {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).clear();
+    }
+}
+
+fn view(api: &Api, answer: Answer) -> Reply<PairingJson> {
+    answered!(Answer::Pairing(pairing) = answer);
+    let id = pairing.id;
+    let view = PairingJson::from(pairing);
+    api.shown().keep(id, &view);
+    Ok(Json(view))
+}
+
+fn invitation_id(text: &str) -> Result<InvitationId, Failure> {
+    read_id(text).ok_or_else(|| Refusal::NoSuchPairing {}.into())
+}
+
+/// The id whose long form this is.
+fn read_id(text: &str) -> Option<InvitationId> {
+    let id = InvitationId::from_bytes(InvitationId::beginning(text)?.try_into().ok()?);
+    (id.long() == text).then_some(id)
+}
+
+/// Opens an invitation.
+#[utoipa::path(post, path = "/v1/invitations", request_body = InviteRequest, responses((status = 200, body = InvitedJson)))]
+async fn invite(api: Api, Body(request): Body<InviteRequest>) -> Reply<InvitedJson> {
+    let lifetime = request.expires_s.map_or(INVITATION_LIFETIME, Duration::from_secs);
+    answered!(
+        Answer::Invited { id, text, expires } = api.ask(Command::Invite { lifetime, account: request.account }).await?
+    );
+    Ok(Json(InvitedJson { id: id.long(), invitation: text, expires: known_time(expires) }))
+}
+
+/// Recent invitations, without their secrets.
+#[utoipa::path(get, path = "/v1/invitations", responses((status = 200, body = Items<InvitationJson>)))]
+async fn invitations(api: Api) -> Reply<Items<InvitationJson>> {
+    answered!(Answer::Invitations(invitations) = api.ask(Command::Invitations).await?);
+    Ok(Json(Items::all(invitations)))
+}
+
+/// Cancels all that are open.
+#[utoipa::path(delete, path = "/v1/invitations", responses((status = 200, body = Items<InvitationJson>)))]
+async fn cancel(api: Api) -> Reply<Items<InvitationJson>> {
+    answered!(Answer::Invitations(invitations) = api.ask(Command::CancelInvitations).await?);
+    Ok(Json(Items::all(invitations)))
+}
+
+/// Accepts someone's invitation; answers once there are words to compare.
+#[utoipa::path(post, path = "/v1/accept", request_body = AcceptRequest, responses((status = 200, body = PairingJson)))]
+async fn accept(api: Api, Body(request): Body<AcceptRequest>) -> Reply<PairingJson> {
+    // The engine refuses a text that is no invitation.
+    if let Ok(invitation) = Invitation::find(&request.text) {
+        api.node().expect(invitation.addresses().iter().map(multiaddr).collect()).await;
+    }
+    let command = Command::Accept { text: request.text, petname: request.name };
+    view(&api, api.ask(command).await?)
+}
+
+/// What `POST /v1/peers/{name}/moved` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct MovedRequest {
+    /// An invitation that is said to be this peer's. It may be used or expired.
+    text: String,
+}
+
+/// A peer that was found again.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct MovedJson {
+    pub peer: String,
+    /// The invitation's addresses, at one of which it has proved itself.
+    pub addresses: Vec<String>,
+    /// Whether it now has what was waiting for it; left out if nothing was.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub told: Vec<ToldJson>,
+}
+
+/// Looks for a peer at an invitation's addresses. Nothing changes unless it proves itself there.
+#[utoipa::path(post, path = "/v1/peers/{name}/moved", request_body = MovedRequest,
+    responses((status = 200, body = MovedJson)))]
+async fn moved(api: Api, PathPart(name): PathPart, Body(request): Body<MovedRequest>) -> Reply<MovedJson> {
+    api.node().expect(read_invitation(&request.text)?.addresses().iter().map(multiaddr).collect()).await;
+    answered!(
+        Answer::Moved { peer, addresses, told } = api.ask(Command::Moved { text: request.text, peer: name }).await?
+    );
+    Ok(Json(MovedJson { peer, addresses, told: told.into_iter().map(ToldJson::from).collect() }))
+}
+
+/// Waits until a pairing has gone past the stage that was seen last, or for 25 seconds.
+#[utoipa::path(get, path = "/v1/pairings/{id}", responses((status = 200, body = PairingJson)),
+    params(("seen" = Option<String>, Query, description = "`open` unless given, `comparing` or `waiting`")))]
+async fn pairing(api: Api, PathPart(id): PathPart, parameters: Parameters) -> Reply<PairingJson> {
+    let id = invitation_id(&id)?;
+    let seen = parameters.word("seen", &STAGES.map(|stage| (word(&stage), stage)))?.unwrap_or(PairingStage::Open);
+    match tokio::time::timeout(LONG_POLL, api.ask(Command::AwaitPairing { id, seen: seen.clone() })).await {
+        Ok(answer) => view(&api, answer?),
+        Err(_) => Ok(Json(api.shown().last(id, &seen))),
+    }
+}
+
+/// Says whether the words are the same on both screens.
+#[utoipa::path(post, path = "/v1/pairings/{id}/confirm", request_body = ConfirmRequest,
+    responses((status = 200, body = PairingJson)))]
+async fn confirm(api: Api, PathPart(id): PathPart, Body(request): Body<ConfirmRequest>) -> Reply<PairingJson> {
+    let words = if request.same { WordsAre::TheSame } else { WordsAre::Different };
+    view(&api, api.ask(Command::Confirm { id: invitation_id(&id)?, words }).await?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_id_reads_from_its_long_form_and_from_nothing_else() {
+        let id = InvitationId::from_bytes([0xa7; 16]);
+        let long = id.long();
+        assert_eq!(read_id(&long), Some(id));
+        for text in [&long[..long.len() - 1], &format!("{long}0"), &long.to_uppercase(), "v-", "", &id.short()] {
+            assert_eq!(read_id(text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn whoever_waits_for_a_pairing_hears_how_many_others_tried() {
+        let view = PairingView {
+            id: InvitationId::from_bytes([1; 16]),
+            stage: PairingStage::Comparing,
+            peer: None,
+            words: Vec::new(),
+            emoji: Vec::new(),
+            ended: None,
+            others_tried: 2,
+            account: None,
+        };
+        assert_eq!(PairingJson::from(view).others_tried, 2);
+    }
+
+    #[test]
+    fn a_wait_that_ran_out_shows_what_was_shown_last() {
+        let shown = Shown::default();
+        let id = InvitationId::from_bytes([1; 16]);
+        assert_eq!(shown.last(id, &PairingStage::Waiting).stage, "waiting");
+        let mut view = shown.last(id, &PairingStage::Comparing);
+        view.words = vec!["abaca".to_owned()];
+        shown.keep(id, &view);
+        assert_eq!(shown.last(id, &PairingStage::Comparing).words, ["abaca"]);
+        for number in 0..PAIRINGS_SHOWN_MAX {
+            shown.keep(InvitationId::from_bytes([u8::try_from(number + 2).unwrap(); 16]), &view);
+        }
+        assert!(shown.last(id, &PairingStage::Comparing).words.is_empty());
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn a_locked_node_forgets_the_words_that_it_showed() {
+        use crate::{features::node::routes::lock, fixtures::TestHome, page::Page};
+
+        let home = TestHome::new(None);
+        let daemon = home.start(&Default::default(), None).await;
+        let api = Api::new(Arc::clone(daemon.node()), String::new());
+        api.kept::<std::sync::OnceLock<Page>>()
+            .get_or_init(|| Page::of(&home.dir(), Default::default(), axum::Router::new));
+        let id = InvitationId::from_bytes([1; 16]);
+        let mut view = api.shown().last(id, &PairingStage::Comparing);
+        view.words = vec!["abaca".to_owned()];
+        api.shown().keep(id, &view);
+        drop(lock(api.clone()).await.unwrap());
+        assert!(api.shown().last(id, &PairingStage::Comparing).words.is_empty());
+    }
+}

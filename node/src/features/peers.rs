@@ -1,0 +1,17 @@
+//! Paired peers: listing, renaming and syncing them, and how each is doing.
+
+pub mod commands;
+pub mod domain;
+pub mod doubts;
+pub mod page;
+pub mod routes;
+pub mod shown;
+pub mod untold;
+
+use self::routes::PeerJson;
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Peers(commands::PeersArgs) => commands::peers, Notes::items::<PeerJson>().example("allod peers").reminding();
+    Sync(commands::SyncArgs) => commands::sync, Notes::items::<PeerJson>().reminding();
+}

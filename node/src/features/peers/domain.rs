@@ -1,0 +1,74 @@
+//! The domain that a peer names, and how far it is proven.
+
+use allod_formats::time_text;
+use allod_protocol::{
+    peer::{domain, domain::Standing},
+    sharing::grant::hex,
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{api::reply::known_time, cli::screen::Screen, messages::Facts};
+
+/// A key as the file names it.
+pub fn key_text(key: &[u8; 32]) -> String {
+    format!("ed25519:{}", hex(key))
+}
+
+/// The domain that a peer names.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct DomainJson {
+    /// In ASCII, so that letters of other scripts show as punycode.
+    pub name: String,
+    pub key: String,
+    /// `checking`, `unchecked` (it never answered), `denied`, `proven`, `stale` (no answer lately) or `gone` (it was proven before).
+    pub state: String,
+    /// When the domain last named the key.
+    pub checked: Option<String>,
+}
+
+impl From<Standing> for DomainJson {
+    fn from(standing: Standing) -> Self {
+        let state = match standing.state {
+            domain::State::Checking => "checking",
+            domain::State::Unchecked => "unchecked",
+            domain::State::NotNamed => "denied",
+            domain::State::Proven => "proven",
+            domain::State::Stale => "stale",
+            domain::State::Gone => "gone",
+        };
+        let (key, checked) = (key_text(&standing.key), standing.checked.map(known_time));
+        Self { name: standing.domain, key, state: state.to_owned(), checked }
+    }
+}
+
+impl DomainJson {
+    /// The registered domain comes first, so that `bank.example.thief.example` does not read as the bank's.
+    pub fn site(&self) -> String {
+        match allod_formats::text::registered_domain(&self.name).filter(|registered| *registered != self.name) {
+            Some(registered) => format!("{registered} ({})", self.name),
+            None => self.name.clone(),
+        }
+    }
+
+    /// The id of its sentence. A domain that was never checked has none, since showing it would lend it credit.
+    pub fn message(&self, is_today: bool) -> Option<&'static str> {
+        match self.state.as_str() {
+            "proven" if is_today => Some("domain-today"),
+            "proven" => Some("domain-proven"),
+            "stale" => Some("domain-stale"),
+            "denied" => Some("domain-denied"),
+            "gone" => Some("domain-gone"),
+            _ => None,
+        }
+    }
+}
+
+/// What a check showed: "Its web site is shop.example, checked today."
+pub fn sentence(screen: &Screen, domain: Option<&DomainJson>) -> Option<String> {
+    let domain = domain?;
+    let date = |time: String| time.split(' ').next().unwrap_or_default().to_owned();
+    let day = date(screen.time(&domain.checked));
+    let id = domain.message(day == date(screen.moment(time_text::now())))?;
+    Some(screen.text(id, &Facts::none().text("site", domain.site()).text("day", day)))
+}

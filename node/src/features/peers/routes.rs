@@ -1,0 +1,260 @@
+//! `/v1/peers` and `/v1/sync`: who is paired with us, and how it stands with them.
+
+use allod_core::{daemon::limits::PAGE_MAX, failure::Failure};
+use allod_protocol::{
+    operations::view::AllUntold,
+    peer::naming::SetAccount,
+    step::command::{Answer, Command, Direction, GrantView, Page, PeerView},
+};
+use axum::Json;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{
+    domain::DomainJson,
+    doubts::DoubtJson,
+    untold::{UntoldJson, UntoldPeerJson},
+};
+use crate::{
+    api::{
+        Api, Body, DoneJson, Items, Parameters, PathPart, Reply, Routes, answered, known_time, routes, time, unexpected,
+    },
+    messages,
+    messages::Facts,
+};
+
+pub fn routes() -> Routes {
+    routes!("peers", [peers, untold, changes, peer, rename, peer_account, sync])
+}
+
+/// One relationship.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct PeerJson {
+    /// Never changes; it is taken wherever a peer is named.
+    pub id: String,
+    /// Our own name for it.
+    pub peer: String,
+    /// `person` or `vendor`, as it says itself.
+    pub kind: Option<String>,
+    /// Its own name for itself, which nothing proves.
+    pub calls_itself: String,
+    /// The account that our invitation named, or that was set here since.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub account: Option<String>,
+    /// On a company's node: the company is not known to have chosen `peer`, so `about` does not take that name.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub self_named: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub domain: Option<DomainJson>,
+    pub since: String,
+    pub online: bool,
+    pub last_seen: Option<String>,
+    /// Until when what it lends may be read without hearing from it.
+    pub lease_until: Option<String>,
+    pub theirs: PositionJson,
+    pub mine: PositionJson,
+    /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was restored from a backup, and what it lends is suspended.
+    pub state: String,
+    /// It is frozen since this home is an older copy than the peer knows.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub knows_newer: bool,
+    /// It is a company that has not said that it reads requests.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_letters: bool,
+    /// Doubts about who one of the two sides is, after somebody restored a backup.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub doubts: Vec<DoubtJson>,
+    /// Entries of ours that it has not acknowledged.
+    pub queued: u64,
+    /// Fields whose newest version it does not have yet.
+    pub due: u64,
+    pub addresses: Vec<String>,
+    /// Why it was not reached last.
+    pub last_problem: Option<ProblemJson>,
+    /// Problems that do not stop the relationship.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub concerns: Vec<ConcernJson>,
+    /// What was taken back, if it has not heard of that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub untold: Option<UntoldJson>,
+}
+
+/// One thing that is wrong with a peer.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ConcernJson {
+    /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys`, `older`, `newer` or `over-quota`: its key in the message catalogues.
+    pub id: String,
+    /// The minutes by which its clock differs, or the age of the keys in days; else 0.
+    pub count: u64,
+}
+
+/// Where a log stands.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct PositionJson {
+    pub seq: u64,
+}
+
+/// Something that went wrong, and when.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ProblemJson {
+    /// Its key in the message catalogues.
+    pub id: String,
+    /// In English.
+    pub message: String,
+    pub at: String,
+    /// With whom, where that is not said beside it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub peer: Option<String>,
+}
+
+impl ProblemJson {
+    pub fn of(id: &'static str, facts: &Facts, at: allod_protocol::model::time::Timestamp) -> Self {
+        Self { id: id.into(), message: messages::english(id, facts).0, at: known_time(at), peer: None }
+    }
+}
+
+impl PeerJson {
+    /// Whether it is a company that we are looking for in vain.
+    #[must_use]
+    pub fn is_missed(&self) -> bool {
+        self.kind.as_deref() == Some("vendor") && !self.online && self.last_problem.is_some()
+    }
+}
+
+impl From<PeerView> for PeerJson {
+    fn from(peer: PeerView) -> Self {
+        let concerns = peer.concerns.iter().map(|concern| concern.line());
+        Self {
+            id: peer.id.long(),
+            peer: peer.peer,
+            kind: peer.kind.map(|kind| kind.as_str()).map(Into::into),
+            calls_itself: peer.calls_itself,
+            account: peer.account,
+            self_named: peer.self_named,
+            domain: peer.domain.map(Into::into),
+            since: known_time(peer.since),
+            online: peer.online,
+            last_seen: peer.last_seen.and_then(time),
+            lease_until: peer.lease_until.and_then(time),
+            theirs: PositionJson { seq: peer.theirs_seq },
+            mine: PositionJson { seq: peer.mine_seq },
+            state: peer.state.as_str().into(),
+            knows_newer: peer.knows_newer,
+            needs_letters: peer.needs_letters,
+            doubts: peer.doubts.into_iter().map(DoubtJson::from).collect(),
+            queued: peer.queued,
+            due: peer.due,
+            addresses: peer.addresses,
+            concerns: concerns.map(|(id, count)| ConcernJson { id: id.to_owned(), count }).collect(),
+            untold: peer.untold.map(Into::into),
+            last_problem: peer.last_problem.map(|(id, at)| ProblemJson::of(id, &Facts::none(), at)),
+        }
+    }
+}
+
+/// What `POST /v1/peers/{name}/rename` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RenameRequest {
+    to: String,
+}
+
+/// What `POST /v1/peers/{name}/account` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PeerAccountRequest {
+    /// 128 bytes at most, and neither `everybody` nor `nobody`. Without it the peer has no account.
+    account: Option<String>,
+}
+
+/// What `POST /v1/sync` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SyncRequest {
+    /// All peers unless given.
+    peer: Option<String>,
+}
+
+/// All peers.
+#[utoipa::path(get, path = "/v1/peers", responses((status = 200, body = Items<PeerJson>)))]
+async fn peers(api: Api) -> Reply<Items<PeerJson>> {
+    answered!(Answer::Peers(peers) = api.ask(Command::Peers).await?);
+    Ok(Json(Items::all(peers)))
+}
+
+/// The peers that have not heard that something was taken back.
+#[utoipa::path(get, path = "/v1/untold", responses((status = 200, body = Items<UntoldPeerJson>)))]
+async fn untold(api: Api) -> Reply<Items<UntoldPeerJson>> {
+    let all =
+        api.run(AllUntold).await?.0.into_iter().map(|(peer, untold)| UntoldPeerJson { peer, untold: untold.into() });
+    Ok(Json(Items::all(all.collect())))
+}
+
+/// What changed.
+#[derive(Serialize, ToSchema)]
+pub struct ChangesJson {
+    /// The `after` of the next request. It counts from the start of this process.
+    revision: u64,
+    /// Their ids; `null` if any of them may have changed.
+    peers: Option<Vec<String>>,
+    /// Changes whenever the list of open asks may have.
+    asks: u64,
+}
+
+/// The peers whose name, state, grants, asks or logs changed after a revision.
+#[utoipa::path(get, path = "/v1/changes", responses((status = 200, body = ChangesJson)), params(("after" = Option<u64>, Query)))]
+async fn changes(api: Api, parameters: Parameters) -> Reply<ChangesJson> {
+    let (revision, changed) = api.ring().changes.after(parameters.read("after", "a number")?);
+    Ok(Json(ChangesJson {
+        revision,
+        asks: api.ring().changes.asks(),
+        peers: changed.map(|ids| ids.iter().map(|id| id.long()).collect()),
+    }))
+}
+
+/// One peer.
+#[utoipa::path(get, path = "/v1/peers/{name}", responses((status = 200, body = PeerJson)))]
+async fn peer(api: Api, PathPart(name): PathPart) -> Reply<PeerJson> {
+    answered!(Answer::Peer(peer) = api.ask(Command::Peer { name }).await?);
+    Ok(Json((*peer).into()))
+}
+
+/// Gives a peer another name, which only we see.
+#[utoipa::path(post, path = "/v1/peers/{name}/rename", request_body = RenameRequest, responses((status = 200, body = DoneJson)))]
+async fn rename(api: Api, PathPart(name): PathPart, Body(request): Body<RenameRequest>) -> Reply<DoneJson> {
+    api.ask(Command::Rename { old: name, new: request.to }).await?;
+    Ok(Json(DoneJson::done()))
+}
+
+/// On a company's node: sets or removes the account of a customer. Records stay about whom they are.
+#[utoipa::path(post, path = "/v1/peers/{name}/account", request_body = PeerAccountRequest,
+    responses((status = 200, body = PeerJson)))]
+async fn peer_account(api: Api, PathPart(name): PathPart, Body(request): Body<PeerAccountRequest>) -> Reply<PeerJson> {
+    let id = api.run(SetAccount { peer: name, account: request.account }).await?.0;
+    peer(api, PathPart(id.long())).await
+}
+
+/// Tries to reach a peer, or all of them, at once. Answers with how it stands then.
+#[utoipa::path(post, path = "/v1/sync", request_body = SyncRequest, responses((status = 200, body = Items<PeerJson>)))]
+async fn sync(api: Api, Body(request): Body<SyncRequest>) -> Reply<Items<PeerJson>> {
+    match api.ask(Command::Sync { peer: request.peer }).await? {
+        Answer::Peers(peers) => Ok(Json(Items::all(peers))),
+        Answer::Peer(peer) => Ok(Json(Items::all(vec![*peer]))),
+        Answer::Done => Ok(Json(Items::all(Vec::<PeerView>::new()))),
+        _ => Err(unexpected("sync").into()),
+    }
+}
+
+/// Everything that the person lends or has lent, to one peer or to all.
+pub async fn loans(api: &Api, peer: Option<String>) -> Result<Vec<GrantView>, Failure> {
+    let (mut all, mut after) = (Vec::new(), None);
+    loop {
+        let (direction, page) = (Some(Direction::Given), Page { limit: PAGE_MAX, after });
+        answered!(Answer::Grants(listing) = api.ask(Command::Grants { direction, peer: peer.clone(), page }).await?);
+        all.extend(listing.items);
+        after = listing.next;
+        if after.is_none() {
+            return Ok(all);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+//! What the verbs of other nouns say about a peer.
+
+use allod_protocol::{model::refusal::Refusal, peer::petname::unadorned};
+
+use super::{
+    domain::sentence,
+    doubts,
+    routes::{PeerJson, ProblemJson},
+};
+use crate::{
+    cli::{Done, Screen, Session, answers, forms},
+    client::Url,
+    messages::Facts,
+};
+
+/// What a peer calls itself, and what was checked; a column or line says what the name is.
+#[must_use]
+pub fn calls_itself(screen: &Screen, peer: &PeerJson) -> String {
+    if let Some(checked) = sentence(screen, peer.domain.as_ref()) {
+        return format!("{}. {checked}", own_name(peer));
+    }
+    match own_name(peer) {
+        name if name.is_empty() => name,
+        name => screen.text("calls-itself", &Facts::none().text("name", name)),
+    }
+}
+
+/// The peer's own name, without marks that pretend that it was verified.
+fn own_name(peer: &PeerJson) -> String {
+    unadorned(peer.calls_itself.as_str())
+}
+
+/// What is said of a peer wherever a person decides something about it, right behind the sentence that names it: what it calls itself, and what
+/// the check of its domain showed, or that nobody has checked.
+#[must_use]
+pub fn unproven(screen: &Screen, peer: &PeerJson) -> String {
+    let name = match own_name(peer) {
+        name if name.is_empty() => forms::text(&peer.peer),
+        name => name,
+    };
+    let facts = Facts::none().text("name", name);
+    match sentence(screen, peer.domain.as_ref()) {
+        Some(checked) => format!("{} {checked}", screen.text("domain-name", &facts)),
+        None => screen.text("unproven", &facts),
+    }
+}
+
+/// The same of a peer by its name here.
+pub async fn unproven_of(session: &Session, name: &str) -> String {
+    // A peer that can't be looked up counts as unproven.
+    match checked(session, name).await {
+        Ok(peer) => unproven(&session.screen, &peer),
+        Err(_) => session.screen.text("unproven", &Facts::none().text("name", name)),
+    }
+}
+
+/// A peer, once the first check of its domain has ended.
+async fn checked(session: &Session, name: &str) -> Done<PeerJson> {
+    let url = Url::new("/v1/peers").part(name);
+    let peer: PeerJson = session.fetch(&url).await?;
+    if peer.domain.as_ref().is_some_and(|domain| domain.state == "checking") {
+        return answers::read(&session.post(&url.word("check"), serde_json::json!({})).await?);
+    }
+    Ok(peer)
+}
+
+/// The line that introduces a peer.
+pub fn about(screen: &Screen, peer: &PeerJson) -> String {
+    let named = screen.text("about-peer", &Facts::none().text("peer", &peer.peer));
+    format!("{named} {}", unproven(screen, peer))
+}
+
+/// Refuses a new grant as the node would, before the person is asked for a yes.
+pub fn can_be_lent_to(peer: &PeerJson) -> Done {
+    let name = forms::text(&peer.peer);
+    doubts::allow_lending(&name, &peer.doubts)?;
+    match peer.state.as_str() {
+        "pending" => Err(Refusal::PeerPending { peer: name }.into()),
+        "closed" => Err(Refusal::PeerClosed { peer: name }.into()),
+        "frozen" if peer.knows_newer => Err(Refusal::OlderCopy { peer: name }.into()),
+        "frozen" => Err(Refusal::Forked { peer: name }.into()),
+        "restored" => Err(Refusal::PeerRestored { peer: name }.into()),
+        _ => Ok(()),
+    }
+}
+
+/// A problem as the node tells it, and with whom, where that does not stand beside it.
+pub fn last_problem(screen: &Screen, problem: Option<&ProblemJson>) -> String {
+    let Some(problem) = problem else { return String::new() };
+    let words = if screen.has(&problem.id) { screen.word(&problem.id) } else { problem.message.clone() };
+    let words = match forms::text(&problem.peer) {
+        peer if peer.is_empty() || words.is_empty() => words,
+        peer => format!("{peer}{}{words}", screen.word("label-colon")),
+    };
+    let at = screen.time(&problem.at);
+    if words.is_empty() || at.is_empty() { words } else { format!("{words} ({at})") }
+}

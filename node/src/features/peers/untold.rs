@@ -1,0 +1,134 @@
+//! What was taken back from a peer that has not heard of it: its JSON, and what terminal and page say.
+
+use std::time::Duration;
+
+use allod_formats::{time_text, time_text::parse_rfc3339};
+use allod_protocol::step::command::Untold;
+use maud::{Markup, html};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use utoipa::ToSchema;
+
+use crate::{
+    api::{known_time, time},
+    cli::{Done, Screen, forms},
+    client::{ClientError, Url},
+    messages::Facts,
+    page::{Item, LINES, Rank, Reader, Speech, company_path, items, mention, mention_own, text},
+};
+
+/// How long Today still tells of it once the peer's time to read has run out.
+const SHOWN_AFTER: Duration = Duration::from_secs(30 * 86_400);
+
+/// What was taken back from a peer that has not heard of it.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct UntoldJson {
+    pub selectors: Vec<String>,
+    /// When the peer was last heard.
+    pub since: String,
+    /// Until when its node lets it read them, which may have passed; `null` if it can until it hears.
+    pub readable_until: Option<String>,
+}
+
+/// A peer that has not heard that something was taken back.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct UntoldPeerJson {
+    pub peer: String,
+    pub untold: UntoldJson,
+}
+
+impl From<Untold> for UntoldJson {
+    fn from(untold: Untold) -> Self {
+        Self {
+            selectors: untold.selectors.iter().map(ToString::to_string).collect(),
+            since: known_time(untold.since),
+            readable_until: time(untold.readable_until),
+        }
+    }
+}
+
+/// The word by which a sentence says how long a copy can be read: `until` a time, `over`, or `open` without an end.
+pub fn reading(until: Option<&str>) -> &'static str {
+    match until.and_then(parse_rfc3339) {
+        Some(until) if until <= time_text::now() => "over",
+        Some(_) => "until",
+        None => "open",
+    }
+}
+
+/// Prints it, and what to do about it.
+pub fn say(screen: &Screen, peer: &str, untold: Option<&UntoldJson>) -> Done {
+    let Some(untold) = untold else { return Ok(()) };
+    let facts = Facts::none()
+        .text("peer", peer)
+        .text("things", forms::things(screen, &untold.selectors))
+        .text("since", screen.time(&untold.since))
+        .text("reading", reading(untold.readable_until.as_deref()))
+        .text("until", screen.time(&untold.readable_until));
+    forms::say_with_try(screen, "peer-untold", &facts)
+}
+
+impl UntoldJson {
+    fn is_over(&self) -> bool {
+        reading(self.readable_until.as_deref()) == "over"
+    }
+
+    fn title(&self, speech: &Speech, peer: &str) -> Markup {
+        let selectors: Vec<&str> = self.selectors.iter().map(String::as_str).collect();
+        let things = if self.is_over() { mention_own(speech, &selectors) } else { mention(speech, &selectors) };
+        speech.say("page-untold-title", [("peer", peer.into()), ("things", things.into())])
+    }
+
+    fn line(&self, speech: &Speech, peer: &str) -> Markup {
+        let until = self.readable_until.as_deref();
+        let parts = [
+            ("peer", peer.into()),
+            ("since", parse_rfc3339(&self.since).map(|at| speech.since(at)).unwrap_or_default().into()),
+            ("reading", reading(until).to_owned().into()),
+            ("until", speech.until(until.and_then(parse_rfc3339)).into()),
+        ];
+        speech.say("page-untold-line", parts)
+    }
+}
+
+/// The screen that looks for a peer at the addresses of a new code.
+#[must_use]
+pub fn moved_path(peer: &str) -> String {
+    Url::new("/connect").with("moved", peer).as_str().to_owned()
+}
+
+/// The sentence for lists, if the peer has something to hear.
+pub fn short(speech: &Speech, peer: &Value) -> Option<Markup> {
+    let untold = UntoldJson::deserialize(&peer["untold"]).ok()?;
+    Some(html! { b { (untold.title(speech, text(&peer["peer"]))) } })
+}
+
+/// The note for a company's page, if it has something to hear.
+pub fn note(speech: &Speech, peer: &Value) -> Option<Markup> {
+    let (name, untold) = (text(&peer["peer"]), UntoldJson::deserialize(&peer["untold"]).ok()?);
+    Some(html! {
+        div.note #untold {
+            p { b { (untold.title(speech, name)) } }
+            p { (untold.line(speech, name)) }
+            p { (speech.about("page-untold-do", name)) }
+            p { a href=(moved_path(name)) { (speech.about("page-relocated-link", name)) } }
+        }
+    })
+}
+
+/// Tells of each peer that has not heard.
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let (all, speech, now) = (reader.get(&Url::new("/v1/untold")).await?, &reader.speech, time_text::now());
+    let is_news = |one: &UntoldPeerJson| {
+        one.untold.readable_until.as_deref().and_then(parse_rfc3339).is_none_or(|until| now < until.after(SHOWN_AFTER))
+    };
+    let item = |UntoldPeerJson { peer, untold }| {
+        let rank = if untold.is_over() { Rank::Ends } else { Rank::Overdue };
+        let what_to_do = html! { a href={ (company_path(&peer)) "#untold" } { (speech.word("page-untold-what")) } };
+        let notice = speech.text("page-untold-notice", [("peer", (&peer).into())]);
+        Item::new(rank, untold.title(speech, &peer), company_path(&peer), untold.line(speech, &peer))
+            .actions(what_to_do)
+            .notice(notice, speech.text("page-untold-notice-then", []))
+    };
+    Ok(items(&all).iter().flat_map(UntoldPeerJson::deserialize).filter(is_news).take(LINES).map(item).collect())
+}

@@ -1,0 +1,27 @@
+//! Records and their fields: writing, reading, searching and removing them.
+
+pub mod get;
+pub mod me;
+pub mod remove;
+pub mod routes;
+pub mod search;
+mod search_lent;
+pub mod sender;
+pub mod set;
+
+use self::routes::{FieldJson, RecordJson, RemovedJson, WrittenJson};
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Me(me::MeArgs) => me::me, Notes::items::<FieldJson>();
+    Set(set::SetArgs) => set::set, Notes::json::<WrittenJson>().example("allod set contact/me/phone").reminding();
+    Get(get::GetArgs) => get::get, Notes::items::<FieldJson>().example("allod get contact/me/phone").reminding();
+    List(get::ListArgs) => get::list, Notes::items::<RecordJson>().reminding();
+    History(get::HistoryArgs) => get::history,
+        Notes::items::<FieldJson>().example("allod history contact/me/phone");
+    Remove(remove::RemoveArgs) => remove::remove,
+        Notes::json::<RemovedJson>().example("allod remove contact/me/phone").reminding();
+}
+
+/// What people call the card that is `contact/me`.
+pub const ALSO_ME: [&str; 8] = ["moi", "ich", "self", "myself", "yo", "io", "eu", "ik"];

@@ -1,0 +1,167 @@
+//! `get`, `list`, `history`: values, what there is, and what there was.
+//!
+//! One field asked for by name is its value and nothing else, so that it can be used in a script's line; everything about it is in JSON
+//! and in `history`.
+
+use std::io::{self, IsTerminal};
+
+use allod_protocol::model::{
+    path::{FieldPath, Kind},
+    schema::Schema,
+};
+use clap::Args;
+
+use super::routes::{FieldJson, RecordJson};
+use crate::{
+    cli::{Done, Page, Pages, Row, Screen, Session, answers, forms},
+    client::Url,
+    messages::{Facts, plain_lines},
+};
+
+/// Fields of a record that a line of `list` names.
+const FIELDS_SHOWN: usize = 6;
+
+#[derive(Args, Debug)]
+pub struct GetArgs {
+    #[arg(required = true, value_name = "PATH")]
+    pub paths: Vec<String>,
+    #[arg(long, value_name = "PEER")]
+    pub from: Option<String>,
+    #[arg(long, value_name = "PURPOSE", requires = "from")]
+    pub purpose: Option<String>,
+    #[arg(long, value_name = "TEXT", requires = "from")]
+    pub reason: Option<String>,
+}
+
+pub async fn get(session: &Session, args: GetArgs) -> Done {
+    let url = args.paths.iter().fold(Url::new("/v1/fields"), |url, path| url.with("path", path));
+    let url = url.with_some("purpose", args.purpose.as_deref()).with_some("reason", args.reason.as_deref());
+    let answer = session.get(&url.with_some("from", args.from.as_deref())).await?;
+    let screen = &session.screen;
+    if screen.is_json() {
+        return screen.json(&answer);
+    }
+    let items: &[FieldJson] = &answers::items(&answer)?;
+    if let ([path], [item]) = (&args.paths[..], items)
+        && path.parse::<FieldPath>().is_ok()
+    {
+        let value = forms::value(&item.value);
+        return screen.print(&if io::stdout().is_terminal() { plain_lines(&value) } else { value });
+    }
+    let is_shown = |item: &&FieldJson| {
+        let path = item.path.as_str();
+        args.paths.iter().any(|asked| asked == path) || !is_technical(path.rsplit('/').next().unwrap_or_default())
+    };
+    let shown: Vec<FieldJson> = items.iter().filter(is_shown).cloned().collect();
+    screen.table(screen.tabulate(&shown, field))?;
+    if shown.len() < items.len() {
+        let facts = Facts::none().number("count", (items.len() - shown.len()) as u64);
+        screen.note(&screen.text("get-technical", &facts));
+    }
+    Ok(())
+}
+
+/// Whether a field only records the format of an imported card.
+fn is_technical(field: &str) -> bool {
+    let about = field.rsplit_once('.').map(|(_, about)| about);
+    matches!(about, Some("property" | "media_type"))
+        || matches!(field, "vcard_version" | "prodid" | "x-abuid")
+        || ["x-abadr", "x-ms-ol-", "x-couchdb-"].iter().any(|begins| field.starts_with(begins))
+}
+
+fn field(screen: &Screen, item: &FieldJson) -> Row {
+    let source = item.peer.clone().unwrap_or_else(|| source(screen, &item.source));
+    vec![
+        ("column-path", forms::text(&item.path)),
+        ("column-value", in_table(screen, item)),
+        ("column-type", screen.term("type", &item.r#type)),
+        ("column-at", screen.time(&item.at)),
+        ("column-source", source),
+        ("column-about", forms::about(screen, &item.about)),
+    ]
+}
+
+/// A value as one cell of a table: of a picture its size, of a long text its beginning. `get PATH` has the whole.
+fn in_table(screen: &Screen, item: &FieldJson) -> String {
+    let value = forms::value(&item.value);
+    if item.r#type == "bytes" {
+        let bytes = value.trim_end_matches('=').len() * 3 / 4;
+        return screen.text("value-of-bytes", &Facts::none().number("bytes", bytes as u64));
+    }
+    forms::cell(value)
+}
+
+/// Where a value came from: typed here, a file, a peer.
+fn source(screen: &Screen, source: &str) -> String {
+    match source.split_once(':') {
+        Some(("peer", name)) => name.to_owned(),
+        Some(("given", name)) => screen.text("source-given-by", &Facts::none().text("name", name)),
+        Some(("import", name)) => screen.text("source-import-of", &Facts::none().text("name", name)),
+        _ => screen.term("source", source),
+    }
+}
+
+#[derive(Args, Debug)]
+pub struct ListArgs {
+    pub prefix: Option<String>,
+    #[arg(long, value_name = "PEER")]
+    pub from: Option<String>,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn list(session: &Session, args: ListArgs) -> Done {
+    let url = Url::new("/v1/records").with_some("prefix", args.prefix.as_deref());
+    // One record is shown whole.
+    let most = if args.prefix.as_ref().is_some_and(|prefix| prefix.contains('/')) { usize::MAX } else { FIELDS_SHOWN };
+    let row = |screen: &Screen, item: &RecordJson| {
+        vec![
+            ("column-record", forms::text(&item.id)),
+            ("column-fields", field_names(screen, item, most)),
+            ("column-at", screen.time(&item.at)),
+            ("column-about", forms::about(screen, &item.about)),
+        ]
+    };
+    let url = url.with_some("from", args.from.as_deref());
+    let empty = if args.from.is_some() { "nothing-lent-here" } else { "no-records" };
+    Pages::new(session, url, &args.page).show(row, empty).await
+}
+
+/// The names of a record's fields; of many those that its kind knows, in the order in which they are read, and how many more there are.
+fn field_names(screen: &Screen, record: &RecordJson, most: usize) -> String {
+    let mut names: Vec<String> = record.fields.iter().map(forms::text).collect();
+    if names.len() <= most {
+        return names.join(", ");
+    }
+    let schema = Kind::parse(&forms::text(&record.kind)).ok().and_then(|kind| Schema::of(&kind));
+    let place = |name: &String| {
+        let mut known = schema.iter().flat_map(|schema| &schema.fields);
+        known.position(|field| field.name.as_str() == name).unwrap_or(usize::MAX)
+    };
+    names.sort_by_key(place);
+    let all = names.len();
+    let known = names.iter().filter(|name| place(name) < usize::MAX).count();
+    names.truncate(if known > 0 { most.min(known) } else { most });
+    let count = all - names.len();
+    screen.text("fields-more", &Facts::none().text("fields", names.join(", ")).number("count", count as u64))
+}
+
+#[derive(Args, Debug)]
+pub struct HistoryArgs {
+    pub path: String,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn history(session: &Session, args: HistoryArgs) -> Done {
+    let row = |screen: &Screen, item: &FieldJson| {
+        vec![
+            ("column-version", item.version.to_string()),
+            ("column-value", in_table(screen, item)),
+            ("column-at", screen.time(&item.at)),
+            ("column-source", source(screen, &item.source)),
+        ]
+    };
+    let url = Url::new("/v1/history").with("path", &args.path);
+    Pages::new(session, url, &args.page).show(row, "no-versions").await
+}

@@ -1,0 +1,233 @@
+//! `/v1/search`, `/v1/kinds`: finding own values, and how much there is.
+
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    index::{Found, Index},
+};
+use allod_protocol::{
+    model::{
+        limits::EXPORT_PAGE_MAX_BYTES,
+        path::{FieldName, RecordPath},
+    },
+    record,
+    sharing::gift::acceptance,
+    step::{
+        command::{Answer, Command, ExportedRecord, FieldView, Page},
+        task::Task,
+        tx::{Stop, Tx},
+    },
+};
+use axum::Json;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::search_lent::LentSearch;
+use crate::api::{
+    Api, Items, Parameters, PathPart, Reply, Routes, answered,
+    input::{read_kind, read_purpose},
+    known_time, routes, unexpected,
+};
+
+/// Records that are read at once while the index is filled.
+const PAGE_RECORDS: usize = 500;
+/// Fields that a search gives.
+const FOUND_MAX: usize = 1_000;
+
+pub fn routes() -> Routes {
+    routes!("records", [search, kinds, of_kind])
+}
+
+/// A field that was found.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct FoundJson {
+    pub path: String,
+    /// What the record is called, where the value does not say it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub record: Option<String>,
+    /// The day and amount of an own record, where it has them.
+    #[serde(default)]
+    pub beside: serde_json::Value,
+    pub value: serde_json::Value,
+    r#type: String,
+    at: String,
+    source: String,
+    /// Who lends it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    peer: Option<String>,
+}
+
+impl From<FieldView> for FoundJson {
+    fn from(view: FieldView) -> Self {
+        let FieldView { path, value, at, source, peer, .. } = view;
+        let (r#type, value) = (value.kind_of().as_str().to_owned(), allod_formats::json::to_json(&value));
+        Self { path, record: None, beside: serde_json::json!({}), value, r#type, at: known_time(at), source, peer }
+    }
+}
+
+impl From<Found> for FoundJson {
+    fn from(found: Found) -> Self {
+        let Found { path, record, beside, value, value_type, at, source } = found;
+        Self { path, record, beside, value, r#type: value_type, at, source, peer: None }
+    }
+}
+
+/// A kind, and how many records it has.
+#[derive(Serialize, ToSchema)]
+pub struct KindJson {
+    kind: String,
+    records: u64,
+}
+
+fn failed(error: rusqlite::Error) -> Failure {
+    NodeRefusal::Internal { what: format!("the index: {error}") }.into()
+}
+
+/// Works with the index as records are now, on a thread that may block. If an update fails, the index is filled anew next time.
+pub async fn with_index<T: Send + 'static>(
+    api: &Api,
+    work: impl FnOnce(&mut Index) -> rusqlite::Result<T> + Send + 'static,
+) -> Result<T, Failure> {
+    let own = api.clone();
+    // In a task of its own, so that the index is not lost when a caller hangs up.
+    let done = api.node().to_its_end(|_| async move {
+        let mut held = own.index().lock().await;
+        let mut index = refreshed(&own, held.take()).await?;
+        let worked = tokio::task::spawn_blocking(move || (work(&mut index), index));
+        let (outcome, index) = worked.await.map_err(|_| unexpected("index"))?;
+        *held = Some(index);
+        outcome.map_err(failed)
+    });
+    done.await
+}
+
+async fn refreshed(api: &Api, index: Option<Index>) -> Result<Index, Failure> {
+    let (written, given) = (api.take_stale().await, api.ring().changes.take_given());
+    let Some(mut index) = index else { return filled(api).await };
+    let mut stale: Vec<Stale> = written.iter().flat_map(|record| record.parse()).map(Stale::Path).collect();
+    stale.extend(given.into_iter().map(Stale::Key));
+    let mut rest = &stale[..];
+    while !rest.is_empty() {
+        let ((records, read), _) = api.run(ReadAgain(rest[..rest.len().min(PAGE_RECORDS)].to_vec())).await?;
+        index = put(index, records).await?;
+        rest = &rest[read..];
+    }
+    Ok(index)
+}
+
+/// A record that has changed, by its path or by its key in the store.
+#[derive(Clone, Debug)]
+enum Stale {
+    Path(RecordPath),
+    Key(Vec<u8>),
+}
+
+/// Reads records as they are now. One that was removed has no fields.
+#[derive(Debug)]
+struct ReadAgain(Vec<Stale>);
+
+impl Task for ReadAgain {
+    /// With how many were read, which is fewer than all if they are large.
+    type Output = (Vec<ExportedRecord>, usize);
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let named = |view: FieldView| Some((FieldName::parse(view.path.rsplit('/').next()?).ok()?, view));
+        let (mut records, mut read, mut bytes) = (Vec::new(), 0, 0);
+        for stale in self.0 {
+            if bytes > EXPORT_PAGE_MAX_BYTES {
+                break;
+            }
+            read += 1;
+            let path = match stale {
+                Stale::Path(path) => Some(path),
+                Stale::Key(key) => record::stored_at(tx, &key)?,
+            };
+            let Some(record) = path else { continue };
+            let fields = match record::fields(tx, &record) {
+                Err(Stop::Refused(_)) => Vec::new(),
+                fields => fields?.into_iter().filter_map(named).collect(),
+            };
+            let mut exported = ExportedRecord::new(record, fields);
+            acceptance::mark(tx, &mut exported)?;
+            bytes += exported.bytes();
+            records.push(exported);
+        }
+        Ok((records, read))
+    }
+}
+
+async fn put(mut index: Index, records: Vec<ExportedRecord>) -> Result<Index, Failure> {
+    let put = tokio::task::spawn_blocking(move || index.put(&records).map(|()| index));
+    put.await.map_err(|_| unexpected("index"))?.map_err(failed)
+}
+
+async fn filled(api: &Api) -> Result<Index, Failure> {
+    let mut index = Index::new().map_err(failed)?;
+    index.owner.clone_from(&api.node().settings().name);
+    let mut after = None;
+    loop {
+        let page = Page { limit: PAGE_RECORDS, after };
+        answered!(Answer::Exported(listing) = api.ask(Command::Export { kind: None, page }).await?);
+        index = put(index, listing.items).await?;
+        after = listing.next;
+        if after.is_none() {
+            return Ok(index);
+        }
+    }
+}
+
+/// Fills the index before anybody asks; a locked node has none.
+pub async fn prepare(api: Api) {
+    let _ = with_index(&api, Index::books).await;
+}
+
+/// Own values in which these words stand, best first. With `from`, what that peer lends; each value then counts as a read.
+#[utoipa::path(get, path = "/v1/search", responses((status = 200, body = Items<FoundJson>)),
+    params(
+        ("q" = String, Query), ("kind" = Option<String>, Query), ("from" = Option<String>, Query),
+        ("purpose" = Option<String>, Query), ("limit" = Option<usize>, Query), ("after" = Option<usize>, Query)))]
+async fn search(api: Api, parameters: Parameters) -> Reply<Items<FoundJson>> {
+    let text = parameters.required("q")?;
+    let kind = parameters.one("kind")?.as_deref().map(read_kind).transpose()?;
+    let from = parameters.one("from")?;
+    let purpose = parameters.one("purpose")?.as_deref().map(read_purpose).transpose()?;
+    let limit = parameters.read("limit", "a number")?.unwrap_or(50).min(FOUND_MAX);
+    let skip: usize = parameters.read("after", "a cursor")?.unwrap_or(0);
+    let end = skip.saturating_add(limit);
+    let (items, has_more) = if let Some(peer) = from {
+        let (found, has_more) = LentSearch { peer, text, kind, purpose, after: None }.read(&api, skip, limit).await?;
+        (found.into_iter().map(Into::into).collect(), has_more)
+    } else {
+        let kind = kind.map(|kind| kind.to_string());
+        let found = with_index(&api, move |index| index.search(&text, kind.as_deref(), end.saturating_add(1))).await?;
+        let has_more = found.len() > end;
+        (found.into_iter().take(end).skip(skip).map(Into::into).collect(), has_more)
+    };
+    Ok(Json(Items { items, next: has_more.then(|| end.to_string()) }))
+}
+
+/// Each kind with how many records it has.
+#[utoipa::path(get, path = "/v1/kinds", responses((status = 200, body = Items<KindJson>)))]
+async fn kinds(api: Api) -> Reply<Items<KindJson>> {
+    let kinds = with_index(&api, |index| index.kinds()).await?;
+    Ok(Json(Items::all(kinds.into_iter().map(|(kind, records)| KindJson { kind, records }).collect())))
+}
+
+/// A record in the list of its kind.
+#[derive(Serialize, ToSchema)]
+pub struct SortedRecordJson {
+    record: String,
+    /// `value` and `type` by field name, without files.
+    #[schema(value_type = Object)]
+    fields: serde_json::Value,
+}
+
+/// The records of one kind, newest first and then by name.
+#[utoipa::path(get, path = "/v1/kinds/{kind}", responses((status = 200, body = Items<SortedRecordJson>)),
+    params(("skip" = Option<usize>, Query), ("limit" = Option<usize>, Query)))]
+async fn of_kind(api: Api, PathPart(kind): PathPart, parameters: Parameters) -> Reply<Items<SortedRecordJson>> {
+    let skip: usize = parameters.read("skip", "a number")?.unwrap_or(0);
+    let limit = parameters.read("limit", "a number")?.unwrap_or(50).min(FOUND_MAX);
+    let [skip, limit] = [skip, limit].map(|number| u32::try_from(number).unwrap_or(u32::MAX));
+    let records = with_index(&api, move |index| index.records(&kind, skip, limit)).await?;
+    Ok(Json(Items::all(records.into_iter().map(|(record, fields)| SortedRecordJson { record, fields }).collect())))
+}

@@ -1,0 +1,63 @@
+//! The person's name and address, as a letter gives them.
+
+use allod_core::failure::Failure;
+use allod_formats::json;
+use allod_protocol::{
+    model::refusal::Code,
+    step::command::{Answer, Command, FieldView, Why},
+};
+use serde_json::Value as Json;
+
+use crate::{
+    api::{Api, errors::unexpected, input::path},
+    letter::is_email,
+};
+
+/// The path that makes a rectification a notice of moving house.
+pub const ADDRESS: &str = "address";
+
+/// The person's own details.
+#[derive(Default)]
+pub struct Sender {
+    pub name: String,
+    pub email: String,
+    /// The lines of the postal address.
+    pub address: Vec<String>,
+    pub postcode: String,
+    pub country: String,
+}
+
+/// The fields at a path; none if nothing is there.
+pub async fn fields(api: &Api, at: &str) -> Result<Vec<FieldView>, Failure> {
+    let why = Why { purpose: None, reason: String::new() };
+    match api.ask(Command::Get { paths: vec![path(at)?], from: None, why }).await {
+        Ok(Answer::Fields(fields)) => Ok(fields),
+        Ok(_) => Err(unexpected("get")),
+        Err(failure) if failure.code == Code::NotFound => Ok(Vec::new()),
+        Err(failure) => Err(failure),
+    }
+}
+
+/// A field's value as text.
+pub fn written(field: &FieldView) -> String {
+    match json::to_json(&field.value) {
+        Json::String(text) => text,
+        other => other.to_string(),
+    }
+}
+
+pub fn name(field: &FieldView) -> &str {
+    field.path.rsplit('/').next().unwrap_or_default()
+}
+
+pub async fn sender(api: &Api) -> Result<Sender, Failure> {
+    let card = fields(api, "contact/me").await?;
+    let own = |wanted: &str| card.iter().find(|field| name(field) == wanted).map(written).unwrap_or_default();
+    let mut address = vec![own("street"), format!("{} {}", own("postcode"), own("city")).trim().to_owned()];
+    if address.iter().any(String::is_empty) {
+        address.clear();
+    }
+    // Any other text in this field may be private, and gives the company no way to answer.
+    let email = Some(own("email").trim().to_owned()).filter(|email| is_email(email)).unwrap_or_default();
+    Ok(Sender { name: own("name"), email, address, postcode: own("postcode"), country: own("country") })
+}

@@ -1,0 +1,21 @@
+//! Rights requests: what a company has about a person, and its erasure.
+
+pub mod commands;
+pub mod json;
+pub mod letters;
+pub mod outcome;
+mod outcome_commands;
+pub mod outcome_page;
+pub mod page;
+pub mod queue_page;
+pub mod right;
+pub mod routes;
+pub mod shown;
+
+use self::json::RequestJson;
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Rights(commands::RightsArgs) => commands::rights,
+        Notes::items::<RequestJson>().example("allod rights request 'Corner Shop' access");
+}

@@ -1,0 +1,250 @@
+//! `rights`: lists, makes, answers and withdraws requests for access or erasure.
+
+use allod_protocol::model::refusal::Code;
+use clap::{Args, Subcommand};
+use serde_json::json;
+
+use super::{
+    json::{ExplanationJson, NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, SentRequestJson},
+    letters::commands as letters,
+    outcome_commands,
+    outcome_commands::{CompanyOptions, LendArgs},
+    right::RightWord,
+};
+use crate::{
+    cli::{Consent, Done, Ending, Page, Pages, Row, Screen, Session, answers, asking, forms},
+    client::Url,
+    features::{
+        companies::who::CompanyJson,
+        peers::{routes::PeerJson, shown},
+        records::sender::ADDRESS,
+    },
+    messages::Facts,
+};
+
+#[derive(Args, Debug)]
+pub struct RightsArgs {
+    #[command(subcommand)]
+    action: Option<Action>,
+    #[arg(long = "in", conflicts_with = "outgoing")]
+    incoming: bool,
+    #[arg(long = "out")]
+    outgoing: bool,
+    #[command(flatten)]
+    page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+enum Action {
+    Request(RequestArgs),
+    Show {
+        request: String,
+        #[arg(long, value_name = "FILE")]
+        to: Option<std::path::PathBuf>,
+    },
+    Answer(AnswerArgs),
+    Lend(LendArgs),
+    Withdraw {
+        request: String,
+    },
+    #[command(flatten)]
+    Letter(letters::Action),
+}
+
+#[derive(Args, Debug)]
+struct RequestArgs {
+    who: String,
+    right: RightWord,
+    #[arg(value_name = "PATH")]
+    paths: Vec<String>,
+    #[arg(long)]
+    text: Option<String>,
+    #[command(flatten)]
+    letter: letters::LetterOptions,
+    #[arg(long, short)]
+    yes: bool,
+}
+
+#[derive(Args, Debug)]
+struct AnswerArgs {
+    request: String,
+    outcome: OutcomeWord,
+    #[command(flatten)]
+    filing: letters::FilingOptions,
+    #[arg(long, value_name = "TEXT")]
+    ground: Option<String>,
+    #[arg(long, value_name = "NAME")]
+    told: Vec<String>,
+    #[arg(long)]
+    text: Option<String>,
+    #[command(flatten)]
+    company: CompanyOptions,
+    #[arg(long, short)]
+    yes: bool,
+}
+
+pub async fn rights(session: &Session, args: RightsArgs) -> Done {
+    let (screen, url) = (&session.screen, Url::new("/v1/rights"));
+    let (url, body, done) = match args.action {
+        None => return list(session, &args).await,
+        Some(Action::Lend(args)) => return outcome_commands::lend(session, args).await,
+        Some(Action::Letter(action)) => return letters::run(session, action).await,
+        Some(Action::Show { request, to: Some(to) }) => return letters::export(session, &request, &to).await,
+        Some(Action::Show { request, .. }) => return show(session, &url.part(&request)).await,
+        Some(Action::Request(args)) => return request(session, args).await,
+        Some(Action::Withdraw { request }) if letters::by_letter(session, &request).await?.is_some() => {
+            return letters::note(session, &request, json!({ "what": "withdrawn" })).await;
+        }
+        Some(Action::Withdraw { request }) => (url.part(&request).word("withdraw"), json!({}), "rights-withdrawn"),
+        Some(Action::Answer(AnswerArgs { request, outcome, filing, ground, told, text, company, yes })) => {
+            let answer = RightAnswerRequest {
+                outcome,
+                ground: ground.unwrap_or_default(),
+                text: text.unwrap_or_default(),
+                told,
+                keep: company.keep,
+                until: forms::end(session, company.until.as_deref())?,
+                by_hand: company.by_hand,
+            };
+            if letters::file_answer(session, &request, &answer, &filing).await? {
+                return Ok(());
+            }
+            if matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly) && !yes {
+                outcome_commands::confirm(session, &request, &answer).await?;
+            }
+            let done = if outcome == OutcomeWord::Extend { "rights-extended" } else { "rights-answered" };
+            (url.part(&request).word("answer"), json!(answer), done)
+        }
+    };
+    say_sent(screen, &session.post(&url, body).await?, done)
+}
+
+fn say_sent(screen: &Screen, answer: &serde_json::Value, done: &str) -> Done {
+    let Some(sent) = screen.json_or::<SentRequestJson>(answer)? else { return Ok(()) };
+    let facts = facts(screen, &sent.request);
+    screen.say(done, &facts)?;
+    outcome_commands::say(screen, &sent.request, &facts)?;
+    match sent.told.first().and_then(|told| told.because.as_deref()) {
+        None if sent.told.is_empty() => screen.say("rights-not-told", &facts),
+        None => screen.say("rights-delivered", &facts),
+        Some("offline" | "unanswered") => screen.say("rights-queued", &facts),
+        Some(_) => forms::say_with_try(screen, "rights-stuck", &facts),
+    }
+}
+
+/// Asks over Allod where the company's program reads the request, and else writes a letter.
+async fn request(session: &Session, args: RequestArgs) -> Done {
+    let screen = &session.screen;
+    let mut new =
+        NewRightRequest { who: args.who, right: args.right, paths: args.paths, text: args.text.unwrap_or_default() };
+    let company: CompanyJson = session.fetch(&Url::new("/v1/companies").part(&new.who)).await?;
+    if let (Some(peer), Some(relationship)) = (&company.who.peer, &company.who.relationship) {
+        let is_by_id = relationship.starts_with(&new.who) && new.who.starts_with("c-");
+        new.who = peer.to_owned();
+        if new.right == RightWord::Rectify && new.paths == [ADDRESS] {
+            new.paths = ["street", "postcode", "city"].map(|field| format!("contact/me/{field}")).into();
+        }
+        confirm(session, &new, is_by_id, args.yes).await?;
+        new.who.clone_from(relationship);
+        match session.post(&Url::new("/v1/rights"), json!(new)).await {
+            Err(Ending::Failed(failure)) if failure.id() == "peer-too-old" => {}
+            answer => return say_sent(screen, &answer?, "rights-requested"),
+        }
+        screen.remark("letter-too-old", &Facts::none().text("peer", peer));
+    }
+    letters::request(session, &new, &args.letter, args.yes).await
+}
+
+/// Shows the text and its recipient, and asks.
+async fn confirm(session: &Session, new: &NewRightRequest, is_by_id: bool, yes: bool) -> Done {
+    let (screen, consent) = (&session.screen, asking::consent(yes));
+    let peer: PeerJson = answers::read(&session.get(&Url::new("/v1/peers").part(&new.who)).await?)?;
+    let facts = Facts::none().text("peer", &new.who).text("paths", new.paths.join(", "));
+    // A correction carries values, and the name of a forgotten peer may be that of a company which the person means.
+    if new.right == RightWord::Rectify && peer.state == "closed" && !is_by_id {
+        return Err(Ending::failed(Code::Usage, "rights-forgotten", facts.text("id", &peer.id)));
+    }
+    if consent.required()? == Consent::Asked || !screen.is_json() {
+        screen.note(&format!("{} {}", screen.text("leaving", &facts), shown::unproven(screen, &peer)));
+        let only = if new.paths.is_empty() { String::new() } else { screen.text("rights-only", &facts) };
+        for line in [screen.word(&new.right.message("right")), only, forms::text(&new.text)]
+            .iter()
+            .filter(|line| !line.is_empty())
+        {
+            screen.note(&format!("  {line}"));
+        }
+        outcome_commands::note_corrections(session, new).await?;
+        let warning = format!("letter-{}", new.right.message("warn"));
+        if screen.has(&warning) {
+            screen.note(&screen.text(&warning, &facts));
+        }
+    }
+    asking::confirm_or_end(session, consent, "rights-ask", &facts).await
+}
+
+fn row(screen: &Screen, request: &RequestJson) -> Row {
+    vec![
+        ("rights-column-request", forms::short(&request.request)),
+        ("column-peer", forms::text(&request.who)),
+        ("column-direction", screen.term("rights-direction", &request.direction)),
+        ("column-what", screen.word(&request.right.message("right"))),
+        (
+            "rights-column-due",
+            if ["draft", "paused"].contains(&request.state.as_str()) {
+                String::new()
+            } else {
+                forms::day(screen, &request.due)
+            },
+        ),
+        ("column-state", screen.term("rights-state", &request.state)),
+    ]
+}
+
+async fn list(session: &Session, args: &RightsArgs) -> Done {
+    let direction = args.incoming.then_some("in").or(args.outgoing.then_some("out"));
+    let url = Url::new("/v1/rights").with_some("direction", direction);
+    Pages::new(session, url, &args.page).show(row, "rights-none").await
+}
+
+async fn show(session: &Session, url: &Url) -> Done {
+    let screen = &session.screen;
+    let Some(request) = screen.json_or::<RequestJson>(&session.get(url).await?)? else { return Ok(()) };
+    if let Some(letter) = &request.letter {
+        return letters::show(screen, letter);
+    }
+    let explained = |at, one: &ExplanationJson| {
+        [
+            (at, screen.time(&one.at)),
+            ("rights-column-ground", forms::text(&one.ground)),
+            ("rights-column-text", forms::text(&one.text)),
+            ("rights-column-passed", forms::text(&one.passed_to.join(", "))),
+        ]
+    };
+    let mut lines = row(screen, &request);
+    lines.extend([
+        ("rights-column-asked", screen.time(&request.asked)),
+        ("rights-column-paths", forms::text(&request.paths.join(", "))),
+        ("rights-column-text", forms::text(&request.text)),
+        ("rights-column-received", screen.time(&request.received)),
+    ]);
+    lines.extend(request.extension.iter().flat_map(|one| explained("rights-column-extended", one)));
+    lines.extend(request.answer.iter().flat_map(|one| explained("column-ended", one)));
+    screen.properties(&lines)?;
+    outcome_commands::show(session, &request, &facts(screen, &request)).await?;
+    let is_ours = request.direction == "out";
+    let notes = [
+        (request.received.is_none(), "rights-no-receipt"),
+        (is_ours && request.state == "overdue", "rights-late"),
+        (!is_ours && request.in_doubt, "rights-in-doubt"),
+        (!is_ours, &request.right.message("rights-how")),
+    ];
+    let mut notes = notes.into_iter().filter(|(applies, _)| *applies && request.next.is_some());
+    notes.try_for_each(|(_, id)| screen.say(id, &facts(screen, &request)))
+}
+
+fn facts(screen: &Screen, request: &RequestJson) -> Facts {
+    Facts::none()
+        .text("peer", &request.who)
+        .text("id", forms::short(&request.request))
+        .text("day", forms::day(screen, &request.due))
+}

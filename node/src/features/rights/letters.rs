@@ -1,0 +1,49 @@
+//! Requests by letter, to companies that do not run Allod or whose program can't read the request.
+//!
+//! They share the verb `rights`, its listing and its screens with the requests that go over Allod.
+
+pub mod answer;
+pub mod calendar;
+pub mod commands;
+mod compose;
+mod deadlines;
+pub mod law;
+pub mod page;
+pub mod proceeding;
+pub mod routes;
+pub mod store;
+
+pub use self::deadlines::news;
+
+allod_protocol::refusals! {
+    /// Why a letter can't be written, or a step can't be noted.
+    LetterRefusal:
+
+    NoName { } = "letter-no-name", Usage;
+    NoAddress { } = "letter-no-address", Usage;
+    /// `sort` is `guess`, `claims` or `none`, and `found` has the addresses. `who` is what to type for the company.
+    Unconfirmed { peer: Text, who: Text, sort: Text, found: Text } = "letter-unconfirmed", Usage;
+    NeedsText { right: Text } = "letter-needs-text", Usage;
+    NeedsGround { } = "letter-needs-ground", Usage;
+    TooLong { most: Number } = "letter-too-long", Usage;
+    BadDay { text: Text } = "letter-bad-day", Usage;
+    Future { } = "letter-future", Usage;
+    OutOfOrder { id: Text } = "letter-out-of-order", Usage;
+    NotSent { id: Text } = "letter-not-sent", Conflict;
+    NotLate { id: Text, peer: Text } = "letter-not-late", Conflict;
+    RemindFirst { id: Text } = "letter-remind-first", Conflict;
+    NoPause { id: Text } = "letter-no-pause", Conflict;
+    NotRunning { id: Text } = "letter-not-running", Conflict;
+    NotPaused { id: Text } = "letter-not-paused", Conflict;
+    NoExtension { id: Text } = "letter-no-extension", Conflict;
+    OverAllod { id: Text } = "letter-over-allod", Usage;
+}
+
+impl From<LetterRefusal> for allod_core::failure::Failure {
+    fn from(refusal: LetterRefusal) -> Self {
+        Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts(), table: None }
+    }
+}
+
+#[cfg(test)]
+mod tests;

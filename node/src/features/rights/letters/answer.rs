@@ -1,0 +1,246 @@
+//! Files a company's answer: keeps each file, imports what can be read, and compares it with what was asked.
+//!
+//! The command line and the page both do this through the control API.
+
+use std::{
+    collections::BTreeMap,
+    io::{self, Cursor},
+    path::Path,
+    sync::LazyLock,
+};
+
+use allod_formats::import::{
+    Member,
+    opening::{Inside, Opener},
+};
+use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped};
+use data_encoding::{BASE64, HEXLOWER};
+use http_body_util::{BodyExt, Full};
+use hyper::{Method, body::Bytes};
+use serde::Deserialize;
+use serde_json::{Value, json};
+use unicode_normalization::UnicodeNormalization;
+
+use super::{
+    compose::label,
+    proceeding::{AnswerFile, Found, LetterStepRequest, Proceeding},
+};
+use crate::{
+    client::{Body, Client, ClientError, IMPORT_DEADLINE, Url},
+    features::imports::batch::STOPPED,
+    messages::Lang,
+    page::json::{items, list, number, text, texts},
+};
+
+/// The kind of the records that hold the files.
+pub const KEPT: &str = "answer_file";
+/// Enough for a scanned letter. A larger file is imported, but not kept. Bytes.
+const KEPT_MAX_BYTES: usize = 8 * 1024 * 1024;
+/// One field of a kept file, well below what one step may write. Bytes.
+const PART_BYTES: usize = 192 * 1024;
+/// How much of a file is searched for answers to the questions. Bytes.
+const SEARCHED_BYTES: usize = 1024 * 1024;
+/// Names of fields that are noted of one answer. Count.
+const THINGS_MAX: usize = 100;
+/// The child that finds the text of a file. A byte that is no letter becomes three.
+const LIMITS: Limits = Limits {
+    memory_bytes: Allowance::fixed(512 * MIB),
+    processor_seconds: Allowance::fixed(30),
+    output_bytes: Allowance::fixed(4 * SEARCHED_BYTES as u64),
+    children: 2,
+};
+
+pub static WORDS: Job = Job::new("words", LIMITS, send_words);
+
+#[derive(Deserialize)]
+struct Phrases {
+    questions: BTreeMap<String, Vec<String>>,
+}
+
+static PHRASES: LazyLock<Phrases> =
+    LazyLock::new(|| toml::from_str(include_str!("../../../../letters/answers.toml")).expect("a test reads it"));
+
+/// The questions and paths of a request that a text mentions. This is a guess, and the person can correct it.
+pub fn covered(proceeding: &Proceeding, text: &str) -> Vec<String> {
+    let mut text = text.to_lowercase().replace('_', " ");
+    // A reply often quotes the request, whose own words prove nothing.
+    text = text.lines().filter(|line| !line.starts_with('>')).collect::<Vec<_>>().join(" ");
+    let mut asked = proceeding.asked();
+    asked.retain(|asked| match PHRASES.questions.get(asked) {
+        Some(phrases) => phrases.iter().any(|phrase| text.contains(phrase)),
+        None => asked != "copy" && Lang::ALL.iter().any(|lang| text.contains(&label(asked, *lang).to_lowercase())),
+    });
+    asked
+}
+
+pub fn steps_url(id: &str) -> Url {
+    Url::new("/v1/letters").part(id).word("steps")
+}
+
+/// Notes an answer with its files. Nothing is imported unless the step itself is allowed.
+pub async fn file(
+    client: &Client,
+    proceeding: &Proceeding,
+    mut step: LetterStepRequest,
+    files: Vec<(String, Bytes)>,
+) -> Result<Value, ClientError> {
+    let url = steps_url(&proceeding.request);
+    (step.dry_run, step.found.files) = (true, vec![AnswerFile::default(); files.len()]);
+    client.post(&url, json!(step)).await?;
+    let mut filing =
+        Filing { client, proceeding, import: None, found: Found::default(), would_leave: false, stopped: None };
+    for (name, bytes) in files {
+        let (kept, before) = (keep(client, &name, &bytes).await?, filing.found.records);
+        filing.open(&name, bytes).await?;
+        let (would_leave, stopped) = (std::mem::take(&mut filing.would_leave), filing.stopped.take());
+        let records = filing.found.records - before;
+        filing.found.files.push(AnswerFile { name, kept, records, would_leave, stopped });
+    }
+    let mut found = filing.found;
+    found
+        .covers
+        .extend((found.records > 0 || found.files.iter().any(|file| file.would_leave)).then(|| "copy".to_owned()));
+    for list in [&mut found.covers, &mut found.things] {
+        list.sort();
+        list.dedup();
+    }
+    found.things.truncate(THINGS_MAX);
+    client.post(&url, json!(LetterStepRequest { found, dry_run: false, ..step })).await
+}
+
+struct Filing<'f> {
+    client: &'f Client,
+    proceeding: &'f Proceeding,
+    /// The files of one answer are one import, and are undone together.
+    import: Option<String>,
+    found: Found,
+    /// Whether a loan kept records of the present file out.
+    would_leave: bool,
+    /// Why the present file, or one inside it, was given up.
+    stopped: Option<Stopped>,
+}
+
+impl Filing<'_> {
+    /// Reads a file, or each file of an archive.
+    async fn open(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
+        let (own_name, file, size_bytes) = (name.to_owned(), Cursor::new(bytes.clone()), bytes.len() as u64);
+        let mut members = match self.wait(move || Opener::default().open(&own_name, file, Some(size_bytes), 0)).await {
+            Some(Inside::Archive(members)) => members,
+            Some(_) => return self.read(name, bytes).await,
+            None => return Ok(()),
+        };
+        while let Some((Some(member), rest)) = self.wait(move || Ok((members.next().transpose()?, members))).await {
+            members = rest;
+            if let Member { name, content: Ok(bytes), .. } = member {
+                self.read(&name, bytes.into()).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Waits for a child's work, and notes it if that is given up.
+    async fn wait<T: Send + 'static>(
+        &mut self,
+        work: impl FnOnce() -> Result<T, Stopped> + Send + 'static,
+    ) -> Option<T> {
+        let outcome = tokio::task::spawn_blocking(work).await.unwrap_or(Err(Stopped::Crashed));
+        outcome.inspect_err(|why| self.stopped = Some(*why)).ok()
+    }
+
+    async fn read(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
+        let start = bytes.slice(..bytes.len().min(SEARCHED_BYTES));
+        let searched = move || WORDS.run(&(), Cursor::new(&start), Some(start.len() as u64))?.bytes(4 * SEARCHED_BYTES);
+        let words = self.wait(searched).await.unwrap_or_default();
+        self.found.covers.extend(covered(self.proceeding, &String::from_utf8_lossy(&words)));
+        let who = &self.proceeding.who;
+        let url =
+            Url::new("/v1/import").with("name", name).with("from", who).with_some("import", self.import.as_deref());
+        let mut imported = self.send(&url, bytes.clone()).await;
+        // A table that could be payments only by a guess is kept as the company's own rows, which enter no sum.
+        let is_open = |id: &str| id == "node-import-needs-kind" || id == "node-import-unsure";
+        if matches!(&imported, Err(ClientError::Answered(error)) if is_open(text(&error["id"]))) {
+            imported = self.send(&url.with("kind", &kind(who, name)), bytes).await;
+        }
+        let imported = match imported {
+            // A letter or a picture is an answer too. The person is told that no record came of it.
+            Err(ClientError::Answered(error)) if error["code"] == "invalid" => {
+                self.would_leave |= error["id"] == "node-import-would-leave";
+                if error["id"] == STOPPED {
+                    self.stopped = Stopped::deserialize(&error["facts"]["cause"]).ok();
+                }
+                return Ok(());
+            }
+            other => other?,
+        };
+        self.import = imported["import"].as_str().map(str::to_owned).or(self.import.take());
+        self.found.records += number(&imported["records"]);
+        if let Some(first) = list(&imported["brought"]).first() {
+            let listed = self.client.get(&Url::new("/v1/records").with("prefix", text(&first["record"]))).await?;
+            let names = items(&listed).iter().flat_map(|record| texts(&record["fields"])).filter(|name| *name != "id");
+            self.found.things.extend(names.map(|name| name.replace(['_', '.'], " ")));
+        }
+        Ok(())
+    }
+
+    async fn send(&self, url: &Url, bytes: Bytes) -> Result<Value, ClientError> {
+        let body = Body::Raw(Full::from(bytes).map_err(|never| match never {}).boxed_unsync());
+        self.client.call(Method::POST, url, body, IMPORT_DEADLINE).await
+    }
+}
+
+fn send_words(parent: &Parent) -> io::Result<()> {
+    parent.send(words(&parent.whole_file()?).as_bytes())
+}
+
+/// The text of a text file or of a mail. Allod does not read PDFs or pictures.
+fn words(start: &[u8]) -> String {
+    if start.starts_with(b"%PDF") || start.contains(&0) {
+        return String::new();
+    }
+    match mailparse::parse_mail(start) {
+        Ok(mail) if mail.headers.iter().any(|header| header.get_key_ref().eq_ignore_ascii_case("mime-version")) => {
+            let part = mail.parts().find(|part| part.ctype.mimetype.starts_with("text/"));
+            part.and_then(|part| part.get_body().ok()).unwrap_or_default()
+        }
+        _ => String::from_utf8_lossy(start).into_owned(),
+    }
+}
+
+/// A kind for a table that no reader knows. Each company's file gets its own, so that rows with the same id stay apart.
+fn kind(who: &str, name: &str) -> String {
+    let slug = |text: &str| {
+        let ascii = text.nfd().filter(char::is_ascii).take(26).collect::<String>().to_lowercase();
+        ascii.replace(|letter: char| !letter.is_ascii_alphanumeric(), "_")
+    };
+    format!("from_{}_{}", slug(who), slug(&Path::new(name).file_stem().unwrap_or_default().to_string_lossy()))
+}
+
+/// Stores a file as it came, and returns its record.
+async fn keep(client: &Client, name: &str, bytes: &[u8]) -> Result<String, ClientError> {
+    if bytes.len() > KEPT_MAX_BYTES {
+        return Ok(String::new());
+    }
+    let record = format!("{KEPT}/{}", HEXLOWER.encode(&<sha2::Sha256 as sha2::Digest>::digest(bytes)[..16]));
+    let url = Url::new("/v1/set");
+    client.post(&url, json!({ "items": [{ "path": format!("{record}/name"), "value": name }] })).await?;
+    for (place, part) in bytes.chunks(PART_BYTES).enumerate() {
+        let item =
+            json!({ "path": format!("{record}/part.{place:02}"), "type": "bytes", "bytes": BASE64.encode(part) });
+        client.post(&url, json!({ "items": [item] })).await?;
+    }
+    Ok(record)
+}
+
+/// The name and the bytes of a file that was kept.
+pub async fn kept(client: &Client, record: &str) -> Result<(String, Vec<u8>), ClientError> {
+    let fields = client.get(&Url::new("/v1/fields").with("path", record)).await?;
+    let (mut parts, others): (Vec<&Value>, Vec<&Value>) =
+        items(&fields).iter().partition(|field| field["type"] == "bytes");
+    parts.sort_by_key(|part| text(&part["path"]));
+    let name =
+        others.iter().find(|field| text(&field["path"]).ends_with("/name")).map_or("", |name| text(&name["value"]));
+    Ok((
+        name.to_owned(),
+        parts.iter().flat_map(|part| BASE64.decode(text(&part["value"]).as_bytes())).flatten().collect(),
+    ))
+}

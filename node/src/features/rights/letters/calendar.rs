@@ -1,0 +1,147 @@
+//! Days, holidays, and the day on which a legal period ends.
+
+use allod_protocol::model::time::Timestamp;
+use jiff::{
+    ToSpan,
+    civil::{Date, Weekday},
+    tz::TimeZone,
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{letter::long_date, messages::Lang};
+
+/// A day, written `2027-01-14`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[serde(try_from = "String", into = "String")]
+#[schema(value_type = String, as = LetterDay)]
+pub struct Day(Date);
+
+impl Day {
+    /// Years far from ours are typing mistakes, and counting from them could run off the calendar.
+    pub fn parse(text: &str) -> Option<Self> {
+        text.parse().ok().filter(|date: &Date| (2000..3000).contains(&date.year())).map(Self)
+    }
+
+    /// The day of a moment, in this computer's time zone.
+    pub fn of(time: Timestamp) -> Self {
+        let moment = jiff::Timestamp::from_millisecond(time.as_millis().cast_signed()).unwrap_or_default();
+        Self(moment.to_zoned_datetime(TimeZone::system()).date())
+    }
+
+    pub fn plus(self, days: i64) -> Self {
+        Self(self.0.saturating_add(jiff::SignedDuration::from_hours(24 * days)))
+    }
+
+    pub fn since(self, earlier: Self) -> i64 {
+        self.0.duration_since(earlier.0).as_hours() / 24
+    }
+
+    pub fn long(self, lang: Lang) -> String {
+        long_date(self.0, lang)
+    }
+
+    /// Its last second in UTC, which is how the API writes a deadline.
+    pub fn end(self) -> String {
+        format!("{}T23:59:59.000Z", self.0)
+    }
+
+    /// Its noon in UTC, for something of which only the day is known.
+    pub fn noon(self) -> String {
+        format!("{}T12:00:00.000Z", self.0)
+    }
+
+    fn is_weekend(self) -> bool {
+        matches!(self.0.weekday(), Weekday::Saturday | Weekday::Sunday)
+    }
+}
+
+impl TryFrom<String> for Day {
+    type Error = &'static str;
+
+    fn try_from(text: String) -> Result<Self, Self::Error> {
+        Self::parse(&text).ok_or("expected a day such as 2027-01-14")
+    }
+}
+
+impl From<Day> for String {
+    fn from(day: Day) -> Self {
+        day.0.to_string()
+    }
+}
+
+/// A length of time as a law states it.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Period {
+    Months(i8),
+    Days(u8),
+    WorkingDays(u8),
+}
+
+impl Period {
+    /// Its last day, if it begins after `start` and stands still for `paused_days`.
+    pub fn end(self, holidays: &Holidays, start: Day, paused_days: i64) -> Day {
+        let end = match self {
+            Self::Months(months) => Day(start.0.saturating_add(months.months())),
+            Self::Days(days) => start.plus(days.into()),
+            Self::WorkingDays(days) => (0..days).fold(start, |day, _| holidays.working_day_from(day.plus(1))),
+        };
+        holidays.working_day_from(end.plus(paused_days))
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Holidays {
+    fixed: Vec<[i8; 2]>,
+    easter: Vec<i64>,
+    weekdays: Vec<[i8; 3]>,
+    substitute: Option<Substitute>,
+}
+
+#[derive(Clone, Copy, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Substitute {
+    Next,
+    Nearest,
+}
+
+impl Holidays {
+    fn working_day_from(&self, day: Day) -> Day {
+        first_weekday(day, &[self.of_year(day.0.year()), self.of_year(day.0.year() + 1)].concat())
+    }
+
+    fn of_year(&self, year: i16) -> Vec<Day> {
+        let mut days: Vec<Day> =
+            self.fixed.iter().flat_map(|&[month, day]| Date::new(year, month, day)).map(Day).collect();
+        for day in days.clone().into_iter().filter(|day| day.is_weekend()) {
+            match self.substitute {
+                Some(Substitute::Nearest) if day.0.weekday() == Weekday::Saturday => days.push(day.plus(-1)),
+                Some(_) => days.push(first_weekday(day, &days)),
+                None => {}
+            }
+        }
+        days.extend(self.easter.iter().map(|offset| easter(year).plus(*offset)));
+        days.extend(self.weekdays.iter().flat_map(|&[month, nth, weekday]| {
+            Date::new(year, month, 1)?.nth_weekday_of_month(nth, Weekday::from_monday_one_offset(weekday)?).map(Day)
+        }));
+        days
+    }
+}
+
+fn first_weekday(mut day: Day, except: &[Day]) -> Day {
+    while day.is_weekend() || except.contains(&day) {
+        day = day.plus(1);
+    }
+    day
+}
+
+/// Easter Sunday, by the anonymous Gregorian algorithm.
+fn easter(year: i16) -> Day {
+    let (golden, century, rest) = (year % 19, year / 100, year % 100);
+    let moon = (19 * golden + century - century / 4 - (8 * century + 13) / 25 + 15) % 30;
+    let sunday = (32 + 2 * (century % 4) + 2 * (rest / 4) - moon - rest % 4) % 7;
+    let correction = (golden + 11 * moon + 22 * sunday) / 451;
+    Day(Date::constant(year, 3, 22)).plus((moon + sunday - 7 * correction).into())
+}

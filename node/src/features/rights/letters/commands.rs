@@ -1,0 +1,269 @@
+//! What the verb `rights` does with letters.
+
+use std::path::{Path, PathBuf};
+
+use clap::{Args, Subcommand};
+use serde_json::{Value, json};
+
+use super::{
+    LetterRefusal,
+    answer::{self, steps_url},
+    deadlines::question,
+    law::Law,
+    proceeding::{LetterJson, LetterStepRequest, Medium, What},
+};
+use crate::{
+    cli::{
+        Consent, Done, Ending, Screen, Session, answers, asking, forms,
+        new_file::{Former, NewFile},
+    },
+    client::Url,
+    features::{
+        companies::{commands::say_how_to_address, who::CompanyJson},
+        rights::json::{NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest},
+    },
+    letter::{places, write_new},
+    messages::{Facts, plain},
+};
+
+/// The actions of `rights` that exist for letters.
+#[derive(Subcommand, Debug)]
+pub enum Action {
+    Sent {
+        #[command(flatten)]
+        step: Dated,
+        #[arg(long, value_name = "DATE")]
+        received: Option<String>,
+        #[arg(long)]
+        by: Option<Medium>,
+    },
+    Remind(FollowUp),
+    Complain {
+        #[command(flatten)]
+        letter: FollowUp,
+        #[arg(long)]
+        named: bool,
+    },
+    Pause(Dated),
+    Resume(Dated),
+}
+
+#[derive(Args, Debug)]
+pub struct Dated {
+    request: String,
+    #[arg(long, value_name = "DATE")]
+    on: Option<String>,
+}
+
+#[derive(Args, Debug)]
+pub struct FollowUp {
+    request: String,
+    #[arg(long)]
+    text: Option<String>,
+    #[arg(long, value_name = "FILE")]
+    to: Option<PathBuf>,
+    #[arg(long, short)]
+    yes: bool,
+}
+
+#[derive(Args, Debug)]
+pub struct LetterOptions {
+    #[arg(long, value_name = "FILE")]
+    to: Option<PathBuf>,
+    #[arg(long)]
+    law: Option<Law>,
+}
+
+#[derive(Args, Debug)]
+pub struct FilingOptions {
+    #[arg(long)]
+    file: Vec<PathBuf>,
+    #[arg(long, value_name = "DATE")]
+    on: Option<String>,
+}
+
+pub async fn run(session: &Session, action: Action) -> Done {
+    let lang = session.screen.lang().as_str();
+    let (what, Dated { request, on }, received, by) = match action {
+        Action::Remind(letter) => return follow_up(session, What::Reminder, letter, false).await,
+        Action::Complain { letter, named } => return follow_up(session, What::Complaint, letter, named).await,
+        Action::Sent { step, received, by } => (What::Sent, step, received, by),
+        Action::Pause(step) => (What::Paused, step, None, None),
+        Action::Resume(step) => (What::Resumed, step, None, None),
+    };
+    let (on, received) = (on.unwrap_or_default(), received.unwrap_or_default());
+    note(session, &request, json!({ "what": what, "on": on, "received": received, "by": by, "lang": lang })).await
+}
+
+/// Adds a step, and says where the request stands now.
+pub async fn note(session: &Session, request: &str, step: Value) -> Done {
+    tell(&session.screen, &session.post(&steps_url(request), step).await?)
+}
+
+/// The request with this id, if it went by letter.
+pub async fn by_letter(session: &Session, id: &str) -> Done<Option<LetterJson>> {
+    Ok(session.fetch::<RequestJson>(&Url::new("/v1/rights").part(id)).await?.letter)
+}
+
+pub async fn request(session: &Session, new: &NewRightRequest, options: &LetterOptions, yes: bool) -> Done {
+    let NewRightRequest { who, right, paths, text } = new;
+    let body = json!({ "who": who, "right": right, "paths": paths, "text": text, "law": options.law, "request": null });
+    write(session, &Url::new("/v1/letters"), body, options.to.as_deref(), yes).await
+}
+
+async fn follow_up(session: &Session, what: What, args: FollowUp, named: bool) -> Done {
+    let body = json!({ "what": what, "text": args.text.unwrap_or_default(), "named": named });
+    write(session, &steps_url(&args.request), body, args.to.as_deref(), args.yes).await
+}
+
+/// Shows a letter and its recipient. After a yes it is stored, and written to files.
+async fn write(session: &Session, url: &Url, mut body: Value, to: Option<&Path>, yes: bool) -> Done {
+    let (screen, lang, consent) = (&session.screen, session.screen.lang(), asking::consent(yes));
+    (body["lang"], body["dry_run"]) = (lang.as_str().into(), true.into());
+    let draft = letter_of(&session.post(url, body.clone()).await?)?;
+    let place = draft.proceeding.newest();
+    let step = &draft.proceeding.steps[place];
+    // A place that takes no file is found before anything is stored.
+    for (_, path) in places(to, &draft.proceeding.stem(place)) {
+        NewFile::begin(&path, Former::Kept)?;
+    }
+    if consent == Consent::Asked || !screen.is_json() {
+        let letter = step.letter.clone().unwrap_or_default();
+        screen.note(&letter.text());
+        for (by, to) in [("email", &letter.email), ("post", &step.address), ("form", &step.web)] {
+            if !to.is_empty() {
+                screen
+                    .note(&screen.text(&format!("letter-by-{by}"), &Facts::none().text("to", to.replace('\n', ", "))));
+            }
+        }
+        screen.note(&draft.law_note(lang));
+        draft.warnings(lang, step).iter().for_each(|line| screen.note(line));
+        if step.what != What::Complaint && (step.guessed || (letter.email.is_empty() && step.address.is_empty())) {
+            let company: CompanyJson =
+                session.fetch(&Url::new("/v1/companies").part(&draft.proceeding.addressee())).await?;
+            say_how_to_address(screen, &company.who);
+        }
+    }
+    asking::confirm_or_end(session, consent, "letter-ask", &Facts::none()).await?;
+    body["dry_run"] = false.into();
+    if let Some(request) = body.get_mut("request") {
+        *request = draft.proceeding.request.as_str().into();
+    }
+    let mut stored = session.post(url, body).await?;
+    let files = save(screen, &letter_of(&stored)?, to)?;
+    stored["files"] = files.clone().into();
+    screen.json_or_say(&stored, "letter-written", &Facts::none().text("files", files.join(", ")))?;
+    if screen.is_json() || draft.over_allod {
+        Ok(())
+    } else {
+        screen.print(&draft.say(lang, "letter-how-send", step.on))
+    }
+}
+
+fn letter_of(answer: &Value) -> Done<LetterJson> {
+    answers::read::<RequestJson>(answer)?.letter.ok_or_else(|| Ending::internal("the answer has no letter"))
+}
+
+fn save(screen: &Screen, LetterJson { proceeding, .. }: &LetterJson, to: Option<&Path>) -> Done<Vec<String>> {
+    let place = proceeding.newest();
+    let letter = proceeding.steps[place].letter.clone().unwrap_or_default();
+    letter.save(screen, to, &proceeding.stem(place), &proceeding.enclosed(place))
+}
+
+fn over_allod(id: &str) -> Ending {
+    let refusal = LetterRefusal::OverAllod { id: id.to_owned() };
+    Ending::failed(refusal.code(), refusal.id(), refusal.facts().into())
+}
+
+/// `rights show R --to FILE`: the newest letter again, or the deadline for a calendar.
+pub async fn export(session: &Session, id: &str, to: &Path) -> Done {
+    let (screen, view) = (&session.screen, by_letter(session, id).await?.ok_or_else(|| over_allod(id))?);
+    let files = if to.extension().is_some_and(|ending| ending == "ics") {
+        let none = || Ending::usage("letter-not-running", Facts::none().text("id", id));
+        vec![write_new(to, &view.ics(screen.lang()).ok_or_else(none)?)?]
+    } else {
+        save(screen, &view, Some(to))?
+    };
+    let answer = json!({ "request": view.proceeding.request, "files": files });
+    screen.json_or_say(&answer, "letter-written", &Facts::none().text("files", files.join(", ")))
+}
+
+/// Files what a company answered to a letter. Returns false for a request that goes over Allod.
+pub async fn file_answer(
+    session: &Session,
+    id: &str,
+    answer: &RightAnswerRequest,
+    options: &FilingOptions,
+) -> Done<bool> {
+    let Some(view) = by_letter(session, id).await? else {
+        return if options.file.is_empty() && options.on.is_none() { Ok(false) } else { Err(over_allod(id)) };
+    };
+    let mut files = Vec::new();
+    for path in &options.file {
+        let bytes = std::fs::read(path).map_err(|error| Ending::file(path, &error))?;
+        files.push((path.file_name().unwrap_or_default().to_string_lossy().into_owned(), bytes.into()));
+    }
+    let step = LetterStepRequest {
+        what: match answer.outcome {
+            OutcomeWord::Done => What::Answered,
+            OutcomeWord::Partly => What::Partly,
+            OutcomeWord::Refuse => What::Refused,
+            OutcomeWord::Extend => What::Extended,
+        },
+        on: options.on.clone().unwrap_or_default(),
+        ground: answer.ground.clone(),
+        text: answer.text.clone(),
+        told: answer.told.clone(),
+        lang: session.screen.lang().as_str().to_owned(),
+        ..LetterStepRequest::default()
+    };
+    let filed = answer::file(&session.client, &view.proceeding, step, files).await;
+    tell(&session.screen, &filed.map_err(|error| session.explain(error))?).map(|()| true)
+}
+
+fn tell(screen: &Screen, answer: &Value) -> Done {
+    if screen.is_json() { screen.json(answer) } else { show(screen, &letter_of(answer)?) }
+}
+
+/// The state of a request, what happened so far, and what to do next.
+pub fn show(screen: &Screen, view: &LetterJson) -> Done {
+    let (LetterJson { proceeding, standing, .. }, lang) = (view, screen.lang());
+    let mut lines = vec![format!("{}  {}", proceeding.reference(), screen.word(&proceeding.right.message("right")))];
+    for (day, what, place) in view.history(lang) {
+        lines.push(format!("  {:>17}  {what}", day.long(lang)));
+        let Some(step) = place.map(|place| &proceeding.steps[place]) else { continue };
+        let mut more = vec![plain(&step.ground), plain(&step.text)];
+        if !step.told.is_empty() {
+            more.push(format!("{} {}", screen.word("rights-column-passed"), forms::texts(&step.told)));
+        }
+        for file in &step.found.files {
+            more.push(screen.text("letter-file", &file.facts()));
+            more.extend(file.would_leave.then(|| screen.text("node-import-would-leave", &Facts::none())));
+            let stopped = file.stopped.map(|why| allod_core::failure::Failure::stopped(why, &file.name));
+            more.extend(stopped.map(|failure| screen.text(failure.id, &failure.facts.into())));
+        }
+        if !step.found.things.is_empty() {
+            more.push(screen.text("letter-things", &Facts::none().text("things", step.found.things.join(", "))));
+        }
+        lines.extend(more.iter().filter(|line| !line.is_empty()).map(|line| format!("{:21}{line}", "")));
+    }
+    lines.push(format!("{}.", view.title(lang)));
+    lines.extend(view.clock_notes(lang));
+    lines.extend(view.advice(lang));
+    let mut hows = Vec::new();
+    match (standing.next.as_str(), standing.state.as_str()) {
+        ("", "answered" | "partly") if !standing.missing.is_empty() => {
+            lines.push(screen.word("letter-not-found"));
+            lines.extend(standing.missing.iter().map(|asked| format!("  {}", plain(&question(lang, asked)))));
+            hows.push("missing");
+        }
+        ("", "partly") => hows.push("missing"),
+        ("", "refused") => hows.push("complain"),
+        ("", _) => {}
+        (next @ ("send" | "resume"), _) => hows.push(next),
+        (next @ ("remind" | "complain"), _) if view.is_time() => hows.extend([next, "answer"]),
+        _ => hows.extend(["calendar", "answer"]),
+    }
+    lines.extend(hows.iter().map(|how| view.say(lang, &format!("letter-how-{how}"), standing.today)));
+    screen.print(&lines.join("\n"))
+}

@@ -1,0 +1,226 @@
+//! Puts a request, a reminder or a complaint together from the texts of its law.
+
+use std::collections::BTreeMap;
+
+use allod_protocol::{
+    exchanges::rights::Right,
+    model::{
+        path::{FieldPath, Path},
+        schema::Schema,
+    },
+};
+
+use super::{
+    calendar::Day,
+    law::{LAWS, Law, family},
+    proceeding::{Proceeding, Step, What},
+};
+use crate::{
+    features::{companies::who::Who, records::sender::Sender},
+    letter::Letter,
+    messages::Lang,
+};
+
+/// What a rectification tells the company.
+pub enum Correction {
+    Value { path: String, value: String },
+    Moved { old: Option<String> },
+}
+
+/// Writes one letter.
+pub struct Composer<'c> {
+    proceeding: &'c Proceeding,
+    sender: &'c Sender,
+    company: &'c Who,
+    today: Day,
+    lang: Lang,
+    tables: Vec<&'static str>,
+    facts: BTreeMap<&'static str, String>,
+    body: Vec<String>,
+}
+
+impl<'c> Composer<'c> {
+    pub fn new(proceeding: &'c Proceeding, sender: &'c Sender, company: &'c Who, today: Day) -> Self {
+        let tables = vec![Right::from(proceeding.right).word(), family(proceeding.right)];
+        let name = company.legal_name.clone().unwrap_or_else(|| company.company.clone());
+        let facts = BTreeMap::from([("reference", proceeding.reference()), ("company", name)]);
+        let lang = Lang::of_locale(&proceeding.lang);
+        let mut new = Self { proceeding, sender, company, today, lang, tables, facts, body: Vec::new() };
+        for key in ["title", "cite", "clock_cite"] {
+            new.facts.insert(key, new.text(key));
+        }
+        new.add("greeting");
+        new
+    }
+
+    /// The name of whoever hears a complaint.
+    pub fn authority(&self) -> String {
+        let name = &self.proceeding.law.authority(self.proceeding.right, &self.sender.country).name;
+        if name.is_empty() { self.text("authority") } else { name.clone() }
+    }
+
+    /// The first letter. `has_address` says that the company is known to have the person's postal address.
+    pub fn request(mut self, corrections: &[Correction], has_address: bool) -> Step {
+        let Proceeding { paths, text, .. } = self.proceeding;
+        self.facts.insert("scope", self.text(if paths.is_empty() { "everything" } else { "listed" }));
+        self.add("body");
+        if corrections.len() < paths.len() {
+            self.add_with("paths", paths.iter().map(|path| label(path, self.lang)).collect::<Vec<_>>().join(", "));
+        }
+        for correction in corrections {
+            match correction {
+                Correction::Value { path, value } => {
+                    self.facts.insert("name", label(path, self.lang));
+                    self.add_with("value", value.clone());
+                }
+                Correction::Moved { old } => {
+                    self.facts.insert("new", self.sender.address.join(", "));
+                    self.add("moved");
+                    if let Some(old) = old {
+                        self.facts.insert("old", old.clone());
+                        self.add("moved_from");
+                    }
+                }
+            }
+        }
+        self.add_with("text", text.clone());
+        self.add("clock");
+        self.body.push(format!("{} {}", self.text("identity"), self.text("reference")).trim().to_owned());
+        self.for_company(What::Request, has_address)
+    }
+
+    /// A reminder or a complaint. The person's `text` takes the place of Allod's list of what is missing.
+    pub fn follow_up(mut self, what: What, text: &str, is_named: bool, has_address: bool) -> Step {
+        let (proceeding, lang) = (self.proceeding, self.lang);
+        let (standing, is_complaint) = (proceeding.standing(self.today), what == What::Complaint);
+        self.tables.splice(
+            ..0,
+            match what {
+                What::Complaint => vec!["complaint"],
+                What::Escalation => vec!["escalation", "reminder"],
+                _ => vec!["reminder"],
+            },
+        );
+        let sent = |what| proceeding.last_posted(what).map(|posted| posted.sent);
+        let days = [
+            ("sent", sent(What::Request).map(|step| step.on)),
+            ("received", sent(What::Request).and_then(|step| step.received)),
+            ("extended", proceeding.last(What::Extended).map(|step| step.on)),
+            ("answered", proceeding.answer().map(|step| step.on)),
+            ("reminded", sent(What::Reminder).map(|step| step.on)),
+            ("escalated", sent(What::Escalation).map(|step| step.on)),
+            ("due", Some(standing.due)),
+            ("until", Some(LAWS.reminder.end(proceeding.law.holidays(), self.today, 0))),
+        ];
+        self.facts.extend(days.into_iter().filter_map(|(name, day)| Some((name, day?.long(lang)))));
+        if is_complaint {
+            let Who { address, email, .. } = self.company;
+            let lines = [Some(&self.facts["company"]), address.as_ref(), email.as_ref()].into_iter().flatten();
+            self.facts.insert("company_address", lines.flat_map(|text| text.lines()).collect::<Vec<_>>().join(", "));
+            self.add("complaint");
+        }
+        let trouble = match proceeding.answer().map(|answer| answer.what) {
+            Some(What::Refused) => "refused",
+            Some(_) => "partly",
+            None if standing.by_law => "late",
+            None => "unanswered",
+        };
+        let story = ["asked", "received", "extended", trouble, "reminded", "escalated"].into_iter();
+        let story = story.filter(|key| ["asked", trouble].contains(key) || self.facts.contains_key(key));
+        let story: Vec<String> = story.map(|key| self.text(key)).filter(|text| !text.is_empty()).collect();
+        self.body.push(story.join(" "));
+        self.add_with("ground", proceeding.answer().map(|answer| answer.ground.clone()).unwrap_or_default());
+        if trouble == "partly" && text.is_empty() {
+            let named = |asked: &String| proceeding.law.text(lang, &["question"], asked).unwrap_or(label(asked, lang));
+            self.add_with("missing", standing.missing.iter().map(named).collect::<Vec<_>>().join(", "));
+        }
+        self.body.extend(paragraphs(text));
+        self.add(if is_complaint && !self.text("advice").is_empty() { "advice" } else { "demand" });
+        if family(proceeding.right) == "data" {
+            self.add(if is_named { "named" } else { "unnamed" });
+        }
+        if !proceeding.enclosed(usize::MAX).is_empty() {
+            self.add("enclosed");
+        }
+        if !is_complaint {
+            return self.for_company(what, has_address);
+        }
+        let authority = proceeding.law.authority(proceeding.right, &self.sender.country);
+        let step = Step { what, address: authority.address.clone(), web: authority.web.clone(), ..Step::default() };
+        self.finish(step, vec![proceeding.authority.clone()], String::new(), (true, true))
+    }
+
+    /// The company gets the person's name and one way to answer. It gets the postal address too only if it has that already or
+    /// must answer by post, and never at an address that the person has not confirmed, which may be a stranger's.
+    fn for_company(self, what: What, has_address: bool) -> Step {
+        let Who { email, address, web, guessed, .. } = self.company.clone();
+        let is_confirmed = self.company.is_confirmed();
+        let is_by_post = is_confirmed && email.is_none() && address.is_some() && !self.sender.address.is_empty();
+        let shows = (is_by_post || (has_address && is_confirmed), !is_by_post);
+        let (address, web) = (address.unwrap_or_default(), web.unwrap_or_default());
+        let to = vec![self.facts["company"].clone(), self.text("desk")];
+        self.finish(Step { what, address, web, guessed, ..Step::default() }, to, email.unwrap_or_default(), shows)
+    }
+
+    fn finish(
+        mut self,
+        step: Step,
+        mut to: Vec<String>,
+        email: String,
+        (shows_address, shows_email): (bool, bool),
+    ) -> Step {
+        self.add("closing");
+        let sender = self.sender;
+        let mut from = vec![sender.name.clone()];
+        if shows_address {
+            from.extend(sender.address.clone());
+        }
+        if shows_email {
+            from.extend(paragraphs(&sender.email));
+        }
+        to.extend(paragraphs(&step.address));
+        let (lang, dated, subject) = (self.lang.as_str().to_owned(), self.today.long(self.lang), self.text("subject"));
+        let letter = Letter { lang, from, to, email, dated, subject, body: self.body, name: sender.name.clone() };
+        let foreign = !sender.country.is_empty() && Law::known(&sender.country, &sender.postcode).is_none();
+        Step { on: self.today, foreign, letter: Some(letter), ..step }
+    }
+
+    fn add(&mut self, key: &str) {
+        let text = self.text(key);
+        self.body.extend(paragraphs(&text));
+    }
+
+    /// Adds a text with the fact of the same name, unless that is empty.
+    fn add_with(&mut self, key: &'static str, fact: String) {
+        if !fact.is_empty() {
+            self.facts.insert(key, fact);
+            self.add(key);
+        }
+    }
+
+    /// A text with its facts; empty if this letter has no such part. Braces inside a fact stay as they are.
+    fn text(&self, key: &str) -> String {
+        let template = self.proceeding.law.text(self.lang, &self.tables, key).unwrap_or_default();
+        let filled = template.split('{').map(|piece| match piece.split_once('}') {
+            Some((name, rest)) => {
+                self.facts.get(name).map_or_else(|| format!("{{{piece}"), |fact| format!("{fact}{rest}"))
+            }
+            None => piece.to_owned(),
+        });
+        filled.collect()
+    }
+}
+
+fn paragraphs(text: &str) -> impl Iterator<Item = String> {
+    text.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned)
+}
+
+/// A path in words that a company understands: `City` for `contact/me/city`.
+pub fn label(path: &str, lang: Lang) -> String {
+    if let Ok(Path::Field(FieldPath { record, field })) = path.replace('*', "any").parse()
+        && let Some(line) = Schema::of(&record.kind).and_then(|schema| schema.field(&field))
+    {
+        return if lang == Lang::French { line.fr.clone() } else { line.en.clone() };
+    }
+    path.split(['/', '_']).filter(|part| !["*", "me"].contains(part)).collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,186 @@
+//! Tells the person where a request stands: in sentences, on Today, by a notification and in their calendar.
+
+use std::time::Duration;
+
+use allod_formats::time_text::{now, parse_rfc3339};
+use allod_protocol::exchanges::rights::Right;
+use serde::Deserialize;
+
+use super::{
+    calendar::Day,
+    compose::label,
+    law::{LAWS, Law, family},
+    proceeding::{LetterJson, Medium, Step, What},
+};
+use crate::{
+    client::{ClientError, Url},
+    features::{
+        companies::recipient::is_privacy_mailbox,
+        rights::{json::RequestJson, shown::path},
+    },
+    messages::{Facts, Lang, Messages},
+    page::news::{Item, NEAR, Rank, Reader},
+};
+
+impl LetterJson {
+    /// A sentence about this request and a day. The terminal and the page use the same ones.
+    pub fn say(&self, lang: Lang, id: &str, day: Day) -> String {
+        Messages::of(lang).text(id, &self.facts(lang, day))
+    }
+
+    pub fn facts(&self, lang: Lang, day: Day) -> Facts {
+        Facts::none()
+            .text("peer", &self.proceeding.who)
+            .text("id", self.proceeding.reference())
+            .text("authority", &self.proceeding.authority)
+            .text("to", &self.standing.next_to)
+            .text("day", day.long(lang))
+            .number("days", day.since(self.standing.today).unsigned_abs())
+            .number("post", LAWS.post_days.unsigned_abs())
+    }
+
+    /// The state in one line.
+    pub fn title(&self, lang: Lang) -> String {
+        let id = match self.standing.state.as_str() {
+            "waiting" | "overdue" if !self.standing.by_law => "letter-is-asked".to_owned(),
+            state @ ("draft" | "paused" | "complained" | "answered" | "partly" | "withdrawn") => {
+                format!("letter-is-{state}")
+            }
+            state => format!("page-request-is-{state}"),
+        };
+        self.say(lang, &id, self.standing.due)
+    }
+
+    /// Whether the day of the next step has passed.
+    pub fn is_time(&self) -> bool {
+        self.standing.today > self.standing.next_on
+    }
+
+    /// What the person can do next, and from when.
+    pub fn advice(&self, lang: Lang) -> Option<String> {
+        let (next, now) = (&self.standing.next, if self.is_time() { "-now" } else { "" });
+        (!next.is_empty()).then(|| self.say(lang, &format!("letter-next-{next}{now}"), self.standing.next_on))
+    }
+
+    /// How the deadline is counted, while the clock runs.
+    pub fn clock_notes(&self, lang: Lang) -> Vec<String> {
+        let standing = &self.standing;
+        if standing.state == "paused" && self.proceeding.law == Law::Uk {
+            return vec![self.say(lang, "letter-pause-restarts", standing.today)];
+        }
+        let counted = format!("letter-counted-{}", standing.counted_from);
+        let notes = [
+            (counted.as_str(), Some(standing.start)),
+            ("letter-confirm-by", standing.confirm_by.filter(|day| *day >= standing.today)),
+            ("letter-extendable", standing.extendable_to.filter(|_| !self.is_time())),
+        ];
+        let notes = notes.into_iter().filter(|_| standing.next == "remind");
+        notes.filter_map(|(id, day)| Some(self.say(lang, id, day?))).collect()
+    }
+
+    /// What happened so far, in the order in which it was noted: the day, a sentence, and the place of the step.
+    pub fn history(&self, lang: Lang) -> Vec<(Day, String, Option<usize>)> {
+        let (mut lines, posted) = (Vec::new(), self.proceeding.posted());
+        for (place, step) in self.proceeding.steps.iter().enumerate() {
+            let id = format!("letter-step-{}", step.what.word());
+            if let Some(sent) = posted.iter().find(|posted| posted.place == place).map(|posted| posted.sent) {
+                let facts = self.facts(lang, sent.on).text("by", sent.by.map_or("", Medium::word));
+                lines.push((sent.on, Messages::of(lang).text(&id, &facts), Some(place)));
+                lines.extend(sent.received.map(|day| (day, self.say(lang, "letter-step-arrived", day), None)));
+            } else if !step.what.is_letter() && !matches!(step.what, What::Sent | What::Checked) {
+                lines.push((step.on, self.say(lang, &id, step.on), Some(place)));
+            }
+        }
+        lines
+    }
+
+    /// What the person must know before a letter goes out.
+    pub fn warnings(&self, lang: Lang, step: &Step) -> Vec<String> {
+        let (messages, proceeding) = (Messages::of(lang), &self.proceeding);
+        let is_unreachable = step.address.is_empty() && step.letter.iter().all(|letter| letter.email.is_empty());
+        let is_misplaced = family(proceeding.right) == "contract"
+            && step.letter.iter().any(|letter| is_privacy_mailbox(&letter.email));
+        let consequence = format!("letter-warn-{}", Right::from(proceeding.right).word());
+        let ids = [
+            (step.what == What::Request && messages.has(&consequence), consequence.as_str()),
+            (step.what == What::Escalation, "letter-company-first"),
+            (step.foreign, "letter-foreign"),
+            (step.guessed, "letter-guessed"),
+            (is_misplaced, "letter-privacy-mailbox"),
+            (is_unreachable && step.what != What::Complaint, "letter-no-recipient"),
+        ];
+        let tables = [Right::from(proceeding.right).word(), family(proceeding.right)];
+        let legal = match step.what {
+            What::Request => proceeding.law.text(lang, &tables, "warning"),
+            What::Complaint => proceeding.law.text(lang, &tables, "complaint_warning"),
+            _ => None,
+        };
+        ids.into_iter()
+            .filter(|(applies, _)| *applies)
+            .map(|(_, id)| self.say(lang, id, step.on))
+            .chain(legal)
+            .collect()
+    }
+
+    /// Which law the letters follow, and how old Allod's knowledge of it is.
+    pub fn law_note(&self, lang: Lang) -> String {
+        let law = Messages::of(lang).word(&format!("letter-law-{}", self.proceeding.law.word()));
+        Messages::of(lang).text("letter-law-note", &self.facts(lang, LAWS.as_of).text("law", law))
+    }
+
+    /// The next deadline as an iCalendar event with an alarm. A later one replaces it in the calendar.
+    pub fn ics(&self, lang: Lang) -> Option<Vec<u8>> {
+        let day =
+            Some(self.standing.next_on).filter(|_| !["", "send", "resume"].contains(&self.standing.next.as_str()))?;
+        let compact = |day: Day| String::from(day).replace('-', "");
+        let summary = self.say(lang, "letter-event", day).replace('\\', "\\\\").replace(';', "\\;").replace(',', "\\,");
+        // Fifteen characters always fit into the 75 bytes of a line.
+        let summary: Vec<String> = summary.chars().collect::<Vec<_>>().chunks(15).map(String::from_iter).collect();
+        let (summary, uid, sequence) = (summary.join("\n "), &self.proceeding.request, self.proceeding.steps.len());
+        let (stamp, start, end) = (compact(self.standing.today), compact(day), compact(day.plus(1)));
+        let event = format!(
+            "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Allod//Requests//EN\nBEGIN:VEVENT\nUID:{uid}\nSEQUENCE:{sequence}\n\
+             DTSTAMP:{stamp}T000000Z\nDTSTART;VALUE=DATE:{start}\nDTEND;VALUE=DATE:{end}\nSUMMARY:{summary}\n\
+             BEGIN:VALARM\nACTION:DISPLAY\nDESCRIPTION:{summary}\nTRIGGER:-P2DT15H\nEND:VALARM\nEND:VEVENT\nEND:VCALENDAR\n"
+        );
+        Some(event.replace('\n', "\r\n").into_bytes())
+    }
+}
+
+/// One of a request's questions, or a path that it names, in the reader's words.
+pub fn question(lang: Lang, asked: &str) -> String {
+    let (messages, id) = (Messages::of(lang), format!("letter-question-{asked}"));
+    if messages.has(&id) { messages.word(&id) } else { label(asked, lang) }
+}
+
+/// For Today: the answers that companies owe and the letters that wait, the nearest first.
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let listed = reader.all(&Url::new("/v1/rights").with("direction", "out")).await?;
+    let mut requests: Vec<RequestJson> = listed.iter().flat_map(RequestJson::deserialize).collect();
+    requests.sort_by_key(|request| request.next.as_ref().map(|next| next.on.clone()));
+    let (speech, now) = (&reader.speech, now());
+    let item = |request: &RequestJson| {
+        let next = request.next.as_ref()?;
+        let (on, letter) = (parse_rfc3339(&next.on)?, request.letter.as_ref());
+        let is_late = letter.map_or(on < now, LetterJson::is_time);
+        let rank = match next.what.as_str() {
+            "send" | "resume" => Rank::Waits,
+            // An authority reports to the person, who has nothing to note here. It is news for a month.
+            "inquire" if !is_late || on.after(Duration::from_secs(30 * 86_400)) < now => return None,
+            _ if is_late => Rank::Overdue,
+            _ => Rank::Due,
+        };
+        let title = crate::features::rights::shown::standing(speech, request);
+        let line = letter.filter(|_| is_late || next.what != "remind").and_then(|letter| letter.advice(speech.lang()));
+        let line = line.unwrap_or_else(|| speech.text("page-notice-no-answer", []));
+        let item = Item::new(rank, maud::html! { (title) }, path(&request.request), maud::html! { (line) });
+        // Each title is notified once, so the steps after a reminder have their own.
+        Some(match rank {
+            Rank::Overdue if next.what != "remind" => item.notice(line, title),
+            Rank::Overdue if letter.is_some() => item.notice(title, line),
+            Rank::Due if next.what == "remind" && on < now.after(NEAR) => item.notice(title, line),
+            _ => item,
+        })
+    };
+    Ok(requests.iter().filter_map(item).collect())
+}

@@ -1,0 +1,427 @@
+//! One request by letter: what was asked, and each step since.
+//!
+//! Steps are only ever added. The state and all deadlines are computed from them, the law and the day.
+
+use allod_core::failure::Failure;
+use allod_protocol::model::refusal::Refusal;
+use clap::ValueEnum;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{
+    LetterRefusal,
+    calendar::{Day, Period},
+    law::{LAWS, Law, family},
+};
+use crate::{
+    features::{companies::who::addressee, rights::right::RightWord},
+    letter::Letter,
+    messages::Facts,
+};
+
+/// A request by letter, as it is stored.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct Proceeding {
+    pub request: String,
+    pub who: String,
+    /// The id of that company in the register. Older letters have none.
+    #[serde(default)]
+    pub company: String,
+    pub right: RightWord,
+    pub law: Law,
+    /// The language of its letters.
+    pub lang: String,
+    /// Who hears a complaint.
+    pub authority: String,
+    /// When the first letter was written.
+    pub written: String,
+    #[serde(default)]
+    pub paths: Vec<String>,
+    #[serde(default)]
+    pub text: String,
+    pub steps: Vec<Step>,
+}
+
+/// What happened. The first four are letters that were written; an `escalation` is a complaint to the company itself.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+#[schema(as = LetterStepWord)]
+pub enum What {
+    #[default]
+    Request,
+    Reminder,
+    Escalation,
+    Complaint,
+    Sent,
+    Paused,
+    Resumed,
+    Extended,
+    Answered,
+    Partly,
+    Refused,
+    /// The person said which questions the answers cover.
+    Checked,
+    Withdrawn,
+}
+
+impl What {
+    pub fn word(self) -> String {
+        format!("{self:?}").to_lowercase()
+    }
+
+    pub fn is_letter(self) -> bool {
+        matches!(self, Self::Request | Self::Reminder | Self::Escalation | Self::Complaint)
+    }
+
+    pub fn is_answer(self) -> bool {
+        matches!(self, Self::Answered | Self::Partly | Self::Refused)
+    }
+}
+
+/// How a letter went out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, ValueEnum)]
+#[serde(rename_all = "lowercase")]
+#[schema(as = LetterMedium)]
+pub enum Medium {
+    Email,
+    Post,
+    Form,
+}
+
+impl Medium {
+    pub fn word(self) -> &'static str {
+        ["email", "post", "form"][self as usize]
+    }
+}
+
+/// One step. Members that do not apply to it are empty.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+#[schema(as = LetterStep)]
+pub struct Step {
+    pub what: What,
+    pub on: Day,
+    /// The exact text. Listings leave it out.
+    pub letter: Option<Letter>,
+    /// The recipient's postal address and web site, and whether Allod only guessed the recipient.
+    pub address: String,
+    pub web: String,
+    pub guessed: bool,
+    /// The person lives in a country whose law Allod does not know.
+    pub foreign: bool,
+    pub by: Option<Medium>,
+    pub received: Option<Day>,
+    pub ground: String,
+    pub text: String,
+    pub told: Vec<String>,
+    pub found: Found,
+}
+
+/// What an answer brought.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+#[schema(as = LetterFound)]
+pub struct Found {
+    pub files: Vec<AnswerFile>,
+    #[serde(default, deserialize_with = "allod_formats::json::integer")]
+    pub records: u64,
+    /// The names of the fields of those records.
+    pub things: Vec<String>,
+    /// The questions and paths of the request that it deals with.
+    pub covers: Vec<String>,
+}
+
+/// A file that came as an answer.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct AnswerFile {
+    pub name: String,
+    /// The record that holds its bytes; empty if it is too large to keep.
+    pub kept: String,
+    #[serde(default, deserialize_with = "allod_formats::json::integer")]
+    pub records: u64,
+    /// Records of it were left out, since a loan would have passed them on.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub would_leave: bool,
+    /// Why it, or a file inside it, was given up: `memory`, `time`, `output`, `crashed` or `not-started`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub stopped: Option<allod_platform::sandbox::Stopped>,
+}
+
+impl AnswerFile {
+    /// For the sentence that says what became of it.
+    pub fn facts(&self) -> Facts {
+        Facts::none().text("name", &self.name).text("kept", &self.kept).number("count", self.records)
+    }
+}
+
+/// Where a request stands today.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[schema(as = LetterStanding)]
+pub struct Standing {
+    pub today: Day,
+    pub state: String,
+    /// The day after which the clock runs. For a draft it is today.
+    pub start: Day,
+    /// `received`, `sent`, or `post` (sending, plus the days that the post takes).
+    pub counted_from: String,
+    pub due: Day,
+    /// Whether the law sets `due`, or only the letter asks for it.
+    pub by_law: bool,
+    pub confirm_by: Option<Day>,
+    /// Until when the company could still extend.
+    pub extendable_to: Option<Day>,
+    /// `send`, `remind`, `complain`, `resume` or `inquire`; empty once the request has ended.
+    pub next: String,
+    pub next_to: String,
+    pub next_on: Day,
+    /// What was asked and has not been found in an answer.
+    pub missing: Vec<String>,
+}
+
+/// A letter that went out.
+#[derive(Clone, Copy)]
+pub struct Posted<'p> {
+    /// The place of `written` among the steps.
+    pub place: usize,
+    pub written: &'p Step,
+    pub sent: &'p Step,
+}
+
+impl Posted<'_> {
+    pub fn arrival(self) -> (Day, &'static str) {
+        match (self.sent.received, self.sent.by) {
+            (Some(day), _) => (day, "received"),
+            (None, Some(Medium::Post)) => (self.sent.on.plus(LAWS.post_days), "post"),
+            _ => (self.sent.on, "sent"),
+        }
+    }
+}
+
+impl Proceeding {
+    /// The short id, which its letters carry.
+    pub fn reference(&self) -> String {
+        self.request.chars().take("r-".len() + allod_protocol::model::id::SHOWN_LETTERS).collect()
+    }
+
+    /// The id of the company to which its letters go.
+    pub fn addressee(&self) -> String {
+        addressee(&self.company, &self.who)
+    }
+
+    /// Whether a letter to the company says more of the person than a name and an email address. Later letters quote
+    /// and enclose the earlier ones, and the company's answers.
+    pub fn has_values(&self) -> bool {
+        let is_told = |step: &Step| {
+            let has_address = step.what != What::Complaint && step.letter.iter().any(|letter| letter.from.len() > 2);
+            has_address || !step.text.is_empty() || !step.ground.is_empty()
+        };
+        self.right == RightWord::Rectify || !self.text.is_empty() || self.steps.iter().any(is_told)
+    }
+
+    /// The letters that went out. A second `Sent` for the same letter corrects the first.
+    pub fn posted(&self) -> Vec<Posted<'_>> {
+        let letters = self.steps.iter().enumerate().filter(|(_, step)| step.what.is_letter());
+        let posted = letters.filter_map(|(place, written)| {
+            let after = self.steps[place + 1..].iter().take_while(|step| !step.what.is_letter());
+            Some(Posted { place, written, sent: after.filter(|step| step.what == What::Sent).last()? })
+        });
+        posted.collect()
+    }
+
+    pub fn last_posted(&self, what: What) -> Option<Posted<'_>> {
+        self.posted().into_iter().rfind(|posted| posted.written.what == what)
+    }
+
+    /// The copies that go with the letter at this place.
+    pub fn enclosed(&self, place: usize) -> Vec<Letter> {
+        let earlier = self.posted().into_iter().filter(|one| one.place < place && one.written.what != What::Complaint);
+        earlier.filter_map(|one| one.written.letter.clone()).collect()
+    }
+
+    /// The place of the newest letter.
+    pub fn newest(&self) -> usize {
+        self.steps.iter().rposition(|step| step.what.is_letter()).unwrap_or_default()
+    }
+
+    /// The name of a letter's files, without their ending.
+    pub fn stem(&self, place: usize) -> String {
+        let number = self.steps[..=place].iter().filter(|step| step.what.is_letter()).count();
+        format!("{}-{number}", self.reference())
+    }
+
+    pub fn last(&self, what: What) -> Option<&Step> {
+        self.steps.iter().rfind(|step| step.what == what)
+    }
+
+    pub fn answer(&self) -> Option<&Step> {
+        self.steps.iter().rfind(|step| step.what.is_answer())
+    }
+
+    /// What answers are compared with: the law's questions, and the paths that the person named.
+    pub fn asked(&self) -> Vec<String> {
+        let questions = self.law.questions(self.right);
+        if questions.is_empty() { Vec::new() } else { [questions, &self.paths].concat() }
+    }
+
+    /// Whether the next complaint goes to the company itself.
+    pub fn escalates(&self) -> bool {
+        self.law.clock(self.right).escalation.is_some() && self.last_posted(What::Escalation).is_none()
+    }
+
+    /// The days for which the clock stood still, and since when it does now.
+    fn pauses(&self, today: Day) -> (i64, Option<Day>) {
+        let (mut days, mut since) = (0, None);
+        for step in &self.steps {
+            if step.what == What::Paused {
+                since = Some(self.posted().first().map_or(step.on, |first| step.on.max(first.arrival().0)).min(today));
+            } else if step.what == What::Resumed || step.what.is_answer() {
+                days += since.take().map_or(0, |since| step.on.since(since).max(0));
+            }
+        }
+        (days + since.map_or(0, |since| today.since(since)), since)
+    }
+
+    pub fn standing(&self, today: Day) -> Standing {
+        let (clock, posted) = (self.law.clock(self.right), self.posted());
+        let (start, counted_from) = posted.first().map_or((today, "sent"), |first| first.arrival());
+        let (paused_days, paused_since) = self.pauses(today);
+        let end = |period: Period| period.end(self.law.holidays(), start, paused_days);
+        let is_extended = self.last(What::Extended).is_some();
+        let due = end(clock.extended.filter(|_| is_extended).unwrap_or(clock.answer));
+        let answered = self.steps.iter().rposition(|step| step.what.is_answer());
+        let mut state = match self.answer() {
+            Some(answer) => answer.what.word(),
+            None if posted.is_empty() => "draft".to_owned(),
+            None if paused_since.is_some() => "paused".to_owned(),
+            None if today > due => "overdue".to_owned(),
+            None if is_extended => "extended".to_owned(),
+            None => "waiting".to_owned(),
+        };
+        let hears = if self.escalates() { &self.who } else { &self.authority };
+        // An answer settles the letters before it.
+        let mut next = match posted.last().filter(|last| Some(last.place) > answered) {
+            None => None,
+            Some(_) if state == "paused" => Some(("resume", &self.who, today)),
+            Some(_) if state == "waiting" || state == "extended" => Some(("remind", &self.who, due)),
+            Some(last) => {
+                let after = |period: Period| period.end(self.law.holidays(), last.arrival().0, 0);
+                match last.written.what {
+                    What::Reminder => {
+                        if state == "answered" {
+                            state = "partly".to_owned();
+                        }
+                        Some((
+                            "complain",
+                            hears,
+                            LAWS.reminder.end(self.law.holidays(), last.written.on, 0).max(last.sent.on),
+                        ))
+                    }
+                    What::Escalation => {
+                        state = "complained".to_owned();
+                        clock.escalation.map(|period| ("complain", hears, after(period)))
+                    }
+                    What::Complaint => {
+                        state = "complained".to_owned();
+                        clock.report.map(|period| ("inquire", hears, after(period)))
+                    }
+                    _ => Some(("remind", &self.who, due)),
+                }
+            }
+        };
+        match self.steps.last().map(|step| step.what) {
+            Some(What::Withdrawn) => (state, next) = ("withdrawn".to_owned(), None),
+            Some(What::Complaint) => next = Some(("send", &self.authority, today)),
+            Some(what) if what.is_letter() => next = Some(("send", &self.who, today)),
+            _ => {}
+        }
+        let checked = &self.steps[self.steps.iter().rposition(|step| step.what == What::Checked).unwrap_or(0)..];
+        let mut missing = self.asked();
+        missing.retain(|asked| !checked.iter().any(|step| step.found.covers.contains(asked)));
+        let (next, next_to, next_on) = next.unwrap_or(("", hears, today));
+        Standing {
+            today,
+            start,
+            counted_from: counted_from.to_owned(),
+            due,
+            by_law: !clock.courtesy && Some(start) >= clock.binds_from,
+            confirm_by: clock.confirm.map(end),
+            extendable_to: clock.extended.filter(|_| !is_extended && answered.is_none()).map(end),
+            state,
+            next: next.to_owned(),
+            next_to: next_to.clone(),
+            next_on,
+            missing,
+        }
+    }
+
+    /// Checks that a step can come next.
+    pub fn allows(&self, step: &Step, today: Day) -> Result<(), Failure> {
+        let (id, standing) = (self.reference(), self.standing(today));
+        let paused_since = self.pauses(today).1;
+        let earliest = match step.what {
+            What::Sent if self.newest() == 0 => None,
+            What::Resumed => paused_since,
+            _ => self.posted().first().map(|first| first.sent.on),
+        };
+        let is_explained =
+            !(step.ground.trim().is_empty() && step.text.trim().is_empty() && step.found.files.is_empty());
+        let refusal = match (step.what, standing.state.as_str()) {
+            (_, "withdrawn") => return Err(Refusal::CaseIsOver { id, verb: "rights".to_owned() }.into()),
+            _ if step.on > today || step.received > Some(today) => LetterRefusal::Future {},
+            _ if Some(step.on) < earliest || step.received.is_some_and(|day| day < step.on) => {
+                LetterRefusal::OutOfOrder { id }
+            }
+            (What::Sent | What::Withdrawn, _) => return Ok(()),
+            (_, "draft") => LetterRefusal::NotSent { id },
+            (what, "waiting" | "extended" | "paused") if what.is_letter() => {
+                LetterRefusal::NotLate { id, peer: self.who.clone() }
+            }
+            (What::Complaint, _) if family(self.right) == "contract" && self.last_posted(What::Reminder).is_none() => {
+                LetterRefusal::RemindFirst { id }
+            }
+            (What::Paused, _) if !self.law.clock(self.right).pauses => LetterRefusal::NoPause { id },
+            (What::Paused, _) if paused_since.is_some() || self.answer().is_some() || step.on > standing.due => {
+                LetterRefusal::NotRunning { id }
+            }
+            (What::Resumed, _) if paused_since.is_none() => LetterRefusal::NotPaused { id },
+            (What::Extended, _) if standing.extendable_to.is_none() || step.on > standing.due => {
+                LetterRefusal::NoExtension { id }
+            }
+            (What::Extended | What::Refused, _) if !is_explained => LetterRefusal::NeedsGround {},
+            _ => return Ok(()),
+        };
+        Err(refusal.into())
+    }
+}
+
+/// What `POST /v1/letters/{id}/steps` takes.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+#[serde(default, deny_unknown_fields)]
+pub struct LetterStepRequest {
+    /// A `complaint` goes to the company first where the law says so.
+    pub what: What,
+    /// A day; today if empty.
+    pub on: String,
+    pub received: String,
+    pub by: Option<Medium>,
+    pub ground: String,
+    pub text: String,
+    pub told: Vec<String>,
+    pub found: Found,
+    /// The authority may tell the company who complains.
+    pub named: bool,
+    /// The language in which the days are typed.
+    pub lang: String,
+    pub dry_run: bool,
+}
+
+/// The letters and clocks of a request.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct LetterJson {
+    pub proceeding: Proceeding,
+    pub standing: Standing,
+    /// The request itself went over Allod. A reminder or a complaint about it is written, but not stored.
+    pub over_allod: bool,
+}

@@ -1,0 +1,132 @@
+//! Keeps each request by letter as one of the person's own records, `request/ID`.
+//!
+//! Each member is a field of its own, such as `steps.0.letter.subject`, so that `get`, `search` and `export` show readable values.
+
+use allod_core::{daemon::limits::PAGE_MAX, failure::Failure};
+use allod_formats::json;
+use allod_protocol::{
+    model::{
+        refusal::Refusal,
+        value::{Type, Value},
+    },
+    step::command::{Answer, Command, FieldView, Input, Page, SetItem},
+};
+use serde_json::Value as Json;
+
+use super::proceeding::Proceeding;
+use crate::{
+    api::{
+        Api, answered,
+        input::{field_path, read_kind},
+    },
+    features::records::sender::{fields, name, written},
+};
+
+/// The address before the street last changed, as one line.
+pub async fn former_address(api: &Api) -> Result<Option<String>, Failure> {
+    let (mut parts, mut halfway) = (Vec::new(), None);
+    for field in ["street", "postcode", "city"] {
+        let (path, page) = (field_path(&format!("contact/me/{field}"))?, Page { limit: PAGE_MAX, after: None });
+        let Ok(Answer::Versions(listing)) = api.ask(Command::History { path, page }).await else { return Ok(None) };
+        let mut versions = listing.items;
+        versions.sort_by_key(|version| version.version);
+        versions.dedup_by_key(|version| written(version));
+        // The postcode and the city may have been typed a little before or after their street.
+        let at = match (halfway, versions.as_slice()) {
+            (Some(at), _) => at,
+            (None, [.., old, new]) => *halfway.insert(old.at.as_millis().midpoint(new.at.as_millis())),
+            (None, _) => return Ok(None),
+        };
+        let then = versions.iter().rfind(|version| version.at.as_millis() <= at).or(versions.first());
+        parts.push(then.map(written).unwrap_or_default());
+    }
+    Ok(Some(format!("{}, {} {}", parts[0], parts[1], parts[2])))
+}
+
+/// The requests whose ids begin like this. A record that was edited into something else is passed over.
+pub async fn all(api: &Api, beginning: &str) -> Result<Vec<Proceeding>, Failure> {
+    let (mut found, mut after) = (Vec::new(), None);
+    loop {
+        let (kind, page) = (Some(read_kind("request")?), Page { limit: PAGE_MAX, after });
+        answered!(Answer::Records(listing) = api.ask(Command::List { kind, record: None, from: None, page }).await?);
+        for record in &listing.items {
+            let id = record.id.trim_start_matches("request/");
+            if id.starts_with("r-") && id.starts_with(beginning) {
+                let read = read(&fields(api, &format!("request/{id}")).await?);
+                found.extend(read.filter(|read| read.request == id && !read.steps.is_empty()));
+            }
+        }
+        after = listing.next;
+        if after.is_none() {
+            return Ok(found);
+        }
+    }
+}
+
+/// The one request whose id begins like this.
+pub async fn named(api: &Api, beginning: &str) -> Result<Option<Proceeding>, Failure> {
+    let mut found = all(api, beginning).await?;
+    if found.len() > 1 {
+        let fits = found.iter().map(|one| one.request.as_str()).collect::<Vec<_>>().join(", ");
+        return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into());
+    }
+    Ok(found.pop())
+}
+
+/// Stores the newest step durably, and with the first step what was asked.
+pub async fn append(api: &Api, proceeding: &Proceeding) -> Result<(), Failure> {
+    let (record, mut leaves) = (format!("request/{}", proceeding.request), Vec::new());
+    match proceeding.steps.len() - 1 {
+        0 => flatten("", &serde_json::json!(proceeding), &mut leaves),
+        last => flatten(&format!("steps.{last}."), &serde_json::json!(proceeding.steps[last]), &mut leaves),
+    }
+    let mut items = Vec::new();
+    for (name, leaf) in leaves {
+        let at = format!("{record}/{name}");
+        let value = json::untyped_scalar(&leaf)
+            .map_or_else(|| json::from_json(Type::List, &leaf), |one| Ok(Value::Scalar(one)));
+        let input = Input::Typed(value.map_err(|error| Refusal::bad_value(&at, &error))?);
+        items.push(SetItem { path: field_path(&at)?, explicit: None, schema: None, input });
+    }
+    api.ask(Command::Set { items, about: Vec::new() }).await?;
+    api.changed([record]).await;
+    Ok(())
+}
+
+/// Empty members are left out, and read back as their defaults.
+fn flatten(prefix: &str, json: &Json, leaves: &mut Vec<(String, Json)>) {
+    match json {
+        Json::Object(members) => {
+            members.iter().for_each(|(name, one)| flatten(&format!("{prefix}{name}."), one, leaves))
+        }
+        Json::Array(items) if items.iter().all(Json::is_object) => {
+            items.iter().enumerate().for_each(|(place, one)| flatten(&format!("{prefix}{place}."), one, leaves));
+        }
+        Json::Null | Json::Bool(false) => {}
+        _ if *json == "" || *json == 0 => {}
+        _ => leaves.push((prefix.trim_end_matches('.').to_owned(), json.clone())),
+    }
+}
+
+fn read(fields: &[FieldView]) -> Option<Proceeding> {
+    let mut whole = Json::Null;
+    for field in fields {
+        let mut slot = &mut whole;
+        for part in name(field).split('.') {
+            let place = part.parse::<u8>().ok().map(usize::from);
+            if slot.is_null() {
+                *slot = if place.is_some() { serde_json::json!([]) } else { serde_json::json!({}) };
+            }
+            slot = match place {
+                Some(place) => {
+                    let items = slot.as_array_mut()?;
+                    items.resize(items.len().max(place + 1), Json::Null);
+                    &mut items[place]
+                }
+                None => slot.as_object_mut()?.entry(part).or_insert(Json::Null),
+            };
+        }
+        *slot = json::to_json(&field.value);
+    }
+    serde_json::from_value(whole).ok()
+}

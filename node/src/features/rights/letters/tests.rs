@@ -1,0 +1,205 @@
+use std::collections::BTreeSet;
+
+use clap::ValueEnum;
+
+use super::{
+    answer::covered,
+    calendar::Day,
+    compose::Composer,
+    law::{
+        LAWS,
+        Law::{self, California, Eu, Fr, Uk},
+    },
+    proceeding::{Medium, Proceeding, Step, What},
+};
+use crate::{
+    features::{
+        companies::who::Who,
+        records::sender::Sender,
+        rights::right::{
+            RightWord,
+            RightWord::{Access, Cancel, Object, Restrict, Undo},
+        },
+    },
+    messages::Lang,
+};
+
+#[test]
+fn every_clock_runs_over_the_end_of_a_month_and_a_holiday() {
+    // Each period would end on New Year's Day 2027, a Friday.
+    for (law, right) in all() {
+        let clock = law.clock(right);
+        let starts = match (law, right) {
+            (_, Cancel | Undo) => ["12-18", "", "", "", ""],
+            (California, Object | Restrict) => ["12-10", "", "", "", ""],
+            (California, _) => ["11-17", "10-03", "12-17", "", ""],
+            (Uk, _) => ["12-01", "10-01", "", "10-01", "12-02"],
+            (Eu | Fr, _) => ["12-01", "10-01", "", "10-01", ""],
+        };
+        let periods = [Some(clock.answer), clock.extended, clock.confirm, clock.report, clock.escalation];
+        for (period, start) in periods.into_iter().zip(starts).chain([(Some(LAWS.reminder), "12-18")]) {
+            let end = period.map(|period| period.end(law.holidays(), day(&format!("2026-{start}")), 0));
+            assert_eq!(end, (!start.is_empty()).then(|| day("2027-01-04")), "{law:?} {right:?} {period:?}");
+        }
+    }
+}
+
+#[test]
+fn a_deadline_follows_short_months_and_the_holidays_of_its_own_law() {
+    for (law, received, due, why) in [
+        (Eu, "2025-01-31", "2025-02-28", "a short month"),
+        (Uk, "2028-01-31", "2028-02-29", "a leap year"),
+        (Fr, "2027-01-31", "2027-03-01", "28 February is a Sunday"),
+        (Fr, "2026-06-14", "2026-07-15", "14 July"),
+        (Eu, "2026-06-14", "2026-07-14", "14 July is French"),
+        (Fr, "2027-04-06", "2027-05-07", "Ascension"),
+        (Uk, "2027-02-26", "2027-03-30", "Good Friday to Easter Monday"),
+        (Uk, "2026-07-31", "2026-09-01", "the last Monday of August"),
+        (Uk, "2027-11-25", "2027-12-29", "two substitute days"),
+        (California, "2026-10-12", "2026-11-27", "Thanksgiving"),
+        (California, "2027-11-16", "2028-01-03", "New Year's Day is kept on 31 December"),
+    ] {
+        assert_eq!(sent(law, Access, received).standing(day(received)).due, day(due), "{why}");
+    }
+}
+
+#[test]
+fn the_clock_starts_at_receipt_or_three_days_after_posting_and_says_which() {
+    let mut request = sent(Fr, Access, "2026-12-12");
+    for (by, received, due, from) in [
+        (Medium::Email, None, "2027-01-12", "sent"),
+        (Medium::Post, None, "2027-01-15", "post"),
+        (Medium::Post, Some(day("2026-12-14")), "2027-01-14", "received"),
+    ] {
+        request.steps.push(Step { by: Some(by), received, ..step(What::Sent, "2026-12-12") });
+        let standing = request.standing(day(due));
+        assert_eq!((standing.due, &*standing.counted_from, &*standing.state), (day(due), from, "waiting"));
+        assert_eq!(request.standing(day(due).plus(1)).state, "overdue");
+    }
+}
+
+#[test]
+fn a_british_request_pauses_and_its_complaint_goes_to_the_company_first() {
+    let mut request = sent(Uk, Access, "2027-01-04");
+    for (what, on, expected) in [
+        (What::Paused, "2027-01-11", "paused resume Shop 2027-01-11"),
+        (What::Resumed, "2027-02-15", "waiting remind Shop 2027-03-11"),
+        (What::Extended, "2027-03-11", "extended remind Shop 2027-05-10"),
+        (What::Reminder, "2027-05-11", "overdue send Shop 2027-05-11"),
+        (What::Sent, "2027-05-11", "overdue complain Shop 2027-05-25"),
+        (What::Escalation, "2027-05-26", "overdue send Shop 2027-05-26"),
+        (What::Sent, "2027-05-26", "complained complain ICO 2027-06-25"),
+        (What::Complaint, "2027-06-28", "complained send ICO 2027-06-28"),
+        (What::Sent, "2027-06-28", "complained inquire ICO 2027-09-28"),
+        (What::Answered, "2027-07-01", "answered  ICO 2027-07-01"),
+    ] {
+        request.allows(&step(what, on), day(on)).unwrap();
+        request.steps.push(step(what, on));
+        let now = request.standing(day(on));
+        assert_eq!([now.state, now.next, now.next_to, now.next_on.into()].join(" "), expected);
+    }
+}
+
+#[test]
+fn a_step_that_the_law_or_the_calendar_does_not_allow_is_refused() {
+    for (law, right, what, on, id) in [
+        (Fr, Access, What::Complaint, "2027-02-04", "letter-not-late"),
+        (Fr, Access, What::Extended, "2027-02-05", "letter-no-extension"),
+        (California, Object, What::Extended, "2027-01-05", "letter-no-extension"),
+        (California, Access, What::Paused, "2027-01-05", "letter-no-pause"),
+        (Uk, Access, What::Paused, "2027-02-05", "letter-not-running"),
+        (Uk, Access, What::Resumed, "2027-01-05", "letter-not-paused"),
+        (Fr, Cancel, What::Complaint, "2027-03-01", "letter-remind-first"),
+        (Eu, Access, What::Answered, "2027-01-03", "letter-out-of-order"),
+    ] {
+        assert_eq!(sent(law, right, "2027-01-04").allows(&step(what, on), day(on)).unwrap_err().id, id);
+    }
+}
+
+#[test]
+fn each_right_has_its_own_whole_letters_under_each_law_in_both_languages() {
+    let (mut seen, sender, company) = (BTreeSet::new(), Sender::default(), Who::default());
+    for ((law, right), lang) in all().flat_map(|pair| ["en", "fr"].map(|lang| (pair, lang))) {
+        let request = Proceeding { lang: lang.to_owned(), text: "MINE".to_owned(), ..sent(law, right, "2027-01-04") };
+        let composer = || Composer::new(&request, &sender, &company, day("2027-06-01"));
+        let first = composer().request(&[], false).letter.unwrap();
+        assert!(first.body.len() >= 6 && first.text().contains("MINE") && !composer().authority().is_empty());
+        assert!(seen.insert(first.body[1..first.body.len() - 1].to_vec()), "{law:?} {right:?} has another's text");
+        let later = [What::Reminder, What::Escalation, What::Complaint];
+        let later = later.map(|what| composer().follow_up(what, "", true, false).letter.unwrap());
+        for letter in later.into_iter().chain([first]) {
+            let of_another_law: &[&str] = match law {
+                Uk => &["rticle 77", "RGPD", "2011/83", "Cal. "],
+                California => &["GDPR", "RGPD", "2011/83"],
+                Eu => &["UK GDPR", "Cal. ", "78-17"],
+                Fr => &["UK GDPR", "Cal. ", "2011/83"],
+            };
+            let (text, never) = (letter.text(), ["{", "()", "damages", "dommages", "passport"]);
+            assert!(never.iter().chain(of_another_law).all(|word| !text.contains(word)), "{text}");
+            assert!(letter.subject.contains("r-12345678") && letter.missing().is_empty(), "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_letter_gives_the_postal_address_only_to_a_company_that_has_it_or_must_answer_by_post() {
+    let (name, email) = ("name".to_owned(), "email".to_owned());
+    let sender = Sender { name, email, address: vec!["street".to_owned()], ..Sender::default() };
+    let request = sent(Eu, Access, "2027-01-04");
+    for (has_email, guessed, has_address, from) in [
+        (true, false, false, "name email"),
+        (true, false, true, "name street email"),
+        (true, true, true, "name email"),
+        (false, false, false, "name street"),
+        (false, true, true, "name email"),
+    ] {
+        let company =
+            Who { email: has_email.then(String::new), address: Some(String::new()), guessed, ..Who::default() };
+        let step = Composer::new(&request, &sender, &company, day("2027-01-04")).request(&[], has_address);
+        assert_eq!((&*step.letter.unwrap().from.join(" "), step.guessed), (from, guessed));
+    }
+}
+
+#[test]
+fn the_place_decides_the_law_and_who_hears_a_complaint() {
+    let places = [("France", ""), ("GB", ""), ("USA", "94110-1234"), ("USA", "10001"), ("Suisse", "")];
+    assert_eq!(places.map(|(name, code)| Law::known(name, code)), [Some(Fr), Some(Uk), Some(California), None, None]);
+    assert_eq!([Law::of("", "69003", Lang::French), Law::of("", "1000", Lang::French)], [Fr, Eu]);
+    assert_eq!(Eu.authority(Access, "Irlande").name, "Irish Data Protection Commission");
+}
+
+#[test]
+fn a_reply_that_quotes_a_question_has_not_answered_it() {
+    let request = sent(Fr, Access, "2027-01-04");
+    assert_eq!(covered(&request, "Durée de CONSERVATION : 5 ans\n> les finalités du traitement"), ["retention"]);
+}
+
+fn all() -> impl Iterator<Item = (Law, RightWord)> {
+    Law::value_variants().iter().flat_map(|law| RightWord::value_variants().iter().map(|right| (*law, *right)))
+}
+
+fn day(text: &str) -> Day {
+    Day::parse(text).unwrap()
+}
+
+fn step(what: What, on: &str) -> Step {
+    Step { what, on: day(on), ground: "a reason".to_owned(), ..Step::default() }
+}
+
+fn sent(law: Law, right: RightWord, on: &str) -> Proceeding {
+    let [request, who, authority, lang, written, text] = ["r-12345678", "Shop", "ICO", "en", "", ""].map(str::to_owned);
+    let steps = vec![step(What::Request, on), step(What::Sent, on)];
+    Proceeding {
+        request,
+        who,
+        company: String::new(),
+        right,
+        law,
+        lang,
+        authority,
+        written,
+        paths: Vec::new(),
+        text,
+        steps,
+    }
+}

@@ -1,0 +1,115 @@
+//! What an answer over Allod gave, erased, corrected and kept: its JSON, what it would do, and the values that it brought.
+
+use allod_core::failure::Failure;
+use allod_formats::json;
+use allod_protocol::{
+    exchanges::{
+        rights,
+        rights::{COMPANY_LOG, CONCLUDED, Explanation, FORMER_VALUE, LENT_COPY, Step, View},
+    },
+    operations::fulfil,
+    step::command::Told,
+};
+use axum::Json;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::json::{OutcomeWord, RequestJson, RightAnswerRequest, RightTallyJson, tallies};
+use crate::{
+    api::{Api, Items, PathPart, Reply, Routes, bad_parameter, read_time, routes},
+    features::records::routes::FieldJson,
+    page::things::parts,
+};
+
+pub fn routes() -> Routes {
+    routes!("rights", [preview_right, right_values])
+}
+
+/// What the answer `done` would do now.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+pub struct RightPreviewJson {
+    /// What it would give, erase or correct; none if the answer is only words.
+    pub touches: Option<Vec<RightTallyJson>>,
+    pub corrections: Vec<RightCorrectionJson>,
+}
+
+/// One value that a person wants corrected.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct RightCorrectionJson {
+    pub path: String,
+    /// None if no single field is meant. Then the answer writes nothing.
+    pub old: Option<serde_json::Value>,
+    pub new: serde_json::Value,
+}
+
+impl RequestJson {
+    /// The sentence for values that are not where they should be yet.
+    pub fn transfer_message(&self) -> Option<&'static str> {
+        let is_answer = self.outcome.given.is_some();
+        let we_receive = is_answer == (self.direction == "out");
+        match (self.outcome.transfer.as_deref().filter(|_| is_answer || self.next.is_some())?, we_receive) {
+            ("under_way", true) => Some("rights-data-coming"),
+            ("under_way", false) => Some("rights-data-ready"),
+            ("held", _) => Some("rights-data-held"),
+            ("lost", _) => Some("rights-data-lost"),
+            _ => None,
+        }
+    }
+}
+
+/// Whether records of this kind only describe what a company keeps.
+pub fn is_annex(kind: &str) -> bool {
+    [LENT_COPY, FORMER_VALUE, COMPANY_LOG].contains(&kind)
+}
+
+/// What may be lent on from an answer. The first company's conclusions stay behind, and so do its ids, by which two companies could match a person.
+pub fn lendable(mut values: Vec<FieldJson>) -> Vec<FieldJson> {
+    let concluded: std::collections::BTreeSet<String> =
+        values.iter().filter_map(|one| one.path.strip_suffix(CONCLUDED)).map(str::to_owned).collect();
+    values.retain(|one| {
+        let (kind, _, field) = parts(&one.path);
+        !is_annex(kind) && field != "their_id" && !concluded.contains(one.path.trim_end_matches(CONCLUDED))
+    });
+    values
+}
+
+/// Answers a request that came over Allod.
+pub async fn answer(api: &Api, request: String, answer: RightAnswerRequest) -> Result<(View, Vec<Told>), Failure> {
+    let step = match answer.outcome {
+        OutcomeWord::Done => Step::Done,
+        OutcomeWord::Partly => Step::Partly,
+        OutcomeWord::Refuse => Step::Refused,
+        OutcomeWord::Extend => Step::Extended,
+    };
+    let explanation = Explanation { ground: answer.ground, text: answer.text, told: answer.told };
+    let reply = rights::Reply { request, step, explanation };
+    if answer.by_hand {
+        if !answer.keep.is_empty() || answer.until.is_some() {
+            return Err(bad_parameter("by_hand", "does not go with keep or until"));
+        }
+        return api.run(reply).await;
+    }
+    let until = answer.until.as_deref().map(read_time);
+    let ((view, changed), told) =
+        api.run(fulfil::Fulfil { reply, keep: answer.keep, until: until.transpose()? }).await?;
+    api.changed(changed.iter().map(ToString::to_string)).await;
+    Ok((view, told))
+}
+
+/// What the answer `done` to a request would give, erase or correct now.
+#[utoipa::path(get, path = "/v1/rights/{id}/preview", responses((status = 200, body = RightPreviewJson)))]
+async fn preview_right(api: Api, PathPart(id): PathPart) -> Reply<RightPreviewJson> {
+    let Some(plan) = api.run(fulfil::Preview(id)).await?.0 else { return Ok(Json::default()) };
+    let corrections = plan.corrections.iter().map(|one| RightCorrectionJson {
+        path: one.path.to_string(),
+        old: one.old.as_ref().map(json::to_json),
+        new: json::to_json(&one.new),
+    });
+    Ok(Json(RightPreviewJson { touches: Some(tallies(&plan.outcome.done)), corrections: corrections.collect() }))
+}
+
+/// Our fields that the answer to a request brought, as they are now.
+#[utoipa::path(get, path = "/v1/rights/{id}/values", responses((status = 200, body = Items<FieldJson>)))]
+async fn right_values(api: Api, PathPart(id): PathPart) -> Reply<Items<FieldJson>> {
+    Ok(Json(Items::all(api.run(rights::Arrived(id)).await?.0)))
+}

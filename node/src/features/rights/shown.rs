@@ -1,0 +1,32 @@
+//! How other screens link to a request and say where it stands.
+
+use std::time::Duration;
+
+use allod_formats::time_text::parse_rfc3339;
+
+use super::json::RequestJson;
+use crate::{client::Url, page::Speech};
+
+/// The state of a request in one line.
+pub fn standing(speech: &Speech, request: &RequestJson) -> String {
+    if let Some(letter) = &request.letter {
+        return letter.title(speech.lang());
+    }
+    let parts = [("peer", (&request.who).into()), ("day", last_day(speech, request).into())];
+    speech.text(&format!("page-request-is-{}", request.state), parts)
+}
+
+/// The deadline is a day in UTC. Its noon has the same date in local time.
+pub fn last_day(speech: &Speech, request: &RequestJson) -> String {
+    parse_rfc3339(&request.due).map(|due| speech.date(due.before(Duration::from_secs(12 * 3_600)))).unwrap_or_default()
+}
+
+/// The screen of a request.
+pub fn path(id: &str) -> String {
+    Url::new("/requests").part(id).as_str().to_owned()
+}
+
+/// Where the person sends a company the right values of a record.
+pub fn correct_path(who: &str, record: &str) -> String {
+    Url::new("/requests/correct").with("who", who).with("record", record).as_str().to_owned()
+}

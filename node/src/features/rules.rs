@@ -1,0 +1,12 @@
+//! Rules: who is always refused, and which company gets again what it had.
+
+pub mod commands;
+pub mod page;
+pub mod routes;
+
+use self::routes::RuleJson;
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Rules(commands::RulesArgs) => commands::rules, Notes::items::<RuleJson>().example("allod rules add refuse --purpose marketing");
+}

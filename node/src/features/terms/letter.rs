@@ -1,0 +1,49 @@
+//! Terms as a letter, for a company that cannot sign them in Allod. It asks for an answer, and never takes silence for one.
+
+use allod_core::failure::Failure;
+use serde_json::Value;
+
+use super::json::TermsJson;
+use crate::{
+    api::Api,
+    features::{companies::who, records::sender},
+    letter::{Letter, long_date},
+    messages::{Lang, Messages},
+    page::json::text,
+};
+
+/// Whether a proposal failed because the company cannot get it through Allod.
+pub fn is_needed(error: &Value) -> bool {
+    ["no-peer", "peer-closed", "peer-too-old"].contains(&text(&error["id"]))
+}
+
+/// The name of the letter's files.
+pub fn stem(who: &str) -> String {
+    format!("terms-{}", who.to_lowercase().replace(|letter: char| !letter.is_ascii_alphanumeric(), "-"))
+}
+
+/// The company gets the person's name and one way to answer.
+pub async fn write(api: &Api, who: &str, set: &TermsJson, lang: Lang) -> Result<Letter, Failure> {
+    let (company, sender) = (who::resolve(api, who).await?, sender::sender(api).await?);
+    let word = |part: &str| Messages::of(lang).word(&format!("terms-letter-{part}"));
+    let is_by_post =
+        company.is_confirmed() && company.email.is_none() && company.address.is_some() && !sender.address.is_empty();
+    let mut from = if is_by_post { sender.address } else { vec![sender.email] };
+    from.insert(0, sender.name.clone());
+    from.retain(|line| !line.is_empty());
+    let mut to = vec![company.legal_name.unwrap_or(company.company)];
+    to.extend(company.address.unwrap_or_default().lines().map(str::to_owned));
+    let mut body = vec![word("greeting"), word("opening")];
+    body.extend(set.clauses.iter().zip(1..).map(|(clause, number)| format!("{number}. {}", clause.said(lang))));
+    body.extend(["answer", "rights", "closing"].map(word));
+    Ok(Letter {
+        lang: lang.as_str().to_owned(),
+        from,
+        to,
+        email: company.email.unwrap_or_default(),
+        dated: long_date(jiff::Timestamp::now().to_zoned_datetime(jiff::tz::TimeZone::system()).date(), lang),
+        subject: word("subject"),
+        body,
+        name: sender.name,
+    })
+}

@@ -1,0 +1,98 @@
+//! Fixtures for the program's tests: a node with a scripted engine, and a client of its control API.
+
+#[path = "../core/src/daemon/fixtures.rs"]
+mod scripted;
+
+use std::{os::unix::net::UnixStream as Plain, path::Path, sync::Arc};
+
+use allod_core::daemon::passphrase::Ways;
+use axum::body::Body;
+use http_body_util::{BodyExt, Full};
+use hyper::{Request, body::Bytes, client::conn::http1};
+use hyper_util::rt::TokioIo;
+use serde_json::Value;
+use tokio::net::UnixStream;
+
+pub use self::scripted::*;
+use crate::run::{Daemon, Parts};
+
+/// All tests of this crate share one process, which may be larger than a node that is about to take a connection.
+pub const SHARED_MEMORY_MAX_BYTES: usize = 1 << 40;
+
+impl TestHome {
+    /// What it takes to start a daemon there, on ports of this machine alone.
+    pub fn parts(&self, script: &Arc<Script>, passphrase: Option<&str>) -> Parts {
+        allod_platform::sandbox::start_children_as_test(&crate::program::JOBS);
+        let file = passphrase.map(|text| {
+            let path = self.outside.path().join("passphrase");
+            std::fs::write(&path, text).unwrap();
+            path
+        });
+        Parts {
+            page: None,
+            home: self.dir(),
+            listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],
+            announce: Vec::new(),
+            passphrase: Ways { file, prompt: None },
+            locked: false,
+            memory_max_bytes: SHARED_MEMORY_MAX_BYTES,
+            make_opener: {
+                let script = Arc::clone(script);
+                Box::new(move |_| make_opener(&script))
+            },
+        }
+    }
+
+    pub async fn start(&self, script: &Arc<Script>, passphrase: Option<&str>) -> Daemon {
+        Daemon::start(self.parts(script, passphrase)).await.unwrap()
+    }
+}
+
+/// A caller of the control API, with one connection.
+pub struct Caller {
+    sender: http1::SendRequest<Full<Bytes>>,
+}
+
+impl Caller {
+    pub async fn connect(socket: &Path) -> Self {
+        let stream = UnixStream::connect(socket).await.unwrap();
+        let (sender, connection) = http1::handshake(TokioIo::new(stream)).await.unwrap();
+        tokio::spawn(connection);
+        Self { sender }
+    }
+
+    /// The status and the JSON of one call; `None` if the connection broke before there was an answer.
+    pub async fn try_call(&mut self, method: &str, path: &str, body: impl Into<Bytes>) -> Option<(u16, Value)> {
+        let request = Request::builder().method(method).uri(path).header("host", "allod");
+        let response = self.sender.send_request(request.body(Full::new(body.into())).unwrap()).await.ok()?;
+        let status = response.status().as_u16();
+        let bytes = response.into_body().collect().await.ok()?.to_bytes();
+        Some((status, serde_json::from_slice(&bytes).unwrap_or(Value::Null)))
+    }
+
+    pub async fn call(&mut self, method: &str, path: &str, body: &Value) -> (u16, Value) {
+        let body = if body.is_null() { Vec::new() } else { body.to_string().into_bytes() };
+        self.try_call(method, path, body).await.expect("an answer")
+    }
+
+    /// The body of an answer that does not end, as it comes.
+    pub async fn stream(&mut self, path: &str, last_id: Option<&str>) -> Body {
+        let mut request = Request::builder().uri(path).header("host", "allod");
+        if let Some(last_id) = last_id {
+            request = request.header("last-event-id", last_id);
+        }
+        let response = self.sender.send_request(request.body(Full::default()).unwrap()).await.unwrap();
+        assert_eq!(response.status(), 200);
+        Body::new(response.into_body())
+    }
+}
+
+/// One call on a connection of its own.
+pub async fn call(socket: &Path, method: &str, path: &str, body: Value) -> (u16, Value) {
+    Caller::connect(socket).await.call(method, path, &body).await
+}
+
+/// A connection that says nothing by itself.
+pub fn silent(socket: &Path) -> Plain {
+    Plain::connect(socket).unwrap()
+}

@@ -1,0 +1,364 @@
+//! Access control, which runs before any screen.
+//!
+//! A request must name our own host, which only a browser that was sent here knows; one that changes something must come from our own page
+//! and carry the token of the session. A session begins with a link that is good once, lives in a cookie that no script and no other site
+//! gets at. After half an hour without a click the page closes for every session, new ones included, until the passphrase is typed.
+//! While an assistant is connected, a link is not enough: each session stays closed until the passphrase is typed in it.
+
+use std::{
+    collections::VecDeque,
+    sync::{Arc, Mutex, OnceLock},
+    time::{Duration, Instant, SystemTime},
+};
+
+use allod_core::daemon::gate::Gate;
+use axum::{
+    extract::{FromRequestParts, Path, Request, State},
+    http::{
+        HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri,
+        header::{
+            CACHE_CONTROL, CONTENT_SECURITY_POLICY, COOKIE, HOST, ORIGIN, REFERRER_POLICY, REFRESH, SET_COOKIE,
+            X_CONTENT_TYPE_OPTIONS,
+        },
+        request::Parts,
+    },
+    middleware::Next,
+    response::{IntoResponse, Redirect, Response},
+};
+use maud::{Markup, html};
+use subtle::ConstantTimeEq;
+
+use super::{
+    Page,
+    document::{bare, come_in_first},
+    letters,
+    locale::Speech,
+    locked,
+    sent::Sent,
+};
+use crate::client::Url;
+
+/// The form that connects an assistant.
+pub const ASSISTANTS: &str = "/assistants";
+
+/// How long a link is good.
+const TICKET_LIFETIME: Duration = Duration::from_secs(60);
+/// Links that are good at once.
+const TICKETS_MAX: usize = 8;
+/// After this without a click the page asks for the passphrase.
+pub const IDLE_MAX: Duration = Duration::from_secs(30 * 60);
+/// Browsers and windows at once.
+const SESSIONS_MAX: usize = 16;
+const COOKIE_NAME: &str = "allod";
+/// The script says so when it looks for news without a click.
+const BY_ITSELF: &str = "x-by-itself";
+
+/// Says whether a request comes from our own origin. No script can set it.
+const SEC_FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
+
+const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src 'self'; \
+                      form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+
+/// What is served without a session: where a company's link lands, and the stylesheet of that page.
+const PUBLIC: [&str; 2] = ["/link", "/style.css"];
+
+/// Links and sessions. They live in memory: after a restart `allod open` makes another.
+#[derive(Default)]
+pub struct Door {
+    pub gate: OnceLock<Arc<Gate>>,
+    tickets: Mutex<VecDeque<(String, Instant)>>,
+    sessions: Mutex<VecDeque<Session>>,
+    /// The last click, on both clocks: the monotonic one stops while a laptop sleeps, and the wall clock can be set back.
+    clicked: Mutex<Option<(Instant, SystemTime)>>,
+}
+
+struct Session {
+    id: String,
+    token: String,
+    /// The passphrase was typed in this session while an assistant was connected.
+    proved: bool,
+    /// What was done, for the next page to say.
+    said: Option<Markup>,
+}
+
+fn same(one: &str, other: &str) -> bool {
+    one.as_bytes().ct_eq(other.as_bytes()).into()
+}
+
+impl Door {
+    /// A ticket that is good once.
+    pub fn ticket(&self) -> String {
+        let ticket = letters();
+        let mut tickets = locked(&self.tickets);
+        if tickets.len() == TICKETS_MAX {
+            tickets.pop_front();
+        }
+        tickets.push_back((ticket.clone(), Instant::now()));
+        ticket
+    }
+
+    fn take(&self, ticket: &str) -> bool {
+        let mut tickets = locked(&self.tickets);
+        let Some(place) = tickets.iter().position(|(known, _)| same(known, ticket)) else { return false };
+        tickets.remove(place).is_some_and(|(_, made)| made.elapsed() < TICKET_LIFETIME)
+    }
+
+    fn is_closed(&self) -> bool {
+        let clicked = *locked(&self.clicked);
+        clicked.is_some_and(|(running, wall)| running.elapsed().max(wall.elapsed().unwrap_or_default()) > IDLE_MAX)
+    }
+
+    /// Whether an assistant is connected.
+    pub fn is_guarded(&self) -> bool {
+        self.gate.get().is_some_and(|gate| gate.is_closed())
+    }
+
+    fn lacks_proof(&self, headers: &HeaderMap) -> bool {
+        self.is_guarded() && self.with(headers, |session| session.proved) != Some(true)
+    }
+
+    /// Every session has to give the passphrase again.
+    pub fn forget_proofs(&self) {
+        locked(&self.sessions).iter_mut().for_each(|session| session.proved = false);
+    }
+
+    fn click(&self) {
+        *locked(&self.clicked) = Some((Instant::now(), SystemTime::now()));
+    }
+
+    /// Drops what the next pages would have said.
+    pub fn forget_said(&self) {
+        locked(&self.sessions).iter_mut().for_each(|session| session.said = None);
+    }
+
+    fn begin(&self) -> String {
+        let session = Session { id: letters(), token: letters(), proved: false, said: None };
+        let id = session.id.clone();
+        let mut sessions = locked(&self.sessions);
+        if sessions.len() == SESSIONS_MAX {
+            sessions.pop_front();
+        }
+        sessions.push_back(session);
+        id
+    }
+
+    fn with<T>(&self, headers: &HeaderMap, work: impl FnOnce(&mut Session) -> T) -> Option<T> {
+        let id = cookie(headers)?;
+        locked(&self.sessions).iter_mut().find(|session| same(&session.id, id)).map(work)
+    }
+}
+
+fn cookie(headers: &HeaderMap) -> Option<&str> {
+    let cookies = headers.get_all(COOKIE).iter().filter_map(|value| value.to_str().ok());
+    let mut pairs = cookies.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
+    pairs.find_map(|(name, value)| (name == COOKIE_NAME).then_some(value))
+}
+
+/// The token in a form's address.
+fn token_of(uri: &Uri) -> Option<&str> {
+    uri.query()?.split('&').find_map(|pair| pair.strip_prefix("token="))
+}
+
+/// Whether these headers carry a session that is awake. It stays as it is.
+pub fn is_known(page: &Page, headers: &HeaderMap) -> bool {
+    page.0.door.with(headers, |_| ()).is_some() && !page.0.door.is_closed() && !page.0.door.lacks_proof(headers)
+}
+
+/// Where a request comes from.
+enum Verdict {
+    /// It names another host.
+    Elsewhere,
+    /// It is a link without the host name, as it stands on a browser's command line.
+    Launched,
+    /// It has no session, or would change something and does not come from our own page.
+    Foreign,
+    Ours,
+}
+
+fn judge(page: &Page, request: &Request) -> Verdict {
+    let host = page.place().host();
+    let is = |name: HeaderName, expected: &str| {
+        request.headers().get(name).and_then(|value: &HeaderValue| value.to_str().ok()) == Some(expected)
+    };
+    let (path, door) = (request.uri().path(), &page.0.door);
+    let ticket = path.strip_prefix("/in/");
+    if !is(HOST, &host) {
+        let is_local = is(HOST, &format!("localhost:{}", page.place().port));
+        let is_launched = is_local && ticket.is_some_and(|ticket| door.take(ticket));
+        return if is_launched { Verdict::Launched } else { Verdict::Elsewhere };
+    }
+    if matches!(*request.method(), Method::GET | Method::HEAD) {
+        let may = ticket.is_some() || PUBLIC.contains(&path) || door.with(request.headers(), |_| ()).is_some();
+        return if may { Verdict::Ours } else { Verdict::Foreign };
+    }
+    let token = page.0.door.with(request.headers(), |session| session.token.clone());
+    let is_sent = token.zip(token_of(request.uri())).is_some_and(|(token, sent)| same(&token, sent));
+    // Under our own referrer policy a browser says `null` for the origin of a form, so `Sec-Fetch-Site` decides.
+    let is_ours = is(ORIGIN, &format!("http://{host}")) || is(ORIGIN, "null") && is(SEC_FETCH_SITE, "same-origin");
+    if is_sent && is_ours { Verdict::Ours } else { Verdict::Foreign }
+}
+
+/// Checks a request, and adds the security headers to each answer.
+pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Response {
+    let verdict = judge(&page, &request);
+    let mut response = match verdict {
+        // Nobody who ends up here by chance learns what is here.
+        Verdict::Elsewhere => StatusCode::NOT_FOUND.into_response(),
+        Verdict::Launched => {
+            let (host, query) = (page.place().host(), request.uri().query().unwrap_or_default());
+            Redirect::to(&format!("http://{host}/in/{}?launched=true&{query}", page.0.door.ticket())).into_response()
+        }
+        Verdict::Foreign => come_in_first(&page),
+        Verdict::Ours => until_guarded(&page, request, next).await,
+    };
+    let headers = response.headers_mut();
+    for (name, value) in [
+        (CONTENT_SECURITY_POLICY, POLICY),
+        (REFERRER_POLICY, "no-referrer"),
+        (X_CONTENT_TYPE_OPTIONS, "nosniff"),
+        (CACHE_CONTROL, "no-store"),
+    ] {
+        headers.insert(name, HeaderValue::from_static(value));
+    }
+    response
+}
+
+/// Answers, unless the first assistant is added meanwhile: a program could begin a form before that and finish it later.
+async fn until_guarded(page: &Page, request: Request, next: Next) -> Response {
+    let gate = page.0.door.gate.get().filter(|gate| !gate.is_closed() && request.uri().path() != ASSISTANTS);
+    let Some(gate) = gate else { return next.run(request).await };
+    tokio::select! {
+        biased;
+        () = gate.closed() => Redirect::to("/open").into_response(),
+        response = next.run(request) => response,
+    }
+}
+
+/// A link from `allod open`: a session begins, and the address is left behind.
+pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, uri: Uri) -> Response {
+    if !page.0.door.take(&ticket) {
+        return come_in_first(&page);
+    }
+    let cookie = format!("{COOKIE_NAME}={}; Path=/; HttpOnly; SameSite=Strict", page.0.door.begin());
+    let query = Sent::of_query(&uri);
+    let path = query.then();
+    if query.one("launched") != "true" {
+        return ([(SET_COOKIE, cookie)], Redirect::to(&path)).into_response();
+    }
+    // Some browsers hold a strict cookie back along redirects that began at another host, so a page of ours takes the last step.
+    let speech = Speech::new(page.lang());
+    let content = html! { h1 { "Allod" } p { a href=(path) { (speech.word("page-go-on")) } } };
+    let headers = [(SET_COOKIE, cookie), (REFRESH, format!("0; url={path}"))];
+    (headers, bare(&speech, StatusCode::OK, "Allod", &content)).into_response()
+}
+
+/// Somebody with a session: what every screen is made for.
+pub struct Guest {
+    pub page: Page,
+    pub speech: Speech,
+    pub token: String,
+    /// What was done before this page.
+    pub said: Option<Markup>,
+    headers: HeaderMap,
+    /// The address of this screen; that of Today for a form.
+    pub here: Uri,
+    pub query: Sent,
+}
+
+impl Guest {
+    fn find(page: &Page, parts: &Parts) -> Option<(Self, bool)> {
+        let (door, headers) = (&page.0.door, &parts.headers);
+        // Writing down the 24 words may take long, and no node could check a passphrase yet.
+        let asleep = door.is_closed() && !page.0.first.is_under_way() || door.lacks_proof(headers);
+        let is_click = !asleep && !headers.contains_key(BY_ITSELF);
+        let (token, said) =
+            door.with(headers, |session| (session.token.clone(), session.said.take_if(|_| is_click)))?;
+        if is_click {
+            door.click();
+        }
+        let here = if parts.method == Method::GET { parts.uri.clone() } else { Uri::default() };
+        let (speech, query) = (Speech::new(page.lang()), Sent::of_query(&parts.uri));
+        Some((Self { page: page.clone(), speech, query, token, said, headers: headers.clone(), here }, asleep))
+    }
+
+    /// The screen that asks for the passphrase and then comes back here.
+    pub fn opening(&self) -> String {
+        Url::new("/open").with("then", &self.here.to_string()).as_str().to_owned()
+    }
+
+    /// Keeps what was done for the next page to say.
+    pub fn say_next(&self, said: Markup) {
+        self.page.0.door.with(&self.headers, |session| session.said = Some(said));
+    }
+
+    /// The passphrase was right: the session is awake again.
+    pub fn wake(&self) {
+        let door = &self.page.0.door;
+        if door.is_closed() {
+            door.forget_proofs();
+        }
+        door.with(&self.headers, |session| session.proved = door.is_guarded());
+        door.click();
+    }
+}
+
+impl FromRequestParts<Page> for Guest {
+    type Rejection = Response;
+
+    async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
+        match Self::find(page, parts) {
+            None => Err(come_in_first(page)),
+            Some((guest, true)) => Err(Redirect::to(&guest.opening()).into_response()),
+            Some((guest, false)) => Ok(guest),
+        }
+    }
+}
+
+/// Somebody with a session that may have fallen asleep: for the one screen that wakes it.
+pub struct Sleeper(pub Guest);
+
+impl FromRequestParts<Page> for Sleeper {
+    type Rejection = Response;
+
+    async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
+        Guest::find(page, parts).map(|(guest, _)| Self(guest)).ok_or_else(|| come_in_first(page))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_link_is_good_once() {
+        let door = Door::default();
+        let ticket = door.ticket();
+        assert!(!door.take("other"));
+        assert!(door.take(&ticket));
+        assert!(!door.take(&ticket));
+    }
+
+    #[test]
+    fn a_link_that_is_older_than_a_minute_lets_nobody_in() {
+        let door = Door::default();
+        let ticket = door.ticket();
+        door.tickets.lock().unwrap()[0].1 -= TICKET_LIFETIME;
+        assert!(!door.take(&ticket));
+    }
+
+    #[test]
+    fn nobody_is_sent_on_to_another_site() {
+        let path = |then: &str| Sent::of(&[("then", then)]).then();
+        assert_eq!(path("/asks/a-1?x=1"), "/asks/a-1?x=1");
+        for other in ["", "//evil.example", "/\\evil.example", "/\t/evil.example", "http://evil.example"] {
+            assert_eq!(path(other), "/", "{other}");
+        }
+    }
+
+    #[test]
+    fn our_cookie_is_found_among_others() {
+        let mut headers = HeaderMap::new();
+        headers.append(COOKIE, HeaderValue::from_static("a=b; allod=xyz; allodx=no"));
+        assert_eq!(cookie(&headers), Some("xyz"));
+    }
+}

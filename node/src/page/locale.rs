@@ -1,0 +1,358 @@
+//! What the page says: sentences of the catalogue with names, values, numbers and days put in.
+//!
+//! A page's sentence may hold `<b>` and `<mark>`, since it is built in; whatever is put into it is escaped first, and names that came from
+//! elsewhere are isolated, so that one written from right to left turns nothing around but itself.
+
+use allod_formats::time_text;
+use allod_protocol::model::time::Timestamp;
+use jiff::{ZonedDateTime, civil::Date, tz::TimeZone};
+use maud::{Markup, PreEscaped, Render, html};
+
+use crate::{
+    letter::{long_date, month_name},
+    messages::{Facts, Lang, Messages, plain},
+};
+
+/// Something that a sentence is about.
+pub enum Part<'p> {
+    /// A name that came from elsewhere.
+    Name(&'p str),
+    Number(u64),
+    Text(String),
+    /// What is marked already.
+    Marked(Markup),
+}
+
+impl<'p> From<&'p str> for Part<'p> {
+    fn from(name: &'p str) -> Self {
+        Self::Name(name)
+    }
+}
+
+impl<'p> From<&'p String> for Part<'p> {
+    fn from(name: &'p String) -> Self {
+        Self::Name(name)
+    }
+}
+
+impl From<String> for Part<'_> {
+    fn from(text: String) -> Self {
+        Self::Text(text)
+    }
+}
+
+impl From<usize> for Part<'_> {
+    fn from(number: usize) -> Self {
+        Self::Number(number as u64)
+    }
+}
+
+impl From<u64> for Part<'_> {
+    fn from(number: u64) -> Self {
+        Self::Number(number)
+    }
+}
+
+impl From<Markup> for Part<'_> {
+    fn from(markup: Markup) -> Self {
+        Self::Marked(markup)
+    }
+}
+
+/// One reader's language and day.
+#[derive(Clone)]
+pub struct Speech {
+    lang: Lang,
+    now: ZonedDateTime,
+    /// The screen is about a person. A sentence that has a form ending in `-person` is said in that form.
+    pub of_person: bool,
+}
+
+impl Speech {
+    /// For a reader of this language, now and here.
+    #[must_use]
+    pub fn new(lang: Lang) -> Self {
+        Self { lang, now: ZonedDateTime::now(), of_person: false }
+    }
+
+    /// The reader's language.
+    #[must_use]
+    pub const fn lang(&self) -> Lang {
+        self.lang
+    }
+
+    fn messages(&self) -> &'static Messages {
+        Messages::of(self.lang)
+    }
+
+    fn form(&self, id: &str) -> String {
+        self.of_person.then(|| format!("{id}-person")).filter(|form| self.has(form)).unwrap_or_else(|| id.to_owned())
+    }
+
+    /// Whether the catalogue has such a sentence.
+    #[must_use]
+    pub fn has(&self, id: &str) -> bool {
+        self.messages().has(id)
+    }
+
+    /// A sentence without anything put in.
+    #[must_use]
+    pub fn word(&self, id: &str) -> Markup {
+        PreEscaped(self.messages().word(&self.form(id)))
+    }
+
+    /// A sentence.
+    #[must_use]
+    pub fn say<const N: usize>(&self, id: &str, parts: [(&'static str, Part<'_>); N]) -> Markup {
+        PreEscaped(self.fill(&self.form(id), &parts, true))
+    }
+
+    /// A sentence as plain text: for titles, labels that are read aloud, and notifications.
+    #[must_use]
+    pub fn text<const N: usize>(&self, id: &str, parts: [(&'static str, Part<'_>); N]) -> String {
+        self.fill(id, &parts, false)
+    }
+
+    fn fill(&self, id: &str, parts: &[(&'static str, Part<'_>)], is_html: bool) -> String {
+        let facts = parts.iter().fold(Facts::none(), |facts, (name, part)| match part {
+            Part::Number(number) => facts.number(*name, *number),
+            Part::Text(text) if is_html => facts.text(*name, allod_protocol::model::id::abridged(text).render()),
+            Part::Name(text) if is_html => facts.text(*name, bdi(text)),
+            Part::Text(text) | Part::Marked(PreEscaped(text)) => facts.text(*name, text),
+            Part::Name(text) => facts.text(*name, *text),
+        });
+        self.messages().text(id, &facts)
+    }
+
+    /// A sentence about one company.
+    pub fn about(&self, id: &str, peer: &str) -> Markup {
+        self.say(id, [("peer", Part::Name(peer))])
+    }
+
+    /// A sentence about several companies.
+    pub fn about_all(&self, id: &str, peers: &[&str]) -> Markup {
+        let names = self.some_of(&peers.iter().map(|peer| bdi(peer)).collect::<Vec<_>>());
+        self.say(id, [("peers", names.into()), ("count", peers.len().into())])
+    }
+
+    /// What the terminal says to this, in its own catalogue, as plain text.
+    #[must_use]
+    pub fn terminal(&self, id: &str, facts: &Facts) -> Option<String> {
+        self.has(id).then(|| allod_protocol::model::id::abridged(&self.messages().two_lines(id, facts).0))
+    }
+
+    /// Why a file was given up, and what to try, as plain text.
+    #[must_use]
+    pub fn stopped(&self, file: &str, why: allod_platform::sandbox::Stopped) -> (String, String) {
+        let failure = allod_core::failure::Failure::stopped(why, file);
+        self.messages().two_lines(failure.id, &failure.facts.into())
+    }
+
+    /// Several in one sentence: "a, b and c".
+    #[must_use]
+    pub fn list(&self, parts: &[Markup]) -> Markup {
+        let and = self.messages().word("page-and");
+        html! {
+            @for (place, part) in parts.iter().enumerate() {
+                @if place > 0 { @if place + 1 == parts.len() { " " (and) " " } @else { ", " } }
+                (part)
+            }
+        }
+    }
+
+    /// As [`Speech::list`], for what may be very many: "a, b, c and 26 others".
+    #[must_use]
+    pub fn some_of(&self, parts: &[Markup]) -> Markup {
+        const NAMED: usize = 4;
+        if parts.len() <= NAMED + 1 {
+            return self.list(parts);
+        }
+        self.list(&[&parts[..NAMED], &[self.say("page-others", [("count", (parts.len() - NAMED).into())])]].concat())
+    }
+
+    /// A decimal number such as `-1234.50` with the signs of the reader's language.
+    #[must_use]
+    pub fn amount(&self, written: &str) -> String {
+        let (sign, digits) = written.strip_prefix('-').map_or(("", written), |digits| ("\u{2212}", digits));
+        let (thousands, point) = if self.lang == Lang::French { ('\u{202f}', ",") } else { (',', ".") };
+        let (whole, fraction) = digits.split_at(digits.find('.').unwrap_or(digits.len()));
+        let mut shown = sign.to_owned();
+        for (place, digit) in whole.char_indices() {
+            if place > 0 && (whole.len() - place).is_multiple_of(3) {
+                shown.push(thousands);
+            }
+            shown.push(digit);
+        }
+        shown + &fraction.replace('.', point)
+    }
+
+    /// `January`, and `January 2025` in another year.
+    #[must_use]
+    pub fn month(&self, time: Timestamp) -> String {
+        let Some(local) = self.local(time) else { return String::new() };
+        let month = month_name(local.date(), self.lang);
+        if local.year() == self.now.year() { month } else { format!("{month} {}", local.year()) }
+    }
+
+    /// `since 09:12 today`, `since 3 March`.
+    #[must_use]
+    pub fn since(&self, time: Timestamp) -> String {
+        if self.local(time).is_some_and(|time| time.date() == self.now.date()) {
+            self.text("page-since-time", [("time", self.clock(time).into())])
+        } else {
+            self.text("page-since", [("day", self.date(time).into())])
+        }
+    }
+
+    fn local(&self, time: Timestamp) -> Option<ZonedDateTime> {
+        let millis = i64::try_from(time.as_millis()).ok()?;
+        Some(jiff::Timestamp::from_millisecond(millis).ok()?.to_zoned_datetime(self.now.time_zone().clone()))
+    }
+
+    /// The name of a day without its year, or with it if that is another than this one and more than a year away.
+    #[must_use]
+    pub fn date_text(&self, date: Date) -> String {
+        let long = long_date(date, self.lang);
+        let away = (date.duration_since(self.now.date()).as_hours() / 24).abs();
+        let with_year = date.year() != self.now.year() && away > 300;
+        if with_year { long } else { long.rsplit_once(' ').unwrap_or_default().0.to_owned() }
+    }
+
+    /// `3 March`, `3 March 2028`.
+    #[must_use]
+    pub fn date(&self, time: Timestamp) -> String {
+        self.local(time).map_or_else(String::new, |time| self.date_text(time.date()))
+    }
+
+    /// The same for a time in RFC 3339; empty if it is none.
+    pub fn day(&self, time: &str) -> String {
+        time_text::parse_rfc3339(time).map_or_else(String::new, |time| self.date(time))
+    }
+
+    /// `09:12`, `9 h 12`.
+    #[must_use]
+    pub fn clock(&self, time: Timestamp) -> String {
+        let Some(time) = self.local(time) else { return String::new() };
+        match self.lang {
+            Lang::English => format!("{:02}:{:02}", time.hour(), time.minute()),
+            Lang::French => format!("{}\u{a0}h\u{a0}{:02}", time.hour(), time.minute()),
+        }
+    }
+
+    /// `Today, 09:12`, `Yesterday`, `Saturday`, `3 March`.
+    #[must_use]
+    pub fn moment(&self, time: Timestamp) -> String {
+        let Some(local) = self.local(time) else { return String::new() };
+        let days = self.now.date().duration_since(local.date()).as_hours() / 24;
+        let words = self.messages();
+        match days {
+            0 => format!("{}, {}", words.word("page-today-word"), self.clock(time)),
+            1 => words.word("page-yesterday-word"),
+            2..=6 => self.weekday(&local),
+            _ => self.date_text(local.date()),
+        }
+    }
+
+    fn weekday(&self, time: &ZonedDateTime) -> String {
+        let names = self.messages().word("page-weekdays");
+        let place = usize::from(time.weekday().to_monday_zero_offset().unsigned_abs());
+        names.split('|').nth(place).unwrap_or_default().to_owned()
+    }
+
+    /// `Monday 11 January`.
+    #[must_use]
+    pub fn today(&self) -> String {
+        format!("{} {}", self.weekday(&self.now), self.date_text(self.now.date()))
+    }
+
+    /// Whether it is morning, day or evening.
+    #[must_use]
+    pub fn part_of_day(&self) -> &'static str {
+        match self.now.hour() {
+            4..12 => "morning",
+            12..18 => "day",
+            _ => "evening",
+        }
+    }
+
+    /// `until 3 March`, with the day in bold; `with no end` where there is none.
+    #[must_use]
+    pub fn until(&self, time: Option<Timestamp>) -> Markup {
+        let Some(time) = time else { return self.word("page-no-end") };
+        let is_today = self.local(time).is_some_and(|time| time.date() == self.now.date());
+        if is_today {
+            self.say("page-until-time", [("time", self.clock(time).into())])
+        } else {
+            self.say("page-until", [("day", self.date(time).into())])
+        }
+    }
+
+    /// Days from now, as a day of a form: `2027-04-11`.
+    #[must_use]
+    pub fn day_ahead(&self, days: i64) -> Date {
+        self.now.date().saturating_add(jiff::Span::new().days(days))
+    }
+
+    /// The end of a day that was chosen in a form, as the API takes it.
+    #[must_use]
+    pub fn end_of_day(&self, day: &str) -> Option<String> {
+        let zone: &TimeZone = self.now.time_zone();
+        time_text::parse_time(day, time_text::Meaning::Until, time_text::now(), zone).map(time_text::rfc3339)
+    }
+}
+
+/// A name that came from elsewhere: escaped, isolated, without what could move text around.
+#[must_use]
+pub fn bdi(name: &str) -> Markup {
+    html! { bdi { (plain(name)) } }
+}
+
+/// Marked: a company has it, or would get it.
+#[must_use]
+pub fn marked(text: impl Render) -> Markup {
+    html! { mark { (text) } }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn speech(lang: Lang) -> Speech {
+        let zone = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
+        let now: jiff::Timestamp = "2027-01-11T09:00:00Z".parse().unwrap();
+        Speech { lang, now: now.to_zoned_datetime(zone), of_person: false }
+    }
+
+    fn time(text: &str) -> Timestamp {
+        time_text::parse_rfc3339(text).unwrap()
+    }
+
+    #[test]
+    fn days_read_as_people_say_them() {
+        let (english, french) = (speech(Lang::English), speech(Lang::French));
+        for (at, en, fr) in [
+            ("2027-01-11T08:12:00Z", "Today, 09:12", "Aujourd’hui, 9\u{a0}h\u{a0}12"),
+            ("2027-01-10T20:00:00Z", "Yesterday", "Hier"),
+            ("2027-01-09T10:00:00Z", "Saturday", "Samedi"),
+            ("2026-12-01T10:00:00Z", "1 December", "1er décembre"),
+            ("2025-03-03T10:00:00Z", "3 March 2025", "3 mars 2025"),
+        ] {
+            assert_eq!((english.moment(time(at)).as_str(), french.moment(time(at)).as_str()), (en, fr));
+        }
+        assert_eq!(english.today(), "Monday 11 January");
+    }
+
+    #[test]
+    fn amounts_have_the_signs_of_the_language() {
+        assert_eq!(speech(Lang::English).amount("-1234.50"), "\u{2212}1,234.50");
+        assert_eq!(speech(Lang::French).amount("1234567.5"), "1\u{202f}234\u{202f}567,5");
+        assert_eq!(speech(Lang::French).amount("120"), "120");
+    }
+
+    #[test]
+    fn a_name_cannot_be_markup_and_cannot_turn_a_sentence_around() {
+        let said = speech(Lang::English)
+            .say("page-company-asks", [("peer", "<b>\u{202e}X</b>".into()), ("count", 1usize.into())]);
+        assert!(said.0.contains("<bdi>&lt;b&gt;X&lt;/b&gt;</bdi>"), "{}", said.0);
+    }
+}

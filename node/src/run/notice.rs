@@ -1,0 +1,28 @@
+//! Prints a line in the node's terminal when a peer asks for something. It never names a field or a value.
+
+use std::{
+    io::{self, Write},
+    sync::Arc,
+};
+
+use allod_core::daemon::event_buffer::Ring;
+
+use crate::messages::{Facts, Messages, plain};
+
+/// Prints how to unlock the node and keep it running, and then announces each ask.
+pub async fn tell(ring: Arc<Ring>, messages: &'static Messages, locked: bool) {
+    let mut after = ring.newest();
+    let show = |line: String| tokio::task::spawn_blocking(move || writeln!(io::stdout().lock(), "{line}"));
+    let first = [(locked, "run-locked"), (true, "run-stays")];
+    for (_, said) in first.into_iter().filter(|(holds, _)| *holds) {
+        let _ = show(messages.word(said)).await;
+    }
+    loop {
+        let (number, asked) = ring.next_of("asked", after).await;
+        after = number;
+        let count = asked["selectors"].as_array().map_or(0, Vec::len) as u64;
+        let peer = plain(asked["peer"].as_str().unwrap_or_default());
+        let line = messages.text("asked-of-you", &Facts::none().text("peer", peer).number("count", count));
+        let _ = show(line).await;
+    }
+}

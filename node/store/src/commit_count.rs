@@ -1,0 +1,149 @@
+//! A lower bound on the number of commits, kept outside the engine's files.
+//!
+//! After an unclean shutdown an engine takes the first unreadable record for the end of its log. Damage then looks like an earlier state,
+//! which may lack a revocation. So each durable commit is also counted here, in place and without a sync. After a power cut the count may
+//! be behind the engine, but never ahead. An engine that opens with fewer commits is damaged.
+//!
+//! Writes alternate between two slots, so a torn write leaves one intact. An inconsistent slot is ignored.
+
+use std::{
+    fs::{self, File, OpenOptions},
+    io,
+    os::unix::fs::{FileExt, OpenOptionsExt},
+    path::Path,
+};
+
+const FILE: &str = "commits";
+/// A slot holds the count and its bitwise complement. Bytes.
+const SLOT_BYTES: usize = 16;
+
+/// The open count.
+#[derive(Debug)]
+pub(super) struct Tally {
+    file: File,
+    at_least: u64,
+}
+
+impl Tally {
+    /// Opens the count in `dir`, or begins one. The caller syncs the directory.
+    pub(super) fn open(dir: &Path) -> io::Result<Self> {
+        let path = dir.join(FILE);
+        let stored = stored(dir)?;
+        let at_least = highest(&stored);
+        let file = OpenOptions::new().write(true).create(true).truncate(false).mode(0o600).open(&path)?;
+        if stored.len() != 2 * SLOT_BYTES {
+            // The space is allocated now, since the disk may be full later.
+            file.set_len(0)?;
+            file.write_all_at(&[slot(at_least), slot(at_least)].concat(), 0)?;
+            file.sync_all()?;
+        }
+        Ok(Self { file, at_least })
+    }
+
+    /// How many commits there were when this was opened, at least.
+    pub(super) fn at_least(&self) -> u64 {
+        self.at_least
+    }
+
+    /// Counts up to a commit that is durable.
+    pub(super) fn count(&self, commits: u64) -> io::Result<()> {
+        self.file.write_all_at(&slot(commits), (commits % 2) * SLOT_BYTES as u64)
+    }
+}
+
+/// Whether it is certain that no commit was ever counted in `dir`. A damaged count does not prove that.
+pub(super) fn counts_nothing(dir: &Path) -> io::Result<bool> {
+    // After a crash the file may be short, or have its length but only zeros.
+    let is_unwritten = |piece: &[u8]| slot(0).starts_with(piece) || piece.iter().all(|byte| *byte == 0);
+    Ok(stored(dir)?.chunks(SLOT_BYTES).all(is_unwritten))
+}
+
+/// How many commits were counted in `dir`, or 0 if the count is missing or damaged.
+pub(super) fn at_least(dir: &Path) -> io::Result<u64> {
+    Ok(highest(&stored(dir)?))
+}
+
+fn highest(stored: &[u8]) -> u64 {
+    stored.chunks(SLOT_BYTES).take(2).filter_map(read_slot).max().unwrap_or(0)
+}
+
+fn stored(dir: &Path) -> io::Result<Vec<u8>> {
+    Ok(allod_platform::home::if_found(fs::read(dir.join(FILE)))?.unwrap_or_default())
+}
+
+fn slot(commits: u64) -> [u8; SLOT_BYTES] {
+    let mut slot = [0; SLOT_BYTES];
+    slot[..8].copy_from_slice(&commits.to_be_bytes());
+    slot[8..].copy_from_slice(&(!commits).to_be_bytes());
+    slot
+}
+
+fn read_slot(slot: &[u8]) -> Option<u64> {
+    let (count, turned) = slot.split_at_checked(8)?;
+    let count = u64::from_be_bytes(count.try_into().ok()?);
+    (u64::from_be_bytes(turned.try_into().ok()?) == !count).then_some(count)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_highest_count_is_found_again() {
+        let dir = tempfile::tempdir().unwrap();
+        assert_eq!(Tally::open(dir.path()).unwrap().at_least(), 0);
+        for commits in 1..20 {
+            Tally::open(dir.path()).unwrap().count(commits).unwrap();
+            assert_eq!(Tally::open(dir.path()).unwrap().at_least(), commits);
+        }
+    }
+
+    #[test]
+    fn only_a_count_that_was_never_used_counts_nothing() {
+        let dir = tempfile::tempdir().unwrap();
+        let path = dir.path().join(FILE);
+        assert!(counts_nothing(dir.path()).unwrap());
+        let tally = Tally::open(dir.path()).unwrap();
+        let begun = fs::read(&path).unwrap();
+        for written in (0..=begun.len()).map(|length| begun[..length].to_vec()).chain([vec![0; begun.len()]]) {
+            fs::write(&path, &written).unwrap();
+            assert!(counts_nothing(dir.path()).unwrap(), "{written:?}");
+        }
+        fs::write(&path, &begun).unwrap();
+        tally.count(1).unwrap();
+        assert!(!counts_nothing(dir.path()).unwrap());
+        // Damage to both slots is no proof that there never was anything.
+        fs::write(&path, vec![7; begun.len()]).unwrap();
+        assert!(!counts_nothing(dir.path()).unwrap());
+    }
+
+    #[test]
+    fn a_torn_slot_leaves_the_one_before() {
+        let dir = tempfile::tempdir().unwrap();
+        let tally = Tally::open(dir.path()).unwrap();
+        tally.count(6).unwrap();
+        tally.count(7).unwrap();
+        let path = dir.path().join(FILE);
+        let whole = fs::read(&path).unwrap();
+        for byte in SLOT_BYTES..2 * SLOT_BYTES {
+            let mut torn = whole.clone();
+            torn[byte] ^= 0x10;
+            fs::write(&path, torn).unwrap();
+            assert_eq!(Tally::open(dir.path()).unwrap().at_least(), 6, "{byte}");
+        }
+    }
+
+    #[test]
+    fn a_count_of_another_length_is_begun_again_with_what_it_says() {
+        let dir = tempfile::tempdir().unwrap();
+        Tally::open(dir.path()).unwrap().count(8).unwrap();
+        let path = dir.path().join(FILE);
+        let whole = fs::read(&path).unwrap();
+        for length in 0..whole.len() {
+            fs::write(&path, &whole[..length]).unwrap();
+            let expected = if length >= SLOT_BYTES { 8 } else { 0 };
+            assert_eq!(Tally::open(dir.path()).unwrap().at_least(), expected, "{length}");
+            assert_eq!(fs::metadata(&path).unwrap().len(), 2 * SLOT_BYTES as u64);
+        }
+    }
+}

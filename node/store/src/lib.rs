@@ -1,0 +1,202 @@
+//! The store engines: sled, redb, and one in memory.
+//!
+//! [`open()`] returns one of them behind the protocol's trait. The caller knows from the vault whether a store must exist. If it must, a
+//! missing, empty or torn file is reported as damage and never replaced by a new store. Panics in an engine are caught and become faults.
+//! After a fault, every call returns that same fault.
+
+mod checksum;
+mod commit_count;
+mod memory;
+mod panic_guard;
+mod redb;
+mod rollback;
+mod shutdown_mark;
+mod sled;
+mod slices;
+#[cfg(test)]
+mod tests;
+
+use std::{fmt, fs, io, path::Path, thread, time::Duration};
+
+use allod_protocol::step::store::{Store, StoreFault};
+use serde::{Deserialize, Serialize};
+
+pub use self::memory::MemoryStore;
+
+/// Keys that begin with this byte are reserved for the engines' own rows.
+pub const RESERVED_TABLE: u8 = 0xFE;
+
+/// Which engine keeps the store; `store.engine` in the settings.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum EngineName {
+    /// The default.
+    #[default]
+    Sled,
+    /// One file, with a checksum on every page.
+    Redb,
+}
+
+impl EngineName {
+    /// As written in the settings.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Sled => "sled",
+            Self::Redb => "redb",
+        }
+    }
+
+    /// The engine's main data file.
+    fn data_file(self) -> &'static str {
+        match self {
+            Self::Sled => sled::DATA_FILE,
+            Self::Redb => redb::DATA_FILE,
+        }
+    }
+
+    /// The other one.
+    #[must_use]
+    pub fn other(self) -> Self {
+        match self {
+            Self::Sled => Self::Redb,
+            Self::Redb => Self::Sled,
+        }
+    }
+}
+
+impl fmt::Display for EngineName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.as_str())
+    }
+}
+
+/// Opens the store in `dir`. A missing store is created, or reported as damaged if it `must_exist`.
+pub fn open(engine: EngineName, dir: &Path, must_exist: bool) -> Result<Box<dyn Store>, StoreFault> {
+    if must_exist {
+        confirm_exists(engine, dir)?;
+        return open_engine(engine, dir, must_exist);
+    }
+    let io = |error: io::Error| fault_of(&error);
+    allod_platform::home::create_directory(dir).map_err(io)?;
+    let held_nothing = commit_count::counts_nothing(dir).map_err(io)? && !ended_cleanly(dir);
+    match open_engine(engine, dir, must_exist) {
+        // An interrupted first start leaves files that the engine cannot open.
+        Err(StoreFault::Damaged { .. }) if held_nothing => {
+            clear(dir).map_err(io)?;
+            open_engine(engine, dir, must_exist)
+        }
+        opened => opened,
+    }
+}
+
+fn open_engine(engine: EngineName, dir: &Path, must_exist: bool) -> Result<Box<dyn Store>, StoreFault> {
+    Ok(match engine {
+        EngineName::Sled => Box::new(sled::SledStore::open(dir, must_exist)?),
+        EngineName::Redb => Box::new(redb::RedbStore::open(dir, must_exist)?),
+    })
+}
+
+/// Whether no store of this engine is in `dir`.
+#[must_use]
+pub fn is_absent(engine: EngineName, dir: &Path) -> bool {
+    !dir.join(engine.data_file()).exists()
+}
+
+/// The engine that keeps the store in `dir`, if it is another one than this.
+#[must_use]
+pub fn kept_by_other(engine: EngineName, dir: &Path) -> Option<EngineName> {
+    (is_absent(engine, dir) && !is_absent(engine.other(), dir)).then(|| engine.other())
+}
+
+/// Opens the store's data file, so that the caller can notice if it is moved.
+pub fn place(engine: EngineName, dir: &Path) -> io::Result<allod_platform::home::Pinned> {
+    allod_platform::home::Pinned::of(&dir.join(engine.data_file()))
+}
+
+fn clear(dir: &Path) -> io::Result<()> {
+    for entry in fs::read_dir(dir)? {
+        allod_platform::home::remove(&entry?.path())?;
+    }
+    allod_platform::home::sync_directory(dir)
+}
+
+/// Retries while the engine's file is locked. A forked child holds our locks until it calls exec. No other node can have the store, because
+/// the home has its own lock.
+fn past_the_lock<T, E>(mut open: impl FnMut() -> Result<T, E>, is_locked: impl Fn(&E) -> bool) -> Result<T, E> {
+    for _ in 0..40 {
+        match open() {
+            Err(error) if is_locked(&error) => thread::sleep(Duration::from_millis(25)),
+            other => return other,
+        }
+    }
+    open()
+}
+
+/// Whether the store in `dir` was closed cleanly. Ask before opening it, since that removes the note.
+#[must_use]
+pub fn ended_cleanly(dir: &Path) -> bool {
+    matches!(shutdown_mark::read(dir), Ok(Some(_)))
+}
+
+/// The engines treat a missing or empty file as a new store, which would silently lose everything.
+fn confirm_exists(engine: EngineName, dir: &Path) -> Result<(), StoreFault> {
+    match allod_platform::home::if_found(fs::metadata(dir.join(engine.data_file())))
+        .map_err(|error| fault_of(&error))?
+    {
+        Some(file) if file.len() == 0 => Err(damaged(&format!("the file of the {engine} store is empty"))),
+        Some(_) => Ok(()),
+        None => Err(damaged(&format!("the {engine} store is gone"))),
+    }
+}
+
+fn damaged(detail: &str) -> StoreFault {
+    StoreFault::Damaged { detail: detail.to_owned() }
+}
+
+/// Classifies an I/O error.
+fn fault_of(error: &io::Error) -> StoreFault {
+    match error.kind() {
+        io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => StoreFault::Full,
+        io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof => StoreFault::Damaged { detail: error.to_string() },
+        _ => StoreFault::Io { detail: error.to_string() },
+    }
+}
+
+/// The sizes of all files below `dir`.
+pub fn size_of_files_bytes(dir: &Path) -> u64 {
+    let Ok(entries) = fs::read_dir(dir) else { return 0 };
+    entries
+        .flatten()
+        .map(|entry| match entry.metadata() {
+            Ok(metadata) if metadata.is_dir() => size_of_files_bytes(&entry.path()),
+            Ok(metadata) => metadata.len(),
+            Err(_) => 0,
+        })
+        .sum()
+}
+
+/// The inclusive lower bound for a scan of `prefix` that resumes after `after`.
+fn scan_start(prefix: &[u8], after: Option<&[u8]>) -> Vec<u8> {
+    match after {
+        Some(after) if after >= prefix => [after, &[0]].concat(),
+        _ => prefix.to_vec(),
+    }
+}
+
+/// Takes rows while their keys begin with `prefix`. Errors are passed on, or the listing would look complete.
+fn beginning_with<R>(
+    prefix: &[u8],
+    rows: impl Iterator<Item = Result<R, StoreFault>>,
+    key: impl Fn(&R) -> &[u8],
+) -> impl Iterator<Item = Result<R, StoreFault>> {
+    rows.take_while(move |row| row.as_ref().map_or(true, |row| key(row).starts_with(prefix)))
+}
+
+/// Panics on a key in the reserved table. That is a bug, and the row would be misread later.
+fn refuse_reserved(batch: &allod_protocol::step::store::Batch) {
+    assert!(
+        batch.writes().all(|(key, _)| key.first() != Some(&RESERVED_TABLE)),
+        "a key begins with the byte that engines keep for themselves"
+    );
+}

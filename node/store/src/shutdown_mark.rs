@@ -1,0 +1,71 @@
+//! A note that is written at a clean shutdown and removed at the next open.
+//!
+//! An engine can't tell a complete log from a truncated one. The note holds a number that the engine must find again, or the store is
+//! damaged. The number is written twice, and a note whose copies differ is ignored.
+
+use std::{fs, io, path::Path};
+
+use allod_platform::{home, home::Pinned};
+
+const FILE: &str = "ended";
+
+/// Writes the note, unless the directory has been replaced by another, for which it would be wrong.
+pub(super) fn leave(place: &Pinned, number: u64) -> io::Result<()> {
+    if !place.is_kept() {
+        return Ok(());
+    }
+    home::replace_file(&place.path().join(FILE), format!("{number} {number}\n").as_bytes())
+}
+
+/// The noted number, if the last shutdown was clean.
+pub(super) fn read(dir: &Path) -> io::Result<Option<u64>> {
+    let text = String::from_utf8(home::if_found(fs::read(dir.join(FILE)))?.unwrap_or_default()).unwrap_or_default();
+    let mut numbers = text.split_whitespace().map(|word| word.parse().ok());
+    match (numbers.next(), numbers.next(), numbers.next()) {
+        (Some(Some(first)), Some(Some(second)), None) if first == second => Ok(Some(first)),
+        _ => Ok(None),
+    }
+}
+
+/// Removes the note durably, since this run may end in a crash.
+pub(super) fn remove(dir: &Path) -> io::Result<()> {
+    home::if_found(fs::remove_file(dir.join(FILE)))?;
+    home::sync_directory(dir)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_note_is_read_until_it_is_taken_away() {
+        let dir = tempfile::tempdir().unwrap();
+        assert_eq!(read(dir.path()).unwrap(), None);
+        leave(&Pinned::of(dir.path()).unwrap(), 12).unwrap();
+        assert_eq!(read(dir.path()).unwrap(), Some(12));
+        remove(dir.path()).unwrap();
+        assert_eq!(read(dir.path()).unwrap(), None);
+        remove(dir.path()).unwrap();
+    }
+
+    #[test]
+    fn no_note_is_left_in_the_place_of_a_store_that_was_moved() {
+        let outside = tempfile::tempdir().unwrap();
+        let dir = outside.path().join("store");
+        fs::create_dir(&dir).unwrap();
+        let place = Pinned::of(&dir).unwrap();
+        fs::rename(&dir, outside.path().join("away")).unwrap();
+        fs::create_dir(&dir).unwrap();
+        leave(&place, 12).unwrap();
+        assert_eq!(read(&dir).unwrap(), None);
+    }
+
+    #[test]
+    fn a_note_that_contradicts_itself_is_none() {
+        let dir = tempfile::tempdir().unwrap();
+        for text in ["", "12", "12 13", "12 12 12", "x x", "\u{0}"] {
+            fs::write(dir.path().join(FILE), text).unwrap();
+            assert_eq!(read(dir.path()).unwrap(), None, "{text}");
+        }
+    }
+}

@@ -1,0 +1,231 @@
+//! What every engine owes, and what each owes beyond that.
+
+mod conformance;
+mod damage;
+mod durability;
+mod unclean;
+
+use std::{
+    fs,
+    path::Path,
+    process::{Command, Output, Stdio},
+    sync::mpsc,
+    thread,
+    time::Duration,
+};
+
+use allod_protocol::step::store::{Batch, Store, StoreFault};
+use tempfile::TempDir;
+
+use crate::{EngineName, MemoryStore, beginning_with, ended_cleanly, open};
+
+const ON_DISK: [EngineName; 2] = [EngineName::Sled, EngineName::Redb];
+/// Tells a test that it is the child of itself, and where its files are.
+const CHILD_DIR: &str = "ALLOD_STORE_TEST_CHILD_DIR";
+/// Tells such a child which engine it tests.
+const CHILD_ENGINE: &str = "ALLOD_STORE_TEST_CHILD_ENGINE";
+/// Far beyond what a child takes: longer means that it hangs.
+const CHILD_TIME: Duration = Duration::from_secs(300);
+
+/// A store under test, in a directory of its own.
+struct Subject {
+    engine: Option<EngineName>,
+    dir: TempDir,
+    store: Option<Box<dyn Store>>,
+}
+
+impl Subject {
+    fn new(engine: Option<EngineName>) -> Self {
+        let dir = tempfile::tempdir().unwrap();
+        let store: Box<dyn Store> = match engine {
+            Some(engine) => open(engine, dir.path(), false).unwrap(),
+            None => Box::new(MemoryStore::new()),
+        };
+        Self { engine, dir, store: Some(store) }
+    }
+
+    fn store(&mut self) -> &mut dyn Store {
+        self.store.as_mut().unwrap().as_mut()
+    }
+
+    fn commit(&mut self, batch: &Batch) {
+        self.store().commit(batch).unwrap();
+    }
+
+    /// As after a clean end and a new start; memory has neither.
+    fn reopen(&mut self) {
+        if let Some(engine) = self.engine {
+            drop(self.store.take());
+            self.store = Some(open(engine, self.dir.path(), true).unwrap());
+        }
+    }
+}
+
+impl Drop for Subject {
+    fn drop(&mut self) {
+        drop(self.store.take());
+        if self.engine == Some(EngineName::Sled) && !thread::panicking() {
+            assert_no_blobs(self.dir.path());
+        }
+    }
+}
+
+/// Every engine, one after the other, memory last.
+fn each_engine(test: impl Fn(&mut Subject)) {
+    for engine in [Some(EngineName::Sled), Some(EngineName::Redb), None] {
+        println!("{engine:?}");
+        test(&mut Subject::new(engine));
+    }
+}
+
+/// Files of sled's that no sync of ours covers.
+fn assert_no_blobs(dir: &Path) {
+    assert_eq!(fs::read_dir(dir.join("blobs")).unwrap().count(), 0, "sled made a file beside its log");
+}
+
+/// One put.
+fn put(key: &[u8], value: &[u8]) -> Batch {
+    let mut batch = Batch::new();
+    batch.put(key.to_vec(), value.to_vec());
+    batch
+}
+
+/// Where this test is the child of itself: its directory and engine.
+fn as_child() -> Option<(std::path::PathBuf, EngineName)> {
+    let dir = std::env::var_os(CHILD_DIR)?;
+    Some((dir.into(), serde_json::from_value(std::env::var(CHILD_ENGINE).unwrap().into()).unwrap()))
+}
+
+/// The command that runs `test` of this module as a child, after `before` (a tracer and its arguments).
+fn child(before: &[&str], test: &str, engine: EngineName, dir: &Path) -> Command {
+    let program = std::env::current_exe().unwrap();
+    let mut words = before.iter().map(|word| word.into()).chain([program.into_os_string()]);
+    let mut command = Command::new(words.next().unwrap());
+    command.args(words).args(["--exact", "--nocapture", &format!("tests::{test}")]);
+    command.env(CHILD_DIR, dir).env(CHILD_ENGINE, engine.as_str());
+    command
+}
+
+/// Runs `command` to its end; one that hangs fails the test.
+fn finish(command: &mut Command) -> Output {
+    let process = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let id = process.id();
+    let (send, receive) = mpsc::channel();
+    thread::spawn(move || send.send(process.wait_with_output()));
+    match receive.recv_timeout(CHILD_TIME) {
+        Ok(output) => output.unwrap(),
+        Err(_) => panic!("process {id} hangs"),
+    }
+}
+
+/// Whether system calls can be traced here; if not, why.
+fn tracing_is_possible() -> Result<(), String> {
+    let output = Command::new("strace").args(["-f", "-o", "/dev/null", "true"]).output();
+    match output {
+        Ok(output) if output.status.success() => Ok(()),
+        Ok(output) => Err(String::from_utf8_lossy(&output.stderr).into_owned()),
+        Err(error) => Err(error.to_string()),
+    }
+}
+
+#[test]
+fn an_engine_is_named_as_in_the_settings() {
+    let named = |name: &str| serde_json::from_value::<EngineName>(name.into()).ok();
+    for engine in ON_DISK {
+        assert_eq!(named(engine.as_str()), Some(engine));
+        assert_eq!(serde_json::to_string(&engine).unwrap(), format!("\"{engine}\""));
+    }
+    assert_eq!(EngineName::default(), EngineName::Sled);
+    assert_eq!(named("rocks"), None);
+}
+
+#[test]
+fn where_a_store_must_be_none_is_made() {
+    for engine in ON_DISK {
+        let dir = tempfile::tempdir().unwrap();
+        let gone = dir.path().join("store");
+        let fault = open(engine, &gone, true).err();
+        assert_eq!(fault, Some(StoreFault::Damaged { detail: format!("the {engine} store is gone") }));
+        assert!(!gone.exists());
+        drop(open(engine, &gone, false).unwrap());
+        drop(open(engine, &gone, true).unwrap());
+        assert_eq!([engine, engine.other()].map(|named| crate::kept_by_other(named, &gone)), [None, Some(engine)]);
+    }
+}
+
+#[test]
+fn a_first_start_that_was_cut_off_is_begun_again_and_a_store_that_held_something_never_is() {
+    // What redb and sled leave where they are killed at their first syncs.
+    let conf: &[u8] = b"segment_size: 524288\nuse_compression: false\nversion: 0.34\n";
+    let cuts = [
+        (EngineName::Redb, "store.redb", vec![0; 1 << 20]),
+        (EngineName::Redb, "store.redb", Vec::new()),
+        (EngineName::Sled, "conf", conf.to_vec()),
+        (EngineName::Sled, "conf", Vec::new()),
+    ];
+    for (engine, file, left) in cuts {
+        let outside = tempfile::tempdir().unwrap();
+        let dir = outside.path().join("store");
+        fs::create_dir(&dir).unwrap();
+        fs::write(dir.join(file), &left).unwrap();
+        let mut store = open(engine, &dir, false).unwrap();
+        store.commit(&put(b"a", b"1")).unwrap();
+        drop(store);
+        // The vault beside it may be an older one, which knows of no store.
+        fs::write(dir.join(file), &left).unwrap();
+        for _ in 0..2 {
+            match open(engine, &dir, false) {
+                Ok(store) => assert_eq!(store.get(b"a").unwrap().as_deref(), Some(&b"1"[..]), "{engine}"),
+                Err(fault) => assert!(matches!(fault, StoreFault::Damaged { .. }), "{engine}: {fault:?}"),
+            }
+            let _ = fs::remove_file(dir.join("ended"));
+        }
+    }
+}
+
+#[test]
+fn a_store_that_ended_in_order_is_never_begun_again() {
+    for engine in ON_DISK {
+        let dir = tempfile::tempdir().unwrap();
+        let mut store = open(engine, dir.path(), false).unwrap();
+        store.commit(&put(b"a", b"1")).unwrap();
+        drop(store);
+        // Neither the count nor an older vault beside it knows of anything in it.
+        fs::remove_file(dir.path().join("commits")).unwrap();
+        let data = dir.path().join(engine.data_file());
+        fs::write(&data, "damaged").unwrap();
+        let fault = open(engine, dir.path(), false).err();
+        assert!(matches!(fault, Some(StoreFault::Damaged { .. })), "{engine}: {fault:?}");
+        assert_eq!(fs::read(&data).unwrap(), b"damaged", "{engine}");
+    }
+}
+
+#[test]
+fn an_end_is_clean_when_the_store_was_closed() {
+    for engine in ON_DISK {
+        let dir = tempfile::tempdir().unwrap();
+        assert!(!ended_cleanly(dir.path()));
+        let mut store = open(engine, dir.path(), false).unwrap();
+        store.commit(&put(b"a", b"1")).unwrap();
+        assert!(!ended_cleanly(dir.path()));
+        drop(store);
+        assert!(ended_cleanly(dir.path()));
+        let store = open(engine, dir.path(), true).unwrap();
+        assert!(!ended_cleanly(dir.path()));
+        std::mem::forget(store);
+    }
+}
+
+#[test]
+fn a_row_that_the_disk_refuses_is_not_the_end_of_a_listing() {
+    let fault = StoreFault::Io { detail: "refused".to_owned() };
+    let rows = [Ok(b"a1".to_vec()), Err(fault.clone()), Ok(b"a2".to_vec()), Ok(b"b1".to_vec())];
+    let listed: Result<Vec<_>, _> = beginning_with(b"a", rows.into_iter(), |key| key.as_slice()).collect();
+    assert_eq!(listed, Err(fault));
+}
+
+#[test]
+#[should_panic(expected = "engines keep for themselves")]
+fn a_key_of_the_engines_own_table_is_refused() {
+    let _ = MemoryStore::new().commit(&put(&[crate::RESERVED_TABLE, 1], b""));
+}

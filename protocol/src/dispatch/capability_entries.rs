@@ -1,0 +1,96 @@
+//! The entries by which nodes of different versions get along: the list of what each reads, and notices.
+
+use crate::{
+    dispatch::kinds::Body,
+    exchanges::breach,
+    model::id::GrantId,
+    peer::{
+        capabilities,
+        capabilities::Vocabulary,
+        domain,
+        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        log,
+        relationship::Relationship,
+        watch_event,
+    },
+    sharing::clauses::sets,
+    step::{
+        store::StoreFault,
+        tx::{Stop, Tx},
+    },
+    wire::{
+        body::Paired,
+        extras::{Extras, Speaks},
+        kind::{Draft, EntryKind},
+        notice::Notice,
+    },
+};
+
+/// Appends the first entry of a log, with our list. A profile also gets the proof of our domain, and the terms that we accept.
+pub fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) -> Result<(), Stop> {
+    let (told, first) = (Body::spoken(), first.into());
+    let proof = if first.kind == Paired::KIND { domain::tell(tx, peer)? } else { None };
+    let accepted = if first.kind == Paired::KIND { sets::tell(tx, peer.id)? } else { None };
+    log::append_with(tx, peer, first, &Extras::of(Some(&told)).with_some(proof).with_some(accepted), None)?;
+    Vocabulary { told, ..Vocabulary::of(tx, peer.id)? }.save(tx, peer.id);
+    Ok(())
+}
+
+/// Appends our list if the peer was last told another one.
+pub(crate) fn tell_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+    let (row, told) = (Vocabulary::of(tx, peer.id)?, Body::spoken());
+    if row.told != told && peer.may_be_told() {
+        log::append(tx, peer, &told, None)?;
+        Vocabulary { told, ..row }.save(tx, peer.id);
+    }
+    Ok(())
+}
+
+impl Said for Speaks {
+    type Row = ();
+    const LINES: Lines = &[("log-speaks", &[])];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        Ok(capabilities::heard(tx, peer.id, said.body().clone())?)
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-speaks"))
+    }
+}
+
+impl Said for Notice {
+    type Row = ();
+    const LINES: Lines =
+        &[("log-too-old", &["seq"]), ("log-dropped", &["seq"]), ("log-breach", &["selectors", "text"])];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        if matches!(said.body(), Self::TooOld { .. }) {
+            Vocabulary { too_old: Some(tx.wall()), ..Vocabulary::of(tx, peer.id)? }.save(tx, peer.id);
+        }
+        watch_event::of_peer(tx, peer, "notice");
+        Ok(breach::heard(tx, peer, said.body())?)
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(match self {
+            Self::TooOld { sequence, .. } => LogLine::new("log-too-old").fact("seq", sequence),
+            Self::Dropped { sequence, .. } => LogLine::new("log-dropped").fact("seq", sequence),
+            Self::Breach { touched, text, .. } => names.of_grants("log-breach", touched)?.fact("text", text),
+        })
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        matches!(self, Self::Breach { touched, .. } if touched.iter().any(|(named, _)| *named == grant))
+    }
+}

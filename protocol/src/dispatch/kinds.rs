@@ -1,0 +1,197 @@
+//! The table of all kinds of entries. A new kind is one line here and an implementation of [`Said`] in its own module.
+
+use crate::{
+    model::{
+        codec::{Coded, DecodeError},
+        id::{GrantId, LogId},
+        limits::ENTRY_MAX_BYTES,
+    },
+    peer::{
+        entry_handler,
+        entry_handler::{Lines, LogLine, Names, Said, Verdict},
+        log,
+        log::Verified,
+        relationship::Relationship,
+    },
+    step::{
+        store::StoreFault,
+        tx::{Stop, Tx},
+    },
+    wire::{
+        body,
+        body::WireBody,
+        doubt::Doubt,
+        extras::{Extras, Speaks, Spoken, WithinLimits, even_numbers},
+        kind::{Draft, EntryKind},
+        notice::Notice,
+    },
+};
+
+macro_rules! kinds {
+    ($( $(#[$only:meta])* $number:literal => $name:ident($body:ty), )*) => {
+        /// The body of an entry of any kind.
+        #[derive(Clone, Debug, PartialEq, Eq)]
+        pub enum Body {
+            $( $(#[$only])* $name($body), )*
+            /// What this version cannot read: kept as it is.
+            Unknown { kind: u16, bytes: Vec<u8> },
+        }
+
+        $( $(#[$only])* impl EntryKind for $body { const KIND: u16 = $number; } )*
+        $( $(#[$only])* impl Coded for $body { const MAX_BYTES: usize = ENTRY_MAX_BYTES; } )*
+
+        const KINDS: &[Known] = &[$( $(#[$only])* Known {
+            number: $number,
+            name: stringify!($name),
+            lines: <$body>::LINES,
+            newest_version: <$body>::newest_version,
+            read: |bytes| <$body>::read(bytes).map(|(body, extras)| (Body::$name(body), extras)),
+            hear: entry_handler::hear::<$body>,
+        }, )*];
+
+        impl From<&Body> for Draft {
+            fn from(body: &Body) -> Self {
+                match body {
+                    $( $(#[$only])* Body::$name(body) => body.into(), )*
+                    Body::Unknown { kind, bytes } => Self { kind: *kind, version: None, is_within_limits: true, bytes: bytes.clone() },
+                }
+            }
+        }
+
+        impl Body {
+            /// The number of its kind.
+            #[must_use]
+            pub fn kind(&self) -> u16 {
+                match self { $( $(#[$only])* Self::$name(_) => $number, )* Self::Unknown { kind, .. } => *kind }
+            }
+
+            pub(crate) fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+                match self { $( $(#[$only])* Self::$name(body) => body.line(names), )* Self::Unknown { kind, .. } => Ok(unread(*kind)) }
+            }
+
+            pub(crate) fn concerns(&self, grant: GrantId) -> bool {
+                match self { $( $(#[$only])* Self::$name(body) => body.concerns(grant), )* Self::Unknown { .. } => false }
+            }
+        }
+    };
+}
+
+kinds! {
+    1 => Paired(body::Paired),
+    2 => Profile(body::Profile),
+    3 => Terms(crate::sharing::terms::Negotiation),
+    4 => LoanSigned(crate::sharing::terms::receipt::LoanSigned),
+    5 => Asked(body::Asked),
+    6 => Answered(body::Answered),
+    7 => Granted(body::Granted),
+    8 => Keys(body::KeysChanged),
+    9 => Cells(body::Cells),
+    10 => Revoked(body::Revoked),
+    11 => Purged(body::Purged),
+    12 => Read(body::Read),
+    13 => Served(body::Served),
+    14 => Used(body::Used),
+    15 => RightRequested(crate::exchanges::rights::Requested),
+    16 => RightAnswered(crate::exchanges::rights::Answered),
+    17 => Notice(Notice),
+    18 => Rekey(body::Rekey),
+    20 => Closed(body::Closed),
+    21 => Resumed(body::Resumed),
+    22 => Speaks(Speaks),
+    23 => GaveBack(body::GaveBack),
+    24 => Doubt(Doubt),
+    25 => RightFetch(crate::exchanges::rights::Fetch),
+    26 => RightPart(crate::exchanges::rights::Part),
+    27 => Expired(body::Expired),
+    #[cfg(test)]
+    9_000 => Greeted(crate::dispatch::test_versions::Greeted),
+}
+
+type Decoded = Result<(Body, Extras), DecodeError>;
+
+/// One line of the table.
+struct Known {
+    number: u16,
+    name: &'static str,
+    lines: Lines,
+    newest_version: fn() -> u16,
+    read: fn(&[u8]) -> Decoded,
+    hear: fn(&mut Tx<'_>, &mut Relationship, &mut Verified) -> Result<Verdict, Stop>,
+}
+
+fn known(kind: u16) -> Option<&'static Known> {
+    KINDS.iter().find(|known| known.number == kind)
+}
+
+fn unread(kind: u16) -> LogLine {
+    LogLine::new(if known(kind).is_some() { "log-unreadable" } else { "log-unknown" }).fact("kind", kind)
+}
+
+impl Body {
+    /// Reads a body and its extras. What only a newer program can read comes as [`Body::Unknown`].
+    pub fn decode_with_extras(kind: u16, bytes: &[u8]) -> Decoded {
+        match known(kind).map(|known| (known.read)(bytes)) {
+            None | Some(Err(DecodeError::Unknown | DecodeError::Newer(_))) => {
+                Ok((Self::Unknown { kind, bytes: bytes.to_vec() }, Extras::default()))
+            }
+            Some(read) => read,
+        }
+    }
+
+    /// Reads a body, checks its extras and leaves them out.
+    pub fn decode(kind: u16, bytes: &[u8]) -> Result<Self, DecodeError> {
+        Ok(Self::decode_with_extras(kind, bytes)?.0)
+    }
+
+    /// What this program reads.
+    #[must_use]
+    pub fn spoken() -> Speaks {
+        let spoken = |one: &Known| Spoken {
+            kind: one.number,
+            version: (one.newest_version)(),
+            extras: even_numbers(one.number),
+        };
+        let mut kinds: Vec<Spoken> = KINDS.iter().map(spoken).collect();
+        kinds.sort_by_key(|spoken| spoken.kind);
+        Speaks { kinds }
+    }
+
+    /// The name of its kind.
+    #[must_use]
+    pub fn name(&self) -> String {
+        match (known(self.kind()), self) {
+            (None, _) => format!("unknown kind {}", self.kind()),
+            (Some(_), Self::Unknown { kind, .. }) => format!("unreadable kind {kind}"),
+            (Some(known), _) => known.name.to_owned(),
+        }
+    }
+
+    /// Its bytes, without extras.
+    #[must_use]
+    pub fn encode(&self) -> Vec<u8> {
+        Draft::from(self).bytes
+    }
+}
+
+/// Hands a verified entry to its kind.
+pub(crate) fn hear(tx: &mut Tx<'_>, peer: &mut Relationship, entry: &mut Verified) -> Result<Verdict, Stop> {
+    known(entry.wire().kind).map_or(Ok(Verdict::Unreadable), |known| (known.hear)(tx, peer, entry))
+}
+
+/// The log lines of all kinds.
+pub(crate) fn lines() -> impl Iterator<Item = Lines> {
+    KINDS.iter().map(|known| known.lines)
+}
+
+/// An entry of a log, of whatever kind. One that this version cannot read is no damage: it comes as [`Body::Unknown`].
+pub fn kept_body(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    log: LogId,
+    sequence: u64,
+) -> Result<Option<(WireBody, Body)>, StoreFault> {
+    let Some(wire) = log::kept(tx, peer, log, sequence)? else { return Ok(None) };
+    let body = Body::decode(wire.kind, &wire.bytes)
+        .unwrap_or_else(|_| Body::Unknown { kind: wire.kind, bytes: wire.bytes.clone() });
+    Ok(Some((wire, body)))
+}

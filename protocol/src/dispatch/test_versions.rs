@@ -1,0 +1,57 @@
+//! Two made-up releases of this program, for tests alone: the first adds a kind and an even extra, the second a case of an enum.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    peer::{
+        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        relationship::Relationship,
+        watch_event,
+    },
+    step::{
+        store::StoreFault,
+        tx::{Stop, Tx},
+    },
+    wire::extras::{WithinLimits, made_up::RELEASE},
+};
+
+/// The new kind.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Greeted {
+    Waved,
+    /// The new case.
+    Bowed,
+}
+
+impl Said for Greeted {
+    type Row = ();
+    const LINES: Lines = &[];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        watch_event::of_peer(tx, peer, if *said.body() == Self::Waved { "waved" } else { "bowed" });
+        Ok(())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-unknown"))
+    }
+}
+
+impl WithinLimits for Greeted {
+    fn is_within_limits(&self) -> bool {
+        true
+    }
+
+    fn version(&self) -> u16 {
+        if *self == Self::Waved { 1 } else { 2 }
+    }
+
+    fn newest_version() -> u16 {
+        RELEASE.get()
+    }
+}

@@ -1,0 +1,598 @@
+//! What tests of hostile peers stand on: our engine over a store in memory, and peers with real keys that say whatever they like.
+
+use std::{cell::Cell, collections::BTreeMap, convert::Infallible, time::Duration};
+
+use allod_crypto::{
+    AgreementIdentity, MessageKind, Protection, RelationshipSecret, SecretKey, SessionInitiator, SessionKeys,
+    SigningIdentity, Vault, session::answer, sha256,
+};
+use rand_core::{TryCryptoRng, TryRng, utils};
+
+use crate::{
+    dispatch::kinds::Body,
+    engine::{Engine, Settings, Step},
+    exchanges::rekey,
+    model::{
+        codec::Coded,
+        id::{Errand, Exchange, Link, LogId, RelationshipId, RouteId},
+        refusal::Refusal,
+        time::{Now, Timestamp},
+    },
+    peer::{
+        log,
+        relationship::{NewRelationship, Relationship, Side},
+    },
+    step::{
+        command::{Answer, Command, NodeKind, PeerState, Ticket},
+        effect::{Channel, Effect, Message},
+        event::Event,
+        store::{Batch, Row, StoreFault, View},
+        tx::Tx,
+    },
+    wire::{
+        body::{Acknowledged, Profile},
+        header::{ENTRY_DOMAIN, Header},
+        session::{PROTOCOL, SessionAnswer, SessionId, SessionRequest, Sync},
+    },
+};
+
+const T0: u64 = 1_795_000_000_000;
+
+/// SHA256(n) for n = 0, 1, …
+#[derive(Default)]
+pub struct TestRng(u64);
+
+impl TryRng for TestRng {
+    type Error = Infallible;
+
+    fn try_next_u32(&mut self) -> Result<u32, Infallible> {
+        utils::next_word_via_fill(self)
+    }
+
+    fn try_next_u64(&mut self) -> Result<u64, Infallible> {
+        utils::next_word_via_fill(self)
+    }
+
+    fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Infallible> {
+        for chunk in bytes.chunks_mut(32) {
+            self.0 += 1;
+            chunk.copy_from_slice(&sha256(&[&self.0.to_le_bytes()])[..chunk.len()]);
+        }
+        Ok(())
+    }
+}
+
+impl TryCryptoRng for TestRng {}
+
+/// The rows, and how many were read in listings.
+#[derive(Default)]
+pub struct Memory(pub BTreeMap<Vec<u8>, Vec<u8>>, pub Cell<usize>);
+
+impl Memory {
+    fn apply(&mut self, batch: &Batch) {
+        for (key, value) in batch.writes() {
+            match value {
+                Some(value) => drop(self.0.insert(key.to_vec(), value.to_vec())),
+                None => drop(self.0.remove(key)),
+            }
+        }
+    }
+}
+
+impl View for Memory {
+    fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreFault> {
+        Ok(self.0.get(key).cloned())
+    }
+
+    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
+        let rows = self.0.range(prefix.to_vec()..).take_while(|(key, _)| key.starts_with(prefix));
+        let rows = rows.filter(|(key, _)| after.is_none_or(|after| key.as_slice() > after)).take(limit);
+        let rows: Vec<Row> = rows.map(|(key, value)| (key.clone(), value.clone())).collect();
+        self.1.set(self.1.get() + rows.len());
+        Ok(rows)
+    }
+}
+
+fn now() -> Now {
+    Now { wall: Timestamp::from_millis(T0), running: Duration::from_secs(1) }
+}
+
+fn settings() -> Settings {
+    Settings { name: "ours".to_owned(), kind: NodeKind::Vendor, carrier: false }
+}
+
+fn vault(rng: &mut TestRng) -> Vault {
+    Vault::create(Protection::None, rng).0
+}
+
+fn name32(of: &str) -> [u8; 32] {
+    sha256(&[of.as_bytes()])
+}
+
+fn name16(of: &str) -> [u8; 16] {
+    *name32(of).first_chunk().unwrap()
+}
+
+/// The rows of one side of a relationship: the one who did not invite is `petname`'s other side.
+fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> RelationshipId {
+    let of = |side: Side, what: &str| format!("{side:?} {peer} {what}");
+    let other = if side == Side::Inviter { Side::Scanner } else { Side::Inviter };
+    let signing = |side| SigningIdentity::from_bytes(&name32(&of(side, "signing")));
+    let agreement = |side| AgreementIdentity::from_bytes(&name32(&of(side, "agreement")));
+    let route = |side| RouteId::from_bytes(name16(&of(side, "route")));
+    let log = |side| LogId::from_bytes(name16(&of(side, "log")));
+    let key = |what| SecretKey::from_bytes(name32(&format!("{peer} {what}")));
+    let new = NewRelationship {
+        side,
+        petname: peer.to_owned(),
+        their_profile: Profile { name: peer.to_owned(), kind: NodeKind::Person, addresses: Vec::new(), mailbox: 0 },
+        tag: name32(peer),
+        my_route: route(side),
+        their_route: route(other),
+        my_log: log(side),
+        their_log: log(other),
+        signing: signing(side),
+        agreement: agreement(side),
+        their_verify: signing(other).public().to_bytes(),
+        their_static: agreement(other).public(),
+        keys: RelationshipSecret::next(&key("rekey"), key("one"), key("other"), peer.as_bytes()).schedule(),
+    };
+    let until = tx.wall().after(Duration::from_secs(600));
+    let mut relationship = Relationship::create(tx, new, until).unwrap();
+    if state == PeerState::Paired {
+        relationship.state = state;
+        (relationship.confirmed_here, relationship.confirmed_there) = (true, true);
+        relationship.save(tx);
+        let paired = Body::Paired(crate::wire::body::Paired { profile: relationship.their_profile.clone() });
+        crate::dispatch::capability_entries::begin_log(tx, &relationship, &paired).unwrap();
+    }
+    relationship.id
+}
+
+/// What our side would not write, since nobody could read it, goes as bytes.
+fn whatever(body: &Body) -> Body {
+    Body::Unknown { kind: body.kind(), bytes: body.encode() }
+}
+
+/// Our node.
+pub struct Ours {
+    pub memory: Memory,
+    engine: Engine,
+    side: Side,
+    rng: TestRng,
+    links: u64,
+    /// How much later it is here than when all began.
+    pub late: Duration,
+    /// What commands of our person came to.
+    pub replies: Vec<Result<Answer, Refusal>>,
+    /// What watchers were told: the event, and of whom.
+    pub happened: Vec<(&'static str, String)>,
+    /// The links that are up, and whether the network was told that their peer is no stranger.
+    pub lines: BTreeMap<Link, bool>,
+    /// How many hints were gossiped.
+    pub hints: usize,
+}
+
+/// A peer of ours and its session with us.
+pub struct Peer {
+    name: String,
+    memory: Memory,
+    vault: Vault,
+    rng: TestRng,
+    pub relationship: RelationshipId,
+    pub ours: RelationshipId,
+    pub link: Link,
+    session: SessionId,
+    pub keys: Option<SessionKeys>,
+    counter: u64,
+}
+
+impl Ours {
+    /// A node that has these peers, on this side of each pairing.
+    pub fn with(side: Side, peers: &[&str], state: PeerState) -> (Self, Vec<Peer>) {
+        let mut rng = TestRng::default();
+        let (mut memory, ours) = (Memory::default(), vault(&mut rng));
+        let mut made = Vec::new();
+        for (number, name) in peers.iter().enumerate() {
+            let mut tx = Tx::new(&memory, &ours, &mut rng, now());
+            let id = relationship(&mut tx, side, name, state);
+            let (batch, _) = tx.finish();
+            memory.apply(&batch);
+            made.push(Peer::new(side, name, state, id, 1_000 * (1 + number as u64)));
+        }
+        let (engine, step) = Engine::open(&memory, ours, settings(), now(), &mut rng).unwrap();
+        memory.apply(&step.writes);
+        let (replies, happened, lines) = (Vec::new(), Vec::new(), BTreeMap::new());
+        let (late, links) = (Duration::ZERO, 0);
+        let mut ours = Self { memory, engine, side, rng, links, late, replies, happened, lines, hints: 0 };
+        for peer in &mut made {
+            ours.greeted_by(peer);
+            if state == PeerState::Paired {
+                let first = peer.entries(1..=1);
+                peer.tells(&mut ours, first).expect("what an honest peer says first");
+            }
+        }
+        (ours, made)
+    }
+
+    /// What time it is here.
+    pub fn now(&self) -> Now {
+        Now { wall: now().wall.after(self.late), running: now().running + self.late }
+    }
+
+    /// One event. A fault ends the node, as it would a process.
+    pub fn takes(&mut self, event: Event) -> Step {
+        let now = self.now();
+        let mut step = self.engine.handle(event, now, &mut self.rng, &self.memory).expect("no peer damages a store");
+        self.memory.apply(&step.writes);
+        let (replies, effects) = step.effects.into_iter().partition(|effect| matches!(effect, Effect::Reply { .. }));
+        step.effects = effects;
+        self.replies.extend(Vec::into_iter(replies).filter_map(|effect| match effect {
+            Effect::Reply { outcome, .. } => Some(outcome),
+            _ => None,
+        }));
+        for effect in &step.effects {
+            match effect {
+                Effect::Happened(happening) => {
+                    self.happened.push((happening.event, happening.peer.clone().unwrap_or_default()));
+                }
+                Effect::Publish { .. } => self.hints += 1,
+                Effect::Protect { link } => drop(self.lines.insert(*link, true)),
+                Effect::Close { link } if self.lines.remove(link).is_some() => {
+                    self.takes(Event::LinkDown { link: *link });
+                }
+                _ => {}
+            }
+        }
+        step
+    }
+
+    /// How long it would sleep.
+    pub fn sleeps(&self) -> Option<Duration> {
+        self.engine.wake_in(self.now())
+    }
+
+    /// One step of the work that there is to do.
+    pub fn works(&mut self) -> Step {
+        let step = self.takes(Event::Tick);
+        if step.effects.iter().any(|effect| matches!(effect, Effect::ReplaceVault)) {
+            self.takes(Event::VaultReplaced);
+        }
+        step
+    }
+
+    /// Writes into our store while the node is off, and starts it again. Peers have to say hello anew.
+    pub fn begins_again_with(&mut self, write: impl FnOnce(&mut Tx<'_>)) {
+        let now = self.now();
+        let vault = self.engine.vault_bytes(&mut self.rng);
+        let vault = Vault::read(&vault).unwrap().unlock_open().unwrap();
+        let mut tx = Tx::new(&self.memory, &vault, &mut self.rng, now);
+        write(&mut tx);
+        let (batch, _) = tx.finish();
+        self.memory.apply(&batch);
+        let (engine, step) = Engine::open(&self.memory, vault, settings(), now, &mut self.rng).unwrap();
+        self.memory.apply(&step.writes);
+        self.engine = engine;
+    }
+
+    /// Puts together the requests that a step sends. Returns their errands.
+    pub fn sends(&mut self, step: Step) -> Vec<Errand> {
+        let now = self.now();
+        let mut errands = Vec::new();
+        for effect in step.effects {
+            if let Effect::Send { errand, message, .. } = effect {
+                self.engine.message_bytes(message, now, &mut self.rng, &self.memory).unwrap();
+                errands.push(errand);
+            }
+        }
+        errands
+    }
+
+    /// A command of our person, answered at once.
+    pub fn does(&mut self, command: Command) -> Result<Answer, Refusal> {
+        self.replies.clear();
+        self.takes(Event::Command { ticket: Ticket(1), command });
+        self.replies.pop().unwrap_or(Ok(Answer::Done))
+    }
+
+    /// Our node is started again: what was in memory only is gone, and so are the links.
+    pub fn starts_again(&mut self) {
+        self.starts_again_as(settings().kind);
+    }
+
+    /// The same, as a node of another kind.
+    pub fn starts_again_as(&mut self, kind: NodeKind) {
+        let file = self.engine.vault_bytes(&mut self.rng);
+        let vault = Vault::read(&file).unwrap().unlock_open().unwrap();
+        let settings = Settings { kind, ..settings() };
+        let (engine, step) = Engine::open(&self.memory, vault, settings, self.now(), &mut self.rng).unwrap();
+        self.memory.apply(&step.writes);
+        self.engine = engine;
+        self.lines.clear();
+    }
+
+    /// All links break.
+    pub fn is_cut_off(&mut self) {
+        for link in std::mem::take(&mut self.lines).into_keys() {
+            self.takes(Event::LinkDown { link });
+        }
+    }
+
+    /// Looks into our store.
+    pub fn sees<T>(&mut self, look: impl FnOnce(&mut Tx<'_>) -> T) -> T {
+        let (mut rng, now) = (TestRng::default(), self.now());
+        look(&mut Tx::new(&self.memory, self.engine.vault_mut(), &mut rng, now))
+    }
+
+    fn asked(&mut self, link: Link, request: &SessionRequest) -> Option<SessionAnswer> {
+        let (bytes, now) = (request.encode(), self.now());
+        let step = self.takes(Event::Request { link, exchange: Exchange(1), channel: Channel::Session, bytes });
+        let mut answer = None;
+        for effect in step.effects {
+            let message = match effect {
+                Effect::Answer { message, .. } => message,
+                Effect::Send { message, .. } => {
+                    self.engine.message_bytes(message, now, &mut self.rng, &self.memory).unwrap();
+                    continue;
+                }
+                _ => continue,
+            };
+            let bytes = match message {
+                Message::Bytes(bytes) => Some(bytes),
+                message => self.engine.message_bytes(message, now, &mut self.rng, &self.memory).unwrap(),
+            };
+            answer = bytes.map(|bytes| SessionAnswer::decode(&bytes).unwrap());
+        }
+        answer
+    }
+
+    /// An entry of its own that it would not write: one of another version.
+    pub fn wrote(&mut self, peer: &Peer, body: &Body) {
+        let now = self.now();
+        let mut tx = Tx::new(&self.memory, self.engine.vault_mut(), &mut self.rng, now);
+        let relationship = Relationship::load(&tx, peer.ours).unwrap();
+        log::append(&mut tx, &relationship, &whatever(body), None).unwrap();
+        let (batch, _) = tx.finish();
+        self.memory.apply(&batch);
+    }
+
+    /// It calls a peer that can be dialled: over which link, and what it says.
+    pub fn calls(&mut self) -> (Link, Errand, SessionRequest) {
+        // However long it waits after a failure.
+        self.late += Duration::from_secs(600);
+        let dialled = self.takes(Event::Tick).effects.into_iter().find_map(|effect| match effect {
+            Effect::Dial { errand, .. } => Some(errand),
+            _ => None,
+        });
+        self.links += 1;
+        let link = Link(self.links);
+        let step = self.takes(Event::LinkUp { link, errand: Some(dialled.expect("it dials")) });
+        let said = step.effects.into_iter().find_map(|effect| match effect {
+            Effect::Send { errand, message: Message::Bytes(bytes), .. } => Some((errand, bytes)),
+            _ => None,
+        });
+        let (errand, bytes) = said.expect("it says hello");
+        (link, errand, SessionRequest::decode(&bytes).unwrap())
+    }
+
+    /// The line to a peer breaks.
+    pub fn loses(&mut self, peer: &Peer) {
+        self.takes(Event::LinkDown { link: peer.link });
+    }
+
+    /// The peer says hello over a new link.
+    pub fn greeted_by(&mut self, peer: &mut Peer) {
+        assert!(self.is_welcome(peer), "not welcome");
+    }
+
+    /// Whether it is, when it says hello over a new link.
+    pub fn is_welcome(&mut self, peer: &mut Peer) -> bool {
+        self.is_welcome_as(peer, &format!("session {}", self.links + 1))
+    }
+
+    /// The same, under a session id that is made from this name.
+    pub fn is_welcome_as(&mut self, peer: &mut Peer, session: &str) -> bool {
+        self.links += 1;
+        peer.link = Link(self.links);
+        self.lines.insert(peer.link, false);
+        self.takes(Event::LinkUp { link: peer.link, errand: None });
+        self.greeted(peer, session)
+    }
+
+    /// The peer says hello over the link that is there: to our network a new connection of the same node is no new link.
+    pub fn greeted_again_by(&mut self, peer: &mut Peer) {
+        assert!(self.greeted(peer, &format!("session {} again", self.links)), "not welcome");
+    }
+
+    /// Whether the peer is welcome over the link that it has.
+    pub fn greeted(&mut self, peer: &mut Peer, session: &str) -> bool {
+        peer.session = SessionId(name16(session));
+        let (initiator, hello) = peer.hello(self.side);
+        let Some(SessionAnswer::Welcome { noise }) = self.asked(peer.link, &hello) else { return false };
+        peer.keys = Some(initiator.finish(&noise).unwrap().0);
+        peer.counter = 0;
+        true
+    }
+}
+
+impl Peer {
+    fn new(side: Side, name: &str, state: PeerState, ours: RelationshipId, seed: u64) -> Self {
+        let mut rng = TestRng(seed << 32);
+        let (mut memory, vault) = (Memory::default(), vault(&mut rng));
+        let other = if side == Side::Inviter { Side::Scanner } else { Side::Inviter };
+        let mut tx = Tx::new(&memory, &vault, &mut rng, now());
+        let relationship = relationship(&mut tx, other, name, state);
+        let (batch, _) = tx.finish();
+        memory.apply(&batch);
+        let session = SessionId([0; 16]);
+        Self {
+            name: name.to_owned(),
+            memory,
+            vault,
+            rng,
+            relationship,
+            ours,
+            link: Link(0),
+            session,
+            keys: None,
+            counter: 0,
+        }
+    }
+
+    /// A step in its own home.
+    pub fn step<T>(&mut self, act: impl FnOnce(&mut Tx<'_>, Relationship) -> T) -> T {
+        let mut tx = Tx::new(&self.memory, &self.vault, &mut self.rng, now());
+        let relationship = Relationship::load(&tx, self.relationship).unwrap();
+        let done = act(&mut tx, relationship);
+        let (batch, _) = tx.finish();
+        self.memory.apply(&batch);
+        done
+    }
+
+    fn hello(&mut self, ours: Side) -> (SessionInitiator, SessionRequest) {
+        let session = self.session;
+        self.step(|tx, relationship| {
+            let keys = relationship.speaking();
+            let role = if ours == Side::Inviter { Side::Scanner } else { Side::Inviter }.role();
+            let (answerer, asker) = (keys.their_route.as_bytes(), keys.my_route.as_bytes());
+            let prologue = [PROTOCOL, answerer, asker, &[role.byte()], &keys.generation.to_le_bytes()].concat();
+            let (mine, psk) = (relationship.agreement(), keys.psk.key());
+            let started = SessionInitiator::start(&mine, &relationship.their_static, &psk, &prologue, &mut *tx.rng);
+            let (initiator, noise) = started.unwrap();
+            let (route, generation) = (keys.their_route, keys.generation);
+            (initiator, SessionRequest::Hello { route, generation, session, noise })
+        })
+    }
+
+    /// Answers a hello of ours.
+    pub fn welcomes(&mut self, request: &SessionRequest) -> Vec<u8> {
+        let SessionRequest::Hello { generation, noise, .. } = request else { panic!("a hello") };
+        self.step(|tx, relationship| {
+            let keys = relationship.key_set(*generation).expect("it has these keys");
+            let (answerer, asker) = (keys.my_route.as_bytes(), keys.their_route.as_bytes());
+            let role = relationship.side.role().other();
+            let prologue = [PROTOCOL, answerer, asker, &[role.byte()], &generation.to_le_bytes()].concat();
+            let (mine, psk) = (relationship.agreement(), keys.psk.key());
+            let (noise, _) =
+                answer(&mine, &relationship.their_static, &psk, &prologue, noise, &[], &mut *tx.rng).unwrap();
+            SessionAnswer::Welcome { noise }.encode()
+        })
+    }
+
+    /// Writes into its log whatever it likes.
+    pub fn writes(&mut self, body: &Body, payload: Option<&[u8]>) -> u64 {
+        self.step(|tx, relationship| log::append(tx, &relationship, &whatever(body), payload).unwrap())
+    }
+
+    /// Entries of its log, as they are sent.
+    pub fn entries(&mut self, sequences: std::ops::RangeInclusive<u64>) -> Vec<crate::wire::header::WireEntry> {
+        self.step(|tx, relationship| {
+            sequences
+                .map(|sequence| {
+                    log::wire_entry(tx, relationship.id.scope(relationship.my_log), sequence).unwrap().unwrap()
+                })
+                .collect()
+        })
+    }
+
+    /// A message with these entries, and nothing wrong in it.
+    pub fn message(&mut self, entries: Vec<crate::wire::header::WireEntry>) -> Sync {
+        self.step(|tx, relationship| {
+            let their = log::theirs(tx, &relationship).unwrap();
+            let head = log::sign_head(tx, &relationship, tx.wall().after(crate::model::limits::LEASE_MAX)).unwrap();
+            let have = Acknowledged { log: their.log, sequence: their.next - 1, hash: their.last };
+            Sync {
+                heads: vec![head],
+                have: vec![have],
+                entries,
+                proof: log::receipt::proof(tx, &relationship, &their).unwrap(),
+            }
+        })
+    }
+
+    /// A message that shows an entry which our key signed and our home does not have, as if the home were an older copy.
+    pub fn knows_more(&mut self, ours: &mut Ours, sequence: u64) -> Sync {
+        let message = self.message(Vec::new());
+        ours.sees(|tx| {
+            let relationship = Relationship::load(tx, self.ours).unwrap();
+            let first = log::kept_header(tx, self.ours.scope(relationship.my_log), 1).unwrap().unwrap();
+            let header = Header { sequence, ..first };
+            let proof = [&header.to_bytes()[..], &relationship.sign(tx, ENTRY_DOMAIN, &header.to_bytes())].concat();
+            Sync { have: vec![Acknowledged { log: header.log, sequence, hash: header.hash() }], proof, ..message }
+        })
+    }
+
+    /// Says it. None if it was met with silence.
+    pub fn says(&mut self, ours: &mut Ours, sync: &Sync) -> Option<SessionAnswer> {
+        let (counter, keys) = (self.counter, self.keys.as_ref().expect("it said hello"));
+        self.counter += 1;
+        let sealed = keys.seal_message(counter, MessageKind::Request, &sync.encode(), &mut self.rng);
+        ours.asked(self.link, &SessionRequest::Sealed { session: self.session, counter, sealed })
+    }
+
+    /// Takes in and answers the requests that a step sends. Returns the links that they came over.
+    pub fn answers(&mut self, ours: &mut Ours, step: Step) -> Vec<Link> {
+        let mut links = Vec::new();
+        for effect in step.effects {
+            let Effect::Send { errand, link, message, .. } = effect else { continue };
+            let now = ours.now();
+            let bytes = ours.engine.message_bytes(message, now, &mut ours.rng, &ours.memory).unwrap().unwrap();
+            let Ok(SessionRequest::Sealed { counter, sealed, .. }) = SessionRequest::decode(&bytes) else {
+                panic!("a sealed request")
+            };
+            let keys = self.keys.take().expect("it said hello");
+            self.hears(Sync::decode(&keys.open_message(counter, MessageKind::Request, &sealed).unwrap()).unwrap());
+            let sealed =
+                keys.seal_message(counter, MessageKind::Answer, &self.message(Vec::new()).encode(), &mut self.rng);
+            self.keys = Some(keys);
+            ours.takes(Event::Answered { errand, bytes: SessionAnswer::Sealed { sealed }.encode() });
+            links.push(link);
+        }
+        links
+    }
+
+    /// Says entries of its own. None if they were met with silence.
+    pub fn tells(&mut self, ours: &mut Ours, entries: Vec<crate::wire::header::WireEntry>) -> Option<Sync> {
+        let message = self.message(entries);
+        let counter = self.counter;
+        match self.says(ours, &message)? {
+            SessionAnswer::Sealed { sealed } => {
+                let keys = self.keys.as_ref().expect("it said hello");
+                Some(Sync::decode(&keys.open_message(counter, MessageKind::Answer, &sealed).unwrap()).unwrap())
+            }
+            _ => None,
+        }
+    }
+
+    /// Writes an entry and says it. None if that was met with silence.
+    pub fn claims(&mut self, ours: &mut Ours, body: &Body, payload: Option<&[u8]>) -> Option<Sync> {
+        let sequence = self.writes(body, payload);
+        let entries = self.entries(sequence..=sequence);
+        self.tells(ours, entries)
+    }
+
+    /// Says an entry that it wrote, and takes in what comes back of a change of keys, as an honest peer would.
+    pub fn says_entry(&mut self, ours: &mut Ours, sequence: u64) {
+        let entries = self.entries(sequence..=sequence);
+        let answer = self.tells(ours, entries).expect("an answer");
+        self.hears(answer);
+    }
+
+    /// Takes in what came of a change of keys.
+    pub fn hears(&mut self, said: Sync) {
+        for entry in said.entries {
+            self.step(|tx, mut relationship| {
+                if let log::Received::New(verified) = log::receive(tx, &relationship, &entry).unwrap()
+                    && let Some(step) = verified.wire().read()
+                {
+                    rekey::received(tx, &mut relationship, &step).unwrap();
+                }
+            });
+        }
+    }
+
+    /// What we call it.
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+}

@@ -1,0 +1,450 @@
+//! The person's engine and the engines of their assistants, driven as one.
+//!
+//! Each assistant has an engine, a vault and a range of the store's keys to itself. The host is the network between it and the person:
+//! messages pass in memory, but are sealed, signed and checked as between any two nodes. An assistant reaches nobody else.
+//!
+//! All messages that an event causes are exchanged within its step. Both sides' writes then share one commit, so after a crash neither is
+//! ahead of the other, and no answer leaves before the read that it holds is counted on the disk.
+
+use std::{
+    collections::{BTreeMap, VecDeque},
+    time::Duration,
+};
+
+use allod_crypto::{Protection, ProtectionKind, Vault};
+use rand_core::CryptoRng;
+
+use crate::{
+    engine::{Engine, Settings, Step},
+    model::{
+        id::{Errand, Exchange, Link, RelationshipId},
+        limits::{INVITATION_LIFETIME, STEP_WRITES_MAX},
+        refusal::Refusal,
+        time::Now,
+    },
+    peer::relationship::Relationship,
+    sharing::agent::{Agent, AgentCommand, AgentId, Change, PERSON, VaultRow},
+    step::{
+        command::{Answer, Command, NodeKind, Outcome, PeerState, Ticket, WordsAre},
+        effect::{Effect, Message},
+        event::Event,
+        store::{Overlay, Row, StoreFault, View},
+        table::{Key, Table},
+        tx::{Stop, Tx},
+    },
+};
+
+/// Links and exchanges in memory are numbered from here. The network counts up from 1.
+const INSIDE: u64 = 1 << 63;
+/// The tickets of the host's own commands: one whose answer it reads, and one whose answer it drops.
+const AWAITED: Ticket = Ticket(u64::MAX);
+const IGNORED: Ticket = Ticket(u64::MAX - 1);
+/// Ticks that a removed assistant gets to confirm that it dropped its loans. Each loan takes one, between those of other jobs.
+const LAST_TICKS: usize = 256;
+
+/// The engines of one home.
+pub struct Host {
+    person: Engine,
+    holders: BTreeMap<AgentId, Holder>,
+    last_number: u64,
+    /// Rows of a removed assistant may still be in the store.
+    sweeps: bool,
+}
+
+struct Holder {
+    engine: Engine,
+    space: [u8; 16],
+    /// Its id in the person's engine; none while the two pair.
+    relationship: Option<RelationshipId>,
+    link: Option<Link>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Side {
+    Person,
+    Agent(AgentId),
+}
+
+/// One step of the host, under way.
+struct Turn<'a> {
+    host: &'a mut Host,
+    view: &'a dyn View,
+    rng: &'a mut dyn CryptoRng,
+    now: Now,
+    step: Step,
+    queue: VecDeque<(Side, Event)>,
+    /// Who waits for the answer to each request.
+    requests: BTreeMap<u64, (Side, Errand)>,
+    reply: Option<Outcome>,
+}
+
+impl Host {
+    /// Opens all engines. Assistants end if the home was restored or has lost its passphrase.
+    pub fn open(
+        view: &dyn View,
+        vault: Vault,
+        settings: Settings,
+        now: Now,
+        rng: &mut dyn CryptoRng,
+    ) -> Result<(Self, Step), StoreFault> {
+        let is_protected = vault.protection() == ProtectionKind::Passphrase;
+        let (person, step) = Engine::open(view, vault, settings, now, rng)?;
+        let mut host = Self { person, holders: BTreeMap::new(), last_number: INSIDE, sweeps: true };
+        let mut turn = Turn::new(&mut host, view, rng, now);
+        turn.step = step;
+        let agents = turn.read(Agent::all)?;
+        for agent in &agents {
+            let id = AgentId::of(&agent.name);
+            let row: Option<VaultRow> = turn.read(|tx| tx.get(&id.key(Table::AgentVaults)))?;
+            let vault = row.and_then(|row| Vault::read(&row.0).ok()?.unlock_open().ok());
+            let vault = vault.ok_or_else(|| StoreFault::damaged("an assistant's keys are missing"))?;
+            turn.start(&agent.name, vault, agent.space, Some(agent.relationship))?;
+        }
+        // All are started first, since the person's engine dials all its peers at once.
+        for agent in agents {
+            turn.connect(AgentId::of(&agent.name))?;
+            if !is_protected || turn.state(agent.relationship)? == PeerState::Restored {
+                turn.tell(Command::Forget { peer: agent.relationship.long() })?;
+            }
+        }
+        let step = turn.finish()?;
+        Ok((host, step))
+    }
+
+    /// As [`Engine::handle`].
+    pub fn handle(
+        &mut self,
+        event: Event,
+        now: Now,
+        rng: &mut dyn CryptoRng,
+        view: &dyn View,
+    ) -> Result<Step, StoreFault> {
+        let is_ours = matches!(event, Event::Command { command: Command::Agent(_), .. });
+        if self.holders.is_empty() && !self.sweeps && !is_ours {
+            return self.person.handle(event, now, rng, view);
+        }
+        let mut turn = Turn::new(self, view, rng, now);
+        match event {
+            Event::Command { ticket, command: Command::Agent(command) } => turn.command(ticket, command)?,
+            Event::Tick => turn.tick()?,
+            event => turn.run(Side::Person, event)?,
+        }
+        turn.finish()
+    }
+
+    /// As [`Engine::wake_in`].
+    #[must_use]
+    pub fn wake_in(&self, now: Now) -> Option<Duration> {
+        let holders = self.holders.values().filter_map(|holder| holder.engine.wake_in(now));
+        holders.chain(self.person.wake_in(now)).chain(self.sweeps.then_some(Duration::ZERO)).min()
+    }
+
+    /// The person's engine. Every message for the network is one of its own.
+    pub fn person(&mut self) -> &mut Engine {
+        &mut self.person
+    }
+
+    fn number(&mut self) -> u64 {
+        self.last_number += 1;
+        self.last_number
+    }
+
+    fn is_due(&self, id: AgentId, now: Now) -> bool {
+        self.holders[&id].engine.wake_in(now) == Some(Duration::ZERO)
+    }
+
+    fn at(&self, link: Link) -> Option<AgentId> {
+        self.holders.iter().find(|(_, holder)| holder.link == Some(link)).map(|(id, _)| *id)
+    }
+
+    fn holder(&mut self, id: AgentId) -> &mut Holder {
+        self.holders.get_mut(&id).expect("a holder is removed only when nothing is queued for it")
+    }
+}
+
+impl<'a> Turn<'a> {
+    fn new(host: &'a mut Host, view: &'a dyn View, rng: &'a mut dyn CryptoRng, now: Now) -> Self {
+        Self {
+            host,
+            view,
+            rng,
+            now,
+            step: Step::default(),
+            queue: VecDeque::new(),
+            requests: BTreeMap::new(),
+            reply: None,
+        }
+    }
+
+    fn command(&mut self, ticket: Ticket, command: AgentCommand) -> Result<(), StoreFault> {
+        let outcome = match command {
+            AgentCommand::As(id, command) if self.host.holders.contains_key(&id) => {
+                self.connect(id)?;
+                return self.run(Side::Agent(id), Event::Command { ticket, command: *command });
+            }
+            AgentCommand::As(id, _) => Err(Refusal::NoAgent { name: id.to_string() }),
+            AgentCommand::Add { name, company } => match self.add(name, company) {
+                Ok(()) => Ok(Answer::Done),
+                Err(Stop::Refused(refusal)) => Err(refusal),
+                Err(stop) => return Err(stop.into_fault()),
+            },
+        };
+        self.step.effects.push(Effect::Reply { ticket, outcome });
+        Ok(())
+    }
+
+    fn add(&mut self, name: String, company: Option<String>) -> Result<(), Stop> {
+        self.ask(Side::Person, Command::Task(Box::new(Change::MakeRoom(name.clone()))))?;
+        let (id, mut space) = (AgentId::of(&name), [0; 16]);
+        self.rng.fill_bytes(&mut space);
+        let (vault, _) = Vault::create(Protection::None, self.rng);
+        self.start(&name, vault, space, None)?;
+        let relationship = self.pair(id, &name)?;
+        self.host.holder(id).relationship = Some(relationship);
+        self.save_vault(id);
+        Ok(self.tell(Command::Task(Box::new(Change::Add(Agent { name, company, relationship, space }))))?)
+    }
+
+    /// Nobody compares words: the invitation never leaves this step.
+    fn pair(&mut self, id: AgentId, name: &str) -> Result<RelationshipId, Stop> {
+        let (agent, failed) = (Side::Agent(id), || Stop::from(Refusal::PairingFailed {}));
+        let confirm = |id| Command::Confirm { id, words: WordsAre::TheSame };
+        let invite = Command::Invite { lifetime: INVITATION_LIFETIME, account: None };
+        let Answer::Invited { id: invitation, text, .. } = self.ask(agent, invite)? else { return Err(failed()) };
+        let Answer::Pairing(ours) = self.ask(Side::Person, Command::Accept { text, petname: None })? else {
+            return Err(failed());
+        };
+        let Answer::Pairing(theirs) = self.ask(agent, confirm(invitation))? else { return Err(failed()) };
+        self.ask(Side::Person, confirm(ours.id))?;
+        self.ask(agent, Command::Rename { old: theirs.peer.ok_or_else(failed)?, new: PERSON.to_owned() })?;
+        self.ask(Side::Person, Command::Rename { old: ours.peer.ok_or_else(failed)?, new: name.to_owned() })?;
+        Ok(self.read(|tx| Relationship::paired(tx, name))?.id)
+    }
+
+    fn start(
+        &mut self,
+        name: &str,
+        vault: Vault,
+        space: [u8; 16],
+        relationship: Option<RelationshipId>,
+    ) -> Result<(), StoreFault> {
+        let (id, settings) =
+            (AgentId::of(name), Settings { name: name.to_owned(), kind: NodeKind::Agent, carrier: false });
+        let view = Space { all: Overlay::new(self.view, &self.step.writes), space };
+        let (engine, step) = Engine::open(&view, vault, settings, self.now, self.rng)?;
+        self.host.holders.insert(id, Holder { engine, space, relationship, link: None });
+        self.take(Side::Agent(id), step)?;
+        self.run(Side::Agent(id), Event::Listening { addresses: vec![address(space)] })
+    }
+
+    fn connect(&mut self, id: AgentId) -> Result<(), StoreFault> {
+        match *self.host.holder(id) {
+            Holder { link: None, relationship: Some(peer), .. } => self.tell(Command::Sync { peer: Some(peer.long()) }),
+            _ => Ok(()),
+        }
+    }
+
+    /// One engine works per tick, because the step in which the person's engine changes a key of its vault must write nothing.
+    fn tick(&mut self) -> Result<(), StoreFault> {
+        match self.host.holders.keys().copied().find(|id| self.host.is_due(*id, self.now)) {
+            Some(id) => self.run(Side::Agent(id), Event::Tick),
+            None if self.host.sweeps => self.sweep(),
+            None => self.run(Side::Person, Event::Tick),
+        }
+    }
+
+    /// Deletes one page of the rows that belong to no assistant.
+    fn sweep(&mut self) -> Result<(), StoreFault> {
+        let mut after = None;
+        while let Some((key, _)) = self.view.scan(&[Table::AgentRows.byte()], after.as_deref(), 1)?.pop() {
+            let space = Key::from_stored(key).sixteen(0);
+            if self.host.holders.values().all(|holder| holder.space != space) {
+                let rows = self.view.scan(&within(space, &[]), None, STEP_WRITES_MAX)?;
+                self.host.sweeps = !rows.is_empty();
+                rows.into_iter().for_each(|(key, _)| self.step.writes.delete(key));
+                return Ok(());
+            }
+            after = Some(within(space, &[u8::MAX]));
+        }
+        self.host.sweeps = false;
+        Ok(())
+    }
+
+    /// Removes the assistants whose relationship ended in this step, or never began.
+    fn finish(mut self) -> Result<Step, StoreFault> {
+        for (id, peer) in Vec::from_iter(self.host.holders.iter().map(|(id, holder)| (*id, holder.relationship))) {
+            if let Some(peer) = peer
+                && (self.step.writes.written(Key::relationship(peer).as_bytes()).is_none()
+                    || self.state(peer)? != PeerState::Closed)
+            {
+                continue;
+            }
+            self.connect(id)?;
+            for _ in 0..LAST_TICKS {
+                if self.host.is_due(id, self.now) {
+                    self.run(Side::Agent(id), Event::Tick)?;
+                }
+            }
+            self.cut(id);
+            self.tell(Command::Task(Box::new(Change::Remove(id))))?;
+            self.host.holders.remove(&id);
+            self.host.sweeps = true;
+        }
+        Ok(self.step)
+    }
+
+    fn read<T>(&mut self, look: impl FnOnce(&Tx<'_>) -> T) -> T {
+        look(&Tx::new(&Overlay::new(self.view, &self.step.writes), self.host.person.vault_mut(), self.rng, self.now))
+    }
+
+    fn state(&mut self, peer: RelationshipId) -> Result<PeerState, StoreFault> {
+        Ok(self.read(|tx| Relationship::load(tx, peer))?.state)
+    }
+
+    fn ask(&mut self, side: Side, command: Command) -> Result<Answer, Stop> {
+        self.run(side, Event::Command { ticket: AWAITED, command })?;
+        Ok(self.reply.take().ok_or(Refusal::PairingFailed {})??)
+    }
+
+    fn tell(&mut self, command: Command) -> Result<(), StoreFault> {
+        self.run(Side::Person, Event::Command { ticket: IGNORED, command })
+    }
+
+    /// Handles an event and all that follows from it between the engines.
+    fn run(&mut self, side: Side, event: Event) -> Result<(), StoreFault> {
+        self.queue.push_back((side, event));
+        while let Some((side, event)) = self.queue.pop_front() {
+            let step = self.with(side, |engine, now, rng, view| engine.handle(event, now, rng, view))?;
+            self.take(side, step)?;
+            // An engine answers at once or never.
+            if self.queue.is_empty() {
+                let unanswered = std::mem::take(&mut self.requests).into_values();
+                self.queue.extend(unanswered.map(|(side, errand)| (side, Event::Failed { errand })));
+            }
+        }
+        Ok(())
+    }
+
+    fn with<T>(&mut self, side: Side, work: impl FnOnce(&mut Engine, Now, &mut dyn CryptoRng, &dyn View) -> T) -> T {
+        let all = Overlay::new(self.view, &self.step.writes);
+        match side {
+            Side::Person => work(&mut self.host.person, self.now, self.rng, &all),
+            Side::Agent(id) => {
+                let holder = self.host.holder(id);
+                work(&mut holder.engine, self.now, self.rng, &Space { all, space: holder.space })
+            }
+        }
+    }
+
+    fn take(&mut self, side: Side, step: Step) -> Result<(), StoreFault> {
+        if let Side::Agent(id) = side {
+            let space = self.host.holder(id).space;
+            for (key, value) in step.writes.writes() {
+                match value {
+                    Some(value) => self.step.writes.put(within(space, key), value.to_vec()),
+                    None => self.step.writes.delete(within(space, key)),
+                }
+            }
+        } else {
+            self.step.writes.append(step.writes);
+        }
+        step.effects.into_iter().try_for_each(|effect| self.perform(side, effect))
+    }
+
+    fn perform(&mut self, side: Side, effect: Effect) -> Result<(), StoreFault> {
+        match (side, effect) {
+            (_, Effect::Reply { ticket: AWAITED, outcome }) => self.reply = Some(outcome),
+            (
+                _,
+                Effect::Reply { ticket: IGNORED, .. }
+                | Effect::Protect { link: Link(INSIDE..) }
+                | Effect::Refuse { exchange: Exchange(INSIDE..) },
+            ) => {}
+            (_, Effect::Close { link: link @ Link(INSIDE..) }) => {
+                if let Some(id) = self.host.at(link) {
+                    self.cut(id);
+                }
+            }
+            (_, Effect::Send { errand, link: link @ Link(INSIDE..), channel, message }) => {
+                let Some(bytes) = self.bytes(side, message)? else { return Ok(()) };
+                let exchange = Exchange(self.host.number());
+                self.requests.insert(exchange.0, (side, errand));
+                if let Some(id) = self.host.at(link) {
+                    let other = if side == Side::Person { Side::Agent(id) } else { Side::Person };
+                    self.queue.push_back((other, Event::Request { link, exchange, channel, bytes }));
+                }
+            }
+            (_, Effect::Answer { exchange: Exchange(number @ INSIDE..), message }) => {
+                if let Some(bytes) = self.bytes(side, message)?
+                    && let Some((asker, errand)) = self.requests.remove(&number)
+                {
+                    self.queue.push_back((asker, Event::Answered { errand, bytes }));
+                }
+            }
+            (Side::Person, Effect::Dial { errand, addresses }) => self.dial(errand, addresses),
+            (Side::Person, effect) | (_, effect @ Effect::Reply { .. }) => self.step.effects.push(effect),
+            (Side::Agent(_), Effect::Dial { errand, .. }) => self.queue.push_back((side, Event::DialFailed { errand })),
+            (Side::Agent(id), Effect::ReplaceVault) => {
+                self.save_vault(id);
+                self.queue.push_back((side, Event::VaultReplaced));
+            }
+            // Nothing of an assistant reaches the network or the person's watchers.
+            (Side::Agent(_), _) => {}
+        }
+        Ok(())
+    }
+
+    fn bytes(&mut self, side: Side, message: Message) -> Result<Option<Vec<u8>>, StoreFault> {
+        self.with(side, |engine, now, rng, view| engine.message_bytes(message, now, rng, view))
+    }
+
+    fn dial(&mut self, errand: Errand, addresses: Vec<String>) {
+        let Some((&id, _)) = self.host.holders.iter().find(|(_, holder)| addresses == [address(holder.space)]) else {
+            return self.step.effects.push(Effect::Dial { errand, addresses });
+        };
+        self.cut(id);
+        let link = Link(self.host.number());
+        self.host.holder(id).link = Some(link);
+        self.queue.push_back((Side::Agent(id), Event::LinkUp { link, errand: None }));
+        self.queue.push_back((Side::Person, Event::LinkUp { link, errand: Some(errand) }));
+    }
+
+    fn cut(&mut self, id: AgentId) {
+        if let Some(link) = self.host.holder(id).link.take() {
+            self.queue.extend([Side::Agent(id), Side::Person].map(|side| (side, Event::LinkDown { link })));
+        }
+    }
+
+    fn save_vault(&mut self, id: AgentId) {
+        let vault = VaultRow(self.host.holder(id).engine.vault_bytes(self.rng).to_vec());
+        let command = Command::Task(Box::new(Change::Vault(id, vault)));
+        self.queue.push_back((Side::Person, Event::Command { ticket: IGNORED, command }));
+    }
+}
+
+/// Where an assistant says that it listens. No such host can exist (RFC 6761).
+fn address(space: [u8; 16]) -> String {
+    format!("/dns/{:032x}.invalid/tcp/1", u128::from_be_bytes(space))
+}
+
+fn within(space: [u8; 16], key: &[u8]) -> Vec<u8> {
+    [&[Table::AgentRows.byte()][..], &space, key].concat()
+}
+
+/// The store as one assistant's engine sees it.
+struct Space<'a> {
+    all: Overlay<'a>,
+    space: [u8; 16],
+}
+
+impl View for Space<'_> {
+    fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreFault> {
+        self.all.get(&within(self.space, key))
+    }
+
+    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
+        let after = after.map(|key| within(self.space, key));
+        let rows = self.all.scan(&within(self.space, prefix), after.as_deref(), limit)?;
+        Ok(rows.into_iter().map(|(key, value)| (key[1 + self.space.len()..].to_vec(), value)).collect())
+    }
+}

@@ -1,0 +1,180 @@
+//! A breach: a holder tells each lender which of its loans may have reached somebody else, and the lender keeps that notice.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{GrantId, RelationshipId},
+        limits::{SELECTORS_MAX, TEXT_MAX_BYTES},
+        path::Selector,
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{capabilities::unless_too_old, case::Case, log, relationship::Relationship, watch_event},
+    sharing::grant::{Grant, hex, overlap},
+    step::{
+        command::{Direction, Mode},
+        store::StoreFault,
+        table::{Key, Table},
+        task::Task,
+        tx::{Stop, Tx},
+    },
+    wire::notice::Notice,
+};
+
+/// Relationships that one step looks at.
+const AT_ONCE: usize = 100;
+/// Notices of one peer that are listed. Older ones stay in the log.
+pub const KEPT_MAX: usize = 16;
+
+/// Tells one page of peers. The output is who was touched, and where the next page begins.
+#[derive(Clone, Debug, Default)]
+pub struct Tell {
+    pub selectors: Vec<Selector>,
+    /// Loans that ended before this time are not touched.
+    pub since: Option<Timestamp>,
+    pub text: String,
+    pub dry_run: bool,
+    pub after: Option<RelationshipId>,
+}
+
+impl Task for Tell {
+    type Output = (Vec<String>, Option<RelationshipId>);
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        if self.selectors.is_empty() || self.text.trim().is_empty() || self.since > Some(tx.wall()) {
+            return Err(Refusal::BadBreach {}.into());
+        }
+        Refusal::check_length("text", &self.text, TEXT_MAX_BYTES)?;
+        let (page, mut names) = (Relationship::page(tx, self.after, AT_ONCE)?, Vec::new());
+        for peer in &page {
+            let touched = self.touched(tx, peer.id)?;
+            names.extend((!touched.is_empty()).then(|| peer.petname.clone()));
+            for some in touched.chunks(SELECTORS_MAX).filter(|_| !self.dry_run) {
+                let notice = Notice::Breach { touched: some.to_vec(), since: self.since, text: self.text.clone() };
+                // One peer that reads no notices must not keep the others from being told.
+                unless_too_old(log::append(tx, peer, &notice, None))?;
+            }
+        }
+        Ok((names, page.get(AT_ONCE - 1).map(|last| last.id)))
+    }
+}
+
+impl Tell {
+    fn touched(&self, tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<(GrantId, u16)>, StoreFault> {
+        let mut touched = Vec::new();
+        for grant in Grant::with(tx, peer)?.iter().filter(|grant| !grant.is_ours() && grant.mode != Mode::Give) {
+            for (place, lent) in (0..).zip(&grant.selectors) {
+                // A revocation can arrive late, and the copy was here until it was dropped.
+                let end = lent.taken_back.or(grant.ended_at()).map(|end| Some(end).max(grant.purged_at));
+                if end.is_none_or(|end| end >= self.since)
+                    && self.selectors.iter().any(|one| overlap(one, &lent.selector))
+                {
+                    touched.push((grant.id, place));
+                }
+            }
+        }
+        touched.sort();
+        Ok(touched)
+    }
+}
+
+/// A notice that we received.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Breach {
+    /// When it arrived.
+    pub at: Timestamp,
+    pub since: Option<Timestamp>,
+    pub text: String,
+    pub touched: Vec<(GrantId, Selector)>,
+    /// The person has dealt with it.
+    pub is_done: bool,
+}
+
+impl Coded for Breach {}
+
+fn prefix(peer: RelationshipId) -> Key {
+    Key::table(Table::Breaches).and(peer.as_bytes())
+}
+
+/// Keeps a peer's notice, as far as it names loans of ours to that peer. A repeated notice is kept once.
+pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> Result<(), StoreFault> {
+    let Notice::Breach { touched: named, since, text } = notice else { return Ok(()) };
+    let mut touched = Vec::new();
+    for (id, place) in named {
+        let grant = Grant::find_as(tx, peer.id, *id, Direction::Given)?;
+        touched.extend(grant.and_then(|grant| Some((*id, grant.lent(*place)?.selector.clone()))));
+    }
+    let kept = tx.scan::<Breach>(&prefix(peer.id), None, KEPT_MAX)?;
+    if touched.is_empty() || kept.iter().any(|(_, one)| !one.is_done && (&one.touched, &one.text) == (&touched, text)) {
+        return Ok(());
+    }
+    if let Some((oldest, _)) =
+        kept.iter().min_by_key(|(_, one)| (!one.is_done, one.at)).filter(|_| kept.len() == KEPT_MAX)
+    {
+        tx.delete(oldest);
+    }
+    let (mut id, at) = ([0; 16], tx.wall());
+    tx.rng.fill_bytes(&mut id);
+    let breach = Breach { at, since: since.filter(|since| *since <= at), text: text.clone(), touched, is_done: false };
+    tx.put(&prefix(peer.id).and(&id), &breach);
+    watch_event::of_case(tx, peer, "breach", shown(id));
+    Ok(())
+}
+
+fn shown(id: [u8; 16]) -> String {
+    hex(&id[..4])
+}
+
+/// When a peer last reported a breach.
+pub(crate) fn last(tx: &Tx<'_>, peer: RelationshipId) -> Result<Option<Timestamp>, StoreFault> {
+    Ok(tx.scan::<Breach>(&prefix(peer), None, KEPT_MAX)?.iter().map(|(_, breach)| breach.at).max())
+}
+
+/// A notice as people see it.
+#[derive(Debug)]
+pub struct View {
+    pub id: String,
+    pub peer: String,
+    pub breach: Breach,
+    /// What it touches and is still lent to that peer.
+    pub still_lent: Vec<Selector>,
+}
+
+/// Lists the notices that we received, newest first.
+#[derive(Debug)]
+pub struct List;
+
+impl Task for List {
+    type Output = Vec<View>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<View>, Stop> {
+        let mut views = Vec::new();
+        for (key, breach) in tx.scan::<Breach>(&Key::table(Table::Breaches), None, usize::MAX)? {
+            let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
+            let selectors: Vec<Selector> = breach.touched.iter().map(|(_, selector)| selector.clone()).collect();
+            let still_lent =
+                crate::sharing::lending::still_lent(tx, peer.id, &selectors)?.into_iter().map(|(_, one)| one).collect();
+            views.push(View { id: shown(key.last_id()), peer: peer.petname, breach, still_lent });
+        }
+        views.sort_by_key(|view| std::cmp::Reverse(view.breach.at));
+        Ok(views)
+    }
+}
+
+/// Marks the notice with this id as dealt with.
+#[derive(Debug)]
+pub struct Done(pub String);
+
+impl Task for Done {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let all = tx.scan::<Breach>(&Key::table(Table::Breaches), None, usize::MAX)?;
+        let found = all.into_iter().find(|(key, _)| shown(key.last_id()) == self.0);
+        let (key, breach) = found.ok_or(Refusal::NoSuchCase { id: self.0, verb: "breaches".to_owned() })?;
+        tx.put(&key, &Breach { is_done: true, ..breach });
+        Ok(())
+    }
+}

@@ -1,0 +1,123 @@
+//! The entries that begin, describe and end a relationship.
+
+use crate::{
+    model::time::Timestamp,
+    peer::{
+        capabilities,
+        case::Case,
+        domain,
+        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        relationship::Relationship,
+        watch_event,
+    },
+    sharing::{
+        grant::{Ended, Grant},
+        holding::drop_all,
+        lending::take_back,
+        suspended,
+    },
+    step::{
+        command::{Direction, PeerState},
+        job::Announce,
+        store::StoreFault,
+        tx::{Note, Stop, Tx},
+    },
+    wire::body::{Closed, Paired, Profile},
+};
+
+impl Said for Paired {
+    type Row = ();
+    const LINES: Lines = &[("log-paired", &["name"])];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        peer.confirmed_there = true;
+        peer.describe(said.body().profile.clone(), said.extras());
+        domain::plan_check(tx, peer)?;
+        capabilities::heard(tx, peer.id, said.extras().get().unwrap_or_default())?;
+        peer.save(tx);
+        tx.note(Note::Confirmed(peer.id));
+        Ok(())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-paired").fact("name", &self.profile.name))
+    }
+}
+
+impl Said for Profile {
+    type Row = ();
+    const LINES: Lines = &[("log-profile", &["name"])];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        peer.describe(said.body().clone(), said.extras());
+        domain::plan_check(tx, peer)?;
+        peer.save(tx);
+        Ok(())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-profile").fact("name", &self.name))
+    }
+}
+
+impl Said for Closed {
+    type Row = ();
+    const LINES: Lines = &[("log-closed", &[])];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        closed_there(tx, peer, said.at())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-closed"))
+    }
+}
+
+/// The other side ended the relationship: what we hold of it goes, and what we lent is taken back.
+fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp) -> Result<(), Stop> {
+    if relationship.state == PeerState::Pending {
+        relationship.erase(tx)?;
+        return Ok(());
+    }
+    let was_closed = relationship.state == PeerState::Closed;
+    for mut grant in Grant::with(tx, relationship.id)? {
+        match grant.direction {
+            Direction::Held if grant.ended.is_none() => {
+                drop_all(tx, relationship, &mut grant, Ended::Revoked { at }, Announce::Tell)?;
+            }
+            Direction::Held => {}
+            Direction::Given => {
+                let places = grant.live_selectors();
+                if grant.can_be_taken_back() {
+                    take_back(tx, relationship, &mut grant, &places)?;
+                }
+                // `Closed` confirms nothing, but the holder's `Purged` may have come before it.
+                grant.purged(tx, &[]);
+            }
+        }
+    }
+    suspended::forget(tx, relationship.id)?;
+    relationship.state = PeerState::Closed;
+    relationship.save(tx);
+    crate::exchanges::rights::parcel::release(tx, relationship)?;
+    tx.note(Note::Ended(relationship.id));
+    if !was_closed {
+        watch_event::of_peer(tx, relationship, "closed");
+    }
+    Ok(())
+}

@@ -1,0 +1,377 @@
+//! A change of keys: every thirty days both sides draw new secrets, so that a thief who copied a home and then only listens is shut out.
+//!
+//! ```text
+//! inviter                        scanner
+//! Start  { key, route }    ->
+//!                          <-    Reply { secret for that key, key, route }
+//! Finish { secret for it } ->                                   the inviter's log continues in the new chain
+//!                          <-    Done                           the scanner's log continues in the new chain
+//! ```
+//! Only the inviter begins. The scanner replies to one change per thirty days and a few more, and delays the rest, which bounds the work that a
+//! peer can cause. Each step is an entry, so a crash or a long absence only delays it. The old keys stay in use between steps. A hello may name
+//! either generation until the peer has sent a message under the new one, and then the old keys are dropped. This shuts out a thief who listens,
+//! but not one who uses the signing key.
+
+use std::time::Duration;
+
+use allod_crypto::{RelationshipSecret, SecretKey, XWingSecret, xwing};
+
+use crate::{
+    model::{
+        id::RouteId,
+        limits::{REKEY_EVERY, REKEYS_AHEAD_MAX},
+    },
+    peer::{
+        case::Case,
+        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        incarnation, log,
+        relationship::{KeySet, PeerRef, Rekey, RekeyStage, Relationship, ReservedKeys, Side, terms_since_pairing},
+    },
+    sharing::{field_keys::next_epoch, grant::Grant},
+    step::{
+        command::{Direction, PeerState},
+        secret::StoredKey,
+        store::StoreFault,
+        table::Key,
+        tx::{Misbehaviour, Note, Stop, Tx},
+    },
+    wire::{body, body::RekeyStep, kind::Draft},
+};
+
+/// How often a session looks whether it is time.
+pub(crate) const LOOK_EVERY: Duration = Duration::from_secs(3_600);
+
+/// Whether the new keys are in use on our side.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Progress {
+    UnderWay,
+    TakenUp,
+}
+
+/// Starts a change of keys if it is ours to start and time for it.
+pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
+    let due = relationship.side == Side::Inviter
+        && relationship.state == PeerState::Paired
+        && relationship.rekey.is_none()
+        && tx.wall().since(relationship.rekeyed_at) >= REKEY_EVERY;
+    if !due {
+        return Ok(());
+    }
+    let secret = XWingSecret::generate(&mut *tx.rng);
+    let generation = relationship.speaks + 1;
+    let route = RouteId::random(&mut *tx.rng);
+    let step = RekeyStep::Start { public: secret.public().to_vec(), route };
+    let said = say(tx, relationship, generation, step)?;
+    relationship.rekey = Some(Rekey {
+        generation,
+        my_route: route,
+        said,
+        stage: RekeyStage::Started { secret: StoredKey::from_bytes(&secret.to_bytes()) },
+    });
+    relationship.save(tx);
+    Ok(())
+}
+
+fn say(tx: &mut Tx<'_>, relationship: &Relationship, generation: u32, step: RekeyStep) -> Result<Vec<u8>, Stop> {
+    let body = body::Rekey { generation, step };
+    log::append(tx, relationship, &body, None)?;
+    Ok(Draft::from(&body).bytes)
+}
+
+/// A step of the other side.
+///
+/// # Errors
+/// [`Stop::Misbehaved`] if it is not the step that comes next.
+pub(crate) fn received(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    heard: &body::Rekey,
+) -> Result<Progress, Stop> {
+    let bytes = Draft::from(heard).bytes;
+    let from_inviter = relationship.side == Side::Scanner;
+    match (&heard.step, relationship.rekey.take(), from_inviter) {
+        (RekeyStep::Start { public, route }, None, true) if heard.generation == relationship.speaks + 1 => {
+            if is_early(tx, relationship, heard.generation) {
+                // The key is checked now, while a bad one can still be blamed on its sender.
+                encapsulate(tx, public)?;
+                relationship.rekey = Some(Rekey {
+                    generation: heard.generation,
+                    my_route: RouteId::random(&mut *tx.rng),
+                    said: bytes,
+                    stage: RekeyStage::Early { public: public.clone(), their_route: *route },
+                });
+                relationship.save(tx);
+            } else {
+                let my_route = RouteId::random(&mut *tx.rng);
+                reply(tx, relationship, heard.generation, public, (my_route, *route), bytes)?;
+            }
+            Ok(Progress::UnderWay)
+        }
+        (RekeyStep::Reply { ciphertext, public, route }, Some(rekey), false)
+            if heard.generation == rekey.generation =>
+        {
+            finish(tx, relationship, rekey, ciphertext, public, *route, &bytes)?;
+            Ok(Progress::UnderWay)
+        }
+        (RekeyStep::Finish { ciphertext }, Some(rekey), true) if heard.generation == rekey.generation => {
+            done(tx, relationship, rekey, ciphertext, &bytes)?;
+            Ok(Progress::TakenUp)
+        }
+        (RekeyStep::Done, Some(rekey), false) if heard.generation == rekey.generation => {
+            let RekeyStage::Finished { their_chain } = rekey.stage else { return Err(Misbehaviour::NotAllowed.into()) };
+            log::change_their_chain(tx, relationship, their_chain)?;
+            relationship.speaks = rekey.generation;
+            relationship.rekeyed_at = tx.wall();
+            relationship.save(tx);
+            Ok(Progress::TakenUp)
+        }
+        _ => Err(Misbehaviour::NotAllowed.into()),
+    }
+}
+
+/// Whether this change comes before its time: more than one in thirty days since the pairing, and those that a leaping clock may begin.
+fn is_early(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> bool {
+    u128::from(generation) > terms_since_pairing(tx, relationship) + u128::from(REKEYS_AHEAD_MAX)
+}
+
+/// Replies to a change of keys that came too early, if its time has come.
+pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
+    let early = relationship.rekey.as_ref().filter(|rekey| matches!(rekey.stage, RekeyStage::Early { .. }));
+    let due = early.is_some_and(|rekey| !is_early(tx, relationship, rekey.generation));
+    if !due || relationship.state != PeerState::Paired {
+        return Ok(());
+    }
+    if let Some(Rekey { generation, my_route, said, stage: RekeyStage::Early { public, their_route } }) =
+        relationship.rekey.take()
+    {
+        reply(tx, relationship, generation, &public, (my_route, their_route), said)?;
+    }
+    Ok(())
+}
+
+fn encapsulate(tx: &mut Tx<'_>, public: &[u8]) -> Result<(Vec<u8>, SecretKey), Stop> {
+    let public = public.try_into().map_err(|_| Misbehaviour::Malformed)?;
+    let (ciphertext, secret) = xwing::encapsulate(public, &mut *tx.rng).map_err(|_| Misbehaviour::Malformed)?;
+    Ok((ciphertext.to_vec(), secret))
+}
+
+fn decapsulate(secret: &StoredKey, ciphertext: &[u8]) -> Result<SecretKey, Stop> {
+    let ciphertext = ciphertext.try_into().map_err(|_| Misbehaviour::Malformed)?;
+    let opened = XWingSecret::from_bytes(secret.bytes()).decapsulate(ciphertext);
+    Ok(opened.map_err(|_| Misbehaviour::Malformed)?)
+}
+
+/// The scanner answers `Start`.
+fn reply(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    generation: u32,
+    public: &[u8],
+    (my_route, their_route): (RouteId, RouteId),
+    heard: Vec<u8>,
+) -> Result<(), Stop> {
+    let (ciphertext, for_inviter) = encapsulate(tx, public)?;
+    let secret = XWingSecret::generate(&mut *tx.rng);
+    let step = RekeyStep::Reply { ciphertext, public: secret.public().to_vec(), route: my_route };
+    let said = [heard, say(tx, relationship, generation, step)?].concat();
+    relationship.rekey = Some(Rekey {
+        generation,
+        my_route,
+        said,
+        stage: RekeyStage::Replied {
+            secret: StoredKey::from_bytes(&secret.to_bytes()),
+            for_inviter: StoredKey::keep(&for_inviter),
+            their_route,
+        },
+    });
+    relationship.save(tx);
+    Ok(())
+}
+
+/// The inviter answers `Reply`: it has both secrets, and its log continues in the new chain.
+fn finish(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    rekey: Rekey,
+    ciphertext: &[u8],
+    public: &[u8],
+    their_route: RouteId,
+    heard: &[u8],
+) -> Result<(), Stop> {
+    let RekeyStage::Started { secret } = &rekey.stage else { return Err(Misbehaviour::NotAllowed.into()) };
+    let for_inviter = decapsulate(secret, ciphertext)?;
+    let (ciphertext, for_scanner) = encapsulate(tx, public)?;
+    let finish = say(tx, relationship, rekey.generation, RekeyStep::Finish { ciphertext })?;
+    let said = [rekey.said.as_slice(), heard, &finish].concat();
+    let keys =
+        take_up(tx, relationship, rekey.generation, (rekey.my_route, their_route), for_inviter, for_scanner, &said)?;
+    log::change_own_chain(tx, relationship, keys.mine)?;
+    relationship.rekey = Some(Rekey {
+        generation: rekey.generation,
+        my_route: rekey.my_route,
+        said: Vec::new(),
+        stage: RekeyStage::Finished { their_chain: keys.theirs },
+    });
+    relationship.save(tx);
+    Ok(())
+}
+
+/// The scanner answers `Finish`: both logs continue in the new chains.
+fn done(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    rekey: Rekey,
+    ciphertext: &[u8],
+    heard: &[u8],
+) -> Result<(), Stop> {
+    let RekeyStage::Replied { secret, for_inviter, their_route } = &rekey.stage else {
+        return Err(Misbehaviour::NotAllowed.into());
+    };
+    let for_scanner = decapsulate(secret, ciphertext)?;
+    let said = [rekey.said.as_slice(), heard].concat();
+    let routes = (rekey.my_route, *their_route);
+    let keys = take_up(tx, relationship, rekey.generation, routes, for_inviter.key(), for_scanner, &said)?;
+    log::change_their_chain(tx, relationship, keys.theirs)?;
+    say(tx, relationship, rekey.generation, RekeyStep::Done)?;
+    log::change_own_chain(tx, relationship, keys.mine)?;
+    relationship.speaks = rekey.generation;
+    relationship.rekeyed_at = tx.wall();
+    relationship.save(tx);
+    Ok(())
+}
+
+/// The new chain values of both logs.
+struct NewChains {
+    mine: StoredKey,
+    theirs: StoredKey,
+}
+
+/// The keys of the new generation stand beside the old ones, until a session proved them.
+fn take_up(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    generation: u32,
+    (my_route, their_route): (RouteId, RouteId),
+    for_inviter: SecretKey,
+    for_scanner: SecretKey,
+    said: &[u8],
+) -> Result<NewChains, StoreFault> {
+    incarnation::keep_first_routes(tx, relationship)?;
+    let next = RelationshipSecret::next(&relationship.rekey_key.key(), for_inviter, for_scanner, said);
+    let keys = next.schedule();
+    let role = relationship.side.role();
+    // Both sides speak the generation before this one by now. A session can outlive many changes: what is older goes here too.
+    incarnation::forget_routes(tx, relationship, relationship.speaks)?;
+    relationship.key_sets.retain(|set| set.generation >= relationship.speaks);
+    relationship.key_sets.push(KeySet { generation, my_route, their_route, psk: StoredKey::keep(&keys.session_psk) });
+    relationship.rekey_key = StoredKey::keep(&keys.rekey_key);
+    relationship.reserved_keys = Some(ReservedKeys::of(&keys));
+    relationship.change_hint_key(tx, StoredKey::keep(&keys.hint_key));
+    tx.put(&Key::route(my_route), &PeerRef(relationship.id));
+    Ok(NewChains {
+        mine: StoredKey::from_bytes(&keys.chain_of(role).to_bytes()),
+        theirs: StoredKey::from_bytes(&keys.chain_of(role.other()).to_bytes()),
+    })
+}
+
+/// Drops older keys once the peer has sealed a message under this generation. Answering a hello is not proof enough: a peer answers two
+/// generations, and may not have switched to the newer one.
+pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generation: u32) -> Result<(), StoreFault> {
+    if relationship.key_sets.iter().all(|set| set.generation >= generation) {
+        return Ok(());
+    }
+    incarnation::forget_routes(tx, relationship, generation)?;
+    relationship.key_sets.retain(|set| set.generation >= generation);
+    relationship.speaks = relationship.speaks.max(generation);
+    relationship.forget_former_hint_key(tx);
+    relationship.save(tx);
+    Ok(())
+}
+
+/// Each follow grant of ours begins its next epoch: fresh random keys, sent in one entry a grant.
+pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
+    for mut grant in Grant::open_with(tx, relationship.id)? {
+        let follows = grant.direction == Direction::Given && grant.mode.follows() && grant.is_active(tx.wall());
+        if !follows {
+            continue;
+        }
+        next_epoch(tx, relationship, &mut grant)?;
+        grant.save(tx);
+    }
+    Ok(())
+}
+
+impl Said for body::Rekey {
+    type Row = ();
+    const LINES: Lines = &[("log-rekey", &[])];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
+
+    fn after_end(&self) -> AfterEnd {
+        // A running change must finish, or later revocations could not be opened. No new one begins.
+        if matches!(self.step, RekeyStep::Start { .. }) { AfterEnd::Ignored } else { Self::AFTER_END }
+    }
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let progress = received(tx, peer, said.body())?;
+        // The other side may hint under new keys as soon as it has our answer.
+        tx.note(Note::Rekeyed(peer.id));
+        if progress == Progress::TakenUp && peer.state == PeerState::Paired {
+            next_epochs(tx, peer)?;
+        }
+        Ok(())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-rekey"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        dispatch::{kinds, kinds::Body},
+        engine::fixtures::Ours,
+        model::time::Timestamp,
+    };
+
+    /// As section 7.1 of the protocol's page has it, computed from what both sides drew and said.
+    #[test]
+    fn the_next_keys_come_of_both_secrets_and_of_all_that_was_said() {
+        let (mut ours, mut peers) = Ours::with(Side::Scanner, &["one"], PeerState::Paired);
+        let peer = &mut peers[0];
+        let id = peer.ours;
+        let start = peer.step(|tx, mut relationship| {
+            relationship.rekeyed_at = Timestamp::from_millis(0);
+            start_if_due(tx, &mut relationship).unwrap();
+            log::own(tx, &relationship).unwrap().next - 1
+        });
+        peer.says_entry(&mut ours, start);
+        let finish = peer.step(|tx, relationship| {
+            let (_, finish) = kinds::kept_body(tx, &relationship, relationship.my_log, start + 1).unwrap().unwrap();
+            finish
+        });
+        let Body::Rekey(body::Rekey { step: RekeyStep::Finish { ciphertext }, .. }) = &finish else {
+            panic!("the inviter's last word: {finish:?}")
+        };
+        let keys = ours.sees(|tx| {
+            let relationship = Relationship::load(tx, id).unwrap();
+            let Some(Rekey { said, stage: RekeyStage::Replied { secret, for_inviter, .. }, .. }) = &relationship.rekey
+            else {
+                panic!("it replied")
+            };
+            let for_scanner = decapsulate(secret, ciphertext).unwrap();
+            let said = [said.as_slice(), &finish.encode()].concat();
+            RelationshipSecret::next(&relationship.rekey_key.key(), for_inviter.key(), for_scanner, &said).schedule()
+        });
+        peer.says_entry(&mut ours, start + 1);
+        let changed = ours.sees(|tx| Relationship::load(tx, id).unwrap());
+        assert_eq!(changed.speaks, 1);
+        assert!(changed.reserved_keys == Some(ReservedKeys::of(&keys)));
+        assert!(changed.speaking().psk == StoredKey::keep(&keys.session_psk));
+    }
+}

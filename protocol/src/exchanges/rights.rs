@@ -1,0 +1,364 @@
+//! Rights requests: a person uses one of their rights towards a company, and the company answers within a calendar month.
+//!
+//! The company's node signs a receipt by itself, which starts the month. The company may extend it once by two months. An answer or a
+//! withdrawal is final. All of it also counts in a relationship that is closed or frozen, since people often ask after they have left.
+//! The company's node carries out access, portability, erasure and rectification itself: see [`crate::operations::fulfil`].
+
+mod contents;
+mod entries;
+pub(crate) mod parcel;
+pub(crate) mod rows;
+pub(crate) mod tasks;
+
+use std::time::Duration;
+
+pub use contents::{COMPANY_LOG, Contents, FORMER_VALUE, Item, LENT_COPY, Place};
+pub use entries::{Answered, Explanation, Requested, Right, Step, names};
+pub use parcel::{Fetch, Parcel, Part, Transfer};
+use rows::Slot;
+pub(crate) use rows::note_restore;
+use serde::{Deserialize, Serialize};
+pub(crate) use tasks::needs_letters;
+pub use tasks::{Arrived, List, New, Reply, Show, View};
+
+pub use crate::{
+    model::path::CONCLUDED,
+    wire::extras::{AnswerKey, Outcome, Tally},
+};
+use crate::{
+    model::{
+        codec::Coded,
+        id::{LogId, RelationshipId, id},
+        limits::PROOF_KEPT,
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{
+        capabilities::unless_too_old,
+        case::{Case, Shelf},
+        entry_handler::{LogLine, Names},
+        log,
+        relationship::{Freeze, Relationship},
+        watch_event,
+    },
+    step::{
+        deadline::Deadline,
+        store::StoreFault,
+        tx::{Stop, Tx},
+    },
+    wire::{extras::Extras, kind::Draft, statement::Open},
+};
+
+/// Requests of one peer that may be open at once.
+pub const OPEN_MAX: usize = 32;
+/// How long after a missed deadline the two sides of a closed relationship keep calling each other.
+const PATIENCE: Duration = Duration::from_secs(90 * 86_400);
+/// A seller has this many days to refund a purchase (Directive 2011/83, Article 13).
+const REFUND_DAYS: u64 = 14;
+/// In the statement after a restore: the deadline was extended.
+const EXTENDED: (u16, u32) = (0, 1);
+/// The verb that lists requests, for refusals.
+const VERB: &str = "rights";
+
+id!(
+    /// One rights request.
+    RequestId, "r-");
+
+/// One request's row, on either side.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Request {
+    pub(crate) relationship: RelationshipId,
+    pub shown: RequestId,
+    /// Our side asked.
+    pub is_ours: bool,
+    /// What was asked, with the receipt and the extension as far as this side knows them.
+    pub body: Requested,
+    /// The company's reasons for taking longer.
+    pub extension: Option<Answered>,
+    /// The step that ended it.
+    pub end: Option<Answered>,
+    alarm: Alarm,
+    /// Where a request of ours first stood in our log.
+    entry: Option<(LogId, u64)>,
+    /// The key that the answer's values are sealed to, while the request is open.
+    pub(crate) answer_key: Option<AnswerKey>,
+    /// What the company's node did; none if the answer is only words.
+    pub outcome: Option<Outcome>,
+}
+
+impl Coded for Request {}
+
+/// What the next deadline is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+enum Alarm {
+    AnswerDue,
+    StopCalling,
+    None,
+}
+
+/// Where a request stands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum State {
+    Waiting,
+    Extended,
+    Overdue,
+    Answered,
+    Partly,
+    Refused,
+    Withdrawn,
+}
+
+impl Request {
+    fn new(peer: &Relationship, is_ours: bool, body: Requested) -> Self {
+        Self {
+            relationship: peer.id,
+            shown: body.request,
+            is_ours,
+            body,
+            extension: None,
+            end: None,
+            alarm: Alarm::AnswerDue,
+            entry: None,
+            answer_key: None,
+            outcome: None,
+        }
+    }
+
+    /// The last second for the answer. Without a receipt the month runs from the asking, so that silence cannot stop the clock.
+    #[must_use]
+    pub fn answer_due(&self) -> Timestamp {
+        let start = self.body.received.unwrap_or(self.body.asked);
+        match self.body.right {
+            Right::Undo => end_of_working_day(start.day() + REFUND_DAYS),
+            _ => period_end(start, if self.body.extended { 3 } else { 1 }),
+        }
+    }
+
+    fn state_at(&self, now: Timestamp) -> State {
+        match self.end.as_ref().map(|end| end.step) {
+            Some(Step::Partly) => State::Partly,
+            Some(Step::Refused) => State::Refused,
+            Some(Step::Withdrawn) => State::Withdrawn,
+            Some(_) => State::Answered,
+            None if now >= self.answer_due() => State::Overdue,
+            None if self.body.extended => State::Extended,
+            None => State::Waiting,
+        }
+    }
+
+    fn can_be_extended(&self, at: Timestamp) -> bool {
+        !matches!(self.body.right, Right::Cancel | Right::Undo) && !self.body.extended && at < self.answer_due()
+    }
+
+    /// Records a step of either side.
+    pub(crate) fn take(&mut self, tx: &mut Tx<'_>, step: Answered) -> Result<(), StoreFault> {
+        match step.step {
+            Step::Received => self.body.received = Some(step.at),
+            Step::Extended => (self.body.extended, self.extension) = (true, Some(step)),
+            _ => self.end = Some(step),
+        }
+        if tx.wall() < self.answer_due() {
+            self.alarm = Alarm::AnswerDue;
+        }
+        if let Some(until) = self.proof_until() {
+            Deadline::new(self.relationship, Self::TYPE).set(tx, until, self.body.request);
+            self.answer_key = None;
+            Slot::Corrections.shred(tx, self.key())?;
+            match Parcel::find(tx, self.relationship, self.body.request)? {
+                Some(parcel) if self.body.right == Right::Rectify => parcel.close(tx)?,
+                Some(_) => {}
+                None => Slot::Secret.shred(tx, self.key())?,
+            }
+        }
+        self.save(tx);
+        Ok(())
+    }
+
+    /// Until when a request that has ended stays as proof.
+    #[must_use]
+    pub fn proof_until(&self) -> Option<Timestamp> {
+        // The asker chooses the times of its request and of its withdrawal, but not that of the receipt.
+        self.end.as_ref().map(|end| end.at.max(self.body.received.unwrap_or(end.at)).after(PROOF_KEPT))
+    }
+
+    fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<u64, Stop> {
+        log::append_with(tx, peer, &self.body, &Extras::of(self.answer_key.as_ref()), None)
+    }
+
+    /// Whether the company changed records of its own for it. Restoring an older backup undoes that.
+    fn changed_records(&self) -> bool {
+        let changed = |outcome: &Outcome| outcome.done.iter().any(|tally| !tally.lent);
+        !self.body.right.brings_records() && self.outcome.as_ref().is_some_and(changed)
+    }
+
+    fn line(names: &Names<'_, '_>, line: &'static str, id: RequestId) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new(line).fact("id", names.case::<Self>(id)?.map_or(id, |request| request.shown)))
+    }
+
+    /// A step that needs no explanation.
+    pub(crate) fn step(&self, step: Step, at: Timestamp) -> Answered {
+        Answered { request: self.body.request, step, at, explanation: Explanation::default() }
+    }
+
+    fn has_room(tx: &Tx<'_>, peer: &Relationship, is_ours: bool) -> Result<bool, StoreFault> {
+        Ok(Self::open_with(tx, peer.id)?.iter().filter(|request| request.is_ours == is_ours).count() < OPEN_MAX)
+    }
+}
+
+/// Appends an entry unless the peer does not read it, or we are an older copy of a home, which would fork its log.
+fn offer(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    body: impl Into<Draft>,
+    payload: Option<&[u8]>,
+) -> Result<Option<u64>, Stop> {
+    if peer.frozen == Some(Freeze::WeAreOlder) {
+        return Ok(None);
+    }
+    unless_too_old(log::append(tx, peer, body, payload))
+}
+
+/// After a restore, repeats the requests for which a company erased or corrected records. One that still knows them ignores that.
+pub(crate) fn repeat_undone(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+    let mut all = Request::with(tx, peer.id)?.into_iter().filter(|one| one.is_ours && one.changed_records());
+    all.try_for_each(|request| offer(tx, peer, &request.body, None).map(drop))
+}
+
+impl Case for Request {
+    type Id = RequestId;
+    const TYPE: u16 = 3;
+    const OUTLIVES: bool = true;
+
+    fn key(&self) -> (RelationshipId, RequestId) {
+        (self.relationship, self.body.request)
+    }
+
+    fn show_as(&mut self, id: RequestId) {
+        self.shown = id;
+    }
+
+    fn is_ours(&self) -> bool {
+        self.is_ours
+    }
+
+    fn is_over(&self) -> bool {
+        self.end.is_some()
+    }
+
+    fn is_settled(&self) -> bool {
+        self.is_over() || self.alarm == Alarm::None
+    }
+
+    fn not_found(id: &str) -> Refusal {
+        Refusal::NoSuchCase { id: id.to_owned(), verb: VERB.to_owned() }
+    }
+
+    fn due(&self) -> Option<Timestamp> {
+        match self.alarm {
+            Alarm::AnswerDue => Some(self.answer_due()),
+            Alarm::StopCalling => Some(self.answer_due().after(PATIENCE)),
+            Alarm::None => None,
+        }
+    }
+
+    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        if self.alarm == Alarm::AnswerDue {
+            watch_event::of_case(tx, peer, "right_overdue", self.shown);
+            self.alarm = Alarm::StopCalling;
+        } else {
+            self.alarm = Alarm::None;
+            // One more exchange lets the two part.
+            tx.touch(peer.id);
+        }
+        self.save(tx);
+        Ok(())
+    }
+
+    fn expire(self, _: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        if self.proof_until().is_some_and(|until| until <= tx.wall()) {
+            for ended in [Self::prefix(Shelf::Ended), Parcel::prefix(Shelf::Ended)] {
+                tx.delete(&ended.and(self.relationship.as_bytes()).and(self.body.request.as_bytes()));
+            }
+            tx.delete(&Self::prefix(Shelf::Ids).and(self.shown.as_bytes()));
+            Slot::Arrived.shred(tx, self.key())?;
+        }
+        Ok(())
+    }
+
+    fn state(&self) -> Vec<(u16, u32)> {
+        Vec::from_iter(self.body.extended.then_some(EXTENDED))
+    }
+
+    /// Each side resends what the other may have lost. A restore alone never ends a request.
+    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let steps = match (self.is_ours, theirs) {
+            (true, None) => return self.send(tx, peer).map(drop),
+            // The company has the old records again, so the request stays in its queue.
+            (true, Some(_)) if self.changed_records() => Vec::new(),
+            (true, Some(_)) => {
+                let ours = |end: &Answered| {
+                    if end.step == Step::Withdrawn { end.clone() } else { self.step(Step::Settled, end.at) }
+                };
+                vec![self.end.as_ref().map(ours)]
+            }
+            (false, None) => Vec::new(),
+            (false, Some(theirs)) => {
+                self.body.extended |= theirs.state.contains(&EXTENDED);
+                self.save(tx);
+                vec![self.body.received.map(|at| self.step(Step::Received, at)), self.extension, self.end]
+            }
+        };
+        steps.iter().flatten().try_for_each(|step| {
+            let outcome = self.outcome.as_ref().filter(|_| matches!(step.step, Step::Done | Step::Partly));
+            log::append_with(tx, peer, step, &Extras::of(outcome), None).map(drop)
+        })
+    }
+
+    fn agrees_with(&self, theirs: &Self) -> bool {
+        let [ours, other] = [self, theirs].map(|request| request.end.as_ref().map(|end| (end.step, &end.explanation)));
+        // A withdrawal can cross the answer, and an extension can come too late.
+        let crossed = matches!(ours, Some((Step::Withdrawn, _))) && other.is_some();
+        let clock = self.is_over() || self.body.received.is_some() && (theirs.body.extended || !self.body.extended);
+        (self.body.right, &self.body.paths) == (theirs.body.right, &theirs.body.paths)
+            && (ours == other && self.outcome == theirs.outcome || crossed)
+            && clock
+    }
+}
+
+/// The last second of a period of months, counted as Regulation 1182/71 does, in UTC: it ends with the same date or the month's last
+/// day, and a Saturday or Sunday moves it to Monday. Public holidays differ by country, and are not counted.
+fn period_end(start: Timestamp, months: u8) -> Timestamp {
+    end_of_working_day(start.day_after_months(months))
+}
+
+fn end_of_working_day(day: u64) -> Timestamp {
+    // Day 0 was a Thursday.
+    let weekend = match day % 7 {
+        2 => 2,
+        3 => 1,
+        _ => 0,
+    };
+    Timestamp::from_millis((day + weekend + 1) * 86_400_000 - 1_000)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::value::Moment;
+
+    #[test]
+    fn a_period_ends_with_the_same_date_or_the_months_last_day_and_never_on_a_weekend() {
+        let at =
+            |text: String| Timestamp::from_millis(Moment::parse(&text).unwrap().as_micros().unsigned_abs() / 1_000);
+        for (start, months, end) in [
+            ("2026-12-14", 1, "2027-01-14"),
+            ("2027-03-31", 1, "2027-04-30"),
+            ("2028-01-31", 1, "2028-02-29"),
+            ("2026-12-16", 1, "2027-01-18"),
+            ("2027-01-31", 1, "2027-03-01"),
+            ("2027-01-31", 3, "2027-04-30"),
+        ] {
+            assert_eq!(period_end(at(format!("{start}T23:00:00Z")), months), at(format!("{end}T23:59:59Z")), "{start}");
+        }
+    }
+}

@@ -1,0 +1,99 @@
+//! What a parcel holds, how it is cut into parts, and how the parts of an answer are sealed to the key of the request.
+
+use allod_crypto::{
+    Aad, CryptoRng, Domain, Padding, SecretKey, XWingSecret, Zeroizing, hkdf, open, seal_behind, sha256, xwing,
+};
+use serde::{Deserialize, Serialize};
+
+use super::RequestId;
+use crate::{
+    model::{codec::Coded, id::Pseudonym, limits::STEP_MAX_BYTES, path::FieldPath, value::Value},
+    wire::{extras::AnswerKey, header::Hash},
+};
+
+/// Values in one part. The receiver writes them in one step.
+const ITEMS_MAX: usize = 200;
+
+/// The kind of an answer's records that show the company's copies of what the person lent.
+pub const LENT_COPY: &str = "lent_copy";
+/// The kind of those that show superseded values.
+pub const FORMER_VALUE: &str = "former_value";
+/// The kind of those that show the company's log.
+pub const COMPANY_LOG: &str = "company_log";
+
+/// One value, under the name that the company has for it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Item {
+    pub path: FieldPath,
+    /// The record's name under a `*`, so that a record that was given before is not made twice.
+    pub pseudonym: Option<Pseudonym>,
+    pub value: Value,
+}
+
+/// The plaintext of one part.
+#[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Contents(pub Vec<Item>);
+
+impl Coded for Contents {}
+
+/// What a sealed part is bound to.
+#[derive(Clone, Copy, Debug)]
+pub struct Place<'a> {
+    pub tag: &'a Hash,
+    pub request: RequestId,
+    pub part: u32,
+}
+
+impl Contents {
+    /// Cuts values into parts that each fit an entry.
+    pub(crate) fn cut(items: Vec<Item>) -> Vec<Self> {
+        let (mut parts, mut bytes) = (Vec::<Self>::new(), 0);
+        for item in items {
+            let size = item.value.encoded_bytes();
+            bytes += size;
+            match parts.last_mut() {
+                Some(last) if last.0.len() < ITEMS_MAX && bytes <= STEP_MAX_BYTES / 2 => last.0.push(item),
+                _ => {
+                    parts.push(Self(vec![item]));
+                    bytes = size;
+                }
+            }
+        }
+        parts
+    }
+
+    /// Reads a part that a peer wrote.
+    pub(super) fn read(plain: &[u8]) -> Option<Self> {
+        let Self(items) = Self::decode(plain).ok().filter(|contents| contents.0.len() <= ITEMS_MAX)?;
+        let checked = items.into_iter().map(|item| Some(Item { value: item.value.checked().ok()?, ..item }));
+        checked.collect::<Option<_>>().map(Self)
+    }
+
+    /// Seals it so that only the asker can open it. Returns none if the key is unusable.
+    pub fn seal(&self, to: &AnswerKey, place: Place<'_>, rng: &mut dyn CryptoRng) -> Option<Vec<u8>> {
+        let (ciphertext, shared) = xwing::encapsulate(to.0.as_slice().try_into().ok()?, rng).ok()?;
+        let (key, plain) = (place.key(&shared, &ciphertext), Zeroizing::new(self.encode()));
+        Some(seal_behind(&ciphertext, &key, Domain::EntryPayload, &place.aad(), &plain, Padding::Padme, rng))
+    }
+
+    /// Opens what [`Contents::seal`] made.
+    #[must_use]
+    pub fn open(sealed: &[u8], secret: XWingSecret, place: Place<'_>) -> Option<Self> {
+        let (ciphertext, sealed) = sealed.split_first_chunk()?;
+        let key = place.key(&secret.decapsulate(ciphertext).ok()?, ciphertext);
+        Self::read(&open(&key, Domain::EntryPayload, &place.aad(), sealed, Padding::Padme).ok()?)
+    }
+}
+
+impl Place<'_> {
+    fn key(self, shared: &SecretKey, ciphertext: &[u8]) -> SecretKey {
+        let mut key = Zeroizing::new([0; 32]);
+        let info: [&[u8]; 3] = [b"allod/right-answer/1", self.request.as_bytes(), &sha256(&[ciphertext])];
+        hkdf(self.tag, &[shared.expose()], &info, key.as_mut_slice());
+        SecretKey::from_bytes(*key)
+    }
+
+    fn aad(self) -> Vec<u8> {
+        Aad::new(b"right-part").u32(self.part).finish()
+    }
+}

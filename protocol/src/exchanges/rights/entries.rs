@@ -1,0 +1,290 @@
+//! The two entries of a rights request: their limits, who may write them, and what they change.
+
+use serde::{Deserialize, Serialize};
+
+use super::{Outcome, Parcel, Request, RequestId, offer};
+use crate::{
+    model::{
+        limits::{SELECTORS_MAX, TEXT_MAX_BYTES},
+        path::{CONCLUDED, Path, Selector},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{
+        about,
+        case::Case,
+        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        incarnation, log,
+        relationship::Relationship,
+        watch_event,
+    },
+    step::{
+        store::StoreFault,
+        tx::{Stop, Tx},
+    },
+    wire::extras::WithinLimits,
+};
+
+/// Recipients that one answer names.
+const TOLD_MAX: usize = 64;
+/// The length of one path or recipient's name. The longest path has 258 bytes.
+const ITEM_MAX_BYTES: usize = 258;
+
+/// What a person asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Right {
+    Access,
+    Erase,
+    Port,
+    Rectify,
+    Restrict,
+    Object,
+    /// A human is to look again at an automated decision.
+    Review,
+    /// Ends a running contract.
+    Cancel,
+    /// Withdraws from a purchase.
+    Undo,
+}
+
+impl Right {
+    /// All rights, in the order of their numbers.
+    pub const ALL: [Self; 9] = [
+        Self::Access,
+        Self::Erase,
+        Self::Port,
+        Self::Rectify,
+        Self::Restrict,
+        Self::Object,
+        Self::Review,
+        Self::Cancel,
+        Self::Undo,
+    ];
+
+    /// Whether the answer brings the person records.
+    #[must_use]
+    pub fn brings_records(self) -> bool {
+        matches!(self, Self::Access | Self::Port)
+    }
+
+    /// Whether a company's node can carry it out.
+    #[must_use]
+    pub fn is_about_records(self) -> bool {
+        self.brings_records() || matches!(self, Self::Erase | Self::Rectify)
+    }
+
+    /// Its name in commands and in JSON.
+    #[must_use]
+    pub fn word(self) -> &'static str {
+        ["access", "erase", "port", "rectify", "restrict", "object", "review", "cancel", "undo"][self as usize]
+    }
+}
+
+/// A request.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Requested {
+    pub request: RequestId,
+    pub right: Right,
+    /// The records, fields or columns that it is about; none for everything.
+    pub paths: Vec<String>,
+    pub text: String,
+    pub asked: Timestamp,
+    /// This and `extended` are sent only to a company that lost the request in a restore, so that its month does not start again.
+    pub received: Option<Timestamp>,
+    pub extended: bool,
+}
+
+/// One step of a request after the asking.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Answered {
+    pub request: RequestId,
+    pub step: Step,
+    /// When the step was taken. It stays the same if the entry is resent after a restore.
+    pub at: Timestamp,
+    pub explanation: Explanation,
+}
+
+/// The company takes the first five steps, and the person the last two.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Step {
+    Received,
+    Extended,
+    Done,
+    Partly,
+    Refused,
+    Withdrawn,
+    /// It was answered before a restore that lost the answer.
+    Settled,
+}
+
+/// What comes with a step, in its writer's words.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Explanation {
+    /// Why something is refused, kept or late.
+    pub ground: String,
+    pub text: String,
+    /// Others to whom the company passed the request on.
+    pub told: Vec<String>,
+}
+
+impl Requested {
+    /// Whether the person has a parcel with the right values.
+    pub(super) fn has_corrections(&self) -> bool {
+        self.right == Right::Rectify && !self.paths.is_empty()
+    }
+}
+
+impl Step {
+    pub(super) fn is_the_askers(self) -> bool {
+        matches!(self, Self::Withdrawn | Self::Settled)
+    }
+}
+
+/// Checks that a text names a record, a field or a column.
+pub(super) fn check_path(text: &str) -> Result<(), Refusal> {
+    match text.parse::<Path>() {
+        Err(error) if text.parse::<Selector>().is_err() => Err(Refusal::bad_path(text, &error)),
+        _ => Ok(()),
+    }
+}
+
+/// Whether a path of a request names this field. The id `me` stands for any record about the person, and criteria go with their field.
+#[must_use]
+pub fn names(path: &str, kind: &str, id: &str, field: &str) -> bool {
+    let mut parts = path.split('/');
+    parts.next() == Some(kind)
+        && parts.next().is_none_or(|named| ["*", "me", id].contains(&named))
+        && parts.next().is_none_or(|named| named == field || Some(named) == field.strip_suffix(CONCLUDED))
+}
+
+impl WithinLimits for Requested {
+    fn is_within_limits(&self) -> bool {
+        let is_path = |text: &String| text.len() <= ITEM_MAX_BYTES && check_path(text).is_ok();
+        self.paths.len() <= SELECTORS_MAX && self.paths.iter().all(is_path) && self.text.len() <= TEXT_MAX_BYTES
+    }
+
+    fn version(&self) -> u16 {
+        if matches!(self.right, Right::Access | Right::Erase) { 1 } else { 2 }
+    }
+
+    fn newest_version() -> u16 {
+        2
+    }
+}
+
+impl Said for Requested {
+    type Row = ();
+    const LINES: Lines = &[
+        ("log-right-access", &[]),
+        ("log-right-erase", &[]),
+        ("log-right-port", &[]),
+        ("log-right-rectify", &[]),
+        ("log-right-restrict", &[]),
+        ("log-right-object", &[]),
+        ("log-right-review", &[]),
+        ("log-right-cancel", &[]),
+        ("log-right-undo", &[]),
+    ];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
+
+    /// Only a company is asked. Otherwise a company that was forgotten could keep a person's node calling it.
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
+        let is_new = Request::find(tx, peer.id, self.request)?.is_none();
+        Ok((is_new && about::is_companys(tx)? && Request::has_room(tx, peer, false)?).then_some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let (body, now) = (said.body().clone(), tx.wall());
+        let earlier = if incarnation::is_resumed(tx, peer)? { body.received } else { None };
+        let received = Some(earlier.map_or(now, |at| at.max(peer.since).min(now)));
+        let mut request = Request::new(peer, false, Self { received, asked: body.asked.min(now), ..body });
+        request.answer_key = said.extras().get();
+        request.begin(tx)?;
+        watch_event::of_case(tx, peer, "right_requested", request.shown);
+        // A resent request has its receipt.
+        if earlier.is_none() {
+            offer(tx, peer, &request.step(Step::Received, now), None)?;
+        }
+        if request.body.has_corrections() { Parcel::expect(tx, peer, &request, 1) } else { Ok(()) }
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new(Self::LINES[self.right as usize].0).selectors(&self.paths))
+    }
+}
+
+impl WithinLimits for Answered {
+    fn is_within_limits(&self) -> bool {
+        let Explanation { ground, text, told } = &self.explanation;
+        ground.len().max(text.len()) <= TEXT_MAX_BYTES
+            && told.len() <= TOLD_MAX
+            && told.iter().all(|name| name.len() <= ITEM_MAX_BYTES)
+    }
+}
+
+impl Said for Answered {
+    type Row = Request;
+    /// In the order of [`Step`].
+    const LINES: Lines = &[
+        ("log-right-received", &["id"]),
+        ("log-right-extended", &["id"]),
+        ("log-right-done", &["id"]),
+        ("log-right-partly", &["id"]),
+        ("log-right-refused", &["id"]),
+        ("log-right-withdrawn", &["id"]),
+        ("log-right-settled", &["id"]),
+    ];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Request>, StoreFault> {
+        let Some(request) = Request::find(tx, peer.id, self.request)?.filter(|request| !request.is_over()) else {
+            return Ok(None);
+        };
+        let may = match self.step {
+            step if !request.is_ours => step.is_the_askers(),
+            Step::Received => request.body.received.is_none(),
+            // Whatever date it claims, it was written after the last head that we have.
+            Step::Extended => {
+                request.can_be_extended(log::theirs(tx, peer)?.head.map_or(self.at, |head| head.at.max(self.at)))
+            }
+            _ => true,
+        };
+        Ok(may.then_some(request))
+    }
+
+    fn apply(
+        said: &Authorized<Self>,
+        mut request: Request,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), Stop> {
+        let body = said.body().clone();
+        // A company that calls our request withdrawn will not act on it, and we may never have withdrawn it.
+        let step = if request.is_ours && body.step == Step::Withdrawn { Step::Refused } else { body.step };
+        // A receipt comes with the first acknowledgement of the request. One that was held back wins no time.
+        let own = log::own(tx, peer)?;
+        let is_prompt = request.entry.is_some_and(|(log, sequence)| log == own.log && sequence > own.acknowledged);
+        let latest = if step == Step::Received && !is_prompt { request.body.asked } else { tx.wall() };
+        let at = body.at.min(latest).max(request.body.asked);
+        if matches!(step, Step::Done | Step::Partly) {
+            request.outcome = said.extras().get::<Outcome>();
+            let parts = request.outcome.as_ref().map_or(0, |outcome| outcome.parts);
+            if parts > 0 && request.body.right.brings_records() {
+                Parcel::expect(tx, peer, &request, parts)?;
+            }
+        }
+        request.take(tx, Self { step, at, ..body })?;
+        let event = match step {
+            Step::Received => "right_received",
+            Step::Extended => "right_extended",
+            Step::Withdrawn => "right_withdrawn",
+            Step::Done | Step::Partly | Step::Refused | Step::Settled => "right_answered",
+        };
+        watch_event::of_case(tx, peer, event, request.shown);
+        Ok(())
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Request::line(names, Self::LINES[self.step as usize].0, self.request)
+    }
+}

@@ -1,0 +1,325 @@
+//! A parcel: the values that belong to a request. It needs no grant, so it also travels after the relationship has ended.
+//!
+//! The company sends one with its answer to access or portability, and the person sends one with a rectification. The sender stores all
+//! parts at once, and the receiver fetches them one at a time. After a restore the receiver asks again for the part that it lacks.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Contents, PATIENCE, Place, Request, RequestId, offer,
+    rows::{self, ArrivedRow, PartRow, Slot},
+};
+use crate::{
+    model::{
+        codec::Coded,
+        id::{LogId, RelationshipId},
+        limits::RESTORE_PAUSE,
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{
+        case::Case,
+        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        log,
+        relationship::Relationship,
+        watch_event,
+    },
+    sharing::gift,
+    step::{
+        command::PeerState,
+        store::StoreFault,
+        tx::{Stop, Tx},
+    },
+    wire::{extras::WithinLimits, statement::Open},
+};
+
+/// How long a parcel can be fetched: by somebody who was away, or again by somebody who restored a backup.
+const FETCHABLE: Duration = Duration::from_secs(366 * 86_400);
+
+/// Asks for one part.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Fetch {
+    pub request: RequestId,
+    pub part: u32,
+}
+
+/// One part, which is the entry's payload.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Part {
+    pub request: RequestId,
+    pub part: u32,
+    /// The writer does not have it, and there is no payload.
+    pub gone: bool,
+}
+
+/// How far the values of a request have come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Transfer {
+    UnderWay,
+    /// They wait on our side, because the peer may not be who it was.
+    Held,
+    Complete,
+    /// Some never came, and will not.
+    Lost,
+}
+
+/// One parcel's row, on either side.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Parcel {
+    relationship: RelationshipId,
+    request: RequestId,
+    is_incoming: bool,
+    parts: u32,
+    /// How many parts were received, or sent.
+    passed: u32,
+    /// The part that the peer waits for.
+    wanted: Option<u32>,
+    /// The entry that carried the last part.
+    sent: Option<(LogId, u64)>,
+    held_until: Option<Timestamp>,
+    until: Timestamp,
+    is_over: bool,
+}
+
+impl Coded for Parcel {}
+
+/// Until when the peer gets no values; none if it gets them now. [`Timestamp::NEVER`] stands for a doubt that no clock here ends.
+pub(crate) fn held_until(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, StoreFault> {
+    if peer.state != PeerState::Closed || peer.frozen.is_some() {
+        return Ok((!peer.gets_values()).then_some(Timestamp::NEVER));
+    }
+    let pause = rows::restored_at(tx, peer.id)?.map(|at| at.after(RESTORE_PAUSE)).max(peer.doubts.paused_until);
+    Ok(pause.filter(|until| *until > tx.wall()))
+}
+
+/// Sends the parts that were held back from a peer, if it may have them now.
+pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+    let mut waiting = Parcel::open_with(tx, peer.id)?.into_iter().filter(|parcel| parcel.wanted.is_some());
+    waiting.try_for_each(|parcel| parcel.serve(tx, peer))
+}
+
+/// Whether the payload of this entry of ours is a part of a parcel for this peer.
+pub(crate) fn is_part(tx: &Tx<'_>, peer: RelationshipId, entry: (LogId, u64)) -> Result<bool, StoreFault> {
+    Ok(Parcel::open_with(tx, peer)?.iter().any(|parcel| parcel.sent == Some(entry)))
+}
+
+/// Drops the parts that were under way in a log of ours that ends. The peer asks for them again.
+pub(crate) fn recall(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
+    for mut parcel in Parcel::open_with(tx, peer)? {
+        parcel.drop_payload(tx);
+        (parcel.wanted, parcel.held_until) = (None, None);
+        parcel.save(tx);
+    }
+    Ok(())
+}
+
+impl Parcel {
+    fn new(request: &Request, is_incoming: bool, parts: u32, until: Timestamp) -> Self {
+        let (relationship, request) = request.key();
+        let (wanted, sent, held_until) = (None, None, None);
+        Self { relationship, request, is_incoming, parts, passed: 0, wanted, sent, held_until, until, is_over: false }
+    }
+
+    /// Stores parts for the peer to fetch. Returns how many there are.
+    pub(crate) fn pack(tx: &mut Tx<'_>, request: &Request, parts: Vec<Vec<u8>>) -> u32 {
+        let mut count = 0;
+        for part in parts {
+            tx.put(&Slot::Outgoing.key(request.key(), count), &PartRow(part));
+            count += 1;
+        }
+        if count > 0 {
+            Self::new(request, false, count, tx.wall().after(FETCHABLE)).save(tx);
+        }
+        count
+    }
+
+    /// Begins to fetch the parts that the peer has for us.
+    pub(super) fn expect(tx: &mut Tx<'_>, peer: &Relationship, request: &Request, parts: u32) -> Result<(), Stop> {
+        Self::new(request, true, parts, tx.wall().after(PATIENCE)).fetch(tx, peer)
+    }
+
+    fn fetch(self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+        self.save(tx);
+        offer(tx, peer, &Fetch { request: self.request, part: self.passed }, None).map(drop)
+    }
+
+    fn serve(mut self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+        self.held_until = held_until(tx, peer)?;
+        if self.held_until.is_none()
+            && let Some(part) = self.wanted.take()
+        {
+            // A peer that asks again and again without acknowledging must not fill our disk.
+            self.drop_payload(tx);
+            let row: Option<PartRow> = tx.get(&Slot::Outgoing.key(self.key(), part))?;
+            let (body, log) = (Part { request: self.request, part, gone: row.is_none() }, log::own(tx, peer)?.log);
+            self.sent = offer(tx, peer, &body, row.as_ref().map(|row| row.0.as_slice()))?.map(|at| (log, at));
+            self.passed = self.passed.max(part + 1);
+        }
+        self.save(tx);
+        Ok(())
+    }
+
+    fn drop_payload(&mut self, tx: &mut Tx<'_>) {
+        if let Some((log, sequence)) = self.sent.take() {
+            log::drop_payload(tx, self.relationship.scope(log), sequence);
+        }
+    }
+
+    /// Ends it, and shreds its parts or the key that opened them.
+    pub(super) fn close(mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        self.drop_payload(tx);
+        self.is_over = true;
+        self.save(tx);
+        Slot::Outgoing.shred(tx, self.key())?;
+        Slot::Secret.shred(tx, self.key())
+    }
+
+    pub(crate) fn transfer(&self) -> Transfer {
+        match (self.is_over, self.wanted.is_some()) {
+            (false, true) => Transfer::Held,
+            _ if self.passed == self.parts => Transfer::Complete,
+            (true, _) => Transfer::Lost,
+            (false, false) => Transfer::UnderWay,
+        }
+    }
+
+    /// Takes in the next part. Returns whether it could be read.
+    fn unpack(&self, tx: &mut Tx<'_>, peer: &Relationship, request: &Request, payload: &[u8]) -> Result<bool, Stop> {
+        if !request.is_ours {
+            let contents = Contents::read(payload);
+            return Ok(contents.map(|contents| tx.put(&Slot::Corrections.key(self.key(), 0), &contents)).is_some());
+        }
+        let place = Place { tag: &peer.tag, request: self.request, part: self.passed };
+        let opened = rows::secret(tx, self.key())?.and_then(|secret| Contents::open(payload, secret, place));
+        let Some(Contents(items)) = opened else { return Ok(false) };
+        let values = items.into_iter().map(|item| (item.path, item.pseudonym, item.value));
+        let paths = gift::keep_answer(tx, peer, self.request.into(), values.collect())?;
+        tx.put(&Slot::Arrived.key(self.key(), self.passed), &ArrivedRow(paths));
+        Ok(true)
+    }
+}
+
+impl Case for Parcel {
+    type Id = RequestId;
+    const TYPE: u16 = 4;
+    const OUTLIVES: bool = true;
+
+    fn key(&self) -> (RelationshipId, RequestId) {
+        (self.relationship, self.request)
+    }
+
+    /// People only see the id of its request.
+    fn show_as(&mut self, _: RequestId) {}
+
+    fn is_ours(&self) -> bool {
+        self.is_incoming
+    }
+
+    fn is_over(&self) -> bool {
+        self.is_over
+    }
+
+    fn is_settled(&self) -> bool {
+        self.is_over || !self.is_incoming && self.wanted.is_none()
+    }
+
+    fn not_found(id: &str) -> Refusal {
+        Request::not_found(id)
+    }
+
+    fn due(&self) -> Option<Timestamp> {
+        Some(self.held_until.map_or(self.until, |held| held.min(self.until)))
+    }
+
+    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        if tx.wall() < self.until {
+            return self.serve(tx, peer);
+        }
+        if !self.is_settled() {
+            // One more exchange lets the two part.
+            tx.touch(peer.id);
+        }
+        Ok(self.close(tx)?)
+    }
+
+    fn state(&self) -> Vec<(u16, u32)> {
+        Vec::new()
+    }
+
+    fn resume(self, _: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        if self.is_incoming && !self.is_over { self.fetch(tx, peer) } else { Ok(()) }
+    }
+
+    fn agrees_with(&self, theirs: &Self) -> bool {
+        self.parts == theirs.parts && (self.is_over || theirs.wanted.is_some())
+    }
+}
+
+impl WithinLimits for Fetch {
+    fn is_within_limits(&self) -> bool {
+        true
+    }
+}
+
+impl Said for Fetch {
+    type Row = ();
+    const LINES: Lines = &[("log-right-fetch", &["id"])];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let Self { request, part } = *said.body();
+        match Parcel::find(tx, peer.id, request)?.filter(|one| !one.is_incoming && !one.is_over && part < one.parts) {
+            Some(parcel) => Parcel { wanted: Some(part), ..parcel }.serve(tx, peer),
+            None => offer(tx, peer, &Part { request, part, gone: true }, None).map(drop),
+        }
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Request::line(names, "log-right-fetch", self.request)
+    }
+}
+
+impl WithinLimits for Part {
+    fn is_within_limits(&self) -> bool {
+        true
+    }
+}
+
+impl Said for Part {
+    type Row = (Request, Parcel);
+    const LINES: Lines = &[("log-right-part", &["id"]), ("log-right-part-gone", &["id"])];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
+
+    /// Only the part that we wait for counts. Otherwise a company that was left could go on writing records here.
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault> {
+        let parcel = Parcel::find(tx, peer.id, self.request)?;
+        let awaited = parcel.filter(|one| one.is_incoming && !one.is_over && one.passed == self.part);
+        Ok(Request::find(tx, peer.id, self.request)?.zip(awaited))
+    }
+
+    fn apply(said: &Authorized<Self>, row: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let (request, mut parcel) = row;
+        let is_read = match said.payload() {
+            _ if said.body().gone => false,
+            Some(payload) => parcel.unpack(tx, peer, &request, payload)?,
+            // The sender withheld it, for example because it froze the relationship.
+            None => return Ok(()),
+        };
+        parcel.passed += u32::from(is_read);
+        if is_read && parcel.passed < parcel.parts {
+            return parcel.fetch(tx, peer);
+        }
+        watch_event::of_case(tx, peer, if is_read { "right_data_arrived" } else { "right_data_lost" }, request.shown);
+        Ok(parcel.close(tx)?)
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Request::line(names, Self::LINES[usize::from(self.gone)].0, self.request)
+    }
+}

@@ -1,0 +1,96 @@
+//! The rows beside a request. They all lie in the bucket of their relationship, so one rotation shreds those that were deleted.
+
+use allod_crypto::XWingSecret;
+use serde::{Deserialize, Serialize};
+use zeroize::Zeroize;
+
+use super::RequestId;
+use crate::{
+    model::{codec::Coded, id::RelationshipId, path::FieldPath, time::Timestamp},
+    step::{
+        job::Job,
+        secret::StoredKey,
+        store::StoreFault,
+        table::{Key, Table},
+        tx::Tx,
+    },
+};
+
+pub(crate) type Of = (RelationshipId, RequestId);
+
+/// What a row holds.
+#[derive(Clone, Copy)]
+pub(crate) enum Slot {
+    /// The seed of the request's key, until the answer is here.
+    Secret,
+    /// The parts that the peer may fetch.
+    Outgoing,
+    /// The values that a person sent with a rectification, until it ends.
+    Corrections,
+    /// Which of our fields each part of an answer brought.
+    Arrived,
+}
+
+impl Slot {
+    fn all(self, (peer, request): Of) -> Key {
+        Key::table(Table::Rights).and(peer.as_bytes()).and(request.as_bytes()).and(&[self as u8])
+    }
+
+    pub(crate) fn key(self, of: Of, part: u32) -> Key {
+        self.all(of).and(&part.to_be_bytes())
+    }
+
+    /// Deletes its rows, and makes their old bytes unreadable.
+    pub(super) fn shred(self, tx: &mut Tx<'_>, of: Of) -> Result<(), StoreFault> {
+        let rows = tx.scan_raw(&self.all(of), None, usize::MAX)?;
+        rows.iter().for_each(|(key, _)| tx.delete(key));
+        if rows.is_empty() { Ok(()) } else { Job::reseal(tx, of.0.as_bytes()[0]) }
+    }
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct SecretRow(pub(super) StoredKey);
+
+/// A part as it travels.
+#[derive(Serialize, Deserialize)]
+pub(super) struct PartRow(#[serde(with = "serde_bytes")] pub(super) Vec<u8>);
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct ArrivedRow(pub(super) Vec<FieldPath>);
+
+#[derive(Serialize, Deserialize)]
+struct RestoredRow(Timestamp);
+
+impl Coded for SecretRow {}
+impl Coded for PartRow {}
+impl Coded for ArrivedRow {}
+impl Coded for RestoredRow {}
+
+impl Drop for PartRow {
+    fn drop(&mut self) {
+        self.0.zeroize();
+    }
+}
+
+pub(super) fn secret(tx: &Tx<'_>, of: Of) -> Result<Option<XWingSecret>, StoreFault> {
+    Ok(tx.get::<SecretRow>(&Slot::Secret.key(of, 0))?.map(|row| XWingSecret::from_bytes(row.0.bytes())))
+}
+
+/// The fields that an answer has brought so far.
+pub(super) fn arrived(tx: &Tx<'_>, of: Of) -> Result<Vec<FieldPath>, StoreFault> {
+    Ok(tx
+        .scan::<ArrivedRow>(&Slot::Arrived.all(of), None, usize::MAX)?
+        .into_iter()
+        .flat_map(|(_, row)| row.0)
+        .collect())
+}
+
+/// Notes that the peer of a closed relationship came back from a backup. A running relationship has its own pause for that.
+pub(crate) fn note_restore(tx: &mut Tx<'_>, peer: RelationshipId) {
+    tx.put(&Key::table(Table::Rights).and(peer.as_bytes()), &RestoredRow(tx.wall()));
+}
+
+/// When that last happened.
+pub(super) fn restored_at(tx: &Tx<'_>, peer: RelationshipId) -> Result<Option<Timestamp>, StoreFault> {
+    Ok(tx.get::<RestoredRow>(&Key::table(Table::Rights).and(peer.as_bytes()))?.map(|row| row.0))
+}

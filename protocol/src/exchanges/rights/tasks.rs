@@ -1,0 +1,245 @@
+//! What our side does with rights requests: make one, reply to one, and look at them.
+
+use std::collections::BTreeSet;
+
+use allod_crypto::XWingSecret;
+
+use super::{
+    AnswerKey, Answered, Contents, Explanation, Item, OPEN_MAX, Parcel, Request, RequestId, Requested, Right, State,
+    Step, Transfer, VERB,
+    entries::check_path,
+    rows::{self, SecretRow, Slot},
+};
+use crate::{
+    model::{
+        codec::Coded,
+        limits::FORMER_KEYS_KEPT,
+        path::{FieldName, Path, RecordId, RecordPath, Selector},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{about, capabilities, case::Case, log, relationship::Relationship},
+    record,
+    sharing::{gift, grant},
+    step::{
+        command::{FieldView, Listing, NodeKind, Page, PeerState},
+        secret::StoredKey,
+        store::StoreFault,
+        task::Task,
+        tx::{Stop, Tx},
+    },
+    wire::{extras::Extras, kind::EntryKind},
+};
+
+/// A request as people see it.
+#[derive(Clone, Debug)]
+pub struct View {
+    pub request: Request,
+    pub peer: String,
+    pub state: State,
+    /// The other side is frozen or was restored lately, so it may not be who it was.
+    pub in_doubt: bool,
+    /// None if no values belong to it.
+    pub transfer: Option<Transfer>,
+}
+
+pub(crate) fn view(tx: &Tx<'_>, request: Request) -> Result<View, Stop> {
+    let peer = Relationship::load(tx, request.relationship)?;
+    let is_restored = rows::restored_at(tx, peer.id)?.is_some_and(|at| tx.wall().since(at) < FORMER_KEYS_KEPT);
+    let in_doubt = peer.frozen.is_some() || peer.doubts.paused_until.is_some() || is_restored;
+    let transfer = Parcel::find(tx, peer.id, request.body.request)?.map(|parcel| parcel.transfer());
+    Ok(View { state: request.state_at(tx.wall()), request, peer: peer.petname, in_doubt, transfer })
+}
+
+/// Whether the peer is a company whose program reads no request at all.
+pub(crate) fn needs_letters(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
+    Ok(peer.their_profile.kind == NodeKind::Vendor
+        && !capabilities::peer_reads(tx, peer.id, (Requested::KIND, 1), &Extras::default())?)
+}
+
+/// Sends a request to a company. A rectification takes our present values of its paths along.
+#[derive(Debug)]
+pub struct New {
+    pub peer: String,
+    pub right: Right,
+    pub paths: Vec<String>,
+    pub text: String,
+}
+
+impl Task for New {
+    type Output = View;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, Stop> {
+        let Self { peer: name, right, paths, text } = self;
+        let peer = Relationship::named(tx, &name)?;
+        if peer.state == PeerState::Pending {
+            return Err(Refusal::PeerPending { peer: name }.into());
+        }
+        if peer.their_profile.kind != NodeKind::Vendor {
+            return Err(Refusal::NotACompany { peer: name }.into());
+        }
+        if !Request::has_room(tx, &peer, true)? {
+            return Err(Refusal::TooManyCases { peer: name, most: OPEN_MAX as u64, verb: VERB.to_owned() }.into());
+        }
+        paths.iter().try_for_each(|path| check_path(path))?;
+        let id = RequestId::random(&mut *tx.rng);
+        let theirs = paths.iter().map(|path| path_as_theirs(tx, &peer, path)).collect::<Result<_, _>>()?;
+        let body =
+            Requested { request: id, right, paths: theirs, text, asked: tx.wall(), received: None, extended: false };
+        let mut request = Request::new(&peer, true, body);
+        if right.brings_records() {
+            let secret = XWingSecret::generate(&mut *tx.rng);
+            tx.put(&Slot::Secret.key(request.key(), 0), &SecretRow(StoredKey::from_bytes(&secret.to_bytes())));
+            request.answer_key = Some(AnswerKey(secret.public().to_vec()));
+        }
+        request.entry = Some((log::own(tx, &peer)?.log, request.send(tx, &peer)?));
+        if request.body.has_corrections() {
+            let part = corrections(tx, &peer, &paths)?;
+            Parcel::pack(tx, &request, vec![part]);
+        }
+        request.begin(tx)?;
+        view(tx, request)
+    }
+}
+
+/// The company's own name for a record that one of its answers brought. Any other record keeps its name.
+fn as_theirs(tx: &Tx<'_>, peer: &Relationship, ours: &RecordPath) -> Result<RecordPath, Stop> {
+    let their_id = ours.field(FieldName::known("their_id"));
+    if gift::is_given(ours)
+        && let Some(id) = record::present(tx, &their_id)?.and_then(|id| RecordId::parse(&id.value.to_string()).ok())
+    {
+        for request in Request::with(tx, peer.id)? {
+            if rows::arrived(tx, request.key())?.contains(&their_id) {
+                return Ok(RecordPath { kind: ours.kind.clone(), id });
+            }
+        }
+    }
+    Ok(ours.clone())
+}
+
+fn path_as_theirs(tx: &Tx<'_>, peer: &Relationship, path: &str) -> Result<String, Stop> {
+    Ok(match path.parse() {
+        Ok(Path::Record(record)) => as_theirs(tx, peer, &record)?.to_string(),
+        Ok(Path::Field(path)) => as_theirs(tx, peer, &path.record)?.field(path.field).to_string(),
+        Err(_) => path.to_owned(),
+    })
+}
+
+/// Our present values of these records and fields, as the one part of a parcel.
+fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> Result<Vec<u8>, Stop> {
+    let mut items = Vec::new();
+    for text in paths {
+        let (record, fields) = match text.parse().map_err(|error| Refusal::bad_path(text, &error))? {
+            Path::Record(record) => (record.clone(), record::fields(tx, &record)?),
+            Path::Field(path) => (path.record.clone(), vec![record::field(tx, &path)?]),
+        };
+        let theirs = as_theirs(tx, peer, &record)?;
+        for FieldView { path, value, .. } in fields {
+            let field = FieldName::known(path.rsplit('/').next().unwrap_or_default());
+            // What could not be lent does not leave in this way either.
+            grant::check_terms(&[Selector::Field(record.field(field.clone()))], None, None, tx.wall())?;
+            about::refuse_another(tx, Some(peer.id), &record.field(field.clone()))?;
+            items.push(Item { path: theirs.field(field), pseudonym: None, value });
+        }
+    }
+    match Contents::cut(items).as_slice() {
+        [one] => Ok(one.encode()),
+        _ => Err(Refusal::TooMuchToSay {}.into()),
+    }
+}
+
+/// Answers a request to us in words alone, extends it, or withdraws one of ours.
+#[derive(Debug)]
+pub struct Reply {
+    pub request: String,
+    pub step: Step,
+    pub explanation: Explanation,
+}
+
+impl Reply {
+    /// Its request, if our side may take this step now.
+    pub(crate) fn checked(&self, tx: &Tx<'_>) -> Result<Request, Stop> {
+        let (step, explanation) = (self.step, &self.explanation);
+        let request = Request::named(tx, &self.request)?;
+        let (id, verb) = (request.shown.to_string(), VERB.to_owned());
+        if request.is_over() {
+            return Err(Refusal::CaseIsOver { id, verb }.into());
+        }
+        if request.is_ours != step.is_the_askers() {
+            return Err(Refusal::OtherSidesStep { id, verb }.into());
+        }
+        if step == Step::Extended && !request.can_be_extended(tx.wall()) {
+            return Err(Refusal::CannotExtend { id }.into());
+        }
+        let is_explained = [&explanation.ground, &explanation.text].iter().any(|text| !text.trim().is_empty());
+        if matches!(step, Step::Extended | Step::Partly | Step::Refused) && !is_explained {
+            return Err(Refusal::NeedsGround {}.into());
+        }
+        Ok(request)
+    }
+}
+
+impl Task for Reply {
+    type Output = View;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, Stop> {
+        let mut request = self.checked(tx)?;
+        let body = Answered { explanation: self.explanation, ..request.step(self.step, tx.wall()) };
+        match log::append(tx, &Relationship::load(tx, request.relationship)?, &body, None) {
+            // A company must not be able to keep a request open by no longer reading its steps.
+            Err(Stop::Refused(Refusal::PeerTooOld { .. })) if request.is_ours => {}
+            appended => drop(appended?),
+        }
+        request.take(tx, body)?;
+        view(tx, request)
+    }
+}
+
+/// The present values of the fields that the answer to a request brought, in order of path.
+#[derive(Debug)]
+pub struct Arrived(pub String);
+
+impl Task for Arrived {
+    type Output = Vec<FieldView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<FieldView>, Stop> {
+        let paths = BTreeSet::from_iter(rows::arrived(tx, Request::named(tx, &self.0)?.key())?);
+        // The person may have removed some since.
+        paths.iter().map(|path| record::field(tx, path)).filter(|one| !matches!(one, Err(Stop::Refused(_)))).collect()
+    }
+}
+
+/// Shows the request whose id begins like this.
+#[derive(Debug)]
+pub struct Show(pub String);
+
+impl Task for Show {
+    type Output = View;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, Stop> {
+        view(tx, Request::named(tx, &self.0)?)
+    }
+}
+
+/// Lists requests, oldest first. Those to us alone are a queue: the open ones come first, by due date.
+#[derive(Debug)]
+pub struct List {
+    /// Only ours, or only those to us.
+    pub ours: Option<bool>,
+    pub page: Page,
+}
+
+impl Task for List {
+    type Output = Listing<View>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Listing<View>, Stop> {
+        let mut all = Request::all(tx)?;
+        all.retain(|request| self.ours.is_none_or(|ours| ours == request.is_ours));
+        all.sort_by_key(|request| (request.body.asked, request.shown));
+        if self.ours == Some(false) {
+            all.sort_by_key(|request| if request.is_over() { Timestamp::NEVER } else { request.answer_due() });
+        }
+        let Listing { items, next } = self.page.of(all, |request| request.shown.long());
+        Ok(Listing { items: items.into_iter().map(|request| view(tx, request)).collect::<Result<_, _>>()?, next })
+    }
+}

@@ -1,0 +1,127 @@
+//! What a rule may lend: never more than the person lent this company by hand.
+
+use std::time::Duration;
+
+use super::{Rule, Ruled, flags};
+use crate::{
+    exchanges::{
+        breach,
+        rights::{Request, Right},
+    },
+    model::{path::Selector, time::Timestamp},
+    peer::{case::Case, domain, domain::State, incarnation, log, relationship::Relationship},
+    record,
+    sharing::{
+        agreement,
+        ask::Ask,
+        grant::{Grant, Terms, overlap},
+        terms::choice::agreement_for,
+    },
+    step::{
+        command::{Mode, NodeKind},
+        store::StoreFault,
+        tx::{Stop, Tx},
+    },
+};
+
+/// Loans to one company in 24 hours, after which its asks wait for the person.
+const LOANS_A_DAY: usize = 10;
+const DAY: Duration = Duration::from_secs(86_400);
+
+/// From when on loans by hand count: a restore of either side, a breach, another domain or a request to stop calls for a new yes.
+/// None if no loan counts.
+fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, StoreFault> {
+    let domain = domain::standing(tx, peer)?;
+    let is_denied = domain.as_ref().is_some_and(|domain| matches!(domain.state, State::Gone | State::NotNamed));
+    if is_denied || !peer.gets_values() || peer.their_profile.kind != NodeKind::Vendor {
+        return Ok(None);
+    }
+    let mut restored = None;
+    if incarnation::is_resumed(tx, peer)? {
+        restored = log::kept(tx, peer, log::own(tx, peer)?.log, 1)?.map(|first| first.at);
+    }
+    let stops = |one: &Request| {
+        one.is_ours && matches!(one.body.right, Right::Erase | Right::Restrict | Right::Object | Right::Cancel)
+    };
+    let stopped = Request::with(tx, peer.id)?.into_iter().filter(stops).map(|one| one.body.asked).max();
+    let doubts =
+        [stopped, restored, peer.doubts.rival_at, domain.and_then(|domain| domain.moved), breach::last(tx, peer.id)?];
+    Ok(Some(doubts.into_iter().flatten().max().unwrap_or_default()))
+}
+
+/// The loans by hand, newest first, each cut down to the fields that a rule may lend again.
+pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Grant>, StoreFault> {
+    let Some(since) = trusted_since(tx, peer)? else { return Ok(Vec::new()) };
+    let mut given = Grant::with(tx, peer.id)?;
+    given.retain(|grant| grant.is_ours() && grant.mode != Mode::Give);
+    given.sort_by_key(|grant| std::cmp::Reverse(grant.not_before));
+    let mut taken_back = Vec::new();
+    for grant in &given {
+        // What the company gave back was no decision of the person's.
+        let returned = grant.ended_at().filter(|_| grant.given_back);
+        taken_back
+            .extend(grant.selectors.iter().filter(|lent| lent.taken_back.is_some() && lent.taken_back != returned));
+    }
+    let mut precedents = Vec::new();
+    for grant in given.iter().filter(|grant| grant.not_before > since) {
+        if Ruled::answered(tx, peer.id, grant.ask)? {
+            continue;
+        }
+        let mut selectors = Vec::new();
+        for lent in &grant.selectors {
+            // A column has grown since, by records that the person never lent.
+            let Selector::Field(path) = &lent.selector else { continue };
+            let mut later = taken_back.iter().filter(|taken| taken.taken_back >= Some(grant.not_before));
+            if !lent.selector.is_delicate()
+                && !later.any(|taken| overlap(&taken.selector, &lent.selector))
+                && record::present(tx, path)?.is_some()
+            {
+                selectors.push(lent.clone());
+            }
+        }
+        precedents.push(Grant { selectors, ..grant.clone() });
+    }
+    Ok(precedents)
+}
+
+/// What a rule lends for this ask; none if the person has to decide.
+pub(super) fn terms(tx: &Tx<'_>, peer: &Relationship, rule: &Rule, ask: &Ask) -> Result<Option<Terms>, StoreFault> {
+    let is_recent = |grant: &&Grant| grant.is_ours() && tx.wall().since(grant.not_before) < DAY;
+    if ask.terms.is_some()
+        || !flags::new_in(tx, ask)?.is_empty()
+        || Grant::with(tx, peer.id)?.iter().filter(is_recent).count() >= LOANS_A_DAY
+    {
+        return Ok(None);
+    }
+    let precedents = precedents(tx, peer)?;
+    let (mut selectors, mut used) = (Vec::new(), Vec::new());
+    for selector in ask.selectors() {
+        let newest = precedents.iter().find(|grant| {
+            grant.purpose == ask.purpose && grant.selectors.iter().any(|lent| lent.selector == *selector)
+        });
+        match newest.filter(|grant| grant.mode == ask.mode && rule.names(selector)) {
+            Some(grant) => {
+                selectors.push(selector.clone());
+                used.push(grant);
+            }
+            None if ask.required.contains(selector) => return Ok(None),
+            None => {}
+        }
+    }
+    // What the person lent under signed terms goes again only under the same ones.
+    let agreement = match agreement_for(tx, peer, &ask.purpose, Some(ask.id), None) {
+        Ok(hash) if used.iter().all(|grant| [hash, agreement::built_in()].contains(&grant.agreement)) => Some(hash),
+        Ok(_) | Err(Stop::Refused(_)) => return Ok(None),
+        Err(stop) => return Err(stop.into_fault()),
+    };
+    let as_long = |grant: &&Grant| grant.not_after.map(|end| tx.wall().after(end.since(grant.not_before)));
+    Ok((!selectors.is_empty()).then(|| Terms {
+        selectors,
+        purpose: ask.purpose.clone(),
+        mode: ask.mode,
+        until: used.iter().filter_map(as_long).chain(ask.until).min(),
+        lease: used.iter().filter_map(|grant| grant.lease()).min(),
+        ask: Some(ask.id),
+        agreement,
+    }))
+}

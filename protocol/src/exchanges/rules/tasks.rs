@@ -1,0 +1,176 @@
+//! What the person does with rules: add one, list them, and look at what they did. A rule ends when its record is removed.
+
+use super::{Rule, Ruled, again};
+use crate::{
+    model::{
+        id::{AskId, RelationshipId},
+        path::Selector,
+        refusal::Refusal,
+        time::Timestamp,
+        value::Value,
+    },
+    peer::{case::Case, relationship::Relationship},
+    record,
+    record::SOURCE_TYPED,
+    sharing::{ask::Ask, grant::Grant},
+    step::{
+        command::NodeKind,
+        store::StoreFault,
+        table::{Key, Table},
+        task::Task,
+        tx::{Stop, Tx},
+    },
+};
+
+/// A rule as people see it.
+#[derive(Debug)]
+pub struct View {
+    pub id: String,
+    pub rule: Rule,
+    /// The present name of its company. A rule that was imported from another home has none, and never applies.
+    pub name: Option<String>,
+    /// What it would lend now.
+    pub lends: Vec<Selector>,
+}
+
+fn lendable(tx: &Tx<'_>, peer: &Relationship, rule: &Rule) -> Result<Vec<Selector>, StoreFault> {
+    let mut selectors = Vec::new();
+    let precedents = again::precedents(tx, peer)?.into_iter().filter(|grant| rule.is_for(grant.purpose.as_str()));
+    for lent in precedents.flat_map(|grant| grant.selectors) {
+        if rule.names(&lent.selector) && !selectors.contains(&lent.selector) {
+            selectors.push(lent.selector);
+        }
+    }
+    Ok(selectors)
+}
+
+fn view(tx: &Tx<'_>, id: String, rule: Rule) -> Result<View, Stop> {
+    let peer = match rule.peer.as_ref().map(|peer| Relationship::named(tx, peer)).transpose() {
+        Err(Stop::Refused(_)) => None,
+        found => found?.filter(|peer| Some(peer.id.long()) == rule.peer),
+    };
+    let lends = peer.as_ref().filter(|_| rule.lends).map(|peer| lendable(tx, peer, &rule)).transpose()?;
+    Ok(View { id, rule, name: peer.map(|peer| peer.petname), lends: lends.unwrap_or_default() })
+}
+
+/// Adds a rule, unless it exists. Here its `peer` may be a name.
+#[derive(Debug)]
+pub struct Add(pub Rule);
+
+impl Task for Add {
+    type Output = View;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, Stop> {
+        let mut rule = self.0;
+        if !rule.is_whole() {
+            return Err(Refusal::EmptyRule {}.into());
+        }
+        for thing in &rule.things {
+            let rest = ["/*/id", "/id"].get(thing.matches('/').count()).unwrap_or(&"");
+            format!("{thing}{rest}").parse::<Selector>().map_err(|error| Refusal::bad_path(thing, &error))?;
+        }
+        let mut company = String::new();
+        if let Some(name) = rule.peer.take() {
+            let peer = Relationship::named(tx, &name)?;
+            if peer.their_profile.kind == NodeKind::Agent {
+                return Err(Refusal::NoRuleForAgent { peer: name }.into());
+            }
+            if rule.lends && lendable(tx, &peer, &rule)?.is_empty() {
+                return Err(Refusal::NothingToLendAgain { peer: name }.into());
+            }
+            (rule.peer, company) = (Some(peer.id.long()), peer.petname);
+        }
+        if let Some((id, _)) = Rule::all(tx)?.into_iter().find(|(_, other)| *other == rule) {
+            return view(tx, id, rule);
+        }
+        let id = format!("{:08x}", tx.rng.next_u32());
+        let fields = [
+            ("action", if rule.lends { "lend" } else { "refuse" }.to_owned()),
+            ("who", rule.peer.clone().unwrap_or_default()),
+            // The name is only there to be found by a search.
+            ("name", company),
+            ("purposes", rule.purposes.join(" ")),
+            ("what", rule.things.join(" ")),
+        ];
+        for (field, text) in fields.iter().filter(|(_, text)| !text.is_empty()) {
+            let path = format!("rule/{id}/{field}");
+            let value = Value::text(text).checked().map_err(|error| Refusal::bad_value(&path, &error))?;
+            record::write(tx, &path.parse().expect("it is a path"), value, SOURCE_TYPED)?;
+        }
+        view(tx, id, rule)
+    }
+}
+
+/// One answer that a rule gave.
+#[derive(Debug)]
+pub struct Deed {
+    pub rule: String,
+    pub at: Timestamp,
+    pub peer: String,
+    /// Its loan, until the person has kept it or taken it back.
+    pub unseen: Option<Grant>,
+}
+
+/// Lists the rules, and all that rules have done, newest first.
+#[derive(Debug)]
+pub struct List;
+
+impl Task for List {
+    type Output = (Vec<View>, Vec<Deed>);
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let mut deeds = Vec::new();
+        for (key, Ruled { rule, at, is_seen }) in tx.scan(&Key::table(Table::Ruled), None, usize::MAX)? {
+            let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
+            let unseen = match Ask::find(tx, peer.id, AskId::from_bytes(key.last_id()))?.and_then(|ask| ask.grant) {
+                Some(grant) if !is_seen => Grant::find(tx, peer.id, grant)?,
+                _ => None,
+            };
+            // A company cannot hide a loan by giving it back or by leaving.
+            let unseen =
+                unseen.filter(|grant| grant.given_back || !peer.gets_values() || !grant.live_selectors().is_empty());
+            deeds.push(Deed { rule, at, peer: peer.petname, unseen });
+        }
+        deeds.sort_by_key(|deed| std::cmp::Reverse(deed.at));
+        let mut views: Vec<View> =
+            Rule::all(tx)?.into_iter().map(|(id, rule)| view(tx, id, rule)).collect::<Result<_, _>>()?;
+        views.sort_by_cached_key(|view| (view.rule.lends, view.name.is_none(), view.name.clone()));
+        Ok((views, deeds))
+    }
+}
+
+/// The person keeps what a rule lent under this grant.
+#[derive(Debug)]
+pub struct Seen(pub String);
+
+impl Task for Seen {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let grant = Grant::named_among(tx, &self.0, Grant::is_ours)?;
+        if let Some(key) = grant.ask.map(|ask| Ruled::prefix(grant.relationship).and(ask.as_bytes()))
+            && let Some(row) = tx.get::<Ruled>(&key)?
+        {
+            tx.put(&key, &Ruled { is_seen: true, ..row });
+        }
+        Ok(())
+    }
+}
+
+/// The companies to which a rule could lend, by name, each with what it would get.
+#[derive(Debug)]
+pub struct Lendable;
+
+impl Task for Lendable {
+    type Output = Vec<(String, Vec<Selector>)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let mut companies = Vec::new();
+        for peer in Relationship::all(tx)? {
+            let selectors = lendable(tx, &peer, &Rule::default())?;
+            companies.extend((!selectors.is_empty()).then_some((peer.petname, selectors)));
+        }
+        companies.sort_by(|one, other| one.0.cmp(&other.0));
+        Ok(companies)
+    }
+}

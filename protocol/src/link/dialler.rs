@@ -1,0 +1,518 @@
+//! Whom to dial, and when to try again.
+//!
+//! A peer is dialled at the addresses that it announced, with a backoff that doubles from one second to five minutes and has jitter. Only a
+//! successful sync resets the backoff. A connection does not, since a full node accepts and then closes, and a node with a wrong clock is
+//! refused each time. Repeated brief connections do not reset it either.
+//!
+//! A vendor may have entries for more peers than fit in memory. The store lists them all, and they take turns in its order: a peer makes room
+//! for the next once it was reached, or two dials have failed.
+
+use std::{collections::BTreeMap, time::Duration};
+
+use rand_core::CryptoRng;
+
+use crate::{
+    model::{
+        id::{Errand, RelationshipId},
+        time::{Now, Timestamp},
+    },
+    step::command::NodeKind,
+};
+
+const FIRST: Duration = Duration::from_secs(1);
+const LONGEST: Duration = Duration::from_secs(300);
+/// The wait between two dials while a peer has to hear of an end, without its jitter.
+const PRESSED: Duration = Duration::from_secs(20);
+/// How many failed dials are followed by that shorter wait.
+const PRESSED_CALLS: u32 = 64;
+/// How many peers are kept in memory at once.
+const CONTACTS_MAX: usize = 1_024;
+/// How many of these places go to peers taking their turn. The rest are for peers with new entries.
+pub const TURNS_MAX: usize = CONTACTS_MAX / 2;
+/// Failed dials before the next peer's turn. The second uses the pairing's keys, since a restored peer has no others.
+const CALLS_A_TURN: u32 = 2;
+/// The time between two reads of the store's list of waiting peers.
+const TURN: Duration = Duration::from_secs(10);
+/// A connection that ends sooner is a brief one.
+const BRIEF: Duration = Duration::from_secs(10);
+/// Concurrent dials. The network has room for 16 with two addresses each, and one is kept for pairing.
+const DIALS_MAX: usize = 15;
+
+#[derive(Debug, Default)]
+struct Wanted {
+    failures: u32,
+    /// Hellos that it refused, one after the other.
+    refusals: u32,
+    /// When it refused the first of them.
+    refused_since: Option<Duration>,
+    problem: Option<(&'static str, Timestamp)>,
+    /// When the first sync of this connection succeeded.
+    reached: Option<Duration>,
+    /// Brief connections, one after the other.
+    brief: u32,
+    /// Dials since the last successful sync.
+    calls: u32,
+    /// None while connected, or while a dial is under way.
+    next: Option<Duration>,
+}
+
+/// The peers that this node wants to be connected to.
+#[derive(Debug, Default)]
+pub struct Dialler {
+    wanted: BTreeMap<RelationshipId, Wanted>,
+    dials: BTreeMap<Errand, RelationshipId>,
+    /// Whether peers make room for others: a vendor's do. A person has few, and keeps them.
+    takes_turns: bool,
+    /// When to read the next waiting peers from the store; none if all are in memory.
+    next_turn: Option<Duration>,
+    /// The last peer that had a turn; none at the start of a round.
+    last_turn: Option<RelationshipId>,
+    /// Completed rounds. An unreachable peer is dropped until the next round, which starts at another of its addresses.
+    rounds: u32,
+}
+
+impl Dialler {
+    /// An empty dialler. A vendor's waiting peers are read from the store later.
+    #[must_use]
+    pub fn of(kind: NodeKind, running: Duration) -> Self {
+        let takes_turns = kind == NodeKind::Vendor;
+        Self { takes_turns, next_turn: takes_turns.then_some(running), ..Self::default() }
+    }
+
+    /// Wants a peer, and tries it now unless that is under way.
+    pub fn want(&mut self, peer: RelationshipId, running: Duration) {
+        if self.wanted.len() >= CONTACTS_MAX && !self.wanted.contains_key(&peer) {
+            self.look_for_more(running);
+            self.make_room();
+            if self.wanted.len() >= CONTACTS_MAX {
+                return;
+            }
+        }
+        let calls = self.rounds.saturating_mul(CALLS_A_TURN);
+        self.wanted.entry(peer).or_insert(Wanted { calls, next: Some(running), ..Wanted::default() });
+    }
+
+    /// More peers may wait in the store than are kept in memory.
+    pub fn look_for_more(&mut self, running: Duration) {
+        if self.takes_turns {
+            self.next_turn.get_or_insert(running);
+        }
+    }
+
+    /// The cursor from which to read the next waiting peers, if that is due.
+    #[must_use]
+    pub fn turn(&self, running: Duration) -> Option<Option<RelationshipId>> {
+        self.next_turn.filter(|at| *at <= running).map(|_| self.last_turn)
+    }
+
+    /// Adds as many of the next waiting peers as fit. `next` holds [`TURNS_MAX`] of them, or fewer at the end.
+    pub fn take_turn(&mut self, next: &[RelationshipId], running: Duration) {
+        if self.wanted.len() >= TURNS_MAX {
+            self.make_room();
+        }
+        let is_first = self.last_turn.is_none();
+        let mut is_last = next.len() < TURNS_MAX;
+        for peer in next {
+            if self.wanted.len() >= TURNS_MAX && !self.wanted.contains_key(peer) {
+                is_last = false;
+                break;
+            }
+            self.want(*peer, running);
+            self.last_turn = Some(*peer);
+        }
+        self.next_turn = match (is_first, is_last) {
+            (true, true) => None,
+            (false, true) => Some(running + LONGEST),
+            (_, false) => Some(running + TURN),
+        };
+        if is_last {
+            self.last_turn = None;
+            self.rounds = self.rounds.saturating_add(u32::from(!is_first));
+        }
+    }
+
+    /// Drops the peers that have had their turn. The store still lists those with undelivered entries.
+    fn make_room(&mut self) {
+        if self.takes_turns {
+            let had_its_turn = |contact: &Wanted| contact.next.is_some() && contact.failures >= CALLS_A_TURN;
+            self.wanted.retain(|_, contact| contact.reached.is_none() && !had_its_turn(contact));
+        }
+    }
+
+    /// Dials a peer now, whatever its backoff.
+    pub fn hurry(&mut self, peer: RelationshipId, running: Duration) {
+        self.want(peer, running);
+        if let Some(contact) = self.wanted.get_mut(&peer) {
+            contact.start_over(running, running);
+        }
+    }
+
+    /// Resets every backoff, because our own network has changed. The best address leads again.
+    pub fn hurry_all(&mut self, running: Duration, rng: &mut dyn CryptoRng) {
+        for contact in self.wanted.values_mut() {
+            contact.calls = 0;
+            contact.start_over(running, running + backoff(0, rng));
+        }
+    }
+
+    /// No longer wants a peer.
+    pub fn forget(&mut self, peer: RelationshipId) {
+        self.wanted.remove(&peer);
+    }
+
+    /// The peer whose dial has been due the longest.
+    pub fn take_due(&mut self, running: Duration) -> Option<RelationshipId> {
+        if self.dials.len() >= DIALS_MAX {
+            return None;
+        }
+        let due = self.wanted.iter_mut().filter(|(_, contact)| contact.next.is_some_and(|next| next <= running));
+        let (peer, contact) = due.min_by_key(|(_, contact)| contact.next)?;
+        contact.next = None;
+        Some(*peer)
+    }
+
+    /// A dial is under way.
+    pub fn dialling(&mut self, errand: Errand, peer: RelationshipId) {
+        self.dials.insert(errand, peer);
+        if let Some(contact) = self.wanted.get_mut(&peer) {
+            contact.calls = contact.calls.saturating_add(1);
+        }
+    }
+
+    /// A number that says which address leads. Each does twice in a row, because the second hello uses other keys.
+    #[must_use]
+    pub fn turn_of(&self, peer: RelationshipId) -> usize {
+        self.wanted.get(&peer).and_then(|contact| usize::try_from(contact.calls / 2).ok()).unwrap_or_default()
+    }
+
+    /// Whether a node has answered in the peer's place since the last sync, and refused our hello or hung up.
+    #[must_use]
+    pub fn met_stranger(&self, peer: RelationshipId) -> bool {
+        self.wanted.get(&peer).is_some_and(|contact| contact.refusals > 0 || contact.brief > 1)
+    }
+
+    /// Shortens the wait after a failure, because the peer has to hear of an end. That lasts some forty minutes.
+    pub fn press(&mut self, peer: RelationshipId, running: Duration) {
+        if let Some(contact) = self.wanted.get_mut(&peer).filter(|contact| contact.failures <= PRESSED_CALLS) {
+            // A share of the wait is kept, and with it the jitter.
+            contact.next = contact.next.map(|next| next.min(running + PRESSED + next.saturating_sub(running) / 16));
+        }
+    }
+
+    /// Whether a dial to a peer is under way.
+    #[must_use]
+    pub fn is_dialling(&self, peer: RelationshipId) -> bool {
+        self.dials.values().any(|dialled| *dialled == peer)
+    }
+
+    /// Ends a dial, and returns its peer.
+    pub fn dialled(&mut self, errand: Errand) -> Option<RelationshipId> {
+        self.dials.remove(&errand)
+    }
+
+    /// Records a failed dial. `why` is a message id.
+    pub fn failed(&mut self, peer: RelationshipId, why: &'static str, now: Now, rng: &mut dyn CryptoRng) {
+        if let Some(contact) = self.wanted.get_mut(&peer) {
+            let wait = backoff(contact.failures, rng);
+            contact.failures = contact.failures.saturating_add(1);
+            contact.problem = Some((why, now.wall));
+            contact.next = Some(now.running + wait);
+            if self.next_turn.is_some() && contact.failures >= CALLS_A_TURN {
+                self.wanted.remove(&peer);
+            }
+        }
+    }
+
+    /// Records that the peer refused our hello.
+    pub fn refused(&mut self, peer: RelationshipId, now: Now, rng: &mut dyn CryptoRng) {
+        self.failed(peer, "peer-refused", now, rng);
+        if let Some(contact) = self.wanted.get_mut(&peer) {
+            contact.refusals = contact.refusals.saturating_add(1);
+            contact.refused_since.get_or_insert(now.running);
+        }
+    }
+
+    /// How many hellos in a row the peer has refused.
+    #[must_use]
+    pub fn refusals(&self, peer: RelationshipId) -> u32 {
+        self.wanted.get(&peer).map_or(0, |contact| contact.refusals)
+    }
+
+    /// For how long it has refused all of them.
+    #[must_use]
+    pub fn refused_for(&self, peer: RelationshipId, running: Duration) -> Duration {
+        let since = self.wanted.get(&peer).and_then(|contact| contact.refused_since);
+        since.map_or(Duration::ZERO, |since| running.saturating_sub(since))
+    }
+
+    /// Why a peer was not reached last, and when.
+    #[must_use]
+    pub fn problem(&self, peer: RelationshipId) -> Option<(&'static str, Timestamp)> {
+        self.wanted.get(&peer)?.problem
+    }
+
+    /// The peer answered a hello: it is not dialled meanwhile.
+    pub fn connected(&mut self, peer: RelationshipId) {
+        if let Some(contact) = self.wanted.get_mut(&peer) {
+            contact.next = None;
+        }
+    }
+
+    /// Records a successful sync, which resets the backoff.
+    pub fn reached(&mut self, peer: RelationshipId, running: Duration) {
+        if let Some(contact) = self.wanted.get_mut(&peer) {
+            contact.reached.get_or_insert(running);
+            contact.failures = contact.brief;
+            contact.calls = 0;
+            contact.refusals = 0;
+            contact.refused_since = None;
+            contact.problem = None;
+            contact.next = None;
+        }
+    }
+
+    /// Records a disconnect. The backoff grows if no sync succeeded since the last one, as the peer may be refusing our entries.
+    pub fn lost(&mut self, peer: RelationshipId, running: Duration, rng: &mut dyn CryptoRng) {
+        if let Some(contact) = self.wanted.get_mut(&peer)
+            && contact.next.is_none()
+        {
+            if contact.reached.take().is_some_and(|since| running >= since + BRIEF) {
+                contact.brief = 0;
+                contact.failures = 0;
+            } else {
+                contact.brief = contact.brief.saturating_add(1);
+            }
+            let wait = backoff(contact.failures, rng);
+            // One dropped connection is retried soon. Repeated drops get the full backoff.
+            contact.next = Some(running + if contact.brief > 1 { wait } else { wait / 4 });
+            contact.failures = contact.failures.saturating_add(1);
+        }
+    }
+
+    /// When the next dial is due.
+    #[must_use]
+    pub fn next_at(&self) -> Option<Duration> {
+        if self.dials.len() >= DIALS_MAX {
+            return None;
+        }
+        self.wanted.values().filter_map(|contact| contact.next).chain(self.next_turn).min()
+    }
+}
+
+impl Wanted {
+    /// Resets the backoff and schedules a dial. A dial that is due within a second is kept, which limits the rate.
+    fn start_over(&mut self, running: Duration, at: Duration) {
+        self.failures = 0;
+        self.brief = 0;
+        if self.next.is_some_and(|next| next > running + FIRST) {
+            self.next = Some(at);
+        }
+    }
+}
+
+/// Half to all of the interval.
+fn backoff(failures: u32, rng: &mut dyn CryptoRng) -> Duration {
+    let whole = FIRST.saturating_mul(1 << failures.min(9)).min(LONGEST);
+    let mut random = [0; 2];
+    rng.fill_bytes(&mut random);
+    whole / 2 + (whole / 2).mul_f64(f64::from(u16::from_le_bytes(random)) / f64::from(u16::MAX))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::convert::Infallible;
+
+    use rand_core::{TryCryptoRng, TryRng};
+
+    use super::*;
+
+    struct Counting(u64);
+
+    impl TryRng for Counting {
+        type Error = Infallible;
+
+        fn try_next_u32(&mut self) -> Result<u32, Infallible> {
+            self.0 += 1;
+            Ok(u32::try_from(self.0 & 0xffff_ffff).unwrap())
+        }
+
+        fn try_next_u64(&mut self) -> Result<u64, Infallible> {
+            self.0 += 1;
+            Ok(self.0)
+        }
+
+        fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Infallible> {
+            self.0 += 7_919;
+            let filled = self.0.to_le_bytes();
+            for (byte, value) in bytes.iter_mut().zip(filled.iter().cycle()) {
+                *byte = *value;
+            }
+            Ok(())
+        }
+    }
+
+    impl TryCryptoRng for Counting {}
+
+    #[test]
+    fn waits_double_from_a_second_to_five_minutes_and_start_over_after_an_answer() {
+        let mut rng = Counting(0);
+        for (failures, least, most) in [(0, 500, 1_000), (1, 1_000, 2_000), (5, 16_000, 32_000), (40, 150_000, 300_000)]
+        {
+            let wait = backoff(failures, &mut rng).as_millis();
+            assert!((least..=most).contains(&wait), "{failures} failures: {wait} ms");
+        }
+        let peer = RelationshipId::from_bytes([1; 16]);
+        let mut dialler = Dialler::default();
+        dialler.want(peer, Duration::ZERO);
+        for _ in 0..6 {
+            let now = Now { wall: Timestamp::default(), running: Duration::ZERO };
+            dialler.failed(peer, "peer-unreachable", now, &mut rng);
+        }
+        assert!(dialler.next_at().unwrap() >= Duration::from_secs(16));
+        for in_order in [false, true] {
+            dialler.reached(peer, Duration::ZERO);
+            assert_eq!(dialler.next_at(), None, "connected");
+            dialler.lost(peer, BRIEF, &mut rng);
+            assert!(dialler.next_at().unwrap() <= BRIEF + Duration::from_millis(250));
+            for _ in 0..6 {
+                dialler.connected(peer);
+                if in_order {
+                    dialler.reached(peer, Duration::ZERO);
+                }
+                dialler.lost(peer, Duration::ZERO, &mut rng);
+            }
+            assert!(dialler.next_at().unwrap() >= Duration::from_secs(4), "lost again and again, in order {in_order}");
+        }
+    }
+
+    #[test]
+    fn whoever_hurries_calls_at_once_and_then_as_often_as_one_who_just_began() {
+        let (mut rng, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
+        let mut dialler = Dialler::default();
+        dialler.want(peer, Duration::ZERO);
+        let mut fails = |dialler: &mut Dialler, running| {
+            assert_eq!(dialler.take_due(running), Some(peer));
+            dialler.failed(peer, "peer-unreachable", Now { wall: Timestamp::default(), running }, &mut rng);
+            dialler.next_at().unwrap() - running
+        };
+        let (mut now, mut wait) = (Duration::ZERO, Duration::ZERO);
+        for _ in 0..12 {
+            now += wait;
+            wait = fails(&mut dialler, now);
+        }
+        assert!(wait >= LONGEST / 2);
+        now += FIRST;
+        dialler.hurry(peer, now);
+        for _ in 0..12 {
+            let wait = fails(&mut dialler, now);
+            assert!((FIRST / 2..=FIRST).contains(&wait), "{wait:?}");
+            dialler.hurry(peer, now);
+            now += wait;
+        }
+    }
+
+    #[test]
+    fn on_another_network_the_best_address_is_called_within_a_second() {
+        let (mut rng, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
+        let now = Now { wall: Timestamp::default(), running: Duration::ZERO };
+        let mut dialler = Dialler::default();
+        dialler.want(peer, now.running);
+        for call in 0..10 {
+            dialler.dialling(Errand(call), peer);
+            dialler.dialled(Errand(call));
+            dialler.failed(peer, "peer-unreachable", now, &mut rng);
+        }
+        assert_eq!((dialler.take_due(FIRST), dialler.turn_of(peer) % 2), (None, 1));
+        dialler.hurry_all(now.running, &mut rng);
+        assert_eq!((dialler.take_due(FIRST), dialler.turn_of(peer) % 2), (Some(peer), 0));
+    }
+
+    #[test]
+    fn a_dial_under_way_is_not_made_twice() {
+        let peer = RelationshipId::from_bytes([1; 16]);
+        let mut dialler = Dialler::default();
+        dialler.want(peer, Duration::ZERO);
+        assert_eq!(dialler.take_due(Duration::ZERO), Some(peer));
+        dialler.hurry(peer, Duration::ZERO);
+        assert_eq!(dialler.take_due(Duration::ZERO), None);
+    }
+
+    #[test]
+    fn no_two_who_lost_a_peer_at_once_call_it_again_at_once() {
+        let mut rng = Counting(0);
+        let waits: std::collections::BTreeSet<_> = (0..100).map(|_| backoff(5, &mut rng)).collect();
+        assert!(waits.len() > 90, "{} of 100", waits.len());
+    }
+
+    #[test]
+    fn whoever_waits_longest_is_called_first() {
+        let peer = |number| RelationshipId::from_bytes([number; 16]);
+        let mut dialler = Dialler::default();
+        for number in 1..=5 {
+            dialler.want(peer(number), Duration::from_secs(60 - u64::from(number)));
+        }
+        for number in (1..=5).rev() {
+            assert_eq!(dialler.take_due(Duration::from_secs(60)), Some(peer(number)));
+        }
+    }
+
+    #[test]
+    fn so_many_are_called_at_once_and_the_next_one_when_a_call_is_over() {
+        let mut dialler = Dialler::default();
+        for number in 1..=20 {
+            dialler.want(RelationshipId::from_bytes([number; 16]), Duration::ZERO);
+        }
+        let mut calls = 0;
+        while let Some(peer) = dialler.take_due(Duration::ZERO) {
+            calls += 1;
+            dialler.dialling(Errand(calls), peer);
+        }
+        assert_eq!(calls, DIALS_MAX as u64);
+        assert_eq!(dialler.next_at(), None);
+        dialler.dialled(Errand(1));
+        assert!(dialler.take_due(Duration::ZERO).is_some());
+    }
+
+    #[test]
+    fn a_vendor_that_reached_as_many_as_it_keeps_in_mind_calls_the_next_one_and_a_person_keeps_its_own() {
+        for (kind, most) in [(NodeKind::Vendor, CONTACTS_MAX + 1), (NodeKind::Person, CONTACTS_MAX)] {
+            let mut dialler = Dialler::of(kind, Duration::ZERO);
+            let mut calls = 0;
+            for number in 0..=CONTACTS_MAX as u128 {
+                let peer = RelationshipId::from_bytes(number.to_be_bytes());
+                dialler.want(peer, Duration::ZERO);
+                calls += usize::from(dialler.take_due(Duration::ZERO).is_some());
+                dialler.reached(peer, Duration::ZERO);
+            }
+            assert_eq!(calls, most, "{kind:?}");
+        }
+    }
+
+    #[test]
+    fn who_was_called_in_vain_is_called_at_another_address_first_in_its_next_turn() {
+        let (mut rng, now) = (Counting(0), Now { wall: Timestamp::default(), running: Duration::ZERO });
+        let peers: Vec<_> = (0..=TURNS_MAX as u128).map(|one| RelationshipId::from_bytes(one.to_be_bytes())).collect();
+        let mut dialler = Dialler::of(NodeKind::Vendor, Duration::ZERO);
+        for first in [0, 1] {
+            dialler.take_turn(&peers[..TURNS_MAX], Duration::ZERO);
+            assert_eq!(dialler.turn_of(peers[0]), first);
+            for peer in &peers[..TURNS_MAX] {
+                dialler.failed(*peer, "peer-unreachable", now, &mut rng);
+                dialler.failed(*peer, "peer-unreachable", now, &mut rng);
+            }
+            dialler.take_turn(&peers[TURNS_MAX..], Duration::ZERO);
+        }
+    }
+
+    #[test]
+    fn a_problem_is_over_once_the_peer_was_reached() {
+        let (mut rng, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
+        let mut dialler = Dialler::default();
+        dialler.want(peer, Duration::ZERO);
+        let now = Now { wall: Timestamp::default(), running: Duration::ZERO };
+        dialler.failed(peer, "peer-unreachable", now, &mut rng);
+        assert!(dialler.problem(peer).is_some());
+        dialler.reached(peer, Duration::ZERO);
+        assert_eq!(dialler.problem(peer), None);
+    }
+}

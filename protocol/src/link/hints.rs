@@ -1,0 +1,243 @@
+//! Recognises the hints that are meant for us, and limits how often we send one.
+//!
+//! The tags of the last, this and the next hour are kept for every relationship, and nothing else is kept for one that is not connected. They
+//! are computed a page at a time, so that a node with a hundred thousand relationships starts at once.
+
+use std::{
+    collections::{BTreeMap, HashMap},
+    time::Duration,
+};
+
+use allod_crypto::SecretKey;
+
+use crate::{
+    model::{id::RelationshipId, limits::HINT_EVERY, time::Timestamp},
+    peer::relationship::{HintKeyRow, Relationship, Side},
+    step::{command::PeerState, store::StoreFault, table::Key, tx::Tx},
+    wire::hint,
+};
+
+/// Relationships whose tags are computed in one step.
+const PAGE: usize = 250;
+/// Relationships whose latest hint is remembered at once.
+const KEPT: usize = 4_096;
+
+/// The tags under which our peers hint at us.
+#[derive(Debug, Default)]
+pub struct Hints {
+    /// Indexes into `peers`, to save space: with 100,000 relationships these tags are most of an idle node's memory.
+    tags: HashMap<[u8; 16], u32>,
+    peers: Vec<RelationshipId>,
+    hour: Option<u64>,
+    /// How far the tags of this hour are computed; none if all are.
+    cursor: Option<Option<RelationshipId>>,
+    sent: BTreeMap<RelationshipId, Duration>,
+    followed: BTreeMap<RelationshipId, Duration>,
+    /// The expiry of the newest hint that was taken from each peer: a replay is not newer.
+    taken: BTreeMap<RelationshipId, Timestamp>,
+}
+
+impl Hints {
+    /// Computes some more tags, and starts over in a new hour. `true` if there is more to do.
+    pub fn refresh(&mut self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
+        let hour = hint::hour(tx.wall());
+        if self.hour != Some(hour) {
+            self.hour = Some(hour);
+            self.tags.clear();
+            self.peers.clear();
+            self.cursor = Some(None);
+        }
+        let Some(cursor) = self.cursor else { return Ok(false) };
+        let page = Relationship::hint_keys(tx, cursor, PAGE)?;
+        for (id, row) in &page {
+            self.add(*id, &row.key.key(), row.side, hour);
+        }
+        self.cursor = if page.len() < PAGE { None } else { page.last().map(|(last, _)| Some(*last)) };
+        Ok(self.cursor.is_some())
+    }
+
+    /// Listens for a relationship that is new, or has new keys.
+    pub fn learn(&mut self, relationship: &Relationship, tx: &Tx<'_>) {
+        if relationship.state != PeerState::Closed {
+            self.add(relationship.id, &relationship.hint_key(), relationship.side, hint::hour(tx.wall()));
+        }
+    }
+
+    fn add(&mut self, id: RelationshipId, key: &SecretKey, side: Side, hour: u64) {
+        let from_inviter = side == Side::Scanner;
+        let present = hint::tag(key, hour, from_inviter);
+        // A peer can have us learn the same tags as often as it likes.
+        if self.tags.contains_key(&present) {
+            return;
+        }
+        let place = u32::try_from(self.peers.len()).expect("no disk holds four billion relationships");
+        self.peers.push(id);
+        self.tags.insert(present, place);
+        for other in [hour.saturating_sub(1), hour + 1] {
+            self.tags.insert(hint::tag(key, other, from_inviter), place);
+        }
+    }
+
+    /// The peer that sent a hint, if the hint is genuine, new and within the rate limit.
+    pub fn heard(&mut self, tx: &Tx<'_>, bytes: &[u8]) -> Result<Option<RelationshipId>, StoreFault> {
+        let Some(hint) = hint::decode(bytes, tx.wall()) else { return Ok(None) };
+        let Some(id) = self.whose(hint.tag) else { return Ok(None) };
+        for key in [Key::hint_key(id), Key::former_hint_key(id)] {
+            if tx.get::<HintKeyRow>(&key)?.is_some_and(|row| hint.is_proved_by(&row.key.key())) {
+                let is_new = self.take_once(id, hint.expires, tx.wall());
+                return Ok((is_new && within_bounds(&mut self.followed, id, tx.now.running)).then_some(id));
+            }
+        }
+        Ok(None)
+    }
+
+    fn whose(&self, tag: [u8; 16]) -> Option<RelationshipId> {
+        Some(self.peers[usize::try_from(*self.tags.get(&tag)?).ok()?])
+    }
+
+    /// Remembers a hint until it expires. Returns whether it is newer than all that were taken from this peer.
+    fn take_once(&mut self, id: RelationshipId, expires: Timestamp, now: Timestamp) -> bool {
+        if self.taken.len() >= KEPT {
+            self.taken.retain(|_, last| hint::is_fresh(*last, now));
+        }
+        let is_new = match self.taken.get(&id) {
+            Some(last) => expires > *last || !hint::is_fresh(*last, now),
+            None => self.taken.len() < KEPT,
+        };
+        if is_new {
+            self.taken.insert(id, expires);
+        }
+        is_new
+    }
+
+    /// A hint for a peer that is not connected, if it is time for one: topic and bytes.
+    pub fn send(&mut self, tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<(u8, Vec<u8>)>, StoreFault> {
+        // A hint asks the peer to dial. If it can't, the hint would only show our neighbours the same bytes from the same customer.
+        let is_useless = relationship.told_profile.as_ref().is_some_and(|told| told.addresses.is_empty());
+        if is_useless || !within_bounds(&mut self.sent, relationship.id, tx.now.running) {
+            return Ok(None);
+        }
+        let bytes = hint::encode(&relationship.key_to_hint(tx)?, relationship.side == Side::Inviter, tx.wall());
+        Ok(Some((relationship.their_profile.mailbox, bytes)))
+    }
+}
+
+/// Allows one hint per peer in [`HINT_EVERY`]. Older entries are evicted, so the table stays bounded.
+fn within_bounds(
+    last: &mut BTreeMap<RelationshipId, Duration>,
+    relationship: RelationshipId,
+    running: Duration,
+) -> bool {
+    if last.get(&relationship).is_some_and(|last| running < *last + HINT_EVERY) {
+        return false;
+    }
+    if last.len() >= KEPT {
+        last.retain(|_, at| running < *at + HINT_EVERY);
+    }
+    if last.len() >= KEPT {
+        return false;
+    }
+    last.insert(relationship, running);
+    true
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::engine::fixtures::{Ours, Peer};
+
+    const DAY: Duration = Duration::from_secs(86_400);
+
+    fn two() -> (Ours, Vec<Peer>, Hints) {
+        let (ours, peers) = Ours::with(Side::Inviter, &["one", "other"], PeerState::Paired);
+        (ours, peers, Hints::default())
+    }
+
+    #[test]
+    fn a_relationship_that_is_learnt_again_and_again_takes_one_place() {
+        let (mut ours, peers, mut hints) = two();
+        ours.sees(|tx| {
+            for _ in 0..100 {
+                for peer in &peers {
+                    hints.learn(&Relationship::load(tx, peer.ours).unwrap(), tx);
+                }
+            }
+        });
+        assert_eq!((hints.peers.len(), hints.tags.len()), (2, 6));
+    }
+
+    #[test]
+    fn tags_of_former_days_take_no_room() {
+        let (mut ours, _, mut hints) = two();
+        for _ in 0..20 {
+            ours.late += DAY;
+            ours.sees(|tx| while hints.refresh(tx).unwrap() {});
+            assert_eq!((hints.peers.len(), hints.tags.len()), (2, 6));
+        }
+    }
+
+    #[test]
+    fn a_tag_is_known_in_its_own_hour_and_in_the_two_beside_it() {
+        let (mut ours, peers, mut hints) = two();
+        ours.sees(|tx| {
+            while hints.refresh(tx).unwrap() {}
+            let key = Relationship::load(tx, peers[1].ours).unwrap().hint_key();
+            for (hours, is_known) in [(0, false), (1, true), (2, true), (3, true), (4, false)] {
+                let tag = hint::tag(&key, hint::hour(tx.wall()) - 2 + hours, false);
+                assert_eq!(hints.whose(tag), is_known.then_some(peers[1].ours), "{hours}");
+            }
+        });
+    }
+
+    #[test]
+    fn a_stranger_who_saw_a_hint_can_neither_replay_it_nor_make_another() {
+        let (mut ours, peers, mut hints) = two();
+        let id = peers[0].ours;
+        let honest = |tx: &Tx<'_>| hint::encode(&Relationship::load(tx, id).unwrap().hint_key(), false, tx.wall());
+        ours.sees(|tx| while hints.refresh(tx).unwrap() {});
+        let seen = ours.sees(|tx| honest(tx));
+        assert_eq!(ours.sees(|tx| hints.heard(tx, &seen).unwrap()), Some(id));
+        ours.late += 2 * HINT_EVERY;
+        ours.sees(|tx| {
+            assert_eq!(hints.heard(tx, &seen).unwrap(), None, "a replay");
+            let mut forged = seen.clone();
+            forged[18..26].copy_from_slice(&honest(tx)[18..26]);
+            assert_eq!(hints.heard(tx, &forged).unwrap(), None, "the same tag with a new expiry");
+            assert_eq!(hints.heard(tx, &honest(tx)).unwrap(), Some(id), "the peer itself is still heard");
+        });
+    }
+
+    #[test]
+    fn a_peer_that_has_no_address_of_ours_gets_no_hint() {
+        let (mut ours, peers, mut hints) = two();
+        ours.sees(|tx| {
+            let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
+            relationship.told_profile.insert(relationship.their_profile.clone()).addresses.clear();
+            assert_eq!(hints.send(tx, &relationship).unwrap(), None);
+        });
+    }
+
+    #[test]
+    fn each_peer_is_heard_however_many_there_are() {
+        let names: Vec<String> = (0..=PAGE).map(|number| format!("peer {number}")).collect();
+        let names: Vec<&str> = names.iter().map(String::as_str).collect();
+        let (mut ours, peers) = Ours::with(Side::Inviter, &names, PeerState::Paired);
+        let mut hints = Hints::default();
+        ours.sees(|tx| while hints.refresh(tx).unwrap() {});
+        assert_eq!((hints.peers.len(), hints.tags.len()), (peers.len(), 3 * peers.len()));
+    }
+
+    #[test]
+    fn a_peer_is_hinted_at_where_it_listens() {
+        let (mut ours, peers, mut hints) = two();
+        let (topic, mailbox) = ours.sees(|tx| {
+            let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
+            // Another than we would listen to ourselves.
+            let mailbox = (relationship.mailbox + 1) % hint::MAILBOXES;
+            relationship.their_profile.mailbox = mailbox;
+            let (topic, _) = hints.send(tx, &relationship).unwrap().expect("it is time for one");
+            (topic, mailbox)
+        });
+        assert_eq!(topic, mailbox);
+    }
+}

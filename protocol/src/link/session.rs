@@ -1,0 +1,592 @@
+//! Sessions: one handshake between two relationship's static keys, then sealed messages both ways.
+//!
+//! Nothing here is stored. A session lives as long as its link; each side has one sync request under way at a time, and answers the other's
+//! whenever they come. What is sent is put together after the commit that it depends on ([`Sessions::message`]).
+
+mod handshake;
+
+use std::{collections::BTreeMap, time::Duration};
+
+use allod_crypto::{MessageKind, ReplayWindow, SessionKeys};
+
+use self::handshake::Hello;
+use crate::{
+    link::invariants,
+    model::{
+        codec::Coded,
+        id::{Errand, Link, RelationshipId},
+        limits::{ENTRIES_PER_SYNC_MAX, HEAD_ASKED_EVERY, LEASE_MAX, MESSAGE_MAX_BYTES, USED_REPORTS_AT_ONCE},
+        time::Timestamp,
+    },
+    peer::{incarnation::Incarnation, log, relationship::Relationship},
+    step::{
+        command::PeerState,
+        effect::SessionRef,
+        store::StoreFault,
+        tx::{Misbehaviour, Tx},
+    },
+    wire::{
+        body::Acknowledged,
+        doubt::Objection,
+        session::{RESTORE_GENERATION, Resumption, SessionAnswer, SessionRequest, Sync},
+    },
+};
+
+/// About how many bytes of entries go into one message: the other side's commit stays short.
+const SYNC_BUDGET_BYTES: usize = 384 * 1024;
+
+/// The same for requests before the peer's first message. Its network may still treat us as a stranger and delay large frames, so such a request
+/// stays below 64 KiB in all.
+const FIRST_BUDGET_BYTES: usize = 48 * 1024;
+
+/// How long a new session is safe from eviction. An evicted peer redials at once, so a full node would otherwise churn for ever.
+const PLACE_KEPT: Duration = Duration::from_secs(300);
+
+/// Peers whose newest signed time is kept in memory.
+const HEARD_MAX: usize = 4_096;
+
+/// One live session.
+#[derive(Debug)]
+pub struct Session {
+    pub relationship: RelationshipId,
+    /// Of the keys that it was made with.
+    pub generation: u32,
+    pub link: Link,
+    keys: SessionKeys,
+    counter: u64,
+    window: ReplayWindow,
+    /// The other side showed that it holds the session's keys.
+    pub proved: bool,
+    /// A sync request of ours is under way.
+    pub under_way: bool,
+    /// There is a reason for a sync request.
+    pub wanted: bool,
+    /// How far the other side has our log.
+    pub have: u64,
+    /// How far we sent it in this session.
+    sent: u64,
+    /// The value of `have` when our newest request was built.
+    had: u64,
+    /// The other side said in this session how far it has our log.
+    told: bool,
+    /// How often a head must be renewed for the shortest lease that we give here; none if no lease is given.
+    pub renew_every: Option<Duration>,
+    /// The peer lends under a lease, and its last head lay ahead of our clock. We keep asking for one that we can rely on.
+    pub lacks_head: bool,
+    /// When we last signed a head here.
+    pub renewed: Duration,
+    /// When it began.
+    since: Duration,
+    /// It uses the restore keys, and carries nothing until a restored side has offered its new log.
+    pub resuming: bool,
+    /// Choosing it closed other sessions, and the peer may have chosen one of those. Our next request finds out.
+    pub is_doubtful: bool,
+    /// Some of its entries were skipped because the disk was nearly full.
+    pub left_entries: bool,
+    /// Recent use reports, sent or delayed.
+    reports: u32,
+    /// If set, we send only this objection, ignore what arrives, and never treat it as the peer's session.
+    pub objection: Option<Objection>,
+    /// Another node offered to take this one's place. An answer to our request of this counter, or to a later one, shows that there are two.
+    challenged: Option<u64>,
+    /// How far we had the peer's log when our newest request was built. The peer itself never answers with less.
+    pub floor: u64,
+    /// A request is to go out here, even if this is not the peer's newest session.
+    is_asked: bool,
+    /// It was asked once because entries came over another session.
+    is_probed: bool,
+}
+
+/// All sessions, and the hellos that wait for an answer.
+#[derive(Debug, Default)]
+pub struct Sessions {
+    live: BTreeMap<SessionRef, Session>,
+    newest: BTreeMap<RelationshipId, SessionRef>,
+    hellos: BTreeMap<Errand, Hello>,
+    requests: BTreeMap<Errand, (SessionRef, u64)>,
+    /// The newest signed time of each peer that was heard in this run, and when it came. It outlives sessions, so that a clock that is
+    /// turned back lengthens no lease by dropping a connection.
+    heard: BTreeMap<RelationshipId, (Timestamp, Duration)>,
+    /// The sessions that changed since the last [`Self::take_wanted`], which looks only at these.
+    stirred: Vec<SessionRef>,
+    /// The sessions that were dropped since the last [`Self::take_ended`].
+    ended: Vec<EndedSession>,
+}
+
+impl Sessions {
+    /// The other side holds the session's keys: this is the session to use.
+    pub fn prove(&mut self, id: SessionRef, have: u64) -> bool {
+        let Some(session) = self.live.get_mut(&id) else { return false };
+        self.stirred.push(id);
+        let first = !session.proved;
+        session.proved = true;
+        if first {
+            session.have = have;
+            session.sent = have;
+            if session.resuming {
+                // Holding the restore keys is not enough to displace the peer's session.
+                self.newest.entry(session.relationship).or_insert(id);
+            } else {
+                self.newest.insert(session.relationship, id);
+            }
+        }
+        first
+    }
+
+    /// A session.
+    pub fn get_mut(&mut self, id: SessionRef) -> Option<&mut Session> {
+        let session = self.live.get_mut(&id)?;
+        self.stirred.push(id);
+        Some(session)
+    }
+
+    /// Asks for a sync request in this session.
+    pub fn want(&mut self, id: SessionRef) {
+        if let Some(session) = self.get_mut(id) {
+            session.wanted = true;
+        }
+    }
+
+    /// The sessions in which a peer has proved the present keys.
+    fn established(&mut self, peer: RelationshipId) -> impl Iterator<Item = (&SessionRef, &mut Session)> {
+        self.live
+            .iter_mut()
+            .filter(move |(_, session)| session.relationship == peer && session.proved && !session.resuming)
+    }
+
+    /// Whether a peer is connected under the present keys.
+    pub fn is_established(&mut self, peer: RelationshipId) -> bool {
+        self.established(peer).next().is_some()
+    }
+
+    /// Asks a connected peer for a sign of life. A session whose node is gone ends when that request fails.
+    pub fn challenge(&mut self, peer: RelationshipId) {
+        let newest = self.of(peer);
+        let Some((&id, session)) = self.established(peer).max_by_key(|(id, _)| Some(**id) == newest) else { return };
+        session.challenged.get_or_insert(session.counter);
+        session.wanted = true;
+        self.newest.insert(peer, id);
+        self.stirred.push(id);
+    }
+
+    /// Asks for a request in each established session of a peer that a filter picks. Two of them may lead to two copies of its home.
+    fn ask(&mut self, peer: RelationshipId, picks: impl Fn(SessionRef, &mut Session) -> bool) {
+        let mut asked = Vec::new();
+        for (id, session) in self.established(peer) {
+            if picks(*id, session) {
+                session.is_asked = true;
+                asked.push(*id);
+            }
+        }
+        self.stirred.extend(asked);
+    }
+
+    /// Asks for a request in every session of a peer.
+    pub fn ask_all(&mut self, peer: RelationshipId) {
+        self.ask(peer, |_, _| true);
+    }
+
+    /// Asks for a request in the other sessions of this one's peer.
+    pub fn ask_others(&mut self, id: SessionRef) {
+        if let Some(peer) = self.live.get(&id).map(|session| session.relationship) {
+            self.ask(peer, |other, _| other != id);
+        }
+    }
+
+    /// The same, once in each session's life.
+    pub fn probe_others(&mut self, id: SessionRef) {
+        if let Some(peer) = self.live.get(&id).map(|session| session.relationship) {
+            self.ask(peer, |other, session| other != id && !std::mem::replace(&mut session.is_probed, true));
+        }
+    }
+
+    /// Whether the answer to this request is such a sign of life.
+    pub fn meets_challenge(&mut self, id: SessionRef, counter: u64) -> bool {
+        self.live.get_mut(&id).is_some_and(|session| session.challenged.take_if(|from| *from <= counter).is_some())
+    }
+
+    /// Sets a session aside: from here on it carries only this objection.
+    pub fn object(&mut self, id: SessionRef, objection: Objection) {
+        let Some(session) = self.live.get_mut(&id) else { return };
+        (session.objection, session.proved) = (Some(objection), false);
+        let peer = session.relationship;
+        if self.of(peer) == Some(id) {
+            let other = self.established(peer).next().map(|(other, _)| *other);
+            self.newest.remove(&peer);
+            self.newest.extend(other.map(|other| (peer, other)));
+        }
+    }
+
+    /// The proved session of a peer.
+    #[must_use]
+    pub fn of(&self, relationship: RelationshipId) -> Option<SessionRef> {
+        self.newest.get(&relationship).copied()
+    }
+
+    /// Whether a peer is connected.
+    #[must_use]
+    pub fn is_live(&self, relationship: RelationshipId) -> bool {
+        self.newest.contains_key(&relationship)
+    }
+
+    /// How many peers are connected.
+    #[must_use]
+    pub fn online(&self) -> usize {
+        self.newest.len()
+    }
+
+    /// The relationships with a live session.
+    #[must_use]
+    pub fn relationships(&self) -> Vec<RelationshipId> {
+        self.newest.keys().copied().collect()
+    }
+
+    /// Whether a use report may go to a peer now: it is connected, and has had few lately.
+    pub fn takes_report(&mut self, relationship: RelationshipId) -> bool {
+        let session = self.of(relationship).and_then(|id| self.live.get_mut(&id));
+        session.is_some_and(|session| {
+            session.reports = session.reports.saturating_add(1);
+            session.reports <= USED_REPORTS_AT_ONCE
+        })
+    }
+
+    /// Starts a new hour of use reports. If any were delayed in the last one, batching continues.
+    pub fn count_reports_anew(&mut self, relationship: RelationshipId) {
+        if let Some(session) = self.of(relationship).and_then(|id| self.live.get_mut(&id)) {
+            session.reports = if session.reports > USED_REPORTS_AT_ONCE { USED_REPORTS_AT_ONCE } else { 0 };
+        }
+    }
+
+    /// The links of sessions with skipped entries. The peer resends those only in a new session.
+    #[must_use]
+    pub fn with_entries_left(&self) -> Vec<Link> {
+        self.live.values().filter(|session| session.left_entries).map(|session| session.link).collect()
+    }
+
+    /// Drops a session. What follows from that is the same whoever drops it: see [`Self::take_ended`].
+    pub fn remove(&mut self, id: SessionRef) {
+        let Some(Session { relationship, link, renew_every, proved, .. }) = self.live.remove(&id) else { return };
+        self.requests.retain(|_, (request, _)| *request != id);
+        let was_newest = self.newest.get(&relationship) == Some(&id);
+        if was_newest {
+            self.newest.remove(&relationship);
+            let other = self.live.iter_mut().find(|(_, other)| other.relationship == relationship && other.proved);
+            if let Some((other, session)) = other {
+                session.renew_every = renew_every;
+                let other = *other;
+                self.stirred.push(other);
+                self.newest.insert(relationship, other);
+            }
+        }
+        // What was on its way in this session may be lost. A request in the one that remains shows what has to be resent.
+        if proved && let Some(remaining) = self.of(relationship).and_then(|id| self.get_mut(id)) {
+            remaining.wanted = true;
+        }
+        let gone = (was_newest && !self.is_live(relationship)).then_some(relationship);
+        self.ended.push(EndedSession { link, gone });
+    }
+
+    /// Drops the sessions that a filter picks. Returns whether there were any.
+    fn remove_all(&mut self, picks: impl Fn(SessionRef, &Session) -> bool) -> bool {
+        let ids: Vec<_> = self.live.iter().filter(|(id, session)| picks(**id, session)).map(|(id, _)| *id).collect();
+        ids.iter().for_each(|id| self.remove(*id));
+        !ids.is_empty()
+    }
+
+    /// The sessions that ended since this was last asked. Each of their links may carry nothing more.
+    pub fn take_ended(&mut self) -> Vec<EndedSession> {
+        std::mem::take(&mut self.ended)
+    }
+
+    /// A link is gone, and all sessions over it. Returns the peers that had not answered our hello.
+    pub fn link_down(&mut self, link: Link) -> Vec<RelationshipId> {
+        let hellos = self.hellos.values().filter(|hello| hello.link == link).map(|hello| hello.relationship);
+        let mut unreached: Vec<RelationshipId> = hellos.collect();
+        self.hellos.retain(|_, hello| hello.link != link);
+        self.remove_all(|_, session| session.link == link);
+        unreached.retain(|id| !self.is_coming(*id));
+        unreached
+    }
+
+    /// Whether a link carries a session or a hello of any relationship, but for this one. When that one gives up, a session that nobody
+    /// proved does not count: a replayed hello would keep the link open, and the peer would never learn that its session is gone.
+    #[must_use]
+    pub fn is_used(&self, link: Link, but: Option<RelationshipId>) -> bool {
+        let counts = |session: &&Session| but.is_none() || session.proved || session.objection.is_some();
+        let sessions = self.live.values().filter(counts).map(|session| (session.link, session.relationship));
+        let mut all = sessions.chain(self.hellos.values().map(|hello| (hello.link, hello.relationship)));
+        all.any(|(its, relationship)| its == link && Some(relationship) != but)
+    }
+
+    /// Whether a peer is connected, or our hello to it is pending. Its own hello does not count before its first message, since a replay must
+    /// not stop us from dialling.
+    #[must_use]
+    pub fn is_coming(&self, relationship: RelationshipId) -> bool {
+        self.is_live(relationship) || self.is_greeting(relationship)
+    }
+
+    /// Drops all sessions and hellos of a peer.
+    pub fn drop_peer(&mut self, relationship: RelationshipId) {
+        self.hellos.retain(|_, hello| hello.relationship != relationship);
+        self.remove_all(|_, session| session.relationship == relationship);
+    }
+
+    /// The sessions that should send a sync request now, with peer and link. Each has at most one in flight.
+    pub fn take_wanted(&mut self) -> Vec<(SessionRef, RelationshipId, Link)> {
+        let mut stirred = std::mem::take(&mut self.stirred);
+        stirred.sort_unstable();
+        stirred.dedup();
+        let mut wanted = Vec::new();
+        for id in stirred {
+            if let Some(session) = self.live.get_mut(&id)
+                && (session.is_asked || session.wanted && self.newest.get(&session.relationship) == Some(&id))
+                && !session.under_way
+            {
+                (session.wanted, session.is_asked) = (false, false);
+                session.under_way = true;
+                wanted.push((id, session.relationship, session.link));
+            }
+        }
+        wanted
+    }
+
+    /// Takes out the session and counter of an errand, if it was a sync request.
+    pub fn take_request(&mut self, errand: Errand) -> Option<(SessionRef, u64)> {
+        let (id, counter) = self.requests.remove(&errand)?;
+        if let Some(session) = self.live.get_mut(&id) {
+            session.under_way = false;
+            self.stirred.push(id);
+        }
+        Some((id, counter))
+    }
+
+    /// Whose session this link carries. Nobody's, as long as none on it was proved.
+    #[must_use]
+    pub fn at_link(&self, link: Link) -> Option<RelationshipId> {
+        let proved = |session: &&Session| session.link == link && session.proved;
+        self.live.values().find(proved).map(|session| session.relationship)
+    }
+
+    /// The link over which this errand's request went.
+    #[must_use]
+    pub fn link_of(&self, errand: Errand) -> Option<Link> {
+        let (id, _) = self.requests.get(&errand)?;
+        self.live.get(id).map(|session| session.link)
+    }
+
+    /// Opens a request of the other side.
+    ///
+    /// # Errors
+    /// [`Misbehaviour`] if it does not open, was seen before, or is no sync message.
+    pub fn open_request(&mut self, id: SessionRef, counter: u64, sealed: &[u8]) -> Result<Resumption, Misbehaviour> {
+        let session = self.live.get_mut(&id).ok_or(Misbehaviour::Forged)?;
+        let plain =
+            session.keys.open_message(counter, MessageKind::Request, sealed).map_err(|_| Misbehaviour::Forged)?;
+        if !session.window.accept(counter) {
+            return Err(Misbehaviour::Forged);
+        }
+        session.decode(&plain)
+    }
+
+    /// Opens the answer to a request of ours.
+    ///
+    /// # Errors
+    /// [`Misbehaviour`] if it does not open or is no sync message.
+    pub fn open_answer(&self, id: SessionRef, counter: u64, sealed: &[u8]) -> Result<Resumption, Misbehaviour> {
+        let session = self.live.get(&id).ok_or(Misbehaviour::Forged)?;
+        let plain =
+            session.keys.open_message(counter, MessageKind::Answer, sealed).map_err(|_| Misbehaviour::Forged)?;
+        session.decode(&plain)
+    }
+
+    /// Makes a restore session an ordinary one after the peer's offer, and drops the peer's other sessions.
+    pub fn resumed(&mut self, id: SessionRef, own_began: bool) {
+        let Some(session) = self.live.get_mut(&id) else { return };
+        session.resuming = false;
+        if own_began {
+            session.have = 0;
+            session.sent = 0;
+            session.told = false;
+        }
+        let relationship = session.relationship;
+        self.hellos.retain(|_, hello| hello.relationship != relationship);
+        let had_others = self.remove_all(|other, session| other != id && session.relationship == relationship);
+        self.live.entry(id).and_modify(|session| session.is_doubtful = had_others);
+        self.newest.insert(relationship, id);
+    }
+
+    /// Puts a message together from what is durable: heads, how far we have theirs, and what they lack.
+    pub fn message(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: SessionRef,
+        answers: Option<u64>,
+        errand: Option<Errand>,
+    ) -> Result<Option<Vec<u8>>, StoreFault> {
+        let Some(session) = self.live.get_mut(&id) else { return Ok(None) };
+        let Some(relationship) = Relationship::find(tx, session.relationship)? else { return Ok(None) };
+        let own = log::own(tx, &relationship)?;
+        let their = log::theirs(tx, &relationship)?;
+        let restore = session.generation == RESTORE_GENERATION;
+        let incarnation = if restore { Incarnation::of(tx, &relationship)? } else { None };
+        let waits = incarnation.as_ref().is_some_and(Incarnation::waits);
+        let mut entries = Vec::new();
+        let mut bytes = 0;
+        let mut sequence = session.have.max(session.sent) + 1;
+        let silent = session.resuming && !waits || session.objection.is_some();
+        let is_first_word = answers.is_none() && !session.told;
+        let budget = if is_first_word { FIRST_BUDGET_BYTES } else { SYNC_BUDGET_BYTES };
+        while !silent && sequence < own.next && entries.len() < ENTRIES_PER_SYNC_MAX {
+            let Some(mut entry) = log::wire_entry(tx, relationship.id.scope(own.log), sequence)? else { break };
+            // A payload that may no longer leave is dropped. The entry itself is still sent.
+            if !entry.payload.is_empty()
+                && (relationship.state == PeerState::Frozen || !invariants::may_leave(tx, &relationship, sequence)?)
+            {
+                entry.payload.clear();
+            }
+            bytes += entry.size_bytes();
+            // One entry may exceed the budget. In the first request, only a log's first entry may.
+            let goes_anyway = entries.is_empty() && (!is_first_word || sequence == 1);
+            if bytes > budget && !goes_anyway {
+                break;
+            }
+            entries.push(entry);
+            sequence += 1;
+        }
+        session.sent = session.sent.max(sequence - 1);
+        let reliable = relationship.state == PeerState::Paired;
+        let until = if reliable { tx.wall().after(LEASE_MAX) } else { tx.wall() };
+        let mut sync = Sync {
+            heads: vec![log::sign_head(tx, &relationship, until)?],
+            have: vec![Acknowledged { log: their.log, sequence: their.next - 1, hash: their.last }],
+            entries,
+            proof: log::receipt::proof(tx, &relationship, &their)?,
+        };
+        session.renewed = tx.now.running;
+        let plain = if let Some(objection) = session.objection {
+            objection.to_bytes()
+        } else if restore {
+            if waits {
+                // An acknowledgement of an ended log would mean nothing.
+                sync.have.clear();
+                sync.proof.clear();
+            } else if session.resuming {
+                sync = Sync::nothing();
+            }
+            let offer = incarnation.and_then(|incarnation| incarnation.offer(own.log));
+            Resumption { offer: offer.filter(|_| waits || !session.resuming), sync, objection: None }.encode()
+        } else {
+            sync.encode()
+        };
+        let plain = allod_crypto::Zeroizing::new(plain);
+        debug_assert!(plain.len() <= MESSAGE_MAX_BYTES, "a sync message of {} bytes", plain.len());
+        let message = match answers {
+            Some(counter) => {
+                let sealed = session.keys.seal_message(counter, MessageKind::Answer, &plain, &mut *tx.rng);
+                SessionAnswer::Sealed { sealed }.encode()
+            }
+            None => {
+                let counter = session.counter;
+                session.counter += 1;
+                session.had = session.have;
+                session.floor = if restore { 0 } else { their.next - 1 };
+                if let Some(errand) = errand {
+                    self.requests.insert(errand, (id, counter));
+                }
+                let sealed = session.keys.seal_message(counter, MessageKind::Request, &plain, &mut *tx.rng);
+                SessionRequest::Sealed { session: id.id, counter, sealed }.encode()
+            }
+        };
+        Ok(Some(message))
+    }
+
+    /// Records how far the peer has our log. Returns whether to send more. Entries that it received but did not take are resent only after it
+    /// has made progress.
+    pub fn acknowledged(&mut self, id: SessionRef, have: u64, next: u64) -> bool {
+        let Some(session) = self.live.get_mut(&id) else { return false };
+        // More than we wrote is a lie, or our home is old; it may be any number.
+        let have = have.min(next.saturating_sub(1));
+        let progress = have > session.have || !session.told;
+        if !session.told {
+            // The first `have` is authoritative: a restored peer has less than it acknowledged earlier.
+            session.told = true;
+            session.have = have;
+            session.sent = have;
+        }
+        let mut more = session.sent + 1 < next;
+        session.have = session.have.max(have);
+        more |= progress && session.have + 1 < next;
+        if !session.under_way && session.sent > session.have {
+            // The peer did not take what we sent. If it advanced meanwhile, the entries arrived out of order.
+            more |= session.have > session.had;
+            session.sent = session.have;
+        }
+        more
+    }
+
+    /// The time of the head that we rely on. It goes back when a longer log comes from a clock that was corrected.
+    pub fn heard(&mut self, relationship: RelationshipId, at: Timestamp, running: Duration) {
+        if self.heard.get(&relationship).is_some_and(|(known, _)| at == *known) {
+            return;
+        }
+        if self.heard.len() >= HEARD_MAX && !self.heard.contains_key(&relationship) {
+            // The one that was heard longest ago goes: its stored head still stands.
+            if let Some(oldest) = self.heard.iter().min_by_key(|(_, (_, came))| *came).map(|(id, _)| *id) {
+                self.heard.remove(&oldest);
+            }
+        }
+        self.heard.insert(relationship, (at, running));
+    }
+
+    /// A lower bound on a peer's time: its newest signed time, plus the time elapsed since.
+    #[must_use]
+    pub fn time_at_least(&self, relationship: RelationshipId, running: Duration) -> Option<Timestamp> {
+        self.heard.get(&relationship).map(|(at, came)| at.after(running.saturating_sub(*came)))
+    }
+
+    /// Sessions whose heads are to be renewed by now become wanted. Returns when the next is due.
+    pub fn renew(&mut self, running: Duration) -> Option<Duration> {
+        let mut next: Option<Duration> = None;
+        for id in self.newest.values() {
+            let Some(session) = self.live.get_mut(id) else { continue };
+            let asks_every = session.lacks_head.then_some(HEAD_ASKED_EVERY);
+            let Some(every) = session.renew_every.into_iter().chain(asks_every).min() else { continue };
+            let due = session.renewed + every;
+            if due <= running {
+                session.wanted = true;
+                self.stirred.push(*id);
+            }
+            let due = if due <= running { running + every } else { due };
+            next = Some(next.map_or(due, |next| next.min(due)));
+        }
+        next
+    }
+}
+
+/// What a session leaves when it ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct EndedSession {
+    /// It went over this link.
+    pub link: Link,
+    /// The peer, if this was its last session.
+    pub gone: Option<RelationshipId>,
+}
+
+impl Session {
+    fn keeps_its_place(&self, running: Duration) -> bool {
+        self.proved && running < self.since + PLACE_KEPT
+    }
+
+    fn decode(&self, plain: &[u8]) -> Result<Resumption, Misbehaviour> {
+        if let objection @ Some(_) = Objection::from_bytes(plain) {
+            return Ok(Resumption { offer: None, sync: Sync::nothing(), objection });
+        }
+        let said = if self.generation == RESTORE_GENERATION {
+            Resumption::decode(plain)
+        } else {
+            Sync::decode(plain).map(|sync| Resumption { offer: None, sync, objection: None })
+        };
+        let said = said.map_err(|_| Misbehaviour::Malformed)?;
+        if said.sync.is_within_limits() { Ok(said) } else { Err(Misbehaviour::Malformed) }
+    }
+}

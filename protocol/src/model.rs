@@ -1,0 +1,14 @@
+//! The values that all other layers use: ids, paths, values, times, purposes, limits and refusals.
+
+pub mod address;
+pub mod codec;
+pub mod id;
+pub mod limits;
+pub mod path;
+pub mod purpose;
+pub mod refusal;
+pub mod schema;
+pub mod suggest;
+pub mod time;
+pub mod value;
+pub mod words;

@@ -1,0 +1,309 @@
+//! Ids: sixteen random bytes each, and a type each, so that a grant id cannot stand where a log id belongs.
+//!
+//! An id is written as a prefix such as `g-` and 26 letters of lower-case Crockford Base32. Programs always get all of
+//! them. People see the first eight ([`abridged`]), and any unambiguous beginning is accepted.
+
+use std::marker::PhantomData;
+
+use allod_crypto::sha256;
+use serde::{Deserialize, Serialize};
+
+const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
+
+/// How many letters of an id are shown.
+pub const SHOWN_LETTERS: usize = 8;
+
+/// An id that people can type by its beginning.
+pub trait ShortId: Copy + From<[u8; 16]> + Into<[u8; 16]> + std::fmt::Display {
+    /// What its written form begins with.
+    const LETTER: &'static str;
+}
+
+/// Declares a type of id, with the prefix of its written form.
+macro_rules! id {
+    ($(#[$doc:meta])* $name:ident, $letter:literal) => {
+        $(#[$doc])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
+        pub struct $name(#[serde(deserialize_with = "crate::model::codec::array")] [u8; 16]);
+
+        impl $name {
+            /// What its short form begins with.
+            pub const PREFIX: &'static str = $letter;
+
+            /// A fresh random id.
+            pub fn random(rng: &mut dyn rand_core::CryptoRng) -> Self {
+                let mut bytes = [0; 16];
+                rng.fill_bytes(&mut bytes);
+                Self(bytes)
+            }
+
+            /// An id from its bytes.
+            #[must_use]
+            pub const fn from_bytes(bytes: [u8; 16]) -> Self {
+                Self(bytes)
+            }
+
+            /// Its bytes.
+            #[must_use]
+            pub const fn as_bytes(&self) -> &[u8; 16] {
+                &self.0
+            }
+
+            /// The bytes that every id begins with whose letters begin with `text`; none if no id's do.
+            #[must_use]
+            pub fn beginning(text: &str) -> Option<Vec<u8>> {
+                text.strip_prefix($letter).and_then($crate::model::id::whole_bytes)
+            }
+
+            /// All its letters, with the prefix: short forms are beginnings of this.
+            #[must_use]
+            pub fn long(&self) -> String {
+                $crate::model::id::long($letter, &self.0)
+            }
+
+            /// Its beginning, as people see it.
+            #[must_use]
+            pub fn short(&self) -> String {
+                self.long()[..$letter.len() + $crate::model::id::SHOWN_LETTERS].to_owned()
+            }
+        }
+
+        impl $crate::model::id::ShortId for $name {
+            const LETTER: &'static str = $letter;
+        }
+
+        impl From<[u8; 16]> for $name {
+            fn from(bytes: [u8; 16]) -> Self {
+                Self(bytes)
+            }
+        }
+
+        impl From<$name> for [u8; 16] {
+            fn from(id: $name) -> Self {
+                id.0
+            }
+        }
+
+        impl std::fmt::Display for $name {
+            fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+                f.write_str(&self.long())
+            }
+        }
+    };
+}
+pub(crate) use id;
+
+id!(
+    /// Two paired nodes. Local: each side draws its own, and it never travels.
+    RelationshipId, "c-");
+id!(
+    /// One writer's log.
+    LogId, "l-");
+id!(
+    /// What a relationship's peer is called in the first bytes of a session.
+    RouteId, "w-");
+id!(
+    /// One grant.
+    GrantId, "g-");
+id!(
+    /// One ask.
+    AskId, "a-");
+id!(
+    /// One open invitation. Local.
+    InvitationId, "v-");
+id!(
+    /// One import. Local.
+    ImportId, "n-");
+id!(
+    /// A record of a lent column, as the other side sees it.
+    Pseudonym, "p-");
+id!(
+    /// One assistant. It follows from the name, so that a client finds its socket without reading the home.
+    AgentId, "agent-");
+
+macro_rules! number {
+    ($(#[$doc:meta])* $name:ident) => {
+        $(#[$doc])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        pub struct $name(pub u64);
+
+        impl std::fmt::Display for $name {
+            fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+                self.0.fmt(f)
+            }
+        }
+    };
+}
+
+number!(
+    /// A connection to another node. The network numbers them, and uses no number twice within a run.
+    Link);
+number!(
+    /// A request from another node that waits for our answer. The network numbers them.
+    Exchange);
+number!(
+    /// A request or a dial of ours. The engine numbers them.
+    Errand);
+
+/// An id within one relationship, as keys of the store hold it.
+///
+/// A peer chooses the ids of its logs and grants, and two peers can agree on the same ones. If their rows met, the two would learn that they
+/// talk to the same node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct Scoped<Id>([u8; 16], PhantomData<Id>);
+
+impl<Id> Scoped<Id> {
+    /// Takes it from the key of a stored row.
+    #[must_use]
+    pub const fn from_stored(bytes: [u8; 16]) -> Self {
+        Self(bytes, PhantomData)
+    }
+
+    /// Its bytes. The first is that of the plain id, so that all rows of one id share a bucket.
+    #[must_use]
+    pub const fn as_bytes(&self) -> &[u8; 16] {
+        &self.0
+    }
+}
+
+impl RelationshipId {
+    /// Binds an id to this relationship. No peer knows the relationship's id, so none can search for a collision.
+    #[must_use]
+    pub fn scope<Id: Into<[u8; 16]>>(self, id: Id) -> Scoped<Id> {
+        let mut bytes = id.into();
+        let hash = sha256(&[b"allod/scope/1", &self.0, &bytes]);
+        bytes[1..].copy_from_slice(&hash[..15]);
+        Scoped::from_stored(bytes)
+    }
+}
+
+pub(crate) fn long(prefix: &str, bytes: &[u8; 16]) -> String {
+    let number = u128::from_be_bytes(*bytes);
+    let mut text = String::with_capacity(prefix.len() + 26);
+    text.push_str(prefix);
+    for place in (0..26u32).rev() {
+        // The first letter carries three bits, each other one five.
+        let index = (number >> (5 * place)) & 31;
+        text.push(char::from(ALPHABET[usize::try_from(index).expect("five bits fit")]));
+    }
+    text
+}
+
+/// A few of these ids, in order.
+pub(crate) fn some_of(long: impl Iterator<Item = String>) -> String {
+    const NAMED_MAX: usize = 5;
+    let mut long: Vec<String> = long.collect();
+    long.sort();
+    long.truncate(NAMED_MAX);
+    long.join(", ")
+}
+
+/// A text for people: each whole id in it is cut to its beginning. An id stays whole if it is part of a path, or if
+/// another one in the text begins alike.
+#[must_use]
+pub fn abridged(text: &str) -> String {
+    const SHOWN: usize = "g-".len() + SHOWN_LETTERS;
+    let is_gap = |c: char| !c.is_alphanumeric() && !"-_/.".contains(c);
+    let ids: Vec<&str> = text.split(is_gap).filter_map(whole_id).collect();
+    let mut shown = String::with_capacity(text.len());
+    for piece in text.split_inclusive(is_gap) {
+        let is_distinct = |id: &&str| ids.iter().all(|other| other == id || other[..SHOWN] != id[..SHOWN]);
+        match whole_id(piece.trim_end_matches(is_gap)).filter(is_distinct) {
+            Some(id) => shown.extend([&id[..SHOWN], &piece[id.len()..]]),
+            None => shown.push_str(piece),
+        }
+    }
+    shown
+}
+
+/// The word without a full stop behind it, if it is a whole id. A pseudonym is the name of a record, and does not count.
+fn whole_id(word: &str) -> Option<&str> {
+    let id = word.trim_end_matches('.');
+    let (prefix, letters) = id.split_once('-')?;
+    (prefix.len() == 1 && prefix != "p" && whole_bytes(letters)?.len() == 16).then_some(id)
+}
+
+const NO_DIGIT: u8 = u8::MAX;
+
+/// What each byte stands for as a letter.
+const DIGITS: [u8; 256] = {
+    let mut digits = [NO_DIGIT; 256];
+    let mut place = 0;
+    while place < ALPHABET.len() {
+        digits[ALPHABET[place] as usize] = place as u8;
+        place += 1;
+    }
+    digits
+};
+
+/// The whole bytes at the beginning of an id whose letters begin so.
+pub(crate) fn whole_bytes(letters: &str) -> Option<Vec<u8>> {
+    const LETTERS: usize = 26;
+    if letters.is_empty() {
+        return Some(Vec::new());
+    }
+    if letters.len() > LETTERS {
+        return None;
+    }
+    let mut number = 0u128;
+    for letter in letters.bytes() {
+        let digit = DIGITS[usize::from(letter)];
+        if digit == NO_DIGIT {
+            return None;
+        }
+        // The first letter carries three bits: a larger one begins no id.
+        number = number.checked_mul(32)? | u128::from(digit);
+    }
+    let missing_bits = 5 * u32::try_from(LETTERS - letters.len()).ok()?;
+    let bytes = number.checked_mul(1u128.checked_shl(missing_bits)?)?.to_be_bytes();
+    let known_bits = 128 - usize::try_from(missing_bits).ok()?;
+    Some(bytes[..known_bits / 8].to_vec())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_beginning_of_an_id_leads_to_bytes_that_it_begins_with() {
+        for bytes in [[0xff; 16], [0; 16], std::array::from_fn(|at| (at as u8).wrapping_mul(37))] {
+            let id = GrantId::from_bytes(bytes);
+            let text = id.long();
+            for letters in 1..=26 {
+                let found = GrantId::beginning(&text[..2 + letters]).unwrap();
+                assert!(bytes.starts_with(&found), "{letters} letters");
+                assert_eq!(found.len(), (3 + 5 * (letters - 1)) / 8);
+            }
+        }
+        assert_eq!(GrantId::beginning("g-"), Some(Vec::new()), "every id begins so");
+        for none in ["", "a-7", "g-u", "g-8", "g-80000000000000000000000000", "g-000000000000000000000000000"] {
+            assert_eq!(GrantId::beginning(none), None, "{none}");
+        }
+    }
+
+    #[test]
+    fn different_ids_have_different_long_forms_and_short_forms_are_their_beginnings() {
+        let one = GrantId::from_bytes([0xff; 16]);
+        let mut other = [0xff; 16];
+        other[15] = 0xfe;
+        let other = GrantId::from_bytes(other);
+        assert_ne!(one.long(), other.long());
+        assert!(one.long().starts_with(&one.short()));
+        assert_eq!(one.short().len(), 2 + SHOWN_LETTERS);
+        assert_eq!(one.to_string(), "g-7zzzzzzzzzzzzzzzzzzzzzzzzz");
+    }
+
+    #[test]
+    fn people_see_the_beginning_of_an_id_unless_they_need_all_of_it() {
+        let id = "g-7zzzzzzzzzzzzzzzzzzzzzzzzz";
+        assert_eq!(
+            abridged(&format!("«\u{a0}{id}\u{a0}», ({id}) {id}.")),
+            "«\u{a0}g-7zzzzzzz\u{a0}», (g-7zzzzzzz) g-7zzzzzzz."
+        );
+        for whole in
+            [format!("copy/{id}/x"), format!("{id}.pdf"), format!("{id}, {}y", &id[..27]), id.replace('g', "p")]
+        {
+            assert_eq!(abridged(&whole), whole);
+        }
+    }
+}

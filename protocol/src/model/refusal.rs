@@ -1,0 +1,427 @@
+//! Why a command was refused: one enum, whose cases carry the facts.
+//!
+//! A case has a code (stable, for programs), an id (the key of its two lines in the message catalogues of the node, in each language) and
+//! its facts by name. No case holds a field's value.
+
+use crate::model::{path::PathError, time::Timestamp, value::ValueError, words::words};
+
+words! {
+    /// The word that programs match on; `CLI.md` fixes them.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    pub enum Code {
+        Usage = "usage",
+        NotRunning = "not_running",
+        NotFound = "not_found",
+        NoGrant = "no_grant",
+        Revoked = "revoked",
+        Expired = "expired",
+        LeaseOver = "lease_over",
+        Declined = "declined",
+        Locked = "locked",
+        Damaged = "damaged",
+        Forked = "forked",
+        Unreachable = "unreachable",
+        Invalid = "invalid",
+        Conflict = "conflict",
+        TooLarge = "too_large",
+        AlreadyExists = "already_exists",
+        Failed = "failed",
+    }
+}
+
+impl Code {
+    /// The exit code of a command that ends with it.
+    #[must_use]
+    pub const fn exit(self) -> u8 {
+        match self {
+            Self::Usage => 2,
+            Self::NotRunning => 3,
+            Self::NotFound => 4,
+            Self::NoGrant | Self::Revoked | Self::Expired | Self::LeaseOver | Self::Declined => 5,
+            Self::Locked => 6,
+            Self::Damaged | Self::Forked => 7,
+            Self::Unreachable => 8,
+            Self::Invalid | Self::Conflict | Self::TooLarge | Self::AlreadyExists | Self::Failed => 1,
+        }
+    }
+}
+
+/// One fact of a refusal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Fact {
+    Text(String),
+    Number(u64),
+    Time(Timestamp),
+}
+
+/// Declares an enum whose cases are messages: each has an id in the catalogues, typed facts and, if it ends a command, a [`Code`].
+#[macro_export]
+macro_rules! refusals {
+    ($(#[$of:meta])* $type:ident: $( $(#[$doc:meta])* $name:ident { $($field:ident : $kind:ident),* } = $id:literal; )*) => {
+        $(#[$of])*
+        #[derive(Clone, Debug, PartialEq, Eq)]
+        pub enum $type {
+            $( $(#[$doc])* $name { $($field: $crate::refusals!(@type $kind)),* }, )*
+        }
+
+        impl $type {
+            /// Each case's message id and facts: what the catalogues must cover.
+            pub const CASES: &[(&str, &[&str])] = &[ $( ($id, &[$(stringify!($field)),*]), )* ];
+
+            /// The key of its message in the catalogues.
+            #[must_use]
+            pub fn id(&self) -> &'static str {
+                match self { $( Self::$name { .. } => $id, )* }
+            }
+
+            /// Its facts by name.
+            #[must_use]
+            pub fn facts(&self) -> Vec<(&'static str, $crate::model::refusal::Fact)> {
+                use $crate::model::refusal::Fact;
+                match self {
+                    $( Self::$name { $($field),* } => vec![ $( (stringify!($field), Fact::$kind($field.clone())) ),* ], )*
+                }
+            }
+        }
+    };
+    ($(#[$of:meta])* $type:ident: $( $(#[$doc:meta])* $name:ident $facts:tt = $id:literal, $code:ident; )*) => {
+        $crate::refusals! { $(#[$of])* $type: $( $(#[$doc])* $name $facts = $id; )* }
+
+        impl $type {
+            /// Each case's code.
+            pub const CODES: &[$crate::model::refusal::Code] = &[ $( $crate::model::refusal::Code::$code, )* ];
+
+            /// Its stable code.
+            #[must_use]
+            pub fn code(&self) -> $crate::model::refusal::Code {
+                match self { $( Self::$name { .. } => $crate::model::refusal::Code::$code, )* }
+            }
+        }
+    };
+    (@type Text) => { String };
+    (@type Number) => { u64 };
+    (@type Time) => { $crate::model::time::Timestamp };
+}
+
+refusals! {
+    /// Why a command was not done.
+    Refusal:
+
+    /// The text is not a path.
+    BadPath { path: Text, why: Text } = "bad-path", Usage;
+    /// A field path was needed and a record path given.
+    NeedsField { path: Text } = "needs-field", Usage;
+    /// The text is not of the field's type.
+    BadValue { path: Text, expected: Text } = "bad-value", Invalid;
+    /// The type is none of the nine.
+    UnknownType { word: Text } = "unknown-type", Usage;
+    /// The value is larger than a value may be.
+    ValueTooLarge { path: Text, bytes: Number } = "value-too-large", TooLarge;
+    /// A list or map that is not one.
+    BadShape { path: Text } = "bad-shape", Invalid;
+    /// The record has as many fields as one may have.
+    TooManyFields { record: Text, most: Number } = "too-many-fields", TooLarge;
+    /// The field `id` is the record's own id and cannot be written.
+    IdIsBuiltIn { path: Text } = "id-is-built-in", Usage;
+    /// No such record.
+    NoRecord { record: Text } = "no-record", NotFound;
+    /// The record has no such field; `nearest` is one that it has, or empty.
+    NoField { record: Text, field: Text, nearest: Text } = "no-field", NotFound;
+    /// A company's record is about another peer than the one who would get it.
+    AboutAnother { path: Text, about: Text } = "about-another", Declined;
+    /// Values for one customer were to be written into a record about another.
+    AboutTaken { record: Text, about: Text, name: Text } = "about-taken", Conflict;
+    /// No customer has this word as an account, a typed name or an id.
+    AboutUnknown { name: Text } = "about-unknown", NotFound;
+    /// The word is a petname that the company is not known to have chosen. `account` is that peer's, or empty.
+    AboutNotChosen { name: Text, id: Text, account: Text } = "about-not-chosen", NotFound;
+    /// The company chose the word for several relationships, and `id` is the oldest of them.
+    AboutSeveral { name: Text, fits: Text, id: Text } = "about-several", Usage;
+    /// The account reads as all customers or none.
+    BadAccount { account: Text } = "bad-account", Usage;
+    /// A person's peers have no accounts.
+    OnlyCompaniesHaveAccounts { } = "only-companies-accounts", Usage;
+    /// In a person's home all records are about that person.
+    AboutUs { } = "about-us", Usage;
+    /// No relationship has that name; `nearest` is one that there is, or empty.
+    NoPeer { name: Text, nearest: Text } = "no-peer", NotFound;
+    /// The name is taken, or not one that a peer may have.
+    BadPetname { name: Text } = "bad-petname", Usage;
+    /// Another peer has that name.
+    PetnameTaken { name: Text } = "petname-taken", AlreadyExists;
+    /// The beginning of an id fits several things.
+    Ambiguous { beginning: Text, fits: Text } = "ambiguous-id", Usage;
+    /// No grant has that id.
+    NoSuchGrant { id: Text } = "no-such-grant", NotFound;
+    /// No import has that id.
+    NoSuchImport { id: Text } = "no-such-import", NotFound;
+    /// The import was undone before.
+    ImportIsUndone { id: Text, at: Time } = "import-is-undone", Conflict;
+    /// No case has that id. Here and below, `allod VERB` lists the cases of its type.
+    NoSuchCase { id: Text, verb: Text } = "no-such-case", NotFound;
+    /// The case has ended.
+    CaseIsOver { id: Text, verb: Text } = "case-is-over", Conflict;
+    /// Only the other side of the case may take this step.
+    OtherSidesStep { id: Text, verb: Text } = "other-sides-step", Usage;
+    /// As many cases of one type are open with the peer as may be.
+    TooManyCases { peer: Text, most: Number, verb: Text } = "too-many-cases", Conflict;
+    /// Rights requests go to companies.
+    NotACompany { peer: Text } = "not-a-company", Usage;
+    /// The request's deadline was extended before, or has passed.
+    CannotExtend { id: Text } = "cannot-extend", Conflict;
+    /// A refusal, a partial answer or an extension comes without a reason.
+    NeedsGround { } = "needs-ground", Usage;
+    /// A conclusion is about no single peer, so no answer would hold it, or it has no criteria.
+    ConcludedAboutWhom { record: Text } = "concluded-about-whom", Usage;
+    /// An answer is to keep something that the company does not hold about the person.
+    NothingToKeep { path: Text, id: Text } = "rights-nothing-to-keep", NotFound;
+    /// Only a partial answer to a request about records keeps some of them.
+    KeepsOnlyPartly { id: Text } = "rights-keeps-only-partly", Usage;
+    /// The request came without a usable key for its answer.
+    TakesNoAnswer { peer: Text, id: Text } = "rights-takes-no-answer", Conflict;
+    /// Nothing is erased or corrected for somebody who may not be who they were.
+    AskerInDoubt { peer: Text } = "rights-asker-in-doubt", Conflict;
+    /// The values of a rectification are not here.
+    CorrectionsMissing { peer: Text, id: Text } = "rights-corrections-missing", Conflict;
+    /// No ask has that id.
+    NoSuchAsk { id: Text } = "no-such-ask", NotFound;
+    /// A person's node has no domain, since its key would be the same for all companies.
+    OnlyCompaniesProve { } = "domain-only-companies", Usage;
+    /// The text is no host name.
+    BadDomain { name: Text } = "domain-bad", Usage;
+    /// This node has named no domain.
+    NoDomain { } = "domain-none", NotFound;
+    /// The rule would apply to everybody and everything, or lend to anybody.
+    EmptyRule { } = "rules-empty", Usage;
+    /// No rule answers an assistant.
+    NoRuleForAgent { peer: Text } = "rules-agent", Usage;
+    /// The person lent this peer nothing that a rule may lend again.
+    NothingToLendAgain { peer: Text } = "rules-nothing-lent", NoGrant;
+    /// A notice of a breach lacks its selectors or its text, or begins in the future.
+    BadBreach { } = "watching-bad-breach", Usage;
+    /// The ask is not open.
+    AskIsOver { id: Text, state: Text } = "ask-is-over", Conflict;
+    /// The ask came from us, and only the other side can answer it.
+    OwnAsk { id: Text } = "own-ask", Usage;
+    /// The ask came from the other side, which alone can take it back.
+    NotOwnAsk { id: Text } = "not-own-ask", Usage;
+    /// No set of terms has that name.
+    NoSuchTerms { name: Text } = "terms-unknown", NotFound;
+    /// The set that is the default was removed.
+    DefaultTermsGone { name: Text, scope: Text } = "terms-default-gone", Conflict;
+    /// It is neither a ready clause nor a sentence.
+    NoSuchClause { word: Text } = "terms-no-clause", Usage;
+    /// It is neither a purpose nor a class of purposes.
+    NoSuchScope { word: Text, nearest: Text } = "terms-no-scope", Usage;
+    /// A set of terms cannot have this name.
+    BadTermsName { name: Text } = "terms-bad-name", Usage;
+    /// A set of terms has this name already.
+    TermsExist { name: Text } = "terms-exist", AlreadyExists;
+    /// A text has no clause, too many, or too long ones.
+    TermsTooLong { } = "terms-too-long", TooLarge;
+    /// A company cannot propose terms or lend under them.
+    OnlyPeoplePropose { } = "terms-only-people", Usage;
+    /// A person cannot accept terms in advance or ask with them.
+    OnlyCompaniesAccept { } = "terms-only-companies", Usage;
+    /// There has been a counter-offer already.
+    OneCounterOffer { id: Text } = "terms-one-counter", Conflict;
+    /// The proposal is signed, declined or past its end.
+    TermsAnswered { id: Text } = "terms-answered", Conflict;
+    /// The ask brings no terms to answer.
+    AskHasNoTerms { id: Text } = "terms-not-in-ask", Usage;
+    /// The terms of a loan were never proposed to the peer.
+    TermsNotSigned { peer: Text, name: Text } = "terms-not-signed", Conflict;
+    /// The peer has not answered the terms of a loan yet.
+    TermsAwaited { peer: Text, id: Text } = "terms-awaited", Conflict;
+    /// The peer wants other terms, and the person has not answered.
+    TermsDiffer { peer: Text, id: Text } = "terms-differ", Conflict;
+    /// The peer declined the terms of a loan.
+    TermsDeclined { peer: Text } = "terms-refused", Declined;
+    /// The peer is no company, or its program is too old to sign terms.
+    TermsCannotBeSigned { peer: Text } = "terms-cannot-sign", Conflict;
+    /// The agreement that a grant names is not here.
+    AgreementGone { id: Text } = "terms-agreement-gone", NotFound;
+    /// The selection names something that was not asked.
+    NotAsked { selector: Text } = "not-asked", Usage;
+    /// The peer has as many open asks of us as one may have.
+    TooManyAsks { peer: Text, most: Number } = "too-many-asks", Conflict;
+    /// The peer lends nothing there.
+    NoGrantFrom { peer: Text, path: Text } = "no-grant", NoGrant;
+    /// The field is lent for several purposes, and the read names none.
+    SeveralPurposes { peer: Text, path: Text, purposes: Text } = "several-purposes", NoGrant;
+    /// The field is lent for `purposes`, and the read names another.
+    OtherPurpose { peer: Text, path: Text, purpose: Text, purposes: Text } = "other-purpose", NoGrant;
+    /// The peer lends nothing of that record.
+    NothingOfRecord { peer: Text, record: Text } = "no-grant-of-record", NoGrant;
+    /// We lend that peer nothing there; nothing at all where no selector is named.
+    NothingLent { peer: Text, selector: Text } = "nothing-lent", NotFound;
+    /// The peer took it back.
+    TakenBack { peer: Text, path: Text, at: Time } = "taken-back", Revoked;
+    /// We gave it back.
+    GivenBack { peer: Text, path: Text, at: Time } = "given-back", Revoked;
+    /// The peer gives this field: its values stand among our own records of that kind.
+    IsGift { peer: Text, path: Text, kind: Text } = "is-gift", NoGrant;
+    /// Mode give on a node that is not a company's.
+    OnlyCompaniesGive { } = "only-companies-give", Usage;
+    /// Mode give in an ask.
+    GiftAsked { } = "gift-asked", Usage;
+    /// Records of this kind can't be asked for, lent or given.
+    ReservedKind { kind: Text } = "reserved-kind", Usage;
+    /// The grant is one that we gave, so we cannot give it back.
+    OwnGrant { id: Text } = "own-grant", Usage;
+    /// The grant was ended before.
+    GrantIsOver { id: Text, state: Text } = "grant-is-over", Conflict;
+    /// The grant ended as agreed.
+    GrantExpired { peer: Text, path: Text, at: Time } = "grant-expired", Expired;
+    /// Nothing was heard for so long that the grant may not be read.
+    LeaseOver { peer: Text, heard: Time, ended: Time } = "lease-over", LeaseOver;
+    /// The lender is connected, but its clock is too far from ours to renew the lease.
+    ClocksDiffer { peer: Text, minutes: Number } = "clocks-differ", LeaseOver;
+    /// Lent, and its value has not come yet.
+    NotArrived { peer: Text, path: Text } = "not-arrived", NotFound;
+    /// A live answer was needed and did not come.
+    NoLiveAnswer { peer: Text } = "no-live-answer", Unreachable;
+    /// More live reads than the grant allows in an hour.
+    TooManyReads { peer: Text, path: Text, most: Number } = "too-many-reads", Declined;
+    /// The word is no purpose; `nearest` are some that are.
+    UnknownPurpose { word: Text, nearest: Text } = "unknown-purpose", Usage;
+    /// The end lies in the past, or beyond what may be.
+    BadEnd { } = "bad-end", Usage;
+    /// An invitation that is good for no time, or for too long.
+    BadExpiry { most_s: Number } = "bad-expiry", Usage;
+    /// The lease is shorter or longer than one may be.
+    BadLease { least_s: Number, most_s: Number } = "bad-lease", Usage;
+    /// What is lent in this mode has no lease.
+    NoLease { mode: Text } = "no-lease", Usage;
+    /// Too many selectors at once, or none.
+    BadSelection { most: Number } = "bad-selection", Usage;
+    /// The text is longer than such a text may be.
+    TextTooLong { what: Text, most: Number } = "text-too-long", TooLarge;
+    /// An entry would be longer, or name more, than anybody reads.
+    TooMuchToSay { } = "too-much-to-say", TooLarge;
+    /// The peer's two histories differ.
+    Forked { peer: Text } = "forked", Forked;
+    /// The peer showed an entry of ours that this home does not have.
+    OlderCopy { peer: Text } = "older-copy", Forked;
+    /// Whoever made the invitation is connected with us now, under this name.
+    ConnectedAlready { peer: Text } = "connected-already", AlreadyExists;
+    /// The other side broke off before there were words to compare, as a node does that is connected with us already.
+    BrokenOff { } = "broken-off", Declined;
+    /// The peer has not said that it reads what would be sent.
+    PeerTooOld { peer: Text } = "peer-too-old", Conflict;
+    NoAgent { name: Text } = "agent-unknown", NotFound;
+    AgentNameTaken { name: Text } = "agent-name-taken", AlreadyExists;
+    TooManyAgents { most: Number } = "agent-too-many", Conflict;
+    /// An assistant can't be lent to in this way.
+    AgentTerms { peer: Text } = "agent-terms", Usage;
+    /// The relationship is closed.
+    PeerClosed { peer: Text } = "peer-closed", Conflict;
+    /// Pairing with that peer is not finished.
+    PeerPending { peer: Text } = "peer-pending", Conflict;
+    /// As many invitations or pairings are open as may be.
+    TooManyOpen { most: Number } = "too-many-open", Conflict;
+    /// Not an invitation at all.
+    NotAnInvitation { begins: Text } = "not-an-invitation", Invalid;
+    /// The end of the invitation is missing.
+    InvitationCut { } = "invitation-cut", Invalid;
+    /// A letter of the invitation is wrong.
+    InvitationDamaged { } = "invitation-damaged", Invalid;
+    /// Made by a newer program.
+    InvitationNewer { version: Number } = "invitation-newer", Invalid;
+    /// The invitation's time is over.
+    InvitationExpired { seconds: Number } = "invitation-expired", Expired;
+    /// The invitation was used, by us or by someone else.
+    InvitationUsed { } = "invitation-used", Conflict;
+    /// Our own invitation.
+    InvitationOwn { } = "invitation-own", Invalid;
+    /// Nobody answered at the invitation's addresses.
+    InviterSilent { } = "inviter-silent", Unreachable;
+    /// Whoever answered at an invitation's addresses did not prove to be this peer.
+    NotThatPeer { peer: Text } = "moved-not-proved", Declined;
+    /// Nobody answered where this peer was looked for.
+    MovedSilent { peer: Text } = "moved-silent", Unreachable;
+    /// This node listens on no address that could stand in an invitation.
+    NoAddress { } = "no-address", Failed;
+    /// The other side is not who the invitation says, or the handshake broke.
+    PairingFailed { } = "pairing-failed", Invalid;
+    /// Our person said that the words differ.
+    WordsDiffer { } = "words-differ", Declined;
+    /// The other person said no.
+    OtherDeclined { } = "other-declined", Declined;
+    /// Nobody confirmed in time.
+    PairingTimedOut { } = "pairing-timed-out", Expired;
+    /// We confirmed, and the other side was not heard in time: it may be paired.
+    PairingUnheard { peer: Text } = "pairing-unheard", Unreachable;
+    /// This home was restored, and its person has not resumed the peer's grants.
+    PeerRestored { peer: Text } = "peer-restored", Conflict;
+    PeerPaused { peer: Text } = "peer-paused", Conflict;
+    Contested { peer: Text } = "contested", Forked;
+    NoBackupWaits { peer: Text } = "no-backup-waits", Conflict;
+    /// This home was restored, and the peer has not synced since.
+    NotHeardYet { peer: Text } = "not-heard-yet", Unreachable;
+    /// This home was restored, and what this peer lends may have been taken back since the backup was made.
+    LentNotHeard { peer: Text } = "lent-not-heard", LeaseOver;
+    /// Nothing is suspended towards this peer.
+    NotSuspended { peer: Text } = "not-suspended", Conflict;
+    /// No such pairing or invitation.
+    NoSuchPairing { } = "no-such-pairing", NotFound;
+    /// The invitation was cancelled here.
+    PairingCancelled { } = "pairing-cancelled", Declined;
+    /// The disk is full: nothing of this was kept.
+    DiskFull { } = "disk-full", Failed;
+    /// The store failed before this was handled: the node stops.
+    StoreFailed { } = "store-failed", Failed;
+    /// The store is damaged.
+    Damaged { } = "damaged", Damaged;
+    /// The vault is locked.
+    Locked { } = "locked", Locked;
+    /// The node is too busy to take this now.
+    Busy { } = "busy", Failed;
+}
+
+impl Refusal {
+    /// The refusal for a text that is not a path.
+    #[must_use]
+    pub fn bad_path(path: &str, error: &PathError) -> Self {
+        Self::BadPath { path: path.to_owned(), why: error.to_string() }
+    }
+
+    /// The refusal for a value that is not one.
+    #[must_use]
+    pub fn bad_value(path: &str, error: &ValueError) -> Self {
+        let path = path.to_owned();
+        match error {
+            ValueError::NotA { expected, .. } => Self::BadValue { path, expected: expected.to_string() },
+            ValueError::TooLarge { bytes } => {
+                Self::ValueTooLarge { path, bytes: u64::try_from(*bytes).unwrap_or(u64::MAX) }
+            }
+            ValueError::Shape => Self::BadShape { path },
+        }
+    }
+
+    /// Refuses a text of more than `most` bytes.
+    pub(crate) fn check_length(what: &str, text: &str, most: usize) -> Result<(), Self> {
+        if text.len() > most { Err(Self::TextTooLong { what: what.to_owned(), most: most as u64 }) } else { Ok(()) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_case_has_an_id_of_its_own() {
+        let mut ids: Vec<_> = Refusal::CASES.iter().map(|case| case.0).collect();
+        ids.sort_unstable();
+        let count = ids.len();
+        ids.dedup();
+        assert_eq!(ids.len(), count);
+    }
+
+    #[test]
+    fn codes_read_as_they_are_written() {
+        for code in Refusal::CODES {
+            assert_eq!(Code::parse(code.as_str()), Some(*code));
+        }
+    }
+}

@@ -1,0 +1,285 @@
+//! The company's node carries a request out: it gives, erases or corrects, and signs what it did in the same step.
+
+mod holdings;
+
+use self::holdings::Holding;
+use crate::{
+    exchanges::rights::{
+        Answered, Contents, Item, Outcome, Place, Reply, Request, Right, Step, Tally, Transfer, View, names, parcel,
+        parcel::Parcel, rows::Slot, tasks::view,
+    },
+    model::{
+        path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
+        refusal::Refusal,
+        time::Timestamp,
+        value::Value,
+    },
+    peer::{case::Case, log, relationship::Relationship},
+    record,
+    record::SOURCE_TYPED,
+    sharing::{give_back, grant::Grant},
+    step::{
+        command::{Gone, Whose},
+        task::Task,
+        tx::{Stop, Tx},
+    },
+    wire::extras::Extras,
+};
+
+/// One value that a person wants corrected.
+#[derive(Clone, Debug)]
+pub struct Correction {
+    /// The company's field; the person's own name for it if none was found.
+    pub path: FieldPath,
+    /// None if no single field of the company is meant. Then nothing is written.
+    pub old: Option<Value>,
+    pub new: Value,
+}
+
+/// What an answer does.
+#[derive(Default)]
+pub struct Plan {
+    pub outcome: Outcome,
+    pub corrections: Vec<Correction>,
+    give: Vec<Item>,
+    /// Each record with the fields that go; none if it goes whole.
+    erase: Vec<(RecordPath, Option<Vec<FieldName>>)>,
+    give_back: Vec<Grant>,
+}
+
+impl Plan {
+    fn of(tx: &Tx<'_>, peer: &Relationship, request: &Request, step: Step, keep: &[String]) -> Result<Self, Stop> {
+        let (own, loans) = (holdings::own(tx, peer)?, holdings::lent(tx, peer)?);
+        // A typing mistake must not erase what was to be kept.
+        for path in keep {
+            let mut all = own.iter().chain(loans.iter().flat_map(|(_, copies)| copies));
+            let has = |one: &Holding| {
+                one.names().any(|field| names(path, one.record.kind.as_str(), one.record.id.as_str(), field.as_str()))
+            };
+            if !all.any(has) {
+                return Err(Refusal::NothingToKeep { path: path.clone(), id: request.shown.to_string() }.into());
+            }
+        }
+        let (mut plan, paths) = (Self::default(), request.body.paths.as_slice());
+        match request.body.right {
+            Right::Erase => {
+                // A partial erasure that does not say what stays erases no record of the company's own.
+                let all: Vec<String> = own.iter().map(|one| one.record.kind.to_string()).collect();
+                plan.erase_own(own, paths, if step == Step::Partly && keep.is_empty() { &all } else { keep });
+                loans.into_iter().for_each(|(grant, copies)| plan.erase_loan(grant, &copies, paths, keep));
+            }
+            Right::Rectify => {
+                let Contents(mut items) = tx.get(&Slot::Corrections.key(request.key(), 0))?.unwrap_or_default();
+                // The company decides by the request's paths, so the values that came with it may not go beyond them.
+                items.retain(|item| paths.iter().any(|path| is_exactly(path, &item.path)));
+                plan.correct(&own, items, keep);
+            }
+            right => {
+                let is_access = right == Right::Access;
+                for mut one in own {
+                    if !is_access {
+                        one.drop_conclusions();
+                    }
+                    let Some(mut one) = plan.choose(one, false, paths, keep) else { continue };
+                    if is_access {
+                        one.blank_anothers_criteria(tx)?;
+                        plan.enclose(holdings::former(tx, peer, &one)?);
+                    }
+                    one.fields.push((FieldName::id(), Value::text(one.record.id.as_str())));
+                    let pseudonym = peer.pseudonym(&one.record);
+                    plan.give.extend(one.items(Some(pseudonym)));
+                }
+                for (grant, copies) in loans {
+                    for copy in copies {
+                        let Some(copy) = plan.choose(copy, true, paths, keep) else { continue };
+                        plan.give.extend(holdings::as_copy(peer, &grant, copy).items(None));
+                    }
+                }
+                if is_access && paths.is_empty() {
+                    plan.enclose(holdings::log(tx, peer)?);
+                }
+            }
+        }
+        Ok(plan)
+    }
+
+    /// Narrows a record to what is asked for and not kept, and counts both.
+    fn choose(&mut self, mut one: Holding, lent: bool, paths: &[String], keep: &[String]) -> Option<Holding> {
+        let mut asked = if paths.is_empty() { one } else { one.take(paths) };
+        let kept = asked.take(keep);
+        count(&mut self.outcome.kept, &kept.record.kind, lent, kept.names());
+        count(&mut self.outcome.done, &asked.record.kind, lent, asked.names());
+        (!asked.fields.is_empty()).then_some(asked)
+    }
+
+    fn enclose(&mut self, records: Vec<Holding>) {
+        for one in records {
+            count(&mut self.outcome.done, &one.record.kind, false, one.names());
+            self.give.extend(one.items(None));
+        }
+    }
+
+    fn erase_own(&mut self, own: Vec<Holding>, paths: &[String], keep: &[String]) {
+        for one in own {
+            let fields = one.fields.len();
+            if let Some(one) = self.choose(one, false, paths, keep) {
+                let only = (one.fields.len() < fields).then(|| one.names().cloned().collect());
+                self.erase.push((one.record, only));
+            }
+        }
+    }
+
+    /// A holder can only give a loan back whole. So a loan goes if the request touches it, and stays if any of it is kept.
+    fn erase_loan(&mut self, grant: Grant, copies: &[Holding], paths: &[String], keep: &[String]) {
+        let touches = |paths: &[String]| {
+            let live = grant.selectors.iter().filter(|lent| lent.taken_back.is_none());
+            live.map(|lent| &lent.selector).any(|selector| {
+                paths.iter().any(|path| {
+                    let id = match selector {
+                        Selector::Field(field) => field.record.id.as_str(),
+                        Selector::Column { .. } => path.split('/').nth(1).unwrap_or_default(),
+                    };
+                    names(path, selector.kind().as_str(), id, selector.field().as_str())
+                })
+            })
+        };
+        if paths.is_empty() || touches(paths) {
+            let stays = touches(keep);
+            let list = if stays { &mut self.outcome.kept } else { &mut self.outcome.done };
+            copies.iter().for_each(|copy| count(list, &copy.record.kind, true, copy.names()));
+            self.give_back.extend((!stays).then_some(grant));
+        }
+    }
+
+    fn correct(&mut self, own: &[Holding], items: Vec<Item>, keep: &[String]) {
+        let mut found: Vec<Correction> = Vec::new();
+        for Item { path, value: new, .. } in items {
+            match holdings::meant(own, &path) {
+                Some((path, old)) => found.push(Correction { path, old: Some(old), new }),
+                None => self.corrections.push(Correction { path, old: None, new }),
+            }
+        }
+        for some in found.chunk_by(|one, next| one.path.record == next.path.record) {
+            let fields = some.iter().map(|one| (one.path.field.clone(), one.new.clone())).collect();
+            if let Some(chosen) = self.choose(Holding { record: some[0].path.record.clone(), fields }, false, &[], keep)
+            {
+                let is_chosen = |one: &&Correction| chosen.names().any(|name| *name == one.path.field);
+                self.corrections.extend(some.iter().filter(is_chosen).cloned());
+            }
+        }
+    }
+
+    fn carry_out(self, tx: &mut Tx<'_>, peer: &Relationship, request: &Request) -> Result<Outcome, Stop> {
+        for (record, only) in self.erase {
+            let mut fields = if only.is_none() { record::remove(tx, &record, None)? } else { Vec::new() };
+            for field in only.iter().flatten() {
+                fields.extend(record::remove(tx, &record, Some(field))?);
+            }
+            tx.removed.push(Gone { record, whose: Whose::Peer(peer.id), fields });
+        }
+        for mut grant in self.give_back {
+            give_back::end(tx, peer, &mut grant)?;
+        }
+        for one in self.corrections.into_iter().filter(|one| one.old.is_some()) {
+            // It counts as typed, so that importing the old file again does not undo it.
+            let written = record::write(tx, &one.path, one.new, SOURCE_TYPED)?;
+            tx.received.push(written);
+        }
+        let mut parts = Vec::new();
+        for (part, contents) in (0..).zip(Contents::cut(self.give)) {
+            let place = Place { tag: &peer.tag, request: request.body.request, part };
+            let sealed = request.answer_key.as_ref().and_then(|key| contents.seal(key, place, &mut *tx.rng));
+            let too_old = || Refusal::TakesNoAnswer { peer: peer.petname.clone(), id: request.shown.to_string() };
+            parts.push(sealed.ok_or_else(too_old)?);
+        }
+        Ok(Outcome { parts: Parcel::pack(tx, request, parts), ..self.outcome })
+    }
+}
+
+/// Shows what the answer `done` would do. There is no plan for a request that is ours, is over, or is not about records.
+#[derive(Debug)]
+pub struct Preview(pub String);
+
+impl Task for Preview {
+    type Output = Option<Plan>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Plan>, Stop> {
+        let request = Request::named(tx, &self.0)?;
+        if request.is_ours || request.is_over() || !request.body.right.is_about_records() {
+            return Ok(None);
+        }
+        Plan::of(tx, &Relationship::load(tx, request.relationship)?, &request, Step::Done, &[]).map(Some)
+    }
+}
+
+/// Replies to a request, and carries it out as far as this node can. Its output also names the records that it changed.
+#[derive(Debug)]
+pub struct Fulfil {
+    pub reply: Reply,
+    /// Kinds, records, fields or columns that a partial answer leaves as they are.
+    pub keep: Vec<String>,
+    pub until: Option<Timestamp>,
+}
+
+impl Task for Fulfil {
+    type Output = (View, Vec<RecordPath>);
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let Self { reply, keep, until } = self;
+        let mut request = reply.checked(tx)?;
+        let (right, step, id) = (request.body.right, reply.step, request.shown.to_string());
+        if (step != Step::Partly || !right.is_about_records()) && (!keep.is_empty() || until.is_some()) {
+            return Err(Refusal::KeepsOnlyPartly { id }.into());
+        }
+        if !right.is_about_records() || !matches!(step, Step::Done | Step::Partly) {
+            return Ok((reply.run(tx)?, Vec::new()));
+        }
+        if until.is_some_and(|until| until <= tx.wall()) {
+            return Err(Refusal::BadEnd {}.into());
+        }
+        let peer = Relationship::load(tx, request.relationship)?;
+        // A parcel can wait until a doubt is over. What a thief has had erased or rewritten stays so.
+        if !right.brings_records() && parcel::held_until(tx, &peer)?.is_some() {
+            return Err(Refusal::AskerInDoubt { peer: peer.petname }.into());
+        }
+        if Parcel::find(tx, peer.id, request.body.request)?.is_some_and(|one| one.transfer() != Transfer::Complete) {
+            return Err(Refusal::CorrectionsMissing { peer: peer.petname, id }.into());
+        }
+        let plan = Plan::of(tx, &peer, &request, step, &keep)?;
+        let corrected = plan.corrections.iter().map(|one| &one.path.record);
+        let changed = plan.erase.iter().map(|(record, _)| record).chain(corrected).cloned().collect();
+        request.outcome = Some(Outcome { until, ..plan.carry_out(tx, &peer, &request)? });
+        let body = Answered { explanation: reply.explanation, ..request.step(step, tx.wall()) };
+        log::append_with(tx, &peer, &body, &Extras::of(request.outcome.as_ref()), None)?;
+        request.take(tx, body)?;
+        Ok((view(tx, request)?, changed))
+    }
+}
+
+/// Whether a path is this field or its record. A kind or a `*` names no value to correct.
+fn is_exactly(path: &str, field: &FieldPath) -> bool {
+    match path.parse() {
+        Ok(Path::Field(named)) => named == *field,
+        Ok(Path::Record(record)) => record == field.record,
+        Err(_) => false,
+    }
+}
+
+/// Adds one record to a list, unless it has no fields.
+fn count<'f>(list: &mut Vec<Tally>, kind: &Kind, lent: bool, fields: impl Iterator<Item = &'f FieldName>) {
+    let mut fields = fields.peekable();
+    if fields.peek().is_none() {
+        return;
+    }
+    let place = list.binary_search_by(|one| (one.lent, &one.kind).cmp(&(lent, kind))).unwrap_or_else(|place| {
+        list.insert(place, Tally { kind: kind.clone(), lent, records: 0, fields: Vec::new() });
+        place
+    });
+    let tally = &mut list[place];
+    tally.records += 1;
+    for field in fields {
+        if let Err(place) = tally.fields.binary_search(field) {
+            tally.fields.insert(place, field.clone());
+        }
+    }
+}

@@ -1,0 +1,185 @@
+//! What a company's node holds about one person, and which of it a request covers.
+//!
+//! Everything is looked up within the person's relationship. A path in a request only narrows that, so it can never reach somebody else's record.
+
+use std::collections::BTreeMap;
+
+use crate::{
+    exchanges::rights::{COMPANY_LOG, FORMER_VALUE, Item, LENT_COPY, names},
+    model::{
+        id::Pseudonym,
+        path::{CONCLUDED, FieldName, FieldPath, Kind, RecordId, RecordPath, Selector},
+        time::Timestamp,
+        value::{Moment, Scalar, Value},
+    },
+    operations::view,
+    peer::{case::Case, relationship::Relationship},
+    record,
+    record::RecordRow,
+    sharing::{grant::Grant, reading},
+    step::{
+        command::{Direction, LogQuery, Mode, Page},
+        store::StoreFault,
+        table::Key,
+        tx::{Stop, Tx},
+    },
+};
+
+/// So many lines of the log fit one value.
+const LINES_PER_RECORD: usize = 100;
+const LINE_MAX_CHARS: usize = 500;
+
+/// One record's fields.
+pub(super) struct Holding {
+    pub(super) record: RecordPath,
+    pub(super) fields: Vec<(FieldName, Value)>,
+}
+
+impl Holding {
+    /// Takes out the fields that one of these paths names.
+    pub(super) fn take(&mut self, paths: &[String]) -> Self {
+        let (kind, id) = (self.record.kind.as_str(), self.record.id.as_str());
+        let is_named = |(field, _): &(FieldName, Value)| paths.iter().any(|path| names(path, kind, id, field.as_str()));
+        let (fields, rest) = std::mem::take(&mut self.fields).into_iter().partition(is_named);
+        self.fields = rest;
+        Self { record: self.record.clone(), fields }
+    }
+
+    pub(super) fn names(&self) -> impl Iterator<Item = &FieldName> {
+        self.fields.iter().map(|(name, _)| name)
+    }
+
+    pub(super) fn drop_conclusions(&mut self) {
+        let concluded: Vec<String> =
+            self.names().filter_map(|name| name.as_str().strip_suffix(CONCLUDED)).map(str::to_owned).collect();
+        self.fields.retain(|(name, _)| !concluded.iter().any(|one| one == name.as_str().trim_end_matches(CONCLUDED)));
+    }
+
+    /// Blanks criteria from when the record was about another peer. Their field stays, since it marks a conclusion.
+    pub(super) fn blank_anothers_criteria(&mut self, tx: &Tx<'_>) -> Result<(), StoreFault> {
+        for (name, value) in self.fields.iter_mut().filter(|(name, _)| name.as_str().ends_with(CONCLUDED)) {
+            let anothers = record::last_about_another(tx, &self.record)?;
+            if record::present(tx, &self.record.field(name.clone()))?.is_some_and(|one| one.version <= anothers) {
+                *value = Value::text("?");
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn items(self, pseudonym: Option<Pseudonym>) -> impl Iterator<Item = Item> {
+        self.fields.into_iter().map(move |(name, value)| Item { path: self.record.field(name), pseudonym, value })
+    }
+}
+
+/// The company's own records about a person.
+pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, StoreFault> {
+    let mut all = Vec::new();
+    for (key, _) in tx.scan_raw(&Key::all_among(peer.id), None, usize::MAX)? {
+        let row: RecordRow = tx
+            .get(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?
+            .ok_or_else(|| StoreFault::damaged("a record about somebody is missing"))?;
+        let mut fields = Vec::new();
+        for field in &row.fields {
+            fields.extend(record::present_in(tx, &row, &field.name)?.map(|one| (field.name.clone(), one.value)));
+        }
+        all.push(Holding { record: RecordPath { kind: row.kind, id: row.id }, fields });
+    }
+    all.sort_by(|one, other| one.record.cmp(&other.record));
+    Ok(all)
+}
+
+/// Each loan of the person with the copies that are stored under it, also where its lease has run out.
+pub(super) fn lent(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<(Grant, Vec<Holding>)>, StoreFault> {
+    let mut loans = Vec::new();
+    for grant in Grant::open_with(tx, peer.id)? {
+        if grant.direction != Direction::Held || grant.mode == Mode::Give {
+            continue;
+        }
+        let mut records: BTreeMap<RecordPath, Vec<(FieldName, Value)>> = BTreeMap::new();
+        for place in grant.live_selectors() {
+            let selector = &grant.selectors[usize::from(place)].selector;
+            for (key, _) in tx.scan_raw(&Key::cells_of(grant.scoped(), place), None, usize::MAX)? {
+                let pseudonym = Pseudonym::from_bytes(key.sixteen(18));
+                let (record, pseudonym) = match selector {
+                    Selector::Field(path) => (path.record.clone(), None),
+                    Selector::Column { kind, .. } => (made(kind.as_str(), &pseudonym.long()), Some(pseudonym)),
+                };
+                if let Some(value) = reading::stored_value(tx, &grant, place, pseudonym)? {
+                    records.entry(record).or_default().push((selector.field().clone(), value));
+                }
+            }
+        }
+        loans.push((grant, records.into_iter().map(|(record, fields)| Holding { record, fields }).collect()));
+    }
+    Ok(loans)
+}
+
+/// A copy as an answer shows it. Under its own kind it would count twice in the person's sums.
+pub(super) fn as_copy(peer: &Relationship, grant: &Grant, Holding { record, mut fields }: Holding) -> Holding {
+    fields.push((FieldName::known("copy_of"), Value::text(record.to_string())));
+    fields.push((FieldName::known("lent_for"), Value::text(grant.purpose.as_str())));
+    Holding { record: made(LENT_COPY, &format!("{}.{}", grant.id.long(), peer.pseudonym(&record).long())), fields }
+}
+
+/// The superseded values of a record's fields, each as a record of its own. Those from when it was about another peer stay here.
+pub(super) fn former(tx: &Tx<'_>, peer: &Relationship, holding: &Holding) -> Result<Vec<Holding>, Stop> {
+    let mut all = Vec::new();
+    let anothers = record::last_about_another(tx, &holding.record)?;
+    for path in holding.names().map(|field| holding.record.field(field.clone())) {
+        let superseded = record::history(tx, &path, &Page::ALL)?.items.into_iter().skip(1);
+        for old in superseded.filter(|old| old.version > anothers) {
+            let record = made(FORMER_VALUE, &format!("{}.{}", peer.pseudonym(&path.record).long(), old.version));
+            let since = Value::Scalar(Scalar::Instant(moment(old.at)));
+            let fields = vec![
+                (FieldName::known("of"), Value::text(old.path)),
+                (FieldName::known("value"), old.value),
+                (FieldName::known("since"), since),
+            ];
+            all.push(Holding { record, fields });
+        }
+    }
+    Ok(all)
+}
+
+/// The log of the relationship as the company keeps it, and the names and addresses under which it knows the person.
+pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, Stop> {
+    let addresses = peer.their_profile.addresses.iter().cloned().map(Scalar::Text).collect();
+    let fields = vec![
+        (FieldName::known("known_as"), Value::text(&peer.petname)),
+        (FieldName::known("calls_itself"), Value::text(&peer.their_profile.name)),
+        (FieldName::known("addresses"), Value::List(addresses)),
+    ];
+    let mut all = vec![Holding { record: made(COMPANY_LOG, "who"), fields }];
+    let entries = view::entries(tx, &LogQuery { peer: Some(peer.id.long()), since: None, page: Page::ALL })?.items;
+    for (number, some) in entries.chunks(LINES_PER_RECORD).enumerate() {
+        let lines = some.iter().map(|entry| {
+            let line = format!("{} {} {} {}", moment(entry.at), entry.direction, entry.kind, entry.selectors.join(" "));
+            Scalar::Text(line.trim_end().chars().take(LINE_MAX_CHARS).collect())
+        });
+        let fields = vec![(FieldName::known("lines"), Value::List(lines.collect()))];
+        all.push(Holding { record: made(COMPANY_LOG, &number.to_string()), fields });
+    }
+    Ok(all)
+}
+
+/// The field that a correction means: in the record of that id, or else in the only record of its kind about the person that has the field.
+pub(super) fn meant(own: &[Holding], path: &FieldPath) -> Option<(FieldPath, Value)> {
+    let is_exact = own.iter().any(|one| one.record == path.record);
+    let records =
+        own.iter().filter(|one| one.record == path.record || !is_exact && one.record.kind == path.record.kind);
+    let mut found = records.filter_map(|one| {
+        let (field, value) = one.fields.iter().find(|(field, _)| *field == path.field)?;
+        Some((one.record.field(field.clone()), value.clone()))
+    });
+    found.next().filter(|_| found.next().is_none())
+}
+
+fn made(kind: &str, id: &str) -> RecordPath {
+    RecordPath { kind: Kind::parse(kind).expect("a plain name"), id: RecordId::parse(id).expect("a plain id") }
+}
+
+/// A peer dates its entries as it likes. What no calendar holds is shown as the start of 1970.
+fn moment(at: Timestamp) -> Moment {
+    let micros = i64::try_from(at.as_millis()).ok().and_then(|millis| millis.checked_mul(1_000));
+    micros.and_then(Moment::from_micros).or(Moment::from_micros(0)).expect("1970 is a moment")
+}

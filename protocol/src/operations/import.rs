@@ -1,0 +1,439 @@
+//! One step of an import.
+//!
+//! An import must never send a peer a wrong value. `who` matches each item to a record, and `places` matches each value to a field. A value that
+//! the last import brought too does not undo the person's edits (`record::import_digests`). A change to a lent field waits for the person's consent
+//! (`holders`). On a company's node a row never writes to a record about somebody else, and no consent changes that.
+
+mod holders;
+mod matching;
+mod payment;
+mod places;
+#[cfg(test)]
+mod tests;
+mod undo;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use holders::Holders;
+use matching::{Circumstances, Who};
+use places::{Former, Place, Slot};
+use undo::{FieldChange, ImportRow, Wrote};
+pub use undo::{Undone, list, undo};
+
+use crate::{
+    model::{
+        id::ImportId,
+        limits::{HELD_BACK_MAX, SOURCE_MAX_BYTES},
+        path::{FieldName, Kind, RecordId, RecordPath},
+        refusal::Refusal,
+        schema::Schema,
+        value::Value,
+    },
+    peer::{
+        about,
+        petname::{EVERYBODY, NOBODY},
+    },
+    record,
+    record::{
+        Counts, RecordRow, SOURCE_TYPED,
+        import_digests::Brought,
+        writing::{Graves, Writing, add},
+    },
+    step::{
+        command::{
+            AboutOtherView, BroughtView, Consent, HeldBackView, ImportItem, ImportPage, ImportSoFar, ImportedView,
+            Removed, Whose, Written,
+        },
+        store::StoreFault,
+        table::{Key, Table},
+        tx::{Stop, Tx},
+    },
+};
+
+/// Pictures are left out of many an export: a card without its photo says nothing about it.
+const LEFT_OUT: [&str; 4] = ["photo", "logo", "sound", "key"];
+
+/// What an import would do, or did, to one record.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ImportOutcome {
+    New,
+    Changed,
+    Unchanged,
+}
+
+/// One record that was taken in: which one it is, and what happened to it.
+#[derive(Debug)]
+pub struct Taken {
+    pub record: RecordPath,
+    pub outcome: ImportOutcome,
+    name: Option<String>,
+}
+
+/// What an import wrote in one step.
+#[derive(Debug)]
+pub struct Imported {
+    pub view: ImportedView,
+    pub written: Vec<Written>,
+    /// The fields that a newer card no longer has.
+    pub gone: Vec<Removed>,
+    /// Whom the records are about that were about nobody, or did not exist.
+    pub about: Vec<(RecordPath, Whose)>,
+}
+
+/// Where the store keeps these records, as keys to sort them by.
+///
+/// Keys are blinded, so the rows of a file land all over the store. Written in this order, each page of the store is loaded once.
+#[derive(Debug)]
+pub struct StoreOrder(pub Vec<RecordPath>);
+
+impl crate::step::task::Task for StoreOrder {
+    type Output = Vec<u64>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<u64>, Stop> {
+        Ok(self.0.iter().map(|record| short(tx.record_tag(record))).collect())
+    }
+}
+
+/// The state of an import during one step.
+pub struct Import {
+    import: Option<ImportId>,
+    source: String,
+    dry_run: bool,
+    consent: Consent,
+    me: RecordPath,
+    me_tag: [u8; 16],
+    is_me: bool,
+    graves: Graves,
+    holders: Holders,
+    added: Counts,
+    wrote: Vec<Wrote>,
+    /// Whom this step has made records about. The store learns it only when the step ends.
+    assigned: BTreeMap<[u8; 16], Whose>,
+    done: Imported,
+}
+
+impl Import {
+    /// Begins a page. Its items are passed to [`Import::take`] one by one.
+    pub fn begin(tx: &mut Tx<'_>, page: ImportPage) -> Result<Self, StoreFault> {
+        let none = tx.scan_raw(&Key::table(Table::Graves), None, 1)?.is_empty();
+        let graves = if none { Graves::None } else { Graves::Some };
+        let ImportPage { mut source, dry_run, consent, is_me, so_far, .. } = page;
+        // The source is stored with every field, so it is cut short.
+        let end = (0..=SOURCE_MAX_BYTES.min(source.len())).rev().find(|end| source.is_char_boundary(*end));
+        source.truncate(end.unwrap_or(0));
+        let import = match so_far.import {
+            None if dry_run => None,
+            None => Some(ImportId::random(&mut *tx.rng)),
+            known => known,
+        };
+        let me =
+            RecordPath { kind: Kind::parse("contact").expect("a name"), id: RecordId::parse("me").expect("an id") };
+        let view = ImportedView { so_far: ImportSoFar { import, ..so_far }, ..ImportedView::default() };
+        let done = Imported { view, written: Vec::new(), gone: Vec::new(), about: Vec::new() };
+        let (holders, added, wrote) = (Holders::of(tx)?, Counts::default(), Vec::new());
+        let me_tag = tx.record_tag(&me);
+        Ok(Self {
+            import,
+            source,
+            dry_run,
+            consent,
+            me,
+            me_tag,
+            is_me,
+            graves,
+            holders,
+            added,
+            wrote,
+            assigned: BTreeMap::new(),
+            done,
+        })
+    }
+
+    /// Takes in one record as an importer read it. Fields that it does not name stay as they are, unless it is a newer card of somebody.
+    ///
+    /// # Errors
+    /// [`Stop::Refused`] if a value or the number of fields is beyond the limits.
+    pub fn take(&mut self, tx: &mut Tx<'_>, item: ImportItem) -> Result<Taken, Stop> {
+        let said = item.about.as_ref().map(|word| about::read(tx, word, about::Origin::File)).transpose()?;
+        let unsaid = if about::is_companys(tx)? { Whose::Nobody } else { Whose::Ours };
+        let taken = &self.done.view.so_far.taken;
+        let around = Circumstances {
+            me: &self.me,
+            me_tag: self.me_tag,
+            is_me: self.is_me,
+            said,
+            assigned: &self.assigned,
+            is_taken: &|record| taken.contains(&short(record)),
+            some_were_removed: self.graves == Graves::Some,
+        };
+        let mut who = Who::of(tx, &item, &around)?;
+        let before = if who.row.is_some() { around.whose(tx, &who.record)? } else { unsaid };
+        let whose = said.unwrap_or(unsaid);
+        if let Some(row) = who.row.as_ref().filter(|_| before != whose && !self.is_me) {
+            // A row that names nobody and brings nothing new leaves the record as it is, and needs no mention.
+            let is_idle = said.is_none() && holds_all(tx, row, &item)?;
+            if is_idle || before != Whose::Nobody || !matching::reveals_nothing(tx, row, &item)? {
+                if !is_idle {
+                    let about = match before {
+                        Whose::Peer(peer) => about::word_for(tx, peer)?,
+                        Whose::Everybody => EVERYBODY.to_owned(),
+                        Whose::Ours | Whose::Nobody => NOBODY.to_owned(),
+                    };
+                    self.done.view.about_others.push(AboutOtherView { record: who.record.clone(), about });
+                }
+                return Ok(Taken { record: who.record, outcome: ImportOutcome::Unchanged, name: None });
+            }
+        }
+        // A card is complete, so a missing field was removed. A table's row holds only some fields.
+        let is_card = item.identity.given.as_ref().is_some_and(|given| given.starts_with("uid:"));
+        let is_whole = who.is_known_by_identifier && is_card;
+        self.done.view.so_far.taken.insert(short(who.tag));
+        let name = name_of(&item);
+        let record = who.record.clone();
+        if who.stays_removed {
+            self.done.view.stay_removed += 1;
+            return Ok(Taken { record, outcome: ImportOutcome::Unchanged, name });
+        }
+
+        let mut writing = Writing::of(tx, &record, who.row.take(), self.graves)?;
+        let mut brought = match (writing.is_new, self.graves) {
+            (true, Graves::None) => Brought::none(who.tag),
+            _ => Brought::load(tx, who.tag)?,
+        };
+        if writing.is_new {
+            // What was removed comes back whole.
+            brought.forget();
+        }
+        writing.brought = Some(brought);
+        let slots = places::arrange(&record.kind, item.fields, &Standing { tx, writing: &writing })?;
+        let mut left = writing.left_by(&slots, &self.source);
+        let mut changes = FieldChanges::default();
+        for Slot { place, fields } in slots {
+            let left = left.remove(&place).unwrap_or_default();
+            let mut news = Vec::new();
+            for (name, value) in fields {
+                if writing.was_brought(tx, &name, &value)? {
+                    continue;
+                }
+                if writing.holds(tx, &name, &value)? {
+                    writing.note_brought(tx, &name, &value);
+                    continue;
+                }
+                let value = value.checked();
+                let value =
+                    value.map_err(|error| Refusal::bad_value(&record.field(name.clone()).to_string(), &error))?;
+                news.push((name, value));
+            }
+            // A changed address must not keep parts of the old one.
+            let is_another = news.iter().any(|(name, _)| writing.place(name).is_ok());
+            let gone = if is_whole || is_another { left } else { Vec::new() };
+            self.change(tx, &mut writing, news, gone, &mut changes)?;
+        }
+        if is_whole {
+            for (_, gone) in left.into_iter().filter(|(place, _)| !LEFT_OUT.contains(&place.thing())) {
+                self.change(tx, &mut writing, Vec::new(), gone, &mut changes)?;
+            }
+        }
+        let is_assigned = said.is_some() && before != whose && (changes.any || !writing.is_new);
+        if is_assigned && !self.dry_run {
+            self.assigned.insert(who.tag, whose);
+            self.done.about.push((record.clone(), whose));
+        }
+        let outcome = match (writing.is_new, changes.any || is_assigned) {
+            (_, false) => ImportOutcome::Unchanged,
+            (true, true) => ImportOutcome::New,
+            (false, true) => ImportOutcome::Changed,
+        };
+        if !self.dry_run {
+            if changes.any {
+                let kind = tx.kind_tag(&record.kind);
+                self.wrote.push(Wrote { kind, record: who.tag, made: writing.is_new, fields: changes.fields });
+            }
+            let more = writing.finish(tx);
+            self.added.records += more.records;
+            self.added.fields += more.fields;
+            if outcome != ImportOutcome::Unchanged || !who.is_known_by_identifier {
+                who.remember(tx)?;
+            }
+        }
+        Ok(Taken { record, outcome, name })
+    }
+
+    /// Writes and removes the fields of one group, unless one of them is lent and consent is missing.
+    fn change(
+        &mut self,
+        tx: &mut Tx<'_>,
+        writing: &mut Writing<'_>,
+        news: Vec<(FieldName, Value)>,
+        gone: Vec<FieldName>,
+        changes: &mut FieldChanges,
+    ) -> Result<(), Stop> {
+        if news.is_empty() && gone.is_empty() {
+            return Ok(());
+        }
+        // A record that never existed cannot be lent.
+        if self.consent == Consent::Missing && (!writing.is_new || self.graves == Graves::Some) {
+            let mut held = Vec::new();
+            let all = news.iter().map(|(name, value)| (name, Some(value))).chain(gone.iter().map(|name| (name, None)));
+            for (name, then) in all {
+                let path = writing.record.field(name.clone());
+                let has_value = writing.place(name).is_ok();
+                for peer in self.holders.named(tx, &path, has_value, HELD_BACK_MAX)? {
+                    let now = writing.value(tx, name)?;
+                    held.push(HeldBackView { path: path.clone(), peer, now, then: then.cloned() });
+                }
+            }
+            if !held.is_empty() {
+                hold_back(&mut self.done.view, held);
+                return Ok(());
+            }
+        }
+        changes.any = true;
+        if self.dry_run {
+            return Ok(());
+        }
+        for name in gone {
+            if let Some(removed) = writing.retire(tx, &name)? {
+                changes.fields.push(FieldChange::gone(tx, &name, removed.version));
+                self.done.gone.push(removed);
+            }
+        }
+        for (name, value) in news {
+            if !writing.is_new {
+                changes.fields.push(writing.change_of(tx, &name));
+            }
+            self.done.written.push(writing.write(tx, &name, value, &self.source)?);
+        }
+        Ok(())
+    }
+
+    /// Counts a record that was taken in, and names it if it is new or changed.
+    pub fn count(&mut self, taken: Taken) {
+        let view = &mut self.done.view;
+        view.counts.records += 1;
+        match taken.outcome {
+            ImportOutcome::New => view.counts.new += 1,
+            ImportOutcome::Changed => view.counts.changed += 1,
+            ImportOutcome::Unchanged => {
+                view.counts.unchanged += 1;
+                return;
+            }
+        }
+        let is_new = taken.outcome == ImportOutcome::New;
+        view.brought.push(BroughtView { record: taken.record, name: taken.name, is_new });
+    }
+
+    /// Counts what is new and notes what was written, once all records of the step are in.
+    pub fn finish(self, tx: &mut Tx<'_>) -> Result<Imported, StoreFault> {
+        add(tx, self.added)?;
+        if let Some(import) = self.import.filter(|_| !self.dry_run) {
+            ImportRow::add(tx, import, self.source, &self.done.view.counts, self.wrote)?;
+        }
+        Ok(self.done)
+    }
+}
+
+/// What happened to the fields of one record.
+#[derive(Default)]
+struct FieldChanges {
+    any: bool,
+    fields: Vec<FieldChange>,
+}
+
+/// Whether a record has every value of an item already.
+fn holds_all(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
+    for (name, value) in &item.fields {
+        if record::present_in(tx, row, name)?.is_none_or(|present| present.value != *value) {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}
+
+/// Lists held-back changes up to the limit, and counts the rest.
+fn hold_back(view: &mut ImportedView, held: Vec<HeldBackView>) {
+    if view.held_back.len() < HELD_BACK_MAX {
+        view.held_back.extend(held);
+        view.held_back.truncate(HELD_BACK_MAX);
+    } else {
+        view.held_back_more += 1;
+    }
+}
+
+fn short(record: [u8; 16]) -> u64 {
+    let (half, _) = record.split_first_chunk::<8>().expect("sixteen bytes hold eight");
+    u64::from_be_bytes(*half)
+}
+
+/// What a person calls it: the fields that name records of its kind.
+fn name_of(item: &ImportItem) -> Option<String> {
+    let value =
+        |wanted: &FieldName| item.fields.iter().find(|(name, _)| name == wanted).map(|(_, value)| value.to_string());
+    let named = |key: &Vec<FieldName>| key.iter().map(value).collect::<Option<Vec<_>>>();
+    Schema::of(&item.record.kind)?.key.iter().find_map(named).map(|parts| parts.join(" "))
+}
+
+/// The stored record, as `places` sees it.
+struct Standing<'a, 't> {
+    tx: &'a Tx<'t>,
+    writing: &'a Writing<'a>,
+}
+
+impl Former for Standing<'_, '_> {
+    fn names(&self) -> Vec<&FieldName> {
+        self.writing.row.fields.iter().map(|field| &field.name).collect()
+    }
+
+    fn knows(&self, name: &FieldName, value: &Value) -> Result<bool, StoreFault> {
+        Ok(self.writing.was_brought(self.tx, name, value)? || self.writing.holds(self.tx, name, value)?)
+    }
+
+    fn is_typed(&self, name: &FieldName) -> Result<bool, StoreFault> {
+        let Ok(place) = self.writing.place(name) else { return Ok(false) };
+        let was_brought = self.writing.brought.as_ref().and_then(|brought| brought.of(self.tx, name)).is_some();
+        Ok(self.writing.row.fields[place].source == SOURCE_TYPED && !was_brought)
+    }
+}
+
+impl Writing<'_> {
+    /// Whether the last import that knew this field brought this value.
+    fn was_brought(&self, tx: &Tx<'_>, name: &FieldName, value: &Value) -> Result<bool, StoreFault> {
+        if let Some(digest) = self.brought.as_ref().and_then(|brought| brought.of(tx, name)) {
+            return Ok(digest == tx.value_tag(value));
+        }
+        match self.place(name) {
+            Ok(place) if self.row.fields[place].source != SOURCE_TYPED => self.is_at(tx, place, value),
+            _ => Ok(false),
+        }
+    }
+
+    /// Remembers that the file brought a value that the person had typed.
+    fn note_brought(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
+        if let Some(brought) = &mut self.brought {
+            brought.note(tx, name, value);
+        }
+    }
+
+    /// The untouched fields that files of this type wrote and these slots lack, by place.
+    fn left_by(&self, slots: &[Slot], source: &str) -> BTreeMap<Place, Vec<FieldName>> {
+        let mut left: BTreeMap<Place, Vec<FieldName>> = BTreeMap::new();
+        if !places::has_lists(&self.record.kind) {
+            return left;
+        }
+        let ending = |source: &str| source.rsplit_once('.').map(|(_, ending)| ending.to_lowercase());
+        let named: BTreeSet<&FieldName> = slots.iter().flat_map(|slot| &slot.fields).map(|(name, _)| name).collect();
+        for field in self.row.fields.iter().filter(|field| field.source != SOURCE_TYPED) {
+            if !named.contains(&field.name) && ending(&field.source) == ending(source) {
+                left.entry(Place::of(&self.record.kind, &field.name)).or_default().push(field.name.clone());
+            }
+        }
+        left
+    }
+
+    /// What it takes to undo a change of this field.
+    fn change_of(&self, tx: &Tx<'_>, name: &FieldName) -> FieldChange {
+        let before = self.place(name).ok().map(|place| self.row.fields[place].version);
+        let brought = self.brought.as_ref().and_then(|brought| brought.of(tx, name));
+        FieldChange { field: tx.field_tag(name), before, brought, gone: false }
+    }
+}

@@ -1,0 +1,74 @@
+//! Whom a change of a field would reach: those who follow it and those who read it live.
+//!
+//! A `once` grant is not affected by later changes.
+
+use std::collections::BTreeSet;
+
+use crate::{
+    model::{
+        id::RelationshipId,
+        path::{FieldPath, Selector},
+    },
+    peer::{about, case::Case, relationship::Relationship},
+    sharing::{delivery::Followers, grant::Grant},
+    step::{
+        command::{Direction, Mode, PeerState},
+        store::StoreFault,
+        tx::Tx,
+    },
+};
+
+/// The holders, looked up lazily and once per step.
+pub(super) struct Holders {
+    followers: Followers,
+    live: Option<Vec<(RelationshipId, Selector)>>,
+}
+
+impl Holders {
+    pub(super) fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
+        Ok(Self { followers: Followers::of(tx)?, live: None })
+    }
+
+    /// The names of the peers that would see the change. A new field counts only for peers that borrow it by name, since lending a column
+    /// includes its future values.
+    pub(super) fn named(
+        &mut self,
+        tx: &Tx<'_>,
+        path: &FieldPath,
+        has_value: bool,
+        most: usize,
+    ) -> Result<Vec<String>, StoreFault> {
+        let live = match &mut self.live {
+            Some(live) => live,
+            unread => unread.insert(live_readers(tx)?),
+        };
+        let whose = about::whose(tx, &path.record)?;
+        let concerned = |peer, selector: &Selector| {
+            (has_value || matches!(selector, Selector::Field(_))) && whose.goes_to(peer, selector)
+        };
+        let reads =
+            |(peer, selector): &&(RelationshipId, Selector)| selector.covers(path) && concerned(*peer, selector);
+        let mut peers: BTreeSet<RelationshipId> = live.iter().filter(reads).map(|(peer, _)| *peer).take(most).collect();
+        peers.extend(self.followers.of_field(tx, path, concerned)?.into_iter().take(most));
+        let mut names = Vec::new();
+        for peer in peers.into_iter().take(most) {
+            let relationship = Relationship::load(tx, peer)?;
+            // A frozen or closed peer gets no values.
+            if !matches!(relationship.state, PeerState::Frozen | PeerState::Closed) {
+                names.push(relationship.petname);
+            }
+        }
+        Ok(names)
+    }
+}
+
+fn live_readers(tx: &Tx<'_>) -> Result<Vec<(RelationshipId, Selector)>, StoreFault> {
+    let mut live = Vec::new();
+    for grant in Grant::all_open(tx)? {
+        if grant.direction == Direction::Given && grant.mode == Mode::Reference && grant.is_active(tx.wall()) {
+            let lent = grant.selectors.into_iter().filter(|lent| lent.taken_back.is_none());
+            live.extend(lent.map(|lent| (grant.relationship, lent.selector)));
+        }
+    }
+    Ok(live)
+}

@@ -1,0 +1,354 @@
+//! Matches an imported item to an existing record, or names a new one.
+//!
+//! It matches by the source's identifier first and by natural keys second, never by position in the file. It matches by name alone only if the
+//! file uses our own paths. Identities are stored blinded, each with its records.
+//!
+//! On a company's node each customer has identities of their own, since invoice numbers may restart for each branch.
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use serde::{Deserialize, Serialize};
+
+use super::{payment::is_another, places::Place};
+use crate::{
+    model::{
+        codec::Coded,
+        path::{RecordId, RecordPath},
+        schema::Schema,
+        value::Value,
+    },
+    peer::{
+        about,
+        petname::{EVERYBODY, NOBODY},
+    },
+    record::{RecordRow, import_digests::Brought, load, row_of},
+    sharing::grant::hex,
+    step::{
+        command::{Identity, ImportItem, Whose},
+        store::StoreFault,
+        table::Key,
+        tx::{Stop, Tx},
+    },
+};
+
+/// Records that one identity stands for. Count.
+const SAME_IDENTITY_MAX: usize = 16;
+/// Numbers that are tried behind a name before letters are drawn. Count.
+const NUMBERS_MAX: usize = 100;
+/// What tells two people of one name apart, where nothing else is known of them.
+const TELLING: [&str; 4] = ["email", "phone", "birthday", "iban"];
+
+/// A blinded identifier: its prefix, and the whole text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Given {
+    sort: [u8; 16],
+    whole: [u8; 16],
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Known {
+    record: [u8; 16],
+    /// The identifier that it came with.
+    given: Option<Given>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+struct IdentityRow(Vec<Known>);
+
+impl Coded for IdentityRow {}
+
+/// Which record an item is.
+pub(super) struct Who {
+    pub(super) record: RecordPath,
+    pub(super) tag: [u8; 16],
+    /// The record as it stands; none if it is new.
+    pub(super) row: Option<RecordRow>,
+    pub(super) is_known_by_identifier: bool,
+    /// A person removed it, and the file brings nothing that it did not bring before.
+    pub(super) stays_removed: bool,
+    given: Option<Given>,
+    marks: Vec<[u8; 16]>,
+}
+
+/// The context of a match.
+pub(super) struct Circumstances<'i> {
+    /// The card of our person, which takes part only where the person says so.
+    pub(super) me: &'i RecordPath,
+    pub(super) me_tag: [u8; 16],
+    pub(super) is_me: bool,
+    /// Whom the item says that it is about.
+    pub(super) said: Option<Whose>,
+    /// Whom the records are about that this step has assigned.
+    pub(super) assigned: &'i BTreeMap<[u8; 16], Whose>,
+    /// Whether a record was taken by another item of the same import.
+    pub(super) is_taken: &'i dyn Fn([u8; 16]) -> bool,
+    pub(super) some_were_removed: bool,
+}
+
+impl Circumstances<'_> {
+    /// Whom a record is about at this point of the step.
+    pub(super) fn whose(&self, tx: &Tx<'_>, record: &RecordPath) -> Result<Whose, StoreFault> {
+        match self.assigned.get(&tx.record_tag(record)) {
+            Some(whose) => Ok(*whose),
+            None => about::whose(tx, record),
+        }
+    }
+
+    /// Whether the item names somebody, and the record is about somebody else.
+    fn is_anothers(&self, tx: &Tx<'_>, record: &RecordPath) -> Result<bool, StoreFault> {
+        let Some(said) = self.said else { return Ok(false) };
+        Ok(![said, Whose::Nobody].contains(&self.whose(tx, record)?))
+    }
+}
+
+impl Who {
+    pub(super) fn of(tx: &Tx<'_>, item: &ImportItem, around: &Circumstances<'_>) -> Result<Self, Stop> {
+        let kind = &item.record.kind;
+        let own_words;
+        let identity = if item.identity == Identity::default() && item.record == *around.me && !around.is_me {
+            // Somebody's own card, in their export: its path says nothing here.
+            own_words = Identity { given: None, likely: vec![content(tx, item)] };
+            &own_words
+        } else {
+            &item.identity
+        };
+        let within = within(around.said);
+        let given = identity.given.as_ref().map(|given| Given {
+            sort: tx.identity_tag(kind, b"sort", sort_of(given)),
+            whole: tx.identity_tag(kind, b"", given),
+        });
+        let likely = identity.likely.iter().filter(|text| !text.starts_with(Identity::FORMER));
+        let likely = likely.map(|text| tx.identity_tag(kind, &within, text));
+        let former = identity.likely.iter().filter_map(|text| text.strip_prefix(Identity::FORMER));
+        let former: Vec<[u8; 16]> = former.map(|text| tx.identity_tag(kind, &within, text)).collect();
+        let scoped = identity.given.as_ref().map(|given| tx.identity_tag(kind, &within, given));
+        let marks: Vec<[u8; 16]> = scoped.into_iter().chain(likely).collect();
+        let me = around.me_tag;
+        let found = |record, is_known_by_identifier| -> Result<Self, StoreFault> {
+            let row: Option<RecordRow> = tx.get(&Key::record(tx.kind_tag(kind), record))?;
+            let path = row.as_ref().map(RecordRow::path);
+            Ok(Self {
+                record: path.unwrap_or_else(|| item.record.clone()),
+                tag: record,
+                row,
+                is_known_by_identifier,
+                stays_removed: false,
+                given,
+                marks: marks.clone(),
+            })
+        };
+        let rows = |mark: &[u8; 16]| -> Result<Vec<Known>, StoreFault> {
+            let mut fitting = Vec::new();
+            for known in tx.get::<IdentityRow>(&Key::identity(*mark))?.unwrap_or_default().0 {
+                if !is_another(tx, known.record, item)? {
+                    fitting.push(known);
+                }
+            }
+            Ok(fitting)
+        };
+        if around.is_me {
+            let known = given.map_or(Ok(Vec::new()), |given| rows(&given.whole))?;
+            return Ok(found(me, known.iter().any(|known| known.record == me))?);
+        }
+
+        let mut other_people = Vec::new();
+        let mut candidates = Vec::new();
+        if let Some(scoped) = scoped {
+            candidates.extend(rows(&scoped)?.iter().map(|known| (known.record, true)));
+        }
+        if let Some(given) = given.filter(|_| candidates.is_empty() && around.said.is_some()) {
+            // Older programs stored identifiers without a scope, and so does an import that names nobody.
+            for known in rows(&given.whole)? {
+                let who = found(known.record, true)?;
+                let is_it = match &who.row {
+                    None => is_no_news(tx, known.record, item)?,
+                    Some(row) => match around.whose(tx, &who.record)? {
+                        Whose::Nobody => reveals_nothing(tx, row, item)?,
+                        whose => Some(whose) == around.said,
+                    },
+                };
+                candidates.extend(is_it.then_some((known.record, true)));
+            }
+        }
+        let exact = identity.likely.iter().find(|text| text.starts_with(Identity::EXACT));
+        if let Some(exact) = exact.filter(|_| candidates.is_empty()) {
+            // A corrected reading may change day, amount and text at once, so no field is compared here.
+            let same: IdentityRow = tx.get(&Key::identity(tx.identity_tag(kind, &within, exact)))?.unwrap_or_default();
+            let free = same.0.iter().filter(|known| !(around.is_taken)(known.record));
+            candidates.extend(free.map(|known| (known.record, false)));
+        }
+        if candidates.is_empty() {
+            let mut common: Vec<([u8; 16], usize)> = Vec::new();
+            for mark in marks[usize::from(given.is_some())..].iter().chain(&former) {
+                for known in rows(mark)?.iter().filter(|known| !(around.is_taken)(known.record)) {
+                    if differ(known.given, given) {
+                        other_people.push(known.record);
+                    } else if let Some((_, count)) = common.iter_mut().find(|(record, _)| *record == known.record) {
+                        *count += 1;
+                    } else {
+                        common.push((known.record, 1));
+                    }
+                }
+            }
+            common.retain(|(record, _)| !other_people.contains(record));
+            // On a tie, the record that was known first wins.
+            common.sort_by_key(|(_, count)| Reverse(*count));
+            candidates.extend(common.into_iter().map(|(record, _)| (record, false)));
+        }
+        candidates.retain(|(record, _)| *record != me);
+        for (record, by_identifier) in &candidates {
+            let who = found(*record, *by_identifier)?;
+            if who.row.is_some() {
+                return Ok(who);
+            }
+        }
+        for (record, by_identifier) in candidates {
+            if is_no_news(tx, record, item)? {
+                return Ok(Self { stays_removed: true, ..found(record, by_identifier)? });
+            }
+        }
+
+        let is_path = identity.given.is_none() && identity.likely.is_empty();
+        for number in 1.. {
+            let path = numbered(tx, &item.record, number)?;
+            let tag = tx.record_tag(&path);
+            if path == *around.me || (!is_path && (around.is_taken)(tag)) {
+                continue;
+            }
+            let mut who = found(tag, false)?;
+            who.record = path;
+            let is_it = match &who.row {
+                None => {
+                    who.stays_removed = around.some_were_removed && is_no_news(tx, tag, item)?;
+                    true
+                }
+                Some(_) if is_path => true,
+                Some(_) if is_another(tx, tag, item)? => false,
+                Some(row) => {
+                    !around.is_anothers(tx, &who.record)? && !other_people.contains(&tag) && could_be(tx, row, item)?
+                }
+            };
+            if is_it {
+                return Ok(who);
+            }
+        }
+        unreachable!("some number is free")
+    }
+
+    /// Stores the item's identities, so that they lead to this record.
+    pub(super) fn remember(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        let known = Known { record: self.tag, given: self.given };
+        for mark in &self.marks {
+            let key = Key::identity(*mark);
+            let mut row: IdentityRow = tx.get(&key)?.unwrap_or_default();
+            let before = row.clone();
+            match row.0.iter().position(|other| other.record == self.tag) {
+                Some(same) => row.0[same].given = known.given.or(row.0[same].given),
+                None if row.0.len() < SAME_IDENTITY_MAX => row.0.push(known),
+                None => {}
+            }
+            if row != before {
+                tx.put(&key, &row);
+            }
+        }
+        Ok(())
+    }
+}
+
+/// `uid` of `uid:77aa`.
+fn sort_of(given: &str) -> &str {
+    given.split_once(':').map_or(given, |(sort, _)| sort)
+}
+
+/// Two identifiers of one sort that are not the same are two records.
+fn differ(one: Option<Given>, other: Option<Given>) -> bool {
+    matches!((one, other), (Some(one), Some(other)) if one.sort == other.sort && one.whole != other.whole)
+}
+
+/// The scope of an item's identities, so that equal rows about two people stay two records.
+fn within(said: Option<Whose>) -> Vec<u8> {
+    match said {
+        None | Some(Whose::Ours) => Vec::new(),
+        Some(Whose::Peer(peer)) => peer.as_bytes().to_vec(),
+        Some(Whose::Everybody) => EVERYBODY.into(),
+        Some(Whose::Nobody) => NOBODY.into(),
+    }
+}
+
+/// Whether the item repeats all that a record holds, and the record has no past. A record about nobody may belong to a
+/// customer who has not paired, so only then does an import make it somebody's.
+pub(super) fn reveals_nothing(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
+    let path = row.path();
+    for field in &row.fields {
+        let value = load(tx, &path.field(field.name.clone()), field)?;
+        if !item.fields.iter().any(|(name, other)| *name == field.name && *other == value) {
+            return Ok(false);
+        }
+    }
+    Ok(tx.scan_raw(&Key::all_versions_of(tx.record_tag(&path)), None, 1)?.is_empty())
+}
+
+fn content(tx: &Tx<'_>, item: &ImportItem) -> String {
+    let part = |(name, value): &(_, Value)| format!("{name} {:?}", tx.value_tag(value));
+    let parts: Vec<String> = item.fields.iter().map(part).collect();
+    parts.join(" ")
+}
+
+/// Whether a removed record was brought with all of these values before. When it was revised last says nothing about anybody.
+fn is_no_news(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> Result<bool, StoreFault> {
+    let brought = Brought::load(tx, record)?;
+    let mut telling = item.fields.iter().filter(|(name, _)| name.as_str() != "revised");
+    Ok(!brought.is_empty() && telling.all(|(_, value)| brought.holds(tx, value)))
+}
+
+/// Whether the item matches a record without stored identities: one that was typed, or imported by an older program.
+fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
+    let Some(schema) = Schema::of(&row.kind).filter(|schema| !schema.key.is_empty()) else {
+        // Ids of this kind come from the record's content, so an equal id is a match.
+        return Ok(true);
+    };
+    let path = row.path();
+    let sort = item.identity.given.as_deref().map(sort_of);
+    let is_contact = row.kind.as_str() == "contact";
+    let mut agrees = false;
+    for field in &row.fields {
+        let thing = Place::of(&row.kind, &field.name);
+        let is_identifier = sort == Some(field.name.as_str());
+        let tells = if is_contact {
+            TELLING.contains(&thing.thing()) && !field.name.as_str().contains('.')
+        } else {
+            !schema.key.iter().flatten().any(|key| *key == field.name)
+        };
+        if !is_identifier && !tells {
+            continue;
+        }
+        let value = load(tx, &path.field(field.name.clone()), field)?;
+        if is_identifier && item.fields.iter().any(|(name, other)| *name == field.name && *other != value) {
+            return Ok(false);
+        }
+        let same = |(name, other): &(_, Value)| Place::of(&row.kind, name).thing() == thing.thing() && *other == value;
+        agrees |= tells && item.fields.iter().any(same);
+    }
+    Ok(agrees)
+}
+
+/// The n-th record that could have this name: `jean`, `jean-2`. After many it gets digits of its own.
+fn numbered(tx: &Tx<'_>, proposed: &RecordPath, number: usize) -> Result<RecordPath, StoreFault> {
+    let kind = proposed.kind.clone();
+    if number == 1 {
+        return Ok(proposed.clone());
+    }
+    let whole = proposed.id.as_str();
+    let mut base = whole;
+    if let Some((name, count)) = whole.rsplit_once('-')
+        && count.bytes().all(|byte| byte.is_ascii_digit())
+        && let Ok(id) = RecordId::parse(name)
+        && row_of(tx, &RecordPath { kind: kind.clone(), id })?.is_some()
+    {
+        base = name;
+    }
+    let digits = || hex(&tx.identity_tag(&kind, &number.to_be_bytes(), whole)[..6]);
+    let text = if number <= NUMBERS_MAX { format!("{base}-{number}") } else { format!("{base}-{}", digits()) };
+    let id = RecordId::parse(&text).or_else(|_| RecordId::parse(&digits())).expect("digits are an id");
+    Ok(RecordPath { kind, id })
+}

@@ -1,0 +1,69 @@
+//! Tells a payment that changed from another one under the same identifier.
+//!
+//! Banks use identifiers again: some count from 1 in each download, and some begin anew each day or year. But a pending
+//! payment keeps its identifier when it is booked, and may get a later day, a fuller text, or a tip on top. No reader
+//! can tell the two apart, since it sees one file. So the stored payment is compared here.
+
+use crate::{
+    model::value::{Moment, Value},
+    record::{RecordRow, SOURCE_TYPED, load},
+    step::{command::ImportItem, store::StoreFault, table::Key, tx::Tx},
+};
+
+/// The longest time from pending to booked: a long weekend, and less than a weekly payment's step. Days.
+const BOOKED_WITHIN: u64 = 6;
+/// An identifier below this number is taken for a place in its download.
+const COUNTER_MAX: u32 = 10_000;
+/// The fields that say who was paid, best first.
+const TEXTS: [&str; 2] = ["counterparty", "description"];
+const DAY_MICROS: u64 = 86_400_000_000;
+
+/// Whether the item is another payment than the stored one. What the person typed is no evidence either way.
+pub(super) fn is_another(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> Result<bool, StoreFault> {
+    let kind = &item.record.kind;
+    if kind.as_str() != "transaction" {
+        return Ok(false);
+    }
+    let Some(row) = tx.get::<RecordRow>(&Key::record(tx.kind_tag(kind), record))? else { return Ok(false) };
+    let both = |name: &str| -> Result<Option<[Value; 2]>, StoreFault> {
+        let stored = row.fields.iter().find(|field| field.name.as_str() == name && field.source != SOURCE_TYPED);
+        let brought = item.fields.iter().find(|(field, _)| field.as_str() == name);
+        let (Some(stored), Some((_, brought))) = (stored, brought) else { return Ok(None) };
+        Ok(Some([load(tx, &row.path().field(stored.name.clone()), stored)?, brought.clone()]))
+    };
+    let days = both("date")?.and_then(|dates| days_apart(&dates)).unwrap_or(0);
+    if days > BOOKED_WITHIN {
+        return Ok(true);
+    }
+    let amounts_differ = both("amount")?.is_some_and(|[stored, brought]| stored != brought);
+    if days == 0 && !amounts_differ {
+        return Ok(false);
+    }
+    let texts = TEXTS.iter().find_map(|name| both(name).transpose()).transpose()?;
+    let [stored, brought] = texts.map(|texts| texts.map(|text| text.to_string().to_lowercase())).unwrap_or_default();
+    let is_other_name = !is_within(&stored, &brought) && !is_within(&brought, &stored);
+    // The first payment of the next download may have the same amount, at the same shop or at another.
+    let is_counted = days > 0 && item.identity.given.as_deref().is_some_and(is_counter);
+    let is_next = stored == brought || (is_other_name && !is_pending(&stored) && !is_pending(&brought));
+    Ok((is_counted && is_next) || (amounts_differ && is_other_name))
+}
+
+fn days_apart([one, other]: &[Value; 2]) -> Option<u64> {
+    let midnight = |date: &Value| Moment::parse(&format!("{date}T00:00:00Z")).map(Moment::as_micros);
+    Some(midnight(one)?.abs_diff(midnight(other)?) / DAY_MICROS)
+}
+
+fn is_counter(given: &str) -> bool {
+    given.rsplit(':').next().and_then(|id| id.parse::<u32>().ok()).is_some_and(|number| number < COUNTER_MAX)
+}
+
+fn is_pending(text: &str) -> bool {
+    text.split(|letter: char| !letter.is_alphabetic()).any(|word| matches!(word, "pending" | "hold" | "authorization"))
+}
+
+/// Whether each word of the short text is in the full one, as `sq *lark` is in `lark bakery portland`.
+fn is_within(short: &str, full: &str) -> bool {
+    let words = short.split(|letter: char| !letter.is_alphabetic());
+    let mut telling = words.filter(|word| word.chars().count() > 2 && *word != "pending").peekable();
+    if telling.peek().is_some() { telling.all(|word| full.contains(word)) } else { full.contains(short) }
+}

@@ -1,0 +1,463 @@
+//! Files as people have them: read again, put in another order, a little newer, about people of one name.
+
+use proptest::prelude::*;
+
+use crate::{
+    engine::fixtures::{Ours, Peer},
+    model::{path::FieldName, purpose::Purpose, refusal::Refusal, value::Value},
+    peer::relationship::Side,
+    record,
+    step::command::{
+        Answer, Command, Consent, HeldBackView, Identity, ImportCounts, ImportItem, ImportPage, ImportedView, Input,
+        Lending, Mode, NodeKind, Page, PeerState, SetItem, UndoneView,
+    },
+};
+
+/// A card as a reader gives it: its numbers have names by their places.
+fn card(uid: &str, name: &str, phones: &[&str]) -> ImportItem {
+    let mut fields = vec![field("name", name)];
+    for (place, phone) in phones.iter().enumerate() {
+        let number = if place == 0 { String::new() } else { format!("_{}", place + 1) };
+        fields.push(field(&format!("phone{number}"), phone));
+        fields.push(field(&format!("phone{number}.property"), &format!("TEL;TYPE=T{}", &phone[..1])));
+    }
+    let id = name.to_lowercase().replace(' ', "-");
+    let mut item = ImportItem::new(format!("contact/{id}").parse().unwrap(), fields);
+    item.identity = Identity {
+        given: (!uid.is_empty()).then(|| format!("uid:{uid}")),
+        likely: phones.iter().map(|phone| format!("{name} {phone}")).collect(),
+    };
+    item
+}
+
+fn field(name: &str, value: &str) -> (FieldName, Value) {
+    (FieldName::parse(name).unwrap(), Value::text(value))
+}
+
+fn with(mut item: ImportItem, name: &str, value: &str) -> ImportItem {
+    item.fields.push(field(name, value));
+    item
+}
+
+/// Ids as a reader gives them within one file: those of one name get numbers by their places.
+fn file(mut cards: Vec<ImportItem>) -> Vec<ImportItem> {
+    for at in 0..cards.len() {
+        let same = cards[..at].iter().filter(|card| card.fields[0] == cards[at].fields[0]).count();
+        if same > 0 {
+            cards[at].record = format!("{}-{}", cards[at].record, same + 1).parse().unwrap();
+        }
+    }
+    cards
+}
+
+fn ours() -> (Ours, Peer) {
+    let (mut ours, mut peers) = Ours::with(Side::Inviter, &["shop"], PeerState::Paired);
+    ours.starts_again_as(NodeKind::Person);
+    (ours, peers.remove(0))
+}
+
+fn takes(ours: &mut Ours, page: ImportPage) -> ImportedView {
+    match ours.does(Command::Import(page)).unwrap() {
+        Answer::Imported(view) => view,
+        other => panic!("{other:?}"),
+    }
+}
+
+fn imports(ours: &mut Ours, cards: Vec<ImportItem>) -> ImportedView {
+    takes(ours, ImportPage { items: file(cards), source: "import:contacts.vcf".to_owned(), ..ImportPage::default() })
+}
+
+fn agrees(ours: &mut Ours, cards: Vec<ImportItem>) -> ImportedView {
+    let (items, source) = (file(cards), "import:contacts.vcf".to_owned());
+    takes(ours, ImportPage { items, source, consent: Consent::Given, ..ImportPage::default() })
+}
+
+#[track_caller]
+fn did(view: &ImportedView, new: u64, changed: u64, unchanged: u64) {
+    assert_eq!(view.counts, ImportCounts { records: new + changed + unchanged, new, changed, unchanged });
+}
+
+fn sets(ours: &mut Ours, path: &str, text: &str) {
+    let input = Input::Typed(Value::text(text));
+    let item = SetItem { path: path.parse().unwrap(), explicit: None, schema: None, input };
+    ours.does(Command::Set { items: vec![item], about: Vec::new() }).unwrap();
+}
+
+fn removes(ours: &mut Ours, path: &str) {
+    ours.does(Command::Remove { path: path.parse().unwrap() }).unwrap();
+}
+
+fn lends(ours: &mut Ours, selector: &str, mode: Mode) {
+    let selectors = vec![selector.parse().unwrap()];
+    let purpose = Purpose::parse("delivery").unwrap();
+    let lending = Lending { peer: "shop".to_owned(), selectors, purpose, until: None, mode, terms: None };
+    ours.does(Command::Grant { lending, lease: None }).unwrap();
+}
+
+fn value(ours: &mut Ours, path: &str) -> String {
+    match ours.does(Command::get(vec![path.parse().unwrap()], None)) {
+        Ok(Answer::Fields(fields)) => fields[0].value.to_string(),
+        Err(Refusal::NoField { .. } | Refusal::NoRecord { .. }) => String::new(),
+        other => panic!("{other:?}"),
+    }
+}
+
+fn records(ours: &mut Ours) -> Vec<String> {
+    let all = Command::List { kind: None, record: None, from: None, page: Page { limit: 999, after: None } };
+    let Answer::Records(list) = ours.does(all).unwrap() else { panic!("a listing") };
+    let counted = ours.sees(|tx| (record::counts(tx).unwrap(), record::recount(tx).unwrap()));
+    assert_eq!(counted.0, counted.1);
+    let mut ids: Vec<_> = list.items.into_iter().map(|record| record.id).collect();
+    ids.sort();
+    ids
+}
+
+fn undoes(ours: &mut Ours, import: &str, consent: Consent) -> Result<UndoneView, Refusal> {
+    match ours.does(Command::UndoImport { import: import.to_owned(), consent, after: None })? {
+        Answer::Undone(view) => Ok(view),
+        other => panic!("{other:?}"),
+    }
+}
+
+fn held(view: &[HeldBackView]) -> Vec<(String, &str, String, String)> {
+    let text = |value: &Option<Value>| value.as_ref().map_or(String::new(), ToString::to_string);
+    view.iter().map(|one| (one.path.to_string(), one.peer.as_str(), text(&one.now), text(&one.then))).collect()
+}
+
+#[test]
+fn a_number_that_stands_twice_keeps_its_labels_whatever_their_order() {
+    let (mut ours, _) = ours();
+    let labelled = |first, second| {
+        vec![with(with(card("a", "Jan", &["100", "100"]), "phone.label", first), "phone_2.label", second)]
+    };
+    did(&imports(&mut ours, labelled("home", "fax")), 1, 0, 0);
+    did(&imports(&mut ours, labelled("fax", "home")), 0, 0, 1);
+}
+
+#[test]
+fn two_of_one_name_keep_their_numbers_whatever_their_order() {
+    let (mut ours, _) = ours();
+    did(&imports(&mut ours, vec![card("a", "Jan Novak", &["100"]), card("b", "Jan Novak", &["200"])]), 2, 0, 0);
+    did(&imports(&mut ours, vec![card("b", "Jan Novak", &["200"]), card("a", "Jan Novak", &["100"])]), 0, 0, 2);
+    assert_eq!(value(&mut ours, "contact/jan-novak/phone"), "100");
+}
+
+#[test]
+fn two_of_one_name_in_two_files_are_two_people_also_without_identifiers() {
+    let (mut ours, _) = ours();
+    imports(&mut ours, vec![card("", "Jean Martin", &["01"])]);
+    did(&imports(&mut ours, vec![card("", "Jean Martin", &["04"])]), 1, 0, 0);
+    did(&imports(&mut ours, vec![card("", "Jean Martin", &["04"])]), 0, 0, 1);
+    assert_eq!(records(&mut ours), ["contact/jean-martin", "contact/jean-martin-2"]);
+    assert_eq!(value(&mut ours, "contact/jean-martin/phone"), "01");
+}
+
+#[test]
+fn different_identifiers_are_different_people_also_at_one_number() {
+    let (mut ours, _) = ours();
+    imports(&mut ours, vec![card("father", "Jean Martin", &["01"])]);
+    did(&imports(&mut ours, vec![card("son", "Jean Martin", &["01"])]), 1, 0, 0);
+}
+
+#[test]
+fn two_cards_of_one_file_stay_two_and_change_nothing_when_they_are_read_again() {
+    let (mut ours, _) = ours();
+    let cards = || vec![card("", "Ana", &["1", "2"]), card("", "Ana", &["1", "3"])];
+    did(&imports(&mut ours, cards()), 2, 0, 0);
+    did(&imports(&mut ours, cards()), 0, 0, 2);
+    did(&imports(&mut ours, cards().into_iter().rev().collect()), 0, 0, 2);
+}
+
+#[test]
+fn a_number_keeps_its_field_as_long_as_it_is_in_the_card() {
+    let (mut ours, _) = ours();
+    imports(&mut ours, vec![card("k", "Karin Moe", &["111", "222"])]);
+    did(&imports(&mut ours, vec![card("k", "Karin Moe", &["222", "111"])]), 0, 0, 1);
+    did(&imports(&mut ours, vec![card("k", "Karin Moe", &["333", "222", "111"])]), 0, 1, 0);
+    for (field, number) in [("phone", "111"), ("phone_2", "222"), ("phone_3", "333")] {
+        assert_eq!(value(&mut ours, &format!("contact/karin-moe/{field}")), number);
+    }
+    assert_eq!(value(&mut ours, "contact/karin-moe/phone_3.property"), "TEL;TYPE=T3");
+}
+
+#[test]
+fn a_new_number_takes_the_place_of_the_one_of_its_sort() {
+    let (mut ours, _) = ours();
+    imports(&mut ours, vec![card("k", "Karin", &["111", "222"])]);
+    imports(&mut ours, vec![card("k", "Karin", &["299", "199"])]);
+    assert_eq!(
+        (value(&mut ours, "contact/karin/phone"), value(&mut ours, "contact/karin/phone_2")),
+        ("199".into(), "299".into())
+    );
+}
+
+#[test]
+fn a_city_never_stands_beside_the_street_of_another_address() {
+    let (mut ours, _) = ours();
+    let home = |item, number: &str| {
+        let item = with(item, &format!("street{number}"), "12 rue des Lilas");
+        with(with(item, &format!("city{number}"), "Lyon"), &format!("region{number}"), "Rhône")
+    };
+    let work =
+        |item, number: &str| with(with(item, &format!("street{number}"), "1 quai"), &format!("city{number}"), "Paris");
+    imports(&mut ours, vec![work(home(card("a", "Ana", &[]), ""), "_2")]);
+    did(&imports(&mut ours, vec![home(work(card("a", "Ana", &[]), ""), "_2")]), 0, 0, 1);
+    // The one at home is gone, and another came.
+    let new = with(with(card("a", "Ana", &[]), "street_2", "3 cours"), "city_2", "Nice");
+    imports(&mut ours, vec![work(new, "")]);
+    let read = |ours: &mut Ours, field: &str| value(ours, &format!("contact/ana/{field}"));
+    assert_eq!(read(&mut ours, "street"), "3 cours");
+    assert_eq!((read(&mut ours, "city"), read(&mut ours, "region")), ("Nice".to_owned(), String::new()));
+    assert_eq!(read(&mut ours, "city_2"), "Paris");
+}
+
+#[test]
+fn a_renamed_card_stays_one_record_and_its_old_number_is_no_longer_current() {
+    let (mut ours, _) = ours();
+    imports(&mut ours, vec![card("77aa", "Mira Olsen", &["111", "222"])]);
+    did(&imports(&mut ours, vec![card("77aa", "Mira Berg", &["222"])]), 0, 1, 0);
+    assert_eq!(records(&mut ours), ["contact/mira-olsen"]);
+    assert_eq!(value(&mut ours, "contact/mira-olsen/name"), "Mira Berg");
+    assert_eq!(value(&mut ours, "contact/mira-olsen/phone"), "");
+    assert_eq!(value(&mut ours, "contact/mira-olsen/phone_2"), "222");
+    let past =
+        Command::History { path: "contact/mira-olsen/phone".parse().unwrap(), page: Page { limit: 9, after: None } };
+    let Answer::Versions(past) = ours.does(past).unwrap() else { panic!("versions") };
+    assert_eq!(past.items[0].value, Value::text("111"));
+    removes(&mut ours, "contact/mira-olsen");
+    assert!(
+        ours.sees(|tx| tx.scan_raw(&crate::step::table::Key::table(crate::step::table::Table::Versions), None, 9))
+            .unwrap()
+            .is_empty()
+    );
+}
+
+#[test]
+fn what_was_typed_stays_until_the_file_brings_something_new() {
+    let (mut ours, _) = ours();
+    imports(&mut ours, vec![card("a", "Ana", &["111"])]);
+    sets(&mut ours, "contact/ana/phone", "999");
+    did(&imports(&mut ours, vec![card("a", "Ana", &["111"])]), 0, 0, 1);
+    assert_eq!(value(&mut ours, "contact/ana/phone"), "999");
+    did(&imports(&mut ours, vec![card("a", "Ana", &["112"])]), 0, 1, 0);
+    assert_eq!(value(&mut ours, "contact/ana/phone"), "112");
+    // What was typed is what the file then brings, and after that something else is typed.
+    sets(&mut ours, "contact/ana/phone", "113");
+    did(&imports(&mut ours, vec![card("a", "Ana", &["113"])]), 0, 0, 1);
+    sets(&mut ours, "contact/ana/phone", "999");
+    did(&imports(&mut ours, vec![card("a", "Ana", &["113"])]), 0, 0, 1);
+    assert_eq!(value(&mut ours, "contact/ana/phone"), "999");
+}
+
+#[test]
+fn what_was_removed_stays_removed_until_the_file_brings_something_new() {
+    let (mut ours, _) = ours();
+    imports(&mut ours, vec![card("a", "Ana", &["111", "222"])]);
+    removes(&mut ours, "contact/ana/phone");
+    did(&imports(&mut ours, vec![card("a", "Ana", &["222", "111"])]), 0, 0, 1);
+    assert_eq!(value(&mut ours, "contact/ana/phone"), "");
+    removes(&mut ours, "contact/ana");
+    let again = imports(&mut ours, vec![card("a", "Ana", &["111", "222"])]);
+    did(&again, 0, 0, 1);
+    assert_eq!((again.stay_removed, records(&mut ours).len()), (1, 0));
+    did(&imports(&mut ours, vec![card("a", "Ana", &["111", "333"])]), 1, 0, 0);
+    assert_eq!(value(&mut ours, "contact/ana/phone"), "111");
+}
+
+#[test]
+fn ones_own_card_is_written_only_where_the_person_says_so() {
+    let (mut ours, _) = ours();
+    sets(&mut ours, "contact/me/phone", "0611");
+    did(&imports(&mut ours, vec![card("x", "Me", &["000"])]), 1, 0, 0);
+    let unmarked = || vec![ImportItem::new("contact/me".parse().unwrap(), vec![field("phone", "0611")])];
+    did(&imports(&mut ours, unmarked()), 1, 0, 0);
+    did(&imports(&mut ours, unmarked()), 0, 0, 1);
+    assert_eq!(value(&mut ours, "contact/me/phone"), "0611");
+    let page = || ImportPage { items: vec![card("ana", "Ana", &["0622"])], is_me: true, ..ImportPage::default() };
+    did(&takes(&mut ours, page()), 0, 1, 0);
+    assert_eq!(value(&mut ours, "contact/me/phone"), "0622");
+    did(&takes(&mut ours, page()), 0, 0, 1);
+    // The same card in a whole address book is an entry of it.
+    did(&imports(&mut ours, vec![card("ana", "Ana", &["0633"])]), 1, 0, 0);
+    assert_eq!(value(&mut ours, "contact/me/phone"), "0622");
+}
+
+#[test]
+fn a_person_who_was_typed_in_is_found_by_a_number_and_never_by_the_name() {
+    let (mut ours, _) = ours();
+    sets(&mut ours, "contact/jean/name", "Jean");
+    did(&imports(&mut ours, vec![card("a", "Jean", &["01"])]), 1, 0, 0);
+    sets(&mut ours, "contact/ana/phone", "02");
+    did(&imports(&mut ours, vec![card("b", "Ana", &["01", "02"])]), 0, 1, 0);
+    assert_eq!(value(&mut ours, "contact/ana/phone_2"), "01");
+}
+
+#[test]
+fn what_somebody_has_waits_for_a_yes_and_the_rest_comes_in() {
+    for mode in [Mode::Follow, Mode::Reference] {
+        let (mut ours, _peer) = ours();
+        imports(&mut ours, vec![card("a", "Ana", &["111"])]);
+        lends(&mut ours, "contact/ana/phone", mode);
+        let newer = || vec![with(card("a", "Ana", &["112"]), "note", "moved"), card("b", "Bo", &["5"])];
+        for _ in 0..2 {
+            let view = imports(&mut ours, newer());
+            let path = "contact/ana/phone".to_owned();
+            assert_eq!(held(&view.held_back), [(path, "shop", "111".to_owned(), "112".to_owned())]);
+            assert_eq!(value(&mut ours, "contact/ana/phone"), "111");
+            assert_eq!(value(&mut ours, "contact/ana/note"), "moved");
+        }
+        did(&agrees(&mut ours, newer()), 0, 1, 1);
+        assert_eq!(value(&mut ours, "contact/ana/phone"), "112");
+        // Gone from the card is a change too.
+        let view = imports(&mut ours, vec![card("a", "Ana", &[])]);
+        assert_eq!(held(&view.held_back)[0].3, "");
+        assert_eq!(value(&mut ours, "contact/ana/phone"), "112");
+        agrees(&mut ours, vec![card("a", "Ana", &[])]);
+        assert_eq!(value(&mut ours, "contact/ana/phone"), "");
+    }
+}
+
+#[test]
+fn who_was_lent_once_gets_nothing_newer_and_a_lent_column_takes_new_people_in() {
+    let (mut ours, _peer) = ours();
+    imports(&mut ours, vec![card("a", "Ana", &["111"])]);
+    lends(&mut ours, "contact/ana/phone", Mode::Once);
+    did(&imports(&mut ours, vec![card("a", "Ana", &["112"])]), 0, 1, 0);
+    lends(&mut ours, "contact/*/phone", Mode::Follow);
+    let view = imports(&mut ours, vec![card("a", "Ana", &["113"]), card("b", "Bo", &["5"])]);
+    did(&view, 1, 0, 1);
+    assert_eq!(held(&view.held_back)[0].0, "contact/ana/phone");
+}
+
+#[test]
+fn a_trial_says_what_would_happen_and_writes_nothing() {
+    let (mut ours, _peer) = ours();
+    imports(&mut ours, vec![card("a", "Ana", &["111"])]);
+    lends(&mut ours, "contact/ana/phone", Mode::Follow);
+    let items = || file(vec![card("a", "Ana", &["112"]), card("b", "Bo", &["5"])]);
+    let page = || ImportPage { items: items(), dry_run: true, ..ImportPage::default() };
+    let view = takes(&mut ours, page());
+    did(&view, 1, 0, 1);
+    assert_eq!((view.held_back.len(), view.brought[0].name.as_deref()), (1, Some("Bo")));
+    did(&takes(&mut ours, page()), 1, 0, 1);
+}
+
+#[test]
+fn an_import_is_undone_but_for_what_was_changed_since() {
+    let (mut ours, _peer) = ours();
+    imports(&mut ours, vec![card("a", "Ana", &["111", "777"])]);
+    sets(&mut ours, "contact/ana/phone", "typed");
+    let newer = || vec![card("a", "Ana", &["112"]), card("b", "Bo", &["5"]), card("c", "Cleo", &["6"])];
+    let import = imports(&mut ours, newer()).so_far.import.unwrap();
+    sets(&mut ours, "contact/cleo/note", "met in May");
+    lends(&mut ours, "contact/bo/phone", Mode::Follow);
+
+    let undone = undoes(&mut ours, &import.to_string(), Consent::Missing).unwrap();
+    assert_eq!((undone.removed, undone.restored, undone.kept), (0, 1, 1));
+    assert_eq!(held(&undone.held_back)[0].0, "contact/bo/phone");
+    assert_eq!(value(&mut ours, "contact/ana/phone"), "typed");
+    assert_eq!(value(&mut ours, "contact/ana/phone_2"), "777");
+    let undone = undoes(&mut ours, &import.long(), Consent::Given).unwrap();
+    assert_eq!((undone.removed, undone.next), (1, None));
+    assert_eq!(records(&mut ours), ["contact/ana", "contact/cleo"]);
+    assert!(matches!(undoes(&mut ours, &import.long(), Consent::Given), Err(Refusal::ImportIsUndone { .. })));
+    // The older file is still known, and the undone one can come again.
+    did(&imports(&mut ours, vec![card("a", "Ana", &["111", "777"])]), 0, 0, 1);
+    did(&imports(&mut ours, newer()), 1, 1, 1);
+}
+
+#[test]
+fn imports_are_undone_in_turn_and_listed_newest_first() {
+    let (mut ours, _) = ours();
+    let mut ids = Vec::new();
+    for phone in ["111", "112", "113"] {
+        ids.push(imports(&mut ours, vec![card("a", "Ana", &[phone])]).so_far.import.unwrap());
+        ours.late += std::time::Duration::from_secs(60);
+    }
+    let mut listed = Vec::new();
+    let mut after = None;
+    loop {
+        let page = Page { limit: 2, after };
+        let Answer::Imports(page) = ours.does(Command::Imports { page }).unwrap() else { panic!("a listing") };
+        listed.extend(page.items);
+        after = page.next;
+        if after.is_none() {
+            break;
+        }
+    }
+    assert_eq!(listed.iter().rev().map(|one| one.import).collect::<Vec<_>>(), ids);
+    assert_eq!((listed[2].new, listed[0].changed, &listed[0].sources[0][..]), (1, 1, "import:contacts.vcf"));
+    for (id, left) in ids.iter().rev().zip(["112", "111", ""]) {
+        undoes(&mut ours, &id.long(), Consent::Missing).unwrap();
+        assert_eq!(value(&mut ours, "contact/ana/phone"), left);
+    }
+}
+
+#[test]
+fn rows_about_two_customers_are_never_exchanged() {
+    let (mut ours, _) = Ours::with(Side::Inviter, &["ana", "bo"], PeerState::Paired);
+    for name in ["ana", "bo"] {
+        ours.does(Command::Rename { old: name.to_owned(), new: name.to_owned() }).unwrap();
+    }
+    let row = |id: &str, about: &str| {
+        let mut item = ImportItem::new(format!("transaction/{id}").parse().unwrap(), vec![field("amount", "9.99")]);
+        item.identity.likely = vec!["2026-01-01 9.99 1".to_owned()];
+        item.about = Some(about.to_owned());
+        item
+    };
+    let take = |ours: &mut Ours, items| takes(ours, ImportPage { items, ..ImportPage::default() });
+    let named = |view: ImportedView| view.brought.into_iter().map(|one| one.record.to_string()).collect::<Vec<_>>();
+    assert_eq!(named(take(&mut ours, vec![row("x", "ana")])), ["transaction/x"]);
+    assert_eq!(named(take(&mut ours, vec![row("x", "bo")])), ["transaction/x-2"]);
+    did(&take(&mut ours, vec![row("x", "bo"), row("x-2", "ana")]), 0, 0, 2);
+}
+
+fn shuffled<T: Clone + std::fmt::Debug + 'static>(items: Vec<T>) -> impl Strategy<Value = Vec<T>> {
+    Just(items).prop_shuffle()
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(50))]
+
+    #[test]
+    fn another_order_changes_nothing(
+        people in shuffled(vec![0usize, 1, 2, 3, 4]),
+        phones in shuffled(vec!["1", "2", "3"]),
+        columns in shuffled(vec![0usize, 1, 2, 3, 4, 5, 6]),
+        uids in any::<bool>(),
+    ) {
+        let cards = |people: &[usize], phones: &[&str], columns: &[usize]| {
+            let card = |person: &usize| {
+                let phones: Vec<String> = phones.iter().map(|phone| format!("{phone}{person}")).collect();
+                let phones: Vec<&str> = phones.iter().map(String::as_str).collect();
+                let uid = if uids { person.to_string() } else { String::new() };
+                let mut card = card(&uid, if person.is_multiple_of(2) { "Jan Novak" } else { "Ana" }, &phones);
+                let fields = card.fields.clone();
+                // The name stays in front: the ids of this test's files follow from it.
+                card.fields.truncate(1);
+                card.fields.extend(columns.iter().filter_map(|column| fields.get(column + 1).cloned()));
+                card
+            };
+            people.iter().map(card).collect::<Vec<_>>()
+        };
+        let (mut ours, _peer) = ours();
+        imports(&mut ours, cards(&[0, 1, 2, 3, 4], &["1", "2", "3"], &[0, 1, 2, 3, 4, 5]));
+        let lent = ["contact/jan-novak/phone", "contact/ana/phone_2", "contact/jan-novak-2/name"];
+        lent.iter().for_each(|path| lends(&mut ours, path, Mode::Follow));
+        let before = lent.map(|path| value(&mut ours, path));
+        let view = imports(&mut ours, cards(&people, &phones, &columns));
+        prop_assert_eq!(view.counts.unchanged, 5);
+        prop_assert!(view.held_back.is_empty());
+        prop_assert_eq!(lent.map(|path| value(&mut ours, path)), before);
+        prop_assert_eq!(records(&mut ours).len(), 5);
+    }
+}
+
+#[test]
+fn a_path_is_who_a_record_is_where_nothing_else_says_so() {
+    let (mut ours, _) = ours();
+    let item = |amount: &str| vec![ImportItem::new("transaction/1".parse().unwrap(), vec![field("amount", amount)])];
+    ours.does(Command::import(item("1"), "bank.csv")).unwrap();
+    ours.does(Command::import(item("2"), "bank.csv")).unwrap();
+    assert_eq!(value(&mut ours, "transaction/1/amount"), "2");
+}

@@ -1,0 +1,375 @@
+//! After a restore from a backup, a relationship continues in new logs, and our grants are suspended until the person resumes them.
+//!
+//! ```text
+//! restored side                      the other side
+//! hello under the restore psk  ->
+//! offer, Resumed, …            ->    its old log ends, ours too; what only one side knows of ends or is resent
+//!                              <-    offer, Resumed, Granted, Keys, Cells, …
+//! ```
+//! The home may have signed more after the backup, so a restored log is never appended to. Each side begins a new log with its own id and chain,
+//! and the two chains yield the next keys. Its first entry, `Resumed`, lists the cases that its writer knows to be open. A grant that the other
+//! side no longer lists ends. Nothing more is taken on trust.
+
+pub(crate) mod claim;
+pub(crate) mod former_keys;
+mod statement;
+
+use allod_crypto::{ChainValue, RelationshipSecret};
+use statement::stated;
+pub(crate) use statement::{has_begun, resume, resumed};
+
+use crate::{
+    dispatch::{capability_entries, cases},
+    model::{
+        id::{LogId, RelationshipId},
+        limits::RESTORES_AHEAD_MAX,
+        time::{Now, Timestamp},
+    },
+    peer::{
+        backlog::Backlog,
+        case::Case,
+        doubts::Doubts,
+        incarnation::{FormerLog, Incarnation, forget_routes, is_resumed, logs, waits},
+        log,
+        relationship::{Freeze, KeySet, PeerRef, Relationship, ReservedKeys, Side, terms_since_pairing},
+    },
+    sharing::grant::Grant,
+    step::{
+        command::{NodeKind, PeerState},
+        secret::StoredKey,
+        store::{Batch, StoreFault, View},
+        table::{EntryPart, Key, Table},
+        tx::{Misbehaviour, Stop, Tx},
+    },
+    wire::{
+        body::Closed,
+        session::{Offer, RESTORE_GENERATION},
+    },
+};
+
+/// What became of an offer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Taken {
+    /// The other side's log began anew, or we heard only after a restore that it had.
+    New,
+    /// It is the log that we have.
+    Known,
+}
+
+impl Incarnation {
+    /// Whether the other side begins anew more often than anybody loses a home.
+    fn is_too_often(&self, tx: &Tx<'_>, relationship: &Relationship, spare: u64) -> bool {
+        u128::from(self.renewals) >= terms_since_pairing(tx, relationship) + u128::from(RESTORES_AHEAD_MAX + spare)
+    }
+
+    /// Ends our log, withdraws its payloads, and begins a new one.
+    fn renew_own(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
+        let own = log::own(tx, relationship)?;
+        for (key, _) in tx.scan_raw(&Key::flights_of(own.log), None, usize::MAX)? {
+            tx.delete(&Key::entry(relationship.id.scope(own.log), key.number(16), EntryPart::Payload));
+            tx.delete(&key);
+        }
+        for mut grant in Grant::with(tx, relationship.id)? {
+            if !grant.unacknowledged.is_empty() {
+                grant.unacknowledged.clear();
+                grant.save(tx);
+            }
+        }
+        crate::exchanges::rights::parcel::recall(tx, relationship.id)?;
+        // The two statements settle what is open, and what is still wanted is sent again.
+        Backlog::of(tx, relationship.id)?.remove(tx, |_| true)?;
+        self.former.push(FormerLog { log: own.log, sent: true, next: own.next, last: own.last });
+        self.offer = Some(log::begin_own(tx, relationship));
+        Ok(())
+    }
+
+    fn renew_theirs(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, offer: &Offer) -> Result<(), StoreFault> {
+        let their = log::theirs(tx, relationship)?;
+        self.former.push(FormerLog { log: their.log, sent: false, next: their.next, last: their.last });
+        log::begin_theirs(tx, relationship, offer.log, &offer.chain)
+    }
+}
+
+fn may_begin_anew(relationship: &Relationship) -> bool {
+    matches!(relationship.state, PeerState::Paired | PeerState::Restored | PeerState::Closed)
+        || relationship.is_contested()
+}
+
+/// The keys for our hello. A restored side has only the restore keys, and a side that was `refused` tries them too.
+pub fn keys_to_ask(tx: &Tx<'_>, relationship: &Relationship, refused: bool) -> Result<KeySet, StoreFault> {
+    let may = may_begin_anew(relationship);
+    let incarnation = Incarnation::of(tx, relationship)?.filter(|row| may && (row.waits || refused));
+    Ok(incarnation.map_or_else(|| relationship.speaking().duplicate(), |row| row.keys(relationship)))
+}
+
+/// The keys for answering a hello of this generation. A restored side accepts only the restore keys until the peer has answered.
+pub fn keys_to_answer(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> Result<Option<KeySet>, StoreFault> {
+    let incarnation = Incarnation::of(tx, relationship)?;
+    if generation == RESTORE_GENERATION {
+        let may = may_begin_anew(relationship);
+        return Ok(incarnation.filter(|_| may).map(|row| row.keys(relationship)));
+    }
+    if incarnation.is_some_and(|row| row.waits) {
+        return Ok(None);
+    }
+    Ok(relationship.key_set(generation).map(KeySet::duplicate))
+}
+
+/// Prepares one page of a restored home's relationships, before the node goes online. Returns the writes and the next cursor.
+pub fn begin(
+    view: &dyn View,
+    vault: &allod_crypto::Vault,
+    kind: NodeKind,
+    now: Now,
+    rng: &mut dyn rand_core::CryptoRng,
+    after: Option<RelationshipId>,
+) -> Result<(Batch, Option<RelationshipId>), StoreFault> {
+    /// Each writes a row a grant, and a few more.
+    const AT_ONCE: usize = 8;
+    let mut tx = Tx::new(view, vault, rng, now);
+    if after.is_none() {
+        crate::operations::migrate_ids::older_home(&mut tx)?;
+        // An invitation that was used after the backup must not be open again.
+        tx.delete_all(&Key::table(Table::Invitations))?;
+    }
+    let page = Relationship::page(&tx, after, AT_ONCE)?;
+    let next = if page.len() == AT_ONCE { page.last().map(|relationship| relationship.id) } else { None };
+    for relationship in page {
+        begin_one(&mut tx, relationship, kind).map_err(Stop::into_fault)?;
+    }
+    let (writes, _) = tx.finish();
+    Ok((writes, next))
+}
+
+fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) -> Result<(), Stop> {
+    let older = matches!(relationship.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced));
+    match relationship.state {
+        PeerState::Pending => return Ok(relationship.erase(tx)?),
+        PeerState::Frozen if !older => return Ok(()),
+        PeerState::Frozen | PeerState::Paired | PeerState::Restored => relationship.state = PeerState::Restored,
+        PeerState::Closed => {}
+    }
+    let Some(mut incarnation) = Incarnation::of(tx, &relationship)? else {
+        relationship.freeze(tx, Freeze::WeAreOlder);
+        return Ok(());
+    };
+    if older {
+        relationship.frozen = None;
+    }
+    relationship.doubts = Doubts::default();
+    former_keys::FormerKeys::of(tx, relationship.id)?.expire(tx, relationship.id, Timestamp::NEVER);
+    let known = cases::statement(tx, relationship.id)?;
+    incarnation.renew_own(tx, &relationship)?;
+    incarnation.waits = true;
+    incarnation.save(tx, relationship.id);
+    forget_what_was_told(&mut relationship);
+    relationship.save(tx);
+    capability_entries::begin_log(tx, &relationship, &known)?;
+    if relationship.state == PeerState::Closed {
+        log::append(tx, &relationship, &Closed {}, None)?;
+    }
+    if kind == NodeKind::Vendor && relationship.can_be_dialled() {
+        tx.put(&Key::waiting(relationship.id), &PeerRef(relationship.id));
+    }
+    Ok(())
+}
+
+/// Cancels any running key change, makes the next one due, and has our profile resent.
+fn forget_what_was_told(relationship: &mut Relationship) {
+    relationship.rekey = None;
+    relationship.met_older_copy = false;
+    relationship.rekeyed_at = Timestamp::from_millis(0);
+    if let Some(told) = &mut relationship.told_profile {
+        told.addresses.clear();
+        told.name.clear();
+    }
+}
+
+/// The other side's log begins anew, and ours too unless it did already.
+///
+/// # Errors
+/// [`Stop::Misbehaved`] if the log is no new one.
+pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &Offer) -> Result<Taken, Stop> {
+    let known = log::theirs(tx, relationship)?.log == offer.log;
+    if known && !waits(tx, relationship)? {
+        return Ok(Taken::Known);
+    }
+    let mut incarnation = Incarnation::of(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?;
+    // The peer was restored too, and began this log before our backup. Its statement from then still applies.
+    let again = if known { Some(stated(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?) } else { None };
+    if !known {
+        let is_used = logs(tx, relationship)?.iter().any(|(log, _)| *log == offer.log);
+        if is_used {
+            return Err(Misbehaviour::NotAllowed.into());
+        }
+        incarnation.renew_theirs(tx, relationship, offer)?;
+    }
+    if !incarnation.waits {
+        incarnation.renewals += 1;
+        incarnation.renew_own(tx, relationship)?;
+    }
+    incarnation.waits = false;
+    relationship.doubts.objection = None;
+    let own = log::own(tx, relationship)?.log;
+    let mine = incarnation.offer.as_ref().ok_or_else(|| StoreFault::damaged("a log's beginning is missing"))?;
+    take_keys(tx, relationship, &incarnation, (own, mine.bytes()), (offer.log, &offer.chain))?;
+    incarnation.save(tx, relationship.id);
+    forget_what_was_told(relationship);
+    relationship.save(tx);
+    if let Some(statement) = again {
+        resumed(tx, relationship, &statement)?;
+    }
+    Ok(Taken::New)
+}
+
+/// Whether an offer of the peer's present log may open a session. That log's id is in the peer's backups, so the id alone proves nothing: the
+/// offer must be the one that began the log.
+pub(crate) fn may_be_repeated(tx: &Tx<'_>, relationship: &Relationship, offer: &Offer) -> Result<bool, StoreFault> {
+    let first = log::wire_entry(tx, relationship.id.scope(offer.log), 1)?;
+    let began_it = first.is_some_and(|first| log::acknowledged_by_first(relationship, offer, &first).is_ok());
+    Ok(began_it && is_resumed(tx, relationship)?)
+}
+
+/// Replaces all session keys with those derived from the two new chains.
+fn take_keys(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    incarnation: &Incarnation,
+    mine: (LogId, &[u8; 32]),
+    theirs: (LogId, &[u8; 32]),
+) -> Result<(), StoreFault> {
+    let (inviter, scanner) = match relationship.side {
+        Side::Inviter => (mine, theirs),
+        Side::Scanner => (theirs, mine),
+    };
+    let context = [inviter.0.as_bytes().as_slice(), scanner.0.as_bytes()].concat();
+    let chain = |bytes: &[u8; 32]| ChainValue::from_bytes(*bytes);
+    let psk = relationship.restore_psk().key();
+    let keys = RelationshipSecret::resumed(&psk, &chain(inviter.1), &chain(scanner.1), &context).schedule();
+    forget_routes(tx, relationship, u32::MAX)?;
+    tx.put(&Key::route(incarnation.my_route), &PeerRef(relationship.id));
+    relationship.key_sets = vec![KeySet {
+        generation: 0,
+        my_route: incarnation.my_route,
+        their_route: incarnation.their_route,
+        psk: StoredKey::keep(&keys.session_psk),
+    }];
+    relationship.speaks = 0;
+    relationship.rekey_key = StoredKey::keep(&keys.rekey_key);
+    relationship.reserved_keys = Some(ReservedKeys::of(&keys));
+    relationship.hint_key = StoredKey::keep(&keys.hint_key);
+    relationship.forget_former_hint_key(tx);
+    if relationship.state != PeerState::Closed {
+        relationship.save_hint_key(tx);
+    }
+    Ok(())
+}
+
+/// Forgets our log's first chain value once the peer has it: it acknowledged the first entry, or used the keys derived from it.
+pub(crate) fn arrived(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
+    if let Some(mut row) = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?
+        && row.offer.is_some()
+        && !row.waits
+    {
+        row.offer = None;
+        row.save(tx, relationship.id);
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        dispatch::{kinds, kinds::Body},
+        engine::fixtures::Ours,
+        exchanges::rekey,
+        model::{limits::STATED_MAX, purpose::Purpose},
+        sharing::{grant::Terms, lending::give},
+        step::command::Mode,
+    };
+
+    fn offer() -> Offer {
+        Offer { log: LogId::from_bytes([7; 16]), chain: [8; 32] }
+    }
+
+    /// As section 7.2 of the protocol's page has it, computed from what both sides offered.
+    #[test]
+    fn the_keys_after_a_restore_come_of_both_new_logs_and_their_names() {
+        for side in [Side::Inviter, Side::Scanner] {
+            let (mut ours, peers) = Ours::with(side, &["one"], PeerState::Paired);
+            let (relationship, mine) = ours.sees(|tx| {
+                let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
+                assert_eq!(offered(tx, &mut relationship, &offer()).unwrap(), Taken::New);
+                let own = log::own(tx, &relationship).unwrap().log;
+                let mine = Incarnation::of(tx, &relationship).unwrap().and_then(|row| row.offer(own));
+                (relationship, mine.expect("ours begins anew too"))
+            });
+            let (inviter, scanner) = if side == Side::Inviter { (mine, offer()) } else { (offer(), mine) };
+            let names = [*inviter.log.as_bytes(), *scanner.log.as_bytes()].concat();
+            let [inviter, scanner] = [&inviter, &scanner].map(|offer| ChainValue::from_bytes(offer.chain));
+            let psk = relationship.restore_psk().key();
+            let keys = RelationshipSecret::resumed(&psk, &inviter, &scanner, &names).schedule();
+            let [set] = relationship.key_sets.as_slice() else { panic!("one set of keys") };
+            assert!(set.psk == StoredKey::keep(&keys.session_psk), "{side:?}");
+            assert!(relationship.rekey_key == StoredKey::keep(&keys.rekey_key), "{side:?}");
+            assert!(relationship.reserved_keys == Some(ReservedKeys::of(&keys)), "{side:?}");
+            assert!(relationship.hint_key == StoredKey::keep(&keys.hint_key), "{side:?}");
+        }
+    }
+
+    /// What both sides draw then is in no backup.
+    #[test]
+    fn the_keys_are_changed_at_once_after_a_restore() {
+        let (mut ours, peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
+        for is_restored in [false, true] {
+            let begins = ours.sees(|tx| {
+                let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
+                if is_restored {
+                    offered(tx, &mut relationship, &offer()).unwrap();
+                }
+                rekey::start_if_due(tx, &mut relationship).unwrap();
+                relationship.rekey.is_some()
+            });
+            assert_eq!(begins, is_restored);
+        }
+    }
+
+    #[test]
+    fn a_change_of_keys_that_was_under_way_is_begun_again_after_a_restore() {
+        let (mut ours, peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
+        let written = ours.sees(|tx| {
+            let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
+            relationship.rekeyed_at = Timestamp::from_millis(0);
+            rekey::start_if_due(tx, &mut relationship).unwrap();
+            assert!(relationship.rekey.is_some());
+            offered(tx, &mut relationship, &offer()).unwrap();
+            rekey::start_if_due(tx, &mut relationship).unwrap();
+            kinds::kept_body(tx, &relationship, log::own(tx, &relationship).unwrap().log, 1).unwrap()
+        });
+        assert!(matches!(written, Some((_, Body::Rekey(_)))), "{written:?}");
+    }
+
+    #[test]
+    fn so_many_grants_are_stated_after_a_restore_and_those_beyond_end() {
+        let (mut ours, peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
+        let stated = ours.sees(|tx| {
+            let relationship = Relationship::load(tx, peers[0].ours).unwrap();
+            for _ in 0..=STATED_MAX {
+                let terms = Terms {
+                    selectors: vec!["contact/*/city".parse().unwrap()],
+                    purpose: Purpose::parse("delivery").unwrap(),
+                    mode: Mode::Reference,
+                    until: None,
+                    lease: None,
+                    ask: None,
+                    agreement: None,
+                };
+                give(tx, &relationship, terms).unwrap();
+            }
+            cases::statement(tx, relationship.id).unwrap()
+        });
+        assert_eq!(stated.open.iter().filter(|open| open.mine).count(), STATED_MAX);
+        assert!(crate::wire::extras::WithinLimits::is_within_limits(&stated));
+    }
+}

@@ -1,0 +1,239 @@
+//! Whether to believe a node that says it is our peer, restored from a backup. A thief of the backup can say the same.
+//!
+//! - While the peer is connected under the present keys, an offer is passed over.
+//! - A very old backup, or one restore too many, waits for our person's yes.
+//! - After an offer is taken, the peer gets no values for 72 hours, unless our person says yes.
+//! - If the old home shows up within 30 days, the relationship is frozen and both claimants are told.
+
+use super::former_keys::{FormerHome, FormerKeys};
+use crate::{
+    exchanges::rights,
+    model::{
+        limits::{BACKUP_AGE_MAX, OFFER_KEEPS_ITS_PLACE, RESTORE_PAUSE, RESTORES_AHEAD_MAX, RIVAL_TOLD_EVERY},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{
+        capabilities::unless_too_old,
+        doubts::{Doubts, WaitingOffer},
+        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        incarnation::Incarnation,
+        log,
+        relationship::{Freeze, Relationship},
+        watch_event,
+    },
+    step::{
+        command::PeerState,
+        store::StoreFault,
+        tx::{Stop, Tx},
+    },
+    wire::{
+        body::Acknowledged,
+        doubt::{Doubt, Objection},
+        header::WireEntry,
+        session::Offer,
+    },
+};
+
+/// An offer that may be taken.
+pub(crate) struct Admitted {
+    former: FormerKeys,
+    replaces: FormerHome,
+    by_our_person: bool,
+}
+
+/// Decides on the offer of a new log, given its first entry. An offer that needs a yes is noted for our person.
+pub(crate) fn judge(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    offer: &Offer,
+    first: &WireEntry,
+    is_connected: bool,
+) -> Result<Result<Admitted, Objection>, Stop> {
+    let named = log::acknowledged_by_first(relationship, offer, first)?;
+    let is_contested = relationship.is_contested();
+    if is_connected && !is_contested {
+        return Ok(Err(Objection::InUse));
+    }
+    let written_at = written_at(tx, relationship, &named)?;
+    let backup_at = written_at.unwrap_or(relationship.since);
+    let mut former = FormerKeys::of(tx, relationship.id)?;
+    let start = Acknowledged { log: log::own(tx, relationship)?.log, sequence: 0, hash: [0; 32] };
+    let is_first = former.newest_backup.is_none();
+    let newest = former.newest_backup.get_or_insert(start);
+    let is_newer = written_at.is_some() && named.log == newest.log && named.sequence > newest.sequence;
+    if is_newer {
+        *newest = named;
+    }
+    // A thief who restores one backup again and again must not lock out the owner's newer one.
+    let spare = if is_newer && !is_first { RESTORES_AHEAD_MAX } else { 0 };
+    let is_too_often = Incarnation::of(tx, relationship)?.is_some_and(|row| row.is_too_often(tx, relationship, spare));
+    // After the end nothing is lent, and the restored side has to learn of that end.
+    let is_too_old = tx.wall().since(backup_at) > BACKUP_AGE_MAX && relationship.state != PeerState::Closed;
+    let by_our_person = relationship.doubts.waiting.is_some_and(|known| known.log == offer.log && known.is_accepted);
+    if (is_contested || is_too_often || is_too_old) && !by_our_person {
+        let waiting = WaitingOffer { log: offer.log, backup_at, last_offered: tx.wall(), is_accepted: false };
+        note_waiting(tx, relationship, waiting);
+        return Ok(Err(Objection::NeedsYes));
+    }
+    Ok(Ok(Admitted { former, replaces: FormerHome::of(relationship, tx.wall()), by_our_person }))
+}
+
+/// When we wrote the entry that a backup names as the last it had. Nobody knows the hash of an entry that is later than his backup.
+fn written_at(tx: &Tx<'_>, relationship: &Relationship, named: &Acknowledged) -> Result<Option<Timestamp>, StoreFault> {
+    let is_ours = super::logs(tx, relationship)?.contains(&(named.log, "sent"));
+    let header = log::kept_header(tx, relationship.id.scope(named.log), named.sequence)?;
+    if !is_ours || header.is_none_or(|header| header.hash() != named.hash) {
+        return Ok(None);
+    }
+    Ok(log::kept(tx, relationship, named.log, named.sequence)?.map(|wire| wire.at))
+}
+
+/// An offer keeps its place while it is repeated, so that a yes goes to the backup whose date our person saw.
+fn note_waiting(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: WaitingOffer) {
+    match relationship.doubts.waiting {
+        Some(known) if known.log == offer.log => {}
+        Some(known) if tx.wall().since(known.last_offered) < OFFER_KEEPS_ITS_PLACE => return,
+        _ => announce(tx, relationship),
+    }
+    relationship.doubts.waiting = Some(offer);
+    relationship.save(tx);
+}
+
+impl Admitted {
+    /// To be called once the keys are replaced, and before any entry of the new log is acted upon.
+    pub(crate) fn taken(self, tx: &mut Tx<'_>, relationship: &mut Relationship) {
+        let was_restored = relationship.frozen == Some(Freeze::ContestedWhileRestored);
+        let rival_at = relationship.doubts.rival_at;
+        relationship.doubts = Doubts::default();
+        if relationship.is_contested() {
+            // Our person chose between the claimants, so the others can't freeze the relationship again.
+            self.former.expire(tx, relationship.id, Timestamp::NEVER);
+            relationship.state = if was_restored { PeerState::Restored } else { PeerState::Paired };
+            relationship.frozen = None;
+        } else if relationship.state != PeerState::Closed {
+            self.former.keep(tx, relationship.id, self.replaces);
+            if !self.by_our_person {
+                relationship.doubts.rival_at = rival_at;
+                relationship.doubts.paused_until = Some(tx.wall().after(RESTORE_PAUSE));
+            }
+        } else if !self.by_our_person {
+            rights::note_restore(tx, relationship.id);
+        }
+        relationship.save(tx);
+    }
+}
+
+/// Our person says yes to the offer that waits. It is taken when it is next repeated.
+pub(crate) fn accept(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
+    let Some(waiting) = &mut relationship.doubts.waiting else {
+        return Err(Refusal::NoBackupWaits { peer: relationship.petname.clone() }.into());
+    };
+    waiting.is_accepted = true;
+    relationship.save(tx);
+    Ok(())
+}
+
+/// Ends the pause, if there is one. Returns whether there was.
+pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<bool, Stop> {
+    if !is_open(relationship) || relationship.doubts.paused_until.take().is_none() {
+        return Ok(false);
+    }
+    relationship.doubts.rival_at = None;
+    relationship.save(tx);
+    say(tx, relationship, Doubt::Lifted)?;
+    rights::parcel::release(tx, relationship)?;
+    if relationship.state == PeerState::Paired {
+        watch_event::of_peer(tx, relationship, "resumed");
+    }
+    Ok(true)
+}
+
+/// The connected peer answered after another node offered to take its place, so there are two.
+pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
+    if relationship.doubts.paused_until.is_some() {
+        // The connected one has just come from a backup itself, and has no better claim.
+        return contest(tx, relationship);
+    }
+    let is_news = relationship.doubts.rival_at.is_none_or(|at| tx.wall().since(at) >= RIVAL_TOLD_EVERY);
+    if is_news && is_open(relationship) {
+        relationship.doubts.rival_at = Some(tx.wall());
+        relationship.save(tx);
+        announce(tx, relationship);
+        say(tx, relationship, Doubt::Rival)?;
+    }
+    Ok(())
+}
+
+/// Two nodes have proved to be the peer, and nothing tells which one is right.
+pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
+    if is_open(relationship) {
+        say(tx, relationship, Doubt::Contested)?;
+        (relationship.doubts.paused_until, relationship.doubts.rival_at) = (None, None);
+        let is_restored = relationship.state == PeerState::Restored;
+        relationship.freeze(tx, if is_restored { Freeze::ContestedWhileRestored } else { Freeze::Contested });
+        announce(tx, relationship);
+    }
+    Ok(())
+}
+
+/// The peer says why our session carries nothing.
+pub(crate) fn objected(tx: &mut Tx<'_>, relationship: &mut Relationship, why: Objection) -> Result<(), StoreFault> {
+    match (why, super::waits(tx, relationship)?) {
+        (Objection::Replaced, false) if is_open(relationship) => {
+            relationship.doubts = Doubts::default();
+            relationship.freeze(tx, Freeze::Replaced);
+            announce(tx, relationship);
+        }
+        (Objection::InUse | Objection::NeedsYes, true) if relationship.doubts.objection != Some(why) => {
+            relationship.doubts.objection = Some(why);
+            relationship.save(tx);
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
+/// Tells the peer, if it reads such entries. The rules hold either way.
+pub(crate) fn say(tx: &mut Tx<'_>, relationship: &Relationship, doubt: Doubt) -> Result<(), Stop> {
+    unless_too_old(log::append(tx, relationship, &doubt, None)).map(drop)
+}
+
+/// Whether the relationship is confirmed, and neither frozen nor closed.
+pub(crate) fn is_open(relationship: &Relationship) -> bool {
+    matches!(relationship.state, PeerState::Paired | PeerState::Restored)
+}
+
+fn announce(tx: &mut Tx<'_>, relationship: &Relationship) {
+    watch_event::of_peer(tx, relationship, "doubt");
+}
+
+impl Said for Doubt {
+    type Row = ();
+    const LINES: Lines =
+        &[("log-doubt-lifted", &[]), ("log-doubt-rival", &[]), ("log-doubt-paused", &[]), ("log-doubt-contested", &[])];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let doubt = *said.body();
+        peer.doubts.theirs = Some((doubt, tx.wall()));
+        peer.save(tx);
+        if matches!(doubt, Doubt::Rival | Doubt::Contested) {
+            announce(tx, peer);
+        }
+        Ok(())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new(match self {
+            Self::Lifted => "log-doubt-lifted",
+            Self::Rival => "log-doubt-rival",
+            Self::Paused { .. } => "log-doubt-paused",
+            Self::Contested => "log-doubt-contested",
+        }))
+    }
+}

@@ -1,0 +1,80 @@
+//! The session keys that a peer's restore replaced. They are kept for 30 days, only to notice that the peer's old home is still in use.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{RelationshipId, RouteId},
+        limits::{FORMER_HOMES_MAX, FORMER_KEYS_KEPT},
+        time::Timestamp,
+    },
+    peer::relationship::{KeySet, PeerRef, Relationship},
+    step::{store::StoreFault, table::Key, tx::Tx},
+    wire::body::Acknowledged,
+};
+
+/// One row for each peer that began anew in the last 30 days.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(crate) struct FormerKeys {
+    pub(crate) homes: Vec<FormerHome>,
+    /// How far the newest backup that was restored had the log of ours that the first of these restores ended.
+    pub(super) newest_backup: Option<Acknowledged>,
+}
+
+impl Coded for FormerKeys {}
+
+/// A home of the peer that a restore replaced.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct FormerHome {
+    /// One set, or two if the keys were being changed. The first is the one with which we said hello.
+    pub(crate) sets: Vec<KeySet>,
+    pub(crate) addresses: Vec<String>,
+    pub(crate) until: Timestamp,
+}
+
+impl FormerHome {
+    /// The peer as we know it before its offer is taken.
+    pub(super) fn of(relationship: &Relationship, now: Timestamp) -> Self {
+        let mut sets: Vec<KeySet> = relationship.key_sets.iter().map(KeySet::duplicate).collect();
+        sets.sort_by_key(|set| set.generation != relationship.speaks);
+        Self { sets, addresses: relationship.addresses(), until: now.after(FORMER_KEYS_KEPT) }
+    }
+}
+
+impl FormerKeys {
+    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
+        Ok(tx.get(&Key::former_keys(id))?.unwrap_or_default())
+    }
+
+    /// The keys that a hello with this route and generation may be made with.
+    pub(crate) fn named(&self, route: RouteId, generation: u32, now: Timestamp) -> impl Iterator<Item = &KeySet> {
+        let sets = self.homes.iter().filter(move |home| now < home.until).flat_map(|home| &home.sets);
+        sets.filter(move |set| set.my_route == route && set.generation == generation)
+    }
+
+    /// Adds a home and writes the row. When the row is full the oldest homes stay, so that a thief can't push out the owner's.
+    pub(super) fn keep(mut self, tx: &mut Tx<'_>, id: RelationshipId, home: FormerHome) {
+        if self.homes.len() < FORMER_HOMES_MAX {
+            for set in &home.sets {
+                tx.put(&Key::route(set.my_route), &PeerRef(id));
+            }
+            self.homes.push(home);
+        }
+        tx.put(&Key::former_keys(id), &self);
+    }
+
+    /// Deletes the keys that are kept until `by` or earlier.
+    pub(crate) fn expire(mut self, tx: &mut Tx<'_>, id: RelationshipId, by: Timestamp) {
+        let expired: Vec<FormerHome> = self.homes.extract_if(.., |home| home.until <= by).collect();
+        // The route of generation 0 is that of the pairing, which stays for restores.
+        for set in expired.iter().flat_map(|home| &home.sets).filter(|set| set.generation > 0) {
+            tx.delete(&Key::route(set.my_route));
+        }
+        match (expired.is_empty(), self.homes.is_empty()) {
+            (true, _) => {}
+            (false, true) => tx.delete(&Key::former_keys(id)),
+            (false, false) => tx.put(&Key::former_keys(id), &self),
+        }
+    }
+}

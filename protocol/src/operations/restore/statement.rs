@@ -1,0 +1,106 @@
+//! The statement after a restore. Each side lists its open cases once. A case that only one side knows ends, or is resent in ordinary entries.
+//!
+//! A statement can only end things, or ask for what is lent anyway: nobody has to be believed.
+
+use crate::{
+    dispatch::{capability_entries, cases},
+    model::id::GrantId,
+    peer::{
+        capabilities,
+        case::Case,
+        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        log,
+        relationship::Relationship,
+        watch_event,
+    },
+    sharing::{grant::Grant, grant_case::resend_values},
+    step::{
+        command::{Direction, PeerState},
+        store::StoreFault,
+        tx::{Stop, Tx},
+    },
+    wire::{
+        body::{Closed, Resumed},
+        statement::GRANT,
+    },
+};
+
+/// Whether both new logs have their first entries, and the other side's is a statement: nothing else ends the waiting.
+pub(crate) fn has_begun(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
+    Ok(stated(tx, relationship)?.is_some() && log::own(tx, relationship)?.next > 1)
+}
+
+/// The statement that the other side's log begins with.
+pub(super) fn stated(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<Resumed>, StoreFault> {
+    log::kept_as(tx, relationship, log::theirs(tx, relationship)?.log, 1)
+}
+
+/// Applies the peer's statement: cases that it dropped end here, and grants that it lost are resent. If we are the restored side, nothing is
+/// lent until our person resumes.
+pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &Resumed) -> Result<(), Stop> {
+    let is_restored = relationship.state == PeerState::Restored;
+    let begins = log::own(tx, relationship)?.next == 1;
+
+    // Our statement opens our new log, and lists what was open before the peer's statement ended anything.
+    if begins {
+        let statement = cases::statement(tx, relationship.id)?;
+        capability_entries::begin_log(tx, relationship, &statement)?;
+    }
+    cases::resume(tx, relationship, said)?;
+    if begins && relationship.state == PeerState::Closed {
+        log::append(tx, relationship, &Closed {}, None)?;
+    }
+    if begins {
+        watch_event::of_peer(tx, relationship, "peer_restored");
+    }
+    if is_restored && !lends(tx, relationship)? {
+        relationship.state = PeerState::Paired;
+        relationship.save(tx);
+    }
+    Ok(())
+}
+
+/// Whether anything is lent to a peer.
+fn lends(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
+    let grants = Grant::open_with(tx, relationship.id)?;
+    Ok(grants.iter().any(|grant| grant.direction == Direction::Given && grant.is_active(tx.wall())))
+}
+
+/// Resumes the grants to a peer: they get fresh keys, and all their values are resent.
+pub(crate) fn resume(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<Vec<Grant>, Stop> {
+    relationship.state = PeerState::Paired;
+    relationship.save(tx);
+    crate::exchanges::rights::parcel::release(tx, relationship)?;
+    let mut going = Vec::new();
+    for mut grant in Grant::open_with(tx, relationship.id)? {
+        if grant.direction == Direction::Given && grant.is_active(tx.wall()) {
+            resend_values(tx, relationship, &mut grant)?;
+            going.push(grant);
+        }
+    }
+    watch_event::of_peer(tx, relationship, "resumed");
+    Ok(going)
+}
+
+impl Said for Resumed {
+    type Row = ();
+    const LINES: Lines = &[("log-resumed", &[])];
+    const AFTER_END: AfterEnd = AfterEnd::UnlessFrozen;
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        capabilities::heard(tx, peer.id, said.extras().get().unwrap_or_default())?;
+        resumed(tx, peer, said.body())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-resumed"))
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        self.open.iter().any(|open| open.case == GRANT && open.id == *grant.as_bytes())
+    }
+}

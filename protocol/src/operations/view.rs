@@ -1,0 +1,489 @@
+//! What people see: listings put together from rows, and the check of whole logs.
+//!
+//! Nothing here changes anything. A listing reads what it shows and no more of the store than that.
+
+pub mod check;
+mod latest;
+
+use std::collections::BTreeMap;
+
+pub use self::latest::latest;
+use crate::{
+    dispatch::{kinds, kinds::Body},
+    exchanges::rules::Ruled,
+    link::{dialler::Dialler, session::Sessions},
+    model::{
+        id::{LogId, RelationshipId},
+        limits::PREVIEW_MAX_VALUES,
+        path::{FieldName, FieldPath, Kind, Selector},
+        time::Timestamp,
+    },
+    peer::{
+        about,
+        about::rule,
+        case::Case,
+        entry_handler::{Lines, LogLine, Names},
+        incarnation, log,
+        relationship::{Freeze, Relationship},
+    },
+    record,
+    sharing::{
+        ask::Ask,
+        delivery, gift,
+        grant::{Ended, Grant, hex},
+        suspended,
+    },
+    step::{
+        command::{
+            AskDirection, AskView, Direction, DoubtView, EntryView, FieldView, GrantState, GrantView, Listing,
+            LogQuery, Missing, Page, PeerState, PeerView, Purge, Unconfirmed, Untold, Whose,
+        },
+        store::StoreFault,
+        table::{Key, Table},
+        task::Task,
+        tx::{Stop, Tx},
+    },
+    wire::body::{Paired, Profile},
+};
+
+/// The message ids of all lines that views hold, each with its facts: what the catalogues must cover.
+pub fn lines() -> impl Iterator<Item = &'static (&'static str, &'static [&'static str])> {
+    kinds::lines().chain([LINES]).flatten()
+}
+
+/// The lines that belong to no kind of entry.
+const LINES: Lines = &[
+    ("log-mailbox", &["name"]),
+    ("log-gift", &["selectors"]),
+    ("log-gift-stopped", &["selectors"]),
+    ("log-gift-refused", &["selectors"]),
+    ("log-gift-ended", &["selectors"]),
+    ("doubt-contested", &["peer"]),
+    ("doubt-backup-waits", &["peer", "at"]),
+    ("doubt-rival", &["peer", "at"]),
+    ("doubt-rival-let-in", &["peer", "at"]),
+    ("doubt-paused", &["peer", "at"]),
+    ("doubt-we-are-replaced", &["peer"]),
+    ("doubt-we-are-contested", &["peer"]),
+    ("doubt-we-have-a-rival", &["peer", "at"]),
+    ("doubt-we-are-paused", &["peer", "at"]),
+    ("doubt-we-are-connected", &["peer"]),
+    ("doubt-we-need-a-yes", &["peer"]),
+    ("log-unreadable", &["kind"]),
+    ("log-unknown", &["kind"]),
+    ("verify-missing", &["peer", "log", "seq"]),
+    ("verify-broken", &["peer", "log", "seq"]),
+    ("verify-signature", &["peer", "log", "seq"]),
+    ("verify-body", &["peer", "log", "seq"]),
+    ("verify-head", &["peer", "log", "seq"]),
+    ("verify-fork", &["peer", "log", "seq"]),
+    ("verify-counts", &["seq"]),
+    ("peer-unreachable", &[]),
+    ("peer-refused", &[]),
+    ("peer-misbehaved", &[]),
+];
+
+/// What a peer looks like now.
+pub fn peer(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    sessions: &Sessions,
+    dialler: &Dialler,
+) -> Result<PeerView, StoreFault> {
+    let own = log::own(tx, relationship)?;
+    let their = log::theirs(tx, relationship)?;
+    let grants = Grant::open_with(tx, relationship.id)?;
+    let heard = their.head.map(|head| (head.at, head.until));
+    let held = grants.iter().filter(|grant| grant.direction == Direction::Held && grant.is_active(tx.wall()));
+    let lease_until = held.filter_map(|grant| grant.lease_until(heard)).min();
+    let given: Vec<Grant> = grants.iter().filter(|grant| grant.direction == Direction::Given).cloned().collect();
+    let confirmed = relationship.state != PeerState::Pending;
+    let chosen = crate::peer::chosen::Chosen::of(tx, relationship.id)?;
+    Ok(PeerView {
+        self_named: about::is_companys(tx)? && chosen.words().all(|word| word != relationship.petname),
+        account: chosen.account,
+        id: relationship.id,
+        peer: relationship.petname.clone(),
+        kind: confirmed.then_some(relationship.their_profile.kind),
+        calls_itself: relationship.their_profile.name.clone(),
+        domain: crate::peer::domain::standing(tx, relationship)?,
+        since: relationship.since,
+        online: sessions.is_live(relationship.id),
+        last_seen: their.last_seen,
+        lease_until,
+        theirs_seq: their.next - 1,
+        mine_seq: own.next - 1,
+        queued: own.next - 1 - own.acknowledged,
+        due: delivery::count_due(tx, &given, 1_000)?,
+        state: relationship.state,
+        suspended: relationship.state == PeerState::Restored || suspended::any(tx, relationship.id)?,
+        knows_newer: relationship.frozen == Some(Freeze::WeAreOlder),
+        needs_letters: confirmed && crate::exchanges::rights::needs_letters(tx, relationship)?,
+        doubts: doubts(relationship, tx.wall()),
+        addresses: relationship.addresses(),
+        told_addresses: relationship.told_profile.as_ref().map(|told| told.addresses.clone()).unwrap_or_default(),
+        concerns: crate::peer::concern::about(tx, relationship)?,
+        last_problem: dialler.problem(relationship.id),
+        untold: untold(tx, relationship)?,
+    })
+}
+
+/// What a peer can still read, because it has not heard that it was taken back.
+pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<Untold>, StoreFault> {
+    let (own, now) = (log::own(tx, relationship)?, tx.wall());
+    let waits = own.acknowledged + 1 < own.next || !tx.scan_raw(&Key::overdue_of(relationship.id), None, 1)?.is_empty();
+    // An older copy of a home knows neither what the peer has heard nor how long it reads, and says so in other words.
+    if !waits || matches!(relationship.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced)) {
+        return Ok(None);
+    }
+    let since = log::theirs(tx, relationship)?.last_seen.unwrap_or(relationship.since);
+    let mut all: Option<Untold> = None;
+    for grant in Grant::with(tx, relationship.id)?.iter().filter(|grant| grant.is_untold(&own, now)) {
+        let Some(until) = grant.readable_until(Some((since, Timestamp::NEVER))) else { continue };
+        let none = Timestamp::default();
+        let untold = all.get_or_insert(Untold {
+            selectors: Vec::new(),
+            ended: none,
+            since: since.min(now),
+            readable_until: none,
+        });
+        untold.readable_until = untold.readable_until.max(until);
+        for lent in grant.awaited().into_iter().filter_map(|place| grant.lent(place)) {
+            untold.ended = untold.ended.max(lent.taken_back.unwrap_or(now).min(now));
+            if !untold.selectors.contains(&lent.selector) {
+                untold.selectors.push(lent.selector.clone());
+            }
+        }
+    }
+    Ok(all)
+}
+
+/// The peers that have not heard that something was taken back, by petname. Only those that lack an entry of ours are read.
+#[derive(Debug)]
+pub struct AllUntold;
+
+impl Task for AllUntold {
+    type Output = BTreeMap<String, Untold>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let logs = tx.scan::<log::OwnLog>(&Key::table(Table::OwnLogs), None, usize::MAX)?;
+        let behind = logs.into_iter().filter(|(_, own)| own.acknowledged + 1 < own.next).map(|(key, _)| key);
+        let overdue = tx.scan_raw(&Key::table(Table::Overdue), None, usize::MAX)?.into_iter().map(|(key, _)| key);
+        let mut all = BTreeMap::new();
+        for key in behind.chain(overdue) {
+            if let Some(peer) = Relationship::find(tx, RelationshipId::from_bytes(key.sixteen(0)))? {
+                all.extend(untold(tx, &peer)?.map(|untold| (peer.petname, untold)));
+            }
+        }
+        Ok(all)
+    }
+}
+
+fn doubts(relationship: &Relationship, now: Timestamp) -> Vec<DoubtView> {
+    let frozen = match relationship.state {
+        PeerState::Closed => return Vec::new(),
+        PeerState::Frozen if relationship.frozen == Some(Freeze::Replaced) => Some("doubt-we-are-replaced"),
+        _ => relationship.is_contested().then_some("doubt-contested"),
+    };
+    frozen.map(|id| DoubtView { id, at: None }).into_iter().chain(relationship.doubts.shown(now)).collect()
+}
+
+/// Petnames and newest heads, looked up once per relationship.
+struct Peers<'a, 'tx> {
+    tx: &'a Tx<'tx>,
+    known: BTreeMap<RelationshipId, Option<PeerFacts>>,
+}
+
+#[derive(Clone)]
+struct PeerFacts {
+    petname: String,
+    state: PeerState,
+    /// What we lend it waits for our person.
+    suspended: bool,
+    their_heard: Option<(Timestamp, Timestamp)>,
+}
+
+impl<'a, 'tx> Peers<'a, 'tx> {
+    fn new(tx: &'a Tx<'tx>) -> Self {
+        Self { tx, known: BTreeMap::new() }
+    }
+
+    fn facts(&mut self, id: RelationshipId) -> Result<Option<PeerFacts>, StoreFault> {
+        if let Some(known) = self.known.get(&id) {
+            return Ok(known.clone());
+        }
+        let facts = match Relationship::find(self.tx, id)? {
+            Some(relationship) => {
+                let their = log::theirs(self.tx, &relationship)?;
+                let their_heard = their.head.map(|head| (head.at, head.until));
+                let suspended = relationship.state == PeerState::Restored
+                    || relationship.doubts.paused_until.is_some()
+                    || relationship.is_contested_there();
+                Some(PeerFacts { petname: relationship.petname, state: relationship.state, suspended, their_heard })
+            }
+            None => None,
+        };
+        self.known.insert(id, facts.clone());
+        Ok(facts)
+    }
+
+    fn grant(&mut self, grant: &Grant) -> Result<Option<GrantView>, StoreFault> {
+        let Some(facts) = self.facts(grant.relationship)? else { return Ok(None) };
+        // The lease of our own grant runs from the last head that the peer got, which dates from the last contact.
+        let heard = match grant.direction {
+            Direction::Held => facts.their_heard,
+            Direction::Given => self.given_heard(grant)?,
+        };
+        let mut view = grant.view(&facts.petname, self.tx.wall(), heard);
+        if view.purge == Purge::Awaited
+            && !grant.is_lost()
+            && let Some(own) = self.tx.get::<log::OwnLog>(&Key::own_log(grant.relationship))?
+        {
+            let is_heard =
+                grant.revoked_in.is_some_and(|(log, sequence)| own.log == log && own.acknowledged >= sequence);
+            let expired = matches!(grant.ended, Some(Ended::Expired { .. })) && !view.ended_early;
+            let untold = grant.is_untold(&own, self.tx.wall()).then_some(Unconfirmed::Untold);
+            view.unconfirmed = untold.or((is_heard && !expired).then_some(Unconfirmed::Heard));
+        }
+        let goes_on = facts.suspended && view.state == GrantState::Active;
+        if grant.direction == Direction::Given && (goes_on || suspended::is(self.tx, grant)?) {
+            view.state = GrantState::Suspended;
+            view.lease_until = None;
+            view.ended_at = None;
+        }
+        Ok(Some(view))
+    }
+
+    /// When the peer last had a head of ours: at the latest when we last heard from it.
+    fn given_heard(&self, grant: &Grant) -> Result<Option<(Timestamp, Timestamp)>, StoreFault> {
+        let their: Option<log::TheirLog> = self.tx.get(&Key::their_log(grant.relationship))?;
+        let at = their.and_then(|their| their.last_seen).unwrap_or(grant.not_before);
+        Ok(Some((at, Timestamp::NEVER)))
+    }
+}
+
+/// Grants that a filter lets through, oldest first.
+pub fn grants(
+    tx: &Tx<'_>,
+    relationship: Option<RelationshipId>,
+    wanted: impl Fn(&Grant) -> bool,
+    of: &Page,
+) -> Result<Listing<GrantView>, StoreFault> {
+    let mut found = match relationship {
+        Some(id) => Grant::with(tx, id)?,
+        None => Grant::all(tx)?,
+    };
+    found.retain(|grant| wanted(grant));
+    found.sort_by_key(|grant| (grant.not_before, grant.id));
+    let Listing { items, next } = of.of(found, |grant| grant.shown.long());
+    Ok(Listing { items: grant_views(tx, &items)?, next })
+}
+
+fn grant_views(tx: &Tx<'_>, grants: &[Grant]) -> Result<Vec<GrantView>, StoreFault> {
+    let mut peers = Peers::new(tx);
+    let views = grants.iter().map(|grant| peers.grant(grant)).collect::<Result<Vec<_>, _>>()?;
+    Ok(views.into_iter().flatten().collect())
+}
+
+/// The grants under which a field is or was lent, oldest first. For a peer that confirmed its purges, only the latest is listed.
+pub fn access(tx: &Tx<'_>, path: &FieldPath) -> Result<Vec<GrantView>, StoreFault> {
+    let whose = about::whose(tx, &path.record)?;
+    let mut all = Vec::new();
+    for grant in Grant::all(tx)?.iter().filter_map(|grant| grant.as_holding(path, tx.wall())) {
+        if grant.direction == Direction::Held || may_have_gone(tx, whose, &grant, path)? {
+            all.push(grant);
+        }
+    }
+    let (mut dropped, mut found): (Vec<Grant>, Vec<Grant>) = all.into_iter().partition(Grant::is_dropped);
+    dropped.sort_by_key(|grant| std::cmp::Reverse(grant.ended_at()));
+    for grant in dropped {
+        if !found.iter().any(|other| other.relationship == grant.relationship) {
+            found.push(grant);
+        }
+    }
+    found.sort_by_key(|grant| (grant.not_before, grant.id));
+    grant_views(tx, &found)
+}
+
+/// One grant as people see it.
+pub fn grant(tx: &Tx<'_>, row: &Grant) -> Result<Option<GrantView>, StoreFault> {
+    Peers::new(tx).grant(row)
+}
+
+/// Asks that a direction lets through, oldest first.
+pub fn asks(tx: &Tx<'_>, direction: Option<AskDirection>, of: &Page) -> Result<Listing<AskView>, StoreFault> {
+    let mut found = Ask::all(tx)?;
+    found.sort_by_key(|ask| (ask.at, ask.id));
+    found.retain(|ask| direction.is_none_or(|wanted| wanted == ask.direction));
+    let Listing { items, next } = of.of(found, |ask| ask.shown.long());
+    let mut peers = Peers::new(tx);
+    let mut views = Vec::with_capacity(items.len());
+    for ask in items {
+        views.extend(peers.facts(ask.relationship)?.map(|facts| ask.shown_in(facts.state).view(&facts.petname)));
+    }
+    Ok(Listing { items: views, next })
+}
+
+/// The exact values that would leave for a peer under these selectors, [`PREVIEW_MAX_VALUES`] at most for each column. Where none is named it is
+/// what anybody would get.
+pub fn preview(
+    tx: &Tx<'_>,
+    peer: Option<RelationshipId>,
+    selectors: &[Selector],
+    missing: Missing,
+) -> Result<Vec<FieldView>, Stop> {
+    let mut views = Vec::new();
+    let mut columns: BTreeMap<(&Kind, &FieldName), Vec<FieldView>> = BTreeMap::new();
+    for selector in selectors {
+        match selector {
+            Selector::Field(path) => match about::refuse_another(tx, peer, path).and_then(|()| record::field(tx, path))
+            {
+                Ok(mut view) => {
+                    view.selector = Some(selector.clone());
+                    views.push(view);
+                }
+                Err(Stop::Refused(_)) if missing == Missing::Skipped => {}
+                Err(stop) => return Err(stop),
+            },
+            Selector::Column { kind, field } => {
+                if !columns.contains_key(&(kind, field)) {
+                    let fields: Vec<&FieldName> = selectors.iter().filter_map(|other| column_of(other, kind)).collect();
+                    let waits = |path: &FieldPath| gift::acceptance::waits(tx, &path.record, &path.field);
+                    let found = record::columns(tx, peer, kind, &fields, PREVIEW_MAX_VALUES, waits)?;
+                    columns.extend(fields.into_iter().map(|field| (kind, field)).zip(found));
+                }
+                let of_column = columns.get_mut(&(kind, field)).map(std::mem::take).unwrap_or_default();
+                views.extend(of_column.into_iter().map(|view| FieldView { selector: Some(selector.clone()), ..view }));
+            }
+        }
+    }
+    Ok(views)
+}
+
+fn column_of<'a>(selector: &'a Selector, of: &Kind) -> Option<&'a FieldName> {
+    match selector {
+        Selector::Column { kind, field } if kind == of => Some(field),
+        _ => None,
+    }
+}
+
+/// The entries of the logs, oldest first.
+pub fn entries(tx: &Tx<'_>, query: &LogQuery) -> Result<Listing<EntryView>, Stop> {
+    let relationships = Relationship::named_or_all(tx, query.peer.as_deref())?;
+    let mut views = Vec::new();
+    for relationship in &relationships {
+        for (log, direction) in incarnation::logs(tx, relationship)? {
+            views.extend(log_entries(tx, relationship, log, direction, |at, _| {
+                query.since.is_none_or(|since| at >= since)
+            })?);
+        }
+    }
+    views.sort_by(|one, other| (one.at, &one.log, one.seq).cmp(&(other.at, &other.log, other.seq)));
+    Ok(query.page.of(views, |view| format!("{}:{}:{}", view.log, view.seq, hex(view.peer.as_bytes()))))
+}
+
+fn log_entries(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    log: LogId,
+    direction: &'static str,
+    wanted: impl Fn(Timestamp, &Body) -> bool,
+) -> Result<Vec<EntryView>, StoreFault> {
+    let mut views = Vec::new();
+    let mut last: Option<Profile> = None;
+    for sequence in 1.. {
+        let Some((mut wire, body)) = kinds::kept_body(tx, relationship, log, sequence)? else { break };
+        // A peer dates its entries as it likes, but it wrote each after the one of ours that it acknowledges.
+        if direction == "received"
+            && let Ok(Some((ours, _))) =
+                kinds::kept_body(tx, relationship, wire.acknowledged.log, wire.acknowledged.sequence)
+            && wire.at < ours.at
+            && ours.at <= tx.wall()
+        {
+            wire.at = ours.at.after(std::time::Duration::from_millis(1));
+        }
+        let mut same_as_before = false;
+        if let Body::Paired(Paired { profile }) | Body::Profile(profile) = &body {
+            let moved = last.replace(profile.clone()).map(|last| Profile { mailbox: profile.mailbox, ..last });
+            same_as_before = moved.as_ref() == Some(profile);
+        }
+        if wanted(wire.at, &body) {
+            let mut view = entry(tx, relationship, log, sequence, direction, wire.at, &body)?;
+            if same_as_before {
+                view.summary.0 = "log-mailbox";
+            }
+            views.push(view);
+        }
+    }
+    Ok(views)
+}
+
+/// The entries of one grant, both ways, oldest first.
+pub fn entries_of(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<Vec<EntryView>, StoreFault> {
+    let mut views = Vec::new();
+    for (log, direction) in incarnation::logs(tx, relationship)? {
+        views.extend(log_entries(tx, relationship, log, direction, |_, body| body.concerns(grant.id))?);
+    }
+    views.sort_by_key(|view| view.at);
+    Ok(views)
+}
+
+fn entry(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    log: LogId,
+    seq: u64,
+    direction: &'static str,
+    at: Timestamp,
+    body: &Body,
+) -> Result<EntryView, StoreFault> {
+    let names = Names { tx, peer: relationship };
+    let LogLine { mut id, mut facts, selectors, grant: mut grant_id } = body.line(&names)?;
+    if let Some(grant) = grant_id.map(|grant| names.case::<Grant>(grant)).transpose()?.flatten() {
+        (id, grant_id) = (gift::log_line(&grant, id), Some(grant.shown));
+    }
+    let ask = match body {
+        Body::Granted(granted) => granted.ask,
+        Body::Answered(answered) => Some(answered.ask),
+        _ => None,
+    };
+    if direction == "sent" && Ruled::answered(tx, relationship.id, ask)? {
+        facts.push(("by", "rule".to_owned()));
+    }
+    facts.push(("selectors", selectors.join(", ")));
+    Ok(EntryView {
+        at,
+        peer: relationship.petname.clone(),
+        direction,
+        log: log.long(),
+        seq,
+        kind: body.name(),
+        summary: (id, facts),
+        grant: grant_id.map(|grant| grant.to_string()),
+        selectors,
+    })
+}
+
+/// How many peers are paired, and which of them know more of this home than it does itself.
+pub fn paired(tx: &Tx<'_>) -> Result<(u64, Vec<String>), StoreFault> {
+    let (mut paired, mut older_than) = (0, Vec::new());
+    for (_, row) in tx.scan::<Relationship>(&Key::table(Table::Relationships), None, usize::MAX)? {
+        paired += u64::from(matches!(row.state, PeerState::Paired | PeerState::Frozen | PeerState::Restored));
+        if row.state == PeerState::Frozen && row.frozen == Some(Freeze::WeAreOlder) {
+            older_than.push(row.petname);
+        }
+    }
+    older_than.sort();
+    Ok((paired, older_than))
+}
+
+/// Whether a grant may have delivered a field. A `*` from before this home's present rule covered every record.
+pub(crate) fn may_have_gone(tx: &Tx<'_>, whose: Whose, grant: &Grant, path: &FieldPath) -> Result<bool, StoreFault> {
+    let selectors = grant.selectors.iter().map(|lent| &lent.selector).filter(|selector| selector.covers(path));
+    let mut is_theirs = false;
+    for selector in selectors {
+        is_theirs |= whose.goes_to(grant.relationship, selector)
+            && !gift::was_always_withheld(tx, grant, selector, &path.record)?;
+    }
+    Ok(is_theirs || rule(tx)?.is_some_and(|rule| grant.not_before < rule.since))
+}

@@ -1,0 +1,99 @@
+//! The check of whole logs, for `log --verify` and `doctor`.
+
+use allod_crypto::sha256;
+
+use crate::{
+    dispatch::kinds,
+    model::id::LogId,
+    peer::{
+        incarnation, log,
+        relationship::{Freeze, Relationship},
+    },
+    record,
+    sharing::grant::hex,
+    step::{
+        command::VerifiedView,
+        table::{EntryPart, Key},
+        tx::{Stop, Tx},
+    },
+    wire::header::{ENTRY_DOMAIN, Header},
+};
+
+/// Checks logs entry by entry: chain, signatures, hashes, bodies, and where the rows say that they stand.
+pub fn verify(tx: &Tx<'_>, peer: Option<&str>) -> Result<VerifiedView, Stop> {
+    let relationships = Relationship::named_or_all(tx, peer)?;
+    let facts = |peer: &str, log, sequence| vec![("peer", peer.to_owned()), ("log", log), ("seq", sequence)];
+    let mut view = VerifiedView { ok: true, entries: 0, gaps: Vec::new(), heads: Vec::new() };
+    for relationship in &relationships {
+        let own = log::own(tx, relationship)?;
+        let their = log::theirs(tx, relationship)?;
+        let place = |log: LogId, sequence: u64| facts(&relationship.petname, log.to_string(), sequence.to_string());
+        let key = |sent| if sent { relationship.my_key() } else { relationship.their_key() };
+        let former = incarnation::former(tx, relationship)?;
+        let former = former.iter().map(|former| (former.log, former.next, former.last, key(former.sent)));
+        let sides =
+            former.chain([(own.log, own.next, own.last, key(true)), (their.log, their.next, their.last, key(false))]);
+        for (log, next, last, key) in sides {
+            let mut previous = [0; 32];
+            for sequence in 1..next {
+                if let Some(problem) = check_entry(tx, relationship, log, sequence, &mut previous, &key) {
+                    view.gaps.push((problem, place(log, sequence)));
+                }
+                view.entries += 1;
+            }
+            if previous != last {
+                view.gaps.push(("verify-head", place(log, next - 1)));
+            }
+            view.heads.push((log.long(), next - 1, hex(&last)));
+        }
+        if matches!(relationship.frozen, Some(Freeze::Forked | Freeze::WeAreOlder)) {
+            view.gaps.push((
+                if relationship.frozen == Some(Freeze::WeAreOlder) { "older-copy" } else { "verify-fork" },
+                place(their.log, their.next - 1),
+            ));
+        }
+    }
+    if peer.is_none() {
+        let (kept, counted) = (record::counts(tx)?, record::recount(tx)?);
+        if kept != counted {
+            let records = format!("{}/{}", counted.records, kept.records);
+            view.gaps.push(("verify-counts", facts("", String::new(), records)));
+        }
+    }
+    view.ok = view.gaps.is_empty();
+    Ok(view)
+}
+
+fn check_entry(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    log: LogId,
+    sequence: u64,
+    previous: &mut [u8; 32],
+    key: &allod_crypto::VerifyKey,
+) -> Option<&'static str> {
+    let stored = match tx.get_raw(&Key::entry(relationship.id.scope(log), sequence, EntryPart::Header)) {
+        Ok(Some(stored)) if stored.len() == Header::BYTES + 64 => stored,
+        _ => return Some("verify-missing"),
+    };
+    let (bytes, signature) = stored.split_at(Header::BYTES);
+    let bytes: &[u8; Header::BYTES] = bytes.try_into().ok()?;
+    let signature: &[u8; 64] = signature.try_into().ok()?;
+    let Some(header) = Header::from_bytes(bytes) else { return Some("verify-missing") };
+    if key.verify(ENTRY_DOMAIN, bytes, signature).is_err() {
+        return Some("verify-signature");
+    }
+    let follows = header.previous == *previous && header.sequence == sequence && header.log == log;
+    *previous = header.hash();
+    if !follows {
+        return Some("verify-broken");
+    }
+    let body = tx
+        .get_raw(&Key::entry(relationship.id.scope(log), sequence, EntryPart::Body))
+        .ok()
+        .flatten()
+        .unwrap_or_default();
+    let intact = sha256(&[&body]) == header.body_hash
+        && matches!(kinds::kept_body(tx, relationship, log, sequence), Ok(Some(_)));
+    (!intact).then_some("verify-body")
+}

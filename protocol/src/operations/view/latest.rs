@@ -1,0 +1,51 @@
+//! The newest entries of the logs, read from their ends.
+
+use std::collections::BinaryHeap;
+
+use crate::{
+    dispatch::kinds,
+    peer::{incarnation, log, relationship::Relationship},
+    step::{
+        command::EntryView,
+        tx::{Stop, Tx},
+    },
+};
+
+/// Lines for what nodes tell each other by themselves. Lending one column can make thousands of them.
+const ROUTINE: [&str; 6] = ["log-keys", "log-cells", "log-purged-cells", "log-served", "log-profile", "log-rekey"];
+
+/// The entries of one relationship or of all, newest first, without routine ones.
+pub fn latest(tx: &Tx<'_>, peer: Option<&str>, mut skip: usize, limit: usize) -> Result<Vec<EntryView>, Stop> {
+    let relationships = Relationship::named_or_all(tx, peer)?;
+    let mut logs = Vec::new();
+    for relationship in &relationships {
+        let (own, theirs) = (log::own(tx, relationship)?, log::theirs(tx, relationship)?);
+        let former = incarnation::former(tx, relationship)?;
+        logs.extend(former.iter().map(|former| (relationship, former.log, former.sent, former.next)));
+        logs.extend([(relationship, own.log, true, own.next), (relationship, theirs.log, false, theirs.next)]);
+    }
+    // Each log has its newest unread entry in the heap.
+    let before = |place: usize, next: u64| {
+        let (relationship, log, ..) = logs[place];
+        log::kept(tx, relationship, log, next - 1).map(|kept| kept.map(|wire| (wire.at, place, next - 1)))
+    };
+    let mut heap = BinaryHeap::new();
+    for (place, (.., next)) in logs.iter().enumerate() {
+        heap.extend(before(place, *next)?);
+    }
+    let mut views = Vec::new();
+    while views.len() < limit
+        && let Some((at, place, sequence)) = heap.pop()
+    {
+        heap.extend(before(place, sequence)?);
+        let (relationship, log, sent, _) = logs[place];
+        let Some((_, body)) = kinds::kept_body(tx, relationship, log, sequence)? else { continue };
+        let view = super::entry(tx, relationship, log, sequence, if sent { "sent" } else { "received" }, at, &body)?;
+        match skip {
+            _ if ROUTINE.contains(&view.summary.0) => {}
+            0 => views.push(view),
+            _ => skip -= 1,
+        }
+    }
+    Ok(views)
+}

@@ -1,0 +1,232 @@
+//! Whom a record is about, and who may therefore get it.
+//!
+//! A person lends their own records, and a `*` covers every record of its kind. A company keeps records about many people. There, no selector
+//! gives one peer's record to another, a `*` covers the records about its borrower or about everybody, and a record about nobody is lent only by
+//! name. All lending checks this with [`Whose::goes_to`] for one record, or `record::covered` for a `*`.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id,
+        id::{RelationshipId, SHOWN_LETTERS},
+        path::{FieldPath, RecordPath},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{
+        chosen::Chosen,
+        petname::{EVERYBODY, NOBODY},
+        relationship::{PeerRef, Relationship},
+    },
+    step::{
+        command::{PeerState, Whose},
+        store::StoreFault,
+        table::Key,
+        task::Task,
+        tx::{Stop, Tx},
+    },
+};
+
+/// Whom a company's record is about; a record about nobody has no row. None: everybody.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+struct AboutRow(Option<RelationshipId>);
+
+impl Coded for AboutRow {}
+
+/// An index entry: it lets a `*` find the records about one peer, or about everybody, without a full scan.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(crate) struct AmongRow;
+
+impl Coded for AmongRow {}
+
+/// Whether this home lends by a company's rule or a person's, and since when.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(crate) struct RuleRow {
+    pub(crate) companys: bool,
+    pub(crate) since: Timestamp,
+}
+
+impl Coded for RuleRow {}
+
+pub(crate) fn rule(tx: &Tx<'_>) -> Result<Option<RuleRow>, StoreFault> {
+    tx.get(&Key::meta("about"))
+}
+
+/// Whether this home keeps records about others.
+pub fn is_companys(tx: &Tx<'_>) -> Result<bool, StoreFault> {
+    if let Some(known) = tx.companys.get() {
+        return Ok(*known);
+    }
+    let found = rule(tx)?.is_some_and(|rule| rule.companys);
+    Ok(*tx.companys.get_or_init(|| found))
+}
+
+/// Whom a record of ours is about.
+pub fn whose(tx: &Tx<'_>, record: &RecordPath) -> Result<Whose, StoreFault> {
+    if !is_companys(tx)? {
+        return Ok(Whose::Ours);
+    }
+    let row: Option<AboutRow> = tx.get(&Key::about(tx.record_tag(record)))?;
+    Ok(row.map_or(Whose::Nobody, |row| row.0.map_or(Whose::Everybody, Whose::Peer)))
+}
+
+/// Whom a record is about, in a word that [`read`] takes: a typed name, an account, an id, or `everybody`.
+pub fn named(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<String>, StoreFault> {
+    Ok(match whose(tx, record)? {
+        Whose::Ours | Whose::Nobody => None,
+        Whose::Everybody => Some(EVERYBODY.to_owned()),
+        Whose::Peer(peer) => Some(word_for(tx, peer)?),
+    })
+}
+
+/// The first word that means this peer and no other.
+pub(crate) fn word_for(tx: &Tx<'_>, peer: RelationshipId) -> Result<String, StoreFault> {
+    for word in Chosen::of(tx, peer)?.words() {
+        if Chosen::holders(tx, word)? == [peer] {
+            return Ok(word.to_owned());
+        }
+    }
+    Ok(peer.long())
+}
+
+/// Refuses a field whose record is about another peer.
+pub fn refuse_another(tx: &Tx<'_>, peer: Option<RelationshipId>, path: &FieldPath) -> Result<(), Stop> {
+    match whose(tx, &path.record)? {
+        Whose::Peer(about) if Some(about) != peer => {
+            let about = Relationship::load(tx, about)?.petname;
+            Err(Refusal::AboutAnother { path: path.to_string(), about }.into())
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Where a word comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    Typed,
+    /// In a file, `c-17` is the number of a customer who has not paired. It must not pass for the beginning of an id.
+    File,
+}
+
+/// Resolves a word that the company chose: an account, a name that it typed, an id, `everybody` or `nobody`. A closed
+/// relationship counts, since its customer keeps their rights.
+///
+/// # Errors
+/// [`Refusal::AboutUs`] in a person's home, [`Refusal::AboutUnknown`], [`Refusal::AboutNotChosen`],
+/// [`Refusal::AboutSeveral`] or [`Refusal::PeerPending`].
+pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> Result<Whose, Stop> {
+    if !is_companys(tx)? {
+        return Err(Refusal::AboutUs {}.into());
+    }
+    match word {
+        EVERYBODY => return Ok(Whose::Everybody),
+        NOBODY => return Ok(Whose::Nobody),
+        _ => {}
+    }
+    let mut fitting = Relationship::chosen_as(tx, word)?;
+    let letters_min = if origin == Origin::File { SHOWN_LETTERS } else { 1 };
+    if fitting.is_empty() && word.len() >= RelationshipId::PREFIX.len() + letters_min {
+        fitting = Relationship::beginning_with(tx, word)?;
+    }
+    let is_pending = !fitting.is_empty();
+    fitting.retain(|peer| peer.state != PeerState::Pending);
+    fitting.sort_by_key(|peer| peer.since);
+    let name = word.to_owned();
+    Err(match fitting.as_slice() {
+        [only] => return Ok(Whose::Peer(only.id)),
+        [] if is_pending => Refusal::PeerPending { peer: name },
+        [] => match tx.get(&Key::petname(tx.petname_tag(word)))? {
+            Some(PeerRef(id)) => Refusal::AboutNotChosen {
+                name,
+                id: id.long(),
+                account: Chosen::of(tx, id)?.account.unwrap_or_default(),
+            },
+            None => Refusal::AboutUnknown { name },
+        },
+        [oldest, ..] => {
+            let fits = id::some_of(fitting.iter().map(|peer| peer.id.long()));
+            Refusal::AboutSeveral { name, fits, id: oldest.id.long() }
+        }
+    }
+    .into())
+}
+
+/// Refuses if one of these records is about another customer than its word names. A number that was used again must not
+/// hand over the record, so a command that writes values runs this first.
+#[derive(Debug)]
+pub struct NoOthers(pub Vec<(RecordPath, String)>);
+
+impl Task for NoOthers {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        for (record, name) in self.0 {
+            if let (Whose::Peer(peer), now) = (whose(tx, &record)?, read(tx, &name, Origin::Typed)?)
+                && now != Whose::Peer(peer)
+            {
+                return Err(Refusal::AboutTaken { record: record.to_string(), about: word_for(tx, peer)?, name }.into());
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Finds those of a file's words that no record can be about, each with the reason. A person's home refuses it.
+#[derive(Debug)]
+pub struct Unusable(pub Vec<String>);
+
+impl Task for Unusable {
+    type Output = Vec<(String, Refusal)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let mut unusable = Vec::new();
+        for word in self.0 {
+            match read(tx, &word, Origin::File) {
+                Err(Stop::Refused(why)) if !matches!(why, Refusal::AboutUs {}) => unusable.push((word, why)),
+                other => drop(other?),
+            }
+        }
+        Ok(unusable)
+    }
+}
+
+fn among(tx: &Tx<'_>, record: &RecordPath, whose: Whose) -> Option<Key> {
+    let peer = match whose {
+        Whose::Ours | Whose::Nobody => return None,
+        Whose::Everybody => None,
+        Whose::Peer(peer) => Some(peer),
+    };
+    Some(Key::among(peer, tx.kind_tag(&record.kind), tx.record_tag(record)))
+}
+
+/// Notes whom a record is about, and tells nobody.
+pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> Result<(), StoreFault> {
+    let before = whose(tx, record)?;
+    if before == now || before == Whose::Ours {
+        return Ok(());
+    }
+    if let Some(key) = among(tx, record, before) {
+        tx.delete(&key);
+    }
+    let about = Key::about(tx.record_tag(record));
+    match among(tx, record, now) {
+        Some(key) => {
+            let peer = if let Whose::Peer(peer) = now { Some(peer) } else { None };
+            tx.put(&key, &AmongRow);
+            tx.put(&about, &AboutRow(peer));
+        }
+        None => tx.delete(&about),
+    }
+    Ok(())
+}
+
+/// Makes the records about an erased peer records about nobody.
+pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
+    for (key, _) in tx.scan_raw(&Key::all_among(peer), None, usize::MAX)? {
+        tx.delete(&Key::about(key.sixteen(24)));
+        tx.delete(&key);
+    }
+    Ok(())
+}

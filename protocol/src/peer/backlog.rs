@@ -1,0 +1,133 @@
+//! Entries of a peer that wait for an update of this program.
+//!
+//! An unreadable entry waits, with its payload. So does each later entry that names something unknown here, since it may belong to the
+//! unreadable one: a grant that is read after an update has to be followed by its revocation. The backlog is bounded, and the oldest entry
+//! goes first, so that no entry outlives the one that ended it.
+
+use allod_crypto::Zeroizing;
+use serde::{Deserialize, Serialize};
+use zeroize::Zeroize;
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::RelationshipId,
+        limits::{BACKLOG_MAX, BACKLOG_MAX_BYTES},
+        time::Timestamp,
+    },
+    step::{
+        job::Job,
+        store::StoreFault,
+        table::{Key, Table},
+        tx::Tx,
+    },
+};
+
+/// One relationship's row. The bodies stay in the log, and each payload has a row of its own.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct Backlog {
+    id: RelationshipId,
+    /// Oldest first. The first one is always unreadable.
+    pub(crate) entries: Vec<Deferred>,
+}
+
+/// One entry that waits.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(crate) struct Deferred {
+    pub(crate) sequence: u64,
+    pub(crate) kind: u16,
+    pub(crate) received: Timestamp,
+    /// If not, it waits behind one that is.
+    pub(crate) is_unreadable: bool,
+    pub(crate) payload_bytes: u64,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Payload(#[serde(with = "serde_bytes")] Vec<u8>);
+
+impl Coded for Backlog {}
+impl Coded for Payload {}
+
+impl Drop for Payload {
+    fn drop(&mut self) {
+        self.0.zeroize();
+    }
+}
+
+impl Backlog {
+    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
+        Ok(tx.get(&Key::backlog(id))?.unwrap_or(Self { id, entries: Vec::new() }))
+    }
+
+    /// The next relationship that has a backlog.
+    pub(crate) fn next(tx: &Tx<'_>, after: Option<RelationshipId>) -> Result<Option<RelationshipId>, StoreFault> {
+        let rows = tx.scan_raw(&Key::table(Table::Backlogs), after.map(Key::backlog).as_ref(), 1)?;
+        Ok(rows.first().map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))))
+    }
+
+    /// Adds an entry. Returns those that had to make room for it.
+    pub(crate) fn push(
+        &mut self,
+        tx: &mut Tx<'_>,
+        entry: Deferred,
+        payload: Option<&[u8]>,
+    ) -> Result<Vec<Deferred>, StoreFault> {
+        if let Some(payload) = payload.filter(|payload| !payload.is_empty()) {
+            tx.put(&Key::backlog_payload(self.id, entry.sequence), &Payload(payload.to_vec()));
+        }
+        self.entries.push(entry);
+        tx.put(&Key::backlog(self.id), self);
+        let mut bytes = 0;
+        let fitting = self.entries.iter().rev().take(BACKLOG_MAX).take_while(|one| {
+            bytes += one.payload_bytes;
+            bytes <= BACKLOG_MAX_BYTES
+        });
+        let oldest = fitting.last().unwrap_or(&entry).sequence;
+        self.remove(tx, |one| one.sequence < oldest)
+    }
+
+    /// Removes these entries, and those that then wait behind nothing. Returns all of them.
+    pub(crate) fn remove(
+        &mut self,
+        tx: &mut Tx<'_>,
+        goes: impl Fn(&Deferred) -> bool,
+    ) -> Result<Vec<Deferred>, StoreFault> {
+        let mut removed = Vec::new();
+        for mut entry in std::mem::take(&mut self.entries) {
+            if goes(&entry) || self.entries.is_empty() && !entry.is_unreadable {
+                shred(tx, self.id, &mut entry)?;
+                removed.push(entry);
+            } else {
+                self.entries.push(entry);
+            }
+        }
+        match (removed.is_empty(), self.entries.is_empty()) {
+            (true, _) => {}
+            (false, true) => tx.delete(&Key::backlog(self.id)),
+            (false, false) => tx.put(&Key::backlog(self.id), self),
+        }
+        Ok(removed)
+    }
+
+    /// Destroys all payloads. When something is taken back, we cannot tell which of them hold it.
+    pub(crate) fn shred_payloads(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        if self.entries.iter().any(|entry| entry.payload_bytes > 0) {
+            self.entries.iter_mut().try_for_each(|entry| shred(tx, self.id, entry))?;
+            tx.put(&Key::backlog(self.id), self);
+        }
+        Ok(())
+    }
+
+    pub(crate) fn payload(&self, tx: &Tx<'_>, sequence: u64) -> Result<Option<Zeroizing<Vec<u8>>>, StoreFault> {
+        let row = tx.get::<Payload>(&Key::backlog_payload(self.id, sequence))?;
+        Ok(row.map(|mut payload| Zeroizing::new(std::mem::take(&mut payload.0))))
+    }
+}
+
+fn shred(tx: &mut Tx<'_>, id: RelationshipId, entry: &mut Deferred) -> Result<(), StoreFault> {
+    if std::mem::take(&mut entry.payload_bytes) > 0 {
+        tx.delete(&Key::backlog_payload(id, entry.sequence));
+        Job::reseal(tx, id.as_bytes()[0])?;
+    }
+    Ok(())
+}

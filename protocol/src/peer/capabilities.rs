@@ -1,0 +1,74 @@
+//! What the two sides of a relationship have said that they read.
+//!
+//! Nothing is written that the peer does not read. The base kinds are read by every node whatever its list says, so that no peer can stop a
+//! revocation by claiming not to understand one.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{codec::Coded, id::RelationshipId, refusal::Refusal, time::Timestamp},
+    step::{
+        store::StoreFault,
+        table::Key,
+        tx::{Stop, Tx},
+    },
+    wire::extras::{Extras, Speaks},
+};
+
+/// One relationship's row.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct Vocabulary {
+    /// The peer's newest list.
+    pub theirs: Speaks,
+    /// Our list, as the peer was last told.
+    pub told: Speaks,
+    /// When the peer last said that it cannot read an entry of ours; none if its list changed since.
+    pub too_old: Option<Timestamp>,
+}
+
+impl Coded for Vocabulary {}
+
+impl Vocabulary {
+    /// The row of a relationship; an empty one where nothing was said.
+    pub fn of(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
+        Ok(tx.get(&Key::vocabulary(id))?.unwrap_or_default())
+    }
+
+    pub(crate) fn save(&self, tx: &mut Tx<'_>, id: RelationshipId) {
+        tx.put(&Key::vocabulary(id), self);
+    }
+}
+
+/// The kinds that every node reads in version 1. This list never grows.
+fn is_base(kind: u16) -> bool {
+    matches!(kind, 1 | 2 | 5..=14 | 17 | 18 | 20..=23)
+}
+
+/// Whether the peer reads a body of this kind and version with these extras.
+pub fn peer_reads(
+    tx: &Tx<'_>,
+    id: RelationshipId,
+    (kind, version): (u16, u16),
+    extras: &Extras,
+) -> Result<bool, StoreFault> {
+    if is_base(kind) && version == 1 && extras.even().next().is_none() {
+        return Ok(true);
+    }
+    Ok(Vocabulary::of(tx, id)?.theirs.kinds.iter().any(|spoken| {
+        spoken.kind == kind && spoken.version >= version && extras.even().all(|number| spoken.extras.contains(&number))
+    }))
+}
+
+/// Keeps the peer's list in place of the one before.
+pub(crate) fn heard(tx: &mut Tx<'_>, id: RelationshipId, theirs: Speaks) -> Result<(), StoreFault> {
+    Vocabulary { theirs, too_old: None, ..Vocabulary::of(tx, id)? }.save(tx, id);
+    Ok(())
+}
+
+/// Turns the refusal of an entry that the peer cannot read into `None`, for entries that must not block the rest of their step.
+pub(crate) fn unless_too_old<T>(sent: Result<T, Stop>) -> Result<Option<T>, Stop> {
+    match sent {
+        Err(Stop::Refused(Refusal::PeerTooOld { .. })) => Ok(None),
+        other => other.map(Some),
+    }
+}

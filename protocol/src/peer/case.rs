@@ -1,0 +1,208 @@
+//! A case: something that stays open between two sides until it ends, such as a grant or an ask.
+//!
+//! A type that implements [`Case`] and has its line in [`crate::dispatch::cases`] is stored, found by a short id, woken at its deadline, stated after a
+//! restore, and compared on both sides by the simulator.
+
+use crate::{
+    model::{
+        codec::Coded,
+        id,
+        id::{RelationshipId, ShortId},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::relationship::Relationship,
+    step::{
+        deadline::Deadline,
+        short_id,
+        short_id::ShownRow,
+        store::StoreFault,
+        table::{Key, Table},
+        tx::{Stop, Tx},
+    },
+    wire::statement::Open,
+};
+
+/// Implemented by the table in `cases.rs` alone. A case that is missing there would lose its deadlines, and be left out of a restore.
+#[diagnostic::on_unimplemented(message = "add `{Self}` to the table in protocol/src/cases.rs")]
+pub trait Listed {}
+
+/// The row that each side keeps of one case.
+pub trait Case: Coded + Listed {
+    type Id: ShortId;
+    /// The number of its type in the statement after a restore.
+    const TYPE: u16;
+    /// Whether the two sides of a closed relationship stay in contact until it is settled.
+    const OUTLIVES: bool;
+    /// Whether [`Case::due`] can change. If not, saving need not write the deadline again.
+    const DUE_MOVES: bool = true;
+
+    /// Its relationship, and its id on the wire.
+    fn key(&self) -> (RelationshipId, Self::Id);
+
+    /// Sets the id that people see. See [`crate::step::short_id`].
+    fn show_as(&mut self, id: Self::Id);
+
+    /// Whether our side began it.
+    fn is_ours(&self) -> bool;
+
+    /// Whether it has ended. That is final.
+    fn is_over(&self) -> bool;
+
+    /// Whether nothing more is expected from the other side.
+    fn is_settled(&self) -> bool {
+        self.is_over()
+    }
+
+    /// The refusal for an id that does not exist.
+    fn not_found(id: &str) -> Refusal;
+
+    /// Its next deadline while it is open.
+    fn due(&self) -> Option<Timestamp>;
+
+    /// The deadline has come. This should end the case, or save it with a later deadline or none.
+    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop>;
+
+    /// A deadline has come after the case ended. A case that is kept only for a time deletes itself here.
+    fn expire(self, _peer: &Relationship, _tx: &mut Tx<'_>) -> Result<(), Stop> {
+        Ok(())
+    }
+
+    /// How far it has come, for the statement after a restore.
+    fn state(&self) -> Vec<(u16, u32)>;
+
+    /// Another case that is stated together with this one.
+    fn implies(&self) -> Option<Open> {
+        None
+    }
+
+    /// One side was restored, and `theirs` is what the peer states of this case. It is called unless the case is settled and not stated.
+    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop>;
+
+    /// Whether our case and the peer's row of it agree, as they must once each side has all entries of the other.
+    fn agrees_with(&self, theirs: &Self) -> bool;
+
+    /// Where its rows are stored.
+    fn prefix(shelf: Shelf) -> Key {
+        Key::table([Table::Cases, Table::EndedCases, Table::CaseIds][shelf as usize]).and(&Self::TYPE.to_le_bytes())
+    }
+
+    /// Stores a new case, with its shown id and its deadline.
+    fn begin(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        let (relationship, id) = (self.key().0, self.key().1.into());
+        if self.is_ours() {
+            tx.put(&Self::prefix(Shelf::Ids).and(&id), &ShownRow { relationship, id });
+            self.show_as(id.into());
+        } else {
+            self.show_as(short_id::enter(tx, Self::prefix(Shelf::Ids), relationship, id)?.into());
+        }
+        if !Self::DUE_MOVES {
+            set_deadline(self, tx);
+        }
+        self.save(tx);
+        Ok(())
+    }
+
+    /// Writes the row. Cases that are over are stored apart, so that nobody reads through the past to find the open ones.
+    fn save(&self, tx: &mut Tx<'_>) {
+        let open = place::<Self>(Shelf::Open, self.key());
+        if self.is_over() {
+            tx.delete(&open);
+            tx.put(&place::<Self>(Shelf::Ended, self.key()), self);
+        } else {
+            tx.put(&open, self);
+            if Self::DUE_MOVES {
+                set_deadline(self, tx);
+            }
+        }
+    }
+
+    /// The case of an id on the wire.
+    fn find(tx: &Tx<'_>, relationship: RelationshipId, id: Self::Id) -> Result<Option<Self>, StoreFault> {
+        match tx.get(&place::<Self>(Shelf::Open, (relationship, id)))? {
+            Some(open) => Ok(Some(open)),
+            None => tx.get(&place::<Self>(Shelf::Ended, (relationship, id))),
+        }
+    }
+
+    /// The one case whose shown id begins like this.
+    fn named(tx: &Tx<'_>, beginning: &str) -> Result<Self, Stop> {
+        Self::named_among(tx, beginning, |_| true)
+    }
+
+    /// The same, among the cases that a filter lets through.
+    fn named_among(tx: &Tx<'_>, beginning: &str, wanted: impl Fn(&Self) -> bool) -> Result<Self, Stop> {
+        let bytes = beginning
+            .strip_prefix(Self::Id::LETTER)
+            .and_then(id::whole_bytes)
+            .ok_or_else(|| Self::not_found(beginning))?;
+        let mut fitting = Vec::new();
+        for (key, row) in tx.scan::<ShownRow>(&Self::prefix(Shelf::Ids).and(&bytes), None, usize::MAX)? {
+            let shown = id::long(Self::Id::LETTER, &key.last_id());
+            if shown.starts_with(beginning) {
+                let case = Self::find(tx, row.relationship, row.id.into())?;
+                let case = case.ok_or_else(|| StoreFault::Damaged { detail: format!("{shown} is missing") })?;
+                fitting.extend(wanted(&case).then_some((shown, case)));
+            }
+        }
+        match fitting.len() {
+            0 => Err(Self::not_found(beginning).into()),
+            1 => Ok(fitting.remove(0).1),
+            _ => {
+                let fits = id::some_of(fitting.into_iter().map(|(shown, _)| shown));
+                Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
+            }
+        }
+    }
+
+    /// The open cases with a peer, both ways.
+    fn open_with(tx: &Tx<'_>, relationship: RelationshipId) -> Result<Vec<Self>, StoreFault> {
+        let mut cases: Vec<Self> = rows(tx, &[Shelf::Open], relationship.as_bytes())?;
+        // Older homes left asks that had ended among the open ones.
+        cases.retain(|case| !case.is_over());
+        Ok(cases)
+    }
+
+    /// All cases with a peer, the open ones first.
+    fn with(tx: &Tx<'_>, relationship: RelationshipId) -> Result<Vec<Self>, StoreFault> {
+        rows(tx, &[Shelf::Open, Shelf::Ended], relationship.as_bytes())
+    }
+
+    /// The open cases with all peers.
+    fn all_open(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+        rows(tx, &[Shelf::Open], &[])
+    }
+
+    /// All cases, the open ones first.
+    fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+        rows(tx, &[Shelf::Open, Shelf::Ended], &[])
+    }
+}
+
+/// The three places where a type of case has rows.
+#[derive(Clone, Copy, Debug)]
+pub enum Shelf {
+    Open,
+    Ended,
+    Ids,
+}
+
+fn place<C: Case>(shelf: Shelf, (relationship, id): (RelationshipId, C::Id)) -> Key {
+    C::prefix(shelf).and(relationship.as_bytes()).and(&id.into())
+}
+
+fn rows<C: Case>(tx: &Tx<'_>, shelves: &[Shelf], within: &[u8]) -> Result<Vec<C>, StoreFault> {
+    let mut cases = Vec::new();
+    for shelf in shelves {
+        cases.extend(tx.scan::<C>(&C::prefix(*shelf).and(within), None, usize::MAX)?.into_iter().map(|(_, case)| case));
+    }
+    Ok(cases)
+}
+
+/// An earlier deadline of the case stays stored, and is dropped when its time comes.
+fn set_deadline<C: Case>(case: &C, tx: &mut Tx<'_>) {
+    if let Some(due) = case.due() {
+        let (relationship, id) = case.key();
+        Deadline::new(relationship, C::TYPE).set(tx, due, id);
+    }
+}

@@ -1,0 +1,80 @@
+//! The words that our own side chose for a relationship: the account of our invitation, and a name that was typed here.
+//!
+//! A petname often comes from what the peer calls itself, so it is no identity. These words are. Nothing that a peer
+//! sends can change them. A relationship without a row has none, and that includes all those of older homes.
+
+use serde::{Deserialize, Serialize};
+use unicode_normalization::UnicodeNormalization;
+
+use crate::{
+    model::{codec::Coded, id::RelationshipId},
+    step::{
+        store::StoreFault,
+        table::{Key, Table},
+        tx::Tx,
+    },
+};
+
+/// What our side chose for one relationship.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Chosen {
+    pub account: Option<String>,
+    /// The name as it was typed. The petname differs if it had to get a number.
+    pub name: Option<String>,
+}
+
+impl Coded for Chosen {}
+
+/// An index entry: it leads from a word to one of the relationships that have it.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+struct WordRow;
+
+impl Coded for WordRow {}
+
+impl Chosen {
+    /// Replaces the words of a relationship. An empty word counts as none.
+    pub(crate) fn save(self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StoreFault> {
+        let kept = |word: Option<String>| word.as_deref().map(normalised).filter(|word| !word.is_empty());
+        let (before, now) = (Self::of(tx, id)?, Self { account: kept(self.account), name: kept(self.name) });
+        if before == now {
+            return Ok(());
+        }
+        for word in before.words() {
+            tx.delete(&index(tx, word).and(id.as_bytes()));
+        }
+        for word in now.words() {
+            tx.put(&index(tx, word).and(id.as_bytes()), &WordRow);
+        }
+        if now == Self::default() {
+            tx.delete(&Key::chosen(id));
+        } else {
+            tx.put(&Key::chosen(id), &now);
+        }
+        Ok(())
+    }
+
+    /// The words of a relationship.
+    pub fn of(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
+        Ok(tx.get(&Key::chosen(id))?.unwrap_or_default())
+    }
+
+    /// The relationships that have this word. Capitals count.
+    pub(crate) fn holders(tx: &Tx<'_>, word: &str) -> Result<Vec<RelationshipId>, StoreFault> {
+        let rows = tx.scan_raw(&index(tx, &normalised(word)), None, usize::MAX)?;
+        Ok(rows.into_iter().map(|(key, _)| RelationshipId::from_bytes(key.last_id())).collect())
+    }
+
+    /// The name and then the account, as far as they exist.
+    pub(crate) fn words(&self) -> impl Iterator<Item = &str> {
+        self.name.iter().chain(&self.account).map(String::as_str)
+    }
+}
+
+/// A word as it is stored: without spaces around it, and with accents composed.
+pub(crate) fn normalised(word: &str) -> String {
+    word.trim().nfc().collect()
+}
+
+fn index(tx: &Tx<'_>, word: &str) -> Key {
+    Key::table(Table::Chosen).and(&tx.petname_tag(word))
+}

@@ -1,0 +1,85 @@
+//! What is wrong with a peer although the relationship continues: its clock, a false claim, old keys, a used-up quota, another version.
+//!
+//! A peer has a row only while there is something to remember. `doctor`, `peers show` and the page report it.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::RelationshipId,
+        limits::{FALSE_CLAIM_SHOWN_FOR, KEYS_OLD_AFTER},
+        time::Timestamp,
+    },
+    peer::{capabilities::Vocabulary, log, relationship::Relationship},
+    step::{
+        command::{Concern, PeerState},
+        store::StoreFault,
+        table::Key,
+        tx::Tx,
+    },
+};
+
+/// What a peer's messages showed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Noted {
+    pub clock: Option<Concern>,
+    pub(crate) false_claim_at: Option<Timestamp>,
+    pub(crate) quota: Quota,
+}
+
+/// What a peer's entries have cost since the disk became nearly full.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Quota {
+    pub(crate) used_bytes: u64,
+    pub(crate) is_exceeded: bool,
+}
+
+impl Coded for Noted {}
+
+impl Noted {
+    pub(crate) fn of(tx: &Tx<'_>, peer: RelationshipId) -> Result<Self, StoreFault> {
+        Ok(tx.get(&Key::concerns(peer))?.unwrap_or_default())
+    }
+
+    /// Writes the row if it changed. Nothing is noted of a pairing that may still be erased.
+    pub(crate) fn save(&self, tx: &mut Tx<'_>, peer: &Relationship, before: &Self) {
+        if self == before || peer.state == PeerState::Pending {
+            return;
+        }
+        if *self == Self::default() {
+            tx.delete(&Key::concerns(peer.id));
+        } else {
+            tx.put(&Key::concerns(peer.id), self);
+        }
+    }
+}
+
+/// All that there is to tell about a peer now.
+pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Concern>, StoreFault> {
+    let noted = Noted::of(tx, peer.id)?;
+    let mut concerns = Vec::new();
+    if noted.false_claim_at.is_some_and(|at| tx.wall().since(at) < FALSE_CLAIM_SHOWN_FOR) {
+        concerns.push(Concern::FalseClaim);
+    }
+    if matches!(peer.state, PeerState::Paired | PeerState::Restored) {
+        concerns.extend(noted.clock);
+        concerns.extend(noted.quota.is_exceeded.then_some(Concern::OverQuota));
+        let age = age_of_keys(tx, peer)?;
+        concerns.extend((age > KEYS_OLD_AFTER).then_some(Concern::OldKeys { days: age.as_secs() / 86_400 }));
+    }
+    concerns.extend(Vocabulary::of(tx, peer.id)?.too_old.map(|_| Concern::Older));
+    concerns.extend(tx.has(&Key::backlog(peer.id))?.then_some(Concern::Newer));
+    Ok(concerns)
+}
+
+fn age_of_keys(tx: &Tx<'_>, peer: &Relationship) -> Result<Duration, StoreFault> {
+    if peer.rekeyed_at.as_millis() > 0 {
+        return Ok(tx.wall().since(peer.rekeyed_at));
+    }
+    // A restore sets the date to zero, so that a change is due. These keys are as old as the log that began then.
+    let first = log::kept(tx, peer, log::own(tx, peer)?.log, 1)?;
+    Ok(first.map_or(Duration::ZERO, |wire| tx.wall().since(wire.at)))
+}

@@ -1,0 +1,381 @@
+//! A company proves its domain: its key names the domain in each relationship, and a file on the domain names the key.
+//!
+//! The engine keeps the company's key, and what was found out about each peer's claim. The daemon fetches the file: it asks [`Due`] what
+//! to fetch, and reports with [`Checked`].
+
+use std::time::Duration;
+
+use allod_crypto::{Role, SigningIdentity};
+use serde::{Deserialize, Serialize};
+
+pub use crate::step::answer::{DomainState as State, DomainView as Standing};
+use crate::{
+    model::{
+        address::{dial_address, multiaddr},
+        codec::Coded,
+        id::RelationshipId,
+        limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, DOMAIN_MAX_BYTES},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{about, log, relationship::Relationship, watch_event},
+    step::{
+        command::{NodeKind, PeerState},
+        secret::StoredKey,
+        store::StoreFault,
+        table::{Key, Table},
+        task::Task,
+        tx::{Note, Stop, Tx},
+    },
+    wire::{extras::DomainProof, header::Hash},
+};
+
+const DAY: Duration = Duration::from_secs(86_400);
+/// The wait after the first check that proves nothing. It doubles each time, up to a day.
+const RETRY: Duration = Duration::from_secs(10);
+
+/// The least time between two readings of a file for its addresses, while an end of a grant waits and otherwise.
+const PRESSED_REREAD: Duration = Duration::from_secs(20);
+const REREAD: Duration = Duration::from_secs(60);
+
+/// A domain, and the key that its file has to name.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Claim {
+    pub domain: String,
+    pub key: [u8; 32],
+}
+
+impl Coded for Claim {}
+
+/// Whether this is a host name with at least two labels, and no IP address.
+fn is_domain(name: &str) -> bool {
+    let is_label = |label: &str| {
+        (1..=63).contains(&label.len())
+            && label.trim_matches('-') == label
+            && label.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
+    };
+    name.len() <= DOMAIN_MAX_BYTES
+        && name.split('.').all(is_label)
+        && name.rsplit_once('.').is_some_and(|(_, last)| last.starts_with(char::is_alphabetic))
+}
+
+/// Our own domain and its secret key.
+#[derive(Debug, Serialize, Deserialize)]
+struct Own {
+    claim: Claim,
+    seed: StoredKey,
+}
+
+impl Coded for Own {}
+
+fn own(tx: &Tx<'_>) -> Result<Option<Own>, StoreFault> {
+    tx.get(&Key::meta("domain"))
+}
+
+/// Signs with our domain's key, if we have one. The statement is made from the domain's name.
+pub(crate) fn sign(
+    tx: &Tx<'_>,
+    signed_as: &'static str,
+    statement: impl FnOnce(&str) -> Vec<u8>,
+) -> Result<Option<(Claim, Vec<u8>)>, StoreFault> {
+    let Some(Own { claim, seed }) = own(tx)? else { return Ok(None) };
+    let signature = tx.sign(seed.bytes(), signed_as, &statement(&claim.domain));
+    Ok(Some((claim, signature.to_vec())))
+}
+
+/// Our proof for one side of a pairing. It has no end, since the company ends it by taking the key out of its file.
+pub(crate) fn proof(tx: &Tx<'_>, tag: &Hash, role: Role) -> Result<Option<DomainProof>, StoreFault> {
+    Ok(own(tx)?.map(|Own { claim: Claim { domain, key }, seed }| {
+        let unsigned = DomainProof { domain, key, until: Timestamp::NEVER, signature: Vec::new() };
+        let signature = tx.sign(seed.bytes(), DomainProof::SIGNED_AS, &unsigned.statement(tag, role));
+        DomainProof { signature: signature.to_vec(), ..unsigned }
+    }))
+}
+
+/// Our proof in a relationship, if we have a domain.
+pub fn proof_for(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<DomainProof>, StoreFault> {
+    proof(tx, &peer.tag, peer.side.role())
+}
+
+fn told_key(peer: RelationshipId) -> Key {
+    Key::bucket_prefix(Table::Domains, 1).and(peer.as_bytes())
+}
+
+/// Whether our domain or its key changed since this peer got our profile.
+pub(crate) fn is_untold(tx: &Tx<'_>, peer: RelationshipId) -> Result<bool, StoreFault> {
+    Ok(own(tx)?.map(|own| own.claim) != tx.get(&told_key(peer))?)
+}
+
+/// Our proof for a profile that is appended in this step.
+pub(crate) fn tell(tx: &mut Tx<'_>, peer: &Relationship) -> Result<Option<DomainProof>, StoreFault> {
+    if is_untold(tx, peer.id)? {
+        match own(tx)? {
+            Some(own) => tx.put(&told_key(peer.id), &own.claim),
+            None => tx.delete(&told_key(peer.id)),
+        }
+    }
+    proof_for(tx, peer)
+}
+
+/// What a company does with its own domain. The output is its claim afterwards.
+#[derive(Debug)]
+pub enum Ours {
+    Show,
+    /// Names the domain. A key that exists is kept.
+    Prove(String),
+    /// Drops the domain and its key.
+    Remove,
+}
+
+impl Task for Ours {
+    type Output = Option<Claim>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Claim>, Stop> {
+        match self {
+            Self::Show => {}
+            Self::Prove(_) if !about::is_companys(tx)? => return Err(Refusal::OnlyCompaniesProve {}.into()),
+            Self::Prove(name) => {
+                let domain = name.trim_start_matches("https://").trim_end_matches(['/', '.']).to_ascii_lowercase();
+                if !is_domain(&domain) {
+                    return Err(Refusal::BadDomain { name }.into());
+                }
+                let seed = match own(tx)? {
+                    Some(own) => own.seed,
+                    None => StoredKey::from_bytes(&SigningIdentity::random(&mut *tx.rng).to_bytes()),
+                };
+                let key = SigningIdentity::from_bytes(seed.bytes()).public().to_bytes();
+                tx.put(&Key::meta("domain"), &Own { claim: Claim { domain, key }, seed });
+                tx.note(Note::ProfileChanged);
+            }
+            Self::Remove => {
+                tx.delete(&Key::meta("domain"));
+                tx.note(Note::ProfileChanged);
+            }
+        }
+        Ok(own(tx)?.map(|own| own.claim))
+    }
+}
+
+/// What fetching a domain's file showed about a key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Found {
+    Named,
+    NotNamed,
+    NoAnswer,
+}
+
+/// What we know about the claims of one peer.
+#[derive(Debug, Default, Serialize, Deserialize)]
+struct Checks {
+    last: Option<(Claim, Found)>,
+    /// The claim that was confirmed last, and when.
+    proven: Option<(Claim, Timestamp)>,
+    /// When it proved another domain than the one before.
+    moved: Option<Timestamp>,
+    /// Checks in a row that proved nothing. A new claim does not reset it, so a peer cannot make us call host after host.
+    failures: u8,
+    next: Timestamp,
+    /// When the file was last fetched.
+    fetched: Timestamp,
+    /// The peer was not reached, and the file is to be read for its addresses.
+    is_sought: bool,
+}
+
+impl Coded for Checks {}
+
+impl Checks {
+    fn all() -> Key {
+        Key::bucket_prefix(Table::Domains, 0)
+    }
+
+    fn key(peer: RelationshipId) -> Key {
+        Self::all().and(peer.as_bytes())
+    }
+
+    fn of(tx: &Tx<'_>, peer: RelationshipId) -> Result<Self, StoreFault> {
+        Ok(tx.get(&Self::key(peer))?.unwrap_or_default())
+    }
+
+    fn found(&self, claim: &Claim) -> Option<Found> {
+        self.last.as_ref().filter(|(checked, _)| checked == claim).map(|(_, found)| *found)
+    }
+}
+
+fn claim_of(tx: &Tx<'_>, peer: &Relationship) -> Option<Claim> {
+    let proof = peer.their_domain.as_ref().filter(|proof| tx.wall() < proof.until && is_domain(&proof.domain))?;
+    (peer.their_profile.kind == NodeKind::Vendor).then(|| Claim { domain: proof.domain.clone(), key: proof.key })
+}
+
+/// Plans a check if the peer's profile holds a claim that has not had one.
+pub(crate) fn plan_check(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StoreFault> {
+    let Some(claim) = claim_of(tx, peer) else { return Ok(()) };
+    let mut checks = Checks::of(tx, peer.id)?;
+    if checks.found(&claim).is_none() {
+        if checks.failures == 0 {
+            checks.next = tx.wall();
+        }
+        tx.put(&Checks::key(peer.id), &checks);
+        watch_event::of_case(tx, peer, "domain_named", claim.domain);
+    }
+    Ok(())
+}
+
+/// Has the file of a proven domain read again after a dial failed, since it may list where the peer is now. The longer that lasts, the
+/// rarer this is, down to once a day. `untold` is the time of the newest end that the peer has to hear of.
+pub(crate) fn unreached(tx: &mut Tx<'_>, peer: &Relationship, untold: Option<Timestamp>) -> Result<(), StoreFault> {
+    let Some(claim) = claim_of(tx, peer) else { return Ok(()) };
+    let (mut checks, now) = (Checks::of(tx, peer.id)?, tx.wall());
+    if checks.is_sought || checks.proven.as_ref().is_none_or(|(proven, _)| *proven != claim) {
+        return Ok(());
+    }
+    let absent = now.since(log::theirs(tx, peer)?.last_seen.unwrap_or(peer.since));
+    let wait = untold.map_or((absent / 4).max(REREAD), |ended| (now.since(ended) / 60).max(PRESSED_REREAD));
+    // A clock that went back must not put this off.
+    if checks.fetched > now || now.since(checks.fetched) >= wait.min(DAY) {
+        checks.is_sought = true;
+        tx.put(&Checks::key(peer.id), &checks);
+        watch_event::of_case(tx, peer, "peer_unreached", claim.domain);
+    }
+    Ok(())
+}
+
+/// Drops the rows of a relationship that is erased.
+pub(crate) fn erase(tx: &mut Tx<'_>, peer: RelationshipId) {
+    tx.delete(&Checks::key(peer));
+    tx.delete(&told_key(peer));
+}
+
+/// Where a peer's domain stands; none if it claims none and never proved one.
+pub fn standing(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Standing>, StoreFault> {
+    let (claim, checks) = (claim_of(tx, peer), Checks::of(tx, peer.id)?);
+    let found = claim.as_ref().and_then(|claim| checks.found(claim));
+    let state = match (&checks.proven, found) {
+        (None, None) => State::Checking,
+        (None, Some(Found::NotNamed)) => State::NotNamed,
+        (None, Some(_)) => State::Unchecked,
+        (Some((_, at)), Some(Found::Named)) if tx.wall().since(*at) < 8 * DAY => State::Proven,
+        (Some(_), Some(Found::Named | Found::NoAnswer)) => State::Stale,
+        (Some(_), Some(Found::NotNamed) | None) => State::Gone,
+    };
+    let (proven, checked) = checks.proven.unzip();
+    Ok(proven.or(claim).map(|Claim { domain, key }| Standing { domain, key, state, checked, moved: checks.moved }))
+}
+
+/// One claim to check.
+#[derive(Clone, Debug)]
+pub struct Check {
+    pub peer: RelationshipId,
+    pub claim: Claim,
+    /// How long it is until the check is due.
+    pub wait: Duration,
+}
+
+/// The check that is due first, or that of the peer with this name.
+#[derive(Debug)]
+pub struct Due(pub Option<String>);
+
+impl Task for Due {
+    type Output = Option<Check>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Check>, Stop> {
+        let check = |peer: Relationship, wait| claim_of(tx, &peer).map(|claim| Check { peer: peer.id, claim, wait });
+        if let Some(name) = self.0 {
+            return Ok(check(Relationship::named(tx, &name)?, Duration::ZERO));
+        }
+        let mut rows = tx.scan::<Checks>(&Checks::all(), None, usize::MAX)?;
+        rows.sort_by_key(|(_, checks)| (!checks.is_sought, checks.next));
+        for (key, checks) in rows {
+            let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
+            // After the end the file is read only to find a company that has not heard of it.
+            let wait = if checks.is_sought { Duration::ZERO } else { checks.next.since(tx.wall()) };
+            if (peer.state != PeerState::Closed || checks.is_sought)
+                && let Some(check) = check(peer, wait)
+            {
+                return Ok(Some(check));
+            }
+        }
+        Ok(None)
+    }
+}
+
+/// Stores the result of a check with the addresses that the file lists, and plans the next one.
+#[derive(Debug)]
+pub struct Checked(pub Check, pub Found, pub Vec<String>);
+
+/// The first [`ADDRESSES_MAX`] of a file's addresses that can be dialled, in their usual spelling.
+#[must_use]
+pub fn usable(listed: &[String]) -> Vec<String> {
+    let usable = listed.iter().filter_map(|address| dial_address(address)).map(|address| multiaddr(&address));
+    usable.filter(|address| address.len() <= ADDRESS_MAX_BYTES).take(ADDRESSES_MAX).collect()
+}
+
+impl Task for Checked {
+    type Output = ();
+
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let Self(Check { peer, claim, .. }, mut found, listed) = self;
+        let Some(mut peer) = Relationship::find(tx, peer)? else { return Ok(()) };
+        let (mut checks, now) = (Checks::of(tx, peer.id)?, tx.wall());
+        let before = checks.found(&claim);
+        checks.fetched = now;
+        if std::mem::take(&mut checks.is_sought) && found == Found::NoAnswer && now < checks.next {
+            // Our own network may be down, which says nothing about the domain.
+            tx.put(&Checks::key(peer.id), &checks);
+            return Ok(());
+        }
+        let is_current = claim_of(tx, &peer).as_ref() == Some(&claim);
+        let listed = if found == Found::Named && is_current { usable(&listed) } else { Vec::new() };
+        if found != Found::NoAnswer && peer.whereabouts.listed != listed {
+            let is_news = listed.iter().any(|address| !peer.addresses().contains(address));
+            peer.whereabouts.listed = listed;
+            peer.save(tx);
+            if is_news {
+                tx.touch(peer.id);
+            }
+        }
+        // Silence neither lifts a denial nor passes an earlier proof on to another claim.
+        if found == Found::NoAnswer && before.map_or(checks.proven.is_some(), |before| before == Found::NotNamed) {
+            found = Found::NotNamed;
+        }
+        if found == Found::Named {
+            let former = checks.proven.replace((claim.clone(), now));
+            if former.is_some_and(|(former, _)| former.domain != claim.domain) {
+                checks.moved = Some(now);
+            }
+            // The hour is random, so that the web host cannot tell by it whose check this is.
+            let hour = Duration::from_secs(tx.rng.next_u64() % DAY.as_secs());
+            (checks.failures, checks.next) = (0, now.after(6 * DAY + hour));
+        } else {
+            checks.next = now.after(DAY.min(RETRY * (1 << checks.failures.min(16))));
+            checks.failures = checks.failures.saturating_add(1);
+        }
+        if let Some((proven, _)) = checks.proven.as_ref().filter(|_| found == Found::NotNamed && before != Some(found))
+        {
+            watch_event::of_case(tx, &peer, "domain_gone", &proven.domain);
+        }
+        checks.last = Some((claim, found));
+        tx.put(&Checks::key(peer.id), &checks);
+        // The peer may have changed its claim while the file was fetched.
+        Ok(plan_check(tx, &peer)?)
+    }
+}
+
+/// The running relationships whose proof is gone: each peer's name, and its standing.
+#[derive(Debug)]
+pub struct Lost;
+
+impl Task for Lost {
+    type Output = Vec<(String, Standing)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let mut lost = Vec::new();
+        for (key, _) in tx.scan_raw(&Checks::all(), None, usize::MAX)? {
+            let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
+            let gone = standing(tx, &peer)?.filter(|one| one.state == State::Gone && peer.state != PeerState::Closed);
+            lost.extend(gone.map(|gone| (peer.petname, gone)));
+        }
+        Ok(lost)
+    }
+}

@@ -1,0 +1,190 @@
+//! What one side can say to the other: who may say it, what it changes, and how the log shows it.
+//!
+//! [`crate::peer::log::receive`] settles that the peer signed an entry. Whether it may say that is settled here, from the relationship's state and
+//! from [`Said::allowed`]. An entry that is signed and not allowed stays in the log, and is not acted upon.
+
+use allod_crypto::Zeroizing;
+
+use crate::{
+    model::{codec::DecodeError, id::GrantId, time::Timestamp},
+    peer::{case::Case, incarnation, log::Verified, relationship::Relationship},
+    step::{
+        command::PeerState,
+        store::StoreFault,
+        tx::{Misbehaviour, Stop, Tx},
+    },
+    wire::{
+        body::{Closed, Paired, Resumed},
+        extras::Extras,
+        kind::EntryKind,
+    },
+};
+
+/// Message ids of the catalogues, each with the names of its facts.
+pub type Lines = &'static [(&'static str, &'static [&'static str])];
+
+/// One kind of entry.
+pub trait Said: EntryKind {
+    /// The stored row that allows it: a grant, an ask, or `()`.
+    type Row;
+    /// Every line that [`Said::line`] can return. A test holds both catalogues to it.
+    const LINES: Lines;
+    /// Whether it still counts once the relationship is frozen or closed.
+    const AFTER_END: AfterEnd;
+
+    /// Overrides [`Said::AFTER_END`] where that depends on the body.
+    fn after_end(&self) -> AfterEnd {
+        Self::AFTER_END
+    }
+
+    /// The row that lets this peer say it; none if it may not.
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault>;
+
+    /// Acts on it. An error drops the whole message that brought it.
+    fn apply(said: &Authorized<Self>, row: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop>;
+
+    /// How the log shows it, whichever side wrote it.
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault>;
+
+    /// Whether it belongs to the history of this grant.
+    fn concerns(&self, _grant: GrantId) -> bool {
+        false
+    }
+}
+
+/// What becomes of an entry in a relationship that is frozen or closed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AfterEnd {
+    Ignored,
+    Counts,
+    /// It counts in a closed relationship only.
+    UnlessFrozen,
+}
+
+/// What became of a verified entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    Applied,
+    /// Only a newer program can read it.
+    Unreadable,
+    /// It does not belong at this place of the log, or in this state of the relationship.
+    OutOfPlace,
+    /// No stored row allows it.
+    NotAllowed,
+}
+
+/// Something that the other side said and may say: made by `hear` alone.
+#[derive(Debug)]
+pub struct Authorized<T> {
+    body: T,
+    extras: Extras,
+    at: Timestamp,
+    sequence: u64,
+    payload: Option<Zeroizing<Vec<u8>>>,
+}
+
+impl<T> Authorized<T> {
+    /// What it says.
+    #[must_use]
+    pub fn body(&self) -> &T {
+        &self.body
+    }
+
+    /// The extras at the end of its body.
+    #[must_use]
+    pub fn extras(&self) -> &Extras {
+        &self.extras
+    }
+
+    /// When its writer says that it was written.
+    #[must_use]
+    pub fn at(&self) -> Timestamp {
+        self.at
+    }
+
+    /// Its place in the log.
+    #[must_use]
+    pub fn sequence(&self) -> u64 {
+        self.sequence
+    }
+
+    /// Its delivery, if that came with it.
+    #[must_use]
+    pub fn payload(&self) -> Option<&[u8]> {
+        self.payload.as_ref().map(|payload| payload.as_slice())
+    }
+}
+
+/// Reads an entry as a `T`, and acts on it if the peer may say it.
+pub(crate) fn hear<T: Said>(tx: &mut Tx<'_>, peer: &mut Relationship, entry: &mut Verified) -> Result<Verdict, Stop> {
+    let (body, extras) = match T::read(&entry.wire().bytes) {
+        Ok(read) => read,
+        Err(DecodeError::Unknown | DecodeError::Newer(_)) => return Ok(Verdict::Unreadable),
+        Err(DecodeError::Malformed | DecodeError::TooLarge) => return Err(Misbehaviour::Malformed.into()),
+    };
+    if !state_allows(tx, peer, entry.sequence(), &body)? {
+        return Ok(Verdict::OutOfPlace);
+    }
+    let Some(row) = body.allowed(tx, peer)? else { return Ok(Verdict::NotAllowed) };
+    let said =
+        Authorized { body, extras, at: entry.wire().at, sequence: entry.sequence(), payload: entry.take_payload() };
+    T::apply(&said, row, peer, tx)?;
+    Ok(Verdict::Applied)
+}
+
+fn state_allows<T: Said>(tx: &Tx<'_>, peer: &Relationship, sequence: u64, body: &T) -> Result<bool, StoreFault> {
+    let first = [Paired::KIND, Resumed::KIND].contains(&T::KIND);
+    if first != (sequence == 1) || first && (T::KIND == Resumed::KIND) != incarnation::is_resumed(tx, peer)? {
+        return Ok(false);
+    }
+    Ok(match peer.state {
+        PeerState::Pending => first || T::KIND == Closed::KIND,
+        PeerState::Paired | PeerState::Restored => true,
+        PeerState::Frozen => body.after_end() == AfterEnd::Counts,
+        PeerState::Closed => body.after_end() != AfterEnd::Ignored,
+    })
+}
+
+/// An entry as the log shows it. It never holds a value.
+#[derive(Debug, Default)]
+pub struct LogLine {
+    pub(crate) id: &'static str,
+    pub(crate) facts: Vec<(&'static str, String)>,
+    pub(crate) selectors: Vec<String>,
+    pub(crate) grant: Option<GrantId>,
+}
+
+impl LogLine {
+    /// The line with this message id.
+    #[must_use]
+    pub fn new(id: &'static str) -> Self {
+        Self { id, ..Self::default() }
+    }
+
+    /// Adds a fact for its sentence.
+    #[must_use]
+    pub fn fact(mut self, name: &'static str, value: impl ToString) -> Self {
+        self.facts.push((name, value.to_string()));
+        self
+    }
+
+    /// Adds fields that it is about. Its sentence gets them as the fact `selectors`.
+    #[must_use]
+    pub fn selectors(mut self, selectors: impl IntoIterator<Item = impl ToString>) -> Self {
+        self.selectors.extend(selectors.into_iter().map(|selector| selector.to_string()));
+        self
+    }
+}
+
+/// Looks up what an entry names, within its relationship.
+pub struct Names<'a, 'tx> {
+    pub tx: &'a Tx<'tx>,
+    pub peer: &'a Relationship,
+}
+
+impl Names<'_, '_> {
+    /// The case of an id on the wire.
+    pub fn case<C: Case>(&self, id: C::Id) -> Result<Option<C>, StoreFault> {
+        C::find(self.tx, self.peer.id, id)
+    }
+}

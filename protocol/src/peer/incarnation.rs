@@ -1,0 +1,138 @@
+//! What a relationship keeps across restores: its first routes, the logs that ended, and whether it waits for the other side.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{LogId, RelationshipId, RouteId},
+    },
+    peer::{
+        log,
+        relationship::{KeySet, Relationship},
+    },
+    step::{secret::StoredKey, store::StoreFault, table::Key, tx::Tx},
+    wire::{
+        header::Hash,
+        session::{Offer, RESTORE_GENERATION},
+    },
+};
+
+/// A relationship's row for restores.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Incarnation {
+    /// The routes of the pairing, which every backup holds.
+    pub(crate) my_route: RouteId,
+    pub(crate) their_route: RouteId,
+    /// The logs that ended, oldest first.
+    pub former: Vec<FormerLog>,
+    /// Where the chain of our log began, until the other side has its first entry.
+    pub(crate) offer: Option<StoredKey>,
+    /// We were restored, and have not received the peer's new log.
+    pub(crate) waits: bool,
+    /// How often the other side began anew.
+    pub(crate) renewals: u64,
+}
+
+impl Coded for Incarnation {}
+
+impl Incarnation {
+    /// Reads the row; none if an older program dropped the first keys without writing it.
+    pub fn of(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<Self>, StoreFault> {
+        if let Some(row) = tx.get(&Key::incarnation(relationship.id))? {
+            return Ok(Some(row));
+        }
+        Ok(relationship.key_set(0).map(|first| Self {
+            my_route: first.my_route,
+            their_route: first.their_route,
+            former: Vec::new(),
+            offer: None,
+            waits: false,
+            renewals: 0,
+        }))
+    }
+
+    /// Whether this side was restored and has not heard the other since.
+    #[must_use]
+    pub fn waits(&self) -> bool {
+        self.waits
+    }
+
+    /// Our log's beginning, as long as the other side does not have it.
+    #[must_use]
+    pub fn offer(&self, own: LogId) -> Option<Offer> {
+        self.offer.as_ref().map(|chain| Offer { log: own, chain: *chain.bytes() })
+    }
+
+    /// The keys under which the two sides find each other after a restore.
+    pub(crate) fn keys(&self, relationship: &Relationship) -> KeySet {
+        KeySet {
+            generation: RESTORE_GENERATION,
+            my_route: self.my_route,
+            their_route: self.their_route,
+            psk: relationship.restore_psk(),
+        }
+    }
+
+    pub(crate) fn save(&self, tx: &mut Tx<'_>, id: RelationshipId) {
+        tx.put(&Key::incarnation(id), self);
+    }
+}
+
+/// A log that ended, and where.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct FormerLog {
+    pub log: LogId,
+    /// Ours.
+    pub sent: bool,
+    pub next: u64,
+    pub last: Hash,
+}
+
+/// Whether this side was restored and has not heard the other since.
+pub(crate) fn waits(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
+    Ok(Incarnation::of(tx, relationship)?.is_some_and(|row| row.waits))
+}
+
+/// Keeps the first routes while they are still known: the first change of keys takes them away.
+pub(crate) fn keep_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
+    if !tx.has(&Key::incarnation(relationship.id))?
+        && let Some(row) = Incarnation::of(tx, relationship)?
+    {
+        row.save(tx, relationship.id);
+    }
+    Ok(())
+}
+
+/// Deletes the routes of generations below this one, except the pairing's: a restored peer knows no other.
+pub(crate) fn forget_routes(tx: &mut Tx<'_>, relationship: &Relationship, below: u32) -> Result<(), StoreFault> {
+    let first = Incarnation::of(tx, relationship)?;
+    for old in relationship.key_sets.iter().filter(|set| set.generation < below) {
+        if first.as_ref().is_none_or(|first| first.my_route != old.my_route) {
+            tx.delete(&Key::route(old.my_route));
+        }
+    }
+    Ok(())
+}
+
+/// The logs of a relationship that ended, oldest first.
+pub(crate) fn former(tx: &Tx<'_>, relationship: &Relationship) -> Result<Vec<FormerLog>, StoreFault> {
+    let row = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?;
+    Ok(row.map(|row| row.former).unwrap_or_default())
+}
+
+/// All logs of a relationship, those that ended first: (log, `sent` or `received`).
+pub fn logs(tx: &Tx<'_>, relationship: &Relationship) -> Result<Vec<(LogId, &'static str)>, StoreFault> {
+    let word = |sent| if sent { "sent" } else { "received" };
+    let former = former(tx, relationship)?;
+    let mut logs: Vec<_> = former.iter().map(|former| (former.log, word(former.sent))).collect();
+    logs.push((log::own(tx, relationship)?.log, word(true)));
+    logs.push((log::theirs(tx, relationship)?.log, word(false)));
+    Ok(logs)
+}
+
+/// Whether the other side's log is one that follows another.
+pub(crate) fn is_resumed(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
+    let row = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?;
+    Ok(row.is_some_and(|row| row.former.iter().any(|former| !former.sent)))
+}

@@ -1,0 +1,599 @@
+//! Logs: what our side appends, and what is verified of the other side's.
+//!
+//! A log is a chain of signed headers. Appending draws the body and payload keys from the chain value and replaces it in the same commit,
+//! so that a used value is gone. Receiving checks signature, hashes, order and seal; only then does an entry become [`Verified`]. Of two
+//! headers of one log with one sequence and different hashes both are kept, and the relationship is frozen.
+
+pub mod receipt;
+
+use allod_crypto::{ChainValue, Domain, Padding, SecretKey, Zeroizing, open, seal, sha256};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{LogId, Scoped},
+        limits::CLOCK_AHEAD_MAX,
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{capabilities, relationship::Relationship},
+    step::{
+        secret::StoredKey,
+        store::StoreFault,
+        table::{EntryPart, Key},
+        tx::{Misbehaviour, Stop, Tx},
+    },
+    wire::{
+        body::{Acknowledged, WireBody, entry_aad},
+        extras::Extras,
+        header::{ENTRY_DOMAIN, Hash, Head, Header, SignedHead, WireEntry},
+        kind::{Draft, EntryKind},
+        session::Offer,
+    },
+};
+
+/// Where our own log to one peer stands.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct OwnLog {
+    pub log: LogId,
+    /// The sequence of the next entry.
+    pub next: u64,
+    #[serde(deserialize_with = "crate::model::codec::array")]
+    pub last: Hash,
+    chain: StoredKey,
+    /// The peer has verified everything up to here, durably.
+    pub acknowledged: u64,
+}
+
+/// Where a peer's log to us stands.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct TheirLog {
+    pub log: LogId,
+    /// The sequence of the next entry that we can take.
+    pub next: u64,
+    #[serde(deserialize_with = "crate::model::codec::array")]
+    pub last: Hash,
+    chain: StoredKey,
+    /// The newest head that we rely on. It never goes back.
+    pub head: Option<KnownHead>,
+    pub last_seen: Option<Timestamp>,
+    /// How far its newest entry acknowledges a log of ours.
+    receipt: Option<(LogId, u64)>,
+}
+
+/// A head that was verified, with all entries up to it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KnownHead {
+    pub sequence: u64,
+    pub at: Timestamp,
+    pub until: Timestamp,
+}
+
+impl Coded for OwnLog {}
+impl Coded for TheirLog {}
+
+#[derive(Debug, Serialize, Deserialize)]
+struct BodyKey(StoredKey);
+
+impl Coded for BodyKey {}
+
+/// An entry of the other side whose signature, chain, hashes and seal hold. There is no other way to make one than [`receive`].
+#[derive(Debug)]
+pub struct Verified {
+    sequence: u64,
+    wire: WireBody,
+    payload: Option<Zeroizing<Vec<u8>>>,
+}
+
+impl Verified {
+    /// Its place in the log.
+    #[must_use]
+    pub fn sequence(&self) -> u64 {
+        self.sequence
+    }
+
+    /// What it says, not yet read as its kind.
+    #[must_use]
+    pub fn wire(&self) -> &WireBody {
+        &self.wire
+    }
+
+    /// Its payload, if that came with it.
+    #[must_use]
+    pub fn payload(&self) -> Option<&Zeroizing<Vec<u8>>> {
+        self.payload.as_ref()
+    }
+
+    pub(crate) fn take_payload(&mut self) -> Option<Zeroizing<Vec<u8>>> {
+        self.payload.take()
+    }
+}
+
+/// What became of an entry that came in.
+#[derive(Debug)]
+pub enum Received {
+    /// It is new, and stands in the log now.
+    New(Box<Verified>),
+    /// We have it.
+    Known,
+    /// Entries before it are missing.
+    TooEarly,
+    /// It contradicts what the same writer signed before. Both are kept.
+    Fork,
+}
+
+/// Makes the rows of both logs of a new relationship.
+pub fn create(tx: &mut Tx<'_>, relationship: &Relationship, mine: StoredKey, theirs: StoredKey) {
+    let own = OwnLog { log: relationship.my_log, next: 1, last: [0; 32], chain: mine, acknowledged: 0 };
+    tx.put(&Key::own_log(relationship.id), &own);
+    let their = TheirLog {
+        log: relationship.their_log,
+        next: 1,
+        last: [0; 32],
+        chain: theirs,
+        head: None,
+        last_seen: None,
+        receipt: None,
+    };
+    tx.put(&Key::their_log(relationship.id), &their);
+}
+
+/// Begins a new log of ours, and returns its first chain value. The former log is kept unchanged.
+pub fn begin_own(tx: &mut Tx<'_>, relationship: &Relationship) -> StoredKey {
+    let log = LogId::random(&mut *tx.rng);
+    let chain = StoredKey::keep(&SecretKey::random(&mut *tx.rng));
+    let own = OwnLog { log, next: 1, last: [0; 32], chain: chain.duplicate(), acknowledged: 0 };
+    tx.put(&Key::own_log(relationship.id), &own);
+    chain
+}
+
+/// The other side's log begins anew.
+pub(crate) fn begin_theirs(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    log: LogId,
+    chain: &[u8; 32],
+) -> Result<(), StoreFault> {
+    let last_seen = theirs(tx, relationship)?.last_seen;
+    let chain = StoredKey::from_bytes(chain);
+    let their = TheirLog { log, next: 1, last: [0; 32], chain, head: None, last_seen, receipt: None };
+    tx.put(&Key::their_log(relationship.id), &their);
+    Ok(())
+}
+
+/// Removes both logs of a relationship that was never confirmed: they hold one entry a side at most.
+pub fn erase(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
+    for log in [relationship.my_log, relationship.their_log].map(|log| relationship.id.scope(log)) {
+        for (key, _) in tx.scan_raw(&Key::entries_of(log), None, 64)? {
+            tx.delete(&key);
+        }
+        tx.delete(&Key::entry_key(log, 1, EntryPart::Body));
+    }
+    tx.delete(&Key::vocabulary(relationship.id));
+    tx.delete(&Key::own_log(relationship.id));
+    tx.delete(&Key::their_log(relationship.id));
+    Ok(())
+}
+
+/// Our own log's row.
+pub fn own(tx: &Tx<'_>, relationship: &Relationship) -> Result<OwnLog, StoreFault> {
+    tx.get(&Key::own_log(relationship.id))?.ok_or_else(missing)
+}
+
+/// The other side's log's row.
+pub fn theirs(tx: &Tx<'_>, relationship: &Relationship) -> Result<TheirLog, StoreFault> {
+    tx.get(&Key::their_log(relationship.id))?.ok_or_else(missing)
+}
+
+fn missing() -> StoreFault {
+    StoreFault::damaged("a log is missing")
+}
+
+fn their_entry_missing() -> StoreFault {
+    StoreFault::damaged("an entry is missing")
+}
+
+/// Appends an entry to our log: durable with the step, sent after it.
+///
+/// # Errors
+/// [`Refusal::TooMuchToSay`] if nobody could read it: a log in which it stood would end there for good.
+pub fn append(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    body: impl Into<Draft>,
+    payload: Option<&[u8]>,
+) -> Result<u64, Stop> {
+    append_with(tx, relationship, body, &Extras::default(), payload)
+}
+
+/// Appends an entry whose body ends with extras.
+///
+/// # Errors
+/// Fails like [`append`], and both fail with [`Refusal::PeerTooOld`] if the peer has not said that it reads such a body.
+pub fn append_with(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    body: impl Into<Draft>,
+    extras: &Extras,
+    payload: Option<&[u8]>,
+) -> Result<u64, Stop> {
+    let body = body.into();
+    if !body.is_within_limits || !extras.are_within_limits(body.kind) {
+        return Err(Refusal::TooMuchToSay {}.into());
+    }
+    if let Some(version) = body.version
+        && !capabilities::peer_reads(tx, relationship.id, (body.kind, version), extras)?
+    {
+        return Err(Refusal::PeerTooOld { peer: relationship.petname.clone() }.into());
+    }
+    let own = own(tx, relationship)?;
+    let their = theirs(tx, relationship)?;
+    let sequence = own.next;
+    let (chain, body_key, payload_key) = ChainValue::from_bytes(*own.chain.bytes()).step(own.log.as_bytes(), sequence);
+    let plain = WireBody {
+        kind: body.kind,
+        at: tx.wall(),
+        acknowledged: Acknowledged { log: their.log, sequence: their.next - 1, hash: their.last },
+        bytes: extras.behind(body.bytes),
+    }
+    .encode();
+    let aad = entry_aad(b"body", &relationship.tag, own.log, sequence, &own.last);
+    let sealed_body = seal(&body_key, Domain::EntryBody, &aad, &plain, Padding::Padme, &mut *tx.rng);
+    let sealed_payload = payload.map(|payload| {
+        let aad = entry_aad(b"payload", &relationship.tag, own.log, sequence, &own.last);
+        seal(&payload_key, Domain::EntryPayload, &aad, payload, Padding::Padme, &mut *tx.rng)
+    });
+    let header = Header {
+        log: own.log,
+        sequence,
+        previous: own.last,
+        body_hash: sha256(&[&sealed_body]),
+        body_bytes: length(&sealed_body),
+        payload_hash: None,
+        payload_bytes: sealed_payload.as_deref().map_or(0, length),
+    };
+    if !header.is_within_limits() {
+        return Err(Refusal::TooMuchToSay {}.into());
+    }
+    let signature = relationship.sign(tx, ENTRY_DOMAIN, &header.to_bytes());
+    keep(tx, relationship, &header, &signature, sealed_body, &body_key);
+    if let Some(sealed) = sealed_payload {
+        tx.put_raw(&Key::entry(relationship.id.scope(own.log), sequence, EntryPart::Payload), sealed);
+    }
+    let own =
+        OwnLog { next: sequence + 1, last: header.hash(), chain: StoredKey::from_bytes(&chain.to_bytes()), ..own };
+    tx.put(&Key::own_log(relationship.id), &own);
+    tx.touch(relationship.id);
+    Ok(sequence)
+}
+
+fn length(bytes: &[u8]) -> u32 {
+    u32::try_from(bytes.len()).expect("entries are capped far below 4 GiB")
+}
+
+fn keep(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    header: &Header,
+    signature: &[u8; 64],
+    sealed_body: Vec<u8>,
+    body_key: &SecretKey,
+) {
+    let log = relationship.id.scope(header.log);
+    let signed = [header.to_bytes().as_slice(), signature].concat();
+    tx.put_raw(&Key::entry(log, header.sequence, EntryPart::Header), signed);
+    tx.put_raw(&Key::entry(log, header.sequence, EntryPart::Body), sealed_body);
+    tx.put(&Key::entry_key(log, header.sequence, EntryPart::Body), &BodyKey(StoredKey::keep(body_key)));
+}
+
+/// From the next entry on, our log takes its keys from another chain.
+pub(crate) fn change_own_chain(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    chain: StoredKey,
+) -> Result<(), StoreFault> {
+    let own = own(tx, relationship)?;
+    tx.put(&Key::own_log(relationship.id), &OwnLog { chain, ..own });
+    Ok(())
+}
+
+/// From the next entry on, the other side's log takes its keys from another chain.
+pub(crate) fn change_their_chain(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    chain: StoredKey,
+) -> Result<(), StoreFault> {
+    let their = theirs(tx, relationship)?;
+    tx.put(&Key::their_log(relationship.id), &TheirLog { chain, ..their });
+    Ok(())
+}
+
+/// Drops the payload of one of our entries, so that it is never sent again.
+pub fn drop_payload(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64) {
+    tx.delete(&Key::entry(log, sequence, EntryPart::Payload));
+}
+
+/// Takes in one entry of the other side.
+///
+/// # Errors
+/// [`Stop::Misbehaved`] if it does not verify: nothing is kept of it.
+pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) -> Result<Received, Stop> {
+    let header = entry.verified(&relationship.their_key()).ok_or(Misbehaviour::Forged)?;
+    let their = theirs(tx, relationship)?;
+    if header.log != their.log {
+        return Err(Misbehaviour::NotAllowed.into());
+    }
+    if header.sequence < their.next {
+        let kept =
+            kept_header(tx, relationship.id.scope(their.log), header.sequence)?.ok_or_else(their_entry_missing)?;
+        if kept.hash() == header.hash() {
+            return Ok(Received::Known);
+        }
+        keep_fork_proof(tx, relationship.id.scope(their.log), header.sequence, entry)?;
+        return Ok(Received::Fork);
+    }
+    if header.sequence > their.next {
+        return Ok(Received::TooEarly);
+    }
+    if header.previous != their.last {
+        // It follows a header that is not the one we verified: whoever signed both has two histories.
+        keep_fork_proof(tx, relationship.id.scope(their.log), header.sequence - 1, entry)?;
+        return Ok(Received::Fork);
+    }
+    let (chain, body_key, payload_key) =
+        ChainValue::from_bytes(*their.chain.bytes()).step(their.log.as_bytes(), header.sequence);
+    let aad = entry_aad(b"body", &relationship.tag, their.log, header.sequence, &their.last);
+    let plain =
+        open(&body_key, Domain::EntryBody, &aad, &entry.body, Padding::Padme).map_err(|_| Misbehaviour::Forged)?;
+    let wire = WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)?;
+    let receipt = receipt::checked(tx, relationship, &their, &wire.acknowledged)?;
+    let payload = if entry.payload.is_empty() {
+        None
+    } else {
+        let aad = entry_aad(b"payload", &relationship.tag, their.log, header.sequence, &their.last);
+        let opened = open(&payload_key, Domain::EntryPayload, &aad, &entry.payload, Padding::Padme);
+        Some(opened.map_err(|_| Misbehaviour::Forged)?)
+    };
+    let signature: &[u8; 64] = entry.signature.as_slice().try_into().expect("a verified signature has 64 bytes");
+    keep(tx, relationship, &header, signature, entry.body.clone(), &body_key);
+    let their = TheirLog {
+        next: header.sequence + 1,
+        last: header.hash(),
+        chain: StoredKey::from_bytes(&chain.to_bytes()),
+        receipt,
+        ..their
+    };
+    tx.put(&Key::their_log(relationship.id), &their);
+    Ok(Received::New(Box::new(Verified { sequence: header.sequence, wire, payload })))
+}
+
+/// An entry of the other side that [`receive`] verified earlier.
+pub(crate) fn reread(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    sequence: u64,
+    payload: Option<Zeroizing<Vec<u8>>>,
+) -> Result<Verified, Stop> {
+    let log = theirs(tx, relationship)?.log;
+    let wire = kept(tx, relationship, log, sequence)?.ok_or_else(their_entry_missing)?;
+    Ok(Verified { sequence, wire, payload })
+}
+
+/// How far an offered log's first entry says that its writer had our log. Nothing is stored.
+pub(crate) fn acknowledged_by_first(
+    relationship: &Relationship,
+    offer: &Offer,
+    first: &WireEntry,
+) -> Result<Acknowledged, Misbehaviour> {
+    first.verified(&relationship.their_key()).ok_or(Misbehaviour::Forged)?;
+    let (_, key, _) = ChainValue::from_bytes(offer.chain).step(offer.log.as_bytes(), 1);
+    let aad = entry_aad(b"body", &relationship.tag, offer.log, 1, &[0; 32]);
+    let plain = open(&key, Domain::EntryBody, &aad, &first.body, Padding::Padme).map_err(|_| Misbehaviour::Forged)?;
+    Ok(WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)?.acknowledged)
+}
+
+fn keep_fork_proof(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64, second: &WireEntry) -> Result<(), StoreFault> {
+    let first = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))?.unwrap_or_default();
+    let proof = [first.as_slice(), &second.header, &second.signature].concat();
+    tx.put_raw(&Key::fork_proof(log, sequence), proof);
+    Ok(())
+}
+
+fn keep_head_proof(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64, second: &SignedHead) -> Result<(), StoreFault> {
+    let first = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))?.unwrap_or_default();
+    tx.put_raw(&Key::fork_proof(log, sequence), [first, second.encode()].concat());
+    Ok(())
+}
+
+/// The header of an entry that is kept.
+pub fn kept_header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> Result<Option<Header>, StoreFault> {
+    let Some(stored) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else { return Ok(None) };
+    let header = stored.first_chunk::<{ Header::BYTES }>().and_then(Header::from_bytes);
+    header.map(Some).ok_or_else(|| StoreFault::damaged("an entry's header cannot be read"))
+}
+
+/// One of our entries as it is sent, or one of theirs as it was received.
+pub fn wire_entry(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> Result<Option<WireEntry>, StoreFault> {
+    let Some(signed) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else { return Ok(None) };
+    let body = tx.get_raw(&Key::entry(log, sequence, EntryPart::Body))?.unwrap_or_default();
+    let payload = tx.get_raw(&Key::entry(log, sequence, EntryPart::Payload))?.unwrap_or_default();
+    if signed.len() != Header::BYTES + 64 {
+        return Err(StoreFault::damaged("an entry's header cannot be read"));
+    }
+    let (header, signature) = signed.split_at(Header::BYTES);
+    Ok(Some(WireEntry { header: header.to_vec(), signature: signature.to_vec(), body, payload }))
+}
+
+/// An entry's body, opened with its kept key.
+pub fn kept(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    log: LogId,
+    sequence: u64,
+) -> Result<Option<WireBody>, StoreFault> {
+    let damaged = || StoreFault::damaged("an entry's body does not open");
+    let scoped = relationship.id.scope(log);
+    let Some(header) = kept_header(tx, scoped, sequence)? else { return Ok(None) };
+    let sealed = tx.get_raw(&Key::entry(scoped, sequence, EntryPart::Body))?.ok_or_else(damaged)?;
+    let key: BodyKey = tx.get(&Key::entry_key(scoped, sequence, EntryPart::Body))?.ok_or_else(damaged)?;
+    let aad = entry_aad(b"body", &relationship.tag, log, sequence, &header.previous);
+    let plain = open(&key.0.key(), Domain::EntryBody, &aad, &sealed, Padding::Padme).map_err(|_| damaged())?;
+    let wire = WireBody::decode(&plain).map_err(|_| damaged())?;
+    Ok(Some(wire))
+}
+
+/// An entry's body, if it is of this kind.
+pub fn kept_as<T: EntryKind>(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    log: LogId,
+    sequence: u64,
+) -> Result<Option<T>, StoreFault> {
+    Ok(kept(tx, peer, log, sequence)?.and_then(|wire| wire.read()))
+}
+
+/// Signs where our log stands, and until when that may be relied on.
+pub fn sign_head(tx: &Tx<'_>, relationship: &Relationship, until: Timestamp) -> Result<SignedHead, StoreFault> {
+    let own = own(tx, relationship)?;
+    let head = Head { log: own.log, sequence: own.next - 1, hash: own.last, at: tx.wall(), until };
+    Ok(head.signed_by(|domain, bytes| relationship.sign(tx, domain, bytes)))
+}
+
+/// What became of a head that came in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum HeadReceived {
+    /// We have all entries up to it: it is relied on.
+    Level,
+    /// Entries up to it are still to come; nothing is relied on.
+    Ahead,
+    /// As old as what we rely on.
+    Old,
+    /// Of the same history, and lower than what we rely on: it is not relied on.
+    Lower,
+    /// Too far ahead of our clock to be relied on. What came with it counts all the same.
+    FromTheFuture,
+    /// It contradicts what the same writer signed before.
+    Fork,
+}
+
+/// Takes in a head, after the entries that came with it.
+///
+/// # Errors
+/// [`Stop::Misbehaved`] if it is forged or of another log. One that is lower than what we know is never relied on.
+pub fn receive_head(tx: &mut Tx<'_>, relationship: &Relationship, signed: &SignedHead) -> Result<HeadReceived, Stop> {
+    let head = signed.verified(&relationship.their_key()).ok_or(Misbehaviour::Forged)?;
+    let mut their = theirs(tx, relationship)?;
+    if head.log != their.log {
+        return Err(Misbehaviour::NotAllowed.into());
+    }
+    if head.sequence >= their.next {
+        return Ok(HeadReceived::Ahead);
+    }
+    let kept = if head.sequence == 0 {
+        [0; 32]
+    } else {
+        kept_header(tx, relationship.id.scope(their.log), head.sequence)?.ok_or_else(their_entry_missing)?.hash()
+    };
+    if kept != head.hash {
+        keep_head_proof(tx, relationship.id.scope(their.log), head.sequence, signed)?;
+        return Ok(HeadReceived::Fork);
+    }
+    if head.at > tx.wall().after(CLOCK_AHEAD_MAX) {
+        return Ok(HeadReceived::FromTheFuture);
+    }
+    if their.head.is_some_and(|known| head.sequence < known.sequence) {
+        return Ok(HeadReceived::Lower);
+    }
+    // Requests and answers of one session overtake each other. A head below what we verified is true and says nothing new: its writer has
+    // signed more since.
+    // A longer log was signed later, whatever its writer's clock showed.
+    let age = (head.sequence, head.at, head.until);
+    if head.sequence + 1 < their.next || their.head.is_some_and(|known| age <= (known.sequence, known.at, known.until))
+    {
+        return Ok(HeadReceived::Old);
+    }
+    their.head = Some(KnownHead { sequence: head.sequence, at: head.at, until: head.until });
+    // This is stored now because a crash skips the end of the session, and the lease shown for the peer depends on it.
+    their.last_seen = Some(tx.wall());
+    tx.put(&Key::their_log(relationship.id), &their);
+    Ok(HeadReceived::Level)
+}
+
+/// Notes that the peer was heard.
+pub fn heard(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
+    let mut their = theirs(tx, relationship)?;
+    their.last_seen = Some(tx.wall());
+    tx.put(&Key::their_log(relationship.id), &their);
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        dispatch::kinds::Body, engine::fixtures::Ours, exchanges::rekey, model::id::RelationshipId,
+        peer::relationship::Side, step::command::PeerState,
+    };
+
+    fn logs(ours: &mut Ours, id: RelationshipId) -> (OwnLog, TheirLog) {
+        ours.sees(|tx| {
+            let relationship = Relationship::load(tx, id).unwrap();
+            (own(tx, &relationship).unwrap(), theirs(tx, &relationship).unwrap())
+        })
+    }
+
+    /// Where whoever copied a chain's value gets from there by these entries.
+    fn followed(chain: &StoredKey, log: LogId, entries: std::ops::Range<u64>) -> StoredKey {
+        let mut chain = ChainValue::from_bytes(*chain.bytes());
+        for sequence in entries {
+            chain = chain.step(log.as_bytes(), sequence).0;
+        }
+        StoredKey::from_bytes(&chain.to_bytes())
+    }
+
+    #[test]
+    fn a_holder_can_put_any_value_under_the_lenders_signature_and_so_proves_none() {
+        let (mut ours, mut peers) = Ours::with(Side::Scanner, &["one"], PeerState::Paired);
+        let peer = &mut peers[0];
+        let (_, their) = logs(&mut ours, peer.ours);
+        let sequence = peer.writes(&Body::Closed(crate::wire::body::Closed {}), Some(b"ana@example.org"));
+        let mut entry = peer.entries(sequence..=sequence).remove(0);
+        let shown = ours.sees(|tx| {
+            let relationship = Relationship::load(tx, peer.ours).unwrap();
+            let (_, _, key) = ChainValue::from_bytes(*their.chain.bytes()).step(their.log.as_bytes(), sequence);
+            let aad = entry_aad(b"payload", &relationship.tag, their.log, sequence, &their.last);
+            entry.payload = seal(&key, Domain::EntryPayload, &aad, b"made up", Padding::Padme, &mut *tx.rng);
+            receive(tx, &relationship, &entry)
+        });
+        let Ok(Received::New(verified)) = shown else { panic!("the signature tells the true value: {shown:?}") };
+        assert_eq!(verified.payload.unwrap().as_slice(), b"made up");
+    }
+
+    #[test]
+    fn whoever_copied_a_home_follows_its_logs_until_the_keys_change() {
+        let (mut ours, mut peers) = Ours::with(Side::Scanner, &["one"], PeerState::Paired);
+        let peer = &mut peers[0];
+        let (mine, its) = logs(&mut ours, peer.ours);
+        for keys_change in [false, true] {
+            if keys_change {
+                let start = peer.step(|tx, mut relationship| {
+                    relationship.rekeyed_at = Timestamp::from_millis(0);
+                    rekey::start_if_due(tx, &mut relationship).unwrap();
+                    own(tx, &relationship).unwrap().next - 1
+                });
+                peer.says_entry(&mut ours, start);
+                peer.says_entry(&mut ours, start + 1);
+            } else {
+                let something = Body::Unknown { kind: 999, bytes: vec![1] };
+                peer.claims(&mut ours, &something, None).unwrap();
+                ours.wrote(peer, &something);
+            }
+            let (mine_now, its_now) = logs(&mut ours, peer.ours);
+            let mine_followed = followed(&mine.chain, mine.log, mine.next..mine_now.next);
+            let its_followed = followed(&its.chain, its.log, its.next..its_now.next);
+            let follows = (mine_now.chain == mine_followed, its_now.chain == its_followed);
+            assert_eq!(follows, (!keys_change, !keys_change), "(our log, the peer's)");
+        }
+    }
+}

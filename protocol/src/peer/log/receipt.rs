@@ -1,0 +1,108 @@
+//! What a peer says that it has of our log, checked against our own headers.
+//!
+//! It says so twice: in `have` with each message, which nobody signs, and in each entry that it signs.
+
+use super::{OwnLog, TheirLog, drop_payload, kept_header, own, their_entry_missing};
+use crate::{
+    model::id::LogId,
+    peer::relationship::Relationship,
+    step::{
+        store::StoreFault,
+        table::{EntryPart, Key},
+        tx::{Misbehaviour, Stop, Tx},
+    },
+    wire::{
+        body::Acknowledged,
+        header::{ENTRY_DOMAIN, Header},
+    },
+};
+
+/// What the `have` of a message is worth.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Claim {
+    /// It names an entry of our log.
+    True,
+    /// It names an entry that we signed and do not have: this home is an older copy.
+    WeAreOlder,
+    /// It names an entry that we do not have, without our signature.
+    False,
+}
+
+/// The signed header of the peer's newest entry that we have. It goes with our `have`.
+pub fn proof(tx: &Tx<'_>, relationship: &Relationship, their: &TheirLog) -> Result<Vec<u8>, StoreFault> {
+    let newest = Key::entry(relationship.id.scope(their.log), their.next - 1, EntryPart::Header);
+    Ok(tx.get_raw(&newest)?.unwrap_or_default())
+}
+
+/// Judges a `have`. The proof is read only if our own log does not bear it out.
+///
+/// # Errors
+/// [`Stop::Misbehaved`] if it names a log that is not ours.
+pub fn judge(tx: &Tx<'_>, relationship: &Relationship, have: &Acknowledged, proof: &[u8]) -> Result<Claim, Stop> {
+    let own = own(tx, relationship)?;
+    if have.log != own.log {
+        return Err(Misbehaviour::NotAllowed.into());
+    }
+    if is_in(tx, relationship, &own, have)? {
+        return Ok(Claim::True);
+    }
+    Ok(if proved(relationship, proof) == Some(*have) { Claim::WeAreOlder } else { Claim::False })
+}
+
+/// The entry that a proof shows, if we signed it.
+fn proved(relationship: &Relationship, proof: &[u8]) -> Option<Acknowledged> {
+    let (bytes, signature) = proof.split_first_chunk::<{ Header::BYTES }>()?;
+    relationship.my_key().verify(ENTRY_DOMAIN, bytes, signature.try_into().ok()?).ok()?;
+    let header = Header::from_bytes(bytes)?;
+    Some(Acknowledged { log: header.log, sequence: header.sequence, hash: header.hash() })
+}
+
+fn is_in(tx: &Tx<'_>, relationship: &Relationship, own: &OwnLog, said: &Acknowledged) -> Result<bool, StoreFault> {
+    let hash = match said.sequence {
+        0 => [0; 32],
+        sequence if sequence >= own.next => return Ok(false),
+        sequence if sequence + 1 == own.next => own.last,
+        sequence => kept_header(tx, relationship.id.scope(own.log), sequence)?.ok_or_else(their_entry_missing)?.hash(),
+    };
+    Ok(hash == said.hash)
+}
+
+/// Takes in a true `have`, and drops the payloads that it covers. Returns whether it says anything new.
+pub(crate) fn acknowledge(tx: &mut Tx<'_>, relationship: &Relationship, through: u64) -> Result<bool, StoreFault> {
+    let mut own = own(tx, relationship)?;
+    if through <= own.acknowledged {
+        return Ok(false);
+    }
+    let log = relationship.id.scope(own.log);
+    for sequence in own.acknowledged + 1..=through {
+        if kept_header(tx, log, sequence)?.is_some_and(|header| header.payload_bytes > 0) {
+            drop_payload(tx, log, sequence);
+        }
+    }
+    own.acknowledged = through;
+    tx.put(&Key::own_log(relationship.id), &own);
+    Ok(true)
+}
+
+/// Checks what the peer's next entry acknowledges. Returns the receipt that the entry after it must not go back on.
+pub(super) fn checked(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    their: &TheirLog,
+    said: &Acknowledged,
+) -> Result<Option<(LogId, u64)>, Stop> {
+    // Our own headers may be the wrong ones then, and revocations must still come in.
+    if relationship.frozen.is_some() {
+        return Ok(their.receipt);
+    }
+    let own = own(tx, relationship)?;
+    let before = their.receipt.filter(|(log, _)| *log == own.log).map(|(_, sequence)| sequence);
+    // A restored peer writes its first entries before it knows our present log. They acknowledge nothing.
+    if said.log != own.log && their.log != relationship.their_log && before.is_none() {
+        return Ok(None);
+    }
+    if said.log != own.log || Some(said.sequence) < before || !is_in(tx, relationship, &own, said)? {
+        return Err(Misbehaviour::Forged.into());
+    }
+    Ok(Some((said.log, said.sequence)))
+}

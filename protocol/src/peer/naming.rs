@@ -1,0 +1,78 @@
+//! Our side names a relationship, or gives it an account.
+//!
+//! On a company's node, no name that a peer chose equals a word that the company chose for another: the peer's gets a
+//! number. So the company's word means the same customer in every command.
+
+use crate::{
+    model::{id::RelationshipId, limits::SHORT_TEXT_MAX_BYTES, refusal::Refusal},
+    peer::{
+        about,
+        chosen::{Chosen, normalised},
+        petname::{EVERYBODY, NOBODY, free_petname},
+        relationship::{PeerRef, Relationship},
+    },
+    step::{
+        store::StoreFault,
+        table::Key,
+        task::Task,
+        tx::{Stop, Tx},
+    },
+};
+
+/// Refuses an account that is too long, or that `--about` would read as all customers or none.
+pub(crate) fn check_account(account: &str) -> Result<(), Refusal> {
+    Refusal::check_length("account", account, SHORT_TEXT_MAX_BYTES)?;
+    if [EVERYBODY, NOBODY].iter().any(|word| account.trim().eq_ignore_ascii_case(word)) {
+        return Err(Refusal::BadAccount { account: account.to_owned() });
+    }
+    Ok(())
+}
+
+/// Numbers the petname of a company's peer who only calls himself by this word. Returns that peer.
+pub(crate) fn make_way(tx: &mut Tx<'_>, word: &str) -> Result<Option<Relationship>, StoreFault> {
+    let word = normalised(word);
+    let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(&word)))? else { return Ok(None) };
+    if !about::is_companys(tx)? || Chosen::of(tx, id)?.words().any(|chosen| chosen == word) {
+        return Ok(None);
+    }
+    let (mut peer, numbered) = (Relationship::load(tx, id)?, free_petname(tx, &word)?);
+    peer.set_petname(tx, &numbered);
+    Ok(Some(peer))
+}
+
+/// Gives a peer a name that was typed here. That may be the name that it has already.
+pub(crate) fn rename(tx: &mut Tx<'_>, old: &str, new: &str) -> Result<(), Stop> {
+    let mut peer = Relationship::named(tx, old)?;
+    let holders = Chosen::holders(tx, new)?;
+    if about::is_companys(tx)? && !holders.is_empty() && !holders.contains(&peer.id) {
+        return Err(Refusal::PetnameTaken { name: new.to_owned() }.into());
+    }
+    peer.rename(tx, new)?;
+    Ok(Chosen { name: Some(new.to_owned()), ..Chosen::of(tx, peer.id)? }.save(tx, peer.id)?)
+}
+
+/// Sets or removes the account of a company's customer. Its output is the relationship's id.
+#[derive(Debug)]
+pub struct SetAccount {
+    pub peer: String,
+    pub account: Option<String>,
+}
+
+impl Task for SetAccount {
+    type Output = RelationshipId;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<RelationshipId, Stop> {
+        if !about::is_companys(tx)? {
+            return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());
+        }
+        let peer = Relationship::named(tx, &self.peer)?;
+        if let Some(account) = &self.account {
+            check_account(account)?;
+            if normalised(account) != peer.petname {
+                make_way(tx, account)?;
+            }
+        }
+        Chosen { account: self.account, ..Chosen::of(tx, peer.id)? }.save(tx, peer.id)?;
+        Ok(peer.id)
+    }
+}

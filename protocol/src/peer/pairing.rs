@@ -1,0 +1,596 @@
+//! Pairing: from an invitation to a relationship that both people confirmed. It grants nothing.
+//!
+//! `Open -> Comparing -> Waiting -> Paired`, or `Ended` from anywhere with the reason. An invitation is a row, so that it outlives a
+//! restart, and the first genuine message marks it used in the very step whose answer goes out after the commit: whether or not the rest
+//! succeeds, the secret never works again. A second genuine message is reported as "someone else tried". Anything else is dropped.
+//!
+//! The handshake lives in memory for a few seconds. The relationship is pending until both people have confirmed and both `Paired` entries are
+//! verified, and is erased after ten minutes otherwise. It is kept longer once our person has confirmed, since the other side may already be
+//! paired.
+
+pub mod invitation;
+mod inviter;
+mod scanner;
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
+
+use allod_crypto::{
+    Aad, Domain, KeySchedule, Padding, Role, SecretKey, open,
+    pairing::{
+        Bundle, BundleSecrets, Invitation, InviterAwaitsFifth, InviterAwaitsThird, Paired, Sas, ScannerAwaitsFourth,
+        ScannerAwaitsSecond,
+    },
+    seal,
+};
+
+use crate::{
+    model::{
+        id::{Errand, InvitationId, Link, LogId, RelationshipId, RouteId},
+        limits::PENDING_LIFETIME,
+        refusal::Refusal,
+        time::Now,
+    },
+    peer::{
+        chosen::Chosen,
+        naming,
+        pairing::invitation::{InvitationRow, cancel},
+        petname::free_petname,
+        relationship::{NewRelationship, Relationship, Side},
+    },
+    step::{
+        command::{Answer, EmojiView, PairingStage, PairingView, PeerState, Ticket},
+        effect::Effect,
+        store::StoreFault,
+        table::{Key, Table},
+        tx::{Misbehaviour, Stop, Tx},
+    },
+    wire::{
+        body::Profile,
+        extras::{Account, Extras},
+        kind::EntryKind,
+        pair::{Attempt, PairRequest},
+    },
+};
+
+/// How long a handshake may take between two messages.
+const STEP_DEADLINE: Duration = Duration::from_secs(30);
+/// First messages that are checked per second; more are dropped unread. A link's first attempt and its later ones have separate budgets, so that
+/// a flood on one link blocks nobody else.
+const FIRSTS_PER_SECOND: u32 = 100;
+
+/// Where a handshake stands.
+enum Handshake {
+    InviterAwaitsThird(Box<InviterAwaitsThird>),
+    InviterAwaitsFifth(Box<InviterAwaitsFifth>),
+    ScannerDials {
+        secrets: Box<BundleSecrets>,
+        invitation: Box<Invitation>,
+    },
+    ScannerAwaitsSecond(Box<ScannerAwaitsSecond>),
+    ScannerAwaitsFourth(Box<ScannerAwaitsFourth>),
+    ScannerAwaitsDone {
+        keys: Box<KeySchedule>,
+        rest: Box<PairedRest>,
+    },
+    /// Nothing to exchange: not begun, or over.
+    Idle,
+}
+
+struct Pairing {
+    stage: PairingStage,
+    role: Role,
+    handshake: Handshake,
+    attempt: Option<Attempt>,
+    link: Option<Link>,
+    relationship: Option<RelationshipId>,
+    peer: Option<String>,
+    wished_petname: Option<String>,
+    /// Whoever made the invitation is connected with us already, under this name.
+    connected_as: Option<String>,
+    account: Option<Account>,
+    sas: Option<Sas>,
+    ended: Option<Refusal>,
+    others_tried: u64,
+    /// When it ends by itself, on the monotonic clock.
+    deadline: Duration,
+    watchers: Vec<(Ticket, PairingStage)>,
+}
+
+/// All pairings of this run.
+#[derive(Default)]
+pub struct Pairings {
+    pairings: BTreeMap<InvitationId, Pairing>,
+    errands: BTreeMap<Errand, InvitationId>,
+    firsts: Pace,
+    more: Pace,
+    /// Links over which a first message came.
+    tried: BTreeSet<Link>,
+    /// Whom to tell that nobody confirmed in time.
+    late: Vec<(Link, PairRequest)>,
+    /// The links of pairings that ended after showing their words, until the engine takes them.
+    compared: Vec<Link>,
+}
+
+/// A rate limiter: the start of the present second, and the count in it.
+#[derive(Default)]
+struct Pace(Duration, u32);
+
+fn profile_aad(transcript: &[u8; 32], role: Role) -> Vec<u8> {
+    Aad::new(b"pairing-profile").hash(transcript).u8(role.byte()).finish()
+}
+
+fn seal_profile(key: &SecretKey, transcript: &[u8; 32], role: Role, plain: &[u8], tx: &mut Tx<'_>) -> Vec<u8> {
+    let aad = profile_aad(transcript, role);
+    seal(key, Domain::PairingMessage, &aad, plain, Padding::Padme, &mut *tx.rng)
+}
+
+fn open_profile(
+    key: &SecretKey,
+    transcript: &[u8; 32],
+    role: Role,
+    sealed: &[u8],
+) -> Result<(Profile, Extras), Misbehaviour> {
+    let aad = profile_aad(transcript, role);
+    let plain = open(key, Domain::PairingMessage, &aad, sealed, Padding::Padme).map_err(|_| Misbehaviour::Forged)?;
+    Profile::read(&plain).map_err(|_| Misbehaviour::Malformed)
+}
+
+impl Pairings {
+    fn under_way(&self) -> usize {
+        self.pairings.values().filter(|pairing| pairing.is_under_way()).count()
+    }
+
+    /// An errand (a dial or a request) serves this pairing.
+    pub fn on_errand(&mut self, errand: Errand, id: InvitationId) {
+        self.errands.insert(errand, id);
+    }
+
+    /// Ends an errand, and returns its pairing.
+    pub fn take_errand(&mut self, errand: Errand) -> Option<InvitationId> {
+        self.errands.remove(&errand)
+    }
+
+    /// A link is gone.
+    pub fn link_down(&mut self, link: Link) {
+        self.tried.remove(&link);
+    }
+
+    /// No answer, or no connection.
+    pub fn unanswered(&mut self, tx: &mut Tx<'_>, id: InvitationId) {
+        let before_words = self.pairings.get(&id).is_some_and(|pairing| pairing.stage == PairingStage::Open);
+        if before_words {
+            self.end(tx, id, Refusal::InviterSilent {});
+        }
+    }
+
+    /// Both sides have the same secret: a pending relationship, and words to compare.
+    fn compare(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        keys: KeySchedule,
+        paired: PairedRest,
+        (their_profile, extras): (Profile, Extras),
+    ) -> Result<(), StoreFault> {
+        // Up to here a pairing has an account only if our own invitation named it.
+        let ours = &self.pairings[&id];
+        let chosen =
+            Chosen { account: ours.account.clone().map(|account| account.0), name: ours.wished_petname.clone() };
+        for word in chosen.words() {
+            if let Some(other) = naming::make_way(tx, word)?
+                && let Some(its) = self.of(other.id).and_then(|its| self.pairings.get_mut(&its))
+            {
+                its.peer = Some(other.petname);
+            }
+        }
+        let pairing = self.pairings.get_mut(&id).expect("the caller holds this pairing");
+        let wished = chosen.name.clone().unwrap_or_else(|| their_profile.name.clone());
+        let petname = free_petname(tx, &wished)?;
+        let new = NewRelationship {
+            side: Side::of(paired.role),
+            petname: petname.clone(),
+            their_profile: their_profile.clone(),
+            tag: paired.transcript,
+            my_route: RouteId::from_bytes(paired.my_bundle.route_id),
+            their_route: RouteId::from_bytes(paired.their_bundle.route_id),
+            my_log: LogId::from_bytes(paired.my_bundle.log_id),
+            their_log: LogId::from_bytes(paired.their_bundle.log_id),
+            signing: paired.signing,
+            agreement: paired.agreement,
+            their_verify: paired.their_bundle.verify_key.to_bytes(),
+            their_static: paired.their_bundle.agreement,
+            keys,
+        };
+        let mut relationship = Relationship::create(tx, new, tx.wall().after(PENDING_LIFETIME))?;
+        chosen.save(tx, relationship.id)?;
+        relationship.describe(their_profile, &extras);
+        crate::peer::domain::plan_check(tx, &relationship)?;
+        relationship.save(tx);
+        if pairing.role == Role::Scanner {
+            pairing.account = extras.get();
+        }
+        pairing.relationship = Some(relationship.id);
+        pairing.peer = Some(petname);
+        pairing.sas = Some(paired.sas);
+        pairing.deadline = tx.now.running + PENDING_LIFETIME;
+        if let Some(link) = pairing.link {
+            // The network closes a stranger's link after an idle minute. Comparing can take longer, and a refusal must still arrive.
+            tx.effect(Effect::Protect { link });
+        }
+        self.go(tx, id, PairingStage::Comparing);
+        Ok(())
+    }
+
+    /// Moves a pairing on, and tells whoever waits for that.
+    fn go(&mut self, tx: &mut Tx<'_>, id: InvitationId, stage: PairingStage) {
+        let Some(pairing) = self.pairings.get_mut(&id) else { return };
+        pairing.stage = stage;
+        let over = matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired);
+        if over && pairing.relationship.is_some() {
+            self.compared.extend(pairing.link);
+        }
+        let view = pairing.view(id);
+        for (ticket, _) in pairing.watchers.extract_if(.., |(_, seen)| over || view.stage > *seen) {
+            tx.reply(ticket, Ok(Answer::Pairing(view.clone())));
+        }
+    }
+
+    fn end(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) {
+        if let Some(pairing) = self.pairings.get_mut(&id)
+            && !matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired)
+        {
+            pairing.ended = Some(why);
+            pairing.handshake = Handshake::Idle;
+            pairing.deadline = tx.now.running + PENDING_LIFETIME;
+            self.go(tx, id, PairingStage::Ended);
+        }
+    }
+
+    /// Ends a pairing and erases what it left.
+    fn abandon(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> Result<(), StoreFault> {
+        let Some(pairing) = self.pairings.get(&id) else { return Ok(()) };
+        if pairing.stage == PairingStage::Paired {
+            return Ok(());
+        }
+        if let Some(relationship) = pairing.relationship
+            && let Some(row) = Relationship::find(tx, relationship)?
+            && row.state == PeerState::Pending
+        {
+            row.erase(tx)?;
+        }
+        self.end(tx, id, why);
+        Ok(())
+    }
+
+    /// Erases a relationship that the other person declined just as we became paired. Once the peer has acknowledged an entry, only a signed one
+    /// can end it.
+    fn broken_off(&self, tx: &mut Tx<'_>, id: InvitationId) -> Result<(), StoreFault> {
+        let paired = self.pairings.get(&id).filter(|pairing| pairing.stage == PairingStage::Paired);
+        if let Some(relationship) = paired.and_then(|pairing| pairing.relationship)
+            && let Some(row) = Relationship::find(tx, relationship)?
+            && row.may_stand_alone(tx)?
+        {
+            row.erase(tx)?;
+        }
+        Ok(())
+    }
+
+    /// Waits until a pairing has gone past `seen`, or answers at once.
+    pub fn watch(&mut self, tx: &mut Tx<'_>, id: InvitationId, seen: PairingStage, ticket: Ticket) -> Result<(), Stop> {
+        let pairing = self.pairings.get_mut(&id).ok_or(Refusal::NoSuchPairing {})?;
+        if pairing.stage > seen || matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired) {
+            let view = pairing.view(id);
+            tx.reply(ticket, Ok(Answer::Pairing(view)));
+        } else {
+            pairing.watchers.push((ticket, seen));
+        }
+        Ok(())
+    }
+
+    /// What our person says after comparing. Returns the relationship that is confirmed on our side, and the link to it.
+    pub fn confirmed(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+    ) -> Result<Option<(RelationshipId, Option<Link>)>, Stop> {
+        let pairing = self.pairings.get_mut(&id).ok_or(Refusal::NoSuchPairing {})?;
+        if pairing.stage != PairingStage::Comparing {
+            return Ok(None);
+        }
+        let found = pairing.relationship.map(|relationship| (relationship, pairing.link));
+        // This leaves the other side time to report its own timeout.
+        pairing.deadline += STEP_DEADLINE;
+        self.go(tx, id, PairingStage::Waiting);
+        Ok(found)
+    }
+
+    /// Our person says that the words differ. Returns what to tell the other side.
+    pub fn differs(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<(Link, PairRequest)>, Stop> {
+        let pairing = self.pairings.get(&id).ok_or(Refusal::NoSuchPairing {})?;
+        if pairing.stage == PairingStage::Paired {
+            // Too late: the other side is paired too, or about to be, and this would leave us alone.
+            return Ok(None);
+        }
+        let tell = pairing.link.zip(pairing.attempt);
+        // Before there are words it is the invitation that is taken back.
+        let why = match pairing.stage {
+            PairingStage::Open => Refusal::PairingCancelled {},
+            _ => Refusal::WordsDiffer {},
+        };
+        cancel(tx, id)?;
+        self.abandon(tx, id, why)?;
+        Ok(tell.map(|(link, attempt)| (link, PairRequest::Declined { attempt })))
+    }
+
+    /// Cancels the pairing of a pending relationship. Returns what to tell the other side.
+    pub fn forgotten(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) -> Option<(Link, PairRequest)> {
+        let id = self.of(relationship)?;
+        let tell = self.pairings.get(&id).and_then(|pairing| pairing.link.zip(pairing.attempt));
+        self.end(tx, id, Refusal::PairingCancelled {});
+        tell.map(|(link, attempt)| (link, PairRequest::Declined { attempt }))
+    }
+
+    /// Ends the pairing of an erased relationship.
+    pub fn erased(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
+        if let Some(id) = self.of(relationship) {
+            self.tell_late(id);
+            self.end(tx, id, Refusal::PairingTimedOut {});
+        }
+    }
+
+    /// The other side's person may have confirmed, and waits for ours.
+    fn tell_late(&mut self, id: InvitationId) {
+        let under_way = self.pairings.get(&id).filter(|pairing| pairing.is_under_way());
+        if let Some((link, attempt)) = under_way.and_then(|pairing| pairing.link.zip(pairing.attempt)) {
+            self.late.push((link, PairRequest::Declined { attempt }));
+        }
+    }
+
+    /// What to tell the other sides of pairings that nobody confirmed in time: link and request.
+    pub fn take_late(&mut self) -> Vec<(Link, PairRequest)> {
+        std::mem::take(&mut self.late)
+    }
+
+    /// Takes the links of finished pairings, which may now be unused.
+    pub fn take_compared(&mut self) -> Vec<Link> {
+        std::mem::take(&mut self.compared)
+    }
+
+    fn of(&self, relationship: RelationshipId) -> Option<InvitationId> {
+        let found = self.pairings.iter().find(|(_, pairing)| pairing.relationship == Some(relationship));
+        found.map(|(id, _)| *id)
+    }
+
+    /// Whether a pairing continues over this link.
+    #[must_use]
+    pub fn uses_link(&self, link: Link) -> bool {
+        self.pairings.values().any(|pairing| pairing.link == Some(link) && pairing.is_under_way())
+    }
+
+    /// Whether a relationship came of a pairing over this link.
+    #[must_use]
+    pub fn began_over(&self, link: Link, relationship: RelationshipId) -> bool {
+        self.pairings.values().any(|pairing| pairing.link == Some(link) && pairing.relationship == Some(relationship))
+    }
+
+    /// Both sides confirmed.
+    pub fn paired(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
+        if let Some(id) = self.of(relationship) {
+            if let Some(pairing) = self.pairings.get_mut(&id) {
+                pairing.ended = None;
+            }
+            self.go(tx, id, PairingStage::Paired);
+        }
+    }
+
+    /// What people see of a pairing.
+    pub fn view(&self, id: InvitationId) -> Result<PairingView, Stop> {
+        Ok(self.pairings.get(&id).ok_or(Refusal::NoSuchPairing {})?.view(id))
+    }
+
+    /// Ends what took too long, and forgets what ended long ago. Returns when to look again.
+    pub fn tick(&mut self, tx: &mut Tx<'_>) -> Result<Option<Duration>, StoreFault> {
+        let running = tx.now.running;
+        let late: Vec<InvitationId> =
+            self.pairings.iter().filter(|(_, pairing)| pairing.deadline <= running).map(|(id, _)| *id).collect();
+        for id in late {
+            let pairing = &self.pairings[&id];
+            match pairing.stage {
+                PairingStage::Ended | PairingStage::Paired => {
+                    self.pairings.remove(&id);
+                }
+                PairingStage::Open if pairing.role == Role::Scanner => self.end(tx, id, Refusal::InviterSilent {}),
+                PairingStage::Open if pairing.attempt.is_none() => self.end(tx, id, Refusal::PairingTimedOut {}),
+                PairingStage::Open => self.end(tx, id, Refusal::PairingFailed {}),
+                PairingStage::Comparing => {
+                    self.tell_late(id);
+                    self.abandon(tx, id, Refusal::PairingTimedOut {})?;
+                }
+                // The other side may be paired already, so the pending relationship is kept.
+                PairingStage::Waiting => {
+                    let peer = pairing.peer.clone().unwrap_or_default();
+                    self.end(tx, id, Refusal::PairingUnheard { peer });
+                }
+            }
+        }
+        self.forget_old(tx)?;
+        Ok(self.pairings.values().map(|pairing| pairing.deadline).min())
+    }
+
+    /// Deletes invitations an hour after they expire. Until then a second use can be told from an unknown secret.
+    fn forget_old(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        const KEPT: Duration = Duration::from_secs(3_600);
+        for (key, row) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
+            if row.expires.after(KEPT) < tx.wall() {
+                tx.delete(&key);
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Pace {
+    fn allows(&mut self, running: Duration) -> bool {
+        if running.saturating_sub(self.0) >= Duration::from_secs(1) {
+            *self = Self(running, 0);
+        }
+        self.1 = self.1.saturating_add(1);
+        self.1 <= FIRSTS_PER_SECOND
+    }
+}
+
+impl Pairing {
+    fn new(role: Role, deadline: Duration) -> Self {
+        Self {
+            stage: PairingStage::Open,
+            role,
+            handshake: Handshake::Idle,
+            attempt: None,
+            link: None,
+            relationship: None,
+            peer: None,
+            wished_petname: None,
+            connected_as: None,
+            account: None,
+            sas: None,
+            ended: None,
+            others_tried: 0,
+            deadline,
+            watchers: Vec::new(),
+        }
+    }
+
+    fn is_under_way(&self) -> bool {
+        !matches!(self.stage, PairingStage::Paired | PairingStage::Ended)
+    }
+
+    fn view(&self, id: InvitationId) -> PairingView {
+        let emoji = |emoji: &allod_crypto::pairing::Emoji| EmojiView {
+            emoji: emoji.symbol.to_owned(),
+            name_en: emoji.english.to_owned(),
+            name_fr: emoji.french.to_owned(),
+        };
+        PairingView {
+            id,
+            stage: self.stage.clone(),
+            peer: self.peer.clone(),
+            words: self.sas.map(|sas| sas.words().map(str::to_owned).to_vec()).unwrap_or_default(),
+            emoji: self.sas.map(|sas| sas.emoji().map(emoji).to_vec()).unwrap_or_default(),
+            ended: self.ended.clone(),
+            others_tried: self.others_tried,
+            account: self.account.clone().map(|account| account.0),
+        }
+    }
+}
+
+/// What is left of a finished handshake once its secret was turned into keys.
+struct PairedRest {
+    role: Role,
+    signing: allod_crypto::SigningIdentity,
+    agreement: allod_crypto::AgreementIdentity,
+    my_bundle: Bundle,
+    their_bundle: Bundle,
+    sas: Sas,
+    transcript: [u8; 32],
+}
+
+fn take_keys(paired: Paired) -> (KeySchedule, PairedRest) {
+    let Paired { rs, role, my, my_bundle, their_bundle, sas, transcript } = paired;
+    let rest =
+        PairedRest { role, signing: my.signing, agreement: my.agreement, my_bundle, their_bundle, sas, transcript };
+    (rs.schedule(), rest)
+}
+
+/// Erases relationships that nobody confirmed in time, also those of an earlier run.
+pub fn erase_unconfirmed(tx: &mut Tx<'_>, row: &Relationship, now: Now) -> Result<bool, StoreFault> {
+    let late = row.state == PeerState::Pending && row.pending_until <= now.wall;
+    if late {
+        row.erase(tx)?;
+    }
+    Ok(late)
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_crypto::pairing::Scanner;
+
+    use super::*;
+    use crate::model::{
+        codec::Coded,
+        limits::{ADDRESSES_MAX, PETNAME_MAX_BYTES},
+    };
+
+    #[test]
+    fn a_profile_beyond_its_limits_ends_a_pairing() {
+        let (key, transcript) = (SecretKey::from_bytes([1; 32]), [2; 32]);
+        let opened = |name: usize, addresses: usize| {
+            let address = "/ip4/127.0.0.1/tcp/4001".to_owned();
+            let profile = Profile {
+                name: "n".repeat(name),
+                kind: crate::step::command::NodeKind::Vendor,
+                addresses: vec![address; addresses],
+                mailbox: 3,
+            };
+            let aad = profile_aad(&transcript, Role::Scanner);
+            let mut rng = crate::engine::fixtures::TestRng::default();
+            let sealed = seal(&key, Domain::PairingMessage, &aad, &profile.encode(), Padding::Padme, &mut rng);
+            open_profile(&key, &transcript, Role::Scanner, &sealed)
+        };
+        assert!(opened(PETNAME_MAX_BYTES, ADDRESSES_MAX).is_ok());
+        for (name, addresses) in [(PETNAME_MAX_BYTES + 1, 1), (1, ADDRESSES_MAX + 1)] {
+            assert_eq!(opened(name, addresses), Err(Misbehaviour::Malformed), "{name} letters, {addresses} addresses");
+        }
+    }
+
+    #[test]
+    fn the_keys_behind_an_invitation_go_with_its_first_use() {
+        use crate::{
+            engine::fixtures::{Ours, TestRng},
+            model::id::Exchange,
+            step::{
+                command::{Answer, Command},
+                effect::Channel,
+                event::Event,
+            },
+        };
+        let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
+        ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
+        let Ok(Answer::Invited { id, text, .. }) =
+            ours.does(Command::Invite { lifetime: Duration::from_secs(120), account: None })
+        else {
+            panic!("an invitation")
+        };
+        let secrets = |ours: &mut Ours| {
+            let row: InvitationRow = ours.sees(|tx| tx.get(&Key::invitation(id)).unwrap().unwrap());
+            row.secrets.len()
+        };
+        assert_ne!(secrets(&mut ours), 0);
+        let mut rng = TestRng::default();
+        let invitation = Invitation::parse(&text).unwrap();
+        let (_, noise) = Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
+        let bytes = PairRequest::First { noise }.encode();
+        ours.takes(Event::Request { link: Link(1), exchange: Exchange(1), channel: Channel::Pair, bytes });
+        assert_eq!(secrets(&mut ours), 0);
+    }
+
+    #[test]
+    fn the_keys_behind_an_invitation_go_when_it_is_taken_back() {
+        use crate::{
+            engine::fixtures::Ours,
+            step::{command::Command, event::Event},
+        };
+        let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
+        ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
+        ours.does(Command::Invite { lifetime: Duration::from_secs(120), account: None }).unwrap();
+        let has_keys = |ours: &mut Ours| {
+            let rows = ours.sees(|tx| tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, 9).unwrap());
+            rows.iter().any(|(_, row)| !row.secrets.is_empty())
+        };
+        assert!(has_keys(&mut ours));
+        ours.does(Command::CancelInvitations).unwrap();
+        assert!(!has_keys(&mut ours));
+    }
+}

@@ -1,0 +1,252 @@
+//! The inviter's side of a pairing: it makes invitations and answers the scanner's messages.
+
+use std::{mem::discriminant, time::Duration};
+
+use allod_crypto::{
+    Role,
+    limits::INVITATION_V1_ADDRESSES_MAX,
+    pairing::{BundleSecrets, DialAddress, Invitation, Inviter, Transport, first_message_is_genuine},
+};
+
+use super::{Handshake, Pairing, Pairings, STEP_DEADLINE, open_profile, seal_profile, take_keys};
+use crate::{
+    model::{
+        address::dial_address,
+        codec::Coded,
+        id::{InvitationId, Link},
+        limits::{INVITATIONS_MAX, PENDING_MAX},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{
+        domain, naming,
+        pairing::invitation::{InvitationRow, InvitationState, cancel},
+    },
+    step::{
+        command::{InvitationView, PairingStage},
+        store::StoreFault,
+        table::{Key, Table},
+        tx::{Misbehaviour, Stop, Tx},
+    },
+    wire::{
+        body::Profile,
+        extras::{Account, Extras},
+        pair::{Attempt, PairAnswer, PairRequest},
+    },
+};
+
+/// The addresses for an invitation: the first name, IPv4 and IPv6 address of each transport, since the scanner may be
+/// able to use only one of them. A second place that stays free goes to the next address.
+fn to_name(addresses: &[String]) -> Vec<DialAddress> {
+    let sort = |address: &DialAddress| (discriminant(&address.host), address.transport);
+    let (mut chosen, mut others) = (Vec::new(), Vec::new());
+    for address in addresses.iter().filter_map(|text| dial_address(text)) {
+        let is_first = chosen.iter().all(|known| sort(known) != sort(&address));
+        if is_first { &mut chosen } else { &mut others }.push(address);
+    }
+    others.truncate(INVITATION_V1_ADDRESSES_MAX.saturating_sub(chosen.len()));
+    chosen.extend(others);
+    // QUIC comes first, because its handshake is hybrid.
+    chosen.sort_by_key(|address| address.transport != Transport::Quic);
+    chosen
+}
+
+impl Pairings {
+    /// Opens an invitation.
+    pub fn invite(
+        &mut self,
+        tx: &mut Tx<'_>,
+        addresses: &[String],
+        lifetime: Duration,
+        account: Option<String>,
+    ) -> Result<(InvitationId, String, Timestamp), Stop> {
+        naming::check_account(account.as_deref().unwrap_or_default())?;
+        let account = account.map(Account);
+        self.forget_old(tx)?;
+        let known = tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)?;
+        // Used invitations are kept to notice a second attempt, but do not count towards the limit.
+        let is_open = |row: &InvitationRow| row.state == InvitationState::Open && row.expires > tx.wall();
+        let open = known.iter().filter(|(_, row)| is_open(row)).count();
+        if open >= INVITATIONS_MAX || self.under_way() >= PENDING_MAX {
+            return Err(Refusal::TooManyOpen { most: INVITATIONS_MAX as u64 }.into());
+        }
+        let chosen = to_name(addresses);
+        if chosen.is_empty() {
+            return Err(Refusal::NoAddress {}.into());
+        }
+        let secrets = BundleSecrets::generate(&mut *tx.rng);
+        let expires_s = tx.wall().after(lifetime).as_millis() / 1_000;
+        let expires = Timestamp::from_millis(expires_s * 1_000);
+        let invitation = Invitation::new(secrets.bundle().hash(), chosen, expires_s, &mut *tx.rng)
+            .map_err(|_| Refusal::NoAddress {})?;
+        let id = InvitationId::random(&mut *tx.rng);
+        let row = InvitationRow {
+            state: InvitationState::Open,
+            expires,
+            raw: invitation.to_bytes().to_vec(),
+            secrets: secrets.to_bytes().to_vec(),
+            account,
+        };
+        tx.put(&Key::invitation(id), &row);
+        self.pairings.insert(id, Pairing::new(Role::Inviter, tx.now.running + lifetime));
+        Ok((id, invitation.to_text().to_string(), expires))
+    }
+
+    /// Answers a request on the pairing channel. `None` refuses it in silence.
+    pub fn request(
+        &mut self,
+        tx: &mut Tx<'_>,
+        link: Link,
+        request: PairRequest,
+        profile: &Profile,
+    ) -> Result<Option<PairAnswer>, Stop> {
+        match request {
+            PairRequest::First { noise } => self.first(tx, link, &noise),
+            PairRequest::Third { attempt, noise } => {
+                let Some(id) = self.attempt(link, attempt) else { return Ok(Some(PairAnswer::Failed)) };
+                let pairing = self.pairings.get_mut(&id).expect("found by its attempt");
+                let Handshake::InviterAwaitsThird(state) = std::mem::replace(&mut pairing.handshake, Handshake::Idle)
+                else {
+                    return self.broken(tx, id);
+                };
+                match state.on_third(&noise, &mut *tx.rng) {
+                    Ok((next, noise)) => {
+                        pairing.handshake = Handshake::InviterAwaitsFifth(Box::new(next));
+                        pairing.deadline = tx.now.running + STEP_DEADLINE;
+                        Ok(Some(PairAnswer::Fourth { noise }))
+                    }
+                    Err(_) => self.broken(tx, id),
+                }
+            }
+            PairRequest::Fifth { attempt, noise, profile: theirs } => {
+                let Some(id) = self.attempt(link, attempt) else { return Ok(Some(PairAnswer::Failed)) };
+                let pairing = self.pairings.get_mut(&id).expect("found by its attempt");
+                let Handshake::InviterAwaitsFifth(state) = std::mem::replace(&mut pairing.handshake, Handshake::Idle)
+                else {
+                    return self.broken(tx, id);
+                };
+                let extras = Extras::of(pairing.account.as_ref());
+                let Ok(paired) = state.on_fifth(&noise) else { return self.broken(tx, id) };
+                let (keys, rest) = take_keys(paired);
+                let Ok(theirs) = open_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &theirs) else {
+                    return self.broken(tx, id);
+                };
+                let ours =
+                    extras.with_some(domain::proof(tx, &rest.transcript, Role::Inviter)?).behind(profile.encode());
+                let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &ours, tx);
+                self.compare(tx, id, keys, rest, theirs)?;
+                Ok(Some(PairAnswer::Done { profile: sealed }))
+            }
+            PairRequest::Declined { attempt } => {
+                if let Some(id) = self.attempt(link, attempt) {
+                    let pairing = &self.pairings[&id];
+                    // Its clock may be a moment ahead of ours.
+                    let late = pairing.deadline <= tx.now.running + 2 * STEP_DEADLINE;
+                    let is_over = pairing.stage == PairingStage::Waiting && late;
+                    let why = match pairing.stage {
+                        PairingStage::Open => Refusal::BrokenOff {},
+                        _ if is_over => Refusal::PairingTimedOut {},
+                        _ => Refusal::OtherDeclined {},
+                    };
+                    self.broken_off(tx, id)?;
+                    self.abandon(tx, id, why)?;
+                }
+                Ok(Some(PairAnswer::Failed))
+            }
+        }
+    }
+
+    pub(super) fn attempt(&self, link: Link, attempt: Attempt) -> Option<InvitationId> {
+        let found =
+            self.pairings.iter().find(|(_, pairing)| pairing.attempt == Some(attempt) && pairing.link == Some(link));
+        found.map(|(id, _)| *id)
+    }
+
+    /// Fails a handshake and erases its pending relationship, which could otherwise become paired after our person saw the failure.
+    fn broken(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<PairAnswer>, Stop> {
+        self.abandon(tx, id, Refusal::PairingFailed {})?;
+        Ok(Some(PairAnswer::Failed))
+    }
+
+    /// The one place where an invitation is used up.
+    fn first(&mut self, tx: &mut Tx<'_>, link: Link, noise: &[u8]) -> Result<Option<PairAnswer>, Stop> {
+        let pace = if self.tried.insert(link) { &mut self.firsts } else { &mut self.more };
+        if !pace.allows(tx.now.running) {
+            return Ok(None);
+        }
+        for (key, mut row) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
+            let Ok(invitation) = Invitation::from_bytes(&row.raw) else { continue };
+            if !first_message_is_genuine(&invitation, noise) {
+                continue;
+            }
+            let id = InvitationId::from_bytes(key.sixteen(0));
+            if row.state == InvitationState::Cancelled {
+                return Ok(Some(PairAnswer::Expired));
+            }
+            if row.state != InvitationState::Open {
+                if let Some(pairing) = self.pairings.get_mut(&id) {
+                    pairing.others_tried += 1;
+                }
+                return Ok(Some(PairAnswer::Used));
+            }
+            if row.expires <= tx.wall() {
+                return Ok(Some(PairAnswer::Expired));
+            }
+            let secrets = BundleSecrets::from_bytes(&row.secrets);
+            row.state = InvitationState::Used;
+            row.secrets.clear();
+            tx.put(&key, &row);
+            let mut attempt = [0; 16];
+            tx.rng.fill_bytes(&mut attempt);
+            let deadline = tx.now.running + STEP_DEADLINE;
+            let pairing = self.pairings.entry(id).or_insert_with(|| Pairing::new(Role::Inviter, deadline));
+            pairing.attempt = Some(attempt);
+            pairing.link = Some(link);
+            pairing.deadline = deadline;
+            pairing.account.clone_from(&row.account);
+            let begun = secrets
+                .map_err(|_| Misbehaviour::Malformed)
+                .and_then(|secrets| {
+                    Inviter::begin(&invitation, secrets, &mut *tx.rng).map_err(|_| Misbehaviour::Forged)
+                })
+                .and_then(|inviter| inviter.on_first(noise).map_err(|_| Misbehaviour::Forged));
+            return match begun {
+                Ok((state, noise)) => {
+                    pairing.handshake = Handshake::InviterAwaitsThird(Box::new(state));
+                    Ok(Some(PairAnswer::Second { attempt, noise }))
+                }
+                Err(_) => self.broken(tx, id),
+            };
+        }
+        Ok(None)
+    }
+
+    /// All invitations that are known.
+    pub fn invitations(&self, tx: &Tx<'_>) -> Result<Vec<InvitationView>, StoreFault> {
+        let rows = tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)?;
+        let view = |(key, row): (Key, InvitationRow)| InvitationView {
+            id: InvitationId::from_bytes(key.sixteen(0)),
+            expires: row.expires,
+            state: match row.state {
+                InvitationState::Used => "used",
+                InvitationState::Cancelled => "cancelled",
+                InvitationState::Open if row.expires <= tx.wall() => "expired",
+                InvitationState::Open => "open",
+            },
+        };
+        let mut views: Vec<InvitationView> = rows.into_iter().map(view).collect();
+        views.sort_by_key(|view| view.expires);
+        Ok(views)
+    }
+
+    /// Closes all open invitations.
+    pub fn cancel_all(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        for (key, _) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
+            let id = InvitationId::from_bytes(key.sixteen(0));
+            if cancel(tx, id)? {
+                self.end(tx, id, Refusal::PairingCancelled {});
+            }
+        }
+        Ok(())
+    }
+}

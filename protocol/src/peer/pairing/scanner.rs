@@ -1,0 +1,162 @@
+//! The scanner's side of a pairing: it dials the inviter and sends messages 1, 3 and 5.
+
+use allod_crypto::{
+    Role,
+    pairing::{BundleSecrets, Scanner},
+};
+
+use super::{Handshake, Pairing, Pairings, STEP_DEADLINE, open_profile, seal_profile, take_keys};
+use crate::{
+    model::{
+        address::multiaddr,
+        codec::Coded,
+        id::{InvitationId, Link},
+        limits::PENDING_MAX,
+        refusal::Refusal,
+    },
+    peer::{
+        domain,
+        pairing::invitation::{InvitationRow, read_invitation},
+    },
+    step::{
+        store::StoreFault,
+        table::{Key, Table},
+        tx::{Stop, Tx},
+    },
+    wire::{
+        body::Profile,
+        extras::Extras,
+        pair::{PairAnswer, PairRequest},
+    },
+};
+
+/// The request to send next, and the link to send it over.
+type Next = Option<(Link, PairRequest)>;
+
+impl Pairings {
+    /// Accepts an invitation, and returns the addresses to dial. `connected_at` names a connected peer that has these addresses.
+    ///
+    /// # Errors
+    /// [`Stop::Refused`] for each way in which a text is not an invitation to use.
+    pub fn accept(
+        &mut self,
+        tx: &mut Tx<'_>,
+        text: &str,
+        petname: Option<String>,
+        connected_at: impl FnOnce(&Tx<'_>, &[String]) -> Result<Option<String>, StoreFault>,
+    ) -> Result<(InvitationId, Vec<String>), Stop> {
+        self.forget_old(tx)?;
+        let invitation = read_invitation(text)?;
+        let now_s = tx.wall().as_millis() / 1_000;
+        let raw = invitation.to_bytes();
+        for (_, row) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
+            if row.raw == *raw {
+                return Err(Refusal::InvitationOwn {}.into());
+            }
+        }
+        if invitation.expires_unix_s() <= now_s {
+            return Err(Refusal::InvitationExpired { seconds: now_s - invitation.expires_unix_s() }.into());
+        }
+        if self.under_way() >= PENDING_MAX {
+            return Err(Refusal::TooManyOpen { most: PENDING_MAX as u64 }.into());
+        }
+        let addresses: Vec<String> = invitation.addresses().iter().map(multiaddr).collect();
+        let id = InvitationId::random(&mut *tx.rng);
+        let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
+        // A different petname means that this is another node at the same address.
+        pairing.connected_as =
+            connected_at(tx, &addresses)?.filter(|known| petname.as_ref().is_none_or(|wished| wished == known));
+        pairing.wished_petname = petname;
+        pairing.handshake = Handshake::ScannerDials {
+            secrets: Box::new(BundleSecrets::generate(&mut *tx.rng)),
+            invitation: Box::new(invitation),
+        };
+        self.pairings.insert(id, pairing);
+        Ok((id, addresses))
+    }
+
+    /// The inviter's node is connected: the first message.
+    pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> Result<Next, Stop> {
+        let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(None) };
+        match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
+            Handshake::ScannerDials { secrets, invitation } => {
+                pairing.link = Some(link);
+                pairing.deadline = tx.now.running + STEP_DEADLINE;
+                match Scanner::start(&invitation, *secrets, &mut *tx.rng) {
+                    Ok((state, noise)) => {
+                        pairing.handshake = Handshake::ScannerAwaitsSecond(Box::new(state));
+                        Ok(Some((link, PairRequest::First { noise })))
+                    }
+                    Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
+                }
+            }
+            other => {
+                pairing.handshake = other;
+                Ok(None)
+            }
+        }
+    }
+
+    /// The answer to a request of ours.
+    pub fn answered(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        answer: PairAnswer,
+        profile: &Profile,
+    ) -> Result<Next, Stop> {
+        let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(None) };
+        let Some(link) = pairing.link else { return Ok(None) };
+        pairing.deadline = tx.now.running + STEP_DEADLINE;
+        match (std::mem::replace(&mut pairing.handshake, Handshake::Idle), answer) {
+            (Handshake::ScannerAwaitsSecond(_), PairAnswer::Second { attempt, .. })
+                if pairing.connected_as.is_some() =>
+            {
+                let peer = pairing.connected_as.clone().unwrap_or_default();
+                self.end(tx, id, Refusal::ConnectedAlready { peer });
+                Ok(Some((link, PairRequest::Declined { attempt })))
+            }
+            (Handshake::ScannerAwaitsSecond(state), PairAnswer::Second { attempt, noise }) => {
+                match state.on_second(&noise, &mut *tx.rng) {
+                    Ok((next, noise)) => {
+                        pairing.attempt = Some(attempt);
+                        pairing.handshake = Handshake::ScannerAwaitsFourth(Box::new(next));
+                        Ok(Some((link, PairRequest::Third { attempt, noise })))
+                    }
+                    Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
+                }
+            }
+            (Handshake::ScannerAwaitsFourth(state), PairAnswer::Fourth { noise }) => {
+                let Some(attempt) = pairing.attempt else { return self.fail(tx, id, Refusal::PairingFailed {}) };
+                match state.on_fourth(&noise, &mut *tx.rng) {
+                    Ok((paired, noise)) => {
+                        let (keys, rest) = take_keys(paired);
+                        let proof = domain::proof(tx, &rest.transcript, Role::Scanner)?;
+                        let ours = Extras::of(proof.as_ref()).behind(profile.encode());
+                        let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &ours, tx);
+                        pairing.handshake = Handshake::ScannerAwaitsDone { keys: Box::new(keys), rest: Box::new(rest) };
+                        Ok(Some((link, PairRequest::Fifth { attempt, noise, profile: sealed })))
+                    }
+                    Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
+                }
+            }
+            (Handshake::ScannerAwaitsDone { keys, rest }, PairAnswer::Done { profile: theirs }) => {
+                match open_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &theirs) {
+                    Ok(theirs) => {
+                        self.compare(tx, id, *keys, *rest, theirs)?;
+                        Ok(None)
+                    }
+                    Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
+                }
+            }
+            (_, PairAnswer::Used) => self.fail(tx, id, Refusal::InvitationUsed {}),
+            (_, PairAnswer::Expired) => self.fail(tx, id, Refusal::InvitationExpired { seconds: 0 }),
+            _ => self.fail(tx, id, Refusal::PairingFailed {}),
+        }
+    }
+
+    fn fail(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> Result<Next, Stop> {
+        self.end(tx, id, why);
+        Ok(None)
+    }
+}

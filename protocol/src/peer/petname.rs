@@ -1,0 +1,105 @@
+//! Petnames: which texts can name a peer, and how one is made from what a peer calls itself.
+
+use unicode_normalization::{UnicodeNormalization, is_nfc};
+
+use crate::{
+    model::limits::PETNAME_MAX_BYTES,
+    peer::chosen::Chosen,
+    step::{store::StoreFault, table::Key, tx::Tx},
+};
+
+/// The words for all peers and for none. No peer can have these names.
+pub const EVERYBODY: &str = "everybody";
+
+pub const NOBODY: &str = "nobody";
+
+/// Whether a text can name a peer: no `/`, no control characters, like neither an id nor an option of a command, and no word for all or none.
+#[must_use]
+pub fn is_petname(text: &str) -> bool {
+    let like_an_id = text.len() > 2 && text.as_bytes()[1] == b'-' && b"acgiklnoprstv".contains(&text.as_bytes()[0]);
+    (1..=PETNAME_MAX_BYTES).contains(&text.len())
+        && text.trim() == text
+        && !like_an_id
+        && ![EVERYBODY, NOBODY].iter().any(|word| text.eq_ignore_ascii_case(word))
+        && !text.starts_with('-')
+        && is_nfc(text)
+        && !text.chars().any(|c| c.is_control() || c == '/' || is_unseen(c))
+}
+
+/// Whether a node may use this name: it must be a valid petname, also with a number appended.
+#[must_use]
+pub fn is_own_name(text: &str) -> bool {
+    is_petname(text) && is_petname(&numbered(text, 2))
+}
+
+/// The petname of a further peer with the same name.
+fn numbered(base: &str, number: u64) -> String {
+    // One letter and a hyphen would read as the beginning of an id.
+    if base.len() == 1 && base.as_bytes()[0].is_ascii_lowercase() {
+        format!("{base}{number}")
+    } else {
+        format!("{base}-{number}")
+    }
+}
+
+/// Whether a character is invisible or changes text direction, so that two different names would look alike.
+#[must_use]
+pub fn is_unseen(character: char) -> bool {
+    matches!(character, '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}'
+        | '\u{180b}'..='\u{180f}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}'
+        | '\u{3164}' | '\u{feff}' | '\u{ffa0}' | '\u{fff0}'..='\u{fffb}' | '\u{e0000}'..='\u{e0fff}')
+}
+
+/// A self-chosen name without ticks, badges or words such as "verified", which could pass for our own judgement.
+#[must_use]
+pub fn unadorned(name: &str) -> String {
+    /// In small letters, without accents and the endings of French.
+    const CLAIMS: [&str; 12] = [
+        "proven",
+        "unproven",
+        "verified",
+        "unverified",
+        "checked",
+        "unchecked",
+        "certified",
+        "authenticated",
+        "prouv",
+        "verifi",
+        "certifi",
+        "authentifi",
+    ];
+    let is_sign = |c: char| matches!(c, '\u{a9}' | '\u{ae}' | '\u{2122}' | '\u{2190}'..='\u{2bff}' | '\u{fe00}'..='\u{fe0f}' | '\u{1f000}'..='\u{1faff}');
+    let is_claim = |word: &str| {
+        let plain = word.nfkd().filter(|c| c.is_alphanumeric()).collect::<String>().to_lowercase();
+        CLAIMS.contains(&plain.trim_end_matches('s').trim_end_matches('e'))
+    };
+    let seen: String = name.chars().map(|c| if is_sign(c) { ' ' } else { c }).collect();
+    let words: Vec<&str> = seen.split_whitespace().filter(|word| !is_claim(word)).collect();
+    let mut rest = words.join(" ");
+    if rest.matches('(').count() != rest.matches(')').count() {
+        rest.retain(|c| c != '(' && c != ')');
+    }
+    rest
+}
+
+/// A petname from what a peer calls itself: cleaned, and numbered if it is taken or was chosen for another.
+pub fn free_petname(tx: &Tx<'_>, wished: &str) -> Result<String, StoreFault> {
+    let is_seen = |c: &char| !c.is_control() && !is_unseen(*c);
+    let clean: String = unadorned(wished).chars().filter(is_seen).nfc().collect();
+    let clean = clean.replace('/', "-");
+    let mut base = clean.trim_start_matches(|c: char| c == '-' || c.is_whitespace()).trim_end().to_owned();
+    while base.len() > PETNAME_MAX_BYTES - 8 {
+        base.pop();
+    }
+    // One letter is a name, and looks like the beginning of an id with a number behind it.
+    if !is_own_name(&base) {
+        base = "peer".to_owned();
+    }
+    let mut name = base.clone();
+    let mut number = 2u64;
+    while tx.has(&Key::petname(tx.petname_tag(&name)))? || !Chosen::holders(tx, &name)?.is_empty() {
+        name = numbered(&base, number);
+        number += 1;
+    }
+    Ok(name)
+}

@@ -1,0 +1,576 @@
+//! A relationship: two paired nodes, and the keys that only these two share.
+//!
+//! `Pending -> Paired -> Closed`, and `Frozen` where the other side showed two histories. Pending grants nothing and is erased when nobody
+//! confirmed in time. Closed is final: meeting again is a new pairing with new keys.
+
+use allod_crypto::{AgreementIdentity, Role, SigningIdentity, VerifyKey, hmac16};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id,
+        id::{LogId, Pseudonym, RelationshipId, RouteId},
+        limits::{PENDING_LIFETIME, REKEY_EVERY, UNHEARD_LIFETIME},
+        path::RecordPath,
+        refusal::Refusal,
+        suggest,
+        time::Timestamp,
+    },
+    peer::{chosen::Chosen, doubts::Doubts, petname::is_petname, whereabouts::Whereabouts},
+    step::{
+        command::PeerState,
+        secret::StoredKey,
+        store::StoreFault,
+        table::{Key, Table},
+        tx::{Stop, Tx},
+    },
+    wire::{
+        body::Profile,
+        doubt::Doubt,
+        extras::{AcceptedTerms, DomainProof, Extras},
+        header::Hash,
+    },
+};
+
+/// How many peers are searched for a suggestion after a mistyped name. A company has too many to search all.
+const LOOKED_THROUGH_MAX: usize = 1_000;
+
+/// Why a relationship is frozen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Freeze {
+    /// The other side signed two histories.
+    Forked,
+    /// The other side has seen more of our log than we have: this home is older than what it signed.
+    WeAreOlder,
+    /// Two nodes claim to be the other side.
+    Contested,
+    /// The same, while our own restore still waited for our person's yes.
+    ContestedWhileRestored,
+    /// The other side says that a node restored from our backup has taken our place.
+    Replaced,
+}
+
+/// Which of our two sides the pairing gave us, in a form that rows can hold.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Side {
+    Inviter,
+    Scanner,
+}
+
+impl Side {
+    /// The role of the handshake.
+    #[must_use]
+    pub fn role(self) -> Role {
+        match self {
+            Self::Inviter => Role::Inviter,
+            Self::Scanner => Role::Scanner,
+        }
+    }
+
+    /// The side with this role.
+    #[must_use]
+    pub fn of(role: Role) -> Self {
+        match role {
+            Role::Inviter => Self::Inviter,
+            Role::Scanner => Self::Scanner,
+        }
+    }
+}
+
+/// One relationship's row. What changes with every entry stands in the rows of its two logs.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Relationship {
+    pub id: RelationshipId,
+    pub side: Side,
+    pub state: PeerState,
+    pub frozen: Option<Freeze>,
+    pub petname: String,
+    pub since: Timestamp,
+    /// While pending: when it is erased.
+    pub pending_until: Timestamp,
+    /// Our person said that the words are the same.
+    pub confirmed_here: bool,
+    /// Their `Paired` entry was verified.
+    pub confirmed_there: bool,
+    pub their_profile: Profile,
+    /// The profile that we last sent.
+    pub told_profile: Option<Profile>,
+    /// Drawn once: the mailbox that we name to this peer.
+    pub mailbox: u8,
+    /// The hash of the pairing handshake: names this relationship in every AAD, on both sides.
+    #[serde(deserialize_with = "crate::model::codec::array")]
+    pub tag: Hash,
+    /// One, or two while a change of keys is being taken up: oldest first.
+    pub key_sets: Vec<KeySet>,
+    /// The generation in which we say hello.
+    pub speaks: u32,
+    /// A change of keys under way.
+    pub rekey: Option<Rekey>,
+    /// When these keys came.
+    pub rekeyed_at: Timestamp,
+    /// The logs that the pairing named: every cell is bound to them. Which logs are written at present stands in their own rows.
+    pub my_log: LogId,
+    pub their_log: LogId,
+    signing_seed: StoredKey,
+    static_seed: StoredKey,
+    #[serde(deserialize_with = "crate::model::codec::array")]
+    their_verify: [u8; 32],
+    #[serde(deserialize_with = "crate::model::codec::array")]
+    pub their_static: [u8; 32],
+    pub(crate) rekey_key: StoredKey,
+    pub(crate) hint_key: StoredKey,
+    restore_psk: StoredKey,
+    pseudonym_key: StoredKey,
+    /// Keys of the newest generation that are kept for later use, since its secret is erased. Older rows get them with the next change of keys.
+    pub(crate) reserved_keys: Option<ReservedKeys>,
+    /// The proof in their newest profile, if its signature holds. Whether the domain names that key has not been checked.
+    pub their_domain: Option<DomainProof>,
+    /// The ready sets of terms that their newest profile accepts.
+    pub their_terms: AcceptedTerms,
+    pub doubts: Doubts,
+    pub whereabouts: Whereabouts,
+    /// A node with the peer's keys lacked entries that the peer had signed. If one that has them is heard next, there are two.
+    pub(crate) met_older_copy: bool,
+}
+
+impl Coded for Relationship {}
+
+/// The keys for requests after the end of a relationship, and for frames that a third node forwards.
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct ReservedKeys {
+    rights: StoredKey,
+    forward: StoredKey,
+}
+
+impl ReservedKeys {
+    pub(crate) fn of(keys: &allod_crypto::KeySchedule) -> Self {
+        Self { rights: StoredKey::keep(&keys.rights_key), forward: StoredKey::keep(&keys.forward_key) }
+    }
+}
+
+/// The key that verifies a peer's hints.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct HintKeyRow {
+    pub(crate) key: StoredKey,
+    pub(crate) side: Side,
+}
+
+impl Coded for HintKeyRow {}
+
+/// What a session of one generation needs.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct KeySet {
+    pub generation: u32,
+    pub my_route: RouteId,
+    pub their_route: RouteId,
+    pub psk: StoredKey,
+}
+
+impl KeySet {
+    pub(crate) fn duplicate(&self) -> Self {
+        Self { psk: self.psk.duplicate(), ..*self }
+    }
+}
+
+/// What pairing leaves, before there is a row.
+pub struct NewRelationship {
+    pub side: Side,
+    pub petname: String,
+    pub their_profile: Profile,
+    pub tag: Hash,
+    pub my_route: RouteId,
+    pub their_route: RouteId,
+    pub my_log: LogId,
+    pub their_log: LogId,
+    pub signing: SigningIdentity,
+    pub agreement: AgreementIdentity,
+    pub their_verify: [u8; 32],
+    pub their_static: [u8; 32],
+    pub keys: allod_crypto::KeySchedule,
+}
+
+impl Relationship {
+    /// The row of a new pairing, not yet stored.
+    pub(crate) fn pending(tx: &mut Tx<'_>, new: &NewRelationship, pending_until: Timestamp) -> Self {
+        let mut mailbox = [0];
+        tx.rng.fill_bytes(&mut mailbox);
+        Self {
+            id: RelationshipId::random(&mut *tx.rng),
+            side: new.side,
+            state: PeerState::Pending,
+            frozen: None,
+            petname: new.petname.clone(),
+            since: tx.wall(),
+            pending_until,
+            confirmed_here: false,
+            confirmed_there: false,
+            their_profile: new.their_profile.clone(),
+            told_profile: None,
+            mailbox: mailbox[0] % crate::wire::hint::MAILBOXES,
+            tag: new.tag,
+            key_sets: vec![KeySet {
+                generation: 0,
+                my_route: new.my_route,
+                their_route: new.their_route,
+                psk: StoredKey::keep(&new.keys.session_psk),
+            }],
+            speaks: 0,
+            rekey: None,
+            rekeyed_at: tx.wall(),
+            my_log: new.my_log,
+            their_log: new.their_log,
+            signing_seed: StoredKey::from_bytes(&new.signing.to_bytes()),
+            static_seed: StoredKey::from_bytes(&new.agreement.to_bytes()),
+            their_verify: new.their_verify,
+            their_static: new.their_static,
+            rekey_key: StoredKey::keep(&new.keys.rekey_key),
+            hint_key: StoredKey::keep(&new.keys.hint_key),
+            restore_psk: StoredKey::keep(&new.keys.restore_psk),
+            reserved_keys: Some(ReservedKeys::of(&new.keys)),
+            their_domain: None,
+            their_terms: AcceptedTerms::default(),
+            pseudonym_key: StoredKey::keep(&allod_crypto::SecretKey::random(&mut *tx.rng)),
+            doubts: Doubts::default(),
+            whereabouts: Whereabouts::default(),
+            met_older_copy: false,
+        }
+    }
+
+    /// Records our person's confirmation and the profile that we send. The peer may become paired before we hear from it, so the row is now kept
+    /// longer.
+    pub(crate) fn confirm(&mut self, tx: &mut Tx<'_>, profile: Profile) {
+        self.confirmed_here = true;
+        self.told_profile = Some(profile);
+        self.pending_until = tx.wall().after(UNHEARD_LIFETIME);
+        self.save(tx);
+    }
+
+    /// Whether the other side's person could have confirmed by now, and its node would know us if so.
+    pub(crate) fn is_unheard(&self, now: Timestamp) -> bool {
+        self.state == PeerState::Pending && self.since.after(PENDING_LIFETIME) <= now
+    }
+
+    /// Takes the peer's profile and its extras in place of the ones before.
+    pub(crate) fn describe(&mut self, profile: Profile, extras: &Extras) {
+        if profile.addresses != self.their_profile.addresses {
+            self.whereabouts = Whereabouts::default();
+        }
+        self.their_profile = profile;
+        self.their_domain =
+            extras.get::<DomainProof>().filter(|proof| proof.is_for(&self.tag, self.side.role().other()));
+        self.their_terms = extras.get().unwrap_or_default();
+    }
+
+    /// Every address at which the peer may be.
+    #[must_use]
+    pub fn addresses(&self) -> Vec<String> {
+        self.whereabouts.all(&self.their_profile.addresses)
+    }
+
+    /// Whether any address of the peer is known.
+    #[must_use]
+    pub fn can_be_dialled(&self) -> bool {
+        !self.their_profile.addresses.is_empty() || self.whereabouts != Whereabouts::default()
+    }
+
+    /// Whether the peer has met two nodes in our name, and takes nothing new from either.
+    #[must_use]
+    pub fn is_contested_there(&self) -> bool {
+        matches!(self.doubts.theirs, Some((Doubt::Contested, _)))
+    }
+
+    /// Whether the engine may add a notice or its list of kinds to our log. It may after the end too.
+    pub(crate) fn may_be_told(&self) -> bool {
+        self.state != PeerState::Pending && self.frozen.is_none()
+    }
+
+    /// Writes the row.
+    pub fn save(&self, tx: &mut Tx<'_>) {
+        tx.put(&Key::relationship(self.id), self);
+        if self.state == PeerState::Closed {
+            self.forget_hint_keys(tx);
+        }
+    }
+
+    pub(crate) fn forget_hint_keys(&self, tx: &mut Tx<'_>) {
+        tx.delete(&Key::hint_key(self.id));
+        self.forget_former_hint_key(tx);
+    }
+
+    /// Copies the hint key to the table that is read at each start.
+    pub(crate) fn save_hint_key(&self, tx: &mut Tx<'_>) {
+        tx.put(&Key::hint_key(self.id), &HintKeyRow { key: self.hint_key.duplicate(), side: self.side });
+    }
+
+    /// Adds a new hint key. Hints are accepted under both keys, and sent under that of our hellos.
+    pub(crate) fn change_hint_key(&mut self, tx: &mut Tx<'_>, key: StoredKey) {
+        let former = HintKeyRow { key: std::mem::replace(&mut self.hint_key, key), side: self.side };
+        tx.put(&Key::former_hint_key(self.id), &former);
+        self.save_hint_key(tx);
+    }
+
+    /// Deletes the older of two hint keys.
+    pub(crate) fn forget_former_hint_key(&self, tx: &mut Tx<'_>) {
+        tx.delete(&Key::former_hint_key(self.id));
+    }
+
+    /// The key under which we hint: the other side may not have the newest yet.
+    pub(crate) fn key_to_hint(&self, tx: &Tx<'_>) -> Result<allod_crypto::SecretKey, StoreFault> {
+        let speaks_newest = self.key_sets.iter().all(|set| set.generation <= self.speaks);
+        let former = if speaks_newest { None } else { tx.get::<HintKeyRow>(&Key::former_hint_key(self.id))? };
+        Ok(former.map_or_else(|| self.hint_key(), |former| former.key.key()))
+    }
+
+    /// A page of the hint keys of all relationships that are not closed: one each, and two while keys change.
+    pub(crate) fn hint_keys(
+        tx: &Tx<'_>,
+        after: Option<RelationshipId>,
+        limit: usize,
+    ) -> Result<Vec<(RelationshipId, HintKeyRow)>, StoreFault> {
+        let after = after.map(Key::hint_key);
+        let rows = tx.scan(&Key::table(Table::HintKeys), after.as_ref(), limit)?;
+        Ok(rows.into_iter().map(|(key, row)| (RelationshipId::from_bytes(key.sixteen(0)), row)).collect())
+    }
+
+    /// Reads the row of an id that is known to exist.
+    ///
+    /// # Errors
+    /// [`StoreFault::Damaged`] if it does not.
+    pub fn load(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
+        Self::find(tx, id)?.ok_or_else(|| StoreFault::damaged("a relationship is missing"))
+    }
+
+    /// Reads the row of an id, if there is one.
+    pub fn find(tx: &Tx<'_>, id: RelationshipId) -> Result<Option<Self>, StoreFault> {
+        tx.get(&Key::relationship(id))
+    }
+
+    /// The relationship of a petname, of an account, or of an id or its beginning, in any state.
+    pub fn named(tx: &Tx<'_>, petname: &str) -> Result<Self, Stop> {
+        match tx.get(&Key::petname(tx.petname_tag(petname)))? {
+            Some(PeerRef(id)) => Ok(Self::load(tx, id)?),
+            None => Self::identified(tx, petname),
+        }
+    }
+
+    /// The relationships whose ids begin so.
+    pub(crate) fn beginning_with(tx: &Tx<'_>, beginning: &str) -> Result<Vec<Self>, StoreFault> {
+        let Some(bytes) = RelationshipId::beginning(beginning) else { return Ok(Vec::new()) };
+        let rows = tx.scan::<Self>(&Key::relationships(&bytes), None, usize::MAX)?;
+        Ok(rows.into_iter().map(|(_, row)| row).filter(|row| row.id.long().starts_with(beginning)).collect())
+    }
+
+    /// The relationships for which our side chose this word.
+    pub(crate) fn chosen_as(tx: &Tx<'_>, word: &str) -> Result<Vec<Self>, StoreFault> {
+        Chosen::holders(tx, word)?.into_iter().map(|id| Self::load(tx, id)).collect()
+    }
+
+    /// No petname begins like an id, but an account may, and it comes first.
+    fn identified(tx: &Tx<'_>, beginning: &str) -> Result<Self, Stop> {
+        let mut fitting = Self::chosen_as(tx, beginning)?;
+        if fitting.is_empty() {
+            fitting = Self::beginning_with(tx, beginning)?;
+        }
+        match fitting.len() {
+            0 => {
+                let known = Self::page(tx, None, LOOKED_THROUGH_MAX)?;
+                let nearest =
+                    suggest::nearest(beginning, known.iter().map(|relationship| relationship.petname.as_str()));
+                Err(Refusal::NoPeer { name: beginning.to_owned(), nearest: nearest.unwrap_or_default() }.into())
+            }
+            1 => Ok(fitting.remove(0)),
+            _ => {
+                let fits = id::some_of(fitting.iter().map(|relationship| relationship.id.long()));
+                Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
+            }
+        }
+    }
+
+    /// The relationship of a petname, if it is one to lend to or ask from.
+    pub fn paired(tx: &Tx<'_>, petname: &str) -> Result<Self, Stop> {
+        let relationship = Self::named(tx, petname)?;
+        let peer = petname.to_owned();
+        match relationship.state {
+            PeerState::Paired if relationship.is_contested_there() => Err(Refusal::Contested { peer }.into()),
+            PeerState::Paired => Ok(relationship),
+            PeerState::Pending => Err(Refusal::PeerPending { peer }.into()),
+            PeerState::Closed => Err(Refusal::PeerClosed { peer }.into()),
+            PeerState::Frozen => Err(relationship.why_frozen().into()),
+            PeerState::Restored => Err(Refusal::PeerRestored { peer }.into()),
+        }
+    }
+
+    /// The relationship that a route id leads to.
+    pub fn routed(tx: &Tx<'_>, route: RouteId) -> Result<Option<Self>, StoreFault> {
+        match tx.get::<PeerRef>(&Key::route(route))? {
+            Some(PeerRef(id)) => Self::find(tx, id),
+            None => Ok(None),
+        }
+    }
+
+    /// A page of all relationships.
+    pub fn page(tx: &Tx<'_>, after: Option<RelationshipId>, limit: usize) -> Result<Vec<Self>, StoreFault> {
+        let after = after.map(Key::relationship);
+        let rows = tx.scan(&Key::table(Table::Relationships), after.as_ref(), limit)?;
+        Ok(rows.into_iter().map(|(_, row)| row).collect())
+    }
+
+    /// All relationships. For listings that a person asked for; nothing on the way of an entry calls it.
+    pub fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+        Self::page(tx, None, usize::MAX)
+    }
+
+    /// The relationship of a name, or all of them if no name is given.
+    pub(crate) fn named_or_all(tx: &Tx<'_>, name: Option<&str>) -> Result<Vec<Self>, Stop> {
+        Ok(if let Some(name) = name { vec![Self::named(tx, name)?] } else { Self::all(tx)? })
+    }
+
+    /// Gives it another name.
+    pub fn rename(&mut self, tx: &mut Tx<'_>, petname: &str) -> Result<(), Stop> {
+        if !is_petname(petname) {
+            return Err(Refusal::BadPetname { name: petname.to_owned() }.into());
+        }
+        let owner: Option<PeerRef> = tx.get(&Key::petname(tx.petname_tag(petname)))?;
+        if owner.is_some_and(|PeerRef(owner)| owner != self.id) {
+            return Err(Refusal::PetnameTaken { name: petname.to_owned() }.into());
+        }
+        self.set_petname(tx, petname);
+        Ok(())
+    }
+
+    /// Gives it a petname that is known to be valid and free.
+    pub(crate) fn set_petname(&mut self, tx: &mut Tx<'_>, petname: &str) {
+        tx.delete(&Key::petname(tx.petname_tag(&self.petname)));
+        petname.clone_into(&mut self.petname);
+        tx.put(&Key::petname(tx.petname_tag(petname)), &PeerRef(self.id));
+        self.save(tx);
+    }
+
+    /// Freezes it: nothing more is lent, asked or read, and revoking still works.
+    pub fn freeze(&mut self, tx: &mut Tx<'_>, why: Freeze) {
+        if matches!(self.state, PeerState::Paired | PeerState::Pending | PeerState::Restored) {
+            self.state = PeerState::Frozen;
+        }
+        self.frozen = Some(why);
+        self.save(tx);
+    }
+
+    /// The refusal for using it while it is frozen.
+    pub(crate) fn why_frozen(&self) -> Refusal {
+        let peer = self.petname.clone();
+        match self.frozen {
+            Some(Freeze::WeAreOlder) => Refusal::OlderCopy { peer },
+            Some(Freeze::Contested | Freeze::ContestedWhileRestored | Freeze::Replaced) => Refusal::Contested { peer },
+            Some(Freeze::Forked) | None => Refusal::Forked { peer },
+        }
+    }
+
+    /// Whether it is frozen because two nodes claim to be the peer.
+    #[must_use]
+    pub fn is_contested(&self) -> bool {
+        self.state == PeerState::Frozen
+            && matches!(self.frozen, Some(Freeze::Contested | Freeze::ContestedWhileRestored))
+    }
+
+    /// Whether values may go to the peer.
+    #[must_use]
+    pub fn gets_values(&self) -> bool {
+        self.state == PeerState::Paired && self.doubts.paused_until.is_none() && !self.is_contested_there()
+    }
+
+    /// The keys of a generation, if they are still, or already, good for a session.
+    #[must_use]
+    pub fn key_set(&self, generation: u32) -> Option<&KeySet> {
+        self.key_sets.iter().find(|set| set.generation == generation)
+    }
+
+    /// The keys with which we say hello.
+    #[must_use]
+    pub fn speaking(&self) -> &KeySet {
+        self.key_set(self.speaks).unwrap_or(&self.key_sets[0])
+    }
+
+    /// Our signing key.
+    #[must_use]
+    pub fn signing(&self) -> SigningIdentity {
+        SigningIdentity::from_bytes(self.signing_seed.bytes())
+    }
+
+    /// Signs as our side of it.
+    pub(crate) fn sign(&self, tx: &Tx<'_>, domain: &'static str, bytes: &[u8]) -> [u8; 64] {
+        tx.sign(self.signing_seed.bytes(), domain, bytes)
+    }
+
+    /// Our static key.
+    #[must_use]
+    pub fn agreement(&self) -> AgreementIdentity {
+        AgreementIdentity::from_bytes(self.static_seed.bytes())
+    }
+
+    /// Their signing key.
+    #[must_use]
+    pub fn their_key(&self) -> VerifyKey {
+        VerifyKey::from_bytes(self.their_verify)
+    }
+
+    /// Our verify key, for checking our own log.
+    #[must_use]
+    pub fn my_key(&self) -> VerifyKey {
+        self.signing().public()
+    }
+
+    /// The newest key of gossip hints.
+    #[must_use]
+    pub fn hint_key(&self) -> allod_crypto::SecretKey {
+        self.hint_key.key()
+    }
+
+    /// The psk of a session after a restore.
+    pub(crate) fn restore_psk(&self) -> StoredKey {
+        self.restore_psk.duplicate()
+    }
+
+    /// The pseudonym of one of our records towards this peer.
+    #[must_use]
+    pub fn pseudonym(&self, record: &RecordPath) -> Pseudonym {
+        let (kind, id) = (record.kind.as_str().as_bytes(), record.id.as_str().as_bytes());
+        Pseudonym::from_bytes(hmac16(&self.pseudonym_key.key(), &[b"allod/pseudonym/1", kind, b"/", id]))
+    }
+}
+
+/// A row that points at a relationship.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PeerRef(pub RelationshipId);
+
+impl Coded for PeerRef {}
+
+/// Where a change of keys stands on our side.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Rekey {
+    pub(crate) generation: u32,
+    pub(crate) my_route: RouteId,
+    /// All that was said so far, byte for byte: both sides bind the new secret to it.
+    pub(crate) said: Vec<u8>,
+    pub(crate) stage: RekeyStage,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) enum RekeyStage {
+    /// We are the inviter, and wait for `Reply`.
+    Started { secret: StoredKey },
+    /// We are the scanner, and wait for `Finish`.
+    Replied { secret: StoredKey, for_inviter: StoredKey, their_route: RouteId },
+    /// We are the inviter, and wait for `Done`.
+    Finished { their_chain: StoredKey },
+    /// We are the scanner, and were asked too early: we reply when it is time.
+    Early { public: Vec<u8>, their_route: RouteId },
+}
+
+/// The number of thirty-day periods since the pairing, which limits how often a peer may change keys.
+pub(crate) fn terms_since_pairing(tx: &Tx<'_>, relationship: &Relationship) -> u128 {
+    tx.wall().since(relationship.since).as_millis() / REKEY_EVERY.as_millis()
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,111 @@
+//! How peers are named and found.
+
+use super::*;
+use crate::{
+    engine::fixtures::Ours,
+    peer::petname::{free_petname, unadorned},
+    step::command::Command,
+};
+
+#[test]
+fn who_calls_himself_like_a_known_peer_gets_another_name_also_with_letters_that_nobody_sees() {
+    let (mut ours, _) = Ours::with(Side::Inviter, &["shop"], PeerState::Paired);
+    for wished in ["shop", " shop ", "shop\u{fe0f}", "s\u{200b}hop", "shop\u{e0100}", "\u{202d}shop"] {
+        assert_eq!(ours.sees(|tx| free_petname(tx, wished).unwrap()), "shop-2", "{wished:?}");
+    }
+    assert_eq!(ours.sees(|tx| free_petname(tx, "shop 2").unwrap()), "shop 2");
+    assert_eq!(ours.sees(|tx| free_petname(tx, "--yes").unwrap()), "yes", "it would be an option");
+    assert_eq!(ours.sees(|tx| free_petname(tx, "g").unwrap()), "g");
+    assert!(crate::peer::petname::is_own_name("g"), "the next of that name does not look like a grant");
+}
+
+#[test]
+fn a_peer_is_found_by_its_name_and_by_an_id_that_no_other_name_changes() {
+    let (mut ours, peers) = Ours::with(Side::Inviter, &["A", "shop"], PeerState::Paired);
+    let named = |ours: &mut Ours, name: &str| ours.sees(|tx| Relationship::named(tx, name).map(|found| found.id));
+    let long = peers[1].ours.long();
+    ours.does(Command::Rename { old: "shop".to_owned(), new: "grocer".to_owned() }).unwrap();
+    for name in ["grocer", &long, &long[..12]] {
+        assert_eq!(named(&mut ours, name).unwrap(), peers[1].ours, "{name}");
+    }
+    for (name, nearest) in [("a", "A"), ("grocre", "grocer"), ("shop", ""), ("c-", ""), ("", "")] {
+        match named(&mut ours, name) {
+            Err(Stop::Refused(Refusal::NoPeer { nearest: found, .. })) => assert_eq!(found, nearest, "{name}"),
+            Err(Stop::Refused(Refusal::Ambiguous { .. })) => assert_eq!(name, "c-"),
+            other => panic!("{name}: {other:?}"),
+        }
+    }
+}
+
+#[test]
+fn no_name_speaks_of_its_own_proof() {
+    for wished in [
+        "My Bank (proven)",
+        "My Bank \u{2714}\u{fe0f}",
+        "\u{2705} My Bank",
+        "Verified My Bank",
+        "My Bank [V\u{c9}RIFI\u{c9}E]",
+        "My Bank (v\u{e9}rifi\u{e9})",
+        "My\u{1f512}Bank",
+    ] {
+        assert_eq!(unadorned(wished), "My Bank", "{wished}");
+    }
+    for plain in ["Boulangerie Dupont (Lyon)", "Marks & Spencer", "caf\u{e9}", "\u{672c}\u{5c4b}"] {
+        assert_eq!(unadorned(plain), plain);
+    }
+    assert_eq!(unadorned("My Bank (identity verified)"), "My Bank identity");
+    let (mut ours, _) = Ours::with(Side::Inviter, &["My Bank"], PeerState::Paired);
+    assert_eq!(ours.sees(|tx| free_petname(tx, "My Bank (proven)").unwrap()), "My Bank-2");
+    assert_eq!(ours.sees(|tx| free_petname(tx, "\u{2714}").unwrap()), "peer");
+}
+
+#[test]
+fn who_shows_two_histories_is_frozen_also_while_what_we_lend_is_suspended() {
+    let (mut ours, peers) = Ours::with(Side::Inviter, &["shop"], PeerState::Paired);
+    for (state, then) in [
+        (PeerState::Paired, PeerState::Frozen),
+        (PeerState::Restored, PeerState::Frozen),
+        (PeerState::Closed, PeerState::Closed),
+    ] {
+        let frozen = ours.sees(|tx| {
+            let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
+            relationship.state = state;
+            relationship.freeze(tx, Freeze::Forked);
+            Relationship::load(tx, peers[0].ours).unwrap()
+        });
+        assert_eq!((frozen.state, frozen.frozen), (then, Some(Freeze::Forked)));
+    }
+}
+
+#[test]
+fn nothing_that_nobody_sees_tells_two_petnames_apart() {
+    let unseen = "\u{ad}\u{34f}\u{61c}\u{180e}\u{200b}\u{200d}\u{200f}\u{202a}\u{202e}\u{2060}\u{2064}\u{2066}\u{2069}\u{206f}\u{feff}\u{e0020}";
+    for character in unseen.chars() {
+        assert!(!is_petname(&format!("sh{character}op")), "{character:?}");
+    }
+}
+
+#[test]
+fn petnames_hold_no_slash_no_controls_and_do_not_look_like_ids() {
+    for good in ["shop", "Mme Dupont", "café", "g", "go-shop"] {
+        assert!(is_petname(good), "{good}");
+    }
+    for bad in [
+        "",
+        "a/b",
+        "a\nb",
+        " a",
+        "--yes",
+        "g-abc",
+        "a-7x",
+        "c-7x",
+        "\u{202e}abc",
+        "shop\u{200b}",
+        "cafe\u{301}",
+        "everybody",
+        "Nobody",
+        &"x".repeat(65),
+    ] {
+        assert!(!is_petname(bad), "{bad:?}");
+    }
+}

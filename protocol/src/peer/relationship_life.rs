@@ -1,0 +1,65 @@
+//! How a relationship is created and erased, together with its logs and other rows.
+
+use crate::{
+    model::time::Timestamp,
+    peer::{
+        about,
+        chosen::Chosen,
+        relationship::{NewRelationship, PeerRef, Relationship},
+    },
+    step::{
+        command::PeerState,
+        deadline::{Deadline, PAIRING},
+        secret::StoredKey,
+        store::StoreFault,
+        table::Key,
+        tx::Tx,
+    },
+};
+
+impl Relationship {
+    /// Makes the rows of a pending relationship.
+    pub fn create(tx: &mut Tx<'_>, new: NewRelationship, pending_until: Timestamp) -> Result<Self, StoreFault> {
+        let relationship = Self::pending(tx, &new, pending_until);
+        relationship.save(tx);
+        Deadline::new(relationship.id, PAIRING).set(tx, pending_until, relationship.id);
+        relationship.save_hint_key(tx);
+        tx.put(&Key::petname(tx.petname_tag(&relationship.petname)), &PeerRef(relationship.id));
+        tx.put(&Key::route(new.my_route), &PeerRef(relationship.id));
+        let mine = new.keys.chain_of(new.side.role()).to_bytes();
+        let theirs = new.keys.chain_of(new.side.role().other()).to_bytes();
+        crate::peer::log::create(tx, &relationship, StoredKey::from_bytes(&mine), StoredKey::from_bytes(&theirs));
+        Ok(relationship)
+    }
+
+    /// Whether only our side may be paired: our `Paired` is unacknowledged, and neither log holds anything else. The other person may have
+    /// cancelled just as ours confirmed.
+    pub(crate) fn may_stand_alone(&self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
+        let (own, their) = (crate::peer::log::own(tx, self)?, crate::peer::log::theirs(tx, self)?);
+        // Logs that began after a restore have others before them.
+        let is_first = own.log == self.my_log && their.log == self.their_log;
+        Ok(self.state == PeerState::Paired && is_first && own.acknowledged == 0 && (own.next, their.next) == (2, 2))
+    }
+
+    /// Erases a relationship that was never confirmed, or by our side alone.
+    pub fn erase(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        if self.state == PeerState::Paired {
+            crate::peer::watch_event::of_peer(tx, self, "closed");
+        }
+        tx.delete(&Key::petname(tx.petname_tag(&self.petname)));
+        for set in &self.key_sets {
+            tx.delete(&Key::route(set.my_route));
+        }
+        crate::peer::log::erase(tx, self)?;
+        about::forget(tx, self.id)?;
+        Chosen::default().save(tx, self.id)?;
+        crate::peer::domain::erase(tx, self.id);
+        self.forget_hint_keys(tx);
+        tx.delete(&Key::waiting(self.id));
+        tx.delete(&Key::concerns(self.id));
+        tx.delete(&Key::incarnation(self.id));
+        tx.delete(&Key::relationship(self.id));
+        tx.erased(self.id);
+        Ok(())
+    }
+}

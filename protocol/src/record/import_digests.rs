@@ -1,0 +1,85 @@
+//! The last imported values of fields that the person has since edited or removed.
+//!
+//! Importing the same file again must not undo the person's changes. An untouched field still holds the imported value. For the others a keyed
+//! digest is kept, which reveals only equality.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{codec::Coded, path::FieldName, value::Value},
+    step::{store::StoreFault, table::Key, tx::Tx},
+};
+
+/// By the blinded names of the fields.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+struct BroughtRow(Vec<([u8; 8], [u8; 8])>);
+
+impl Coded for BroughtRow {}
+
+/// The digests of one record.
+#[derive(Debug)]
+pub(crate) struct Brought {
+    key: Key,
+    row: BroughtRow,
+    stood: bool,
+    changed: bool,
+}
+
+impl Brought {
+    /// The digests of a record that was never imported.
+    pub(crate) fn none(record: [u8; 16]) -> Self {
+        Self { key: Key::brought(record), row: BroughtRow::default(), stood: false, changed: false }
+    }
+
+    pub(crate) fn load(tx: &Tx<'_>, record: [u8; 16]) -> Result<Self, StoreFault> {
+        let key = Key::brought(record);
+        let row: Option<BroughtRow> = tx.get(&key)?;
+        Ok(Self { key, stood: row.is_some(), row: row.unwrap_or_default(), changed: false })
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.row.0.is_empty()
+    }
+
+    pub(crate) fn of(&self, tx: &Tx<'_>, name: &FieldName) -> Option<[u8; 8]> {
+        if self.is_empty() {
+            return None;
+        }
+        let tag = tx.field_tag(name);
+        self.row.0.iter().find(|(field, _)| *field == tag).map(|(_, digest)| *digest)
+    }
+
+    /// Whether any field was brought with this value.
+    pub(crate) fn holds(&self, tx: &Tx<'_>, value: &Value) -> bool {
+        let digest = tx.value_tag(value);
+        self.row.0.iter().any(|(_, known)| *known == digest)
+    }
+
+    pub(crate) fn note(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
+        self.put(tx.field_tag(name), Some(tx.value_tag(value)));
+    }
+
+    /// Notes a digest again, or that there is none.
+    pub(crate) fn put(&mut self, field: [u8; 8], digest: Option<[u8; 8]>) {
+        let before = self.row.0.len();
+        self.row.0.retain(|(known, _)| *known != field);
+        self.changed |= digest.is_some() || self.row.0.len() != before;
+        self.row.0.extend(digest.map(|digest| (field, digest)));
+    }
+
+    pub(crate) fn forget(&mut self) {
+        self.changed |= self.stood;
+        self.row.0.clear();
+    }
+
+    pub(crate) fn save(self, tx: &mut Tx<'_>) {
+        if !self.changed {
+            return;
+        }
+        if self.row.0.is_empty() {
+            tx.delete(&self.key);
+        } else {
+            tx.put(&self.key, &self.row);
+        }
+    }
+}

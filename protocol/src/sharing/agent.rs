@@ -1,0 +1,234 @@
+//! A person's own assistant: a peer whose engine runs inside the person's node.
+//!
+//! To the person's engine it is a relationship like any other, with one row more that says so. What a peer calls itself never makes it an
+//! assistant. [`crate::engine::host::Host`] runs the engines side by side; this file has the rows and the limits on what an assistant is lent.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+use unicode_normalization::UnicodeNormalization;
+use zeroize::Zeroize;
+
+pub use crate::{model::id::AgentId, step::command::AgentCommand};
+use crate::{
+    model::{
+        codec::Coded,
+        id::RelationshipId,
+        limits::{AGENT_LOAN, AGENT_LOAN_MAX, AGENTS_MAX},
+        path::Selector,
+        purpose::Purpose,
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{
+        case::Case,
+        petname::{free_petname, is_own_name},
+        relationship::{PeerRef, Relationship},
+    },
+    sharing::{
+        ask::Ask,
+        grant::{Grant, Terms},
+    },
+    step::{
+        command::{AskView, Mode, NodeKind, PeerState},
+        job::Job,
+        store::{StoreFault, View},
+        table::{Key, Table},
+        task::Task,
+        tx::{Stop, Tx},
+    },
+};
+
+/// What an assistant's engine calls the person. Their own name is not lent.
+pub const PERSON: &str = "person";
+
+impl AgentId {
+    /// The id of the assistant that was added under this name.
+    #[must_use]
+    pub fn of(name: &str) -> Self {
+        let hash = allod_crypto::sha256(&[b"allod/agent/1", name.nfc().collect::<String>().as_bytes()]);
+        Self::from_bytes(std::array::from_fn(|place| hash[place]))
+    }
+
+    /// The assistants of a store. This needs no keys, so a locked node knows them too.
+    pub fn all(view: &dyn View) -> Result<Vec<Self>, StoreFault> {
+        let rows = view.scan(Key::table(Table::Agents).as_bytes(), None, AGENTS_MAX)?;
+        Ok(rows.into_iter().map(|(key, _)| Self::from_bytes(Key::from_stored(key).last_id())).collect())
+    }
+
+    pub(crate) fn key(self, table: Table) -> Key {
+        Key::table(table).and(self.as_bytes())
+    }
+}
+
+/// An assistant's row.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Agent {
+    /// The name that its client uses. It stays when the relationship is renamed.
+    pub name: String,
+    /// The company that runs its model, as the person said; none if it runs on this computer.
+    pub company: Option<String>,
+    pub relationship: RelationshipId,
+    /// What the keys of its own rows begin with. It is random, so a later assistant of the same name inherits nothing.
+    pub(crate) space: [u8; 16],
+}
+
+impl Coded for Agent {}
+
+impl Agent {
+    pub(crate) fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+        Ok(tx.scan(&Key::table(Table::Agents), None, AGENTS_MAX)?.into_iter().map(|(_, row)| row).collect())
+    }
+
+    /// Whether this peer is an assistant of ours.
+    pub fn is(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
+        Ok(peer.their_profile.kind == NodeKind::Agent
+            && Self::all(tx)?.iter().any(|agent| agent.relationship == peer.id))
+    }
+}
+
+/// The vault of an assistant's engine, as a row that the person's vault seals.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct VaultRow(#[serde(with = "serde_bytes")] pub(crate) Vec<u8>);
+
+impl Coded for VaultRow {}
+
+impl Drop for VaultRow {
+    fn drop(&mut self) {
+        self.0.zeroize();
+    }
+}
+
+impl std::fmt::Debug for VaultRow {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("VaultRow(..)")
+    }
+}
+
+/// For how long an assistant asked, in whole minutes.
+#[must_use]
+pub fn wished(at: Timestamp, until: Option<Timestamp>) -> Duration {
+    until.map_or(AGENT_LOAN, |until| Duration::from_secs(until.since(at).as_secs().div_ceil(60).max(1) * 60))
+}
+
+/// When a loan ends if the person names no time. An assistant gets at most an hour from the yes, whatever it asked for.
+pub(crate) fn default_end(tx: &Tx<'_>, peer: &Relationship, ask: &Ask) -> Result<Option<Timestamp>, StoreFault> {
+    Ok(if Agent::is(tx, peer)? { Some(tx.wall().after(wished(ask.at, ask.until).min(AGENT_LOAN))) } else { ask.until })
+}
+
+/// An assistant is lent only single fields that it asked for, without a copy, and for a day at most.
+pub(crate) fn check_terms(tx: &Tx<'_>, peer: &Relationship, terms: &Terms) -> Result<(), Stop> {
+    let fits = terms.ask.is_some()
+        && terms.mode == Mode::Reference
+        && terms.until.is_some_and(|until| until <= tx.wall().after(AGENT_LOAN_MAX))
+        && terms.selectors.iter().all(|selector| matches!(selector, Selector::Field(_)));
+    if !fits && Agent::is(tx, peer)? {
+        return Err(Refusal::AgentTerms { peer: peer.petname.clone() }.into());
+    }
+    Ok(())
+}
+
+/// Lists the assistants, each with its petname and the time at which it was added.
+#[derive(Debug)]
+pub struct List;
+
+impl Task for List {
+    type Output = Vec<(Agent, String, Timestamp)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let mut all = Vec::new();
+        for agent in Agent::all(tx)? {
+            let peer = Relationship::load(tx, agent.relationship)?;
+            all.push((agent, peer.petname, peer.since));
+        }
+        all.sort_by_key(|(.., since)| *since);
+        Ok(all)
+    }
+}
+
+/// A field that an assistant may read now.
+#[derive(Debug)]
+pub struct Loan {
+    pub field: String,
+    pub grant: String,
+    pub purpose: Purpose,
+    pub until: Option<Timestamp>,
+}
+
+/// In an assistant's engine: its asks and its loans, both newest first.
+#[derive(Debug)]
+pub struct Borrowed;
+
+impl Task for Borrowed {
+    type Output = (Vec<AskView>, Vec<Loan>);
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let person = Relationship::named(tx, PERSON)?.id;
+        let (mut asks, mut grants) = (Ask::with(tx, person)?, Grant::open_with(tx, person)?);
+        asks.sort_by_key(|ask| std::cmp::Reverse(ask.at));
+        grants.sort_by_key(|grant| std::cmp::Reverse(grant.not_before));
+        let loans = grants.iter().filter(|grant| grant.is_active(tx.wall())).flat_map(|grant| {
+            grant.selectors.iter().filter(|lent| lent.taken_back.is_none()).map(|lent| Loan {
+                field: lent.selector.to_string(),
+                grant: grant.shown.to_string(),
+                purpose: grant.purpose.clone(),
+                until: grant.not_after,
+            })
+        });
+        Ok((asks.iter().map(|ask| ask.view(PERSON)).collect(), loans.collect()))
+    }
+}
+
+/// The changes that a [`crate::engine::host::Host`] makes to the person's rows.
+#[derive(Debug)]
+pub(crate) enum Change {
+    /// Checks that there is room for an assistant of this name. One that was removed gives its name up.
+    MakeRoom(String),
+    Add(Agent),
+    Vault(AgentId, VaultRow),
+    Remove(AgentId),
+}
+
+impl Task for Change {
+    type Output = ();
+
+    // Forgetting an assistant ends with a change. Adding one is refused at its invitation.
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        match self {
+            Self::MakeRoom(name) => return make_room(tx, name),
+            Self::Add(agent) => tx.put(&AgentId::of(&agent.name).key(Table::Agents), &agent),
+            // Old bytes of the store hold the former vault, so the key that sealed it has to go too.
+            Self::Vault(id, vault) => {
+                tx.put(&id.key(Table::AgentVaults), &vault);
+                Job::reseal(tx, id.as_bytes()[0])?;
+            }
+            Self::Remove(id) => {
+                tx.delete(&id.key(Table::Agents));
+                tx.delete(&id.key(Table::AgentVaults));
+                Job::reseal(tx, id.as_bytes()[0])?;
+            }
+        }
+        Ok(())
+    }
+}
+
+fn make_room(tx: &mut Tx<'_>, name: String) -> Result<(), Stop> {
+    if !is_own_name(&name) {
+        return Err(Refusal::BadPetname { name }.into());
+    }
+    if tx.has(&AgentId::of(&name).key(Table::Agents))? {
+        return Err(Refusal::AgentNameTaken { name }.into());
+    }
+    if Agent::all(tx)?.len() >= AGENTS_MAX {
+        return Err(Refusal::TooManyAgents { most: AGENTS_MAX as u64 }.into());
+    }
+    let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(&name)))? else { return Ok(()) };
+    let mut former = Relationship::load(tx, id)?;
+    if former.state != PeerState::Closed || former.their_profile.kind != NodeKind::Agent {
+        return Err(Refusal::AgentNameTaken { name }.into());
+    }
+    let numbered = free_petname(tx, &name)?;
+    former.rename(tx, &numbered)
+}

@@ -1,0 +1,379 @@
+//! Asks: what a vendor would like to read, and why. Silence is no.
+//!
+//! `Open -> Granted | Partly | Declined | Withdrawn`, and all ends are final.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{AskId, GrantId, RelationshipId},
+        limits::{OPEN_ASKS_MAX, TEXT_MAX_BYTES},
+        path::Selector,
+        purpose::Purpose,
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{
+        case::{Case, Shelf},
+        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        log,
+        relationship::Relationship,
+    },
+    sharing::{
+        clauses::sets,
+        grant::{Grant, check_terms},
+    },
+    step::{
+        command::{AskDirection, AskState, AskView, Direction, Happening, Lending, Mode, PeerState},
+        store::StoreFault,
+        table::{Key, Table},
+        tx::{Note, Stop, Tx},
+    },
+    wire::{
+        body::{Answered, AskEnd, Asked},
+        extras::{AskTerms, Extras},
+        statement::{ASK, Open},
+    },
+};
+
+/// One ask's row.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Ask {
+    pub id: AskId,
+    pub relationship: RelationshipId,
+    pub direction: AskDirection,
+    pub required: Vec<Selector>,
+    pub optional: Vec<Selector>,
+    pub purpose: Purpose,
+    pub reason: String,
+    pub benefit: String,
+    pub until: Option<Timestamp>,
+    pub mode: Mode,
+    pub at: Timestamp,
+    pub state: AskState,
+    pub end_reason: String,
+    /// The shown id of the grant that answered it.
+    pub grant: Option<GrantId>,
+    /// The asker's own terms, if it brought any.
+    pub terms: Option<AskTerms>,
+    /// The id that people see: `id`, unless a peer chose one that was in use here.
+    pub shown: AskId,
+}
+
+impl Coded for Ask {}
+
+impl Ask {
+    /// Everything that it asks for, required first.
+    pub fn selectors(&self) -> impl Iterator<Item = &Selector> {
+        self.required.iter().chain(&self.optional)
+    }
+
+    /// Appends it to our log.
+    fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<u64, Stop> {
+        log::append_with(tx, peer, &self.said(), &Extras::of(self.terms.as_ref()), None)
+    }
+
+    fn said(&self) -> Asked {
+        Asked {
+            ask: self.id,
+            required: self.required.clone(),
+            optional: self.optional.clone(),
+            purpose: self.purpose.clone(),
+            reason: self.reason.clone(),
+            benefit: self.benefit.clone(),
+            until: self.until,
+            mode: self.mode,
+        }
+    }
+
+    /// The ask as it is shown. Nobody can answer it once its relationship is closed, so it then counts as withdrawn.
+    pub(crate) fn shown_in(self, relationship: PeerState) -> Self {
+        if relationship == PeerState::Closed && !self.is_over() {
+            Self { state: AskState::Withdrawn, ..self }
+        } else {
+            self
+        }
+    }
+
+    /// What people see of it.
+    #[must_use]
+    pub fn view(&self, peer: &str) -> AskView {
+        let text = |text: &str| (!text.is_empty()).then(|| text.to_owned());
+        let required = self.required.iter().map(|selector| (selector.clone(), true));
+        AskView {
+            ask: self.shown.to_string(),
+            peer: peer.to_owned(),
+            direction: self.direction,
+            selectors: required.chain(self.optional.iter().map(|selector| (selector.clone(), false))).collect(),
+            purpose: self.purpose.clone(),
+            reason: text(&self.reason),
+            benefit: text(&self.benefit),
+            mode: self.mode,
+            until: self.until,
+            terms: self.terms.as_ref().map(|text| sets::code_of(&text.clauses).unwrap_or_else(|| "own".to_owned())),
+            at: self.at,
+            state: self.state,
+            declined_because: text(&self.end_reason),
+            grant: self.grant.map(|grant| grant.to_string()),
+        }
+    }
+}
+
+fn count_open(tx: &Tx<'_>, relationship: RelationshipId, direction: AskDirection) -> Result<usize, StoreFault> {
+    Ok(Ask::open_with(tx, relationship)?.iter().filter(|ask| ask.direction == direction).count())
+}
+
+/// Asks a peer for fields.
+pub fn ask(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    lending: &Lending,
+    optional: &[Selector],
+    reason: Option<&str>,
+    benefit: Option<&str>,
+) -> Result<(Ask, u64), Stop> {
+    let all: Vec<Selector> = lending.selectors.iter().chain(optional).cloned().collect();
+    check_terms(&all, lending.until, None, tx.wall())?;
+    if lending.mode == Mode::Give {
+        return Err(Refusal::GiftAsked {}.into());
+    }
+    Refusal::check_length("reason", reason.unwrap_or_default(), TEXT_MAX_BYTES)?;
+    Refusal::check_length("benefit", benefit.unwrap_or_default(), TEXT_MAX_BYTES)?;
+    if count_open(tx, relationship.id, AskDirection::Outgoing)? >= OPEN_ASKS_MAX {
+        return Err(Refusal::TooManyAsks { peer: relationship.petname.clone(), most: OPEN_ASKS_MAX as u64 }.into());
+    }
+    if lending.terms.is_some() && !crate::peer::about::is_companys(tx)? {
+        return Err(Refusal::OnlyCompaniesAccept {}.into());
+    }
+    let terms = lending.terms.as_ref().map(|name| sets::named(tx, name)).transpose()?;
+    let id = AskId::random(&mut *tx.rng);
+    let mut ask = Ask {
+        id,
+        shown: id,
+        relationship: relationship.id,
+        direction: AskDirection::Outgoing,
+        required: lending.selectors.clone(),
+        optional: optional.to_vec(),
+        purpose: lending.purpose.clone(),
+        reason: reason.unwrap_or_default().to_owned(),
+        benefit: benefit.unwrap_or_default().to_owned(),
+        until: lending.until,
+        mode: lending.mode,
+        at: tx.wall(),
+        state: AskState::Open,
+        end_reason: String::new(),
+        grant: None,
+        terms: terms.map(|set| sets::salted(tx, set.clauses)),
+    };
+    let sequence = ask.send(tx, relationship)?;
+    ask.begin(tx)?;
+    Ok((ask, sequence))
+}
+
+fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static str) {
+    tx.happened(Happening {
+        peer: Some(relationship.petname.clone()),
+        grant: ask.grant.map(|grant| grant.to_string()),
+        ask: Some(ask.shown.to_string()),
+        selectors: ask.selectors().map(ToString::to_string).collect(),
+        ..Happening::new(event, tx.wall())
+    });
+}
+
+/// Finds an open ask to us by the beginning of its id.
+pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
+    let ask = Ask::named(tx, beginning)?;
+    if ask.direction != AskDirection::Incoming {
+        return Err(Refusal::OwnAsk { id: ask.shown.to_string() }.into());
+    }
+    is_open(ask)
+}
+
+/// Finds an open ask of ours by the beginning of its id.
+pub fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
+    let ask = Ask::named(tx, beginning)?;
+    if ask.direction != AskDirection::Outgoing {
+        return Err(Refusal::NotOwnAsk { id: ask.shown.to_string() }.into());
+    }
+    is_open(ask)
+}
+
+fn is_open(ask: Ask) -> Result<Ask, Stop> {
+    if ask.state == AskState::Open {
+        Ok(ask)
+    } else {
+        Err(Refusal::AskIsOver { id: ask.shown.to_string(), state: ask.state.as_str().to_owned() }.into())
+    }
+}
+
+/// Ends an ask without a grant.
+pub fn end(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    ask: &mut Ask,
+    end: AskEnd,
+    reason: Option<&str>,
+) -> Result<u64, Stop> {
+    let reason = reason.unwrap_or_default().to_owned();
+    Refusal::check_length("reason", &reason, TEXT_MAX_BYTES)?;
+    ask.state = ended(end);
+    reason.clone_into(&mut ask.end_reason);
+    ask.save(tx);
+    log::append(tx, relationship, &Answered { ask: ask.id, end, reason }, None)
+}
+
+fn ended(end: AskEnd) -> AskState {
+    match end {
+        AskEnd::Declined => AskState::Declined,
+        AskEnd::Withdrawn => AskState::Withdrawn,
+    }
+}
+
+/// Marks an ask as answered by a grant, on either side.
+pub fn answered_by(tx: &mut Tx<'_>, relationship: &Relationship, ask: AskId, grant: &Grant) -> Result<(), StoreFault> {
+    let Some(mut ask) = Ask::find(tx, relationship.id, ask)? else { return Ok(()) };
+    if ask.is_ours() != (grant.direction == Direction::Held) || ask.state != AskState::Open {
+        return Ok(());
+    }
+    let granted = ask.selectors().filter(|asked| grant.selectors.iter().any(|lent| lent.selector == **asked)).count();
+    ask.state = if granted < ask.selectors().count() { AskState::Partly } else { AskState::Granted };
+    ask.grant = Some(grant.shown);
+    ask.save(tx);
+    tell(tx, relationship, &ask, "answered");
+    Ok(())
+}
+
+impl Case for Ask {
+    type Id = AskId;
+    const TYPE: u16 = ASK;
+    const OUTLIVES: bool = false;
+
+    fn prefix(shelf: Shelf) -> Key {
+        Key::table([Table::Asks, Table::EndedAsks, Table::AskIds][shelf as usize])
+    }
+
+    fn key(&self) -> (RelationshipId, AskId) {
+        (self.relationship, self.id)
+    }
+
+    fn show_as(&mut self, id: AskId) {
+        self.shown = id;
+    }
+
+    fn is_ours(&self) -> bool {
+        self.direction == AskDirection::Outgoing
+    }
+
+    fn is_over(&self) -> bool {
+        self.state != AskState::Open
+    }
+
+    fn not_found(id: &str) -> Refusal {
+        Refusal::NoSuchAsk { id: id.to_owned() }
+    }
+
+    fn due(&self) -> Option<Timestamp> {
+        None
+    }
+
+    fn overdue(self, _: &Relationship, _: &mut Tx<'_>) -> Result<(), Stop> {
+        Ok(())
+    }
+
+    fn state(&self) -> Vec<(u16, u32)> {
+        Vec::new()
+    }
+
+    /// An ask that a restored peer lost is sent again. Any other that the peer does not know was answered or forgotten there, and ends.
+    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        if theirs.is_some() {
+            return Ok(());
+        }
+        if self.is_ours() && peer.state == PeerState::Paired {
+            return self.send(tx, peer).map(drop);
+        }
+        self.state = AskState::Withdrawn;
+        self.save(tx);
+        Ok(())
+    }
+
+    fn agrees_with(&self, theirs: &Self) -> bool {
+        // It can have been withdrawn while its answer was on the way.
+        (self.state, self.grant) == (theirs.state, theirs.grant)
+            || self.state == AskState::Withdrawn && theirs.is_over()
+    }
+}
+
+impl Said for Asked {
+    type Row = ();
+    const LINES: Lines = &[("log-asked", &["selectors", "purpose"])];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Ask::find(tx, peer.id, self.ask)?.is_none().then_some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let mut asked = said.body().required.iter().chain(&said.body().optional);
+        if said.body().mode == Mode::Give || asked.any(|selector| selector.kind().is_reserved()) {
+            return Ok(());
+        }
+        // An ask over the limit stays in the log and is not shown.
+        if count_open(tx, peer.id, AskDirection::Incoming)? >= OPEN_ASKS_MAX {
+            return Ok(());
+        }
+        let body = said.body().clone();
+        let mut ask = Ask {
+            id: body.ask,
+            shown: body.ask,
+            relationship: peer.id,
+            direction: AskDirection::Incoming,
+            required: body.required,
+            optional: body.optional,
+            purpose: body.purpose,
+            reason: body.reason,
+            benefit: body.benefit,
+            until: body.until,
+            mode: body.mode,
+            at: said.at(),
+            state: AskState::Open,
+            end_reason: String::new(),
+            grant: None,
+            terms: said.extras().get(),
+        };
+        ask.begin(tx)?;
+        tell(tx, peer, &ask, "asked");
+        tx.note(Note::Asked(peer.id, ask.id));
+        Ok(())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-asked").selectors(&self.required).selectors(&self.optional).fact("purpose", &self.purpose))
+    }
+}
+
+impl Said for Answered {
+    type Row = Ask;
+    const LINES: Lines = &[("log-declined", &["ask"]), ("log-withdrawn", &["ask"])];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Ask>, StoreFault> {
+        let ask = Ask::find(tx, peer.id, self.ask)?;
+        Ok(ask.filter(|ask| !ask.is_over() && ask.is_ours() == (self.end == AskEnd::Declined)))
+    }
+
+    fn apply(said: &Authorized<Self>, mut ask: Ask, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        ask.state = ended(said.body().end);
+        said.body().reason.clone_into(&mut ask.end_reason);
+        ask.save(tx);
+        let event = if ask.state == AskState::Declined { "declined" } else { "withdrawn" };
+        tell(tx, peer, &ask, event);
+        Ok(())
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        let shown = names.case::<Ask>(self.ask)?.map_or(self.ask, |ask| ask.shown);
+        Ok(LogLine::new(if self.end == AskEnd::Declined { "log-declined" } else { "log-withdrawn" }).fact("ask", shown))
+    }
+}

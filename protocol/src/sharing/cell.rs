@@ -1,0 +1,107 @@
+//! Cells: one value sealed for one place of one grant, and the form in which a holder stores it.
+
+use allod_crypto::{Domain, ExtractedKey, Padding, SecretKey, open, seal};
+
+use crate::{
+    model::{codec::Coded, id::Pseudonym, time::Timestamp},
+    record::Present,
+    step::{store::StoreFault, tx::Tx},
+    wire::body::{CellContent, CellPlace},
+};
+
+/// The key of one record's cells under a column's key.
+#[must_use]
+pub fn record_key(field_key: &SecretKey, record: Option<Pseudonym>) -> SecretKey {
+    match record {
+        None => field_key.duplicate(),
+        Some(record) => record_key_of(&field_key.extracted(), record),
+    }
+}
+
+/// The same, from a column's key that serves many records.
+#[must_use]
+pub fn record_key_of(column_key: &ExtractedKey, record: Pseudonym) -> SecretKey {
+    column_key.derive_parts(&[b"allod/record-key/1", record.as_bytes()])
+}
+
+/// How a cell's length is hidden: a single field pads its own; the cells of a column share their entry's padding.
+#[must_use]
+pub fn padding(record: Option<Pseudonym>) -> Padding {
+    if record.is_some() { Padding::None } else { Padding::Padme }
+}
+
+/// Seals a value with the day on which it was written, or the time of lending if that is later. Two holders who were told the same second
+/// could match their customers by it.
+pub(crate) fn seal_cell(
+    key: &SecretKey,
+    place: &CellPlace<'_>,
+    present: Present,
+    lent_at: Timestamp,
+    tx: &mut Tx<'_>,
+) -> Vec<u8> {
+    const DAY_S: u64 = 86_400;
+    // The time of a record's id is that of its oldest field, which may not be lent.
+    let written_s = if place.selector.field().is_id() { 0 } else { present.at.as_millis() / 1_000 };
+    let at_s = (written_s - written_s % DAY_S).max(lent_at.as_millis() / 1_000);
+    let content = CellContent { at_s, value: present.value };
+    let plain = allod_crypto::Zeroizing::new(content.encode());
+    let key = record_key(key, place.record);
+    seal(&key, Domain::Cell, &place.aad(), &plain, padding(place.record), &mut *tx.rng)
+}
+
+/// A cell as it is stored: `version:8 ‖ epoch:4 ‖ received:8 ‖ sealed`, big-endian.
+pub(crate) struct HeldCell<'a> {
+    pub(crate) version: u64,
+    pub(crate) epoch: u32,
+    pub(crate) received: Timestamp,
+    pub(crate) sealed: &'a [u8],
+}
+
+impl<'a> HeldCell<'a> {
+    const HEAD_BYTES: usize = 20;
+
+    pub(crate) fn encode(&self) -> Vec<u8> {
+        let mut bytes = Vec::with_capacity(Self::HEAD_BYTES + self.sealed.len());
+        bytes.extend(self.version.to_be_bytes());
+        bytes.extend(self.epoch.to_be_bytes());
+        bytes.extend(self.received.as_millis().to_be_bytes());
+        bytes.extend(self.sealed);
+        bytes
+    }
+
+    /// Orders the cells of one place: by epoch, then by version.
+    pub(crate) fn age(&self) -> (u32, u64) {
+        (self.epoch, self.version)
+    }
+
+    pub(crate) fn read(stored: &'a [u8]) -> Result<Self, StoreFault> {
+        let damaged = || StoreFault::damaged("a cell cannot be read");
+        let (head, sealed) = stored.split_at_checked(Self::HEAD_BYTES).ok_or_else(damaged)?;
+        let number = |from: usize, to: usize| head[from..to].iter().fold(0u64, |n, byte| n << 8 | u64::from(*byte));
+        Ok(Self {
+            version: number(0, 8),
+            epoch: u32::try_from(number(8, 12)).expect("four bytes"),
+            received: Timestamp::from_millis(number(12, 20)),
+            sealed,
+        })
+    }
+}
+
+pub(crate) fn open_cell(field_key: &SecretKey, place: &CellPlace<'_>, sealed: &[u8]) -> Option<CellContent> {
+    opened_cell(&record_key(field_key, place.record), place.record, &place.aad(), sealed)
+}
+
+/// Opens a cell with the key that is its own.
+pub(crate) fn opened_cell(
+    key: &SecretKey,
+    record: Option<Pseudonym>,
+    aad: &[u8],
+    sealed: &[u8],
+) -> Option<CellContent> {
+    content_of(&open(key, Domain::Cell, aad, sealed, padding(record)).ok()?)
+}
+
+pub(crate) fn content_of(plain: &[u8]) -> Option<CellContent> {
+    let CellContent { at_s, value } = CellContent::decode(plain).ok()?;
+    Some(CellContent { at_s, value: value.checked().ok()? })
+}

@@ -1,0 +1,270 @@
+//! Named sets of clauses: the ready ones, our own, the defaults of a person, and those that a company signs without being asked.
+//!
+//! Our own are records of the kind `terms`, so they are searched, exported and removed like any other. Their names never travel.
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::RelationshipId,
+        path::{FieldPath, Kind},
+        purpose::Purpose,
+        refusal::Refusal,
+        value::{Scalar, Value},
+    },
+    peer::about,
+    record,
+    record::SOURCE_TYPED,
+    sharing::{
+        clauses,
+        clauses::{Text, are_same, fits},
+    },
+    step::{
+        command::Page,
+        store::StoreFault,
+        table::{Key, Table},
+        task::Task,
+        tx::{Note, Stop, Tx},
+    },
+    wire::extras::{AcceptedTerms, Clause},
+};
+
+/// The set that says what the built-in agreement says. Lending under it needs no signature.
+pub const BUILT_IN: &str = "built-in";
+/// The ready sets. All but the first are named after the codes of the IEEE 7012 roster.
+pub const READY: [(&str, &str); 4] = [
+    (BUILT_IN, "purpose-only no-sharing drop-copy report-use"),
+    ("SD-BASE-DP", "purpose-only no-sharing drop-copy report-use give-back"),
+    ("SD-BASE-A-DP", "analytics no-sharing drop-copy report-use give-back"),
+    ("SD-BASE-ATP-DP", "profiling no-sharing drop-copy report-use give-back tell-changes"),
+];
+/// The scope of the default for every purpose.
+pub const ALL: &str = "all";
+/// The classes of purposes that can have a default of their own.
+pub const CLASSES: [&str; 4] = ["everyday", "tailoring", "promotion", "studies"];
+/// The record with one default for each scope.
+pub const DEFAULTS: &str = "default";
+/// The record with the sets that a company accepts.
+pub const ACCEPTED: &str = "accepted";
+
+fn class(purpose: &Purpose) -> &'static str {
+    match purpose.as_str() {
+        "ServicePersonalisation" | "PersonalisedBenefits" | "ProvideProductRecommendations" => "tailoring",
+        "DirectMarketing" | "TargetedAdvertising" | "SellDataToThirdParties" => "promotion",
+        "ServiceUsageAnalytics" | "ResearchAndDevelopment" | "DataAltruism" => "studies",
+        _ => "everyday",
+    }
+}
+
+/// A set of clauses.
+#[derive(Clone, Debug)]
+pub struct Set {
+    pub name: String,
+    pub clauses: Vec<Clause>,
+}
+
+fn path(record: &str, field: &str) -> Option<FieldPath> {
+    format!("terms/{record}/{}", field.to_ascii_lowercase()).parse().ok()
+}
+
+fn read(tx: &Tx<'_>, record: &str, field: &str) -> Result<Option<String>, StoreFault> {
+    let Some(path) = path(record, field) else { return Ok(None) };
+    Ok(record::present(tx, &path)?.and_then(|present| match &present.value {
+        Value::Scalar(Scalar::Text(text)) => Some(text.clone()),
+        _ => None,
+    }))
+}
+
+fn write(tx: &mut Tx<'_>, record: &str, field: &str, text: String) -> Result<(), Stop> {
+    let path = path(record, field).ok_or_else(|| Refusal::BadTermsName { name: record.to_owned() })?;
+    let value = Value::Scalar(Scalar::Text(text)).checked().map_err(|_| Refusal::TermsTooLong {})?;
+    record::write(tx, &path, value, SOURCE_TYPED).map(drop)
+}
+
+fn ready(name: &str) -> Option<Set> {
+    let (name, words) = READY.iter().find(|(code, _)| code.eq_ignore_ascii_case(name))?;
+    Some(Set { name: (*name).to_owned(), clauses: words.split(' ').filter_map(clauses::parse).collect() })
+}
+
+/// Reads clauses and ready sets. A later clause replaces an earlier one on its topic. The order is fixed, so that it identifies nobody.
+fn compose<'t>(typed: impl Iterator<Item = &'t str>) -> Result<Vec<Clause>, Refusal> {
+    let mut all: Vec<Clause> = Vec::new();
+    for typed in typed {
+        let new = ready(typed).map(|set| set.clauses).or_else(|| clauses::parse(typed).map(|clause| vec![clause]));
+        for clause in new.ok_or_else(|| Refusal::NoSuchClause { word: typed.to_owned() })? {
+            let topic = clauses::topic(&clause.machine);
+            all.retain(|earlier| *earlier != clause && (topic.is_none() || clauses::topic(&earlier.machine) != topic));
+            all.push(clause);
+        }
+    }
+    all.sort_by_key(|clause| clauses::place(&clause.machine).unwrap_or(usize::MAX));
+    let text = Text { salt: [0; 16], clauses: all };
+    if fits(&text) { Ok(text.clauses) } else { Err(Refusal::TermsTooLong {}) }
+}
+
+fn find(tx: &Tx<'_>, name: &str) -> Result<Option<Set>, StoreFault> {
+    let own = read(tx, name, "clauses")?.and_then(|typed| compose(typed.lines()).ok());
+    Ok(ready(name).or(own.map(|clauses| Set { name: name.to_owned(), clauses })))
+}
+
+pub(crate) fn named(tx: &Tx<'_>, name: &str) -> Result<Set, Stop> {
+    Ok(find(tx, name)?.ok_or_else(|| Refusal::NoSuchTerms { name: name.to_owned() })?)
+}
+
+/// Whether clauses with these machine lines say something on each topic of the built-in agreement.
+#[must_use]
+pub fn covers_basics(machine_lines: &[&str]) -> bool {
+    let mut basics = READY[0].1.split(' ').filter_map(clauses::Ready::named);
+    basics.all(|basic| machine_lines.iter().any(|line| clauses::topic(line) == Some(basic.topic)))
+}
+
+/// Gives clauses a fresh salt.
+pub(crate) fn salted(tx: &mut Tx<'_>, clauses: Vec<Clause>) -> Text {
+    let mut salt = [0; 16];
+    tx.rng.fill_bytes(&mut salt);
+    Text { salt, clauses }
+}
+
+/// The code of the ready set with these clauses.
+pub(crate) fn code_of(clauses: &[Clause]) -> Option<String> {
+    READY.iter().filter_map(|(code, _)| ready(code)).find(|set| are_same(&set.clauses, clauses)).map(|set| set.name)
+}
+
+pub(crate) fn all(tx: &Tx<'_>) -> Result<Vec<Set>, Stop> {
+    let kind = Kind::parse("terms").expect("a kind");
+    let records = record::export(tx, Some(&kind), &Page { limit: usize::MAX, after: None })?.items;
+    let mut own: Vec<&str> = records.iter().map(|one| one.record.id.as_str()).collect();
+    own.sort_unstable();
+    let names = READY.iter().map(|(code, _)| *code).chain(own);
+    Ok(names.filter_map(|name| find(tx, name).transpose()).collect::<Result<_, _>>()?)
+}
+
+/// The default for a purpose. One whose set was removed is refused, so that nothing is lent under weaker terms unnoticed.
+pub(crate) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> Result<Set, Stop> {
+    for scope in [purpose.as_str(), class(purpose), ALL] {
+        if let Some(name) = read(tx, DEFAULTS, scope)? {
+            return Ok(find(tx, &name)?.ok_or_else(|| Refusal::DefaultTermsGone { name, scope: scope.to_owned() })?);
+        }
+    }
+    named(tx, BUILT_IN)
+}
+
+pub(crate) fn accepted(tx: &Tx<'_>) -> Result<Vec<Set>, StoreFault> {
+    read(tx, ACCEPTED, "sets")?.unwrap_or_default().lines().filter_map(|name| find(tx, name).transpose()).collect()
+}
+
+/// The ready sets that a company's profile announces.
+fn announced(tx: &Tx<'_>) -> Result<Option<AcceptedTerms>, StoreFault> {
+    let mut codes: Vec<String> = accepted(tx)?.iter().filter_map(|set| code_of(&set.clauses)).collect();
+    codes.sort();
+    codes.dedup();
+    Ok((!codes.is_empty() && about::is_companys(tx)?).then_some(AcceptedTerms(codes)))
+}
+
+impl Coded for AcceptedTerms {}
+
+fn told_key(peer: RelationshipId) -> Key {
+    Key::table(Table::Terms).and(peer.as_bytes())
+}
+
+/// Whether what we accept has changed since this peer got our profile.
+pub(crate) fn is_untold(tx: &Tx<'_>, peer: RelationshipId) -> Result<bool, StoreFault> {
+    Ok(announced(tx)? != tx.get(&told_key(peer))?)
+}
+
+/// What we accept, for a profile that is appended in this step.
+pub(crate) fn tell(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<Option<AcceptedTerms>, StoreFault> {
+    let accepted = announced(tx)?;
+    match &accepted {
+        Some(accepted) => tx.put(&told_key(peer), accepted),
+        None if tx.has(&told_key(peer))? => tx.delete(&told_key(peer)),
+        None => {}
+    }
+    Ok(accepted)
+}
+
+/// A set, and what it is used for.
+#[derive(Clone, Debug)]
+pub struct Listed {
+    pub set: Set,
+    /// The purposes and classes that it is the default for, or [`ALL`].
+    pub default_for: Vec<String>,
+    /// The company signs it without being asked.
+    pub is_accepted: bool,
+}
+
+/// What is done with sets. Each returns the sets that it concerns.
+#[derive(Debug)]
+pub enum Sets {
+    List,
+    Show(String),
+    /// Writes a set of our own. What was signed before stays as it is.
+    New {
+        name: String,
+        clauses: Vec<String>,
+        replace: bool,
+    },
+    /// Makes a set the default for a purpose, a class or [`ALL`].
+    Default {
+        name: String,
+        scope: String,
+    },
+    /// From now on the company signs these sets, and no others, without being asked.
+    Accept(Vec<String>),
+}
+
+impl Task for Sets {
+    type Output = Vec<Listed>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<Listed>, Stop> {
+        let is_company = about::is_companys(tx)?;
+        let sets = match self {
+            Self::List => all(tx)?,
+            Self::Show(name) => vec![named(tx, &name)?],
+            Self::New { name, clauses, replace } => {
+                let is_id = ["t-", "s-", "a-"].iter().any(|prefix| name.starts_with(prefix));
+                if is_id || ready(&name).is_some() || [DEFAULTS, ACCEPTED].contains(&name.as_str()) {
+                    return Err(Refusal::BadTermsName { name }.into());
+                }
+                if !replace && find(tx, &name)?.is_some() {
+                    return Err(Refusal::TermsExist { name }.into());
+                }
+                compose(clauses.iter().map(String::as_str))?;
+                write(tx, &name, "clauses", clauses.join("\n"))?;
+                vec![named(tx, &name)?]
+            }
+            Self::Default { .. } if is_company => return Err(Refusal::OnlyPeoplePropose {}.into()),
+            Self::Default { name, scope } => {
+                let scope = match Purpose::parse(&scope) {
+                    Ok(purpose) => purpose.to_string(),
+                    Err(_) if scope == ALL || CLASSES.contains(&scope.as_str()) => scope,
+                    Err(near) => return Err(Refusal::NoSuchScope { word: scope, nearest: near.join(", ") }.into()),
+                };
+                let set = named(tx, &name)?;
+                write(tx, DEFAULTS, &scope, set.name.clone())?;
+                vec![set]
+            }
+            Self::Accept(_) if !is_company => return Err(Refusal::OnlyCompaniesAccept {}.into()),
+            Self::Accept(names) => {
+                names.iter().try_for_each(|name| named(tx, name).map(drop))?;
+                write(tx, ACCEPTED, "sets", names.join("\n"))?;
+                tx.note(Note::ProfileChanged);
+                accepted(tx)?
+            }
+        };
+        let (accepted, mut defaults) = (accepted(tx)?, Vec::new());
+        for scope in [ALL].into_iter().chain(CLASSES).chain(Purpose::all()).filter(|_| !is_company) {
+            let name = read(tx, DEFAULTS, scope)?.or_else(|| (scope == ALL).then(|| BUILT_IN.to_owned()));
+            defaults.extend(name.map(|name| (name, scope.to_owned())));
+        }
+        let listed = |set: Set| Listed {
+            default_for: defaults
+                .iter()
+                .filter(|(name, _)| *name == set.name)
+                .map(|(_, scope)| scope.clone())
+                .collect(),
+            is_accepted: accepted.iter().any(|one| one.name == set.name),
+            set,
+        };
+        Ok(sets.into_iter().map(listed).collect())
+    }
+}

@@ -1,0 +1,566 @@
+//! Delivery: the fields that a follower lacks, and the cells that are sealed ("cut") for it.
+//!
+//! A change marks the field as due for each grant that follows it; cells are cut when the other side is connected, newest versions only, and
+//! one `Cells` entry of a follow grant is under way at a time. A peer that is away for a year costs one mark a field. A `once` grant is cut
+//! at once, whether or not its peer is connected, since it lends the versions of the moment of lending. Those versions are noted, so that a
+//! cell that is cut again holds the same value. A record's own versions and exact times never leave: cells carry the grant's counter and the day.
+
+mod followers;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use allod_crypto::SecretKey;
+use serde::{Deserialize, Serialize};
+
+pub use self::followers::Followers;
+use crate::{
+    model::{
+        codec::Coded,
+        id::{GrantId, LogId, Pseudonym, RelationshipId},
+        limits::{CELLS_PER_ENTRY_MAX, STEP_MAX_BYTES},
+        path::{RecordPath, Selector},
+        time::Timestamp,
+    },
+    peer::{about, case::Case, log, relationship::Relationship},
+    record,
+    record::Present,
+    sharing::{
+        cell::seal_cell,
+        field_keys::{FieldKeyRow, send_keys},
+        flight::{FlightRow, note_flight},
+        gift,
+        grant::{FollowerRow, Grant, Lent},
+    },
+    step::{
+        command::{Mode, Removed},
+        job::Job,
+        secret::StoredKey,
+        store::StoreFault,
+        table::Key,
+        tx::{Stop, Tx},
+    },
+    wire::{
+        body::{CellRef, Cells, CellsPayload, Served},
+        kind::EntryKind,
+    },
+};
+
+/// How many cells one step cuts: each takes a few writes, and a step has a thousand.
+const CELLS_PER_STEP: usize = CELLS_PER_ENTRY_MAX * 9 / 10;
+
+/// A field that a follower lacks.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct DueRow {
+    record: RecordPath,
+    /// The field was removed, having had this version.
+    gone: Option<u64>,
+}
+
+impl Coded for DueRow {}
+
+/// The entries of our log that were cut when something was lent once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct LentOnceRow {
+    log: LogId,
+    first: u64,
+    next: u64,
+}
+
+impl Coded for LentOnceRow {}
+
+/// Our own version of each cell in one of those entries.
+#[derive(Debug, Default, Serialize, Deserialize)]
+struct OnceVersionsRow(Vec<((u16, Option<Pseudonym>), u64)>);
+
+impl Coded for OnceVersionsRow {}
+
+/// The versions that were lent once, by selector and record.
+type Versions = BTreeMap<(u16, Option<Pseudonym>), u64>;
+
+/// Everything under this selector is due, from the moment of lending on.
+pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, place: u16) {
+    let selector = grant.selectors[usize::from(place)].selector.clone();
+    if grant.mode.follows() {
+        let follower = FollowerRow { relationship: grant.relationship, selector: place, not_after: grant.not_after };
+        tx.put(&Key::follower(tx.selector_tag(&selector), grant.id), &follower);
+    }
+    match selector {
+        Selector::Field(path) => {
+            let tag = tx.record_tag(&path.record);
+            tx.put(&Key::due(grant.id, place, tag), &DueRow { record: path.record, gone: None });
+        }
+        Selector::Column { .. } => grant.backfill.push((place, None)),
+    }
+}
+
+/// A cell whose payload was withdrawn is due again.
+pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> Result<(), StoreFault> {
+    let selector = &grant.selectors[usize::from(cell.selector)].selector;
+    match selector {
+        Selector::Field(path) => {
+            let record = path.record.clone();
+            let gone = cell.gone.then_some(cell.version);
+            tx.put(&Key::due(grant.id, cell.selector, tx.record_tag(&record)), &DueRow { record, gone });
+        }
+        // Finding a record from its pseudonym is costly, so the whole column is resent. The peer keeps the cells that it has.
+        Selector::Column { .. } => match grant.backfill.iter_mut().find(|(place, _)| *place == cell.selector) {
+            Some((_, reached)) => *reached = None,
+            None => grant.backfill.push((cell.selector, None)),
+        },
+    }
+    Ok(())
+}
+
+/// Withdraws the unacknowledged payloads that hold removed fields of one record, in every mode, from the peers that are `concerned`. Their other
+/// cells become due again. A peer may have received them already, so it is also told that the fields are gone. Returns the grants that now have
+/// something to send, each with its peer.
+pub fn withdraw_removed(
+    tx: &mut Tx<'_>,
+    grants: &mut [Grant],
+    record: &RecordPath,
+    removed: &[Removed],
+    concerned: impl Fn(RelationshipId, &Selector) -> bool,
+) -> Result<BTreeSet<(RelationshipId, GrantId)>, StoreFault> {
+    let mut withdrawn = BTreeSet::new();
+    for grant in grants {
+        let peer = grant.relationship;
+        let version = |lent: &Lent| {
+            let covered = removed.iter().find(|one| lent.selector.covers(&one.path))?;
+            concerned(peer, &lent.selector).then_some(covered.version)
+        };
+        let versions: Vec<Option<u64>> = grant.selectors.iter().map(version).collect();
+        if grant.unacknowledged.is_empty() || versions.iter().all(Option::is_none) {
+            continue;
+        }
+        let relationship = Relationship::load(tx, grant.relationship)?;
+        let pseudonym = relationship.pseudonym(record);
+        let version_of = |place: u16, record: Option<Pseudonym>| {
+            let version = versions.get(usize::from(place)).copied().flatten();
+            version.filter(|_| record.is_none_or(|record| record == pseudonym))
+        };
+        let log = log::own(tx, &relationship)?.log;
+        for sequence in grant.unacknowledged.clone() {
+            let Some(wire) = log::kept(tx, &relationship, log, sequence)? else { continue };
+            let cells = match (wire.read::<Cells>(), wire.read::<Served>()) {
+                (Some(cells), _) => cells.cells,
+                (_, Some(served)) if version_of(served.selector, served.record).is_some() => Vec::new(),
+                _ => continue,
+            };
+            let holds = |cell: &CellRef| !cell.gone && version_of(cell.selector, cell.record).is_some();
+            if !cells.is_empty() && !cells.iter().any(holds) {
+                continue;
+            }
+            log::drop_payload(tx, relationship.id.scope(log), sequence);
+            tx.delete(&Key::flight(log, sequence));
+            grant.unacknowledged.retain(|other| *other != sequence);
+            // The references to fields that are gone stand in the entry itself, and go out with it.
+            for cell in cells.iter().filter(|cell| !cell.gone) {
+                match version_of(cell.selector, cell.record) {
+                    None => due_again(tx, grant, cell)?,
+                    Some(version) => {
+                        let due = Key::due(grant.id, cell.selector, tx.record_tag(record));
+                        tx.put(&due, &DueRow { record: record.clone(), gone: Some(version) });
+                    }
+                }
+            }
+            if !cells.is_empty() {
+                tx.touch(relationship.id);
+                withdrawn.insert((relationship.id, grant.id));
+            }
+        }
+        grant.save(tx);
+    }
+    Ok(withdrawn)
+}
+
+/// Whether a grant has anything to deliver.
+pub fn is_due(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
+    Ok(!grant.backfill.is_empty() || !tx.scan_raw(&Key::due_of(grant.id), None, 1)?.is_empty())
+}
+
+/// What is being cut: the cells of one entry.
+struct Cut {
+    refs: Vec<CellRef>,
+    payload: CellsPayload,
+    bytes: usize,
+    keys: BTreeMap<u16, (u32, SecretKey)>,
+    fresh_keys: Vec<u16>,
+    /// The only versions that may be cut, if not the present ones.
+    versions: Option<Versions>,
+    /// Our own versions of the cells so far.
+    own_versions: OnceVersionsRow,
+}
+
+/// Cuts all that is lent once, in the step that lends it, and notes where its versions are named.
+pub fn cut_once(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), Stop> {
+    let first = log::own(tx, relationship)?.next;
+    while is_due(tx, grant)? {
+        cut_versions(tx, relationship, grant, None)?;
+    }
+    let own = log::own(tx, relationship)?;
+    tx.put(&Key::lent_once(grant.id), &LentOnceRow { log: own.log, first, next: own.next });
+    Ok(())
+}
+
+/// The versions that a grant lent once. Grants from earlier releases have no rows of them: their entries name our own versions.
+fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<Versions, StoreFault> {
+    let noted = tx.scan::<OnceVersionsRow>(&Key::once_versions_of(grant.id), None, usize::MAX)?;
+    if !noted.is_empty() {
+        return Ok(noted.into_iter().flat_map(|(_, row)| row.0).collect());
+    }
+    let places = match tx.get::<LentOnceRow>(&Key::lent_once(grant.id))? {
+        Some(row) => vec![(row.log, row.first..row.next)],
+        None => [relationship.my_log, log::own(tx, relationship)?.log].map(|log| (log, 1..u64::MAX)).to_vec(),
+    };
+    let mut versions = Versions::new();
+    for (log, sequences) in places {
+        for sequence in sequences {
+            let Some(wire) = log::kept(tx, relationship, log, sequence)? else { break };
+            if let Some(cells) = wire.read::<Cells>()
+                && cells.grant == grant.id
+            {
+                for cell in cells.cells.iter().filter(|cell| !cell.gone) {
+                    versions.entry((cell.selector, cell.record)).or_insert(cell.version);
+                }
+            }
+        }
+    }
+    Ok(versions)
+}
+
+/// Cuts what is due under one grant into one entry, if the grant allows it now. Returns the entry's sequence.
+pub fn cut(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<Option<u64>, Stop> {
+    let versions = match grant.mode {
+        Mode::Once => Some(lent_once(tx, relationship, grant)?),
+        Mode::Follow | Mode::Reference | Mode::Give => None,
+    };
+    cut_versions(tx, relationship, grant, versions)
+}
+
+fn cut_versions(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    versions: Option<Versions>,
+) -> Result<Option<u64>, Stop> {
+    let may_go = relationship.gets_values() && grant.is_active(tx.wall()) && grant.mode != Mode::Reference;
+    // The first entry of a grant brings its keys; its cells may follow at once. After that, one at a time.
+    let cells_under_way = match grant.mode {
+        Mode::Follow | Mode::Give => cells_in_flight(tx, relationship, grant)?,
+        Mode::Once | Mode::Reference => false,
+    };
+    if !may_go || cells_under_way {
+        return Ok(None);
+    }
+    let mut cut = Cut {
+        refs: Vec::new(),
+        payload: CellsPayload { cells: Vec::new() },
+        bytes: 0,
+        keys: BTreeMap::new(),
+        fresh_keys: Vec::new(),
+        versions,
+        own_versions: OnceVersionsRow::default(),
+    };
+    let mut names_removed = false;
+    for (key, row) in next_due(tx, grant)? {
+        if cut.is_full() {
+            break;
+        }
+        tx.delete(&key);
+        names_removed |= row.gone.is_some();
+        let place = key.selector();
+        let lent = grant.lent(place).filter(|lent| lent.taken_back.is_none());
+        if lent.is_some() {
+            cut.one(tx, relationship, grant, place, &row.record, row.gone)?;
+        }
+    }
+    if names_removed {
+        // The store's old bytes of these marks name removed records.
+        Job::reseal(tx, grant.id.as_bytes()[0])?;
+    }
+    continue_columns(tx, relationship, grant, &mut cut)?;
+    if cut.refs.is_empty() {
+        grant.save(tx);
+        return Ok(None);
+    }
+    if !cut.fresh_keys.is_empty() {
+        let fresh = std::mem::take(&mut cut.fresh_keys);
+        send_keys(tx, relationship, grant, &fresh)?;
+    }
+    grant.delivered_through = newest(&cut.refs, grant.delivered_through);
+    let has_cells = !cut.payload.cells.is_empty();
+    let payload = allod_crypto::Zeroizing::new(cut.payload.encode());
+    let body = Cells { grant: grant.id, cells: cut.refs };
+    let sequence = log::append(tx, relationship, &body, has_cells.then_some(payload.as_slice()))?;
+    note_flight(tx, relationship, grant, sequence)?;
+    if grant.mode == Mode::Once && cut.versions.is_none() {
+        tx.put(&Key::once_versions(grant.id, sequence), &cut.own_versions);
+    }
+    grant.save(tx);
+    Ok(Some(sequence))
+}
+
+/// The next due marks. Marks of revoked selectors yield no cell, so this reads on until it finds a live one.
+fn next_due(tx: &Tx<'_>, grant: &Grant) -> Result<Vec<(Key, DueRow)>, StoreFault> {
+    let is_lent = |key: &Key| grant.lent(key.selector()).is_some_and(|lent| lent.taken_back.is_none());
+    let mut due: Vec<(Key, DueRow)> = Vec::new();
+    loop {
+        let after = due.last().map(|(key, _)| key.clone());
+        let more = tx.scan::<DueRow>(&Key::due_of(grant.id), after.as_ref(), CELLS_PER_STEP)?;
+        let is_enough = more.len() < CELLS_PER_STEP || more.iter().any(|(key, _)| is_lent(key));
+        due.extend(more);
+        if is_enough {
+            return Ok(due);
+        }
+    }
+}
+
+/// Deletes a page of the due marks of an ended grant. Returns whether there may be more.
+pub(crate) fn drop_marks(tx: &mut Tx<'_>, grant: GrantId, most: usize) -> Result<bool, StoreFault> {
+    let marks = tx.scan::<DueRow>(&Key::due_of(grant), None, most)?;
+    for (key, _) in &marks {
+        tx.delete(key);
+    }
+    if marks.iter().any(|(_, mark)| mark.gone.is_some()) {
+        // The store's old bytes of these marks name removed records.
+        Job::reseal(tx, grant.as_bytes()[0])?;
+    }
+    Ok(marks.len() == most)
+}
+
+/// The newest version among these cells, unless a newer one is known.
+fn newest(cells: &[CellRef], known: u64) -> u64 {
+    cells.iter().filter(|cell| !cell.gone).map(|cell| cell.version).fold(known, u64::max)
+}
+
+/// Called when a peer connects: values that were lent once while it was offline now count as delivered.
+pub fn leaves(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
+    let log = log::own(tx, relationship)?.log;
+    for mut grant in Grant::open_with(tx, relationship.id)? {
+        if grant.mode != Mode::Once || grant.unacknowledged.is_empty() || !grant.is_active(tx.wall()) {
+            continue;
+        }
+        let mut through = grant.delivered_through;
+        for sequence in &grant.unacknowledged {
+            if let Some(cells) = log::kept_as::<Cells>(tx, relationship, log, *sequence)? {
+                through = newest(&cells.cells, through);
+            }
+        }
+        if through > grant.delivered_through {
+            grant.delivered_through = through;
+            grant.save(tx);
+        }
+    }
+    Ok(())
+}
+
+fn cells_in_flight(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<bool, StoreFault> {
+    if grant.unacknowledged.is_empty() {
+        return Ok(false);
+    }
+    let log = log::own(tx, relationship)?.log;
+    for sequence in &grant.unacknowledged {
+        if log::kept(tx, relationship, log, *sequence)?.is_some_and(|wire| wire.kind == Cells::KIND) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+fn continue_columns(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    cut: &mut Cut,
+) -> Result<(), Stop> {
+    while let Some((place, cursor)) = grant.backfill.first().cloned() {
+        if cut.is_full() {
+            break;
+        }
+        let selector = grant.selectors[usize::from(place)].selector.clone();
+        let wanted = CELLS_PER_STEP - cut.refs.len();
+        let rows = record::covered(tx, Some(relationship.id), selector.kind(), cursor.as_ref(), wanted)?;
+        let was_last = rows.len() < wanted;
+        let mut reached = cursor;
+        let mut stopped = false;
+        for row in rows {
+            if cut.is_full() {
+                stopped = true;
+                break;
+            }
+            let record = row.path();
+            if !gift::is_withheld(tx, grant, &selector, &record)?
+                && let Some(present) = cut.lendable(tx, relationship, (place, &selector), &record, Some(&row))?
+            {
+                cut.value(tx, relationship, grant, place, &record, present)?;
+            }
+            reached = Some(record);
+        }
+        if was_last && !stopped {
+            grant.backfill.remove(0);
+        } else {
+            grant.backfill[0].1 = reached;
+        }
+    }
+    Ok(())
+}
+
+impl Cut {
+    fn is_full(&self) -> bool {
+        self.refs.len() >= CELLS_PER_STEP || self.bytes >= STEP_MAX_BYTES * 3 / 4
+    }
+
+    /// The version that is lent of a field: the present one, or the one that was lent once.
+    fn lendable(
+        &self,
+        tx: &Tx<'_>,
+        relationship: &Relationship,
+        (place, selector): (u16, &Selector),
+        record: &RecordPath,
+        row: Option<&record::RecordRow>,
+    ) -> Result<Option<Present>, StoreFault> {
+        let field = selector.field();
+        if let Some(versions) = &self.versions {
+            return match versions.get(&(place, pseudonym(relationship, selector, record))) {
+                Some(version) => record::at_version(tx, &record.field(field.clone()), *version),
+                None => Ok(None),
+            };
+        }
+        match row {
+            Some(row) => record::present_in(tx, row, field),
+            None => record::present(tx, &record.field(field.clone())),
+        }
+    }
+
+    fn one(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        grant: &mut Grant,
+        place: u16,
+        record: &RecordPath,
+        gone: Option<u64>,
+    ) -> Result<(), Stop> {
+        let selector = &grant.selectors[usize::from(place)].selector;
+        let is_theirs = about::whose(tx, record)?.goes_to(relationship.id, selector)
+            && !gift::is_withheld(tx, grant, selector, record)?;
+        match self.lendable(tx, relationship, (place, selector), record, None)? {
+            Some(present) if is_theirs => self.value(tx, relationship, grant, place, record, present),
+            None if gone.is_none() => Ok(()),
+            // The field was removed or is now about another peer, and the borrower may hold its old value.
+            _ => self.tombstone(tx, relationship, grant, place, record),
+        }
+    }
+
+    fn value(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        grant: &mut Grant,
+        place: u16,
+        record: &RecordPath,
+        present: Present,
+    ) -> Result<(), Stop> {
+        let epoch = self.key(tx, grant, place)?;
+        let key = &self.keys[&place].1;
+        let selector = &grant.selectors[usize::from(place)].selector;
+        let pseudonym = pseudonym(relationship, selector, record);
+        let version = grant.next_version();
+        self.own_versions.0.push(((place, pseudonym), present.version));
+        let place_of = grant.cell_place(relationship, place, pseudonym, (epoch, version));
+        let sealed = seal_cell(key, &place_of, present, grant.not_before, tx);
+        self.bytes += sealed.len();
+        self.payload.cells.push(serde_bytes::ByteBuf::from(sealed));
+        self.refs.push(CellRef { selector: place, record: pseudonym, epoch, version, gone: false });
+        Ok(())
+    }
+
+    /// The holder drops a literal selector's key with its cell, so that a value set later needs a fresh one.
+    fn tombstone(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        grant: &mut Grant,
+        place: u16,
+        record: &RecordPath,
+    ) -> Result<(), Stop> {
+        let version = grant.next_version();
+        let lent = &mut grant.selectors[usize::from(place)];
+        let epoch = lent.epoch;
+        let pseudonym = pseudonym(relationship, &lent.selector, record);
+        if matches!(lent.selector, Selector::Field(_)) {
+            crate::sharing::field_keys::destroy_keys(tx, grant.scoped(), &[place])?;
+        }
+        self.refs.push(CellRef { selector: place, record: pseudonym, epoch, version, gone: true });
+        Ok(())
+    }
+
+    /// The key of a selector, drawn anew if it was destroyed.
+    fn key(&mut self, tx: &mut Tx<'_>, grant: &mut Grant, place: u16) -> Result<u32, Stop> {
+        if let Some((epoch, _)) = self.keys.get(&place) {
+            return Ok(*epoch);
+        }
+        let scoped = grant.scoped();
+        let lent = &mut grant.selectors[usize::from(place)];
+        let stored: Option<FieldKeyRow> = tx.get(&Key::field_key(scoped, place, lent.epoch))?;
+        let key = match stored {
+            Some(row) => row.0.key(),
+            None => {
+                lent.begin_epoch();
+                let key = SecretKey::random(&mut *tx.rng);
+                tx.put(&Key::field_key(scoped, place, lent.epoch), &FieldKeyRow(StoredKey::keep(&key)));
+                self.fresh_keys.push(place);
+                key
+            }
+        };
+        self.keys.insert(place, (lent.epoch, key));
+        Ok(lent.epoch)
+    }
+}
+
+/// The pseudonym of a record under a selector; none where the selector names the record.
+pub(crate) fn pseudonym(relationship: &Relationship, selector: &Selector, record: &RecordPath) -> Option<Pseudonym> {
+    match selector {
+        Selector::Field(_) => None,
+        Selector::Column { .. } => Some(relationship.pseudonym(record)),
+    }
+}
+
+/// Clears the flights that the peer has acknowledged. Returns their grants, which may now send more.
+pub fn arrived(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    through: u64,
+    at: Timestamp,
+) -> Result<Vec<GrantId>, StoreFault> {
+    let mut grants = BTreeSet::new();
+    let log = log::own(tx, relationship)?.log;
+    for (key, flight) in tx.scan::<FlightRow>(&Key::flights_of(log), None, usize::MAX)? {
+        if key.number(16) > through {
+            break;
+        }
+        tx.delete(&key);
+        grants.insert(flight.grant);
+    }
+    for id in &grants {
+        if let Some(mut grant) = Grant::find(tx, relationship.id, *id)? {
+            grant.unacknowledged.retain(|sequence| *sequence > through);
+            grant.last_delivery = Some(at);
+            grant.save(tx);
+        }
+    }
+    Ok(grants.into_iter().collect())
+}
+
+/// How many fields are due under these grants, at most `most`. A column that is not delivered to its end counts as one more.
+pub fn count_due(tx: &Tx<'_>, grants: &[Grant], most: usize) -> Result<u64, StoreFault> {
+    let mut count = 0;
+    for grant in grants.iter().filter(|grant| grant.is_active(tx.wall())) {
+        count = most.min(count + grant.backfill.len());
+        if count == most {
+            break;
+        }
+        count += tx.scan_raw(&Key::due_of(grant.id), None, most - count)?.len();
+    }
+    Ok(u64::try_from(count).unwrap_or(u64::MAX))
+}

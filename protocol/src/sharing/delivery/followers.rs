@@ -1,0 +1,119 @@
+//! Finds the grants that follow a field, and marks the field as due for them.
+
+use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
+
+use super::DueRow;
+use crate::{
+    model::{
+        id::{GrantId, RelationshipId},
+        path::{FieldName, FieldPath, Kind, Selector},
+    },
+    peer::case::Case,
+    sharing::{
+        gift,
+        grant::{FollowerRow, Grant},
+    },
+    step::{
+        store::StoreFault,
+        table::{Key, Table},
+        tx::Tx,
+    },
+};
+
+/// The followers of fields, cached for one step so that each column is looked up once.
+#[derive(Debug)]
+pub struct Followers {
+    /// Nobody follows anything.
+    none: bool,
+    columns: BTreeMap<(Kind, FieldName), Vec<(GrantId, FollowerRow)>>,
+}
+
+impl Followers {
+    /// An empty cache for this step.
+    pub fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
+        let none = tx.scan_raw(&Key::table(Table::Followers), None, 1)?.is_empty();
+        Ok(Self { none, columns: BTreeMap::new() })
+    }
+
+    /// Marks a changed field as due for each follower that is `concerned`. Returns their peers and grants.
+    pub fn mark(
+        &mut self,
+        tx: &mut Tx<'_>,
+        path: &FieldPath,
+        gone: Option<u64>,
+        concerned: impl Fn(RelationshipId, &Selector) -> bool,
+    ) -> Result<BTreeSet<(RelationshipId, GrantId)>, StoreFault> {
+        let mut marked = BTreeSet::new();
+        if self.none {
+            return Ok(marked);
+        }
+        let found = self.found(tx, path, concerned)?;
+        for (grant, row) in found {
+            if row.not_after.is_some_and(|end| tx.wall() >= end) {
+                continue;
+            }
+            let record_tag = tx.record_tag(&path.record);
+            tx.put(&Key::due(grant, row.selector, record_tag), &DueRow { record: path.record.clone(), gone });
+            marked.insert((row.relationship, grant));
+            tx.touch(row.relationship);
+        }
+        Ok(marked)
+    }
+
+    /// The `concerned` peers that would be told if this field changed.
+    pub fn of_field(
+        &mut self,
+        tx: &Tx<'_>,
+        path: &FieldPath,
+        concerned: impl Fn(RelationshipId, &Selector) -> bool,
+    ) -> Result<BTreeSet<RelationshipId>, StoreFault> {
+        if self.none {
+            return Ok(BTreeSet::new());
+        }
+        let wall = tx.wall();
+        let found = self.found(tx, path, concerned)?;
+        let live = found.iter().filter(|(_, row)| row.not_after.is_none_or(|end| wall < end));
+        Ok(live.map(|(_, row)| row.relationship).collect())
+    }
+
+    /// The `concerned` followers of a field, whether it is lent by name or by column.
+    fn found(
+        &mut self,
+        tx: &Tx<'_>,
+        path: &FieldPath,
+        concerned: impl Fn(RelationshipId, &Selector) -> bool,
+    ) -> Result<Vec<(GrantId, FollowerRow)>, StoreFault> {
+        let literal = Selector::Field(path.clone());
+        let column = Selector::Column { kind: path.record.kind.clone(), field: path.field.clone() };
+        let mut found = followers(tx, &literal)?;
+        found.retain(|(_, row)| concerned(row.relationship, &literal));
+        let of_column = self.of_column(tx, path)?.iter();
+        let is_gift = gift::is_given(&path.record);
+        for (id, row) in of_column.filter(|(_, row)| concerned(row.relationship, &column)) {
+            if is_gift
+                && let Some(grant) = Grant::find(tx, row.relationship, *id)?
+                && gift::was_always_withheld(tx, &grant, &column, &path.record)?
+            {
+                continue;
+            }
+            found.push((*id, *row));
+        }
+        Ok(found)
+    }
+
+    fn of_column(&mut self, tx: &Tx<'_>, path: &FieldPath) -> Result<&[(GrantId, FollowerRow)], StoreFault> {
+        let column = (path.record.kind.clone(), path.field.clone());
+        match self.columns.entry(column) {
+            Entry::Occupied(known) => Ok(known.into_mut()),
+            Entry::Vacant(unknown) => {
+                let (kind, field) = unknown.key().clone();
+                Ok(unknown.insert(followers(tx, &Selector::Column { kind, field })?))
+            }
+        }
+    }
+}
+
+fn followers(tx: &Tx<'_>, selector: &Selector) -> Result<Vec<(GrantId, FollowerRow)>, StoreFault> {
+    let rows = tx.scan::<FollowerRow>(&Key::followers_of(tx.selector_tag(selector)), None, usize::MAX)?;
+    Ok(rows.into_iter().map(|(key, row)| (GrantId::from_bytes(key.sixteen(16)), row)).collect())
+}

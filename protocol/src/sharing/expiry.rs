@@ -1,0 +1,136 @@
+//! The end of a grant's time reaches its holder, whatever a clock did.
+//!
+//! A lender whose clock leaps past the end destroys its keys for good, while the holder's clock says that the grant goes on. So the lender
+//! says that the grant is over, in an entry. A holder that can't read that entry is sent a revocation, if its own clock shows that it
+//! would read on.
+
+use std::time::Duration;
+
+use crate::{
+    model::{id::GrantId, limits::SELECTORS_MAX, time::Timestamp},
+    peer::{
+        capabilities::unless_too_old,
+        case::Case,
+        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        log,
+        relationship::{PeerRef, Relationship},
+    },
+    sharing::{
+        grant::{Ended, Grant},
+        holding,
+        lending::{close_expired, take_back},
+    },
+    step::{
+        command::{Direction, Purge},
+        job::Announce,
+        store::StoreFault,
+        table::Key,
+        tx::{Note, Stop, Tx},
+    },
+    wire::body::Expired,
+};
+
+/// Ends that one step looks at.
+const ENDS_AT_ONCE: usize = 64;
+/// An older holder whose clock is this near the end is left to reach it by itself.
+const NEAR_ENOUGH: Duration = Duration::from_secs(30);
+
+/// Ends a grant of ours whose time is over by our clock, and tells its holder.
+pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant, end: Timestamp) -> Result<(), Stop> {
+    close_expired(tx, peer, grant, end)?;
+    tell(tx, peer, grant)
+}
+
+/// Tells the holder that a grant expired here, unless it was told or has said so itself.
+fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<(), Stop> {
+    let Some(end) = grant.not_after.filter(|_| grant.purge == Purge::Awaited) else { return Ok(()) };
+    let own = log::own(tx, peer)?;
+    match unless_too_old(log::append(tx, peer, &Expired { grant: grant.id }, None))? {
+        Some(sequence) => {
+            grant.revoked_in = Some((own.log, sequence));
+            grant.save(tx);
+        }
+        None => tx.put(&Key::overdue(peer.id, end, grant.id), &PeerRef(peer.id)),
+    }
+    tx.note(Note::Ended(peer.id));
+    Ok(())
+}
+
+/// Tells of the ends that an older program kept to itself. Only those matter that still lie ahead, now that the clock is right again.
+pub(crate) fn tell_early_ends(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+    for mut grant in Grant::with(tx, peer.id)? {
+        if grant.direction == Direction::Given && grant.revoked_in.is_none() && grant.ended_early(tx.wall()) {
+            tell(tx, peer, &mut grant)?;
+        }
+    }
+    Ok(())
+}
+
+/// Settles the grants that expired by our clock alone. `relied_on` is the time of the peer's head that we rely on, and `shown` what its
+/// clock showed just now.
+pub(crate) fn confirm(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    relied_on: Timestamp,
+    shown: Option<Timestamp>,
+) -> Result<(), Stop> {
+    for (key, _) in tx.scan_raw(&Key::overdue_of(peer.id), None, ENDS_AT_ONCE)? {
+        let end = Timestamp::from_millis(key.number(16));
+        match Grant::find(tx, peer.id, GrantId::from_bytes(key.sixteen(24)))? {
+            Some(mut grant) if grant.direction == Direction::Given => {
+                let Some(shown) = shown else { continue };
+                if shown.after(NEAR_ENOUGH) < end && grant.can_be_taken_back() {
+                    let places = grant.live_selectors();
+                    take_back(tx, peer, &mut grant, &places)?;
+                }
+            }
+            Some(_) if end > relied_on => continue,
+            Some(mut grant) if grant.ended.is_none() => {
+                holding::drop_all(tx, peer, &mut grant, Ended::Expired { at: end }, Announce::Tell)?;
+            }
+            Some(_) | None => {}
+        }
+        tx.delete(&key);
+    }
+    Ok(())
+}
+
+/// Ends a grant of ours whose holder has dropped all of it when its time was over there. Our own clock may have come back since.
+pub(crate) fn ended_there(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    grant: &mut Grant,
+    (dropped, at): (&[u16], Timestamp),
+) -> Result<(), Stop> {
+    let is_whole = grant.ended.is_none() && grant.live_selectors().iter().all(|place| dropped.contains(place));
+    match grant.not_after.filter(|end| is_whole && *end <= at) {
+        Some(end) => close_expired(tx, peer, grant, end),
+        None => Ok(()),
+    }
+}
+
+impl Said for Expired {
+    type Row = Grant;
+    const LINES: Lines = &[("log-expired", &["selectors"])];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+        Ok(Grant::find_as(tx, peer.id, self.grant, Direction::Held)?.filter(|grant| grant.not_after.is_some()))
+    }
+
+    fn apply(_: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        if let Some(end) = grant.not_after.filter(|_| grant.ended.is_none()) {
+            holding::drop_all(tx, peer, &mut grant, Ended::Expired { at: end.min(tx.wall()) }, Announce::Tell)?;
+        }
+        Ok(())
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        let live = names.case::<Grant>(self.grant)?.map(|grant| grant.live_selectors()).filter(|live| !live.is_empty());
+        names.of_grant("log-expired", self.grant, live.unwrap_or_else(|| (0..).take(SELECTORS_MAX).collect()))
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        self.grant == grant
+    }
+}

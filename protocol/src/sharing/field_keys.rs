@@ -1,0 +1,116 @@
+//! Field keys: one for each grant, selector and epoch. They are sent, replaced and destroyed here.
+
+use allod_crypto::SecretKey;
+use serde::{Deserialize, Serialize};
+use zeroize::Zeroize;
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{GrantId, Scoped},
+    },
+    peer::{log, relationship::Relationship},
+    sharing::{flight, grant::Grant},
+    step::{
+        secret::StoredKey,
+        store::StoreFault,
+        table::{Key, Table},
+        tx::{Stop, Tx},
+    },
+    wire::body::{KeysChanged, KeysPayload},
+};
+
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct FieldKeyRow(pub(crate) StoredKey);
+
+impl Coded for FieldKeyRow {}
+
+/// Encodes keys as a payload, still in clear: the log seals it. The keys that are passed in are wiped.
+pub(crate) fn keys_payload(keys: Vec<[u8; 32]>) -> allod_crypto::Zeroizing<Vec<u8>> {
+    let mut payload = KeysPayload { keys };
+    let bytes = allod_crypto::Zeroizing::new(payload.encode());
+    payload.keys.zeroize();
+    bytes
+}
+
+/// Sends the newest keys of these selectors.
+pub(crate) fn send_keys(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    places: &[u16],
+) -> Result<(), Stop> {
+    let (mut names, mut keys) = (Vec::new(), Vec::new());
+    for place in places {
+        let epoch = grant.selectors[usize::from(*place)].epoch;
+        if let Some(row) = tx.get::<FieldKeyRow>(&Key::field_key(grant.scoped(), *place, epoch))? {
+            names.push((*place, epoch));
+            keys.push(*row.0.bytes());
+        }
+    }
+    if names.is_empty() {
+        return Ok(());
+    }
+    let body = KeysChanged { grant: grant.id, keys: names };
+    let payload = keys_payload(keys);
+    let sequence = log::append(tx, relationship, &body, Some(&payload))?;
+    Ok(flight::note_flight(tx, relationship, grant, sequence)?)
+}
+
+/// Begins the next epoch of a grant's live selectors, and sends their fresh keys in one entry. Returns the selectors.
+pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<Vec<u16>, Stop> {
+    let places = grant.live_selectors();
+    destroy_keys(tx, grant.scoped(), &places)?;
+    for place in &places {
+        let lent = &mut grant.selectors[usize::from(*place)];
+        lent.begin_epoch();
+        let key = SecretKey::random(&mut *tx.rng);
+        tx.put(
+            &Key::field_key(grant.relationship.scope(grant.id), *place, lent.epoch),
+            &FieldKeyRow(StoredKey::keep(&key)),
+        );
+    }
+    send_keys(tx, relationship, grant, &places)?;
+    Ok(places)
+}
+
+/// Destroys all keys of these selectors. One scan finds them.
+pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, places: &[u16]) -> Result<(), StoreFault> {
+    let prefix = match places {
+        [place] => Key::field_keys_of(grant, *place),
+        _ => Key::table(Table::FieldKeys).and(grant.as_bytes()),
+    };
+    for (key, _) in tx.scan_raw(&prefix, None, usize::MAX)? {
+        if places.contains(&key.selector()) {
+            tx.delete(&key);
+        }
+    }
+    Ok(())
+}
+
+pub(crate) fn field_key(
+    tx: &Tx<'_>,
+    grant: Scoped<GrantId>,
+    place: u16,
+    epoch: u32,
+) -> Result<Option<SecretKey>, StoreFault> {
+    Ok(tx.get::<FieldKeyRow>(&Key::field_key(grant, place, epoch))?.map(|row| row.0.key()))
+}
+
+/// An old epoch's key goes when no live cell needs it: a literal selector has one cell.
+pub(crate) fn destroy_older_keys(
+    tx: &mut Tx<'_>,
+    grant: Scoped<GrantId>,
+    place: u16,
+    epoch: u32,
+) -> Result<(), StoreFault> {
+    if epoch == 0 {
+        return Ok(());
+    }
+    for (key, _) in tx.scan_raw(&Key::field_keys_of(grant, place), None, usize::MAX)? {
+        if key < Key::field_key(grant, place, epoch) {
+            tx.delete(&key);
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,296 @@
+//! Mode give, on the receiving side: values from a company become records of our own.
+//!
+//! The company never chooses where they go. Each record's id comes from a key that only this node has, so a gift cannot reach a record that
+//! was typed, imported or given by another. Nor does it leave by itself: a `*` covers a given field only if it was here before that grant.
+//! Which values count as our own is decided in [`acceptance`].
+
+pub mod acceptance;
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{GrantId, Pseudonym, Scoped},
+        limits::LABEL_MAX_BYTES,
+        path::{FieldName, FieldPath, Kind, RecordId, RecordPath, Selector},
+        refusal::Refusal,
+        value::Value,
+    },
+    peer::{about, case::Case, relationship::Relationship},
+    record,
+    sharing::grant::Grant,
+    step::{
+        command::{Gone, Mode},
+        store::StoreFault,
+        table::Key,
+        tx::{Stop, Tx},
+    },
+};
+
+/// The beginning of a given record's id.
+pub const ID_PREFIX: &str = "given-";
+/// Letters of the pseudonym in that id: 60 bits, which the giver cannot compute.
+const ID_LETTERS: usize = 12;
+/// The beginning of a given value's source. The giver's name follows.
+pub const SOURCE_PREFIX: &str = "given:";
+/// Records that one step of a removal looks at.
+const RECORDS_PER_STEP: usize = 100;
+/// The kinds that sums are made of, and the fields by which sums group them.
+const SUMMED: [&str; 3] = ["transaction", "consumption", "steps"];
+const LABELS: [&str; 10] = [
+    "account",
+    "booking_text",
+    "category",
+    "commodity",
+    "counterparty",
+    "currency",
+    "description",
+    "direction",
+    "meter",
+    "unit",
+];
+
+/// A field that was given. The row of the field `id` stands for the record. Rows outlive a removal, as those of imports do.
+#[derive(Debug, Serialize, Deserialize)]
+struct GiftRow {
+    /// The delivery that first brought the field. Deliveries are counted because clocks can be set back.
+    arrival: u64,
+    /// The grant and the keyed digest of the value that came last.
+    last: Option<(Scoped<GrantId>, [u8; 8])>,
+}
+
+impl Coded for GiftRow {}
+
+#[derive(Debug, Serialize, Deserialize)]
+struct CountRow(u64);
+
+impl Coded for CountRow {}
+
+/// How many deliveries of gifts have reached this node, with each yes to a giver counted among them.
+pub(crate) fn count(tx: &Tx<'_>) -> Result<u64, StoreFault> {
+    Ok(tx.get::<CountRow>(&Key::meta("gifts"))?.map_or(0, |row| row.0))
+}
+
+/// Where a given cell goes among our records.
+#[must_use]
+pub fn path_of(giver: &Relationship, selector: &Selector, record: Option<Pseudonym>) -> FieldPath {
+    let named = |id: &str| RecordPath {
+        kind: selector.kind().clone(),
+        id: RecordId::parse(id).expect("a pseudonym is a plain id"),
+    };
+    let theirs = match selector {
+        Selector::Field(path) => path.record.clone(),
+        Selector::Column { .. } => named(&record.expect("a cell of a column has a pseudonym").long()),
+    };
+    // The giver sees our pseudonyms of what we lend it. It never sees the pseudonym of a pseudonym.
+    let ours = giver.pseudonym(&named(&giver.pseudonym(&theirs).long())).long();
+    let letters = &ours[Pseudonym::PREFIX.len()..][..ID_LETTERS];
+    let field = match selector.field() {
+        field if field.is_id() => FieldName::parse("their_id").expect("a plain name"),
+        field => field.clone(),
+    };
+    RecordPath { kind: stored_kind(selector.kind()), ..named(&format!("{ID_PREFIX}{letters}")) }.field(field)
+}
+
+/// The kind under which a given record is stored.
+fn stored_kind(kind: &Kind) -> Kind {
+    // Otherwise a company could write the person's rules, or the address that their letters go to.
+    if kind.is_reserved() { Kind::parse(&format!("their_{kind}")).expect("a plain name") } else { kind.clone() }
+}
+
+/// Whether a record is named as given ones are.
+#[must_use]
+pub fn is_given(record: &RecordPath) -> bool {
+    record.id.as_str().starts_with(ID_PREFIX)
+}
+
+/// Writes the values of one delivery of a gift.
+pub(crate) fn keep(
+    tx: &mut Tx<'_>,
+    giver: &Relationship,
+    grant: &Grant,
+    mut values: Vec<(FieldPath, Value)>,
+) -> Result<(), Stop> {
+    if values.is_empty() {
+        return Ok(());
+    }
+    acceptance::note_giver(tx, grant)?;
+    for (path, value) in &mut values {
+        bound_label(path, value);
+        // What an answer brought counts again whenever the field has that value.
+        if let Some((by, digest)) = tx.get::<GiftRow>(&key(tx, &path.record, &path.field))?.and_then(|row| row.last)
+            && acceptance::giver(tx, by)?.is_none()
+        {
+            acceptance::note_answered(tx, path, digest);
+        }
+    }
+    write(tx, giver, grant.scoped(), values)
+}
+
+/// Cuts a label to [`LABEL_MAX_BYTES`], and shows that it was cut.
+fn bound_label(path: &FieldPath, value: &mut Value) {
+    const CUT: &str = "…";
+    if SUMMED.contains(&path.record.kind.as_str()) && LABELS.contains(&path.field.as_str()) {
+        let text = value.to_string();
+        if text.len() > LABEL_MAX_BYTES {
+            *value = Value::text(format!("{}{CUT}", &text[..text.floor_char_boundary(LABEL_MAX_BYTES - CUT.len())]));
+        }
+    }
+}
+
+fn write(
+    tx: &mut Tx<'_>,
+    giver: &Relationship,
+    by: Scoped<GrantId>,
+    values: Vec<(FieldPath, Value)>,
+) -> Result<(), Stop> {
+    if values.is_empty() {
+        return Ok(());
+    }
+    let delivery = acceptance::advance(tx)?;
+    let source = format!("{SOURCE_PREFIX}{}", giver.petname);
+    for (path, value) in values {
+        let (of_record, of_field) = (key(tx, &path.record, &FieldName::id()), key(tx, &path.record, &path.field));
+        let row = record::row_of(tx, &path.record)?;
+        if row.is_some() && !tx.has(&of_record)? {
+            // The person made a record of this name, perhaps by importing an export.
+            continue;
+        }
+        let last = Some((by, tx.value_tag(&value)));
+        let known = tx.get::<GiftRow>(&of_field)?;
+        if known.as_ref().is_some_and(|known| known.last == last) {
+            // A value that is only resent does not undo what the person typed or removed since.
+            continue;
+        }
+        let is_there = row.is_some_and(|row| row.fields.iter().any(|field| field.name == path.field));
+        let arrival = if is_there { arrival(tx, &path.record, &path.field)? } else { delivery };
+        let written = match record::write(tx, &path, value, &source) {
+            // Refusing the entry would block the giver's log for good.
+            Err(Stop::Refused(Refusal::TooManyFields { .. })) => continue,
+            written => written?,
+        };
+        if written.made_record {
+            tx.put(&of_record, &GiftRow { arrival: delivery, last: None });
+        }
+        tx.put(&of_field, &GiftRow { arrival, last });
+        tx.received.push(written);
+    }
+    Ok(())
+}
+
+/// Writes values that answer a rights request, each named as the giver names it. Returns where they are among our records.
+pub(crate) fn keep_answer(
+    tx: &mut Tx<'_>,
+    giver: &Relationship,
+    request: [u8; 16],
+    values: Vec<(FieldPath, Option<Pseudonym>, Value)>,
+) -> Result<Vec<FieldPath>, Stop> {
+    let running: Vec<_> = Grant::open_with(tx, giver.id)?.iter().map(Grant::scoped).collect();
+    let (mut paths, mut new) = (Vec::new(), Vec::new());
+    for (theirs, pseudonym, value) in values {
+        let column = Selector::Column { kind: theirs.record.kind.clone(), field: theirs.field.clone() };
+        let mut path = path_of(giver, &Selector::Field(theirs), None);
+        // A record goes where a gift by name has put it, and otherwise where a gift by `*` would.
+        if pseudonym.is_some() && !tx.has(&key(tx, &path.record, &FieldName::id()))? {
+            path = path_of(giver, &column, pseudonym);
+        }
+        // An answer may be weeks old. It replaces neither what a running gift keeps up to date, nor a correction of the same value.
+        let last = tx.get::<GiftRow>(&key(tx, &path.record, &path.field))?.and_then(|row| row.last);
+        let is_known = last.is_some_and(|(by, digest)| running.contains(&by) || digest == tx.value_tag(&value));
+        if !is_known || record::present(tx, &path)?.is_none() {
+            new.push((path.clone(), value));
+        } else {
+            acceptance::note_answered(tx, &path, tx.value_tag(&value));
+            record::touch(tx, &path.record)?;
+        }
+        paths.push(path);
+    }
+    write(tx, giver, giver.id.scope(GrantId::from_bytes(request)), new)?;
+    Ok(paths)
+}
+
+/// Whether a selector of a grant of ours must leave out this record, because it is a `*` and the field was given to us
+/// later, or was not accepted before.
+pub(crate) fn is_withheld(
+    tx: &Tx<'_>,
+    grant: &Grant,
+    selector: &Selector,
+    record: &RecordPath,
+) -> Result<bool, StoreFault> {
+    let Selector::Column { field, .. } = selector else { return Ok(false) };
+    Ok(is_given(record)
+        && (arrival(tx, record, field)? > grant.gifts_before || !acceptance::counts_for(tx, grant, record, field)?))
+}
+
+/// Whether [`is_withheld`] has held from the grant's start. If not, the borrower may have a value, and must hear of its
+/// end.
+pub(crate) fn was_always_withheld(
+    tx: &Tx<'_>,
+    grant: &Grant,
+    selector: &Selector,
+    record: &RecordPath,
+) -> Result<bool, StoreFault> {
+    let Selector::Column { field, .. } = selector else { return Ok(false) };
+    Ok(is_given(record)
+        && (arrival(tx, record, field)? > grant.gifts_before || !acceptance::counted_for(tx, grant, record, field)?))
+}
+
+/// The delivery that brought a field, or else its record; 0 if neither was given.
+fn arrival(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> Result<u64, StoreFault> {
+    let of = |field: &FieldName| tx.get::<GiftRow>(&key(tx, record, field)).map(|row| row.map_or(0, |row| row.arrival));
+    Ok(of(field)?.max(of(&FieldName::id())?))
+}
+
+/// Removes one page of the values that a grant gave, except those that the person typed over or that an answer held
+/// too. Returns them, and the record to continue after.
+pub(crate) fn remove(
+    tx: &mut Tx<'_>,
+    grant: &Grant,
+    after: Option<&RecordPath>,
+) -> Result<(Vec<Gone>, Option<RecordPath>), Stop> {
+    // An earlier version stored some kinds under their own name that are reserved now.
+    let kinds = grant.selectors.iter().map(|lent| lent.selector.kind());
+    let kinds: BTreeSet<Kind> = kinds.flat_map(|kind| [kind.clone(), stored_kind(kind)]).collect();
+    let mut gone = Vec::new();
+    for kind in kinds.iter().filter(|kind| after.is_none_or(|after| after.kind <= **kind)) {
+        let mut last = None;
+        for row in record::chunk(tx, kind, after.filter(|after| after.kind == *kind), RECORDS_PER_STEP)? {
+            let record = RecordPath { kind: row.kind, id: row.id };
+            let (whose, mut fields) = (about::whose(tx, &record)?, Vec::new());
+            for field in row.fields.iter().filter(|field| field.source.starts_with(SOURCE_PREFIX)) {
+                let known = tx.get::<GiftRow>(&key(tx, &record, &field.name))?.and_then(|known| known.last);
+                if let Some((_, digest)) = known.filter(|(by, _)| *by == grant.scoped())
+                    && !acceptance::was_answered(tx, &record.field(field.name.clone()), digest)?
+                {
+                    fields.extend(record::remove(tx, &record, Some(&field.name))?);
+                }
+            }
+            if !fields.is_empty() {
+                gone.push(Gone { record: record.clone(), whose, fields });
+            }
+            last = Some(record);
+        }
+        if last.is_some() {
+            return Ok((gone, last));
+        }
+    }
+    Ok((gone, None))
+}
+
+/// The log line of an entry about this grant. A gift is never said to be lent, taken back or dropped.
+pub(crate) fn log_line(grant: &Grant, of_a_loan: &'static str) -> &'static str {
+    match (grant.mode, of_a_loan) {
+        (Mode::Give, "log-granted") => "log-gift",
+        (Mode::Give, "log-revoked" | "log-expired") => "log-gift-stopped",
+        (Mode::Give, "log-gave-back") => "log-gift-refused",
+        (Mode::Give, "log-purged") => "log-gift-ended",
+        _ => of_a_loan,
+    }
+}
+
+fn key(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> Key {
+    Key::gift(tx.record_tag(record), tx.field_tag(field))
+}

@@ -1,0 +1,319 @@
+//! Which given values count as our own: those whose giver and kind were accepted, and those that answer a request of
+//! ours.
+//!
+//! All others wait. They can be listed and read, but no sum, no query and no new `*` takes them. A decision belongs to
+//! a relationship, never to a name, and outlives its end. It is local: nothing of it is sent.
+
+use serde::{Deserialize, Serialize};
+
+use super::{GiftRow, SOURCE_PREFIX, count, is_given, key, stored_kind};
+use crate::{
+    model::{
+        codec::Coded,
+        id::{GrantId, RelationshipId, Scoped},
+        path::{FieldName, FieldPath, Kind, RecordPath},
+        refusal::Refusal,
+    },
+    peer::{
+        about,
+        case::Case,
+        relationship::{PeerRef, Relationship},
+    },
+    sharing::grant::Grant,
+    step::{
+        command::{Direction, ExportedRecord, Mode},
+        store::StoreFault,
+        table::Key,
+        task::Task,
+        tx::{Stop, Tx},
+    },
+};
+
+/// What we said to one giver's records of one kind. Times are counts of [`count`], since clocks can be set back.
+#[derive(Debug, Serialize, Deserialize)]
+struct DecisionRow {
+    giver: RelationshipId,
+    kind: Kind,
+    /// The yes that stands; none after a no.
+    since: Option<u64>,
+    /// The first yes. A `*` that was lent after it may have passed such values on.
+    first: Option<u64>,
+}
+
+/// The digest of a value that an answer held, beside a field that a gift wrote.
+#[derive(Debug, Serialize, Deserialize)]
+struct AnsweredRow([u8; 8]);
+
+/// How far this home's gifts are known to the rule of acceptance.
+#[derive(Debug, Default, Serialize, Deserialize)]
+struct EraRow {
+    /// Loans from before this count were made, and shown to the person, when every gift counted. They stay as they
+    /// were.
+    loans_from: u64,
+    /// The count up to which each gift has its giver noted.
+    noted: u64,
+}
+
+impl Coded for DecisionRow {}
+impl Coded for AnsweredRow {}
+impl Coded for EraRow {}
+
+fn era(tx: &Tx<'_>) -> Result<Option<EraRow>, StoreFault> {
+    tx.get(&Key::meta("gifts-era"))
+}
+
+/// Counts one more delivery or yes, and returns its number.
+pub(super) fn advance(tx: &mut Tx<'_>) -> Result<u64, StoreFault> {
+    let noted = count(tx)? + 1;
+    let row = EraRow { noted, ..era(tx)?.unwrap_or_default() };
+    tx.put(&Key::meta("gifts"), &super::CountRow(noted));
+    tx.put(&Key::meta("gifts-era"), &row);
+    Ok(noted)
+}
+
+/// Notes the givers of gifts that an earlier version took in, so that these wait too. It does nothing in any other
+/// home.
+pub(crate) fn older_home(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    let known = era(tx)?;
+    if known.as_ref().map_or(0, |known| known.noted) == count(tx)? {
+        return Ok(());
+    }
+    for grant in Grant::all(tx)?.iter().filter(|grant| is_gift(grant)) {
+        note_giver(tx, grant)?;
+    }
+    let noted = advance(tx)?;
+    tx.put(&Key::meta("gifts-era"), &EraRow { loans_from: known.map_or(noted, |known| known.loans_from), noted });
+    Ok(())
+}
+
+fn is_gift(grant: &Grant) -> bool {
+    grant.direction == Direction::Held && grant.mode == Mode::Give
+}
+
+/// Notes that what comes under this grant comes unasked. Values whose origin has no such row answered a request.
+pub(super) fn note_giver(tx: &mut Tx<'_>, grant: &Grant) -> Result<(), StoreFault> {
+    if giver(tx, grant.scoped())?.is_none() {
+        tx.put(&Key::giver(grant.scoped()), &PeerRef(grant.relationship));
+    }
+    Ok(())
+}
+
+pub(super) fn giver(tx: &Tx<'_>, by: Scoped<GrantId>) -> Result<Option<RelationshipId>, StoreFault> {
+    Ok(tx.get(&Key::giver(by))?.map(|PeerRef(giver)| giver))
+}
+
+/// Notes that an answer held the value with this digest. The field counts whenever it has that value.
+pub(super) fn note_answered(tx: &mut Tx<'_>, path: &FieldPath, digest: [u8; 8]) {
+    tx.put(&Key::answered(tx.record_tag(&path.record), tx.field_tag(&path.field)), &AnsweredRow(digest));
+}
+
+/// Whether an answer held the value with this digest.
+pub(super) fn was_answered(tx: &Tx<'_>, path: &FieldPath, digest: [u8; 8]) -> Result<bool, StoreFault> {
+    let row: Option<AnsweredRow> = tx.get(&Key::answered(tx.record_tag(&path.record), tx.field_tag(&path.field)))?;
+    Ok(row.is_some_and(|row| row.0 == digest))
+}
+
+fn decision(tx: &Tx<'_>, giver: RelationshipId, kind: &Kind) -> Result<Option<DecisionRow>, StoreFault> {
+    tx.get(&Key::decision(giver, tx.kind_tag(kind)))
+}
+
+/// From which counts on a field is our own. 0 stands for always, and none for not.
+struct Standing {
+    /// Who gave its present value unasked.
+    giver: Option<RelationshipId>,
+    /// For its present value.
+    since: Option<u64>,
+    /// For any value that it had.
+    first: Option<u64>,
+}
+
+/// `row` is the key of the field's [`GiftRow`].
+fn standing(tx: &Tx<'_>, kind: &Kind, row: &Key) -> Result<Standing, StoreFault> {
+    let own = Standing { giver: None, since: Some(0), first: Some(0) };
+    let Some((by, digest)) = tx.get::<GiftRow>(row)?.and_then(|row| row.last) else { return Ok(own) };
+    let Some(giver) = giver(tx, by)? else { return Ok(own) };
+    let answered: Option<AnsweredRow> = tx.get(&Key::answered(row.sixteen(0), row.number(16).to_be_bytes()))?;
+    if answered.as_ref().is_some_and(|answered| answered.0 == digest) {
+        return Ok(own);
+    }
+    let (since, first) = decision(tx, giver, kind)?.map_or((None, None), |row| (row.since, row.first));
+    Ok(Standing { giver: Some(giver), since, first: answered.map(|_| 0).or(first) })
+}
+
+/// Whether a field passes a test. A record's id passes if one of its given fields does, or if none was given.
+fn passes(
+    tx: &Tx<'_>,
+    record: &RecordPath,
+    field: &FieldName,
+    test: impl Fn(Standing) -> bool,
+) -> Result<bool, StoreFault> {
+    let of_field = key(tx, record, field);
+    if !field.is_id() {
+        return Ok(test(standing(tx, &record.kind, &of_field)?));
+    }
+    let rows = tx.scan_raw(&Key::gifts_of(tx.record_tag(record)), None, usize::MAX)?;
+    for (row, _) in rows.iter().filter(|(row, _)| *row != of_field) {
+        if test(standing(tx, &record.kind, row)?) {
+            return Ok(true);
+        }
+    }
+    Ok(rows.is_empty())
+}
+
+/// Whether a `*` that is lent now leaves this field out.
+pub(crate) fn waits(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> Result<bool, StoreFault> {
+    Ok(is_given(record) && !passes(tx, record, field, |standing| standing.since.is_some())?)
+}
+
+/// Whether a field's present value has been our own since before a loan of ours began.
+pub(super) fn counts_for(
+    tx: &Tx<'_>,
+    loan: &Grant,
+    record: &RecordPath,
+    field: &FieldName,
+) -> Result<bool, StoreFault> {
+    Ok(is_older(tx, loan)? || passes(tx, record, field, |standing| is_before(standing.since, loan))?)
+}
+
+/// Whether any value of a field may have been our own when a loan of ours began.
+pub(super) fn counted_for(
+    tx: &Tx<'_>,
+    loan: &Grant,
+    record: &RecordPath,
+    field: &FieldName,
+) -> Result<bool, StoreFault> {
+    Ok(is_older(tx, loan)? || passes(tx, record, field, |standing| is_before(standing.first, loan))?)
+}
+
+fn is_older(tx: &Tx<'_>, loan: &Grant) -> Result<bool, StoreFault> {
+    Ok(era(tx)?.is_some_and(|era| loan.gifts_before < era.loans_from))
+}
+
+fn is_before(count: Option<u64>, loan: &Grant) -> bool {
+    count.is_some_and(|count| count <= loan.gifts_before)
+}
+
+/// Fills in who gave a record unasked, and which of its fields wait. What the person typed over is their own.
+pub fn mark(tx: &Tx<'_>, exported: &mut ExportedRecord) -> Result<(), StoreFault> {
+    if !is_given(&exported.record) {
+        return Ok(());
+    }
+    for (field, _) in exported.fields.iter().filter(|(_, view)| view.source.starts_with(SOURCE_PREFIX)) {
+        let standing = standing(tx, &exported.record.kind, &key(tx, &exported.record, field))?;
+        exported.giver = exported.giver.or(standing.giver);
+        if standing.since.is_none() {
+            exported.waiting.push(field.clone());
+        }
+    }
+    Ok(())
+}
+
+/// Whether we take nothing under this grant. A company takes a gift only if it accepted all its kinds beforehand, and a
+/// person unless they said no to all of them.
+pub(crate) fn is_unwanted(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
+    if !is_gift(grant) {
+        return Ok(false);
+    }
+    let mut said = Vec::new();
+    for lent in grant.selectors.iter().filter(|lent| lent.taken_back.is_none()) {
+        let row = decision(tx, grant.relationship, &stored_kind(lent.selector.kind()))?;
+        said.push(row.map(|row| row.since.is_some()));
+    }
+    Ok(if about::is_companys(tx)? {
+        said.iter().any(|said| *said != Some(true))
+    } else {
+        said.iter().all(|said| *said == Some(false))
+    })
+}
+
+/// One giver and kind, with what we said to it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Decision {
+    pub giver: RelationshipId,
+    /// Our name for the giver.
+    pub peer: String,
+    pub kind: Kind,
+    /// None if we have said nothing yet.
+    pub accepted: Option<bool>,
+}
+
+/// Says yes or no to all that a giver gave and will give of a kind. Saying the same again changes nothing.
+#[derive(Debug)]
+pub struct Decide {
+    /// A petname, or the beginning of a relationship's id.
+    pub peer: String,
+    pub kind: Kind,
+    pub accepts: bool,
+}
+
+impl Task for Decide {
+    /// The decision, and the running gifts that a no leaves unwanted. The caller gives these back.
+    type Output = (Decision, Vec<GrantId>);
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let (giver, kind) = (Relationship::named(tx, &self.peer)?, self.kind);
+        if self.accepts && kind.is_reserved() {
+            return Err(Refusal::ReservedKind { kind: kind.to_string() }.into());
+        }
+        let (since, first) = decision(tx, giver.id, &kind)?.map_or((None, None), |row| (row.since, row.first));
+        let since = match since {
+            _ if !self.accepts => None,
+            Some(since) => Some(since),
+            None => Some(advance(tx)?),
+        };
+        let row = DecisionRow { giver: giver.id, kind: kind.clone(), since, first: first.or(since) };
+        tx.put(&Key::decision(giver.id, tx.kind_tag(&kind)), &row);
+        let mut unwanted = Vec::new();
+        for grant in Grant::open_with(tx, giver.id)? {
+            let has_kind = grant.selectors.iter().any(|lent| stored_kind(lent.selector.kind()) == kind);
+            if !self.accepts && has_kind && !grant.is_over() && is_unwanted(tx, &grant)? {
+                unwanted.push(grant.shown);
+            }
+        }
+        Ok((Decision { giver: giver.id, peer: giver.petname, kind, accepted: Some(self.accepts) }, unwanted))
+    }
+}
+
+/// Reads what we said to one giver and kind.
+#[derive(Debug)]
+pub struct Decided {
+    /// As in [`Decide`].
+    pub peer: String,
+    pub kind: Kind,
+}
+
+impl Task for Decided {
+    type Output = Decision;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Decision, Stop> {
+        let giver = Relationship::named(tx, &self.peer)?;
+        let accepted = decision(tx, giver.id, &self.kind)?.map(|row| row.since.is_some());
+        Ok(Decision { giver: giver.id, peer: giver.petname, kind: self.kind, accepted })
+    }
+}
+
+/// Lists all that we decided, and these givers and kinds where we have not.
+#[derive(Debug)]
+pub struct Decisions(pub Vec<(RelationshipId, Kind)>);
+
+impl Task for Decisions {
+    /// By name and kind.
+    type Output = Vec<Decision>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+        let mut said: std::collections::BTreeMap<_, _> = self.0.into_iter().map(|of| (of, None)).collect();
+        for (_, row) in tx.scan::<DecisionRow>(&Key::decisions(), None, usize::MAX)? {
+            said.insert((row.giver, row.kind), Some(row.since.is_some()));
+        }
+        let mut all: Vec<Decision> = Vec::new();
+        for ((giver, kind), accepted) in said {
+            let peer = match all.last().filter(|last| last.giver == giver) {
+                Some(last) => Some(last.peer.clone()),
+                None => Relationship::find(tx, giver)?.map(|relationship| relationship.petname),
+            };
+            all.extend(peer.map(|peer| Decision { giver, peer, kind, accepted }));
+        }
+        all.sort_by(|one, other| one.peer.cmp(&other.peer));
+        Ok(all)
+    }
+}

@@ -1,0 +1,454 @@
+//! A grant's row, which is the same for lender and holder. Their acts are in [`crate::sharing::lending`] and [`crate::sharing::holding`].
+//!
+//! `Active -> Expired | Revoked`. Both ends are final: lending again makes a new grant with fresh keys. An expired grant can still be revoked
+//! until its holder confirms the purge, since the holder's clock may be behind. Revoking stops future reads. It cannot undo past ones, and no
+//! text in this project may suggest that it does.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{AskId, GrantId, LogId, Pseudonym, RelationshipId, Scoped},
+        limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN, SELECTORS_MAX},
+        path::{FieldPath, RecordPath, Selector},
+        purpose::Purpose,
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{case::Case, log::OwnLog, relationship::Relationship},
+    step::{
+        command::{Direction, GrantState, GrantView, Mode, Purge, Unconfirmed},
+        store::StoreFault,
+        table::Key,
+        tx::Tx,
+    },
+    wire::{
+        body::{CellPlace, Granted},
+        header::Hash,
+    },
+};
+
+/// One grant's row, the same on both sides.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Grant {
+    pub id: GrantId,
+    pub relationship: RelationshipId,
+    pub direction: Direction,
+    pub ask: Option<AskId>,
+    pub selectors: Vec<Lent>,
+    pub purpose: Purpose,
+    pub mode: Mode,
+    pub not_before: Timestamp,
+    pub not_after: Option<Timestamp>,
+    pub lease_ms: Option<u64>,
+    pub reads_per_hour: u32,
+    #[serde(deserialize_with = "crate::model::codec::array")]
+    pub agreement: Hash,
+    pub ended: Option<Ended>,
+    pub purge: Purge,
+    pub purged_at: Option<Timestamp>,
+    /// Columns whose records are still being delivered, each with the last record that was.
+    pub backfill: Vec<(u16, Option<RecordPath>)>,
+    /// Entries of ours with a payload of this grant that the peer does not have yet.
+    pub unacknowledged: Vec<u64>,
+    /// The newest version that was delivered, as this grant counts them.
+    pub delivered_through: u64,
+    pub last_delivery: Option<Timestamp>,
+    pub last_use: Option<Timestamp>,
+    pub uses: u64,
+    pub reads: ReadCount,
+    /// The id that people see: `id`, unless a peer chose one that was in use here.
+    pub shown: GrantId,
+    /// Where its newest `Revoked` or its `Expired` stands in our log.
+    pub revoked_in: Option<(LogId, u64)>,
+    /// Selectors that ended, and that the holder did not state after a restore: no `Purged` may ever come for them.
+    pub lost: Vec<u16>,
+    /// How many deliveries of gifts had reached this node when the grant began. Its `*` covers those and no later ones.
+    pub gifts_before: u64,
+    /// Its holder ended it.
+    pub given_back: bool,
+}
+
+/// One selector of a grant.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Lent {
+    pub selector: Selector,
+    /// When it was taken back.
+    pub taken_back: Option<Timestamp>,
+    /// The holder said that keys and cells under it are dropped.
+    pub purged: bool,
+    /// The newest epoch of its key.
+    pub epoch: u32,
+}
+
+impl Lent {
+    /// Moves to the next epoch, up to the last. Only a holder that lied about epochs ever reaches that.
+    pub(crate) fn begin_epoch(&mut self) {
+        self.epoch = EPOCH_MAX.min(self.epoch.saturating_add(1));
+    }
+}
+
+/// How a grant ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Ended {
+    Revoked { at: Timestamp },
+    Expired { at: Timestamp },
+}
+
+/// Live reads in the present hour.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct ReadCount {
+    pub hour: u64,
+    pub served: u32,
+    pub refused: u32,
+}
+
+impl Coded for Grant {}
+
+/// What a new grant is to be.
+#[derive(Clone, Debug)]
+pub struct Terms {
+    pub selectors: Vec<Selector>,
+    pub purpose: Purpose,
+    pub mode: Mode,
+    pub until: Option<Timestamp>,
+    pub lease: Option<Duration>,
+    pub ask: Option<AskId>,
+    /// That of the person's default terms unless given.
+    pub agreement: Option<Hash>,
+}
+
+/// Who follows a selector.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct FollowerRow {
+    pub(crate) relationship: RelationshipId,
+    pub(crate) selector: u16,
+    pub(crate) not_after: Option<Timestamp>,
+}
+
+impl Coded for FollowerRow {}
+
+impl Grant {
+    /// The row of a grant under which nothing has happened yet.
+    pub(crate) fn new(relationship: RelationshipId, direction: Direction, body: Granted) -> Self {
+        let lent = |selector| Lent { selector, taken_back: None, purged: false, epoch: 0 };
+        Self {
+            id: body.grant,
+            shown: body.grant,
+            gifts_before: 0,
+            given_back: false,
+            relationship,
+            direction,
+            ask: body.ask,
+            selectors: body.selectors.into_iter().map(lent).collect(),
+            purpose: body.purpose,
+            mode: body.mode,
+            not_before: body.not_before,
+            not_after: body.not_after,
+            lease_ms: body.lease_ms,
+            reads_per_hour: body.reads_per_hour,
+            agreement: body.agreement,
+            ended: None,
+            purge: Purge::None,
+            purged_at: None,
+            backfill: Vec::new(),
+            unacknowledged: Vec::new(),
+            delivered_through: 0,
+            last_delivery: None,
+            last_use: None,
+            uses: 0,
+            reads: ReadCount::default(),
+            revoked_in: None,
+            lost: Vec::new(),
+        }
+    }
+
+    /// The id under which its keys and cells are stored.
+    #[must_use]
+    pub fn scoped(&self) -> Scoped<GrantId> {
+        self.relationship.scope(self.id)
+    }
+
+    /// The grant of an id on the wire, if it goes in this direction.
+    pub(crate) fn find_as(
+        tx: &Tx<'_>,
+        peer: RelationshipId,
+        id: GrantId,
+        direction: Direction,
+    ) -> Result<Option<Self>, StoreFault> {
+        Ok(Self::find(tx, peer, id)?.filter(|grant| grant.direction == direction))
+    }
+
+    /// Where it stands at `now`.
+    #[must_use]
+    pub fn state(&self, now: Timestamp) -> GrantState {
+        match self.ended {
+            Some(Ended::Revoked { .. }) => GrantState::Revoked,
+            Some(Ended::Expired { .. }) => GrantState::Expired,
+            None if self.not_after.is_some_and(|end| now >= end) => GrantState::Expired,
+            None => GrantState::Active,
+        }
+    }
+
+    /// As it stands in the log.
+    pub(crate) fn said(&self) -> Granted {
+        Granted {
+            grant: self.id,
+            ask: self.ask,
+            selectors: self.selectors.iter().map(|lent| lent.selector.clone()).collect(),
+            purpose: self.purpose.clone(),
+            mode: self.mode,
+            not_before: self.not_before,
+            not_after: self.not_after,
+            lease_ms: self.lease_ms,
+            reads_per_hour: self.reads_per_hour,
+            agreement: self.agreement,
+        }
+    }
+
+    /// Whether anything is still lent under it at `now`.
+    #[must_use]
+    pub fn is_active(&self, now: Timestamp) -> bool {
+        self.state(now) == GrantState::Active
+    }
+
+    /// Whether revoking would change anything: it is active, or it expired by our clock and the holder has not confirmed the purge.
+    #[must_use]
+    pub fn can_be_taken_back(&self) -> bool {
+        match self.ended {
+            None => true,
+            Some(Ended::Expired { .. }) => self.purge != Purge::Confirmed,
+            Some(Ended::Revoked { .. }) => false,
+        }
+    }
+
+    /// The version of the cells that are cut next. It counts this grant's deliveries: a record's own versions would show how often its
+    /// other fields changed.
+    pub(crate) fn next_version(&self) -> u64 {
+        match self.mode {
+            Mode::Follow | Mode::Give => self.delivered_through + 1,
+            Mode::Once | Mode::Reference => self.delivered_through.max(1),
+        }
+    }
+
+    /// One selector, by its place.
+    #[must_use]
+    pub fn lent(&self, selector: u16) -> Option<&Lent> {
+        self.selectors.get(usize::from(selector))
+    }
+
+    /// What a cell of the selector at `place` is sealed to.
+    pub(crate) fn cell_place<'a>(
+        &'a self,
+        peer: &'a Relationship,
+        place: u16,
+        record: Option<Pseudonym>,
+        (epoch, version): (u32, u64),
+    ) -> CellPlace<'a> {
+        let log = if self.direction == Direction::Given { peer.my_log } else { peer.their_log };
+        let (selector, agreement) = (&self.selectors[usize::from(place)].selector, &self.agreement);
+        CellPlace { relationship: &peer.tag, log, grant: self.id, selector, record, epoch, version, agreement }
+    }
+
+    /// The places of all selectors that are not taken back.
+    #[must_use]
+    pub fn live_selectors(&self) -> Vec<u16> {
+        let live = self.selectors.iter().enumerate().filter(|(_, lent)| lent.taken_back.is_none());
+        live.map(|(place, _)| u16::try_from(place).expect("selectors are capped")).collect()
+    }
+
+    /// The lease, where there is one.
+    #[must_use]
+    pub fn lease(&self) -> Option<Duration> {
+        self.lease_ms.map(Duration::from_millis)
+    }
+
+    /// What people see of it. `heard` is the newest head of the side that lends: its time, and until when it may be relied on.
+    #[must_use]
+    pub fn view(&self, peer: &str, now: Timestamp, heard: Option<(Timestamp, Timestamp)>) -> GrantView {
+        let state = self.state(now);
+        let selectors = |taken: bool| {
+            let chosen = self.selectors.iter().filter(|lent| lent.taken_back.is_some() == taken);
+            chosen.map(|lent| lent.selector.clone()).collect::<Vec<_>>()
+        };
+        let (live, taken_back) = (selectors(false), selectors(true));
+        let all_taken = live.is_empty();
+        GrantView {
+            grant: self.shown.to_string(),
+            peer: peer.to_owned(),
+            direction: self.direction,
+            selectors: if all_taken { taken_back.clone() } else { live },
+            taken_back: if all_taken { Vec::new() } else { taken_back },
+            purpose: self.purpose.clone(),
+            mode: self.mode,
+            from: self.not_before,
+            until: self.not_after,
+            lease_until: self.lease_until(heard),
+            state,
+            ended_at: self.ended_at().or(self.not_after.filter(|_| state == GrantState::Expired)),
+            given_back: self.given_back,
+            ended_early: self.ended_early(now),
+            // Of a gift only the keys are dropped, and nobody may read that as the values being gone.
+            purge: if self.mode == Mode::Give { Purge::None } else { self.purge },
+            purged_at: self.purged_at.filter(|_| self.mode != Mode::Give),
+            unconfirmed: (self.mode != Mode::Give && self.is_lost()).then_some(Unconfirmed::Lost),
+            agreement: hex(&self.agreement),
+            last_delivery: self.last_delivery,
+            last_use: self.last_use,
+            uses: self.uses,
+        }
+    }
+
+    /// When it ended, if it did.
+    #[must_use]
+    pub fn ended_at(&self) -> Option<Timestamp> {
+        self.ended.map(|(Ended::Revoked { at } | Ended::Expired { at })| at)
+    }
+
+    /// Whether our clock ended it, and has gone back to before its end since.
+    #[must_use]
+    pub fn ended_early(&self, now: Timestamp) -> bool {
+        matches!(self.ended, Some(Ended::Expired { at }) if now < at)
+    }
+
+    /// Whether we ended all or part of it before its time, and the holder has a copy and has not heard of that.
+    pub(crate) fn is_untold(&self, own: &OwnLog, now: Timestamp) -> bool {
+        let has_copy = matches!(self.mode, Mode::Follow | Mode::Once) && self.delivered_through > 0;
+        let is_agreed = matches!(self.ended, Some(Ended::Expired { at }) if at <= now);
+        let is_unheard = match self.revoked_in {
+            Some((log, sequence)) if log == own.log => own.acknowledged < sequence,
+            // The first entry of a later log states what goes on.
+            Some(_) => own.acknowledged == 0,
+            None => self.ended_early(now),
+        };
+        let is_awaited = self.direction == Direction::Given && self.purge == Purge::Awaited && !self.given_back;
+        is_awaited && has_copy && is_unheard && !is_agreed
+    }
+
+    /// Whether it ended and its holder said to have dropped all of it.
+    #[must_use]
+    pub fn is_dropped(&self) -> bool {
+        self.mode != Mode::Give && self.ended.is_some() && self.selectors.iter().all(|lent| lent.purged)
+    }
+
+    /// The grant as `access` shows it for one field. If the field is no longer lent it appears as ended, since the holder may remember the
+    /// value. None if the holder never had the field.
+    #[must_use]
+    pub fn as_holding(&self, path: &FieldPath, now: Timestamp) -> Option<Self> {
+        if self.is_active(now) && covers(self, path) {
+            return Some(self.clone());
+        }
+        let had = self.direction == Direction::Given && self.delivered_through > 0;
+        let mut rest = self.clone();
+        rest.selectors.retain(|lent| had && lent.selector.covers(path));
+        // A selector that was revoked before the grant ended keeps its own date.
+        let taken_back = rest.selectors.iter().map(|lent| lent.taken_back).collect::<Option<Vec<_>>>();
+        let taken_back = taken_back.and_then(|times| times.into_iter().max());
+        rest.ended = taken_back.map(|at| Ended::Revoked { at }).or(rest.ended);
+        (!rest.selectors.is_empty()).then_some(rest)
+    }
+
+    /// Until when an honest holder may read its copy without a new head; [`Timestamp::NEVER`] if there is no limit. None if it keeps no copy or
+    /// has never synced.
+    #[must_use]
+    pub fn readable_until(&self, heard: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
+        match self.mode {
+            Mode::Follow => self.lease_until(heard),
+            Mode::Once => Some(self.not_after.unwrap_or(Timestamp::NEVER)),
+            Mode::Reference | Mode::Give => None,
+        }
+    }
+
+    /// Until when it may be read on the strength of this head.
+    #[must_use]
+    pub fn lease_until(&self, heard: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
+        let lease = self.lease()?;
+        let (at, until) = heard?;
+        let end = at.after(lease).min(until);
+        Some(self.not_after.map_or(end, |not_after| end.min(not_after)))
+    }
+}
+
+/// Lower-case hexadecimal.
+#[must_use]
+pub fn hex(bytes: &[u8]) -> String {
+    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// Checks what a person wants to lend or ask for.
+pub fn check_terms(
+    selectors: &[Selector],
+    until: Option<Timestamp>,
+    lease: Option<Duration>,
+    now: Timestamp,
+) -> Result<(), Refusal> {
+    let twice = selectors.iter().enumerate().any(|(place, one)| selectors[..place].contains(one));
+    if selectors.is_empty() || selectors.len() > SELECTORS_MAX || twice {
+        return Err(Refusal::BadSelection { most: SELECTORS_MAX as u64 });
+    }
+    if let Some(reserved) = selectors.iter().map(Selector::kind).find(|kind| kind.is_reserved()) {
+        return Err(Refusal::ReservedKind { kind: reserved.to_string() });
+    }
+    if until.is_some_and(|until| until <= now) {
+        return Err(Refusal::BadEnd {});
+    }
+    if lease.is_some_and(|lease| lease < LEASE_MIN || lease > LEASE_MAX) {
+        return Err(Refusal::BadLease { least_s: LEASE_MIN.as_secs(), most_s: LEASE_MAX.as_secs() });
+    }
+    Ok(())
+}
+
+pub(crate) fn forget_end(tx: &mut Tx<'_>, grant: &Grant) {
+    if let Some(end) = grant.not_after {
+        tx.delete(&Key::end(end, grant.relationship, grant.id));
+        tx.delete(&Key::overdue(grant.relationship, end, grant.id));
+    }
+}
+
+/// Whether two selectors have a field in common.
+#[must_use]
+pub fn overlap(one: &Selector, other: &Selector) -> bool {
+    match (one, other) {
+        (Selector::Field(path), selector) | (selector, Selector::Field(path)) => selector.covers(path),
+        (Selector::Column { .. }, Selector::Column { .. }) => one == other,
+    }
+}
+
+/// Whether a grant lends this field.
+#[must_use]
+pub fn covers(grant: &Grant, path: &FieldPath) -> bool {
+    grant.selectors.iter().any(|lent| lent.taken_back.is_none() && lent.selector.covers(path))
+}
+
+impl Grant {
+    /// The selectors that ended, and for which a `Purged` is still expected.
+    pub(crate) fn awaited(&self) -> Vec<u16> {
+        let open = (0..).zip(&self.selectors).filter(|(place, lent)| !lent.purged && !self.lost.contains(place));
+        open.filter(|(_, lent)| self.ended.is_some() || lent.taken_back.is_some()).map(|(place, _)| place).collect()
+    }
+
+    /// Whether the purge is not confirmed, and waiting will not change that.
+    #[must_use]
+    pub fn is_lost(&self) -> bool {
+        self.purge == Purge::Awaited && !self.lost.is_empty() && self.awaited().is_empty()
+    }
+
+    /// The holder dropped keys and cells of these selectors. Once that is said of all that ended, the purge is confirmed.
+    pub(crate) fn purged(&mut self, tx: &mut Tx<'_>, places: &[u16]) {
+        for place in places {
+            if let Some(lent) = self.selectors.get_mut(usize::from(*place)) {
+                lent.purged = true;
+            }
+        }
+        let over = self.ended.is_some();
+        let all = self.selectors.iter().all(|lent| lent.purged || !(over || lent.taken_back.is_some()));
+        if all && self.purge == Purge::Awaited {
+            self.purge = Purge::Confirmed;
+            self.purged_at = Some(tx.wall());
+        }
+        self.save(tx);
+    }
+}

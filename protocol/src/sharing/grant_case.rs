@@ -1,0 +1,205 @@
+//! A grant as a [`Case`]: what happens at its end, and after a restore.
+
+use allod_crypto::SecretKey;
+
+use crate::{
+    model::{
+        id::{GrantId, RelationshipId},
+        limits::EPOCH_MAX,
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{
+        case::{Case, Shelf},
+        log,
+        relationship::{PeerRef, Relationship},
+    },
+    sharing::{
+        delivery, expiry,
+        field_keys::{keys_payload, next_epoch},
+        flight, give_back,
+        grant::{Ended, Grant},
+        holding,
+        lending::take_back,
+    },
+    step::{
+        command::{Direction, Mode, PeerState, Purge},
+        job::Announce,
+        table::{Key, Table},
+        tx::{Stop, Tx},
+    },
+    wire::{
+        body::Revoked,
+        statement::{ASK, GRANT, Open},
+    },
+};
+
+impl Case for Grant {
+    type Id = GrantId;
+    const TYPE: u16 = GRANT;
+    const OUTLIVES: bool = true;
+    const DUE_MOVES: bool = false;
+
+    fn prefix(shelf: Shelf) -> Key {
+        Key::table([Table::Grants, Table::EndedGrants, Table::GrantIds][shelf as usize])
+    }
+
+    fn key(&self) -> (RelationshipId, GrantId) {
+        (self.relationship, self.id)
+    }
+
+    fn show_as(&mut self, id: GrantId) {
+        self.shown = id;
+    }
+
+    fn is_ours(&self) -> bool {
+        self.direction == Direction::Given
+    }
+
+    fn is_over(&self) -> bool {
+        self.ended.is_some()
+    }
+
+    fn not_found(id: &str) -> Refusal {
+        Refusal::NoSuchGrant { id: id.to_owned() }
+    }
+
+    fn is_settled(&self) -> bool {
+        self.is_over() && (self.purge != Purge::Awaited || self.is_lost())
+    }
+
+    fn due(&self) -> Option<Timestamp> {
+        self.not_after
+    }
+
+    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let Some(end) = self.not_after else { return Ok(()) };
+        if self.is_ours() {
+            expiry::end(tx, peer, &mut self, end)?;
+            // An older holder keeps its keys until it gets a head dated after the end.
+            tx.touch(peer.id);
+        } else if log::theirs(tx, peer)?.head.is_some_and(|head| head.at >= end) {
+            holding::drop_all(tx, peer, &mut self, Ended::Expired { at: end }, Announce::Tell)?;
+        } else {
+            // Our clock alone does not end it for good: the lender's next head does.
+            tx.put(&Key::overdue(peer.id, end, self.id), &PeerRef(peer.id));
+        }
+        Ok(())
+    }
+
+    fn state(&self) -> Vec<(u16, u32)> {
+        let epoch = |place: u16| (place, self.selectors[usize::from(place)].epoch.min(EPOCH_MAX));
+        self.live_selectors().into_iter().map(epoch).collect()
+    }
+
+    /// The ask that it answered stays open at a restored asker, until the grant arrives there again.
+    fn implies(&self) -> Option<Open> {
+        let ask = self.ask.filter(|_| self.is_ours())?;
+        Some(Open { case: ASK, id: ask.into(), mine: false, state: Vec::new() })
+    }
+
+    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let live = theirs.map_or(&[][..], |open| &open.state);
+        match (self.direction, self.is_over()) {
+            (Direction::Held, false) => Ok(holding::resumed(tx, peer, &mut self, live, tx.wall())?),
+            (Direction::Held, true) => theirs.map_or(Ok(()), |_| give_back::repeat(tx, peer, &self)),
+            (Direction::Given, false) => {
+                resume_lending(tx, peer, &mut self, live)?;
+                ask_for_purge(tx, peer, &mut self, live)
+            }
+            (Direction::Given, true) => ask_for_purge(tx, peer, &mut self, live),
+        }
+    }
+
+    fn agrees_with(&self, theirs: &Self) -> bool {
+        self.said() == theirs.said() && self.live_selectors() == theirs.live_selectors()
+    }
+}
+
+/// `live` is what the holder states of the grant, and empty if it does not know it.
+fn resume_lending(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    live: &[(u16, u32)],
+) -> Result<(), Stop> {
+    for (place, epoch) in live {
+        if let Some(lent) = grant.selectors.get_mut(usize::from(*place)) {
+            lent.epoch = lent.epoch.max((*epoch).min(EPOCH_MAX));
+        }
+    }
+    if matches!(relationship.state, PeerState::Restored | PeerState::Closed) {
+        // A selector that the holder does not state was revoked after the backup, or never arrived.
+        let gone = unstated(grant.live_selectors(), live);
+        if !gone.is_empty() {
+            take_back(tx, relationship, grant, &gone)?;
+            grant.lost.extend(gone);
+        }
+    } else {
+        if live.is_empty() {
+            lend_again(tx, relationship, grant)?;
+        }
+        resend_values(tx, relationship, grant)?;
+    }
+    grant.save(tx);
+    Ok(())
+}
+
+/// Revokes again what ended and is not in the holder's statement. A holder that dropped it signs that again; one that only lost it stays silent.
+fn ask_for_purge(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    live: &[(u16, u32)],
+) -> Result<(), Stop> {
+    let selectors = unstated(grant.awaited(), live);
+    if grant.purge == Purge::Awaited && !selectors.is_empty() {
+        grant.lost.extend(&selectors);
+        grant.save(tx);
+        log::append(tx, relationship, &Revoked { grant: grant.id, selectors }, None)?;
+    }
+    Ok(())
+}
+
+fn unstated(mut places: Vec<u16>, live: &[(u16, u32)]) -> Vec<u16> {
+    places.retain(|place| live.iter().all(|(other, _)| other != place));
+    places
+}
+
+/// Resends a grant that the holder lost. Its keys are placeholders, and the real ones follow.
+fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), Stop> {
+    if !grant.is_active(tx.wall()) {
+        return Ok(());
+    }
+    let payload = (grant.mode != Mode::Reference).then(|| {
+        let keys = grant.selectors.iter().map(|_| *SecretKey::random(&mut *tx.rng).expose()).collect();
+        keys_payload(keys)
+    });
+    let body = grant.said();
+    let sequence = log::append(tx, relationship, &body, payload.as_ref().map(|payload| payload.as_slice()))?;
+    if payload.is_some() {
+        flight::note_flight(tx, relationship, grant, sequence)?;
+    }
+    let live = grant.live_selectors();
+    let places = (0..).take(grant.selectors.len());
+    let selectors: Vec<u16> = places.filter(|place| !live.contains(place)).collect();
+    if !selectors.is_empty() {
+        log::append(tx, relationship, &Revoked { grant: grant.id, selectors }, None)?;
+    }
+    grant.save(tx);
+    Ok(())
+}
+
+/// Gives a grant fresh keys and marks all its values as due. The holder drops its cells under older keys.
+pub(crate) fn resend_values(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), Stop> {
+    if grant.mode == Mode::Reference || !grant.is_active(tx.wall()) {
+        return Ok(());
+    }
+    let places = next_epoch(tx, relationship, grant)?;
+    grant.backfill.clear();
+    for place in places {
+        delivery::due_from_the_start(tx, grant, place);
+    }
+    grant.save(tx);
+    Ok(())
+}

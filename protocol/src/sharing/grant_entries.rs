@@ -1,0 +1,171 @@
+//! The entries of a grant, from `Granted` to `Purged`. What a holder does with keys and cells is in [`crate::sharing::holding`].
+
+use std::collections::BTreeSet;
+
+use crate::{
+    model::id::GrantId,
+    peer::{
+        case::Case,
+        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        log,
+        relationship::{Freeze, Relationship},
+    },
+    sharing::{expiry, give_back, grant::Grant, grant_history, holding},
+    step::{
+        command::{Direction, Mode, PeerState},
+        store::StoreFault,
+        tx::{Stop, Tx},
+    },
+    wire::body::{Cells, Granted, KeysChanged, Purged, Revoked},
+};
+
+impl Said for Granted {
+    type Row = ();
+    const LINES: Lines = &[("log-granted", &["selectors", "purpose", "mode"])];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Grant::find(tx, peer.id, self.grant)?.is_none().then_some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        holding::granted(tx, peer, said)?;
+        if said.body().mode == Mode::Give {
+            give_back::refuse_unwanted(tx, peer, said.body().grant)?;
+        }
+        Ok(())
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        let line = names.of_grant("log-granted", self.grant, [])?.selectors(&self.selectors);
+        Ok(line.fact("purpose", &self.purpose).fact("mode", self.mode.as_str()))
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        self.grant == grant
+    }
+}
+
+impl Said for KeysChanged {
+    type Row = Grant;
+    const LINES: Lines = &[("log-keys", &["selectors"])];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+        Grant::find_as(tx, peer.id, self.grant, Direction::Held)
+    }
+
+    fn apply(said: &Authorized<Self>, mut grant: Grant, _: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        holding::keys(tx, &mut grant, said)
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        names.of_grant("log-keys", self.grant, self.keys.iter().map(|(place, _)| *place))
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        self.grant == grant
+    }
+}
+
+impl Said for Cells {
+    type Row = Grant;
+    const LINES: Lines = &[("log-cells", &["selectors", "count", "gone"])];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+        Grant::find_as(tx, peer.id, self.grant, Direction::Held)
+    }
+
+    fn apply(said: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        holding::cells(tx, peer, &mut grant, said)
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        let places: BTreeSet<u16> = self.cells.iter().map(|cell| cell.selector).collect();
+        let gone = self.cells.iter().filter(|cell| cell.gone).count();
+        Ok(names.of_grant("log-cells", self.grant, places)?.fact("count", self.cells.len() - gone).fact("gone", gone))
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        self.grant == grant
+    }
+}
+
+impl Said for Revoked {
+    type Row = Option<Grant>;
+    const LINES: Lines = &[("log-revoked", &["selectors"])];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Option<Grant>>, StoreFault> {
+        Ok(match Grant::find(tx, peer.id, self.grant)? {
+            Some(grant) => (grant.direction == Direction::Held).then_some(Some(grant)),
+            // Its `Granted` came after we closed, so nothing of it was ever held.
+            None => (peer.state == PeerState::Closed).then_some(None),
+        })
+    }
+
+    fn apply(
+        said: &Authorized<Self>,
+        grant: Option<Grant>,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), Stop> {
+        if let Some(mut grant) = grant {
+            return holding::revoked(tx, peer, &mut grant, said);
+        }
+        let Self { grant, selectors } = said.body().clone();
+        log::append(tx, peer, &Purged::Selectors { grant, selectors }, None).map(drop)
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        names.of_grant("log-revoked", self.grant, self.selectors.iter().copied())
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        self.grant == grant
+    }
+}
+
+impl Said for Purged {
+    type Row = Grant;
+    const LINES: Lines = &[("log-purged", &["selectors"]), ("log-purged-cells", &["selectors", "count"])];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+        let (Self::Selectors { grant, .. } | Self::Cells { grant, .. }) = self;
+        Grant::find_as(tx, peer.id, *grant, Direction::Given)
+    }
+
+    fn apply(said: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        if let Self::Selectors { selectors, .. } = said.body() {
+            if matches!(peer.frozen, Some(Freeze::Contested | Freeze::ContestedWhileRestored)) {
+                // Only one of two claimants has signed this. The other keeps its copy.
+                let unconfirmed = grant.awaited().into_iter().filter(|place| selectors.contains(place));
+                grant.lost.extend(unconfirmed);
+                grant.save(tx);
+                return Ok(());
+            }
+            expiry::ended_there(tx, peer, &mut grant, (selectors, said.at()))?;
+            grant.purged(tx, selectors);
+        }
+        if grant.mode != Mode::Give {
+            grant_history::of_grant(tx, peer, "purged", &grant, said.at());
+        }
+        Ok(())
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        match self {
+            Self::Selectors { grant, selectors } => names.of_grant("log-purged", *grant, selectors.iter().copied()),
+            Self::Cells { grant, cells } => {
+                let places = cells.iter().map(|cell| cell.selector);
+                Ok(names.of_grant("log-purged-cells", *grant, places)?.fact("count", cells.len()))
+            }
+        }
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        matches!(self, Self::Selectors { grant: named, .. } | Self::Cells { grant: named, .. } if *named == grant)
+    }
+}

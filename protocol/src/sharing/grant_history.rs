@@ -1,0 +1,57 @@
+//! Describes grants in watch events and in the lines of a relationship's history.
+
+use std::collections::BTreeSet;
+
+use crate::{
+    model::{id::GrantId, time::Timestamp},
+    peer::{
+        entry_handler::{LogLine, Names},
+        relationship::Relationship,
+    },
+    sharing::grant::Grant,
+    step::{command::Happening, store::StoreFault, tx::Tx},
+};
+
+/// Announces an event of a whole grant.
+pub(crate) fn of_grant(tx: &mut Tx<'_>, peer: &Relationship, event: &'static str, grant: &Grant, at: Timestamp) {
+    of_selectors(tx, peer, event, grant, &(0..grant.selectors.len()).collect(), at);
+}
+
+/// Announces an event of the selectors at these places of a grant.
+pub(crate) fn of_selectors(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    event: &'static str,
+    grant: &Grant,
+    places: &BTreeSet<usize>,
+    at: Timestamp,
+) {
+    let selectors = places.iter().filter_map(|place| Some(grant.selectors.get(*place)?.selector.text())).collect();
+    let (peer, grant) = (Some(peer.petname.clone()), Some(grant.shown.to_string()));
+    tx.happened(Happening { peer, grant, selectors, ..Happening::new(event, at) });
+}
+
+impl Names<'_, '_> {
+    /// A line about some selectors of one grant.
+    pub fn of_grant(
+        &self,
+        id: &'static str,
+        grant: GrantId,
+        places: impl IntoIterator<Item = u16>,
+    ) -> Result<LogLine, StoreFault> {
+        let row = self.case::<Grant>(grant)?;
+        let selectors = places.into_iter().filter_map(|place| Some(&row.as_ref()?.lent(place)?.selector));
+        Ok(LogLine { grant: Some(grant), ..LogLine::new(id) }.selectors(selectors))
+    }
+
+    /// A line about selectors of several grants. It names the grant if there is just one.
+    pub fn of_grants(&self, id: &'static str, places: &[(GrantId, u16)]) -> Result<LogLine, StoreFault> {
+        let mut line = LogLine::new(id);
+        for (grant, place) in places {
+            line.selectors.extend(self.of_grant(id, *grant, [*place])?.selectors);
+        }
+        line.grant =
+            places.first().map(|(grant, _)| *grant).filter(|first| places.iter().all(|(grant, _)| grant == first));
+        Ok(line)
+    }
+}

@@ -1,0 +1,224 @@
+//! The lender's acts: making a grant, revoking it, and closing it when its time is over.
+
+use allod_crypto::SecretKey;
+
+use crate::{
+    model::{
+        id::{GrantId, RelationshipId},
+        limits::{LEASE_DEFAULT, READS_PER_HOUR},
+        path::Selector,
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{about, case::Case, log, relationship::Relationship},
+    record,
+    sharing::{
+        delivery,
+        field_keys::{FieldKeyRow, destroy_keys, keys_payload},
+        flight, gift,
+        grant::{Ended, Grant, Terms, check_terms, forget_end, overlap},
+        terms::{choice::agreement_for, receipt},
+    },
+    step::{
+        command::{Direction, Mode, Purge, RevokedGrant},
+        job::Job,
+        secret::StoredKey,
+        store::StoreFault,
+        table::Key,
+        tx::{Stop, Tx},
+    },
+    wire::{
+        body::{Cells, Granted, KeysChanged, Revoked},
+        kind::EntryKind,
+    },
+};
+
+/// Lends: the grant's rows, its entry with the field keys, and what is due under it. Nothing is delivered here.
+///
+/// # Errors
+/// [`Stop::Refused`] if the terms are not ones to lend on, or a named field is not there, or about another.
+pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Result<Grant, Stop> {
+    check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
+    crate::sharing::agent::check_terms(tx, relationship, &terms)?;
+    if terms.mode == Mode::Give && !about::is_companys(tx)? {
+        return Err(Refusal::OnlyCompaniesGive {}.into());
+    }
+    for selector in &terms.selectors {
+        if let Selector::Field(path) = selector {
+            record::field(tx, path)?;
+            about::refuse_another(tx, Some(relationship.id), path)?;
+        }
+    }
+    let lease = match (terms.mode, terms.lease) {
+        (Mode::Follow, lease) => Some(lease.unwrap_or(LEASE_DEFAULT)),
+        (Mode::Once | Mode::Reference | Mode::Give, None) => None,
+        (mode, Some(_)) => return Err(Refusal::NoLease { mode: mode.as_str().to_owned() }.into()),
+    };
+    let agreement =
+        terms.agreement.map_or_else(|| agreement_for(tx, relationship, &terms.purpose, terms.ask, None), Ok)?;
+    let body = Granted {
+        grant: GrantId::random(&mut *tx.rng),
+        ask: terms.ask,
+        selectors: terms.selectors,
+        purpose: terms.purpose,
+        mode: terms.mode,
+        not_before: tx.wall(),
+        not_after: terms.until,
+        lease_ms: lease.map(|lease| u64::try_from(lease.as_millis()).expect("leases are capped")),
+        reads_per_hour: if terms.mode == Mode::Reference { READS_PER_HOUR } else { 0 },
+        agreement,
+    };
+    let mut grant = Grant::new(relationship.id, Direction::Given, body.clone());
+    grant.gifts_before = gift::count(tx)?;
+    let places = grant.live_selectors();
+    let payload = (grant.mode != Mode::Reference).then(|| {
+        let mut keys = Vec::with_capacity(places.len());
+        for place in &places {
+            let key = SecretKey::random(&mut *tx.rng);
+            tx.put(&Key::field_key(grant.scoped(), *place, 0), &FieldKeyRow(StoredKey::keep(&key)));
+            keys.push(*key.expose());
+        }
+        keys_payload(keys)
+    });
+    let sequence = log::append(tx, relationship, &body, payload.as_ref().map(|payload| payload.as_slice()))?;
+    if payload.is_some() {
+        flight::note_flight(tx, relationship, &mut grant, sequence)?;
+        for place in places {
+            delivery::due_from_the_start(tx, &mut grant, place);
+        }
+    }
+    grant.begin(tx)?;
+    receipt::sign(tx, relationship, &grant)?;
+    Ok(grant)
+}
+
+/// Takes back selectors of one grant: keys destroyed, unsent payloads dropped, the entry appended. All of it is one step.
+pub fn take_back(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    places: &[u16],
+) -> Result<RevokedGrant, Stop> {
+    // The entry stands before what replaces the dropped payloads, so that nothing that follows can be read as lent under it.
+    grant.revoked_in = log::own(tx, relationship).map(|own| Some((own.log, own.next)))?;
+    log::append(tx, relationship, &Revoked { grant: grant.id, selectors: places.to_vec() }, None)?;
+    stop_lending(tx, relationship, grant, places)
+}
+
+/// Ends these selectors here, and tells nobody.
+pub(crate) fn stop_lending(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    places: &[u16],
+) -> Result<RevokedGrant, Stop> {
+    let at = tx.wall();
+    for place in places {
+        grant.selectors[usize::from(*place)].taken_back = Some(at);
+    }
+    drop_keys_and_followers(tx, grant, places)?;
+    grant.backfill.retain(|(place, _)| !places.contains(place));
+    let remaining = grant.live_selectors();
+    withdraw_flights(tx, relationship, grant, places)?;
+    grant.purge = Purge::Awaited;
+    if remaining.is_empty() {
+        grant.ended = Some(Ended::Revoked { at });
+        forget_end(tx, grant);
+        drop_due(tx, grant)?;
+    }
+    grant.save(tx);
+    Ok(RevokedGrant {
+        mode: grant.mode,
+        grant: grant.id.to_string(),
+        selectors: places.iter().map(|place| grant.selectors[usize::from(*place)].selector.clone()).collect(),
+        at,
+        delivered_through: grant.delivered_through,
+    })
+}
+
+fn drop_keys_and_followers(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> Result<(), StoreFault> {
+    for place in places {
+        tx.delete(&Key::follower(tx.selector_tag(&grant.selectors[usize::from(*place)].selector), grant.id));
+    }
+    destroy_keys(tx, grant.scoped(), places)
+}
+
+/// Drops this grant's unacknowledged payloads. Cells of other selectors in them become due again, and keys in them are destroyed, so that the
+/// next cells use fresh ones.
+fn withdraw_flights(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    places: &[u16],
+) -> Result<(), Stop> {
+    let log = log::own(tx, relationship)?.log;
+    for sequence in std::mem::take(&mut grant.unacknowledged) {
+        log::drop_payload(tx, relationship.id.scope(log), sequence);
+        tx.delete(&Key::flight(log, sequence));
+        let Some(wire) = log::kept(tx, relationship, log, sequence)? else { continue };
+        if let Some(cells) = wire.read::<Cells>() {
+            for cell in cells.cells.iter().filter(|cell| !places.contains(&cell.selector)) {
+                delivery::due_again(tx, grant, cell)?;
+            }
+        } else if wire.kind == Granted::KIND {
+            destroy_keys(tx, grant.scoped(), &grant.live_selectors())?;
+        } else if let Some(keys) = wire.read::<KeysChanged>() {
+            for (place, _) in keys.keys {
+                destroy_keys(tx, grant.scoped(), &[place])?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Deletes the due marks of an ended grant.
+fn drop_due(tx: &mut Tx<'_>, grant: &Grant) -> Result<(), StoreFault> {
+    if grant.mode == Mode::Once {
+        tx.delete(&Key::lent_once(grant.id));
+        tx.delete_all(&Key::once_versions_of(grant.id))?;
+    }
+    if !tx.scan_raw(&Key::due_of(grant.id), None, 1)?.is_empty() {
+        Job::DropDue { grant: grant.id }.start(tx);
+    }
+    Ok(())
+}
+
+/// What else lends these selectors to the same peer: (grant, selector).
+pub fn still_lent(
+    tx: &Tx<'_>,
+    relationship: RelationshipId,
+    selectors: &[Selector],
+) -> Result<Vec<(String, Selector)>, StoreFault> {
+    let mut found = Vec::new();
+    for grant in Grant::open_with(tx, relationship)? {
+        if grant.direction != Direction::Given || !grant.is_active(tx.wall()) {
+            continue;
+        }
+        for place in grant.live_selectors() {
+            let lent = &grant.selectors[usize::from(place)].selector;
+            if selectors.iter().any(|selector| overlap(lent, selector)) {
+                found.push((grant.id.to_string(), lent.clone()));
+            }
+        }
+    }
+    Ok(found)
+}
+
+/// Ends an expired grant of ours: destroys its keys, and withdraws the payloads that the peer did not fetch.
+pub(crate) fn close_expired(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    end: Timestamp,
+) -> Result<(), Stop> {
+    let places = grant.live_selectors();
+    grant.ended = Some(Ended::Expired { at: end });
+    withdraw_flights(tx, relationship, grant, &places)?;
+    drop_keys_and_followers(tx, grant, &places)?;
+    grant.backfill.clear();
+    grant.purge = Purge::Awaited;
+    drop_due(tx, grant)?;
+    // The holder may have sent its only `Purged` already.
+    grant.purged(tx, &[]);
+    Ok(())
+}

@@ -1,0 +1,316 @@
+//! Reading and listing what a peer lends to us.
+//!
+//! A read needs nobody online. Each time it checks that the selector is not revoked, that the grant's time has come and is not over, and that
+//! the lease holds. After the lease or the end it refuses and keeps the keys.
+
+mod cache;
+mod choice;
+
+use std::collections::BTreeMap;
+
+use allod_crypto::SecretKey;
+pub use cache::ReadCache;
+use choice::{Candidate, Choice, Question, why_not};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{GrantId, Pseudonym, Scoped},
+        path::{FieldPath, Kind, RecordPath, Selector},
+        purpose::Purpose,
+        refusal::Refusal,
+        time::Timestamp,
+        value::Value,
+    },
+    peer::{case::Case, entry_handler::Authorized, incarnation, log, log::KnownHead, relationship::Relationship},
+    sharing::{
+        cell::{HeldCell, open_cell},
+        field_keys::field_key,
+        grant::Grant,
+        holding::Readable,
+    },
+    step::{
+        command::{Direction, FieldView, Listing, Mode, Page, PeerState, RecordView},
+        store::StoreFault,
+        table::Key,
+        tx::{Misbehaviour, Stop, Tx},
+    },
+    wire::body::{Served, ServedPayload},
+};
+
+/// What `now` is towards a peer: our wall clock, and never earlier than the peer's newest head and what passed since.
+#[must_use]
+pub fn relationship_now(wall: Timestamp, head: Option<KnownHead>, heard: Option<Timestamp>) -> Timestamp {
+    let signed = head.map_or(wall, |head| head.at);
+    wall.max(signed).max(heard.unwrap_or(wall))
+}
+
+/// The result of a read.
+pub enum ReadOutcome {
+    Value {
+        view: Box<FieldView>,
+        grant: GrantId,
+        selector: u16,
+    },
+    /// The grant allows no copy: a live read is needed.
+    Live {
+        grant: Box<Grant>,
+        selector: u16,
+        record: Option<Pseudonym>,
+    },
+}
+
+/// Reads what a peer lends.
+///
+/// # Errors
+/// [`Stop::Refused`] with the reason that says most.
+pub fn read(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    path: &FieldPath,
+    purpose: Option<&Purpose>,
+    heard: Option<Timestamp>,
+) -> Result<ReadOutcome, Stop> {
+    let peer = &relationship.petname;
+    match relationship.state {
+        PeerState::Frozen => return Err(relationship.why_frozen().into()),
+        PeerState::Pending => return Err(Refusal::PeerPending { peer: peer.clone() }.into()),
+        // The backup may hold values that were revoked and confirmed as purged since.
+        PeerState::Restored if incarnation::waits(tx, relationship)? => {
+            return Err(Refusal::LentNotHeard { peer: peer.clone() }.into());
+        }
+        PeerState::Paired | PeerState::Restored | PeerState::Closed => {}
+    }
+    let their = log::theirs(tx, relationship)?;
+    let now = relationship_now(tx.wall(), their.head, heard);
+    let found = candidates(tx, relationship, path)?;
+    let candidates = found.iter().map(|(grant, place, record)| Candidate {
+        grant,
+        scoped: grant.scoped(),
+        place: *place,
+        record: *record,
+    });
+    let question = Question { peer, path, purpose, now, head: their.head };
+    match question.choose(tx, candidates)? {
+        Choice::Stored(position, stored) => {
+            let (grant, place, record) = &found[position];
+            let view =
+                open_held(tx, relationship, grant, *place, *record, &HeldCell::read(&stored)?, path.to_string())?;
+            Ok(ReadOutcome::Value { view: Box::new(view), grant: grant.id, selector: *place })
+        }
+        Choice::Live(position) => {
+            let (grant, selector, record) = found[position].clone();
+            Ok(ReadOutcome::Live { grant: Box::new(grant), selector, record })
+        }
+    }
+}
+
+/// The grants that may cover a path: by the path itself, and by its column where the id is a pseudonym.
+fn candidates(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    path: &FieldPath,
+) -> Result<Vec<(Grant, u16, Option<Pseudonym>)>, StoreFault> {
+    let literal = (Selector::Field(path.clone()), None);
+    let column = Selector::Column { kind: path.record.kind.clone(), field: path.field.clone() };
+    let by_pseudonym = parse_pseudonym(path.record.id.as_str()).map(|record| (column, Some(record)));
+    let mut found = Vec::new();
+    for (selector, record) in [Some(literal), by_pseudonym].into_iter().flatten() {
+        let tag = tx.selector_tag(&selector);
+        for (key, readable) in tx.scan::<Readable>(&Key::readable_by(relationship.id, tag), None, usize::MAX)? {
+            let id = GrantId::from_bytes(key.sixteen(32));
+            if let Some(grant) = Grant::find(tx, relationship.id, id)? {
+                found.push((grant, readable.0, record));
+            }
+        }
+    }
+    Ok(found)
+}
+
+/// The record that a pseudonym's written form names.
+#[must_use]
+pub fn parse_pseudonym(text: &str) -> Option<Pseudonym> {
+    // Only the full text names a record; a beginning does not.
+    let bytes = (text.len() == Pseudonym::PREFIX.len() + 26).then(|| Pseudonym::beginning(text))??;
+    Some(Pseudonym::from_bytes(bytes.try_into().ok()?))
+}
+
+/// The value of a stored cell, whether or not it may be read now. Checks from outside use this; reads go through [`read`].
+pub fn stored_value(
+    tx: &Tx<'_>,
+    grant: &Grant,
+    place: u16,
+    record: Option<Pseudonym>,
+) -> Result<Option<Value>, StoreFault> {
+    let Some(stored) = tx.get_raw(&Key::cell(grant.scoped(), place, record))? else { return Ok(None) };
+    let cell = HeldCell::read(&stored)?;
+    if field_key(tx, grant.scoped(), place, cell.epoch)?.is_none() {
+        return Ok(None);
+    }
+    let relationship = Relationship::load(tx, grant.relationship)?;
+    Ok(Some(open_held(tx, &relationship, grant, place, record, &cell, String::new())?.value))
+}
+
+fn open_held(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    grant: &Grant,
+    place: u16,
+    record: Option<Pseudonym>,
+    cell: &HeldCell<'_>,
+    path: String,
+) -> Result<FieldView, StoreFault> {
+    let damaged = || StoreFault::damaged("a cell that was held does not open");
+    let key = field_key(tx, grant.scoped(), place, cell.epoch)?.ok_or_else(damaged)?;
+    let bound_to = grant.cell_place(relationship, place, record, cell.age());
+    let content = open_cell(&key, &bound_to, cell.sealed).ok_or_else(damaged)?;
+    Ok(held_view(&relationship.petname, grant.shown.to_string(), path, content.value, cell.version, content.at_s))
+}
+
+fn held_view(peer: &str, grant: String, path: String, value: Value, version: u64, at_s: u64) -> FieldView {
+    let at = Timestamp::from_millis(at_s.saturating_mul(1_000));
+    let view = FieldView::new(path, value, version, at, ["peer:", peer].concat());
+    FieldView { peer: Some(peer.to_owned()), grant: Some(grant), ..view }
+}
+
+/// The answer to a live read, opened. Nothing of it is kept.
+///
+/// # Errors
+/// [`Stop::Misbehaved`] if it does not open in the place that was asked for.
+pub fn served(
+    relationship: &Relationship,
+    grant: &Grant,
+    order: &Authorized<Served>,
+    version: u64,
+) -> Result<FieldView, Stop> {
+    let body = order.body();
+    let payload = order.payload().ok_or(Misbehaviour::Malformed)?;
+    let payload = ServedPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
+    grant.lent(body.selector).ok_or(Misbehaviour::Malformed)?;
+    let bound_to = grant.cell_place(relationship, body.selector, body.record, (u32::MAX, version));
+    let key = SecretKey::from_bytes(payload.key);
+    let content = open_cell(&key, &bound_to, &payload.cell).ok_or(Misbehaviour::Forged)?;
+    Ok(held_view(&relationship.petname, grant.shown.to_string(), String::new(), content.value, version, content.at_s))
+}
+
+/// The records that a peer lends, with the fields that can be read now.
+pub fn list(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    kind: Option<&Kind>,
+    only: Option<&RecordPath>,
+    purpose: Option<&Purpose>,
+    heard: Option<Timestamp>,
+    page: &Page,
+) -> Result<Listing<RecordView>, Stop> {
+    let their = log::theirs(tx, relationship)?;
+    let now = relationship_now(tx.wall(), their.head, heard);
+    let mut records: BTreeMap<String, RecordView> = BTreeMap::new();
+    let mut add = |record: String, kind: &Kind, field: &str, at: Timestamp| {
+        let view = records.entry(record.clone()).or_insert_with(|| RecordView {
+            id: record,
+            kind: kind.clone(),
+            fields: Vec::new(),
+            at,
+            about: None,
+        });
+        if !view.fields.iter().any(|known| known == field) {
+            view.fields.push(field.to_owned());
+        }
+        view.at = view.at.max(at);
+    };
+    let readable = match relationship.state {
+        PeerState::Paired => true,
+        PeerState::Restored => !incarnation::waits(tx, relationship)?,
+        PeerState::Pending | PeerState::Frozen | PeerState::Closed => false,
+    };
+    if readable {
+        for grant in Grant::open_with(tx, relationship.id)? {
+            if grant.direction != Direction::Held || purpose.is_some_and(|purpose| *purpose != grant.purpose) {
+                continue;
+            }
+            for place in grant.live_selectors() {
+                let selector = &grant.selectors[usize::from(place)].selector;
+                if kind.is_some_and(|kind| kind != selector.kind()) {
+                    continue;
+                }
+                if why_not(&grant, place, now, their.head).is_some() {
+                    continue;
+                }
+                let at = grant.last_delivery.unwrap_or(grant.not_before);
+                match selector {
+                    Selector::Field(path) => {
+                        let here = grant.mode == Mode::Reference || tx.has(&Key::cell(grant.scoped(), place, None))?;
+                        if here {
+                            add(path.record.to_string(), &path.record.kind, path.field.as_str(), at);
+                        }
+                    }
+                    Selector::Column { kind, field } => {
+                        for record in held_of_column(tx, grant.scoped(), place, kind, only, page)? {
+                            add(format!("{kind}/{}", record.long()), kind, field.as_str(), at);
+                        }
+                    }
+                }
+            }
+        }
+    }
+    if let Some(only) = only {
+        records.retain(|id, _| *id == only.to_string());
+    }
+    records.values_mut().for_each(|view| view.fields.sort());
+    let rest = records.into_values().filter(|view| page.after.as_ref().is_none_or(|after| view.id > *after));
+    Ok(page.cut(rest, |view| view.id.clone()))
+}
+
+/// The records that we hold a cell of in this column: the one named, or one page and one more. It never scans a whole column for one page.
+fn held_of_column(
+    tx: &Tx<'_>,
+    grant: Scoped<GrantId>,
+    place: u16,
+    kind: &Kind,
+    only: Option<&RecordPath>,
+    page: &Page,
+) -> Result<Vec<Pseudonym>, StoreFault> {
+    if let Some(only) = only {
+        let Some(record) = parse_pseudonym(only.id.as_str()) else { return Ok(Vec::new()) };
+        let is_held = tx.has(&Key::cell(grant, place, Some(record)))?;
+        return Ok(if is_held { vec![record] } else { Vec::new() });
+    }
+    let cursor = page.after.as_deref().and_then(|after| after.strip_prefix(kind.as_str())?.strip_prefix('/'));
+    let after = cursor.and_then(parse_pseudonym).map(|record| Key::cell(grant, place, Some(record)));
+    // Pseudonyms stand in the order of their written forms. An id of another form may stand anywhere among them.
+    let most = if cursor.is_some() && after.is_none() { usize::MAX } else { page.limit.saturating_add(1) };
+    let rows = tx.scan_raw(&Key::cells_of(grant, place), after.as_ref(), most)?;
+    Ok(rows.into_iter().map(|(key, _)| Pseudonym::from_bytes(key.sixteen(18))).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{engine::fixtures::Ours, peer::relationship::Side};
+
+    #[test]
+    fn a_page_or_a_record_of_a_long_column_reads_no_more_than_it_shows() {
+        let (mut ours, _) = Ours::with(Side::Scanner, &["one"], PeerState::Paired);
+        ours.sees(|tx| {
+            let (grant, kind) = (Scoped::from_stored([1; 16]), Kind::parse("transaction").unwrap());
+            let records: Vec<Pseudonym> = (0..9).map(|number| Pseudonym::from_bytes([number * 28; 16])).collect();
+            for record in &records {
+                tx.put_raw(&Key::cell(grant, 0, Some(*record)), vec![0]);
+            }
+            let named = |id: &str| format!("transaction/{id}");
+            let after =
+                |after: Option<String>| held_of_column(tx, grant, 0, &kind, None, &Page { limit: 2, after }).unwrap();
+            assert_eq!(after(None), records[..3]);
+            assert_eq!(after(Some(named(&records[4].long()))), records[5..8]);
+            assert_eq!(after(Some("contact/me".to_owned())), records[..3]);
+            assert_eq!(after(Some(named("order-7"))), records, "where it stands among them is not looked for");
+            let one = |id: &str| {
+                let (only, page) = (named(id).parse().unwrap(), Page { limit: usize::MAX - 1, after: None });
+                held_of_column(tx, grant, 0, &kind, Some(&only), &page).unwrap()
+            };
+            assert_eq!(one(&records[6].long()), records[6..7]);
+            assert!(one("order-7").is_empty());
+        });
+    }
+}

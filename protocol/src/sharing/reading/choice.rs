@@ -1,0 +1,161 @@
+//! The decision of every read: which grant, if any, a lent field is read under.
+//!
+//! The store and the cache each find the grants that cover a path and open the chosen cell. Everything in between is decided here.
+//! The use is reported under the chosen grant's purpose, so the lender must have no way to steer the choice between purposes.
+
+use std::collections::BTreeSet;
+
+use crate::{
+    model::{
+        id::{GrantId, Pseudonym, Scoped},
+        path::FieldPath,
+        purpose::Purpose,
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::log::KnownHead,
+    sharing::{
+        cell::HeldCell,
+        grant::{Ended, Grant},
+    },
+    step::{
+        command::Mode,
+        table::Key,
+        tx::{Stop, Tx},
+    },
+};
+
+/// One read, with what is known of its lender.
+pub(super) struct Question<'a> {
+    pub(super) peer: &'a str,
+    pub(super) path: &'a FieldPath,
+    pub(super) purpose: Option<&'a Purpose>,
+    pub(super) now: Timestamp,
+    pub(super) head: Option<KnownHead>,
+}
+
+/// A selector of a grant that covers the path.
+#[derive(Clone, Copy)]
+pub(super) struct Candidate<'a> {
+    pub(super) grant: &'a Grant,
+    pub(super) scoped: Scoped<GrantId>,
+    pub(super) place: u16,
+    pub(super) record: Option<Pseudonym>,
+}
+
+/// The chosen candidate, by its position.
+pub(super) enum Choice {
+    /// We hold this cell of it.
+    Stored(usize, Vec<u8>),
+    /// It allows no copy, so the lender must be asked.
+    Live(usize),
+}
+
+impl Question<'_> {
+    /// Chooses the grant to read under, or refuses with the most telling reason.
+    pub(super) fn choose<'a>(
+        &self,
+        tx: &Tx<'_>,
+        candidates: impl Iterator<Item = Candidate<'a>> + Clone,
+    ) -> Result<Choice, Stop> {
+        let (mut purpose, mut best, mut live) = (None, None, None);
+        for (position, candidate) in candidates.clone().enumerate() {
+            if !self.counts(&candidate) || self.barred(&candidate).is_some() {
+                continue;
+            }
+            let Candidate { grant, scoped, place, record } = candidate;
+            if purpose.replace(&grant.purpose).is_some_and(|other| *other != grant.purpose) {
+                let (peer, path, purposes) = (self.peer.to_owned(), self.path.to_string(), self.purposes(candidates));
+                return Err(Refusal::SeveralPurposes { peer, path, purposes }.into());
+            }
+            if grant.mode == Mode::Reference {
+                live = Some(Choice::Live(position));
+                continue;
+            }
+            let Some(stored) = tx.get_raw(&Key::cell(scoped, place, record))? else { continue };
+            // Each grant counts its own versions. A followed value is the present one; one lent once is as old as its grant.
+            let follows = grant.mode == Mode::Follow;
+            let rank = (follows, if follows { HeldCell::read(&stored)?.received } else { grant.not_before }, grant.id);
+            if best.as_ref().is_none_or(|(known, _)| *known < rank) {
+                best = Some((rank, Choice::Stored(position, stored)));
+            }
+        }
+        match best.map(|(_, choice)| choice).or(live) {
+            Some(choice) => Ok(choice),
+            None if purpose.is_some() => {
+                Err(Refusal::NotArrived { peer: self.peer.to_owned(), path: self.path.to_string() }.into())
+            }
+            None => Err(self.refusal(candidates).into()),
+        }
+    }
+
+    fn counts(&self, candidate: &Candidate<'_>) -> bool {
+        self.purpose.is_none_or(|purpose| *purpose == candidate.grant.purpose)
+    }
+
+    fn barred(&self, candidate: &Candidate<'_>) -> Option<Barred> {
+        why_not(candidate.grant, candidate.place, self.now, self.head)
+    }
+
+    /// The purposes for which the field may be read now, in alphabetical order.
+    fn purposes<'a>(&self, candidates: impl Iterator<Item = Candidate<'a>>) -> String {
+        let readable = candidates.filter(|candidate| self.barred(candidate).is_none());
+        let purposes: BTreeSet<&str> = readable.map(|candidate| candidate.grant.purpose.as_str()).collect();
+        Vec::from_iter(purposes).join(", ")
+    }
+
+    /// Explains why no candidate may be read.
+    fn refusal<'a>(&self, candidates: impl Iterator<Item = Candidate<'a>> + Clone) -> Refusal {
+        let (peer, path) = (self.peer.to_owned(), self.path.to_string());
+        let counting = candidates.clone().filter(|candidate| self.counts(candidate));
+        match counting.filter_map(|candidate| self.barred(&candidate)).max() {
+            Some(Barred::Gift) => Refusal::IsGift { peer, path, kind: self.path.record.kind.to_string() },
+            Some(Barred::TakenBack { at, by_us: true }) => Refusal::GivenBack { peer, path, at },
+            Some(Barred::TakenBack { at, by_us: false }) => Refusal::TakenBack { peer, path, at },
+            Some(Barred::Expired { at }) => Refusal::GrantExpired { peer, path, at },
+            Some(Barred::LeaseOver { heard, ended }) => Refusal::LeaseOver { peer, heard, ended },
+            None => match (self.purpose, self.purposes(candidates)) {
+                (Some(purpose), purposes) if !purposes.is_empty() => {
+                    Refusal::OtherPurpose { peer, path, purpose: purpose.to_string(), purposes }
+                }
+                _ => Refusal::NoGrantFrom { peer, path },
+            },
+        }
+    }
+}
+
+/// Why a grant may not be read. If several grants refuse, the greatest reason is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Barred {
+    Gift,
+    TakenBack { at: Timestamp, by_us: bool },
+    Expired { at: Timestamp },
+    LeaseOver { ended: Timestamp, heard: Timestamp },
+}
+
+/// Whether this selector of a grant may be read now: it is not taken back, its time is not over, and its lease holds.
+/// A grant begins when it arrives, whatever its lender's clock showed.
+pub(super) fn why_not(grant: &Grant, place: u16, now: Timestamp, head: Option<KnownHead>) -> Option<Barred> {
+    if grant.mode == Mode::Give {
+        return Some(Barred::Gift);
+    }
+    if let Some(at) = grant.lent(place).and_then(|lent| lent.taken_back) {
+        return Some(Barred::TakenBack { at, by_us: grant.given_back && grant.ended_at() == Some(at) });
+    }
+    match grant.ended {
+        Some(Ended::Revoked { at }) => return Some(Barred::TakenBack { at, by_us: grant.given_back }),
+        Some(Ended::Expired { at }) => return Some(Barred::Expired { at }),
+        None => {}
+    }
+    if let Some(at) = grant.not_after.filter(|end| now >= *end) {
+        return Some(Barred::Expired { at });
+    }
+    if grant.lease_ms.is_some() {
+        let end = grant.lease_until(head.map(|head| (head.at, head.until)));
+        if end.is_none_or(|end| now > end) {
+            let heard = head.map_or(grant.not_before, |head| head.at);
+            return Some(Barred::LeaseOver { heard, ended: end.unwrap_or(heard) });
+        }
+    }
+    None
+}

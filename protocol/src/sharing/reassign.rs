@@ -1,0 +1,70 @@
+//! What follows for grants when records come to be about somebody else, or when a home changes between a person's rule and a company's.
+
+use std::collections::BTreeSet;
+
+use crate::{
+    model::{
+        id::{GrantId, RelationshipId},
+        path::{RecordPath, Selector},
+    },
+    peer::{
+        about::{RuleRow, note, rule, whose},
+        case::Case,
+    },
+    record,
+    sharing::{
+        delivery::{Followers, withdraw_removed},
+        grant::Grant,
+        suspended,
+    },
+    step::{
+        command::{Direction, NodeKind, Whose, Written},
+        table::Key,
+        tx::{Stop, Tx},
+    },
+};
+
+/// Changes whom records are about. Peers that lose a record are told that it is gone, and peers that gain it get it. Returns the grants with
+/// something to send, each with its peer.
+pub(crate) fn records(
+    tx: &mut Tx<'_>,
+    records: &[(RecordPath, Whose)],
+    written: &[Written],
+) -> Result<BTreeSet<(RelationshipId, GrantId)>, Stop> {
+    let mut marked = BTreeSet::new();
+    if records.is_empty() {
+        return Ok(marked);
+    }
+    let mut followers = Followers::of(tx)?;
+    let mut under_way = Grant::all_open(tx)?;
+    under_way.retain(|grant| grant.direction == Direction::Given && !grant.unacknowledged.is_empty());
+    for (record, now) in records {
+        let (before, all) = (whose(tx, record)?, record::all_of(tx, record)?);
+        if before == *now {
+            continue;
+        }
+        if matches!(before, Whose::Peer(_)) {
+            record::changes_hands(tx, record, written)?;
+        }
+        note(tx, record, *now)?;
+        let loses = |peer, selector: &Selector| before.goes_to(peer, selector) && !now.goes_to(peer, selector);
+        let gains = |peer, selector: &Selector| !before.goes_to(peer, selector) && now.goes_to(peer, selector);
+        marked.extend(withdraw_removed(tx, &mut under_way, record, &all, loses)?);
+        for one in &all {
+            marked.extend(followers.mark(tx, &one.path, Some(one.version), loses)?);
+            marked.extend(followers.mark(tx, &one.path, None, gains)?);
+        }
+    }
+    Ok(marked)
+}
+
+/// Switches a home to the lending rule of its kind, also a home from before that rule. A `*` then covers other records, so such grants are
+/// suspended until the person has reviewed them.
+pub(crate) fn adopt_rule(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), Stop> {
+    let companys = kind == NodeKind::Vendor;
+    if rule(tx)?.is_some_and(|rule| rule.companys) != companys {
+        suspended::columns(tx, kind)?;
+        tx.put(&Key::meta("about"), &RuleRow { companys, since: tx.wall() });
+    }
+    Ok(())
+}

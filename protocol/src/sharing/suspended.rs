@@ -1,0 +1,128 @@
+//! Grants that wait for the person's consent, because they would now cover other records.
+//!
+//! Suspending revokes the grant with an ordinary entry, so nothing more is sent and the holder drops its copy. Its selectors are stored, and
+//! resuming lends them in a new grant.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{GrantId, RelationshipId},
+        path::Selector,
+    },
+    peer::{
+        about,
+        case::Case,
+        relationship::{PeerRef, Relationship},
+    },
+    record,
+    sharing::{
+        grant::{Ended, Grant, Terms},
+        lending::take_back,
+    },
+    step::{
+        command::{Direction, Mode, NodeKind, RevokedGrant},
+        store::StoreFault,
+        table::Key,
+        tx::{Stop, Tx},
+    },
+};
+
+/// The selectors that were live when the grant was suspended.
+#[derive(Debug, Serialize, Deserialize)]
+struct SuspendedRow(Vec<Selector>);
+
+impl Coded for SuspendedRow {}
+
+fn key(grant: &Grant) -> Key {
+    Key::suspended(grant.relationship, grant.id)
+}
+
+/// Suspends whatever is lent by a `*`.
+pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), Stop> {
+    for mut grant in Grant::all_open(tx)? {
+        let places = grant.live_selectors();
+        let selectors: Vec<Selector> =
+            places.iter().map(|place| grant.selectors[usize::from(*place)].selector.clone()).collect();
+        let has_column = selectors.iter().any(|selector| matches!(selector, Selector::Column { .. }));
+        if grant.direction != Direction::Given || !has_column {
+            continue;
+        }
+        let relationship = Relationship::load(tx, grant.relationship)?;
+        take_back(tx, &relationship, &mut grant, &places)?;
+        tx.put(&key(&grant), &SuspendedRow(selectors));
+        if kind == NodeKind::Vendor && relationship.can_be_dialled() {
+            tx.put(&Key::waiting(relationship.id), &PeerRef(relationship.id));
+        }
+    }
+    Ok(())
+}
+
+/// Whether any grant to a peer waits for our person.
+pub(crate) fn any(tx: &Tx<'_>, peer: RelationshipId) -> Result<bool, StoreFault> {
+    Ok(!tx.scan_raw(&Key::all_suspended(peer), None, 1)?.is_empty())
+}
+
+/// Whether a grant waits for our person.
+pub(crate) fn is(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
+    let in_time = grant.not_after.is_none_or(|end| tx.wall() < end);
+    Ok(in_time && matches!(grant.ended, Some(Ended::Revoked { .. })) && tx.has(&key(grant))?)
+}
+
+/// Ends the suspension, and returns the terms to lend again. It leaves out expired grants, and named fields that this peer may no longer get.
+pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<Vec<Terms>, StoreFault> {
+    let mut going = Vec::new();
+    for (key, SuspendedRow(selectors)) in tx.scan::<SuspendedRow>(&Key::all_suspended(peer), None, usize::MAX)? {
+        let grant = Grant::find(tx, peer, GrantId::from_bytes(key.sixteen(16)))?;
+        let grant = grant.ok_or_else(|| StoreFault::damaged("a suspended grant is missing"))?;
+        let waits = is(tx, &grant)?;
+        tx.delete(&key);
+        let mut lent = Vec::with_capacity(selectors.len());
+        for selector in selectors {
+            let may = match &selector {
+                Selector::Field(path) => {
+                    record::present(tx, path)?.is_some() && about::whose(tx, &path.record)?.goes_to(peer, &selector)
+                }
+                Selector::Column { .. } => true,
+            };
+            lent.extend(may.then_some(selector));
+        }
+        if waits && !lent.is_empty() {
+            going.push(Terms {
+                selectors: lent,
+                purpose: grant.purpose.clone(),
+                mode: grant.mode,
+                until: grant.not_after,
+                lease: grant.lease().filter(|_| grant.mode == Mode::Follow),
+                ask: None,
+                agreement: Some(grant.agreement),
+            });
+        }
+    }
+    Ok(going)
+}
+
+/// Revokes the `wanted` selectors of a suspended grant for good.
+pub(crate) fn end(
+    tx: &mut Tx<'_>,
+    grant: &Grant,
+    wanted: impl Fn(&Selector) -> bool,
+) -> Result<Option<RevokedGrant>, StoreFault> {
+    let Some(Ended::Revoked { at }) = grant.ended else { return Ok(None) };
+    let Some(SuspendedRow(selectors)) = tx.get(&key(grant))? else { return Ok(None) };
+    let (selectors, left): (Vec<Selector>, Vec<Selector>) = selectors.into_iter().partition(wanted);
+    if left.is_empty() {
+        tx.delete(&key(grant));
+    } else {
+        tx.put(&key(grant), &SuspendedRow(left));
+    }
+    let delivered_through = grant.delivered_through;
+    let ended = RevokedGrant { mode: grant.mode, grant: grant.id.to_string(), selectors, at, delivered_through };
+    Ok((!ended.selectors.is_empty()).then_some(ended))
+}
+
+/// Deletes the suspended grants of an ended relationship.
+pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
+    tx.delete_all(&Key::all_suspended(peer))
+}

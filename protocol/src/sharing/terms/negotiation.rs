@@ -1,0 +1,249 @@
+//! The bytes that the two sides sign, and the orders of steps that count. Nothing here touches the store.
+
+use allod_crypto::{Role, VerifyKey, sha256};
+use serde::{Deserialize, Serialize};
+
+use super::ProposalId;
+use crate::{
+    model::{id::AskId, time::Timestamp},
+    peer::relationship::Relationship,
+    sharing::clauses::{Text, fits, text_bytes},
+    wire::{
+        extras::{DomainProof, WithinLimits},
+        header::Hash,
+    },
+};
+
+/// The domain of each step's signature.
+pub const SIGNED_AS: &str = "allod/terms/1";
+/// The start of the year 9999. A receipt has to show every signed time as a date.
+const TIME_MAX: Timestamp = Timestamp::from_millis(253_370_764_800_000);
+
+/// A negotiation as far as it has come. The person takes the even steps, and the company the odd ones.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Negotiation {
+    pub first: Text,
+    pub counter: Option<Text>,
+    /// The ask whose terms this answers. Those were the company's one counter-offer.
+    pub ask: Option<AskId>,
+    /// No loan begins under the agreement after this time.
+    pub until: Option<Timestamp>,
+    pub steps: Vec<Step>,
+}
+
+/// One signed step.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Step {
+    pub verb: Verb,
+    /// By its signer's clock.
+    pub at: Timestamp,
+    #[serde(with = "serde_bytes")]
+    pub signature: Vec<u8>,
+    pub domain: Option<DomainSignature>,
+}
+
+/// What a step says about its text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Verb {
+    Proffer,
+    Counter,
+    Accept,
+    Decline,
+}
+
+/// Where a negotiation stands. After a refused counter-offer the first text is proposed again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum State {
+    Proposed,
+    Countered,
+    Accepted,
+    Declined,
+}
+
+/// A domain key's signature of a company's step. It tells who signed only if the domain's own file names the key.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DomainSignature {
+    pub domain: String,
+    pub key: [u8; 32],
+    #[serde(with = "serde_bytes")]
+    pub signature: Vec<u8>,
+}
+
+impl DomainSignature {
+    /// The signature's domain.
+    pub const SIGNED_AS: &'static str = "allod/terms-domain/1";
+
+    /// What the domain's key signs. It names both keys, which a third party could not otherwise tie to the relationship.
+    #[must_use]
+    pub fn statement(domain: &str, parties: &Parties, step: &[u8]) -> Vec<u8> {
+        [step, &parties.person.key, &parties.company.key, domain.as_bytes()].concat()
+    }
+}
+
+/// One of the two signers.
+#[derive(Clone, Copy, Debug)]
+pub struct Party {
+    pub role: Role,
+    pub key: [u8; 32],
+}
+
+/// The two signers and their relationship's tag.
+#[derive(Clone, Copy, Debug)]
+pub struct Parties {
+    pub tag: Hash,
+    pub person: Party,
+    pub company: Party,
+}
+
+impl Parties {
+    /// The two sides of a relationship.
+    #[must_use]
+    pub fn of(peer: &Relationship, we_are_the_person: bool) -> Self {
+        let ours = Party { role: peer.side.role(), key: peer.my_key().to_bytes() };
+        let theirs = Party { role: ours.role.other(), key: peer.their_key().to_bytes() };
+        let (person, company) = if we_are_the_person { (ours, theirs) } else { (theirs, ours) };
+        Self { tag: peer.tag, person, company }
+    }
+
+    /// Who signs in a round.
+    #[must_use]
+    pub fn signer(&self, round: usize) -> Party {
+        if round.is_multiple_of(2) { self.person } else { self.company }
+    }
+}
+
+/// The hash by which a statement names a text.
+#[must_use]
+pub fn text_hash(text: &Text) -> Hash {
+    sha256(&[b"allod/terms-text/1", &text_bytes(text)])
+}
+
+pub(super) fn is_signed(key: [u8; 32], domain: &'static str, bytes: &[u8], signature: &[u8]) -> bool {
+    signature.try_into().is_ok_and(|signature| VerifyKey::from_bytes(key).verify(domain, bytes, signature).is_ok())
+}
+
+impl Negotiation {
+    /// Its id on the wire.
+    #[must_use]
+    pub fn id(&self) -> ProposalId {
+        self.first.salt.into()
+    }
+
+    fn verbs_in(&self, round: usize) -> &'static [Verb] {
+        use Verb::{Accept, Counter, Decline, Proffer};
+        match self.steps[..round].iter().map(|step| step.verb).collect::<Vec<_>>()[..] {
+            [] => &[Proffer],
+            [Proffer] if self.ask.is_none() => &[Accept, Decline, Counter],
+            [Proffer] | [Proffer, Counter] | [Proffer, Counter, Decline] => &[Accept, Decline],
+            _ => &[],
+        }
+    }
+
+    /// What the next step may be.
+    #[must_use]
+    pub fn next_verbs(&self) -> &'static [Verb] {
+        self.verbs_in(self.steps.len())
+    }
+
+    /// Where it stands.
+    #[must_use]
+    pub fn state(&self) -> State {
+        match self.steps.last().map(|step| step.verb) {
+            Some(Verb::Accept) => State::Accepted,
+            Some(Verb::Counter) => State::Countered,
+            _ if self.next_verbs().is_empty() => State::Declined,
+            _ => State::Proposed,
+        }
+    }
+
+    fn text_in(&self, round: usize) -> &Text {
+        self.counter.as_ref().filter(|_| matches!(round, 1 | 2)).unwrap_or(&self.first)
+    }
+
+    /// The round in which the text that is now open or accepted was offered.
+    fn offered_in(&self) -> usize {
+        usize::from(matches!((self.state(), self.steps.len()), (State::Countered, _) | (State::Accepted, 3)))
+    }
+
+    /// The text that is now open or accepted.
+    #[must_use]
+    pub fn text(&self) -> &Text {
+        self.text_in(self.offered_in())
+    }
+
+    /// What each step signs.
+    #[must_use]
+    pub fn statements(&self, parties: &Parties) -> Vec<Vec<u8>> {
+        let mut before = [0; 32];
+        let statement = |(step, round): (&Step, u8)| {
+            let parts: [&[u8]; 7] = [
+                &parties.tag,
+                &[parties.signer(round.into()).role.byte(), round, step.verb as u8],
+                &text_hash(self.text_in(round.into())),
+                &before,
+                &self.until.map_or(u64::MAX, Timestamp::as_millis).to_le_bytes(),
+                &step.at.as_millis().to_le_bytes(),
+                &self.ask.map_or_else(Vec::new, |ask| ask.as_bytes().to_vec()),
+            ];
+            let statement = parts.concat();
+            before = sha256(&[&statement]);
+            statement
+        };
+        self.steps.iter().zip(0..).map(statement).collect()
+    }
+
+    /// Adds a step, and returns the statement that it signs.
+    pub fn sign(&mut self, parties: &Parties, verb: Verb, at: Timestamp, sign: impl Fn(&[u8]) -> [u8; 64]) -> Vec<u8> {
+        let round = self.steps.len();
+        self.steps.push(Step { verb, at, signature: Vec::new(), domain: None });
+        let statement = self.statements(parties).remove(round);
+        self.steps[round].signature = sign(&statement).to_vec();
+        statement
+    }
+
+    /// Whether each step is allowed after those before it, and signed by the side whose turn it was.
+    #[must_use]
+    pub fn verifies(&self, parties: &Parties) -> bool {
+        let holds = |(round, (step, statement)): (usize, (&Step, Vec<u8>))| {
+            let vouches = |by: &DomainSignature| {
+                let vouched = DomainSignature::statement(&by.domain, parties, &statement);
+                round % 2 == 1 && is_signed(by.key, DomainSignature::SIGNED_AS, &vouched, &by.signature)
+            };
+            self.verbs_in(round).contains(&step.verb)
+                && is_signed(parties.signer(round).key, SIGNED_AS, &statement, &step.signature)
+                && step.domain.as_ref().is_none_or(vouches)
+        };
+        self.counter.is_some() == self.steps.iter().any(|step| step.verb == Verb::Counter)
+            && self.steps.iter().zip(self.statements(parties)).enumerate().all(holds)
+    }
+
+    /// The agreement's hash, once a text is accepted.
+    #[must_use]
+    pub fn agreement(&self, parties: &Parties) -> Option<Hash> {
+        let statements = self.statements(parties);
+        let accepted = statements.last().filter(|_| self.state() == State::Accepted)?;
+        Some(sha256(&[b"allod/agreement/2", &statements[self.offered_in()], accepted]))
+    }
+
+    /// The domain's signature of the company's last step.
+    #[must_use]
+    pub fn domain(&self) -> Option<&DomainSignature> {
+        self.steps.get(3).or(self.steps.get(1))?.domain.as_ref()
+    }
+}
+
+impl WithinLimits for Negotiation {
+    fn is_within_limits(&self) -> bool {
+        let is_step = |step: &Step| {
+            let is_domain = |DomainSignature { domain, key, signature }| {
+                DomainProof { domain, key, until: step.at, signature }.is_within_limits()
+            };
+            step.signature.len() == 64 && step.at < TIME_MAX && step.domain.clone().is_none_or(is_domain)
+        };
+        fits(&self.first)
+            && self.counter.as_ref().is_none_or(fits)
+            && self.until.is_none_or(|until| until < TIME_MAX)
+            && (1..=4).contains(&self.steps.len())
+            && self.steps.iter().all(is_step)
+    }
+}

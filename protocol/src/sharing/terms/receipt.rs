@@ -1,0 +1,153 @@
+//! Receipts. Both sides sign what was lent under an agreement, for what and until when, so that a third party can check it.
+//!
+//! The signatures of a log cannot serve for this: they cover sealed bodies, and the hashes of values too.
+
+use serde::{Deserialize, Serialize};
+
+use super::{Negotiation, Parties, Proposal, negotiation::is_signed};
+use crate::{
+    model::{id::GrantId, refusal::Refusal},
+    peer::{
+        capabilities::unless_too_old,
+        case::Case,
+        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        log,
+        relationship::Relationship,
+    },
+    sharing::{
+        agreement,
+        grant::{Grant, hex},
+    },
+    step::{
+        command::Direction,
+        store::StoreFault,
+        table::{Key, Table},
+        task::Task,
+        tx::{Stop, Tx},
+    },
+    wire::{body::Granted, extras::WithinLimits},
+};
+
+/// The domain of a loan's signatures.
+pub const SIGNED_AS: &str = "allod/loan/1";
+
+/// One side's signature of a loan.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LoanSigned {
+    pub grant: GrantId,
+    #[serde(with = "serde_bytes")]
+    pub signature: Vec<u8>,
+}
+
+/// What both sign of a loan. It is text, so that a reader needs no decoder.
+#[must_use]
+pub fn statement(loan: &Granted) -> String {
+    let mut lines = vec![
+        format!("agreement {}", hex(&loan.agreement)),
+        format!("grant {}", loan.grant.long()),
+        format!("purpose {}", loan.purpose),
+        format!("mode {}", loan.mode.as_str()),
+        format!("from {}", loan.not_before.as_millis()),
+    ];
+    lines.extend(loan.not_after.map(|until| format!("until {}", until.as_millis())));
+    lines.extend(loan.selectors.iter().map(|selector| format!("selector {selector}")));
+    lines.join("\n")
+}
+
+pub(super) fn key(loan: &Grant) -> Key {
+    Key::table(Table::Terms).and(loan.relationship.as_bytes()).and(loan.id.as_bytes())
+}
+
+/// Ed25519 is deterministic, so our own signature need not be stored.
+fn ours(tx: &Tx<'_>, peer: &Relationship, loan: &Grant) -> Vec<u8> {
+    peer.sign(tx, SIGNED_AS, statement(&loan.said()).as_bytes()).to_vec()
+}
+
+/// Sends our signature of a loan, if it is under signed terms.
+pub(crate) fn sign(tx: &mut Tx<'_>, peer: &Relationship, loan: &Grant) -> Result<(), Stop> {
+    if loan.agreement == agreement::built_in() || !peer.may_be_told() {
+        return Ok(());
+    }
+    let body = LoanSigned { grant: loan.id, signature: ours(tx, peer, loan) };
+    unless_too_old(log::append(tx, peer, &body, None)).map(drop)
+}
+
+impl WithinLimits for LoanSigned {
+    fn is_within_limits(&self) -> bool {
+        self.signature.len() == 64
+    }
+}
+
+impl Said for LoanSigned {
+    type Row = Grant;
+    const LINES: Lines = &[("log-terms-receipt", &[])];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+        let Some(loan) = Grant::find(tx, peer.id, self.grant)? else { return Ok(None) };
+        let agreed = Proposal::agreed(tx, peer.id, loan.agreement)?;
+        let may = agreed.is_some_and(|agreed| covers(&agreed, &loan))
+            && !tx.has(&key(&loan))?
+            && is_signed(peer.their_key().to_bytes(), SIGNED_AS, statement(&loan.said()).as_bytes(), &self.signature);
+        Ok(may.then_some(loan))
+    }
+
+    fn apply(said: &Authorized<Self>, loan: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        tx.put(&key(&loan), said.body());
+        if loan.direction == Direction::Held { sign(tx, peer, &loan) } else { Ok(()) }
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        names.of_grant("log-terms-receipt", self.grant, [])
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        self.grant == grant
+    }
+}
+
+/// An agreement covers what the person lends before its end.
+fn covers(agreed: &Proposal, loan: &Grant) -> bool {
+    agreed.is_ours == (loan.direction == Direction::Given) && !agreed.has_lapsed(loan.not_before)
+}
+
+/// All that a receipt holds. Nothing in it is local, so it is the same on both sides.
+#[derive(Clone, Debug)]
+pub struct Receipt {
+    pub loan: Granted,
+    /// The lender stands as the person, and the holder as the company.
+    pub parties: Parties,
+    /// What the holder calls itself.
+    pub holder: String,
+    /// None under the built-in agreement, which nobody signs.
+    pub negotiation: Option<Negotiation>,
+    /// The lender's and the holder's signature of the loan, as far as they have arrived.
+    pub signatures: [Option<Vec<u8>>; 2],
+}
+
+/// Makes the receipt of the grant whose id begins like this.
+#[derive(Debug)]
+pub struct Issue(pub String);
+
+impl Task for Issue {
+    type Output = Receipt;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Receipt, Stop> {
+        let loan = Grant::named(tx, &self.0)?;
+        let (peer, we_lend) = (Relationship::load(tx, loan.relationship)?, loan.direction == Direction::Given);
+        let agreed = Proposal::agreed(tx, peer.id, loan.agreement)?.filter(|agreed| covers(agreed, &loan));
+        if agreed.is_none() && loan.agreement != agreement::built_in() {
+            return Err(Refusal::AgreementGone { id: self.0 }.into());
+        }
+        let ours = agreed.is_some().then(|| ours(tx, &peer, &loan));
+        let theirs = tx.get::<LoanSigned>(&key(&loan))?.map(|signed| signed.signature);
+        let holder = if we_lend { Some(&peer.their_profile) } else { peer.told_profile.as_ref() };
+        Ok(Receipt {
+            loan: loan.said(),
+            parties: Parties::of(&peer, we_lend),
+            holder: holder.map(|profile| profile.name.clone()).unwrap_or_default(),
+            negotiation: agreed.map(|agreed| agreed.body),
+            signatures: if we_lend { [ours, theirs] } else { [theirs, ours] },
+        })
+    }
+}

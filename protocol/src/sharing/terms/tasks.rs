@@ -1,0 +1,171 @@
+//! What our side does with proposals: make one, answer one, and look at them.
+
+use super::{AgreementId, Proposal, State, VERB, Verb, choice, propose, signer};
+use crate::{
+    model::{id, id::AskId, refusal::Refusal, time::Timestamp},
+    peer::{case::Case, relationship::Relationship},
+    sharing::{
+        ask,
+        clauses::{are_same, sets, sets::Set},
+    },
+    step::{
+        command::{Listing, Page, PeerState},
+        task::Task,
+        tx::{Stop, Tx},
+    },
+};
+
+/// A proposal as people see it.
+#[derive(Clone, Debug)]
+pub struct View {
+    pub proposal: Proposal,
+    pub peer: String,
+    /// Our name for the text that is open or accepted, if we have such a set.
+    pub name: Option<String>,
+    /// Its time is over or the relationship is closed, so it is only kept as proof.
+    pub has_ended: bool,
+}
+
+fn view(tx: &Tx<'_>, sets: &[Set], proposal: Proposal) -> Result<View, Stop> {
+    let peer = Relationship::load(tx, proposal.relationship)?;
+    let name =
+        sets.iter().find(|set| are_same(&set.clauses, &proposal.body.text().clauses)).map(|set| set.name.clone());
+    let has_ended = peer.state == PeerState::Closed || proposal.has_lapsed(tx.wall());
+    Ok(View { proposal, peer: peer.petname, name, has_ended })
+}
+
+impl Proposal {
+    /// The one agreement among these whose id begins like this.
+    pub(super) fn by_agreement(mut all: Vec<Self>, beginning: &str) -> Result<Self, Refusal> {
+        let long = |one: &Self| one.agreement.map(|hash| AgreementId::of(&hash).long());
+        all.retain(|one| long(one).is_some_and(|id| id.starts_with(beginning)));
+        if all.len() > 1 {
+            let fits = id::some_of(all.iter().filter_map(long));
+            return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits });
+        }
+        all.pop().ok_or_else(|| Refusal::NoSuchCase { id: beginning.to_owned(), verb: "agreements".to_owned() })
+    }
+}
+
+/// Signs a set of terms and sends it to a company.
+#[derive(Debug)]
+pub struct Propose {
+    pub peer: String,
+    pub terms: String,
+    pub until: Option<Timestamp>,
+}
+
+impl Task for Propose {
+    type Output = View;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, Stop> {
+        let clauses = sets::named(tx, &self.terms)?.clauses;
+        let proposal = propose(tx, &self.peer, clauses, None, self.until)?;
+        view(tx, &sets::all(tx)?, proposal)
+    }
+}
+
+/// What is answered to a text.
+#[derive(Clone, Debug)]
+pub enum Response {
+    Accept,
+    Decline,
+    /// With the name of the set to offer instead.
+    Counter(String),
+}
+
+/// Answers a proposal, a counter-offer, or the terms that came with an ask.
+#[derive(Debug)]
+pub struct Reply {
+    pub id: String,
+    pub response: Response,
+}
+
+impl Reply {
+    /// The terms of an ask are not signed, so the person proposes: either that text or their own.
+    fn answer_ask(self, tx: &mut Tx<'_>) -> Result<Proposal, Stop> {
+        let ask = ask::open_to_us(tx, &self.id)?;
+        let peer = Relationship::load(tx, ask.relationship)?;
+        let theirs = ask.terms.clone().ok_or(Refusal::AskHasNoTerms { id: self.id })?;
+        let clauses = match self.response {
+            Response::Accept => theirs.clauses,
+            Response::Decline => choice::choose(tx, &peer, &ask.purpose, None, None)?.mine.clauses,
+            Response::Counter(name) => sets::named(tx, &name)?.clauses,
+        };
+        propose(tx, &peer.petname, clauses, Some(ask.id), None)
+    }
+
+    fn answer_proposal(self, tx: &mut Tx<'_>) -> Result<Proposal, Stop> {
+        let mut proposal = Proposal::named(tx, &self.id)?;
+        let (id, verb) = (proposal.shown.to_string(), VERB.to_owned());
+        if proposal.body.next_verbs().is_empty() || proposal.has_lapsed(tx.wall()) {
+            return Err(Refusal::TermsAnswered { id }.into());
+        }
+        if !proposal.is_our_turn() {
+            return Err(Refusal::OtherSidesStep { id, verb }.into());
+        }
+        let peer = signer(tx, &Relationship::load(tx, proposal.relationship)?.petname)?;
+        let step = match self.response {
+            Response::Accept => Verb::Accept,
+            Response::Decline => Verb::Decline,
+            Response::Counter(name) if proposal.body.next_verbs().contains(&Verb::Counter) => {
+                let clauses = sets::named(tx, &name)?.clauses;
+                proposal.body.counter = Some(sets::salted(tx, clauses));
+                Verb::Counter
+            }
+            Response::Counter(_) => return Err(Refusal::OneCounterOffer { id }.into()),
+        };
+        proposal.take(tx, &peer, step)?;
+        Ok(proposal)
+    }
+}
+
+impl Task for Reply {
+    type Output = View;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, Stop> {
+        let proposal = if self.id.starts_with(AskId::PREFIX) { self.answer_ask(tx) } else { self.answer_proposal(tx) }?;
+        view(tx, &sets::all(tx)?, proposal)
+    }
+}
+
+/// Shows the proposal or the agreement whose id begins like this.
+#[derive(Debug)]
+pub struct Show(pub String);
+
+impl Task for Show {
+    type Output = View;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, Stop> {
+        let proposal = if self.0.starts_with(AgreementId::PREFIX) {
+            Proposal::by_agreement(Proposal::all(tx)?, &self.0)?
+        } else {
+            Proposal::named(tx, &self.0)?
+        };
+        view(tx, &sets::all(tx)?, proposal)
+    }
+}
+
+/// Lists proposals, oldest first.
+#[derive(Debug)]
+pub struct List {
+    pub peer: Option<String>,
+    pub state: Option<State>,
+    pub page: Page,
+}
+
+impl Task for List {
+    type Output = Listing<View>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Listing<View>, Stop> {
+        let mut all = match self.peer {
+            Some(name) => Proposal::with(tx, Relationship::named(tx, &name)?.id)?,
+            None => Proposal::all(tx)?,
+        };
+        all.retain(|one| self.state.is_none_or(|state| state == one.body.state()));
+        all.sort_by_key(|one| (one.body.steps[0].at, one.shown));
+        let Listing { items, next } = self.page.of(all, |one| one.shown.long());
+        let sets = if items.is_empty() { Vec::new() } else { sets::all(tx)? };
+        Ok(Listing { items: items.into_iter().map(|one| view(tx, &sets, one)).collect::<Result<_, _>>()?, next })
+    }
+}

@@ -1,0 +1,311 @@
+//! Use: counted where a value is handed out and nowhere else, and reported to whoever lent it.
+//!
+//! A read must cost microseconds, so counts gather in memory for a moment, then in the store, and travel as one `Used` entry when the
+//! other side is connected. A count that a crash takes with it was never reported: reports are what an honest node says, not a proof.
+
+use std::{
+    collections::{BTreeMap, HashMap},
+    time::Duration,
+};
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{GrantId, LogId, RelationshipId},
+        limits::{SELECTORS_MAX, USED_REPORT_EVERY},
+        time::{Now, Timestamp},
+        value::month_of,
+    },
+    peer::{
+        case::Case,
+        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        log,
+        relationship::Relationship,
+    },
+    sharing::{grant::Grant, grant_history},
+    step::{
+        command::{Direction, Unusual, UsedView},
+        store::StoreFault,
+        table::Key,
+        tx::{Stop, Tx},
+    },
+    wire::{
+        body::{UseLine, Used},
+        extras::{Extras, ReadReason, UseNote, UseNotes},
+    },
+};
+
+/// A count that waits for its report.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Count {
+    count: u64,
+    from: Timestamp,
+    to: Timestamp,
+    reason: String,
+}
+
+impl Coded for Count {}
+
+/// A report as both sides keep it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Report {
+    at: Timestamp,
+    direction: Direction,
+    line: UseLine,
+    note: UseNote,
+}
+
+impl Coded for Report {}
+
+/// How many counts gather in memory before they are written: a bound, not a goal.
+const COUNTS_MAX: usize = 4_096;
+
+/// With so many counts waiting for one peer, further reads are counted without their reason, so that one report still holds all.
+const REASONS_MAX: usize = SELECTORS_MAX / 2;
+
+/// Counts in memory.
+#[derive(Debug, Default)]
+pub struct Uses {
+    counts: HashMap<(RelationshipId, GrantId, u16, String), Count>,
+    since: Option<Duration>,
+}
+
+impl Uses {
+    /// A value was handed out. The reason is empty if the reader gave none.
+    pub fn count(&mut self, relationship: RelationshipId, grant: GrantId, selector: u16, reason: &str, now: Now) {
+        let fresh = Count { count: 0, from: now.wall, to: now.wall, reason: reason.to_owned() };
+        let count = self.counts.entry((relationship, grant, selector, reason.to_owned())).or_insert(fresh);
+        count.count += 1;
+        count.to = count.to.max(now.wall);
+        self.since.get_or_insert(now.running);
+    }
+
+    /// When the counts are to be written, on the monotonic clock.
+    #[must_use]
+    pub fn due_at(&self) -> Option<Duration> {
+        if self.counts.len() >= COUNTS_MAX {
+            return self.since;
+        }
+        self.since.map(|since| since + USED_REPORT_EVERY)
+    }
+
+    /// Writes what gathered in memory. Returns the relationships concerned.
+    pub fn write(&mut self, tx: &mut Tx<'_>) -> Result<Vec<RelationshipId>, StoreFault> {
+        let mut concerned = Vec::new();
+        // The counts are sorted, so that the writes do not depend on the hash map's random order.
+        for ((relationship, grant, selector, _), mut count) in BTreeMap::from_iter(std::mem::take(&mut self.counts)) {
+            let mut key = Key::uses(relationship, grant, selector, tx.reason_tag(&count.reason));
+            if !count.reason.is_empty()
+                && !tx.has(&key)?
+                && tx.scan_raw(&Key::uses_of(relationship), None, REASONS_MAX)?.len() == REASONS_MAX
+            {
+                count.reason.clear();
+                key = Key::uses(relationship, grant, selector, tx.reason_tag(""));
+            }
+            let stored: Option<Count> = tx.get(&key)?;
+            let sum = match stored {
+                Some(stored) => Count {
+                    count: stored.count + count.count,
+                    from: stored.from.min(count.from),
+                    to: stored.to.max(count.to),
+                    reason: stored.reason,
+                },
+                None => count,
+            };
+            tx.put(&key, &sum);
+            if concerned.last() != Some(&relationship) {
+                concerned.push(relationship);
+            }
+        }
+        self.since = None;
+        Ok(concerned)
+    }
+}
+
+/// Reports what was counted under the grants of one peer, in one entry.
+pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
+    let mut lines = Vec::new();
+    for (key, count) in tx.scan::<Count>(&Key::uses_of(relationship.id), None, SELECTORS_MAX)? {
+        let grant_id = GrantId::from_bytes(key.sixteen(16));
+        let selector = u16::from_be_bytes([key.as_bytes()[33], key.as_bytes()[34]]);
+        tx.delete(&key);
+        if let Some(mut grant) = Grant::find(tx, relationship.id, grant_id)? {
+            let line = UseLine {
+                grant: grant_id,
+                selector,
+                purpose: grant.purpose.clone(),
+                count: count.count,
+                from: count.from,
+                to: count.to,
+            };
+            lines.push((line, UseNote { reason: count.reason, kept: false }));
+            grant.uses = grant.uses.saturating_add(count.count);
+            grant.last_use = Some(count.to);
+            grant.save(tx);
+        }
+    }
+    if lines.is_empty() {
+        return Ok(());
+    }
+    let (counts, notes): (Vec<UseLine>, Vec<UseNote>) = lines.iter().cloned().unzip();
+    let notes = notes.iter().any(|note| *note != UseNote::default()).then_some(UseNotes(notes));
+    let body = Used { lines: counts };
+    let sequence = log::append_with(tx, relationship, &body, &Extras::of(notes.as_ref()), None)?;
+    let log = log::own(tx, relationship)?.log;
+    keep(tx, relationship, log, sequence, Direction::Held, tx.wall(), lines);
+    Ok(())
+}
+
+fn keep(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    log: LogId,
+    sequence: u64,
+    direction: Direction,
+    at: Timestamp,
+    lines: Vec<(UseLine, UseNote)>,
+) {
+    for (index, (line, note)) in lines.into_iter().enumerate() {
+        let index = u16::try_from(index).expect("lines are capped");
+        tx.put(&Key::use_report(relationship.id, log, sequence, index), &Report { at, direction, line, note });
+    }
+}
+
+/// A live read was answered with a value, in this entry of ours: nobody has to report it.
+pub(crate) fn answered(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &Grant,
+    selector: u16,
+    sequence: u64,
+    reason: Option<ReadReason>,
+) -> Result<(), StoreFault> {
+    let note = UseNote { reason: reason.map(|reason| reason.0).unwrap_or_default(), kept: false };
+    let at = tx.wall();
+    let line = UseLine { grant: grant.id, selector, purpose: grant.purpose.clone(), count: 1, from: at, to: at };
+    let log = log::own(tx, relationship)?.log;
+    keep(tx, relationship, log, sequence, Direction::Given, at, vec![(line, note)]);
+    grant_history::of_selectors(tx, relationship, "used", grant, &[usize::from(selector)].into(), at);
+    Ok(())
+}
+
+/// Judges a month, from the third after the first use on.
+fn unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<Unusual> {
+    months.keys().next().filter(|first| month - **first >= 3)?;
+    let mut earlier: Vec<u64> = months.range(..month).map(|(_, count)| *count).collect();
+    earlier.sort_unstable();
+    let (count, usual) = (*months.get(&month)?, earlier[earlier.len() / 2]);
+    (count > usual.saturating_mul(3)).then_some(Unusual { count, usual })
+}
+
+/// Reports with a peer, of one grant or of all, oldest first.
+pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Result<Vec<UsedView>, StoreFault> {
+    let mut views = Vec::new();
+    let reports = tx.scan::<Report>(&Key::use_reports_of(relationship.id), None, usize::MAX)?;
+    // The peer dates its own reports, and must not invent a past or a future for itself.
+    let month = |report: &Report| month_of(report.at.max(relationship.since).min(tx.wall()).day());
+    let mut months = BTreeMap::<i32, u64>::new();
+    for (_, report) in
+        reports.iter().filter(|(_, report)| report.direction == Direction::Given && report.line.count > 0)
+    {
+        let sum = months.entry(month(report)).or_default();
+        *sum = sum.saturating_add(report.line.count);
+    }
+    for (_, report) in reports {
+        if of.is_some_and(|of| of != report.line.grant) {
+            continue;
+        }
+        let Some(grant) = Grant::find(tx, relationship.id, report.line.grant)? else { continue };
+        let Some(lent) = grant.lent(report.line.selector) else { continue };
+        views.push(UsedView {
+            unusual: unusual(&months, month(&report)).filter(|_| report.direction == Direction::Given),
+            at: report.at,
+            peer: relationship.petname.clone(),
+            direction: report.direction,
+            grant: grant.shown.to_string(),
+            path: lent.selector.to_string(),
+            purpose: report.line.purpose,
+            count: report.line.count,
+            from: report.line.from,
+            to: report.line.to,
+            reason: Some(report.note.reason).filter(|reason| !reason.is_empty()),
+            kept: report.note.kept,
+        });
+    }
+    views.sort_by_key(|view| view.at);
+    Ok(views)
+}
+
+impl Said for Used {
+    type Row = ();
+    const LINES: Lines = &[("log-used", &["selectors", "count"])];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+        Ok(Some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+        let mut lines = Vec::new();
+        let mut notes = said.extras().get::<UseNotes>().unwrap_or_default().0.into_iter();
+        for line in &said.body().lines {
+            let note = notes.next().unwrap_or_default();
+            let grant = Grant::find(tx, peer.id, line.grant)?;
+            let known =
+                grant.filter(|grant| grant.direction == Direction::Given && grant.lent(line.selector).is_some());
+            let Some(mut grant) = known else { continue };
+            grant.uses = grant.uses.saturating_add(line.count);
+            grant.last_use = Some(line.to.min(tx.wall()));
+            grant.save(tx);
+            grant_history::of_selectors(tx, peer, "used", &grant, &[usize::from(line.selector)].into(), said.at());
+            lines.push((line.clone(), note));
+        }
+        let log = log::theirs(tx, peer)?.log;
+        keep(tx, peer, log, said.sequence(), Direction::Given, said.at(), lines);
+        Ok(())
+    }
+
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        let places: Vec<_> = self.lines.iter().map(|line| (line.grant, line.selector)).collect();
+        let count = self.lines.iter().map(|line| line.count).fold(0, u64::saturating_add);
+        Ok(names.of_grants("log-used", &places)?.fact("count", count))
+    }
+
+    fn concerns(&self, grant: GrantId) -> bool {
+        self.lines.iter().any(|line| line.grant == grant)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{engine::fixtures::Ours, peer::relationship::Side, step::command::PeerState};
+
+    #[test]
+    fn a_month_is_unusual_only_against_a_habit() {
+        let usual = |counts: &[u64]| {
+            let months: BTreeMap<i32, u64> = (1..).zip(counts.iter().copied()).collect();
+            unusual(&months, *months.keys().last().unwrap()).map(|unusual| unusual.usual)
+        };
+        assert_eq!(
+            [usual(&[2, 30, 1, 7]), usual(&[2, 2, 2, 6]), usual(&[2, 2, 70]), usual(&[1, 9])],
+            [Some(2), None, None, None]
+        );
+    }
+
+    #[test]
+    fn reads_with_ever_new_reasons_are_all_counted_and_fit_one_report() {
+        let (mut ours, peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
+        let waiting = ours.sees(|tx| {
+            let mut uses = Uses::default();
+            for order in 0..300 {
+                uses.count(peers[0].ours, GrantId::from_bytes([1; 16]), 0, &format!("order {order}"), tx.now);
+            }
+            uses.write(tx).unwrap();
+            tx.scan::<Count>(&Key::uses_of(peers[0].ours), None, SELECTORS_MAX).unwrap()
+        });
+        assert_eq!(waiting.iter().map(|(_, row)| row.count).sum::<u64>(), 300);
+    }
+}

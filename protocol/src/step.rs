@@ -1,0 +1,14 @@
+//! One step of the engine: the commands and events that go in, the effects that come out, and its transaction.
+
+pub mod answer;
+pub mod command;
+pub mod deadline;
+pub mod effect;
+pub mod event;
+pub mod job;
+pub mod secret;
+pub mod short_id;
+pub mod store;
+pub mod table;
+pub mod task;
+pub mod tx;

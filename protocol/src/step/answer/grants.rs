@@ -1,0 +1,178 @@
+//! What commands and their answers say about asks, grants and their use.
+
+use super::peers::Told;
+use crate::{
+    model::{path::Selector, purpose::Purpose, time::Timestamp, words::words},
+    wire::body::Mode,
+};
+
+/// Which way a grant or an ask goes, seen from here.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+pub enum Direction {
+    /// We lend.
+    Given,
+    /// We hold.
+    Held,
+}
+
+/// Who asked whom.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+pub enum AskDirection {
+    /// The peer asked us.
+    Incoming,
+    /// We asked the peer.
+    Outgoing,
+}
+
+words! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+    pub enum AskState {
+        Open = "open",
+        Granted = "granted",
+        Partly = "partly",
+        Declined = "declined",
+        Withdrawn = "withdrawn",
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AskView {
+    pub ask: String,
+    pub peer: String,
+    pub direction: AskDirection,
+    /// Each with whether it is required.
+    pub selectors: Vec<(Selector, bool)>,
+    pub purpose: Purpose,
+    pub reason: Option<String>,
+    pub benefit: Option<String>,
+    pub mode: Mode,
+    pub until: Option<Timestamp>,
+    pub at: Timestamp,
+    pub state: AskState,
+    pub declined_because: Option<String>,
+    /// The terms that it brings: the code of a ready set, or `own`.
+    pub terms: Option<String>,
+    pub grant: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GrantedView {
+    /// The id of its agreement, unless that is the built-in one.
+    pub signed: Option<String>,
+    pub grant: String,
+    pub mode: Mode,
+    pub peer: String,
+    pub selectors: Vec<Selector>,
+    pub until: Option<Timestamp>,
+    pub lease_until: Option<Timestamp>,
+    pub told: Vec<Told>,
+}
+
+words! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+    pub enum GrantState {
+        Active = "active",
+        Suspended = "suspended",
+        Revoked = "revoked",
+        Expired = "expired",
+    }
+}
+
+words! {
+    /// Whether the holder said that it dropped keys and cells.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+    pub enum Purge {
+        None = "none",
+        Awaited = "awaited",
+        Confirmed = "confirmed",
+    }
+}
+
+words! {
+    /// What is known of a copy whose holder has not signed that it dropped it.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Unconfirmed {
+        /// The end has not arrived there, so the holder can still read its copy.
+        Untold = "untold",
+        /// The revocation arrived there.
+        Heard = "heard",
+        /// Since a restore the holder's node does not know the grant. Another copy of its data may.
+        Lost = "lost",
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GrantView {
+    pub grant: String,
+    pub peer: String,
+    pub direction: Direction,
+    pub selectors: Vec<Selector>,
+    /// Selectors that were taken back while the grant continues.
+    pub taken_back: Vec<Selector>,
+    pub purpose: Purpose,
+    pub mode: Mode,
+    pub from: Timestamp,
+    pub until: Option<Timestamp>,
+    pub lease_until: Option<Timestamp>,
+    pub state: GrantState,
+    pub ended_at: Option<Timestamp>,
+    /// Its holder ended it.
+    pub given_back: bool,
+    /// Our clock ran ahead and ended it. `ended_at` is the end that was agreed, which has not come yet.
+    pub ended_early: bool,
+    pub purge: Purge,
+    pub purged_at: Option<Timestamp>,
+    pub unconfirmed: Option<Unconfirmed>,
+    /// Hex of the agreement's hash.
+    pub agreement: String,
+    pub last_delivery: Option<Timestamp>,
+    pub last_use: Option<Timestamp>,
+    pub uses: u64,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RevokedGrant {
+    pub grant: String,
+    pub mode: Mode,
+    pub selectors: Vec<Selector>,
+    pub at: Timestamp,
+    /// The newest version of any of its fields that was delivered, 0 if none was.
+    pub delivered_through: u64,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RevokedView {
+    pub revoked: Vec<RevokedGrant>,
+    pub still_lent: Vec<(String, Selector)>,
+    pub told: Vec<Told>,
+    pub purge: Purge,
+    /// Until when an honest node that hears nothing may still read.
+    pub lease_until: Option<Timestamp>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UsedView {
+    pub at: Timestamp,
+    pub peer: String,
+    pub direction: Direction,
+    pub grant: String,
+    pub path: String,
+    pub purpose: Purpose,
+    pub count: u64,
+    pub from: Timestamp,
+    pub to: Timestamp,
+    /// Why it was read, in the holder's words.
+    pub reason: Option<String>,
+    /// The holder keeps it in its own database, where reads are not counted.
+    pub kept: bool,
+    /// Set if the peer used our things far more than usual in the month of this report.
+    pub unusual: Option<Unusual>,
+}
+
+/// A month with more than three times the usual use.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Unusual {
+    pub count: u64,
+    /// The median of the earlier months that had any use.
+    pub usual: u64,
+}

@@ -1,0 +1,246 @@
+//! What commands and their answers say about pairings and peers.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        id::{InvitationId, RelationshipId},
+        limits::CLOCK_AHEAD_MAX,
+        path::Selector,
+        refusal::Refusal,
+        time::Timestamp,
+        words::words,
+    },
+    wire::body::NodeKind,
+};
+
+words! {
+    /// Whether a peer has it, durably, or will be told when it is back.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    pub enum Delivery {
+        Delivered = "delivered",
+        Queued = "queued",
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Told {
+    pub peer: String,
+    pub state: Delivery,
+    /// Why the peer has not received it; none if it has.
+    pub because: Option<Hindrance>,
+}
+
+words! {
+    /// Why an entry has not reached a peer.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    pub enum Hindrance {
+        /// It is not connected.
+        Offline = "offline",
+        /// It is connected, but did not acknowledge in time.
+        Unanswered = "unanswered",
+        /// This home was restored, and its person has not resumed its grants.
+        Suspended = "suspended",
+        /// This home is an older copy than the peer knows: it takes nothing more from here.
+        OlderCopy = "older_copy",
+        /// The peer showed two histories: nothing more is lent to it.
+        Forked = "forked",
+        /// The peer was restored from a backup, and gets no values for now.
+        Paused = "paused",
+        /// Two nodes claim to be the same side.
+        Contested = "contested",
+    }
+}
+
+/// How far a pairing is. Later stages are greater.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum PairingStage {
+    /// The invitation is open, or the other side is being dialled.
+    Open,
+    /// Both screens show the words: people compare.
+    Comparing,
+    /// We confirmed, the other side has not.
+    Waiting,
+    /// Both confirmed.
+    Paired,
+    /// It ended; the reason stands beside it.
+    Ended,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PairingView {
+    pub id: InvitationId,
+    pub stage: PairingStage,
+    pub peer: Option<String>,
+    pub words: Vec<String>,
+    pub emoji: Vec<EmojiView>,
+    /// Why it ended.
+    pub ended: Option<Refusal>,
+    /// Somebody else tried the same invitation.
+    pub others_tried: u64,
+    /// The account that the inviter says this pairing is for.
+    pub account: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EmojiView {
+    pub emoji: String,
+    pub name_en: String,
+    pub name_fr: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InvitationView {
+    pub id: InvitationId,
+    pub expires: Timestamp,
+    /// `open`, `used`, `expired`.
+    pub state: &'static str,
+}
+
+words! {
+    /// A relationship's state as people see it.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+    pub enum PeerState {
+        Pending = "pending",
+        Paired = "paired",
+        Frozen = "frozen",
+        Closed = "closed",
+        /// This home was restored from a backup. Its grants are suspended until the person resumes them.
+        Restored = "restored",
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PeerView {
+    /// Its permanent id.
+    pub id: RelationshipId,
+    pub peer: String,
+    pub kind: Option<NodeKind>,
+    pub calls_itself: String,
+    /// The account that our side gave it.
+    pub account: Option<String>,
+    /// This is a company's node, and the company is not known to have chosen the petname.
+    pub self_named: bool,
+    pub domain: Option<DomainView>,
+    pub since: Timestamp,
+    pub online: bool,
+    pub last_seen: Option<Timestamp>,
+    /// Until when our grants held from this peer may be read without hearing from it.
+    pub lease_until: Option<Timestamp>,
+    pub theirs_seq: u64,
+    pub mine_seq: u64,
+    /// Entries of ours that it has not acknowledged.
+    pub queued: u64,
+    pub due: u64,
+    pub state: PeerState,
+    /// A grant to this peer waits for the person to resume it.
+    pub suspended: bool,
+    /// It is frozen since this home is an older copy than the peer knows.
+    pub knows_newer: bool,
+    /// It is a company that has not said that it reads requests.
+    pub needs_letters: bool,
+    /// Doubts about who one of the two sides is, after somebody restored a backup.
+    pub doubts: Vec<DoubtView>,
+    pub addresses: Vec<String>,
+    /// The addresses of ours that it was told last.
+    pub told_addresses: Vec<String>,
+    /// Why the last dial failed, as a message id, and when.
+    pub last_problem: Option<(&'static str, Timestamp)>,
+    pub concerns: Vec<Concern>,
+    pub untold: Option<Untold>,
+}
+
+/// What was taken back from a peer that has not heard of it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Untold {
+    pub selectors: Vec<Selector>,
+    /// When the newest of them ended.
+    pub ended: Timestamp,
+    /// When the peer was last heard.
+    pub since: Timestamp,
+    /// Until when an honest peer reads its copies, which may have passed; [`Timestamp::NEVER`] if nothing else ends that.
+    pub readable_until: Timestamp,
+}
+
+/// One thing to tell a person about a peer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Concern {
+    ClockAhead {
+        minutes: u64,
+    },
+    ClockBehind {
+        minutes: u64,
+    },
+    /// It claimed to have an entry that we never wrote, and could not show our signature.
+    FalseClaim,
+    OldKeys {
+        days: u64,
+    },
+    /// The disk is nearly full, and its entries wait until there is room.
+    OverQuota,
+    /// It said that it cannot read an entry of ours.
+    Older,
+    /// An entry of it waits for an update of this program.
+    Newer,
+}
+
+impl Concern {
+    /// Its id in the catalogues, and the number that its sentence names.
+    #[must_use]
+    pub const fn line(self) -> (&'static str, u64) {
+        match self {
+            Self::ClockAhead { minutes } => ("concern-clock-ahead", minutes),
+            Self::ClockBehind { minutes } => ("concern-clock-behind", minutes),
+            Self::FalseClaim => ("concern-false-claim", 0),
+            Self::OldKeys { days } => ("concern-old-keys", days),
+            Self::OverQuota => ("concern-over-quota", 0),
+            Self::Older => ("concern-older", 0),
+            Self::Newer => ("concern-newer", 0),
+        }
+    }
+
+    /// Compares the time that a peer has just signed with our own.
+    pub(crate) fn of_clock(theirs: Timestamp, ours: Timestamp) -> Option<Self> {
+        let apart = theirs.since(ours).max(ours.since(theirs));
+        let minutes = (apart.as_secs() + 30) / 60;
+        let concern = if theirs > ours { Self::ClockAhead { minutes } } else { Self::ClockBehind { minutes } };
+        (apart > CLOCK_AHEAD_MAX).then_some(concern)
+    }
+}
+
+/// How far a peer's domain can be believed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DomainState {
+    /// The first check has not ended.
+    Checking,
+    /// The domain has never answered.
+    Unchecked,
+    Proven,
+    /// It was proven, and has not answered or been asked lately.
+    Stale,
+    /// The domain does not name the key, and never did.
+    NotNamed,
+    /// It was proven. Now the domain does not name the key, or the peer does not show it.
+    Gone,
+}
+
+/// A peer's domain as people see it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DomainView {
+    pub domain: String,
+    pub key: [u8; 32],
+    pub state: DomainState,
+    /// When the domain last named the key.
+    pub checked: Option<Timestamp>,
+    /// When this domain took the place of another proven one.
+    pub moved: Option<Timestamp>,
+}
+
+/// One doubt as a person is shown it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct DoubtView {
+    /// Its id in the catalogues. Those that begin with `doubt-we-` are the peer's doubts about us.
+    pub id: &'static str,
+    /// The date of the backup, the end of the pause, or when the second node was seen.
+    pub at: Option<Timestamp>,
+}

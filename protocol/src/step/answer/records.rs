@@ -1,0 +1,220 @@
+//! What commands and their answers say about records and imports.
+
+use std::collections::HashSet;
+
+use crate::model::{
+    codec::Coded,
+    id::{ImportId, RelationshipId},
+    path::{FieldName, FieldPath, Kind, RecordPath, Selector},
+    time::Timestamp,
+    value::Value,
+};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct WrittenView {
+    pub path: FieldPath,
+    pub version: u64,
+}
+
+/// A write that changed something.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Written {
+    pub path: FieldPath,
+    pub version: u64,
+    /// The same value as before: no new version, and nothing to tell anyone.
+    pub unchanged: bool,
+    /// This write created the record, or created it again after a removal.
+    pub made_record: bool,
+}
+
+/// A removed field, with its last version.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Removed {
+    pub path: FieldPath,
+    pub version: u64,
+}
+
+/// The removed fields of one record, and whom it was about.
+#[derive(Clone, Debug)]
+pub struct Gone {
+    pub record: RecordPath,
+    pub whose: Whose,
+    pub fields: Vec<Removed>,
+}
+
+/// Whom a record is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Whose {
+    /// The person whose home this is.
+    Ours,
+    Nobody,
+    Everybody,
+    Peer(RelationshipId),
+}
+
+impl Whose {
+    /// Whether a peer may have the record under this selector.
+    #[must_use]
+    pub fn goes_to(self, peer: RelationshipId, selector: &Selector) -> bool {
+        match self {
+            Self::Ours | Self::Everybody => true,
+            Self::Nobody => matches!(selector, Selector::Field(_)),
+            Self::Peer(about) => about == peer,
+        }
+    }
+}
+
+/// The state of a running import, which the caller passes from page to page.
+#[derive(Debug, Default)]
+pub struct ImportSoFar {
+    /// The first page creates this id, and later pages repeat it.
+    pub import: Option<ImportId>,
+    /// Short tags of the records matched so far. Two items match the same record only if they share an identifier.
+    pub(crate) taken: HashSet<u64>,
+}
+
+impl ImportSoFar {
+    /// The state for another file of an existing import.
+    #[must_use]
+    pub fn of(import: Option<ImportId>) -> Self {
+        Self { import, taken: HashSet::new() }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub struct ImportCounts {
+    pub records: u64,
+    pub new: u64,
+    pub changed: u64,
+    pub unchanged: u64,
+}
+
+/// What a page of an import did, or would do.
+#[derive(Debug, Default)]
+pub struct ImportedView {
+    pub counts: ImportCounts,
+    /// How many of the unchanged records stay removed, because the person removed them and the file has nothing new.
+    pub stay_removed: u64,
+    /// The new and the changed ones.
+    pub brought: Vec<BroughtView>,
+    pub held_back: Vec<HeldBackView>,
+    /// Things held back that are not listed.
+    pub held_back_more: u64,
+    /// Rows that were held back because their record is about somebody else. They count as unchanged.
+    pub about_others: Vec<AboutOtherView>,
+    pub so_far: ImportSoFar,
+}
+
+/// A record that an import made or changed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BroughtView {
+    pub record: RecordPath,
+    /// What a person would call it, where it has a name.
+    pub name: Option<String>,
+    pub is_new: bool,
+}
+
+/// A change to a lent field, held back until the person agrees.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HeldBackView {
+    pub path: FieldPath,
+    pub peer: String,
+    /// None: it has no value.
+    pub now: Option<Value>,
+    /// None: it would be gone.
+    pub then: Option<Value>,
+}
+
+/// A record that a row matches, although the row is about somebody else. No consent lets an import write it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AboutOtherView {
+    pub record: RecordPath,
+    /// Whom the record is about: a word for a peer, `everybody` or `nobody`.
+    pub about: String,
+}
+
+/// What an import brought.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ImportView {
+    pub import: ImportId,
+    pub at: Timestamp,
+    /// Of which files, as a field's history names them.
+    pub sources: Vec<String>,
+    /// Records that it made.
+    pub new: u64,
+    pub changed: u64,
+    pub undone: Option<Timestamp>,
+}
+
+/// What undoing a page of an import did.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UndoneView {
+    pub import: ImportView,
+    /// Records that it had made, and that are gone.
+    pub removed: u64,
+    /// Records whose values are what they were before.
+    pub restored: u64,
+    /// Records that were changed since, and stay.
+    pub kept: u64,
+    pub held_back: Vec<HeldBackView>,
+    pub held_back_more: u64,
+    /// The page after which to continue; none after the last.
+    pub next: Option<u32>,
+}
+
+/// One value with where it comes from. `record` is a record's own id, or a pseudonym where only a column is lent.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FieldView {
+    pub path: String,
+    pub value: Value,
+    pub version: u64,
+    pub at: Timestamp,
+    pub source: String,
+    pub peer: Option<String>,
+    pub grant: Option<String>,
+    /// Under which rule it would leave, in previews: the selector.
+    pub selector: Option<Selector>,
+    /// Whom a company's record is about, if anybody: a typed name, an account, an id, or `everybody`.
+    pub about: Option<String>,
+}
+
+impl FieldView {
+    pub(crate) fn new(path: String, value: Value, version: u64, at: Timestamp, source: String) -> Self {
+        Self { path, value, version, at, source, peer: None, grant: None, selector: None, about: None }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RecordView {
+    /// `kind/id`.
+    pub id: String,
+    pub kind: Kind,
+    pub fields: Vec<String>,
+    pub at: Timestamp,
+    pub about: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ExportedRecord {
+    pub record: RecordPath,
+    pub fields: Vec<(FieldName, FieldView)>,
+    pub about: Option<String>,
+    /// Who gave some of it unasked.
+    pub giver: Option<RelationshipId>,
+    /// The given fields that are not accepted.
+    pub waiting: Vec<FieldName>,
+}
+
+impl ExportedRecord {
+    /// A record about nobody, in which nothing waits.
+    #[must_use]
+    pub fn new(record: RecordPath, fields: Vec<(FieldName, FieldView)>) -> Self {
+        Self { record, fields, about: None, giver: None, waiting: Vec::new() }
+    }
+
+    /// The size of its encoded values.
+    #[must_use]
+    pub fn bytes(&self) -> usize {
+        self.fields.iter().map(|(_, view)| view.value.encoded_bytes()).sum()
+    }
+}

@@ -1,0 +1,41 @@
+//! Stored deadlines, in order of time. They survive restarts and restores, and [`crate::dispatch::cases`] acts on them.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{codec::Coded, id::RelationshipId, time::Timestamp},
+    step::{
+        table::Key,
+        tx::{Note, Tx},
+    },
+    wire::statement::GRANT,
+};
+
+/// The type of the deadline by which a pairing has to be confirmed.
+pub(crate) const PAIRING: u16 = 0;
+
+/// One deadline's row. Its time and the id of its case are in its key.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(crate) struct Deadline {
+    pub(crate) relationship: RelationshipId,
+    /// How often a pairing's deadline was put off because the other side was not heard.
+    pub(crate) tries: u8,
+    /// The type of its case, or [`PAIRING`].
+    pub(crate) case: u16,
+}
+
+impl Coded for Deadline {}
+
+impl Deadline {
+    pub(crate) fn new(relationship: RelationshipId, case: u16) -> Self {
+        Self { relationship, tries: 0, case }
+    }
+
+    pub(crate) fn set(self, tx: &mut Tx<'_>, at: Timestamp, id: impl Into<[u8; 16]>) {
+        let key = Key::end(at, self.relationship, id);
+        // A peer chooses ids, and must not be able to put one case's deadline in the place of another's.
+        let key = if self.case > GRANT { key.and(&self.case.to_be_bytes()) } else { key };
+        tx.put(&key, &self);
+        tx.note(Note::Deadline(at));
+    }
+}

@@ -1,0 +1,90 @@
+//! Long work with a cursor: done in steps, resumed at start, and what is stored is true after every step.
+//!
+//! A job is one row. Each step takes up to its share of writes and either finishes (the row goes) or stores how far it came.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{GrantId, RelationshipId, Scoped},
+    },
+    step::{
+        store::StoreFault,
+        table::{Key, Table},
+        tx::Tx,
+    },
+};
+
+/// Work that one step cannot hold.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Job {
+    /// Forget what was due under a grant that ended.
+    DropDue { grant: GrantId },
+    /// Drop the cells of taken-back selectors, then say so.
+    Purge { relationship: RelationshipId, grant: GrantId, selectors: Vec<u16>, announce: Announce },
+    /// Reseal a bucket's rows under a new key, so that deleted rows in the store's old bytes no longer open.
+    Reseal { bucket: u8, stage: ResealStage, again: bool },
+    /// Drop the cells and keys of these selectors that are of an epoch below the one named: after a restore their owner sends all of it again.
+    DropOlder { grant: Scoped<GrantId>, below: Vec<(u16, u32)>, after: Option<Vec<u8>> },
+    /// After a start, act on the entries that waited for an update, one relationship a step.
+    Reread { after: Option<RelationshipId> },
+}
+
+/// How far the change of a bucket's key is. One bucket has one such job; what is removed meanwhile starts it over (`again`).
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ResealStage {
+    /// The new key is not in the vault file yet.
+    Waiting,
+    /// Rows are being sealed under the new key, from this one on.
+    Rows { table: u8, after: Option<Vec<u8>> },
+    /// No row needs the old key; it is still in the vault file.
+    Finished,
+}
+
+/// Whether the end of a purge is told to the other side.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Announce {
+    Tell,
+    /// Found only in jobs that an earlier release stored.
+    Silent,
+}
+
+impl Coded for Job {}
+
+impl Job {
+    /// Notes work to be done.
+    pub fn start(self, tx: &mut Tx<'_>) {
+        let mut id = [0; 16];
+        tx.rng.fill_bytes(&mut id);
+        tx.put(&Key::job(id), &self);
+        tx.note_job();
+    }
+
+    /// Schedules a key rotation, which makes the rows just deleted from this bucket unreadable.
+    pub fn reseal(tx: &mut Tx<'_>, bucket: u8) -> Result<(), StoreFault> {
+        let mut id = [0; 16];
+        id[0] = bucket;
+        let key = Key::job(id);
+        let job = match tx.get::<Self>(&key)? {
+            // Rows written since the vault got its new key need one more rotation, even if resealing has not begun.
+            Some(Self::Reseal { stage, .. }) if stage != ResealStage::Waiting || tx.holds_old_key(bucket) => {
+                Self::Reseal { bucket, stage, again: true }
+            }
+            _ => Self::Reseal { bucket, stage: ResealStage::Waiting, again: false },
+        };
+        tx.put(&key, &job);
+        tx.note_job();
+        Ok(())
+    }
+
+    /// The next job in round-robin order, since a peer can keep some jobs from ever finishing.
+    pub fn next(tx: &Tx<'_>, after: Option<&Key>) -> Result<Option<(Key, Self)>, StoreFault> {
+        let all = Key::table(Table::Jobs);
+        let mut next = tx.scan::<Self>(&all, after, 1)?;
+        if next.is_empty() && after.is_some() {
+            next = tx.scan(&all, None, 1)?;
+        }
+        Ok(next.pop())
+    }
+}

@@ -1,0 +1,44 @@
+//! The ids that people see and type, and the rows that they lead to.
+//!
+//! A grant or request is shown under the id that it has on the wire, so that both sides can talk about it. If a peer chooses an id that looks
+//! like one in use here, it is shown under a random one instead. Nothing that the peer can observe depends on that.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{RelationshipId, SHOWN_LETTERS},
+    },
+    step::{store::StoreFault, table::Key, tx::Tx},
+};
+
+/// The first letter of an id carries three bits, each other one five.
+const SHOWN_BITS: usize = 3 + 5 * (SHOWN_LETTERS - 1);
+
+/// What a shown id leads to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ShownRow {
+    pub relationship: RelationshipId,
+    /// The id on the wire.
+    pub id: [u8; 16],
+}
+
+impl Coded for ShownRow {}
+
+/// Enters an id that a peer chose into an index. Returns the id under which it is shown.
+pub(crate) fn enter(
+    tx: &mut Tx<'_>,
+    index: Key,
+    relationship: RelationshipId,
+    id: [u8; 16],
+) -> Result<[u8; 16], StoreFault> {
+    let short = |id| u128::from_be_bytes(id) >> (128 - SHOWN_BITS);
+    let near = tx.scan_raw(&index.clone().and(&id[..SHOWN_BITS / 8]), None, usize::MAX)?;
+    let mut shown = id;
+    if near.iter().any(|(key, _)| short(key.last_id()) == short(id)) {
+        tx.rng.fill_bytes(&mut shown);
+    }
+    tx.put(&index.and(&shown), &ShownRow { relationship, id });
+    Ok(shown)
+}

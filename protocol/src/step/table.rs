@@ -1,0 +1,432 @@
+//! The tables of the store: how keys are laid out, and what a row of each holds.
+//!
+//! A key is `table ‖ sixteen bytes ‖ …`; the first of the sixteen is the row's bucket, so that one bucket of one table is a prefix and can
+//! be resealed by itself. Names are blinded, ids are random. An id that a peer chose is
+//! [`Scoped`], or stands beside that of its relationship.
+
+use crate::model::{
+    id::{AskId, GrantId, ImportId, InvitationId, LogId, Pseudonym, RelationshipId, RouteId, Scoped},
+    time::Timestamp,
+};
+
+/// How a table's rows are stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sealing {
+    /// Sealed at a Padmé size: rows that hold values.
+    Padded,
+    /// Sealed at their own length.
+    Tight,
+    /// Stored as they are: sealed already, for someone else or by someone else.
+    Raw,
+}
+
+macro_rules! tables {
+    ($( $(#[$doc:meta])* $name:ident = $letter:literal, $sealing:ident; )*) => {
+        /// A table: the first byte of its keys.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+        pub enum Table { $( $(#[$doc])* $name, )* }
+
+        impl Table {
+            /// All of them.
+            pub const ALL: &'static [Self] = &[ $( Self::$name, )* ];
+
+            /// The byte.
+            #[must_use]
+            pub const fn byte(self) -> u8 {
+                match self { $( Self::$name => $letter, )* }
+            }
+
+            /// How its rows are stored.
+            #[must_use]
+            pub const fn sealing(self) -> Sealing {
+                match self { $( Self::$name => Sealing::$sealing, )* }
+            }
+
+            /// The table of a key.
+            #[must_use]
+            pub fn of(key: &[u8]) -> Option<Self> {
+                match key.first()? { $( &$letter => Some(Self::$name), )* _ => None }
+            }
+        }
+    };
+}
+
+tables! {
+    /// One row a record: its present fields.
+    Records = b'R', Padded;
+    /// Superseded versions, one row each.
+    Versions = b'V', Padded;
+    /// Values too long for the record's row.
+    LongValues = b'B', Padded;
+    /// The last version of a record that was removed, so that a version is never given twice. Also that of a record when it stopped being about a peer.
+    Graves = b'X', Tight;
+    /// Counts and the node's own state.
+    Meta = b'M', Tight;
+    /// Relationships: keys, names, addresses.
+    Relationships = b'P', Tight;
+    /// The keys of gossip hints, apart from the relationships' own rows: all of them are read at each start.
+    HintKeys = b'h', Tight;
+    /// What a relationship keeps of its beginnings: its first routes, the logs that ended, and where a new one begins.
+    Incarnations = b'i', Tight;
+    /// Petname to relationship.
+    Petnames = b'Y', Tight;
+    /// The account and the name that our side chose for a relationship, and the way back from each of these words.
+    Chosen = b'=', Tight;
+    /// Route to relationship.
+    Routes = b'N', Tight;
+    /// Where our own log to a peer stands.
+    OwnLogs = b'O', Tight;
+    /// Where a peer's log to us stands.
+    TheirLogs = b'T', Tight;
+    /// Entries: header and signature (0), sealed body (1), sealed payload (2).
+    Entries = b'L', Raw;
+    /// The keys of entries: body (1), payload (2).
+    EntryKeys = b'K', Tight;
+    /// Two entries that cannot both be.
+    ForkProofs = b'Z', Raw;
+    /// Open grants, both ways.
+    Grants = b'G', Tight;
+    /// Ended grants, kept apart so that finding the open ones stays cheap.
+    EndedGrants = b'H', Tight;
+    /// The shown id of a grant to its row.
+    GrantIds = b'g', Tight;
+    /// Field keys, ours and those lent to us.
+    FieldKeys = b'F', Tight;
+    /// Who follows a selector of ours.
+    Followers = b'I', Tight;
+    /// Which grants let us read a selector.
+    Readable = b'E', Tight;
+    /// Cells that we hold.
+    Cells = b'C', Raw;
+    /// Fields whose newest version a follower does not have.
+    Due = b'D', Tight;
+    /// Entries with a payload of a grant that the peer does not have yet.
+    Flights = b'q', Tight;
+    /// The deadlines of cases and of unconfirmed pairings, in order of time.
+    Ends = b'e', Tight;
+    /// Asks that are open, both ways. Rows of earlier versions stand here also when they ended.
+    Asks = b'A', Tight;
+    /// Ended asks, kept apart so that counting the open ones stays cheap.
+    EndedAsks = b'S', Tight;
+    /// The shown id of an ask to its row.
+    AskIds = b'a', Tight;
+    /// Uses that are counted and not reported.
+    Uses = b'U', Tight;
+    /// Uses that were reported, both ways.
+    UseReports = b'u', Tight;
+    /// Long work with a cursor.
+    Jobs = b'J', Tight;
+    /// Open and used invitations.
+    Invitations = b'v', Tight;
+    /// The peers that a vendor has to dial, because they lack entries.
+    Waiting = b'W', Tight;
+    /// Log id to relationship, in a home from before ids were scoped. [`crate::operations::migrate_ids`] empties it.
+    LogIds = b'l', Tight;
+    /// Grants held whose end came by our clock alone, by peer and in order of time, until a head of the peer's confirms it.
+    Overdue = b'o', Tight;
+    /// What imports brought last of fields that were typed over or removed since, as digests.
+    Brought = b'b', Tight;
+    /// Which records an identifier from a file, or what identifies somebody in life, stands for.
+    Identities = b'd', Tight;
+    /// Imports: when, of which files, and how much they brought.
+    Imports = b'm', Tight;
+    /// What each page of an import wrote, to be undone.
+    ImportPages = b'p', Tight;
+    /// Where our log names the versions that a grant lent once.
+    LentOnce = b'n', Tight;
+    /// Whom a company's record is about.
+    About = b'w', Tight;
+    /// The same from the other side: the records about a peer, or about everybody, by kind.
+    Among = b'r', Tight;
+    /// Suspended grants.
+    Suspended = b's', Tight;
+    /// By relationship, the accepted terms that we announced; and by relationship and grant, the peer's signature of the loan.
+    Terms = b't', Tight;
+    /// What each side of a relationship has said that it reads.
+    Vocabularies = b'0', Tight;
+    /// Entries of a peer that wait for an update of this program.
+    Backlogs = b'1', Tight;
+    /// The payloads of these entries.
+    BacklogPayloads = b'2', Padded;
+    /// What is wrong with a peer although the relationship continues.
+    Concerns = b'f', Tight;
+    /// The session keys that a peer's restore replaced.
+    FormerKeys = b'j', Tight;
+    /// Which of our own versions a grant lent once, one row for each entry that was cut.
+    OnceVersions = b'c', Tight;
+    /// The fields of our records that a company gave.
+    Gifts = b'y', Tight;
+    /// Open cases of every type but grants and asks, by type and relationship.
+    Cases = b'3', Tight;
+    /// The same, once they are over.
+    EndedCases = b'4', Tight;
+    /// The shown ids of these.
+    CaseIds = b'5', Tight;
+    /// The keys and values that belong to rights requests.
+    Rights = b'k', Padded;
+    /// What the checks of a peer's domain showed (0), and which domain of ours a peer was told (1).
+    Domains = b'8', Tight;
+    /// The asks that a rule answered.
+    Ruled = b'9', Tight;
+    /// The notices of breaches that we received.
+    Breaches = b'7', Tight;
+    /// The person's assistants.
+    Agents = b'@', Tight;
+    /// The vault of each assistant's engine.
+    AgentVaults = b'$', Tight;
+    /// The rows of these engines, sealed under their own vaults.
+    AgentRows = b'#', Raw;
+    /// Which given values count as our own: the giver of each gift, our decisions, and the values that answers held.
+    Acceptance = b'+', Tight;
+}
+
+impl Table {
+    /// The letter of a key's table, for messages about damage.
+    #[must_use]
+    pub fn letter(key: &[u8]) -> char {
+        key.first().map_or('?', |byte| char::from(*byte))
+    }
+}
+
+/// A key, or the beginning of one.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct Key(Vec<u8>);
+
+impl Key {
+    /// All rows of a table.
+    #[must_use]
+    pub fn table(table: Table) -> Self {
+        Self(vec![table.byte()])
+    }
+
+    /// All rows of one bucket of a table.
+    #[must_use]
+    pub fn bucket_prefix(table: Table, bucket: u8) -> Self {
+        Self(vec![table.byte(), bucket])
+    }
+
+    fn of(table: Table, parts: &[&[u8]]) -> Self {
+        let mut bytes = Vec::with_capacity(1 + parts.iter().map(|part| part.len()).sum::<usize>());
+        bytes.push(table.byte());
+        for part in parts {
+            bytes.extend_from_slice(part);
+        }
+        Self(bytes)
+    }
+
+    /// A key as it came out of the store.
+    #[must_use]
+    pub fn from_stored(bytes: Vec<u8>) -> Self {
+        Self(bytes)
+    }
+
+    /// Its bytes.
+    #[must_use]
+    pub fn as_bytes(&self) -> &[u8] {
+        &self.0
+    }
+
+    /// This key with more bytes behind it.
+    #[must_use]
+    pub fn and(mut self, bytes: &[u8]) -> Self {
+        self.0.extend_from_slice(bytes);
+        self
+    }
+
+    /// The id that it ends with.
+    #[must_use]
+    pub fn last_id(&self) -> [u8; 16] {
+        self.0.last_chunk().copied().unwrap_or_default()
+    }
+
+    /// Its bucket.
+    #[must_use]
+    pub fn bucket(&self) -> u8 {
+        Self::bucket_of(&self.0).unwrap_or(0)
+    }
+
+    /// The bucket of a stored key.
+    #[must_use]
+    pub fn bucket_of(key: &[u8]) -> Option<u8> {
+        key.get(1).copied()
+    }
+
+    /// The sixteen bytes that start at `offset` behind the table byte.
+    #[must_use]
+    pub fn sixteen(&self, offset: usize) -> [u8; 16] {
+        let mut bytes = [0; 16];
+        if let Some(found) = self.0.get(1 + offset..17 + offset) {
+            bytes.copy_from_slice(found);
+        }
+        bytes
+    }
+
+    /// The selector's place in the key of a field key or of a due field.
+    pub(crate) fn selector(&self) -> u16 {
+        u16::from_be_bytes([self.0[17], self.0[18]])
+    }
+
+    /// The number in the eight bytes that start at `offset` behind the table byte.
+    #[must_use]
+    pub fn number(&self, offset: usize) -> u64 {
+        self.0.get(1 + offset..9 + offset).and_then(|bytes| bytes.try_into().ok()).map_or(0, u64::from_be_bytes)
+    }
+}
+
+/// Declares the constructors of [`Key`]: each names its table, and the parts that follow the table's byte.
+macro_rules! keys {
+    ($( $(#[$doc:meta])* $name:ident($($argument:ident: $type:ty),*) = $table:ident[$($part:expr),*]; )*) => {
+        impl Key {
+            $(
+                $(#[$doc])*
+                #[must_use]
+                pub fn $name($($argument: $type),*) -> Self {
+                    Self::of(Table::$table, &[$($part),*])
+                }
+            )*
+        }
+    };
+}
+
+keys! {
+    // Records.
+    /// A record's row. The bucket stands before the kind, so that a removal touches a 256th of a kind.
+    record(kind: [u8; 8], record: [u8; 16]) = Records[&record[..1], &kind, &record];
+    /// All records of a kind in one bucket.
+    records_of(bucket: u8, kind: [u8; 8]) = Records[&[bucket], &kind];
+    version(record: [u8; 16], field: [u8; 8], version: u64) = Versions[&record, &field, &version.to_be_bytes()];
+    versions_of(record: [u8; 16], field: [u8; 8]) = Versions[&record, &field];
+    long_value(record: [u8; 16], field: [u8; 8], version: u64) = LongValues[&record, &field, &version.to_be_bytes()];
+    long_values_of(record: [u8; 16], field: [u8; 8]) = LongValues[&record, &field];
+    /// Superseded versions of all fields of a record, also of those that it has no more.
+    all_versions_of(record: [u8; 16]) = Versions[&record];
+    /// Long values of all fields of a record.
+    all_long_values_of(record: [u8; 16]) = LongValues[&record];
+    grave(record: [u8; 16]) = Graves[&record];
+    last_about_another(record: [u8; 16]) = Graves[&record, &[1]];
+    brought(record: [u8; 16]) = Brought[&record];
+    gift(record: [u8; 16], field: [u8; 8]) = Gifts[&record, &field];
+    gifts_of(record: [u8; 16]) = Gifts[&record];
+    giver(grant: Scoped<GrantId>) = Acceptance[grant.as_bytes()];
+    answered(record: [u8; 16], field: [u8; 8]) = Acceptance[&record, &field];
+    /// All decisions stand together, so that they can be listed.
+    decisions() = Acceptance[&[0; 16]];
+    decision(giver: RelationshipId, kind: [u8; 8]) = Acceptance[&[0; 16], giver.as_bytes(), &kind];
+    identity(tag: [u8; 16]) = Identities[&tag];
+    import(id: ImportId) = Imports[id.as_bytes()];
+    /// All imports whose ids begin so.
+    imports(beginning: &[u8]) = Imports[beginning];
+    /// The newest page of an import comes first: what was written last is undone first.
+    import_page(id: ImportId, page: u32) = ImportPages[id.as_bytes(), &(u32::MAX - page).to_be_bytes()];
+    import_pages_of(id: ImportId) = ImportPages[id.as_bytes()];
+    about(record: [u8; 16]) = About[&record];
+    /// All records about a peer.
+    all_among(peer: RelationshipId) = Among[peer.as_bytes()];
+    /// The records of a kind about a peer; about everybody where none is named.
+    kind_among(peer: Option<RelationshipId>, kind: [u8; 8]) =
+        Among[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind];
+    among(peer: Option<RelationshipId>, kind: [u8; 8], record: [u8; 16]) =
+        Among[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind, &record];
+    meta(name: &str) = Meta[&[0], name.as_bytes()];
+
+    // Relationships and logs.
+    relationship(id: RelationshipId) = Relationships[id.as_bytes()];
+    /// All relationships whose ids begin so.
+    relationships(beginning: &[u8]) = Relationships[beginning];
+    hint_key(id: RelationshipId) = HintKeys[id.as_bytes()];
+    /// Behind the newest one.
+    former_hint_key(id: RelationshipId) = HintKeys[id.as_bytes(), &[0]];
+    former_keys(id: RelationshipId) = FormerKeys[id.as_bytes()];
+    incarnation(id: RelationshipId) = Incarnations[id.as_bytes()];
+    petname(tag: [u8; 16]) = Petnames[&tag];
+    chosen(id: RelationshipId) = Chosen[id.as_bytes()];
+    route(id: RouteId) = Routes[id.as_bytes()];
+    own_log(id: RelationshipId) = OwnLogs[id.as_bytes()];
+    their_log(id: RelationshipId) = TheirLogs[id.as_bytes()];
+    entry(log: Scoped<LogId>, sequence: u64, part: EntryPart) =
+        Entries[log.as_bytes(), &sequence.to_be_bytes(), &[part as u8]];
+    entries_of(log: Scoped<LogId>) = Entries[log.as_bytes()];
+    entry_key(log: Scoped<LogId>, sequence: u64, part: EntryPart) =
+        EntryKeys[log.as_bytes(), &sequence.to_be_bytes(), &[part as u8]];
+    fork_proof(log: Scoped<LogId>, sequence: u64) = ForkProofs[log.as_bytes(), &sequence.to_be_bytes()];
+    waiting(id: RelationshipId) = Waiting[id.as_bytes()];
+    vocabulary(id: RelationshipId) = Vocabularies[id.as_bytes()];
+    backlog(id: RelationshipId) = Backlogs[id.as_bytes()];
+    backlog_payload(id: RelationshipId, sequence: u64) = BacklogPayloads[id.as_bytes(), &sequence.to_be_bytes()];
+    concerns(id: RelationshipId) = Concerns[id.as_bytes()];
+
+    // Lending.
+    grant(relationship: RelationshipId, grant: GrantId) = Grants[relationship.as_bytes(), grant.as_bytes()];
+    grants_of(relationship: RelationshipId) = Grants[relationship.as_bytes()];
+    ended_grant(relationship: RelationshipId, grant: GrantId) = EndedGrants[relationship.as_bytes(), grant.as_bytes()];
+    suspended(relationship: RelationshipId, grant: GrantId) = Suspended[relationship.as_bytes(), grant.as_bytes()];
+    all_suspended(relationship: RelationshipId) = Suspended[relationship.as_bytes()];
+    grant_id(grant: GrantId) = GrantIds[grant.as_bytes()];
+    field_key(grant: Scoped<GrantId>, selector: u16, epoch: u32) =
+        FieldKeys[grant.as_bytes(), &selector.to_be_bytes(), &epoch.to_be_bytes()];
+    field_keys_of(grant: Scoped<GrantId>, selector: u16) = FieldKeys[grant.as_bytes(), &selector.to_be_bytes()];
+    follower(selector: [u8; 16], grant: GrantId) = Followers[&selector, grant.as_bytes()];
+    followers_of(selector: [u8; 16]) = Followers[&selector];
+    readable(relationship: RelationshipId, selector: [u8; 16], grant: GrantId) =
+        Readable[relationship.as_bytes(), &selector, grant.as_bytes()];
+    readable_by(relationship: RelationshipId, selector: [u8; 16]) = Readable[relationship.as_bytes(), &selector];
+    /// The cell of a literal selector has no pseudonym.
+    cell(grant: Scoped<GrantId>, selector: u16, record: Option<Pseudonym>) =
+        Cells[grant.as_bytes(), &selector.to_be_bytes(), &record.map_or([0; 16], |pseudonym| *pseudonym.as_bytes())];
+    cells_of(grant: Scoped<GrantId>, selector: u16) = Cells[grant.as_bytes(), &selector.to_be_bytes()];
+    due(grant: GrantId, selector: u16, record: [u8; 16]) = Due[grant.as_bytes(), &selector.to_be_bytes(), &record];
+    due_of(grant: GrantId) = Due[grant.as_bytes()];
+    lent_once(grant: GrantId) = LentOnce[grant.as_bytes()];
+    once_versions(grant: GrantId, sequence: u64) = OnceVersions[grant.as_bytes(), &sequence.to_be_bytes()];
+    once_versions_of(grant: GrantId) = OnceVersions[grant.as_bytes()];
+    flight(log: LogId, sequence: u64) = Flights[log.as_bytes(), &sequence.to_be_bytes()];
+    flights_of(log: LogId) = Flights[log.as_bytes()];
+    /// All ends stand in one bucket, so that they are in order.
+    end(at: Timestamp, relationship: RelationshipId, id: impl Into<[u8; 16]>) =
+        Ends[&[0], &at.as_millis().to_be_bytes(), &id.into(), relationship.as_bytes()];
+    overdue(relationship: RelationshipId, at: Timestamp, grant: GrantId) =
+        Overdue[relationship.as_bytes(), &at.as_millis().to_be_bytes(), grant.as_bytes()];
+    overdue_of(relationship: RelationshipId) = Overdue[relationship.as_bytes()];
+    asks_of(relationship: RelationshipId) = Asks[relationship.as_bytes()];
+    ask_id(ask: AskId) = AskIds[ask.as_bytes()];
+    uses(relationship: RelationshipId, grant: GrantId, selector: u16, reason: [u8; 16]) =
+        Uses[relationship.as_bytes(), grant.as_bytes(), &selector.to_be_bytes(), &reason];
+    uses_of(relationship: RelationshipId) = Uses[relationship.as_bytes()];
+    use_report(relationship: RelationshipId, log: LogId, sequence: u64, index: u16) =
+        UseReports[relationship.as_bytes(), log.as_bytes(), &sequence.to_be_bytes(), &index.to_be_bytes()];
+    use_reports_of(relationship: RelationshipId) = UseReports[relationship.as_bytes()];
+    job(id: [u8; 16]) = Jobs[&id];
+    invitation(id: InvitationId) = Invitations[id.as_bytes()];
+}
+
+/// The parts of an entry, as they are kept.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EntryPart {
+    /// Header and signature.
+    Header = 0,
+    /// Sealed body, or its key.
+    Body = 1,
+    /// Sealed payload, or its key.
+    Payload = 2,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_table_has_a_byte_of_its_own() {
+        let mut bytes: Vec<_> = Table::ALL.iter().map(|table| table.byte()).collect();
+        bytes.sort_unstable();
+        bytes.dedup();
+        assert_eq!(bytes.len(), Table::ALL.len());
+        assert!(!bytes.contains(&0xfe), "0xFE belongs to the engines' slices");
+    }
+
+    #[test]
+    fn the_longest_key_is_within_the_limit() {
+        let id = [0xff; 16];
+        let longest = Key::use_report(RelationshipId::from_bytes(id), LogId::from_bytes(id), u64::MAX, u16::MAX);
+        assert!(longest.as_bytes().len() <= crate::step::store::KEY_MAX_BYTES);
+    }
+}

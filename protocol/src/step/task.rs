@@ -1,0 +1,39 @@
+//! Tasks: commands that need only the store, and so can live in the module of their exchange.
+//!
+//! The engine runs a task as one step and answers after the commit. If the task appended entries, the engine sends them and reports who has
+//! received them. Commands that need the engine's memory, such as sessions or pairings, are cases of [`crate::step::command::Command`] instead.
+
+use std::fmt::Debug;
+
+use crate::step::{
+    answer::AnyOutput,
+    tx::{Stop, Tx},
+};
+
+/// Something that our side wants. A task that is refused writes nothing.
+pub trait Task: Debug + Send + Sync + 'static {
+    type Output: Send + Sync + 'static;
+
+    /// Whether it may write on a full disk, because taking back depends on it.
+    const MAY_USE_RESERVE: bool = false;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop>;
+}
+
+/// A task of any type, on its way to the engine.
+pub trait AnyTask: Debug + Send + Sync {
+    fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> Result<AnyOutput, Stop>;
+
+    /// See [`Task::MAY_USE_RESERVE`].
+    fn may_use_reserve(&self) -> bool;
+}
+
+impl<T: Task> AnyTask for T {
+    fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> Result<AnyOutput, Stop> {
+        Ok(Box::new(self.run(tx)?))
+    }
+
+    fn may_use_reserve(&self) -> bool {
+        T::MAY_USE_RESERVE
+    }
+}

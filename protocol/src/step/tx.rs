@@ -1,0 +1,509 @@
+//! One step under way: what it read, what it will write, what it wants done afterwards.
+//!
+//! Rows are sealed here and nowhere else, one seal a row, under the key of the row's bucket and with the row's own key as AAD, so that no
+//! row opens in another's place. A step that is refused is dropped whole: nothing of it was written.
+
+use std::{
+    cell::{OnceCell, RefCell},
+    collections::{BTreeMap, BTreeSet},
+    rc::Rc,
+};
+
+use allod_crypto::{Domain, Padding, Vault, Zeroizing, hmac16, open, seal_behind};
+use rand_core::CryptoRng;
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{AskId, RelationshipId},
+        path::{FieldName, Kind, RecordPath, Selector},
+        refusal::Refusal,
+        time::{Now, Timestamp},
+        value::Value,
+    },
+    step::{
+        answer::{FieldView, Gone, Happening, Outcome, Ticket, Written},
+        effect::Effect,
+        store::{Batch, Overlay, StoreFault, View},
+        table::{Key, Sealing, Table},
+    },
+    wire::body::Served,
+};
+
+/// Why a step did not go through.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Stop {
+    /// Our caller asked for something that cannot be done.
+    Refused(Refusal),
+    /// The other node broke the protocol: what it sent is dropped, and its link closed.
+    Misbehaved(Misbehaviour),
+    /// The store cannot be relied on: the process stops.
+    Fault(StoreFault),
+}
+
+impl Stop {
+    /// Converts a stop that no caller caused. A refusal then means that the store is damaged.
+    #[must_use]
+    pub fn into_fault(self) -> StoreFault {
+        match self {
+            Self::Fault(fault) => fault,
+            Self::Refused(_) | Self::Misbehaved(_) => StoreFault::damaged("what is stored is refused"),
+        }
+    }
+}
+
+/// What another node did that an honest one does not.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Misbehaviour {
+    /// Bytes that are no message, or not in their one canonical form.
+    Malformed,
+    /// A signature, seal or hash that does not hold.
+    Forged,
+    /// Something that its side may not do.
+    NotAllowed,
+}
+
+impl From<Refusal> for Stop {
+    fn from(refusal: Refusal) -> Self {
+        Self::Refused(refusal)
+    }
+}
+
+impl From<StoreFault> for Stop {
+    fn from(fault: StoreFault) -> Self {
+        Self::Fault(fault)
+    }
+}
+
+impl From<Misbehaviour> for Stop {
+    fn from(misbehaviour: Misbehaviour) -> Self {
+        Self::Misbehaved(misbehaviour)
+    }
+}
+
+/// What the engine has to learn from a step, since it concerns something that the engine keeps in memory.
+#[derive(Debug)]
+pub enum Note {
+    /// Something is due at this time.
+    Deadline(Timestamp),
+    /// The peer asked for something.
+    Asked(RelationshipId, AskId),
+    /// The peer confirmed the pairing.
+    Confirmed(RelationshipId),
+    /// The key of its hints may have changed.
+    Rekeyed(RelationshipId),
+    /// What we tell peers about ourselves has changed.
+    ProfileChanged,
+    /// The relationship or a grant of ours has ended, and the peer is to be dialled until it has our entries.
+    Ended(RelationshipId),
+    /// It answered a live read. The value has no path yet, and a forged one counts only if a read waits for it.
+    Served { peer: RelationshipId, body: Served, value: Option<Box<Result<FieldView, Stop>>> },
+}
+
+/// A step under way.
+pub struct Tx<'a> {
+    view: &'a dyn View,
+    vault: &'a Vault,
+    /// The random source of this step.
+    pub rng: &'a mut dyn CryptoRng,
+    /// Both clocks, as of this step.
+    pub now: Now,
+    batch: Batch,
+    effects: Vec<Effect>,
+    touched: BTreeSet<RelationshipId>,
+    erased: Vec<RelationshipId>,
+    started_job: bool,
+    notes: Vec<Note>,
+    /// Fields of ours that a peer's entry changed. Their followers are told at the end of the step.
+    pub(crate) received: Vec<Written>,
+    /// What a task removed of our records. The engine tells their followers and shreds the old bytes.
+    pub(crate) removed: Vec<Gone>,
+    /// Rows as they stand that were read.
+    stood: InClear,
+    /// Rows as they were put.
+    wrote: InClear,
+    /// Caches whether this is a company's home, which is checked for every record that is sent.
+    pub(crate) companys: OnceCell<bool>,
+}
+
+/// Rows that a step read or wrote, opened: it looks at the same few again and again. They are wiped with the step.
+#[derive(Default)]
+struct InClear(RefCell<BTreeMap<Vec<u8>, Plain>>);
+
+type Plain = Rc<Zeroizing<Vec<u8>>>;
+
+impl InClear {
+    /// Of long steps the first ones are kept.
+    const ROWS_MAX: usize = 32;
+
+    fn read(&self, key: &Key) -> Option<Plain> {
+        self.0.borrow().get(key.as_bytes()).cloned()
+    }
+
+    fn keep(&self, key: &Key, plain: Plain) {
+        let mut rows = self.0.borrow_mut();
+        if let Some(former) = rows.get_mut(key.as_bytes()) {
+            *former = plain;
+        } else if rows.len() < Self::ROWS_MAX {
+            rows.insert(key.as_bytes().to_vec(), plain);
+        }
+    }
+
+    fn forget(&self, key: &Key) {
+        self.0.borrow_mut().remove(key.as_bytes());
+    }
+}
+
+impl<'a> Tx<'a> {
+    /// A step over `view` that has written nothing.
+    pub fn new(view: &'a dyn View, vault: &'a Vault, rng: &'a mut dyn CryptoRng, now: Now) -> Self {
+        Self {
+            view,
+            vault,
+            rng,
+            now,
+            batch: Batch::new(),
+            effects: Vec::new(),
+            touched: BTreeSet::new(),
+            received: Vec::new(),
+            removed: Vec::new(),
+            erased: Vec::new(),
+            started_job: false,
+            notes: Vec::new(),
+            stood: InClear::default(),
+            wrote: InClear::default(),
+            companys: OnceCell::new(),
+        }
+    }
+
+    /// What it wrote and what it wants done.
+    #[must_use]
+    pub fn finish(self) -> (Batch, Vec<Effect>) {
+        (self.batch, self.effects)
+    }
+
+    /// Runs a part of the step. If the part fails, its writes and effects are undone and the step can continue.
+    pub(crate) fn attempt<T>(&mut self, part: impl FnOnce(&mut Self) -> Result<T, Stop>) -> Result<T, Stop> {
+        let (batch, effects, notes) = (self.batch.clone(), self.effects.len(), self.notes.len());
+        part(self).inspect_err(|_| {
+            self.batch = batch;
+            self.effects.truncate(effects);
+            self.notes.truncate(notes);
+            self.wrote = InClear::default();
+        })
+    }
+
+    /// Which relationships have something new to say, since this was last asked.
+    pub fn take_touched(&mut self) -> BTreeSet<RelationshipId> {
+        std::mem::take(&mut self.touched)
+    }
+
+    /// Leaves a note for the engine.
+    pub(crate) fn note(&mut self, note: Note) {
+        self.notes.push(note);
+    }
+
+    /// The notes that were left since this was last called.
+    pub fn take_notes(&mut self) -> Vec<Note> {
+        std::mem::take(&mut self.notes)
+    }
+
+    /// Notes that there is long work to be done.
+    pub fn note_job(&mut self) {
+        self.started_job = true;
+    }
+
+    /// Whether this step left long work to be done.
+    #[must_use]
+    pub fn started_job(&self) -> bool {
+        self.started_job
+    }
+
+    /// How much it wrote so far.
+    #[must_use]
+    pub fn written(&self) -> (usize, usize) {
+        (self.batch.len(), self.batch.size_bytes())
+    }
+
+    /// The wall clock.
+    #[must_use]
+    pub fn wall(&self) -> Timestamp {
+        self.now.wall
+    }
+
+    /// Wants this done after the commit.
+    pub fn effect(&mut self, effect: Effect) {
+        self.effects.push(effect);
+    }
+
+    /// Answers a command after the commit.
+    pub fn reply(&mut self, ticket: Ticket, outcome: Outcome) {
+        self.effect(Effect::Reply { ticket, outcome });
+    }
+
+    /// Tells whoever watches, after the commit.
+    pub fn happened(&mut self, happening: Happening) {
+        self.effect(Effect::Happened(happening));
+    }
+
+    /// Notes that a pending relationship was erased, so that the engine drops it from memory.
+    pub fn erased(&mut self, relationship: RelationshipId) {
+        self.erased.push(relationship);
+    }
+
+    /// The relationships that this step erased.
+    pub fn take_erased(&mut self) -> Vec<RelationshipId> {
+        std::mem::take(&mut self.erased)
+    }
+
+    /// Notes that a relationship has something new to send.
+    pub fn touch(&mut self, relationship: RelationshipId) {
+        self.touched.insert(relationship);
+    }
+
+    /// Reads a row.
+    ///
+    /// # Errors
+    /// [`StoreFault`], also if the row does not open.
+    pub fn get<T: Coded>(&self, key: &Key) -> Result<Option<T>, StoreFault> {
+        self.opened(key)?.map(|plain| decode(key.as_bytes(), &plain)).transpose()
+    }
+
+    fn opened(&self, key: &Key) -> Result<Option<Plain>, StoreFault> {
+        match self.batch.written(key.as_bytes()) {
+            None => self.opened_before(key),
+            Some(None) => Ok(None),
+            Some(Some(stored)) => self.wrote.read(key).map_or_else(|| self.open(key, stored), Ok).map(Some),
+        }
+    }
+
+    /// A row as it stands, whatever this step writes.
+    ///
+    /// # Errors
+    /// [`StoreFault`], also if the row does not open.
+    pub fn before<T: Coded>(&self, key: &Key) -> Result<Option<T>, StoreFault> {
+        self.opened_before(key)?.map(|plain| decode(key.as_bytes(), &plain)).transpose()
+    }
+
+    fn opened_before(&self, key: &Key) -> Result<Option<Plain>, StoreFault> {
+        if let Some(plain) = self.stood.read(key) {
+            return Ok(Some(plain));
+        }
+        let Some(stored) = self.view.get(key.as_bytes())? else { return Ok(None) };
+        let plain = self.open(key, &stored)?;
+        self.stood.keep(key, Rc::clone(&plain));
+        Ok(Some(plain))
+    }
+
+    /// The keys that this step writes, each with whether a row is put there.
+    pub fn written_keys(&self) -> impl Iterator<Item = (Key, bool)> {
+        self.batch.writes().map(|(key, value)| (Key::from_stored(key.to_vec()), value.is_some()))
+    }
+
+    /// Reads a row that is stored as it is: entries and cells, which are sealed already.
+    pub fn get_raw(&self, key: &Key) -> Result<Option<Vec<u8>>, StoreFault> {
+        Overlay::new(self.view, &self.batch).get(key.as_bytes())
+    }
+
+    /// Whether there is a row.
+    pub fn has(&self, key: &Key) -> Result<bool, StoreFault> {
+        Ok(self.get_raw(key)?.is_some())
+    }
+
+    /// Writes a row.
+    pub fn put<T: Coded>(&mut self, key: &Key, row: &T) {
+        let plain = Zeroizing::new(row.encode());
+        self.seal(key, &plain);
+        self.wrote.keep(key, Rc::new(plain));
+    }
+
+    fn seal(&mut self, key: &Key, plain: &[u8]) {
+        let bucket = self.vault.bucket(key.bucket());
+        let (generation, padding) = (bucket.generation().to_le_bytes(), padding_of(key.as_bytes()));
+        let key = key.as_bytes();
+        let stored = seal_behind(&generation, bucket.key(), Domain::Row, key, plain, padding, &mut *self.rng);
+        self.batch.put(key.to_vec(), stored);
+    }
+
+    /// Writes a row as it is.
+    pub fn put_raw(&mut self, key: &Key, stored: Vec<u8>) {
+        self.wrote.forget(key);
+        self.batch.put(key.as_bytes().to_vec(), stored);
+    }
+
+    /// Removes a row.
+    pub fn delete(&mut self, key: &Key) {
+        self.batch.delete(key.as_bytes().to_vec());
+    }
+
+    /// Removes all rows under a prefix.
+    pub(crate) fn delete_all(&mut self, prefix: &Key) -> Result<(), StoreFault> {
+        self.scan_raw(prefix, None, usize::MAX)?.iter().for_each(|(key, _)| self.delete(key));
+        Ok(())
+    }
+
+    /// Rows under a prefix, opened, in key order.
+    pub fn scan<T: Coded>(&self, prefix: &Key, after: Option<&Key>, limit: usize) -> Result<Vec<(Key, T)>, StoreFault> {
+        self.scan_raw(prefix, after, limit)?
+            .into_iter()
+            .map(|(key, stored)| unseal(self.vault, key.as_bytes(), &stored).map(|row| (key, row)))
+            .collect()
+    }
+
+    /// Rows under a prefix as they are stored.
+    pub fn scan_raw(&self, prefix: &Key, after: Option<&Key>, limit: usize) -> Result<Vec<(Key, Vec<u8>)>, StoreFault> {
+        let rows = Overlay::new(self.view, &self.batch).scan(prefix.as_bytes(), after.map(Key::as_bytes), limit)?;
+        Ok(rows.into_iter().map(|(key, stored)| (Key::from_stored(key), stored)).collect())
+    }
+
+    fn open(&self, key: &Key, stored: &[u8]) -> Result<Plain, StoreFault> {
+        open_row(self.vault, key.as_bytes(), stored).map(|(_, plain)| Rc::new(plain))
+    }
+
+    /// Seals a row again under its bucket's newest key, whatever it holds; `false` if it is under it already.
+    pub fn reseal(&mut self, key: &Key, stored: &[u8]) -> Result<bool, StoreFault> {
+        let bucket = self.vault.bucket(key.bucket());
+        let (generation, plain) = open_row(self.vault, key.as_bytes(), stored)?;
+        if generation == bucket.generation() {
+            return Ok(false);
+        }
+        self.seal(key, &plain);
+        Ok(true)
+    }
+
+    /// Moves a row to another key of its table, whatever it holds.
+    pub(crate) fn rename(&mut self, from: &Key, to: &Key, stored: Vec<u8>) -> Result<(), StoreFault> {
+        if Table::of(from.as_bytes()).map(Table::sealing) == Some(Sealing::Raw) {
+            self.put_raw(to, stored);
+        } else {
+            let (_, plain) = open_row(self.vault, from.as_bytes(), &stored)?;
+            self.wrote.forget(to);
+            self.seal(to, &plain);
+        }
+        self.delete(from);
+        Ok(())
+    }
+
+    /// Whether the vault holds a bucket's old key beside the one that replaces it.
+    #[must_use]
+    pub fn holds_old_key(&self, bucket: u8) -> bool {
+        self.vault.bucket(bucket).previous().is_some()
+    }
+
+    /// Signs with the identity of a seed.
+    pub(crate) fn sign(&self, seed: &[u8; 32], domain: &'static str, bytes: &[u8]) -> [u8; 64] {
+        self.vault.sign(seed, domain, bytes)
+    }
+
+    /// The blinded name of a record.
+    #[must_use]
+    pub fn record_tag(&self, record: &RecordPath) -> [u8; 16] {
+        // No part holds a zero byte, so that parts cannot run into each other.
+        let (kind, id) = (record.kind.as_str().as_bytes(), record.id.as_str().as_bytes());
+        hmac16(self.vault.index_key(), &[b"record", &[0], kind, &[0], id])
+    }
+
+    /// The blinded name of a kind.
+    #[must_use]
+    pub fn kind_tag(&self, kind: &Kind) -> [u8; 8] {
+        first_half(self.tag(b"kind", kind.as_str()))
+    }
+
+    /// The blinded name of a field.
+    #[must_use]
+    pub fn field_tag(&self, field: &FieldName) -> [u8; 8] {
+        first_half(self.tag(b"field", field.as_str()))
+    }
+
+    /// The blinded form of a selector.
+    #[must_use]
+    pub fn selector_tag(&self, selector: &Selector) -> [u8; 16] {
+        self.tag(b"selector", &selector.text())
+    }
+
+    /// The blinded form of a petname.
+    #[must_use]
+    pub fn petname_tag(&self, petname: &str) -> [u8; 16] {
+        self.tag(b"petname", petname)
+    }
+
+    /// The blinded form of the reason for a read.
+    pub(crate) fn reason_tag(&self, reason: &str) -> [u8; 16] {
+        self.tag(b"reason", reason)
+    }
+
+    /// A keyed digest of a value, for comparing only.
+    #[must_use]
+    pub fn value_tag(&self, value: &Value) -> [u8; 8] {
+        let plain = Zeroizing::new(value.encode());
+        first_half(hmac16(self.vault.index_key(), &[b"value", &[0], &plain]))
+    }
+
+    /// The blinded form of what identifies a record of a kind. `within` keeps apart what may be equal: rows about different people.
+    #[must_use]
+    pub fn identity_tag(&self, kind: &Kind, within: &[u8], text: &str) -> [u8; 16] {
+        let kind = kind.as_str().as_bytes();
+        hmac16(self.vault.index_key(), &[b"identity", &[0], kind, &[0], within, &[0], text.as_bytes()])
+    }
+
+    fn tag(&self, what: &[u8], of: &str) -> [u8; 16] {
+        hmac16(self.vault.index_key(), &[what, &[0], of.as_bytes()])
+    }
+}
+
+fn first_half(tag: [u8; 16]) -> [u8; 8] {
+    let (half, _) = tag.split_first_chunk::<8>().expect("sixteen bytes hold eight");
+    *half
+}
+
+fn padding_of(key: &[u8]) -> Padding {
+    match Table::of(key).map(Table::sealing) {
+        Some(Sealing::Padded) => Padding::Padme,
+        _ => Padding::None,
+    }
+}
+
+/// Opens a stored row without decoding it: the generation of its key, and its plaintext.
+pub fn open_row(vault: &Vault, key: &[u8], stored: &[u8]) -> Result<(u32, Zeroizing<Vec<u8>>), StoreFault> {
+    let damaged = || StoreFault::Damaged { detail: format!("a row of table {} does not open", Table::letter(key)) };
+    let (generation, sealed) = stored.split_first_chunk::<4>().ok_or_else(damaged)?;
+    let generation = u32::from_le_bytes(*generation);
+    let bucket_number = Key::bucket_of(key).ok_or_else(damaged)?;
+    let row_key = vault.bucket(bucket_number).key_of(generation).ok_or_else(damaged)?;
+    let plain = open(row_key, Domain::Row, key, sealed, padding_of(key)).map_err(|_| damaged())?;
+    Ok((generation, plain))
+}
+
+/// Opens one stored row.
+///
+/// # Errors
+/// [`StoreFault::Damaged`] if it does not open or is not of this type.
+pub fn unseal<T: Coded>(vault: &Vault, key: &[u8], stored: &[u8]) -> Result<T, StoreFault> {
+    let (_, plain) = open_row(vault, key, stored)?;
+    decode(key, &plain)
+}
+
+fn decode<T: Coded>(key: &[u8], plain: &[u8]) -> Result<T, StoreFault> {
+    crate::model::codec::decode_row(plain)
+        .map_err(|_| StoreFault::Damaged { detail: format!("a row of table {} cannot be read", Table::letter(key)) })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{engine::fixtures::Ours, peer::relationship::Side, record::Counts, step::answer::PeerState};
+
+    #[test]
+    fn a_row_opens_in_its_own_place_alone() {
+        let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
+        ours.sees(|tx| {
+            let (own, other) = (Key::meta("own"), Key::meta("other"));
+            tx.put(&own, &Counts { records: 1, fields: 2 });
+            let stored = tx.get_raw(&own).unwrap().unwrap();
+            for (place, opens) in [(own, true), (other, false)] {
+                tx.put_raw(&place, stored.clone());
+                assert_eq!(tx.get::<Counts>(&place).is_ok(), opens);
+            }
+        });
+    }
+}

@@ -1,0 +1,108 @@
+//! Several commands in one moment: programs and hasty people do not wait for answers. What came first counts first, also where one commit holds
+//! all of it.
+
+use allod_protocol::{
+    model::path::{FieldPath, Path, Selector},
+    step::command::{Answer, Command, Direction, Lending, Mode},
+};
+
+use super::{Actors, FIELDS, purpose};
+use crate::{
+    network::NodeId,
+    story::{set, text_of},
+};
+
+impl Actors<'_> {
+    /// Does several things at once.
+    pub(super) fn act_at_once(&mut self, owner: NodeId) {
+        match self.rng.below(3) {
+            0 => self.write_around_a_revocation(owner),
+            1 => self.lend_and_remove(owner),
+            _ => self.take_back_twice(owner),
+        }
+    }
+
+    /// One field is written before all is taken back from a peer, another one after it: that one stays here.
+    fn write_around_a_revocation(&mut self, owner: NodeId) {
+        let Some((peer, petname)) = self.peer(owner) else { return };
+        let fields: Vec<FieldPath> = FIELDS.iter().map(|field| field.parse().expect("a field path")).collect();
+        let Some(before) = self.rng.pick(&fields).cloned() else { return };
+        let others: Vec<FieldPath> = fields.into_iter().filter(|field| *field != before).collect();
+        let Some(after) = self.rng.pick(&others).cloned() else { return };
+        let (first, second) = (self.text(), self.text());
+        let wall = self.world.wall(owner);
+        self.say(|world| format!("{} writes, takes all back from {}, and writes", world.name(owner), world.name(peer)));
+        let done = self.commands(
+            owner,
+            vec![
+                set(&before.to_string(), &first),
+                Command::RevokePeer { peer: petname.clone(), selectors: Vec::new() },
+                set(&after.to_string(), &second),
+                Command::get(vec![Path::Field(after.clone())], None),
+            ],
+        );
+        let [wrote_first, took_back, wrote_second, read] = &done[..] else { return };
+        self.took_back(owner, took_back);
+        for (path, text, wrote) in [(&before, &first, wrote_first), (&after, &second, wrote_second)] {
+            self.model.wrote(self.world, owner, path, text, wrote.span, wall, wrote.acknowledged());
+            if let Some(Ok(Answer::Written { told, .. })) = &wrote.answer {
+                self.check_copies(owner, path, told, Some(text));
+            }
+        }
+        if self.model.is_tampered(owner) {
+            return;
+        }
+        let Some(Ok(Answer::Written { .. })) = &wrote_second.answer else { return };
+        if let Some(Ok(Answer::Fields(fields))) = &read.answer {
+            assert_eq!(text_of(&fields[0].value), second, "I5: {} reads what it had before", self.world.name(owner));
+        }
+        let as_it_was = !self.model.is_tampered(peer) && !self.model.restored_us.contains_key(&owner);
+        if took_back.answer.is_none() || !as_it_was {
+            return;
+        }
+        for facts in self.given_to(owner, &petname) {
+            let places = (0..).zip(&facts.selectors).filter(|(_, one)| **one == Selector::Field(after.clone()));
+            for (place, selector) in places {
+                let late = self.world.held_text(peer, facts.id, place, None).as_ref() == Some(&second);
+                assert!(!late, "I1: {} got {selector}, written after it was taken back", self.world.name(peer));
+            }
+        }
+    }
+
+    /// A field is lent, and removed before anybody has it.
+    fn lend_and_remove(&mut self, owner: NodeId) {
+        let Some((peer, petname)) = self.peer(owner) else { return };
+        let there = self.model.present(owner).filter(|(_, present)| present.is_some()).map(|(path, _)| path.clone());
+        let there: Vec<FieldPath> = there.collect();
+        let Some(path) = self.rng.pick(&there).cloned() else { return };
+        self.say(|world| format!("{} lends {path} to {}, and removes it", world.name(owner), world.name(peer)));
+        let selectors = vec![Selector::Field(path.clone())];
+        let lending =
+            Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Follow, terms: None };
+        let done = self.commands(
+            owner,
+            vec![Command::Grant { lending, lease: None }, Command::Remove { path: Path::Field(path.clone()) }],
+        );
+        let [lent, removed] = &done[..] else { return };
+        self.gave(owner, lent);
+        self.model.removed(self.world, owner, &path, removed.acknowledged());
+        if let Some(Ok(Answer::Removed { told, .. })) = &removed.answer {
+            self.check_copies(owner, &path, told, None);
+        }
+    }
+
+    /// A grant is taken back by two at once: one of them does it.
+    fn take_back_twice(&mut self, owner: NodeId) {
+        let given = self.world.stored_grants(owner, Direction::Given);
+        let going: Vec<_> = given.iter().filter(|grant| grant.ended.is_none()).map(|grant| grant.id).collect();
+        let Some(grant) = self.rng.pick(&going).copied() else { return };
+        self.say(|world| format!("{} takes back {grant}, twice", world.name(owner)));
+        let revoke = || Command::RevokeGrant { grant: grant.long() };
+        let done = self.commands(owner, vec![revoke(), revoke()]);
+        for one in &done {
+            self.took_back(owner, one);
+        }
+        let times = done.iter().filter(|one| matches!(one.answer, Some(Ok(_)))).count();
+        assert!(times < 2, "{} took back {grant} twice", self.world.name(owner));
+    }
+}

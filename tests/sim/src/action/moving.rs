@@ -1,0 +1,33 @@
+//! Somebody is handed an invitation, and says that it comes from a peer that it knows. That is mostly true.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    model::refusal::Refusal,
+    step::command::{Answer, Command},
+};
+
+use super::Actors;
+use crate::world::Came;
+
+/// Looks for a peer at the addresses of an invitation: its own, or that of any node.
+pub(super) fn act(actors: &mut Actors<'_>) {
+    let Some(seeker) = actors.someone() else { return };
+    let Some((peer, petname)) = actors.peer(seeker) else { return };
+    let Some(inviter) = (if actors.rng.below(3) == 0 { actors.someone() } else { Some(peer) }) else { return };
+    let invited = actors.command(inviter, Command::Invite { lifetime: Duration::from_secs(1), account: None });
+    let Some(Ok(Answer::Invited { text, .. })) = invited.answer else { return };
+    actors.say(|world| format!("{} looks for {petname} where {} is", world.name(seeker), world.name(inviter)));
+    let ticket = actors.world.give(seeker, Command::Moved { text, peer: petname.clone() });
+    // A dial and two hellos may each run into their limit, which takes longer than other commands wait.
+    let came = (0..2).map(|_| actors.world.awaited(ticket)).find(|came| !matches!(came, Came::Nothing));
+    match came.expect("a search ends") {
+        Came::Answer(Ok(_)) => {
+            assert_eq!(inviter, peer, "{} took another node for {petname}", actors.world.name(seeker));
+        }
+        Came::Answer(Err(Refusal::NotThatPeer { .. })) if inviter != peer => {
+            actors.world.note_fault("invitation of another than it was said to be");
+        }
+        _ => {}
+    }
+}

@@ -1,0 +1,52 @@
+//! Somebody makes a rights request, or takes a step in an open one.
+
+use allod_protocol::{
+    exchanges::rights::{Explanation, New, Reply, Request, Right, Step},
+    operations::fulfil::Fulfil,
+    peer::{case::Case, relationship::Relationship},
+    step::{command::Command, task::AnyTask},
+};
+
+use super::Actors;
+use crate::{inspect::intact, model::Acknowledged, whose::Whom};
+
+const RIGHTS: [Right; 6] = [Right::Access, Right::Erase, Right::Port, Right::Access, Right::Rectify, Right::Undo];
+
+pub(super) fn act(actors: &mut Actors<'_>) {
+    let Some(node) = actors.someone() else { return };
+    let open = actors.world.inspect(node, |tx| intact(Request::all_open(tx)));
+    let task: Box<dyn AnyTask> = match actors.rng.pick(&open).filter(|one| !one.is_ours || actors.rng.below(3) == 0) {
+        Some(one) => {
+            let steps: &[Step] = if one.is_ours {
+                &[Step::Withdrawn]
+            } else {
+                &[Step::Extended, Step::Done, Step::Partly, Step::Refused]
+            };
+            let step = *actors.rng.pick(steps).expect("there are steps");
+            let explanation = Explanation { ground: "the law on bills".to_owned(), ..Explanation::default() };
+            let reply = Reply { request: one.shown.long(), step, explanation };
+            Box::new(Fulfil { reply, keep: Vec::new(), until: None })
+        }
+        None => {
+            let Some((_, peer)) = actors.peer(node) else { return };
+            let right = *actors.rng.pick(&RIGHTS).expect("there are rights");
+            // Nobody lends invoices, so the model need not know of those that an answer brings.
+            let paths = Vec::from_iter((right != Right::Rectify).then(|| "invoice/*/total".to_owned()));
+            Box::new(New { peer, right, paths, text: String::new() })
+        }
+    };
+    actors.say(|world| format!("{} runs {task:?}", world.name(node)));
+    let invoices =
+        actors.model.present(node).filter(|(path, now)| now.is_some() && path.record.kind.as_str() == "invoice");
+    let mut erasable: Vec<_> = invoices.map(|(path, _)| path.clone()).collect();
+    let erasing = open.iter().filter(|one| !one.is_ours && one.body.right == Right::Erase);
+    let askers: Vec<Whom> = actors
+        .world
+        .inspect(node, |tx| erasing.map(|one| Whom::Peer(intact(Relationship::load(tx, one.key().0)).tag)).collect());
+    erasable.retain(|path| askers.contains(&actors.world.whom(node, &path.record)));
+    actors.command(node, Command::Task(task));
+    // Any other record that is gone now breaks I5.
+    for path in erasable {
+        actors.model.removed(actors.world, node, &path, Acknowledged::Perhaps);
+    }
+}

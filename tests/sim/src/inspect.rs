@@ -1,0 +1,368 @@
+//! Looking into a node's home as it stands, without a command, an event or a draw of its random source.
+
+use allod_protocol::{
+    dispatch::{kinds, kinds::Body},
+    link::{dialler::Dialler, session::Sessions},
+    model::{
+        id::{GrantId, LogId, Pseudonym, RelationshipId, Scoped},
+        path::{FieldPath, RecordPath, Selector},
+        time::Timestamp,
+    },
+    operations::view,
+    peer::{about, case::Case, incarnation::Incarnation, log, relationship::Relationship},
+    record,
+    sharing::{ask::Ask, grant::Grant, reading, reading::ReadOutcome},
+    step::{
+        command::{AskDirection, AskState, Direction, PeerState, PeerView, Whose},
+        short_id::ShownRow,
+        store::StoreFault,
+        table::{EntryPart, Key, Table},
+        tx::{Stop, Tx},
+    },
+    wire::header::Hash,
+};
+
+use crate::{network::NodeId, story::text_of, whose::Whom, world::World};
+
+/// A relationship as one side stores it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Known {
+    /// The hash of the pairing: both sides have it, and no other relationship has the same.
+    pub tag: Hash,
+    pub petname: String,
+    /// What the peer calls itself: the name of its node in this world.
+    pub calls_itself: String,
+    pub state: PeerState,
+    /// It was put back, and has not heard the peer since.
+    pub waits: bool,
+    /// The peer began anew, and gets no values for now.
+    pub paused: bool,
+    /// Entries of ours that it has not acknowledged.
+    pub queued: u64,
+    /// Where the peer said that it can be dialled.
+    pub addresses: Vec<String>,
+}
+
+/// What one side of a relationship has of it.
+#[derive(Clone, Debug)]
+pub struct Side {
+    pub state: PeerState,
+    /// Its own log, and the other side's as far as it has it: each with its next sequence and the hash of its last entry.
+    pub own: (LogId, u64, Hash),
+    pub theirs: (LogId, u64, Hash),
+    pub grants: Vec<Grant>,
+    pub asks: Vec<Ask>,
+    /// What its person is shown of the peer, but for who is there now.
+    pub shown: PeerView,
+}
+
+/// The grant and the selectors of which an entry carries something.
+fn carried(body: Body) -> Option<(GrantId, Vec<u16>)> {
+    match body {
+        Body::Granted(granted) => Some((granted.grant, Vec::new())),
+        Body::Keys(keys) => Some((keys.grant, keys.keys.iter().map(|(place, _)| *place).collect())),
+        Body::Cells(cells) => Some((cells.grant, cells.cells.iter().map(|cell| cell.selector).collect())),
+        Body::Served(served) => Some((served.grant, vec![served.selector])),
+        _ => None,
+    }
+}
+
+impl World {
+    /// What somebody with this node's disk and vault reads.
+    ///
+    /// # Panics
+    /// If its vault does not open: nobody but the node itself writes it.
+    pub fn inspect<T>(&self, id: NodeId, look: impl FnOnce(&Tx<'_>) -> T) -> T {
+        let node = &self.nodes[id.0];
+        // Looking draws nothing; the random source is only what a step has to be given.
+        let mut rng = node.rng.clone();
+        node.with_vault(|vault| look(&Tx::new(&node.disk, vault, &mut rng, node.now(self.now_us))))
+    }
+
+    /// All relationships of a node.
+    #[must_use]
+    pub fn known_peers(&self, id: NodeId) -> Vec<Known> {
+        self.inspect(id, |tx| {
+            let all = intact(Relationship::all(tx));
+            let known = all.into_iter().map(|relationship| {
+                let own = intact(log::own(tx, &relationship));
+                Known {
+                    tag: relationship.tag,
+                    petname: relationship.petname.clone(),
+                    calls_itself: relationship.their_profile.name.clone(),
+                    state: relationship.state,
+                    waits: intact(Incarnation::of(tx, &relationship)).is_some_and(|row| row.waits()),
+                    paused: relationship.doubts.paused_until.is_some(),
+                    addresses: relationship.addresses(),
+                    queued: own.next - 1 - own.acknowledged,
+                }
+            });
+            known.collect()
+        })
+    }
+
+    /// What a node knows of another, in whatever state. Of several relationships it is the one that goes on.
+    #[must_use]
+    pub fn known(&self, id: NodeId, other: NodeId) -> Option<Known> {
+        let other = self.name(other);
+        let known = self.known_peers(id).into_iter().filter(|known| known.calls_itself == other);
+        known.min_by_key(|known| match known.state {
+            PeerState::Paired | PeerState::Restored | PeerState::Frozen => 0,
+            PeerState::Closed => 1,
+            PeerState::Pending => 2,
+        })
+    }
+
+    /// One side of a relationship, in whatever state.
+    #[must_use]
+    pub fn known_as(&self, id: NodeId, tag: &Hash) -> Option<Known> {
+        self.known_peers(id).into_iter().find(|known| known.tag == *tag)
+    }
+
+    /// What a node calls another, if they are paired or were.
+    #[must_use]
+    pub fn petname(&self, id: NodeId, other: NodeId) -> Option<String> {
+        self.known(id, other).filter(|known| known.state != PeerState::Pending).map(|known| known.petname)
+    }
+
+    /// All grants of a node in one direction, as they are stored.
+    #[must_use]
+    pub fn stored_grants(&self, id: NodeId, direction: Direction) -> Vec<Grant> {
+        self.inspect(id, |tx| {
+            let grants = intact(Grant::all(tx));
+            grants.into_iter().filter(|grant| grant.direction == direction).collect()
+        })
+    }
+
+    /// The id under which a node stores the keys and cells of a grant, if it knows the grant.
+    #[must_use]
+    pub fn scoped(&self, id: NodeId, grant: GrantId) -> Option<Scoped<GrantId>> {
+        self.inspect(id, |tx| {
+            intact(tx.get::<ShownRow>(&Key::grant_id(grant))).map(|row| row.relationship.scope(grant))
+        })
+    }
+
+    /// The version that a node holds of a single field that is lent to it, and whether it has a key of it.
+    #[must_use]
+    pub fn copy_of(&self, id: NodeId, grant: GrantId, place: u16) -> (Option<u64>, bool) {
+        let Some(grant) = self.scoped(id, grant) else { return (None, false) };
+        self.inspect(id, |tx| {
+            let cell = intact(tx.get_raw(&Key::cell(grant, place, None)));
+            let version = cell.and_then(|cell| cell.first_chunk().map(|version| u64::from_be_bytes(*version)));
+            (version, !intact(tx.scan_raw(&Key::field_keys_of(grant, place), None, 1)).is_empty())
+        })
+    }
+
+    /// The present value of a field and its version.
+    #[must_use]
+    pub fn stored_value(&self, id: NodeId, path: &FieldPath) -> Option<(String, u64)> {
+        self.inspect(id, |tx| intact(record::present(tx, path)).map(|now| (text_of(&now.value), now.version)))
+    }
+
+    /// The text in a cell that a node holds, if it has the key too.
+    #[must_use]
+    pub fn held_text(&self, id: NodeId, grant: GrantId, place: u16, record: Option<Pseudonym>) -> Option<String> {
+        self.inspect(id, |tx| {
+            let grant = Grant::named(tx, &grant.long()).ok()?;
+            intact(reading::stored_value(tx, &grant, place, record)).as_ref().map(text_of)
+        })
+    }
+
+    /// What a node could read of another at this moment, without anybody being told: nothing is counted.
+    #[must_use]
+    pub fn peek(&self, reader: NodeId, owner: NodeId, path: &str) -> Option<String> {
+        self.peek_named(reader, &self.petname(reader, owner)?, path)
+    }
+
+    pub(crate) fn peek_named(&self, reader: NodeId, peer: &str, path: &str) -> Option<String> {
+        self.inspect(reader, |tx| {
+            let relationship = Relationship::named(tx, peer).ok()?;
+            match reading::read(tx, &relationship, &path.parse().ok()?, None, None) {
+                Ok(ReadOutcome::Value { view, .. }) => Some(text_of(&view.value)),
+                Ok(ReadOutcome::Live { .. }) | Err(Stop::Refused(_)) => None,
+                Err(stop) => panic!("a home that nobody touched does not read: {stop:?}"),
+            }
+        })
+    }
+
+    /// The id of the peer with this petname, which a company may always say a record is about. Other words stay.
+    #[must_use]
+    pub fn id_of(&self, id: NodeId, petname: &str) -> String {
+        self.inspect(id, |tx| {
+            Relationship::named(tx, petname).map_or_else(|_| petname.to_owned(), |peer| peer.id.long())
+        })
+    }
+
+    /// What a row must say to write to this record.
+    #[must_use]
+    pub fn about(&self, id: NodeId, record: &RecordPath) -> Option<String> {
+        self.inspect(id, |tx| intact(about::named(tx, record)))
+    }
+
+    /// Whom a record of a company is about.
+    #[must_use]
+    pub fn whom(&self, id: NodeId, record: &RecordPath) -> Whom {
+        self.inspect(id, |tx| match intact(about::whose(tx, record)) {
+            Whose::Nobody => Whom::Nobody,
+            Whose::Ours | Whose::Everybody => Whom::Everybody,
+            Whose::Peer(peer) => Whom::Peer(intact(Relationship::load(tx, peer)).tag),
+        })
+    }
+
+    /// Whether a peer may have a field that is lent to it by this selector: in a company's home it can be another's.
+    #[must_use]
+    pub fn may_have(&self, id: NodeId, peer: &Hash, selector: &Selector, path: &FieldPath) -> bool {
+        self.whom(id, &path.record).goes_to(peer, selector)
+    }
+
+    /// The pseudonyms under which a peer sees these records of a node; none if there is no such peer.
+    #[must_use]
+    pub fn pseudonyms(&self, owner: NodeId, peer: &str, records: &[RecordPath]) -> Vec<String> {
+        self.inspect(owner, |tx| {
+            let Ok(relationship) = Relationship::named(tx, peer) else { return Vec::new() };
+            records.iter().map(|record| relationship.pseudonym(record).long()).collect()
+        })
+    }
+
+    /// Payloads in a node's logs that carry something of a grant that lends it no more.
+    #[must_use]
+    pub fn payloads_without_grant(&self, id: NodeId) -> Vec<String> {
+        self.inspect(id, |tx| {
+            let mut found = Vec::new();
+            for relationship in intact(Relationship::all(tx)) {
+                let own = intact(log::own(tx, &relationship));
+                for sequence in own.acknowledged + 1..own.next {
+                    let key = Key::entry(relationship.id.scope(own.log), sequence, EntryPart::Payload);
+                    if intact(tx.get_raw(&key)).is_none() {
+                        continue;
+                    }
+                    let Some((_, body)) = intact(kinds::kept_body(tx, &relationship, own.log, sequence)) else {
+                        continue;
+                    };
+                    let Some((grant, places)) = carried(body) else { continue };
+                    let row = intact(Grant::find(tx, relationship.id, grant));
+                    let lends = row.is_some_and(|row| {
+                        row.ended.is_none()
+                            && places.iter().all(|place| row.lent(*place).is_some_and(|lent| lent.taken_back.is_none()))
+                    });
+                    if !lends {
+                        found.push(format!("entry {sequence} to {} of {grant}", relationship.petname));
+                    }
+                }
+            }
+            found
+        })
+    }
+
+    /// Whether a node has a key of one selector of a grant, whichever side of it it is.
+    #[must_use]
+    pub fn has_key(&self, id: NodeId, grant: GrantId, place: u16) -> bool {
+        self.copy_of(id, grant, place).1
+    }
+
+    /// Under which grant an entry of a node's log to another carries something, if it is one that does.
+    #[must_use]
+    pub fn grant_carried(&self, id: NodeId, to: NodeId, sequence: u64) -> Option<GrantId> {
+        let relationship = self.relationship_with(id, to)?;
+        self.inspect(id, |tx| {
+            let relationship = intact(Relationship::load(tx, relationship));
+            let own = intact(log::own(tx, &relationship)).log;
+            let (_, body) = intact(kinds::kept_body(tx, &relationship, own, sequence))?;
+            carried(body).map(|(grant, _)| grant)
+        })
+    }
+
+    /// The relationship of a node with another, in whatever state.
+    #[must_use]
+    pub fn relationship_with(&self, id: NodeId, other: NodeId) -> Option<RelationshipId> {
+        let known = self.known(id, other)?;
+        self.inspect(id, |tx| {
+            let all = intact(Relationship::all(tx));
+            all.into_iter().find(|relationship| relationship.tag == known.tag).map(|found| found.id)
+        })
+    }
+
+    /// What a node has of its relationship with another, if both confirmed it.
+    #[must_use]
+    pub fn side(&self, id: NodeId, other: NodeId) -> Option<Side> {
+        self.side_of(id, &self.known(id, other)?.tag)
+    }
+
+    /// The same of one relationship.
+    #[must_use]
+    pub fn side_of(&self, id: NodeId, tag: &Hash) -> Option<Side> {
+        self.inspect(id, |tx| {
+            let confirmed = |one: &Relationship| one.tag == *tag && one.state != PeerState::Pending;
+            let relationship = intact(Relationship::all(tx)).into_iter().find(confirmed)?;
+            let (own, their) = (intact(log::own(tx, &relationship)), intact(log::theirs(tx, &relationship)));
+            let asks = intact(Ask::all(tx)).into_iter();
+            Some(Side {
+                state: relationship.state,
+                own: (own.log, own.next, own.last),
+                theirs: (their.log, their.next, their.last),
+                grants: intact(Grant::with(tx, relationship.id)),
+                asks: asks.filter(|ask| ask.relationship == relationship.id).collect(),
+                shown: intact(view::peer(tx, &relationship, &Sessions::default(), &Dialler::default())),
+            })
+        })
+    }
+
+    /// How far a node has verified another's log, and the newest head of it that it relies on.
+    #[must_use]
+    pub fn height_of(&self, id: NodeId, other: NodeId) -> (u64, u64, Timestamp) {
+        let Some(relationship) = self.relationship_with(id, other) else { return Default::default() };
+        self.inspect(id, |tx| {
+            let relationship = intact(Relationship::load(tx, relationship));
+            let their = intact(log::theirs(tx, &relationship));
+            let (sequence, at) = their.head.map(|head| (head.sequence, head.at)).unwrap_or_default();
+            (their.next, sequence, at)
+        })
+    }
+
+    /// When the newest head of a peer was signed that a node relies on, by its name there.
+    #[must_use]
+    pub fn heard_at(&self, id: NodeId, petname: &str) -> Option<Timestamp> {
+        self.inspect(id, |tx| {
+            let relationship = Relationship::named(tx, petname).ok()?;
+            intact(log::theirs(tx, &relationship)).head.map(|head| head.at)
+        })
+    }
+
+    /// Until when a node that hears nothing more may read something that is lent to it.
+    #[must_use]
+    pub fn readable_until(&self, id: NodeId, grant: GrantId, selector: &Selector) -> Option<Timestamp> {
+        self.inspect(id, |tx| {
+            let held = intact(Grant::all(tx)).into_iter().find(|held| held.id == grant && held.ended.is_none())?;
+            held.selectors.iter().find(|lent| lent.selector == *selector && lent.taken_back.is_none())?;
+            let relationship = intact(Relationship::load(tx, held.relationship));
+            let head = intact(log::theirs(tx, &relationship)).head;
+            held.readable_until(head.map(|head| (head.at, head.until)))
+        })
+    }
+
+    /// How many asks of another are open at a node.
+    #[must_use]
+    pub fn open_asks(&self, id: NodeId, other: NodeId) -> usize {
+        let with = self.relationship_with(id, other);
+        let all = self.inspect(id, |tx| intact(Ask::all(tx)));
+        let open = |ask: &&Ask| Some(ask.relationship) == with && ask.state == AskState::Open;
+        all.iter().filter(|ask| ask.direction == AskDirection::Incoming).filter(open).count()
+    }
+
+    /// How often the keys of a node's relationships were changed.
+    #[must_use]
+    pub fn key_changes(&self, id: NodeId) -> u64 {
+        let all = self.inspect(id, |tx| intact(Relationship::all(tx)));
+        all.iter().map(|relationship| u64::from(relationship.speaks)).sum()
+    }
+
+    /// How many rows of a table a node has.
+    #[must_use]
+    pub fn rows(&self, id: NodeId, table: Table) -> usize {
+        self.nodes[id.0].disk.rows().keys().filter(|key| Table::of(key) == Some(table)).count()
+    }
+}
+
+pub(crate) fn intact<T>(read: Result<T, StoreFault>) -> T {
+    read.unwrap_or_else(|fault| panic!("a home that nobody touched does not read: {fault}"))
+}

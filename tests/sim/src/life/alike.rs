@@ -1,0 +1,101 @@
+//! What two honest sides of a relationship hold alike, once each has all that the other wrote.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    dispatch::cases,
+    sharing::grant::Grant,
+    step::{
+        command::{Direction, Mode, PeerState, Purge},
+        table::Key,
+    },
+};
+
+use super::{Both, Life};
+use crate::network::NodeId;
+
+/// How long after a grant's end both sides have heard of it: each sends a word then, and takes the other's.
+const HEARD_AFTER: Duration = Duration::from_secs(900);
+
+impl Life {
+    /// Both sides have the log of one, and agree on each case that it began.
+    pub(super) fn check_alike(&self, ((one, other), tag): Both<'_>) {
+        let [Some(here), Some(there)] = [one, other].map(|node| self.world.side_of(node, tag)) else { return };
+        // A home that was put back is told what it lost in the other's words, as far as that goes.
+        let put_back = [one, other].iter().any(|node| self.model.restored_us.contains_key(node));
+        if put_back || [&here, &there].iter().any(|side| side.state != PeerState::Paired) {
+            return;
+        }
+        let (name, peer) = (self.world.name(one), self.world.name(other));
+        assert_eq!(here.own, there.theirs, "{peer} has another log of {name} than it wrote");
+        let (shown, theirs) = (&here.shown, &there.shown);
+        assert_eq!((shown.queued, shown.due), (0, 0), "{name} is told that something waits for {peer}");
+        assert_eq!((shown.mine_seq, shown.theirs_seq), (theirs.theirs_seq, theirs.mine_seq), "{name} and {peer}");
+        if [one, other].iter().all(|node| self.model.had_the_right_time(*node)) {
+            let heard = self.world.heard_at(one, &shown.peer);
+            assert!(
+                shown.last_seen >= heard,
+                "{peer} was seen at {:?}, and said something at {heard:?}",
+                shown.last_seen
+            );
+        }
+        let differ = self.world.inspect(one, |ours| {
+            self.world.inspect(other, |tx| cases::disagreements((ours, shown.id), (tx, theirs.id)))
+        });
+        assert_eq!(
+            differ,
+            Ok(Vec::new()),
+            "{peer} has all that {name} wrote, and lacks these or sees them differently"
+        );
+        for given in here.grants.iter().filter(|grant| grant.direction == Direction::Given) {
+            let held = there.grants.iter().find(|held| held.id == given.id).expect("both sides have each case");
+            let read = self.model.handed(other, given.id);
+            if given.mode == Mode::Reference {
+                // Of live reads only the side that answers them counts the uses, also of answers that nobody waited for any more.
+                assert!(
+                    given.uses >= read,
+                    "{peer} read {read} times under {}, and {name} knows of {}",
+                    given.id,
+                    given.uses
+                );
+            } else {
+                assert_eq!(given.uses, held.uses, "{name} was told of other uses of {} than {peer} made", given.id);
+                // What was counted in the last moment goes with a crash, and who reads much reports some of it an hour later.
+                let ever_crashed = self.world.stops.iter().any(|(node, _)| *node == other);
+                let counted = Key::uses_of(held.relationship);
+                let waits =
+                    self.world.inspect(other, |tx| tx.scan_raw(&counted, None, 1).is_ok_and(|rows| !rows.is_empty()));
+                assert!(
+                    held.uses == read || ever_crashed || waits,
+                    "{peer} counts {} uses of {}, not {read}",
+                    held.uses,
+                    given.id
+                );
+            }
+            self.check_end((one, given), (other, held));
+        }
+    }
+
+    /// Whatever a clock did, a grant has ended on both sides or on neither, and on both if its time is over. Then nothing is left of it at its holder, which said so.
+    fn check_end(&self, (owner, given): (NodeId, &Grant), (peer, held): (NodeId, &Grant)) {
+        let (name, reader) = (self.world.name(owner), self.world.name(peer));
+        let ended = [given, held].map(|grant| grant.ended.is_some());
+        assert_eq!(ended[0], ended[1], "{name} and {reader} do not agree on whether {} has ended", given.id);
+        if given.not_after.is_none_or(|end| self.world.wall(owner) <= end.after(HEARD_AFTER)) && !ended[0] {
+            return;
+        }
+        assert!(given.ended.is_some(), "{name} did not end {}, whose time is over", given.id);
+        assert!(held.ended.is_some(), "{reader} did not end {}, whose time is over", given.id);
+        let cells = self.world.inspect(peer, |tx| {
+            let rows =
+                (0..).zip(&held.selectors).map(|(place, _)| tx.scan_raw(&Key::cells_of(held.scoped(), place), None, 1));
+            rows.filter(|rows| rows.as_ref().is_ok_and(|rows| !rows.is_empty())).count()
+        });
+        assert_eq!(cells, 0, "{reader} has cells of {}, whose time is over", given.id);
+        assert!(
+            given.purge == Purge::Confirmed || given.is_lost(),
+            "{name} never heard that {reader} dropped {}",
+            given.id
+        );
+    }
+}

@@ -1,0 +1,92 @@
+//! Whom the records of companies are about, and since when: what a `*` lends to a customer is about that customer, or about everybody.
+
+use std::collections::BTreeMap;
+
+use allod_protocol::{
+    model::path::{FieldPath, RecordPath, Selector},
+    step::command::NodeKind,
+    wire::header::Hash,
+};
+
+use crate::{
+    invariant::UNDER_WAY_US,
+    model::{GrantFacts, Span},
+    network::NodeId,
+    world::World,
+};
+
+/// Whom a record is about; a peer by the pairing that both sides know.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Whom {
+    Nobody,
+    Everybody,
+    Peer(Hash),
+}
+
+impl Whom {
+    /// Whether a peer may have such a record by this selector.
+    #[must_use]
+    pub fn goes_to(self, peer: &Hash, selector: &Selector) -> bool {
+        match self {
+            Self::Nobody => matches!(selector, Selector::Field(_)),
+            Self::Everybody => true,
+            Self::Peer(about) => about == *peer,
+        }
+    }
+}
+
+/// How long a record was about somebody.
+#[derive(Clone, Copy, Debug)]
+struct Spell {
+    whom: Whom,
+    from_us: u64,
+    until_us: u64,
+}
+
+/// All of it, by company and record. A record that is not here was never about anybody.
+#[derive(Default)]
+pub struct Abouts(BTreeMap<(NodeId, RecordPath), Vec<Spell>>);
+
+impl Abouts {
+    /// Takes in whom a record is about now, after something was done that may have changed it.
+    pub fn look(&mut self, world: &World, node: NodeId, record: &RecordPath, span: Span) {
+        let whom = world.whom(node, record);
+        let first = Spell { whom: Whom::Nobody, from_us: 0, until_us: u64::MAX };
+        let spells = self.0.entry((node, record.clone())).or_insert_with(|| vec![first]);
+        let last = spells.last_mut().expect("there is a first one");
+        if last.whom != whom {
+            last.until_us = span.done_us;
+            spells.push(Spell { whom, from_us: span.begun_us, until_us: u64::MAX });
+        }
+    }
+
+    /// A company was put back from a backup: its records are about whom they were about then.
+    pub fn restored(&mut self, world: &World, node: NodeId) {
+        let now = Span { begun_us: world.now_us, done_us: world.now_us };
+        let records: Vec<RecordPath> =
+            self.0.keys().filter(|(of, _)| *of == node).map(|(_, record)| record.clone()).collect();
+        for record in records {
+            self.look(world, node, &record, now);
+        }
+    }
+
+    /// Checks that a field may be where it came to.
+    ///
+    /// # Panics
+    /// If it is another customer's (I3).
+    pub fn check(&self, world: &World, facts: &GrantFacts, place: u16, path: &FieldPath, at_us: u64) {
+        if world.nodes[facts.owner.0].kind != NodeKind::Vendor {
+            return;
+        }
+        let selector = &facts.selectors[usize::from(place)];
+        let may_have = match self.0.get(&(facts.owner, path.record.clone())) {
+            None => Whom::Nobody.goes_to(&facts.tag, selector),
+            Some(spells) => spells
+                .iter()
+                .filter(|spell| spell.from_us <= at_us && at_us <= spell.until_us.saturating_add(UNDER_WAY_US))
+                .any(|spell| spell.whom.goes_to(&facts.tag, selector)),
+        };
+        let (owner, peer) = (world.name(facts.owner), world.name(facts.peer));
+        assert!(may_have, "I3: {peer} got {path} of {owner} by {selector}, and it is about another");
+    }
+}

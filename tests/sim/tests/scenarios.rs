@@ -1,0 +1,41 @@
+//! Whole stories, in whole sentences, against whole nodes.
+
+mod scenarios {
+    mod accepting;
+    mod alike;
+    mod answering;
+    mod asking;
+    mod assistants;
+    mod calling;
+    mod clocks;
+    mod companies;
+    mod copied;
+    mod crashing;
+    mod customers;
+    mod finding;
+    mod giving;
+    mod giving_back;
+    mod going_on;
+    mod hostile;
+    mod importing;
+    mod keeping;
+    mod lending;
+    mod lines;
+    mod lives;
+    mod lying;
+    mod once;
+    mod overstepping;
+    mod pairing;
+    mod promises;
+    mod purposes;
+    mod put_back;
+    mod reading;
+    mod removing;
+    mod restoring;
+    mod revoking;
+    mod rights;
+    mod rules;
+    mod stolen_backup;
+    mod terms;
+    mod versions;
+}

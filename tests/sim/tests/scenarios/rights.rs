@@ -1,0 +1,252 @@
+//! A rights request gets its answer or becomes overdue, whatever happens to the two nodes and their relationship.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    dispatch::kinds::Body,
+    exchanges::rights::{
+        Answered, Explanation, List, New, OPEN_MAX, Reply, RequestId, Requested, Right, Show, State, Step, View,
+    },
+    model::{refusal::Refusal, time::Timestamp, value::Moment},
+    peer::{log, relationship::Relationship},
+    step::command::PeerState,
+    wire::{body::Acknowledged, header::Head},
+};
+use allod_sim::{World, evil::Evil, network::NodeId, story::all};
+
+use super::restoring::backup;
+
+pub const A_WHILE: Duration = Duration::from_secs(900);
+
+/// Every world begins on 24 November 2026.
+pub fn paired(seed: u64) -> (World, NodeId, NodeId) {
+    let mut world = World::seeded(seed);
+    let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
+    world.pair(alice, shop);
+    world.settle();
+    (world, alice, shop)
+}
+
+fn erase(peer: &str) -> New {
+    New { peer: peer.to_owned(), right: Right::Erase, paths: vec!["contact/me".to_owned()], text: String::new() }
+}
+
+fn ask(world: &mut World, alice: NodeId) -> RequestId {
+    let id = world.task(alice, erase("shop")).unwrap().request.shown;
+    world.settle();
+    id
+}
+
+fn reply(world: &mut World, node: NodeId, id: RequestId, step: Step) -> Result<State, Refusal> {
+    let explanation = Explanation { ground: "bills".to_owned(), ..Explanation::default() };
+    world.task(node, Reply { request: id.long(), step, explanation }).map(|view| view.state)
+}
+
+pub fn show(world: &mut World, node: NodeId, id: RequestId) -> View {
+    world.task(node, Show(id.long())).unwrap()
+}
+
+#[track_caller]
+fn expect(world: &mut World, nodes: &[NodeId], id: RequestId, state: State, last_day: &str) {
+    for node in nodes {
+        let view = show(world, *node, id);
+        let due = Moment::from_micros(view.request.answer_due().as_millis().cast_signed() * 1_000).unwrap().to_string();
+        assert_eq!((view.state, &due[..10]), (state, last_day), "at {}", world.name(*node));
+    }
+}
+
+pub fn both_are_off(world: &mut World, nodes: [NodeId; 2], days: u64) {
+    nodes.into_iter().for_each(|node| world.stop(node));
+    world.run_for(Duration::from_secs(days * 86_400));
+    nodes.into_iter().for_each(|node| world.start(node));
+    world.run_for(A_WHILE);
+}
+
+pub fn restore(world: &mut World, node: NodeId, backup: allod_sim::disk::SimDisk) {
+    world.put_back(node, backup);
+    world.run_for(A_WHILE);
+}
+
+fn step(request: RequestId, step: Step, at: Timestamp) -> Body {
+    Body::RightAnswered(Answered { request, step, at, explanation: Explanation::default() })
+}
+
+fn backdated(request: RequestId) -> Body {
+    let (asked, right) = (Timestamp::from_millis(0), Right::Access);
+    Body::RightRequested(Requested {
+        request,
+        right,
+        paths: Vec::new(),
+        text: String::new(),
+        asked,
+        received: Some(asked),
+        extended: false,
+    })
+}
+
+#[test]
+fn the_month_runs_from_the_receipt_and_can_be_extended_once() {
+    let (mut world, alice, shop) = paired(1_801);
+    world.stop(shop);
+    let id = ask(&mut world, alice);
+    expect(&mut world, &[alice], id, State::Waiting, "2026-12-24");
+    both_are_off(&mut world, [shop, alice], 6);
+    expect(&mut world, &[alice, shop], id, State::Waiting, "2026-12-30");
+    let unexplained = Reply { request: id.long(), step: Step::Extended, explanation: Explanation::default() };
+    assert_eq!(world.task(shop, unexplained).unwrap_err(), Refusal::NeedsGround {});
+    reply(&mut world, shop, id, Step::Extended).unwrap();
+    expect(&mut world, &[alice, shop], id, State::Extended, "2027-03-01");
+    assert!(matches!(reply(&mut world, shop, id, Step::Extended), Err(Refusal::CannotExtend { .. })));
+    assert!(matches!(reply(&mut world, alice, id, Step::Done), Err(Refusal::OtherSidesStep { .. })));
+    reply(&mut world, shop, id, Step::Partly).unwrap();
+    expect(&mut world, &[alice, shop], id, State::Partly, "2027-03-01");
+    assert_eq!(show(&mut world, alice, id).request.end.unwrap().explanation.ground, "bills");
+    assert!(matches!(reply(&mut world, shop, id, Step::Done), Err(Refusal::CaseIsOver { .. })));
+}
+
+#[test]
+fn the_deadline_survives_restarts_and_a_restore_of_each_side() {
+    let (mut world, alice, shop) = paired(1_802);
+    let before_the_request = backup(&world, shop);
+    let id = ask(&mut world, alice);
+    let hers = backup(&world, alice);
+    both_are_off(&mut world, [shop, alice], 10);
+    restore(&mut world, shop, before_the_request);
+    restore(&mut world, alice, hers);
+    expect(&mut world, &[alice, shop], id, State::Waiting, "2026-12-24");
+    both_are_off(&mut world, [shop, alice], 21);
+    both_are_off(&mut world, [shop, alice], 1);
+    expect(&mut world, &[alice, shop], id, State::Overdue, "2026-12-24");
+    let alarms: Vec<NodeId> =
+        world.happened.iter().filter(|(_, one)| one.event == "right_overdue").map(|(node, _)| *node).collect();
+    assert!(alarms.len() == 2 && alarms[0] != alarms[1], "each side is told once: {alarms:?}");
+    assert!(matches!(reply(&mut world, shop, id, Step::Extended), Err(Refusal::CannotExtend { .. })));
+    reply(&mut world, shop, id, Step::Done).unwrap();
+    assert_eq!(show(&mut world, alice, id).state, State::Answered);
+}
+
+#[test]
+fn a_restored_side_learns_the_steps_that_it_lost() {
+    for restored in ["alice", "shop"] {
+        let (mut world, alice, shop) = paired(1_803);
+        let [extended, done, withdrawn] = [(); 3].map(|()| ask(&mut world, alice));
+        let node = world.named(restored).unwrap();
+        let before = backup(&world, node);
+        reply(&mut world, shop, extended, Step::Extended).unwrap();
+        reply(&mut world, shop, done, Step::Done).unwrap();
+        reply(&mut world, alice, withdrawn, Step::Withdrawn).unwrap();
+        restore(&mut world, node, before);
+        expect(&mut world, &[alice, shop], extended, State::Extended, "2027-02-24");
+        expect(&mut world, &[alice, shop], done, State::Answered, "2026-12-24");
+        assert!(show(&mut world, node, withdrawn).request.end.is_some(), "{restored}");
+    }
+}
+
+#[test]
+fn after_forget_the_two_stay_in_contact_until_the_answer_or_the_end_of_patience() {
+    for answers in [true, false] {
+        let (mut world, alice, shop) = paired(1_804);
+        world.forget(alice, shop);
+        world.run_for(A_WHILE);
+        assert!(!world.peer(alice, shop).online);
+        let id = ask(&mut world, alice);
+        both_are_off(&mut world, [shop, alice], 40);
+        assert!(world.peer(alice, shop).online, "the shop cannot dial her");
+        if answers {
+            reply(&mut world, shop, id, Step::Done).unwrap();
+            world.run_for(A_WHILE);
+            assert_eq!(show(&mut world, alice, id).state, State::Answered);
+        } else {
+            both_are_off(&mut world, [shop, alice], 90);
+        }
+        assert!(!world.peer(alice, shop).online, "{answers}");
+    }
+}
+
+#[test]
+fn a_freeze_stops_neither_request_nor_answer() {
+    for (liar, victim) in [("alice", "shop"), ("shop", "alice")] {
+        let (mut world, alice, shop) = paired(1_805);
+        let [liar, victim] = [liar, victim].map(|name| world.named(name).unwrap());
+        let mut evil = Evil::takes_over(&mut world, liar, victim);
+        let mut message = evil.message(&world, Vec::new());
+        message.heads = vec![evil.signs(&world, Head { hash: [9; 32], ..evil.head(&world) })];
+        evil.says(&mut world, &message);
+        both_are_off(&mut world, [shop, alice], 0);
+        assert_eq!(world.peer(victim, liar).state, PeerState::Frozen);
+        let id = ask(&mut world, alice);
+        reply(&mut world, shop, id, Step::Refused).unwrap();
+        assert_eq!(show(&mut world, alice, id).state, State::Refused);
+        assert!(show(&mut world, victim, id).in_doubt);
+    }
+}
+
+#[test]
+fn a_company_wins_no_time_by_lying_and_cannot_withdraw_for_the_person() {
+    let (mut world, alice, shop) = paired(1_806);
+    let (id, early) = (ask(&mut world, alice), world.wall(alice));
+    both_are_off(&mut world, [shop, alice], 35);
+    world.stop(shop);
+    let unreceipted = ask(&mut world, alice);
+    let mut evil = Evil::takes_over(&mut world, shop, alice);
+    for lie in [
+        step(id, Step::Extended, early),
+        step(id, Step::Received, Timestamp::NEVER),
+        step(unreceipted, Step::Received, Timestamp::NEVER),
+    ] {
+        evil.tells(&mut world, &lie, None);
+    }
+    expect(&mut world, &[alice], id, State::Overdue, "2026-12-24");
+    expect(&mut world, &[alice], unreceipted, State::Waiting, "2027-01-29");
+    evil.tells(&mut world, &step(id, Step::Withdrawn, early), None);
+    evil.tells(&mut world, &step(id, Step::Done, early), None);
+    assert_eq!(show(&mut world, alice, id).state, State::Refused);
+}
+
+#[test]
+fn a_receipt_that_was_held_back_starts_no_new_month() {
+    let (mut world, alice, shop) = paired(1_809);
+    world.stop(shop);
+    let id = ask(&mut world, alice);
+    let hers = world.inspect(alice, |tx| log::own(tx, &Relationship::named(tx, "shop").unwrap()).unwrap());
+    let mut evil = Evil::takes_over(&mut world, shop, alice);
+    let mut message = evil.message(&world, Vec::new());
+    message.have = vec![Acknowledged { log: hers.log, sequence: hers.next - 1, hash: hers.last }];
+    evil.says(&mut world, &message);
+    world.stop(alice);
+    world.run_for(Duration::from_secs(40 * 86_400));
+    world.start(alice);
+    let receipt = step(id, Step::Received, world.wall(shop));
+    Evil::takes_over(&mut world, shop, alice).tells(&mut world, &receipt, None);
+    assert!(show(&mut world, alice, id).request.body.received.is_some());
+    expect(&mut world, &[alice], id, State::Overdue, "2026-12-24");
+}
+
+#[test]
+fn a_person_cannot_backdate_rewrite_answer_or_flood() {
+    let (mut world, alice, shop) = paired(1_807);
+    let first = ask(&mut world, alice);
+    both_are_off(&mut world, [shop, alice], 6);
+    let mut evil = Evil::takes_over(&mut world, alice, shop);
+    evil.tells(&mut world, &backdated(first), None);
+    evil.tells(&mut world, &step(first, Step::Refused, Timestamp::NEVER), None);
+    expect(&mut world, &[shop], first, State::Waiting, "2026-12-24");
+    for number in (0..).take(OPEN_MAX) {
+        evil.tells(&mut world, &backdated(RequestId::from_bytes([number; 16])), None);
+    }
+    expect(&mut world, &[shop], RequestId::from_bytes([0; 16]), State::Waiting, "2026-12-30");
+    assert_eq!(world.task(shop, List { ours: None, page: all() }).unwrap().items.len(), OPEN_MAX);
+}
+
+#[test]
+fn only_a_company_is_asked_and_not_without_end() {
+    let (mut world, alice, shop) = paired(1_808);
+    assert!(matches!(world.task(shop, erase("alice")), Err(Refusal::NotACompany { .. })));
+    let id = RequestId::from_bytes([1; 16]);
+    Evil::takes_over(&mut world, shop, alice).tells(&mut world, &backdated(id), None);
+    assert!(matches!(world.task(alice, Show(id.long())), Err(Refusal::NoSuchCase { .. })));
+    for _ in 0..OPEN_MAX {
+        world.task(alice, erase("shop")).unwrap();
+    }
+    assert!(matches!(world.task(alice, erase("shop")), Err(Refusal::TooManyCases { .. })));
+}

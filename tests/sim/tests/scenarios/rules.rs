@@ -1,0 +1,276 @@
+//! Rules answer while the person sleeps, and lend no more than the person did. Domains and breaches decide whether they may.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    dispatch::kinds::Body,
+    exchanges::{
+        breach,
+        breach::{KEPT_MAX, Tell},
+        rights::{New, Right},
+        rules::{Add, FlagsOf, List, Rule},
+    },
+    model::{purpose::Purpose, refusal::Refusal},
+    peer::domain::{Checked, Due, Found, Ours, State},
+    sharing::terms::{Propose, sets::Sets},
+    step::command::{AskState, Command, Direction, Mode, NodeKind},
+    wire::notice::Notice,
+};
+use allod_sim::{World, evil::Evil, network::NodeId, node::Reach, story::Terms};
+
+use super::restoring::backup;
+
+const CITY: &str = "contact/me/city";
+const PHONE: &str = "contact/me/phone";
+const IBAN: &str = "account/main/iban";
+const COLUMN: &str = "order/*/total";
+const HOUR: Duration = Duration::from_secs(3_600);
+
+struct Night {
+    world: World,
+    alice: NodeId,
+    shop: NodeId,
+}
+
+impl Night {
+    /// Alice lent the shop three things for an hour, which is over, and has a rule for it.
+    fn falls(seed: u64) -> Self {
+        let mut world = World::seeded(seed);
+        let (alice, shop) = world.paired("alice", "shop");
+        for path in [CITY, PHONE, IBAN] {
+            world.set(alice, path, "Lyon");
+        }
+        world.grant_on(alice, shop, [CITY, IBAN, COLUMN], Terms { until: Some(HOUR), ..Terms::default() });
+        world.task(alice, Add(Rule { lends: true, peer: Some("shop".to_owned()), ..Rule::default() })).unwrap();
+        world.run_for(2 * HOUR);
+        Self { world, alice, shop }
+    }
+
+    fn asks_on(&mut self, who: NodeId, selectors: &[&str], purpose: &str, mode: Mode) -> AskState {
+        let terms = Terms { mode, ..Terms::default() };
+        let Command::Grant { mut lending, .. } = self.world.grant_command(who, self.alice, selectors, &terms) else {
+            unreachable!()
+        };
+        lending.purpose = Purpose::parse(purpose).unwrap();
+        self.world.done(who, Command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
+        self.world.run_for(Duration::from_secs(10));
+        let [ours, theirs] =
+            [self.alice, who].map(|node| self.world.asks(node).into_iter().max_by_key(|ask| ask.at).unwrap());
+        assert_eq!((ours.ask, ours.state), (theirs.ask, theirs.state));
+        ours.state
+    }
+
+    fn asks(&mut self, who: NodeId, selectors: &[&str]) -> AskState {
+        self.asks_on(who, selectors, "delivery", Mode::Follow)
+    }
+
+    fn lends_again(&mut self) -> bool {
+        self.asks(self.shop, &[CITY]) == AskState::Granted
+    }
+
+    fn proves(&mut self, task: Ours) {
+        self.world.task(self.shop, task).unwrap();
+        self.world.settle();
+    }
+
+    fn finds(&mut self, found: Found) -> State {
+        let check = self.world.task(self.alice, Due(None)).unwrap().unwrap();
+        self.world.task(self.alice, Checked(check, found, Vec::new())).unwrap();
+        self.world.peer(self.alice, self.shop).domain.unwrap().state
+    }
+}
+
+fn leak(selector: &str) -> Tell {
+    Tell { selectors: vec![selector.parse().unwrap()], text: "A disk was stolen.".to_owned(), ..Tell::default() }
+}
+
+#[test]
+fn a_rule_does_not_lend_under_other_terms_than_the_person_did() {
+    let mut night = Night::falls(22);
+    let (terms, until) = ("SD-BASE-DP".to_owned(), Some(night.world.wall(night.alice).after(HOUR)));
+    night.world.task(night.shop, Sets::Accept(vec![terms.clone()])).unwrap();
+    night.world.task(night.alice, Propose { peer: "shop".to_owned(), terms, until }).unwrap();
+    night.world.grant_on(night.alice, night.shop, [CITY], Terms { until: Some(HOUR / 4), ..Terms::default() });
+    night.world.run_for(HOUR / 2);
+    assert!(night.lends_again());
+    night.world.run_for(HOUR);
+    assert!(!night.lends_again(), "the agreement is over");
+}
+
+#[test]
+fn an_impostor_with_the_right_name_and_purpose_gets_nothing_at_night() {
+    let mut night = Night::falls(1);
+    let (alice, shop, impostor) = (night.alice, night.shop, night.world.vendor("impostor"));
+    night.world.pair(alice, impostor);
+    // It even had the same thing once, so only the rule's binding stands in its way.
+    night.world.grant_on(alice, impostor, [CITY], Terms { until: Some(HOUR), ..Terms::default() });
+    for (old, new) in [("shop", "old shop"), ("impostor", "shop")] {
+        night.world.done(alice, Command::Rename { old: old.to_owned(), new: new.to_owned() });
+    }
+    night.world.run_for(2 * HOUR);
+    night.world.set(alice, CITY, "Nantes");
+    assert_eq!(night.asks(impostor, &[CITY]), AskState::Open);
+    assert!(night.world.read(impostor, alice, CITY).is_err());
+    assert!(night.lends_again());
+    assert_eq!(night.world.text(shop, alice, CITY), "Nantes");
+
+    night.world.run_for(HOUR);
+    assert!(night.world.read(shop, alice, CITY).is_err(), "it is lent for no longer than by hand");
+    let (_, deeds) = night.world.task(alice, List).unwrap();
+    assert_eq!(Vec::from_iter(deeds.iter().map(|deed| (&*deed.peer, deed.unseen.is_some()))), [("old shop", true)]);
+}
+
+#[test]
+fn a_rule_lends_nothing_new_or_delicate_and_in_no_other_way() {
+    let mut night = Night::falls(2);
+    let (alice, shop) = (night.alice, night.shop);
+    for more in [PHONE, IBAN, COLUMN] {
+        assert_eq!(night.asks(shop, &[CITY, more]), AskState::Open, "{more}");
+    }
+    assert_eq!(night.asks_on(shop, &[CITY], "marketing", Mode::Follow), AskState::Open);
+    assert_eq!(night.asks_on(shop, &[CITY], "delivery", Mode::Once), AskState::Open);
+    for (optional, state) in [(PHONE, AskState::Open), (IBAN, AskState::Partly)] {
+        let id = night.world.ask(shop, alice, &[CITY], &[optional]);
+        night.world.settle();
+        assert!(night.world.asks(alice).iter().any(|ask| ask.ask == id && ask.state == state), "{optional}");
+    }
+    assert_eq!((0..12).filter(|_| night.lends_again()).count(), 8, "ten loans a day are the most");
+}
+
+#[test]
+fn after_a_doubt_the_person_must_lend_by_hand_again() {
+    let doubts: [fn(&mut Night); 5] = [
+        |night| {
+            let request = New { peer: "shop".to_owned(), right: Right::Erase, paths: Vec::new(), text: String::new() };
+            night.world.task(night.alice, request).unwrap();
+        },
+        |night| drop(night.world.revoke_fields(night.alice, night.shop, &[CITY])),
+        |night| drop(night.world.task(night.shop, leak(IBAN))),
+        |night| {
+            let copy = backup(&night.world, night.alice);
+            night.world.put_back(night.alice, copy);
+            night.world.run_for(HOUR / 4);
+            night.world.resume(night.alice, night.shop);
+        },
+        |night| {
+            for domain in ["shop.example", "thief.example"] {
+                night.proves(Ours::Prove(domain.to_owned()));
+                assert_eq!(night.finds(Found::Named), State::Proven);
+            }
+        },
+    ];
+    for (seed, doubt) in (10..).zip(doubts) {
+        let mut night = Night::falls(seed);
+        assert!(night.lends_again());
+        doubt(&mut night);
+        assert!(!night.lends_again(), "{seed}");
+        night.world.grant(night.alice, night.shop, [CITY]);
+        assert!(night.lends_again(), "{seed}");
+    }
+}
+
+#[test]
+fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
+    let mut night = Night::falls(3);
+    let prove = |name: &str| Ours::Prove(name.to_owned());
+    assert_eq!(night.world.task(night.alice, prove("alice.example")), Err(Refusal::OnlyCompaniesProve {}));
+    for name in ["localhost", "203.0.113.7", "shop.example:8443", "shop.example/x", "a..example"] {
+        assert!(night.world.task(night.shop, prove(name)).is_err(), "{name}");
+    }
+    night.proves(prove("shop.example"));
+    for (found, state, lends) in [
+        (Found::NotNamed, State::NotNamed, false),
+        (Found::Named, State::Proven, true),
+        (Found::NoAnswer, State::Stale, true),
+        (Found::NotNamed, State::Gone, false),
+        (Found::NoAnswer, State::Gone, false),
+        (Found::Named, State::Proven, true),
+    ] {
+        assert_eq!((night.finds(found), night.lends_again()), (state, lends));
+    }
+    let wait = |night: &mut Night| night.world.task(night.alice, Due(None)).unwrap().unwrap().wait;
+    assert!((143 * HOUR..168 * HOUR).contains(&wait(&mut night)));
+    night.proves(Ours::Remove);
+    assert!(!night.lends_again(), "hiding the proof does not help a thief");
+    night.proves(prove("shop.example"));
+    for _ in 0..8 {
+        assert_eq!(night.finds(Found::NoAnswer), State::Gone, "a new key inherits nothing");
+    }
+    night.proves(prove("victim.example"));
+    assert!(!wait(&mut night).is_zero(), "a peer cannot make us call host after host");
+}
+
+#[test]
+fn on_a_full_disk_a_domain_is_still_checked_and_no_other_task_writes() {
+    let mut night = Night::falls(3);
+    night.proves(Ours::Prove("shop.example".to_owned()));
+    night.world.fill_disk(night.alice);
+    let rule = Rule { things: vec!["contact/*".to_owned()], ..Rule::default() };
+    assert_eq!(night.world.task(night.alice, Add(rule)).unwrap_err(), Refusal::DiskFull {});
+    assert_eq!(night.finds(Found::Named), State::Proven);
+}
+
+#[test]
+fn a_refusal_wins_and_no_rule_answers_an_assistant() {
+    let mut night = Night::falls(4);
+    let (alice, shop, agent) = (night.alice, night.shop, night.world.node("agent", NodeKind::Agent, Reach::Anyone));
+    night.world.pair(alice, agent);
+    let refuse = |thing: &str| Add(Rule { things: vec![thing.to_owned()], ..Rule::default() });
+    night.world.task(alice, refuse("contact/*")).unwrap();
+    assert_eq!(night.asks(shop, &["contact/zoe/name"]), AskState::Declined);
+    assert!(night.lends_again());
+    night.world.task(alice, refuse("phone")).unwrap();
+    assert_eq!(night.asks(shop, &["contact/me/phone_2"]), AskState::Declined);
+    night.world.task(alice, refuse(CITY)).unwrap();
+    assert_eq!([shop, agent].map(|who| night.asks(who, &[CITY])), [AskState::Declined, AskState::Open]);
+    let named = night.world.task(alice, Add(Rule { peer: Some("agent".to_owned()), ..Rule::default() }));
+    assert!(matches!(named, Err(Refusal::NoRuleForAgent { .. })));
+}
+
+#[test]
+fn a_withdrawn_ask_gets_nothing_and_makes_nothing_familiar() {
+    let Night { mut world, alice, shop } = Night::falls(5);
+    world.stop(alice);
+    for selector in [CITY, PHONE] {
+        let ask = world.ask(shop, alice, &[selector], &[]);
+        world.done(shop, Command::WithdrawAsk { ask });
+    }
+    let ask = world.ask(shop, alice, &[CITY, PHONE, IBAN], &[]);
+    world.start(alice);
+    world.run_for(HOUR / 4);
+    assert_eq!(world.grants(alice, Direction::Given).len(), 1);
+    let flags = world.task(alice, FlagsOf(ask)).unwrap();
+    assert_eq!([flags.beyond_purpose, flags.beyond_before], [IBAN, PHONE].map(|one| vec![one.parse().unwrap()]));
+}
+
+#[test]
+fn a_breach_reaches_those_whom_it_touches_and_names_only_their_loans() {
+    let Night { mut world, alice, shop } = Night::falls(6);
+    let (ben, bank) = (world.person("ben"), world.vendor("bank"));
+    world.pair(ben, shop);
+    world.pair(alice, bank);
+    world.set(ben, CITY, "Brest");
+    world.grant(ben, shop, [CITY]);
+    world.grant(alice, bank, [PHONE]);
+    let since = Some(world.wall(shop));
+    world.forget(ben, shop);
+    world.settle();
+    for _ in 0..2 {
+        assert_eq!(world.task(shop, Tell { since, ..leak(CITY) }).unwrap().0, ["ben"]);
+        assert_eq!(world.task(shop, leak("account/*/iban")).unwrap().0, ["alice"]);
+    }
+    world.run_for(HOUR / 4);
+    let touched = |world: &mut World, node| {
+        let views = world.task(node, breach::List).unwrap();
+        Vec::from_iter(views.iter().flat_map(|view| &view.breach.touched).map(|(_, selector)| selector.text()))
+    };
+    assert_eq!([alice, ben].map(|node| touched(&mut world, node)), [[IBAN], [CITY]]);
+
+    let named = [bank, shop].map(|holder| (world.stored_grants(holder, Direction::Held)[0].id, 0));
+    let mut evil = Evil::takes_over(&mut world, bank, alice);
+    for number in 0..=KEPT_MAX {
+        let notice = Notice::Breach { touched: named.to_vec(), since: None, text: number.to_string() };
+        evil.tells(&mut world, &Body::Notice(notice), None);
+    }
+    assert_eq!(touched(&mut world, alice), [vec![PHONE; KEPT_MAX], vec![IBAN]].concat());
+}

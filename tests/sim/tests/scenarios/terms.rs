@@ -1,0 +1,237 @@
+//! Terms bind only when both sides signed the same text, and what was signed survives restores and the end of the relationship.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    dispatch::kinds::Body,
+    model::{limits::PROOF_KEPT, refusal::Refusal},
+    peer::relationship::Relationship,
+    sharing::{
+        agreement,
+        grant::hex,
+        terms::{
+            DomainSignature, KEPT_MAX, List, Negotiation, Parties, Proposal, Propose, Reply, Response, SIGNED_AS, Show,
+            State, Verb,
+            receipt::{Issue, LoanSigned},
+            sets::Sets,
+        },
+    },
+    step::command::{Answer, Command, NodeKind},
+};
+use allod_sim::{
+    World,
+    evil::Evil,
+    network::NodeId,
+    node::Reach,
+    story::{Terms, all},
+};
+
+use super::restoring::backup;
+
+const CITY: &str = "contact/me/city";
+const STRICT: &str = "SD-BASE-DP";
+const LAX: &str = "SD-BASE-ATP-DP";
+const A_WHILE: Duration = Duration::from_secs(900);
+
+fn paired(seed: u64) -> (World, NodeId, NodeId) {
+    let mut world = World::seeded(seed);
+    let (alice, shop) = (world.node("alice", NodeKind::Person, Reach::Anyone), world.vendor("shop"));
+    world.pair(alice, shop);
+    world.set(alice, CITY, "Lyon");
+    world.settle();
+    (world, alice, shop)
+}
+
+fn propose(world: &mut World, alice: NodeId, terms: &str) -> String {
+    let task = Propose { peer: "shop".to_owned(), terms: terms.to_owned(), until: None };
+    world.task(alice, task).unwrap().proposal.shown.long()
+}
+
+fn reply(world: &mut World, node: NodeId, id: &str, response: Response) -> Result<String, Refusal> {
+    world.task(node, Reply { id: id.to_owned(), response }).map(|view| view.proposal.shown.long())
+}
+
+fn show(world: &mut World, node: NodeId, id: &str) -> Proposal {
+    world.task(node, Show(id.to_owned())).unwrap().proposal
+}
+
+fn count(world: &mut World, node: NodeId) -> usize {
+    world.task(node, List { peer: None, state: None, page: all() }).unwrap().items.len()
+}
+
+fn counter() -> Response {
+    Response::Counter(LAX.to_owned())
+}
+
+fn prefer(world: &mut World, alice: NodeId, name: &str, scope: &str) {
+    world.task(alice, Sets::Default { name: name.to_owned(), scope: scope.to_owned() }).unwrap();
+}
+
+/// The agreement that a command lends under, or the id of its refusal.
+fn lent(world: &mut World, alice: NodeId, command: Command) -> Result<String, &'static str> {
+    let Answer::Granted(granted) = world.outcome(alice, command).map_err(|refusal| refusal.id())? else {
+        panic!("no grant")
+    };
+    Ok(world.grant_of(alice, &granted.grant).agreement)
+}
+
+fn lend(world: &mut World, alice: NodeId, to: NodeId) -> Result<String, &'static str> {
+    let command = world.grant_command(alice, to, &[CITY], &Terms::default());
+    lent(world, alice, command)
+}
+
+#[test]
+fn a_counter_offer_is_refused_and_the_persons_own_terms_end_up_signed() {
+    let (mut world, alice, shop) = paired(2_201);
+    prefer(&mut world, alice, STRICT, "all");
+    assert_eq!(lend(&mut world, alice, shop), Err("terms-not-signed"));
+    let id = propose(&mut world, alice, STRICT);
+    assert_eq!(lend(&mut world, alice, shop), Err("terms-awaited"));
+    assert!(matches!(reply(&mut world, alice, &id, Response::Accept), Err(Refusal::OtherSidesStep { .. })));
+    reply(&mut world, shop, &id, counter()).unwrap();
+    assert_eq!(lend(&mut world, alice, shop), Err("terms-differ"));
+    reply(&mut world, alice, &id, Response::Decline).unwrap();
+    assert!(matches!(reply(&mut world, shop, &id, counter()), Err(Refusal::OneCounterOffer { .. })));
+    reply(&mut world, shop, &id, Response::Accept).unwrap();
+    let [hers, its] = [alice, shop].map(|node| show(&mut world, node, &id));
+    assert_eq!((&hers.body, hers.body.text()), (&its.body, &hers.body.first));
+    assert_eq!(lend(&mut world, alice, shop), Ok(hex(&its.agreement.unwrap())));
+    assert_eq!(world.text(shop, alice, CITY), "Lyon");
+}
+
+#[test]
+fn the_narrowest_default_decides_and_nothing_falls_back_to_weaker_terms() {
+    let (mut world, alice, shop) = paired(2_202);
+    world.task(shop, Sets::Accept(vec![LAX.to_owned()])).unwrap();
+    let [lax, strict] = [LAX, STRICT].map(|terms| propose(&mut world, alice, terms));
+    assert_eq!(world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap().their_terms.0), [LAX]);
+    reply(&mut world, shop, &strict, Response::Decline).unwrap();
+    prefer(&mut world, alice, LAX, "all");
+    prefer(&mut world, alice, STRICT, "promotion");
+    assert_eq!(lend(&mut world, alice, shop), Ok(hex(&show(&mut world, shop, &lax).agreement.unwrap())));
+    prefer(&mut world, alice, STRICT, "everyday");
+    assert_eq!(lend(&mut world, alice, shop), Err("terms-refused"));
+    let posing = world.node("posing", NodeKind::Agent, Reach::Anyone);
+    world.pair(alice, posing);
+    assert_eq!(lend(&mut world, alice, posing), Err("terms-cannot-sign"));
+    world.task(alice, Sets::New { name: "mine".into(), clauses: vec!["no-ads".into()], replace: false }).unwrap();
+    prefer(&mut world, alice, "mine", "delivery");
+    world.remove(alice, "terms/mine");
+    assert_eq!(lend(&mut world, alice, shop), Err("terms-default-gone"));
+}
+
+#[test]
+fn the_terms_of_an_ask_are_its_one_counter_offer_and_hold_for_it_alone() {
+    let (mut world, alice, shop) = paired(2_203);
+    let Command::Grant { mut lending, .. } = world.grant_command(shop, alice, &[CITY], &Terms::default()) else {
+        panic!()
+    };
+    lending.terms = Some(LAX.to_owned());
+    world.done(shop, Command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
+    let ask = world.asks(alice).remove(0).ask;
+    let answer = || Command::AnswerAsk { ask: ask.clone(), only: Vec::new(), until: None, mode: None, terms: None };
+    assert_eq!(lent(&mut world, alice, answer()), Err("terms-differ"));
+    let hers = reply(&mut world, alice, &ask, Response::Decline).unwrap();
+    assert!(matches!(reply(&mut world, shop, &hers, counter()), Err(Refusal::OneCounterOffer { .. })));
+    assert_eq!(lent(&mut world, alice, answer()), Err("terms-awaited"));
+    let its = reply(&mut world, alice, &ask, Response::Accept).unwrap();
+    assert_eq!(lent(&mut world, alice, answer()), Ok(hex(&show(&mut world, shop, &its).agreement.unwrap())));
+    assert_eq!(lend(&mut world, alice, shop), Ok(hex(&agreement::built_in())));
+}
+
+#[test]
+fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
+    let (mut world, alice, shop) = paired(2_204);
+    let id = propose(&mut world, alice, STRICT);
+    reply(&mut world, shop, &id, counter()).unwrap();
+    reply(&mut world, alice, &id, Response::Decline).unwrap();
+    let honest = show(&mut world, alice, &id).body;
+    let (peer, now) = (world.inspect(shop, |tx| Relationship::named(tx, "alice").unwrap()), world.wall(shop));
+    let then = |verb, change: &dyn Fn(&mut Negotiation)| {
+        let mut body = honest.clone();
+        change(&mut body);
+        body.sign(&Parties::of(&peer, false), verb, now, |bytes| peer.signing().sign(SIGNED_AS, bytes));
+        body
+    };
+    let mut vouched = then(Verb::Accept, &|_| {});
+    let key = peer.my_key().to_bytes();
+    vouched.steps[3].domain = Some(DomainSignature { domain: "bank.example".into(), key, signature: vec![0; 64] });
+    let mut evil = Evil::takes_over(&mut world, shop, alice);
+    for (lie, body) in [
+        ("a second counter-offer", then(Verb::Counter, &|_| {})),
+        ("another sentence", then(Verb::Accept, &|body| body.first.clauses[0].sentences[1].1.push('!'))),
+        ("another end", then(Verb::Accept, &|body| body.until = Some(now))),
+        ("her yes in its own hand", then(Verb::Accept, &|body| body.steps.truncate(2))),
+        ("an earlier state", then(Verb::Counter, &|body| body.steps.truncate(1))),
+        ("her signatures on another proposal", then(Verb::Accept, &|body| body.first.salt = [7; 16])),
+        ("a domain that did not sign", vouched),
+    ] {
+        evil.tells(&mut world, &Body::Terms(body), None);
+        assert!(show(&mut world, alice, &id).body == honest && count(&mut world, alice) == 1, "{lie}");
+    }
+    for verb in [Verb::Accept, Verb::Decline] {
+        evil.tells(&mut world, &Body::Terms(then(verb, &|_| {})), None);
+        assert_eq!(show(&mut world, alice, &id).body.state(), State::Accepted, "a yes is final");
+    }
+    let grant = world.grant(alice, shop, [CITY]);
+    let loan = world.task(alice, Issue(grant.clone())).unwrap().loan;
+    evil.tells(&mut world, &Body::LoanSigned(LoanSigned { grant: loan.grant, signature: vec![0; 64] }), None);
+    assert_eq!(world.task(alice, Issue(grant)).unwrap().signatures[1], None);
+}
+
+#[test]
+fn a_person_cannot_fill_a_companys_store_with_proposals() {
+    let (mut world, alice, shop) = paired(2_205);
+    let id = propose(&mut world, alice, STRICT);
+    let mut body = show(&mut world, alice, &id).body;
+    body.first.clauses.truncate(1);
+    let (peer, now) = (world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap()), world.wall(alice));
+    let mut evil = Evil::takes_over(&mut world, alice, shop);
+    for number in 0..KEPT_MAX {
+        (body.first.salt, body.steps) = ((number as u128).to_le_bytes(), Vec::new());
+        body.sign(&Parties::of(&peer, true), Verb::Proffer, now, |bytes| peer.signing().sign(SIGNED_AS, bytes));
+        evil.tells(&mut world, &Body::Terms(body.clone()), None);
+    }
+    assert_eq!(count(&mut world, shop), KEPT_MAX);
+}
+
+#[test]
+fn a_restored_side_gets_the_agreement_back_and_a_company_its_receipt() {
+    let (mut world, alice, shop) = paired(2_206);
+    let [hers, its] = [alice, shop].map(|node| backup(&world, node));
+    let id = propose(&mut world, alice, STRICT);
+    reply(&mut world, shop, &id, counter()).unwrap();
+    reply(&mut world, alice, &id, Response::Accept).unwrap();
+    let grant = world.grant(alice, shop, [CITY]);
+    let before = world.task(alice, Issue(grant.clone())).unwrap();
+    assert!(!before.signatures.contains(&None));
+    world.put_back(shop, its);
+    world.run_for(A_WHILE);
+    assert_eq!(world.task(shop, Issue(grant)).unwrap().signatures, before.signatures);
+    world.put_back(alice, hers);
+    world.run_for(A_WHILE);
+    for node in [alice, shop] {
+        assert_eq!(show(&mut world, node, &id).agreement, Some(before.loan.agreement));
+    }
+}
+
+#[test]
+fn an_agreement_is_kept_until_five_years_after_the_end() {
+    let (mut world, alice, shop) = paired(2_207);
+    let [signed, _] = [STRICT, LAX].map(|terms| propose(&mut world, alice, terms));
+    reply(&mut world, shop, &signed, Response::Accept).unwrap();
+    let kept_after = |world: &mut World, span| {
+        [alice, shop].into_iter().for_each(|node| world.stop(node));
+        world.run_for(span);
+        [shop, alice].into_iter().for_each(|node| world.start(node));
+        world.run_for(A_WHILE);
+        [alice, shop].map(|node| count(world, node))
+    };
+    let month = Duration::from_secs(30 * 86_400);
+    assert_eq!(kept_after(&mut world, PROOF_KEPT), [1, 1], "only the unanswered proposal goes");
+    kept_after(&mut world, month * 2);
+    world.forget(alice, shop);
+    world.run_for(A_WHILE);
+    assert_eq!(kept_after(&mut world, PROOF_KEPT - month), [1, 1]);
+    assert_eq!(kept_after(&mut world, month * 2), [0, 0]);
+}
